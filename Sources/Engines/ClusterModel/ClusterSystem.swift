@@ -76,7 +76,7 @@ public struct ClusterSystem: CompiledModel {
     (bounds, actions) = (setting.bounds, actionTable.names)
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
     hasConnections = !rules.connectedNodes.isEmpty
-    (isFair, stabilises) = (setting.isFair, setting.isFair && setting.stabilises)
+    (isFair, stabilises) = (setting.isFair, rules.stabilises)
     width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 2 : 0)
     firstMonitorBit = UInt64(setting.propositions.count)
     var invariants = setting.properties.map {

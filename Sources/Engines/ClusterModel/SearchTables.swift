@@ -31,9 +31,10 @@ final class SearchTables: StepTableUser {
   func environment(after move: Move, in id: UInt32) -> UInt32 {
     var environment = environments.states[id]
     if move.kind == .tick {
-      environment.tick += 1
+      environment.time.tick += 1
       return symmetry.intern(environment)
     }
+    if move.leavesGrid { environment.time.isOffGrid = true }
     for input in steps.overheard[move.overheard] where !environment.knowledge.contains(input) {
       environment.knowledge.append(input)
     }
@@ -49,7 +50,7 @@ final class SearchTables: StepTableUser {
     for id in cache.ticks.count..<environments.conditionIDs.count {
       cache.environmentKeys.append(environments.states.keys[id])
       cache.conditionIDs.append(environments.conditionIDs[id])
-      cache.ticks.append(environments.states[UInt32(id)].tick)
+      cache.ticks.append(environments.states[UInt32(id)].time.tick)
     }
   }
 }

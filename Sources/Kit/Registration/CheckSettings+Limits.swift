@@ -15,13 +15,15 @@ extension CheckSettings {
       let subjects = reached.filter { $0.kind == kind }.map(\.subject).filter { !$0.isEmpty }
         .sorted()
       let (path, withheld, line) = describe(kind, subjects, record)
-      let hint =
-        kind == .forge
-        ? "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or a child's 'forge'"
-        : "add '\(line)' under '\((["check"] + path.split(separator: ".").dropLast()).joined(separator: ".")):'"
-      return .init(
-        field: "check." + path, withheld: withheld,
-        hint: kind != .forge && statedFields.contains(path) ? nil : hint)
+      let section = (["check"] + path.split(separator: ".").dropLast()).joined(separator: ".")
+      let hint: String? =
+        switch kind {
+        case .forge:
+          "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or a child's 'forge'"
+        case .longRound: "bring the timers' delays closer together, or remove 'heals'"
+        default: statedFields.contains(path) ? nil : "add '\(line)' under '\(section):'"
+        }
+      return .init(field: "check." + path, withheld: withheld, hint: hint)
     }
   }
 
@@ -62,6 +64,7 @@ extension CheckSettings {
       )
     case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
     case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")
+    case .longRound: return ("heals", "after GST, a timer was still not due after 10,000 steps", "")
     case .perTypeViewSlot:
       guard let most = byzantine.perTypeViewSlot, most > 0 else {
         return (closure, "the Byzantine nodes are silent", "")

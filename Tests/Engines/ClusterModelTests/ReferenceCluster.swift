@@ -24,15 +24,28 @@ struct ReferenceCluster<N: Node> {
     var record: Bytes
   }
 
+  struct Timer: Hashable {
+    /// The first tick at which it may fire.
+    var tick = 0
+    /// Nil if it was set before any delay was rounded, or is never due.
+    var delay: Ticks?
+    /// The timers with a `delay` that were set in an earlier step.
+    var older: Set<Bytes> = []
+  }
+
   struct Member: Hashable {
     /// Nil while the node is down.
     var node: Bytes?
-    /// The timers that are set, each with the first tick at which it may fire.
-    var timers: [Bytes: Int] = [:]
+    var timers: [Bytes: Timer] = [:]
     var firings = 0
     var nextTicket: UInt32 = 0
     var pending: [Write] = []
     var durable: Set<Write> = []
+
+    mutating func remove(timer: Bytes) {
+      timers[timer] = nil
+      for other in timers.keys { timers[other]?.older.remove(timer) }
+    }
   }
 
   struct State: Hashable {
@@ -41,6 +54,7 @@ struct ReferenceCluster<N: Node> {
     var network: [Message] = []
     /// The messages that were sent to the Byzantine node.
     var overheard: Set<Message> = []
+    var hasRounded = false
     var tick = 0
     var drops = 0, duplicates = 0, crashes = 0, restarts = 0, storeFaults = 0
   }
@@ -129,9 +143,20 @@ struct ReferenceCluster<N: Node> {
 
   private func timeouts(at index: Int, _ state: State) throws -> [State] {
     guard state.members[index].firings < bounds.timers ?? .max else { return [] }
-    return try state.members[index].timers.filter { $0.value <= state.tick }.flatMap { timer, _ in
+    let timers = state.members[index].timers
+    let next = timers.filter { name, timer in
+      timer.tick <= state.tick
+        && !timers.values.contains { other in
+          guard let delay = timer.delay, let clock = bounds.clock else {
+            return other.delay == nil && other.tick < timer.tick
+          }
+          return !other.older.contains(name)
+            && other.delay ?? clock.step * UInt64(other.tick) < delay
+        }
+    }
+    return try next.flatMap { timer, _ in
       var rest = state
-      rest.members[index].timers[timer] = nil
+      rest.members[index].remove(timer: timer)
       if bounds.timers != nil { rest.members[index].firings += 1 }
       return try steps(of: .timerFired(decode(timer)), at: index, rest)
     }
@@ -212,7 +237,18 @@ struct ReferenceCluster<N: Node> {
       var next = state
       next.members[index].node = node.canonicalBytes
       next.members[index].nextTicket = context.nextTicketNumber
+      for case .setTimer(let timer, let delay) in context.effects {
+        next.members[index].remove(timer: timer.canonicalBytes)
+        if delay.microseconds % (bounds.clock?.step.microseconds ?? 1) != 0 {
+          next.hasRounded = true
+        }
+      }
+      let older = Set(next.members[index].timers.filter { $0.value.delay != nil }.keys)
       for effect in context.effects { apply(effect, at: index, &next) }
+      let timers = next.members[index].timers
+      for (name, timer) in timers where timer.delay != nil && !older.contains(name) {
+        next.members[index].timers[name]?.older = older.intersection(timers.keys)
+      }
       found.append(next)
     }
     return found
@@ -229,8 +265,9 @@ struct ReferenceCluster<N: Node> {
         (state.tick...lastTick).first { clock.step * UInt64($0 - state.tick) >= delay }
           ?? lastTick + 1
       }
-      state.members[index].timers[timer.canonicalBytes] = due ?? 0
-    case .cancelTimer(let timer): state.members[index].timers[timer.canonicalBytes] = nil
+      state.members[index].timers[timer.canonicalBytes] = Timer(
+        tick: due ?? 0, delay: state.hasRounded && due != lastTick + 1 ? delay : nil)
+    case .cancelTimer(let timer): state.members[index].remove(timer: timer.canonicalBytes)
     case .write(let record, let store, let ticket):
       state.members[index].pending.append(
         Write(ticket: ticket.number, store: store, record: record.canonicalBytes))
@@ -290,7 +327,7 @@ extension ReferenceCluster where N: Forging {
     }
     let states = try Self.reachable(from: first) { state in
       var due = state
-      due.members[index].timers = state.members[index].timers.mapValues { _ in 0 }
+      due.members[index].timers = state.members[index].timers.mapValues { _ in Timer() }
       if state.members[index].node == nil { return try crashesAndRestarts(at: index, due) }
       return try overheard.flatMap { try deliver($0, due) } + arrivals(due)
         + timeouts(at: index, due) + writes(at: index, due) + crashesAndRestarts(at: index, due)

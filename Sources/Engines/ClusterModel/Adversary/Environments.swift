@@ -5,7 +5,7 @@ import Machine
 /// The part of a state that belongs to no node: the time, and the adversary's knowledge.
 @Canonical
 struct Environment: Canonical {
-  var tick: UInt32 = 0
+  var time = GridTime()
   /// The IDs of the messages that Byzantine nodes have received, in canonical order.
   var knowledge: [UInt32] = []
 }
@@ -14,7 +14,7 @@ struct Environment: Canonical {
 final class Environments: StepTableUser {
   /// The time and the available forgeries. Environments with equal conditions allow the same moves.
   struct Conditions {
-    let tick: UInt32
+    let time: GridTime
     /// The IDs of the forged messages, in canonical order.
     let forgeries: [UInt32]
   }
@@ -43,20 +43,22 @@ final class Environments: StepTableUser {
     var environment = unsorted
     environment.knowledge.sort(by: inputs.precedes)
     // The tag differs from those of inboxes, because a state's fingerprint is a sum.
-    let bytes = inputs.encoding(of: environment.knowledge, tag: ~environment.tick)
+    let bytes = inputs.encoding(of: environment.knowledge, tag: ~environment.time.word)
     let id = states.intern(bytes: bytes) { environment }
     guard Int(id) == conditionIDs.count else { return (id, false) }
-    if id == 0 { _ = internConditions([], atTick: 0) }
-    if rules.bounds.clock != nil, environment.tick == rules.lastTick { meter.reach(.init(.clock)) }
+    if id == 0 { _ = internConditions([], at: GridTime()) }
+    if rules.bounds.clock != nil, environment.time.tick == rules.lastTick {
+      meter.reach(.init(.clock))
+    }
     let (forgeries, knownPartCount) = values.forgeries(in: environment)
-    conditionIDs.append(internConditions(forgeries, atTick: environment.tick))
+    conditionIDs.append(internConditions(forgeries, at: environment.time))
     knownPartCounts.append(knownPartCount)
     return (id, true)
   }
 
-  func internConditions(_ forgeries: [UInt32], atTick tick: UInt32) -> UInt32 {
-    conditions.intern(bytes: (forgeries + [tick]).canonicalBytes) {
-      .init(tick: tick, forgeries: forgeries)
+  func internConditions(_ forgeries: [UInt32], at time: GridTime) -> UInt32 {
+    conditions.intern(bytes: (forgeries + [time.word]).canonicalBytes) {
+      .init(time: time, forgeries: forgeries)
     }
   }
 

@@ -1,15 +1,18 @@
+import Determinism
+
 // A run may stop with a liveness obligation open, because a node must ask again for a message.
 // Exploring every timing of that request takes too many states. So a state of rest can be GST: the
-// run goes on without faults, forgeries and timer budgets, on one schedule. In each round the
-// timers that are set fire, and then all messages arrive. The rounds last until a timeout has had
-// its turn, and then while an obligation is open.
+// run goes on without faults, forgeries and timer budgets, on one schedule. Messages take no
+// time. When all have arrived, time passes until the next timers are due. At GST each timer has its
+// whole delay left. A round lasts until each timer that was set at its start has fired, or was set
+// again or cancelled. So even the longest timeout has its turn in each round.
 //
 // Source: the global stabilisation time of Dwork, Lynch and Stockmeyer, *Consensus in the Presence
 // of Partial Synchrony* (JACM 1988), §2.
 extension ClusterSystem {
+  /// The number of rounds while an obligation is open, and otherwise.
   private static var maxRounds: UInt32 { 24 }
-  /// The maximum number of rounds between two timeouts. In between, nodes only resend.
-  private static var roundsPerTimeout: UInt32 { 6 }
+  private static var minRounds: UInt32 { 6 }
   /// The limit that ends a run if the nodes never stop sending.
   private static var maxStepsPerRound: UInt32 { 10_000 }
 
@@ -24,7 +27,7 @@ extension ClusterSystem {
     UInt64(row[progressWord]) << 32 | UInt64(row[roundStartWord])
   }
 
-  /// Adds the move that begins a round if one is due, and after GST keeps only the scheduled moves.
+  /// Adds the move that lets time pass if it is due, and after GST keeps only the scheduled moves.
   ///
   /// - Returns: Whether the state is after GST.
   mutating func applyRulesAfterGST(
@@ -39,18 +42,23 @@ extension ClusterSystem {
     }
     let timers = fair.filter { cache.moves[$0].kind == .timer }
     let due = timers.first {
-      summary(of: cache.moves[$0].input).due == InputSummary.releasedAfterGST
+      summary(of: cache.moves[$0].input).deadline == .releasedAfterGST
     }
     let hasTimers = awaitsGST || !timers.isEmpty
     if let next = due ?? fair.first(where: { !timers.contains($0) }) {
       // Keep every choice that the node has for this input.
       let first = cache.moves[next]
       enabled.ids = fair.filter { cache.moves[$0].hasSameEvent(as: first) }
-      if steps >= Self.maxStepsPerRound { enabled = EnabledMoves(isCut: true) }
+      if steps >= Self.maxStepsPerRound {
+        enabled = EnabledMoves(isCut: true)
+        if isRoundOpen(in: row) { shared { $0.meter.reach(ReachedLimit(.longRound)) } }
+      }
     } else if let loss = enabled.ids.first(where: { cache.moves[$0].kind == .lose }) {
       // The receiver stays down. If its messages piled up, no round would ever repeat.
       enabled.ids = [loss]
-    } else if hasTimers, rounds < (monitor.isPending ? Self.maxRounds : Self.roundsPerTimeout) {
+    } else if hasTimers,
+      rounds < (monitor.isPending ? Self.maxRounds : Self.minRounds) || isRoundOpen(in: row)
+    {
       enabled.ids = [GlobalMove.round.rawValue]
     } else {
       enabled.ids = monitor.hasPulse ? [GlobalMove.wait.rawValue] : []
@@ -59,27 +67,44 @@ extension ClusterSystem {
     return true
   }
 
-  /// Counts a step after GST, or begins a round.
+  private func deadlines(in row: Span<UInt32>) -> [Deadline] {
+    let locals = (0..<nodeCount).map { row[$0] }
+    return shared { tables in
+      locals.flatMap(tables.locals.timersAfterGST).map { tables.inputs[$0].deadline }
+    }
+  }
+
+  private func isRoundOpen(in row: Span<UInt32>) -> Bool {
+    deadlines(in: row).contains(where: \.isAwaited)
+  }
+
+  /// Returns a state with each local state replaced.
+  private mutating func changingLocalStates(
+    of row: [UInt32], _ change: (LocalStates, UInt32) -> UInt32
+  ) -> [UInt32] {
+    let after = shared { tables in row[..<nodeCount].map { change(tables.locals, $0) } }
+    refreshCache()
+    return recomputingFingerprintSum(after + row[nodeCount...])
+  }
+
+  /// Counts a step after GST, or lets time pass.
   mutating func advanceAfterGST(_ row: inout [UInt32], by move: Move) {
     guard move.kind == .round else {
       if row[progressWord] > 0 { row[progressWord] += 1 }
       return
     }
     shared { $0.meter.reach(ReachedLimit(.heals)) }
-    // A round that changed nothing is not counted, so that a run without progress has a loop.
-    let isStuck = row[progressWord] > 0 && row[roundStartWord] == row[sumWord]
-    let rounds = row[progressWord] >> 16 + (isStuck ? 0 : 1)
-    (row[progressWord], row[roundStartWord]) = (rounds << 16, row[sumWord])
-    let before = Array(row[..<nodeCount])
-    var after = shared { tables in
-      before.map { tables.locals.releasingTimers(of: $0, onlyResends: true) }
+    let beginsRound = !isRoundOpen(in: row.span)
+    if beginsRound {
+      // A round that changed only deadlines is not counted, so a run without progress has a loop.
+      let hash = changingLocalStates(of: row) {
+        $0.replaceInbox(of: $1, with: $0.identities(in: $1))
+      }[sumWord]
+      let isStuck = row[progressWord] > 0 && row[roundStartWord] == hash
+      let rounds = row[progressWord] >> 16 + (isStuck ? 0 : 1)
+      (row[progressWord], row[roundStartWord]) = (rounds << 16, hash)
     }
-    if after == before || isStuck || rounds.isMultiple(of: Self.roundsPerTimeout) {
-      after = shared { tables in
-        before.map { tables.locals.releasingTimers(of: $0, onlyResends: false) }
-      }
-    }
-    refreshCache()
-    row = recomputingFingerprintSum(after + row[nodeCount...])
+    let time = deadlines(in: row.span).map(\.delay).min() ?? .zero
+    row = changingLocalStates(of: row) { $0.passing(time, in: $1, beginsRound: beginsRound) }
   }
 }

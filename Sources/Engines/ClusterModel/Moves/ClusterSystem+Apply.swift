@@ -54,7 +54,9 @@ extension ClusterSystem {
     if hasConnections, move.kind == .crash || move.kind == .start || move.isReset {
       changeConnections(by: move, &draft)
     }
-    if move.overheard != 0 || move.kind == .tick { changeEnvironment(by: move, &draft) }
+    if hasEnvironment, move.overheard != 0 || move.kind == .tick || move.leavesGrid {
+      changeEnvironment(by: move, &draft)
+    }
     if move.factBatch == 0, !endsPulse { return }
     let monitorState = monitorStateAfterFacts(move.factBatch, in: draft[monitorWord])
     addToFingerprintSum(
@@ -76,7 +78,7 @@ extension ClusterSystem {
   @inline(never)
   private mutating func changeEnvironment(by move: Move, _ draft: inout MutableSpan<UInt32>) {
     let before = draft[environmentWord]
-    let key = UInt64(before) << 32 | UInt64(move.overheard)
+    let key = UInt64(before) << 32 | UInt64(move.overheard) << 1 | (move.leavesGrid ? 1 : 0)
     if environmentCache[key] == nil {
       let after = shared { $0.environment(after: move, in: before) }
       environmentCache.insert(key, after)

@@ -37,6 +37,8 @@ struct Move: Sendable {
   var readsClock = false
   /// Whether the move is one of several outcomes of a correct node's random choices.
   var isRandom = false
+  /// Whether the run is on the clock's grid before this move, and not after it; see ``Deadline``.
+  var leavesGrid = false
 
   /// Whether the move resets a connection. It costs as much as a lost message.
   var isReset: Bool { kind == .drop && input == .max }
@@ -59,8 +61,8 @@ enum GlobalMove: Int, CaseIterable {
 enum InboxEdit: Sendable {
   /// The node sends itself a message.
   case send(UInt32)
-  /// The delay counts ticks of the clock, and is 0 if that is frozen.
-  case setTimer(UInt32, delay: UInt32)
+  /// The delay is 0 if the search has neither a clock nor GST.
+  case setTimer(UInt32, delay: Ticks)
   case cancelTimer(UInt32)
 
   var input: UInt32 {
@@ -120,7 +122,7 @@ struct ActionTable: Sendable {
     case tick
     /// Nothing is pending, and the pulses of the last step end.
     case wait
-    /// After GST, the timers that are set become due.
+    /// After GST, time passes until the next timers are due.
     case round
 
     /// Whether this is a step of a run, which has a letter of its own and ends all pulses.

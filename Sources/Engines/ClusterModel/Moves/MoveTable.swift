@@ -28,16 +28,16 @@ final class MoveTable: StepTableUser {
   func moves(of local: UInt32, under conditions: UInt32) -> LocalMoves? {
     let before = meter.interruptions
     let found = LocalMoves(
-      own: ownMoves(of: local, atTick: environments.conditions[conditions].tick),
+      own: ownMoves(of: local, at: environments.conditions[conditions].time),
       forged: forgedMoves(of: local, under: conditions))
     return meter.interruptions == before ? found : nil
   }
 
   /// Returns the moves that need no forged message.
-  private func ownMoves(of local: UInt32, atTick tick: UInt32) -> MoveRange {
-    let key = UInt64(tick) << 32 | UInt64(local)
+  private func ownMoves(of local: UInt32, at time: GridTime) -> MoveRange {
+    let key = UInt64(time.word) << 32 | UInt64(local)
     if let known = moveCache[key] { return known }
-    var list = makeMoveList(of: local, atTick: tick)
+    var list = makeMoveList(of: local, at: time)
     let summary = locals.snapshots[Int(list.snapshot)]
     if !rules.isAdversary(UInt16(list.nodeIndex)) {
       appendNetworkMoves(&list)
@@ -70,7 +70,7 @@ final class MoveTable: StepTableUser {
     // No tick has this number.
     let key = UInt64(UInt32.max) << 32 | UInt64(nodeIndex)
     if let known = moveCache[key] { return known }
-    var list = makeMoveList(of: typed.values.unstartedState(nodeIndex), atTick: 0)
+    var list = makeMoveList(of: typed.values.unstartedState(nodeIndex))
     if rules.isAdversary(UInt16(nodeIndex)) {
       list.moves = [Move(action: 0, local: list.local, node: UInt16(nodeIndex), kind: .start)]
     } else {
@@ -89,18 +89,18 @@ final class MoveTable: StepTableUser {
     let nodeIndex: Int
     let isUp: Bool
     let isInLastView: Bool
-    let tick: UInt32
+    let time: GridTime
     var moves: [Move] = []
     /// Holds the flags for withheld inputs.
     var range = MoveRange()
   }
 
-  func makeMoveList(of local: UInt32, atTick tick: UInt32) -> MoveList {
+  func makeMoveList(of local: UInt32, at time: GridTime = GridTime()) -> MoveList {
     let number = locals[local].snapshot
     let summary = locals.snapshots[Int(number)]
     return MoveList(
       local: local, snapshot: number, inbox: locals.inbox(of: local), nodeIndex: summary.nodeIndex,
-      isUp: summary.isUp, isInLastView: summary.isInLastView, tick: tick)
+      isUp: summary.isUp, isInLastView: summary.isInLastView, time: time)
   }
 
   /// Adds moves to the shared table. Without fairness, one idle move stands for all.
@@ -173,10 +173,12 @@ final class MoveTable: StepTableUser {
     let budgets = locals.snapshots[Int(list.snapshot)].timerBudgets
     for (position, input) in list.inbox.enumerated() where !inputs[input].isMessage {
       let timer = inputs[input]
-      if timer.due != InputSummary.releasedAfterGST {
-        if timer.due > list.tick {
+      if timer.deadline != .releasedAfterGST {
+        if timer.deadline.tick > list.time.tick {
           let name = rules.timerLabels[Int(timer.label)]
-          if list.tick == rules.lastTick { withhold(by: ReachedLimit(.clock, name), &list) }
+          if list.time.tick == rules.lastTick { withhold(by: ReachedLimit(.clock, name), &list) }
+          continue
+        } else if list.inbox.contains(where: { inputs.isDue(inputs[$0], before: timer) }) {
           continue
         } else if rules.exceedsViewBound(inputs[input], isInLastView: list.isInLastView) {
           withhold(by: ReachedLimit(.views), untilGST: rules.isResendTimer(timer), &list)
@@ -245,13 +247,13 @@ final class MoveTable: StepTableUser {
       event.kind == .duplicate || event.kind == .storeFailed
       || event.cost == .restart && mayStayDown(list.nodeIndex)
     let isFromByzantineNode = event.kind == .deliver && rules.isByzantine(Int(event.sender))
-    let results = symmetry.results(of: event, at: list.snapshot, tick: list.tick)
+    let results = symmetry.results(of: event, at: list.snapshot, tick: list.time.tick)
     for index in results.range {
       let result = steps.results[index]
       var inbox = rest
       let isUntimedRestart = event.cost == .restart && rules.bounds.clock == nil
       if isUntimedRestart { inbox.removeAll { inputs[$0].isRequest } }
-      for edit in result.edits { inputs.apply(edit, to: &inbox, atTick: list.tick) }
+      inputs.applyEdits(of: result, to: &inbox, at: list.time)
       if isUntimedRestart {
         inbox.removeAll {
           inputs[$0].isRequest && inputs.find(inputs[$0].identity, in: rest) == nil
@@ -268,6 +270,7 @@ final class MoveTable: StepTableUser {
         isFair: !isFault && !isFromByzantineNode && !rules.isByzantine(list.nodeIndex),
         readsClock: result.readsClock,
         isRandom: results.count > 1 && !rules.isByzantine(list.nodeIndex))
+      move.leavesGrid = result.leavesGrid && !list.time.isOffGrid
       if !rules.connectedNodes.isEmpty { dropUnconnectedSends(of: &move, leaving: inbox) }
       let isUnseen =
         event.cost == .free && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0
@@ -295,7 +298,7 @@ final class MoveTable: StepTableUser {
     let relevant = relevantPart(of: conditions, at: snapshot)
     let key = UInt64(relevant) << 32 | UInt64(local)
     if let known = forgedMoveCache[key] { return known }
-    var list = makeMoveList(of: local, atTick: environments.conditions[relevant].tick)
+    var list = makeMoveList(of: local, at: environments.conditions[relevant].time)
     for input in environments.conditions[relevant].forgeries {
       appendMoves(Event(kind: .deliver, sender: inputs[input].sender, input: input), &list)
     }
@@ -309,14 +312,14 @@ final class MoveTable: StepTableUser {
   private func relevantPart(of id: UInt32, at snapshot: UInt32) -> UInt32 {
     let key = UInt64(id) << 32 | UInt64(snapshot)
     if let known = relevantConditions[key] { return known }
-    let (tick, received) = (
-      environments.conditions[id].tick, locals.snapshots[Int(snapshot)].receivedForgeries
+    let (time, received) = (
+      environments.conditions[id].time, locals.snapshots[Int(snapshot)].receivedForgeries
     )
     var (kept, hasIdle) = ([UInt32](), false)
     let before = meter.interruptions
     for input in environments.conditions[id].forgeries where meter.interruptions == before {
       let event = Event(kind: .deliver, sender: inputs[input].sender, input: input)
-      let hasEffect = symmetry.results(of: event, at: snapshot, tick: tick).range.contains {
+      let hasEffect = symmetry.results(of: event, at: snapshot, tick: time.tick).range.contains {
         steps.results[$0].snapshot != snapshot || !steps.results[$0].hasNoOutput
       }
       if !hasEffect {
@@ -332,7 +335,7 @@ final class MoveTable: StepTableUser {
         kept.append(input)
       }
     }
-    let relevant = environments.internConditions(kept, atTick: tick)
+    let relevant = environments.internConditions(kept, at: time)
     if !meter.isStopped { relevantConditions.insert(key, relevant) }
     return relevant
   }

@@ -32,6 +32,10 @@ struct StepResult {
   /// For a crash, the number of writes that have failed before one that survives.
   var failedWrites = 0
   var readsClock = false
+  /// With a clock, whether the step may take time in a simulation.
+  var takesTime = false
+  /// Whether the step sets a timer whose tick is not its true deadline.
+  var leavesGrid = false
 
   var hasNoOutput: Bool { sendCount == 0 && factBatch == 0 && overheard == 0 && edits.isEmpty }
 }
@@ -70,18 +74,15 @@ final class StepTable {
     }
   }
 
-  /// Rounds a timer's delay up to whole ticks, so that it never fires early.
-  func setTimer(_ timer: UInt32, after delay: Ticks) -> InboxEdit {
+  /// Adds a timer to a step's result, and records a delay that does not fit the clock's grid.
+  func setTimer(_ timer: UInt32, after delay: Ticks, _ result: inout StepResult) {
     meter.record.addTimerDelay(delay)
-    guard let step = rules.bounds.clock?.step.microseconds else {
-      return .setTimer(timer, delay: 0)
-    }
-    let (whole, rest) = delay.microseconds.quotientAndRemainder(dividingBy: step)
-    if rest != 0 {
-      meter.reach(ReachedLimit(.roundedDelay, rules.timerLabels[Int(locals.inputs[timer].label)]))
-    }
-    let ticks = UInt32(min(whole, UInt64(rules.lastTick) + 1)) + (rest == 0 ? 0 : 1)
-    return .setTimer(timer, delay: ticks)
+    let step = rules.bounds.clock?.step.microseconds
+    result.edits.append(.setTimer(timer, delay: step != nil || rules.stabilises ? delay : .zero))
+    if result.takesTime { result.leavesGrid = true }
+    guard let step, !delay.microseconds.isMultiple(of: step) else { return }
+    meter.reach(ReachedLimit(.roundedDelay, rules.timerLabels[Int(locals.inputs[timer].label)]))
+    result.leavesGrid = true
   }
 
   /// Returns an event's results, one for each outcome of the nondeterministic choices.

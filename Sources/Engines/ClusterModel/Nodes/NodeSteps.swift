@@ -46,12 +46,12 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     return outcomes.map { outcome in
       (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
-      var result = applyEffects(effects, of: event, to: snapshot, from: id)
+      let takesTime = outcome.takesTime || values.setting.sendingTakesTime
+      var result = applyEffects(effects, of: event, takesTime: takesTime, to: snapshot, from: id)
       (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
       if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
       // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
-      if outcome.takesTime || values.setting.sendingTakesTime,
-        rules.isFair || rules.bounds.network == .fifo,
+      if takesTime, rules.isFair || rules.bounds.network == .fifo,
         locals.snapshots[Int(id)].mayCrash, !result.hasNoOutput
       {
         meter.reach(ReachedLimit(.unsent))
@@ -72,7 +72,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     let (requests, now) = (values.setting.operatorRequests, rules.bounds.time(ofTick: tick))
     let planned = N.S.timers(for: requests, at: node, now: now, isRestart: start.cost == .restart)
     for (timer, delay) in planned {
-      result.edits.append(steps.setTimer(values.intern(.timer(timer, due: 0)), after: delay))
+      steps.setTimer(values.intern(.timer(timer)), after: delay, &result)
     }
     if !requests.isEmpty, rules.bounds.clock != nil { result.readsClock = true }
   }
@@ -178,12 +178,14 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
 
   /// Applies the effects of a step, and interns the result.
   private func applyEffects(
-    _ effects: [Effect<N.S>], of event: Event, to after: NodeSnapshot<N>, from before: UInt32
+    _ effects: [Effect<N.S>], of event: Event, takesTime: Bool, to after: NodeSnapshot<N>,
+    from before: UInt32
   ) -> StepResult {
     var snapshot = after
     let nodeIndex = Int(snapshot.nodeIndex)
     var (facts, overheard) = ([EmittedFact<N.S.Fact>](), [UInt32]())
     var result = StepResult(snapshot: before, firstSend: UInt32(steps.sentMessages.count))
+    result.takesTime = takesTime && rules.bounds.clock != nil
     for effect in effects {
       switch effect {
       case .send, .broadcast, .byzantine:
@@ -195,9 +197,9 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
           steps.send(input, to: receivers, from: nodeIndex, &result, &overheard)
         }
       case .setTimer(let timer, let delay) where delay != .never:
-        result.edits.append(steps.setTimer(values.intern(.timer(timer, due: 0)), after: delay))
+        steps.setTimer(values.intern(.timer(timer)), after: delay, &result)
       case .setTimer(let timer, _), .cancelTimer(let timer):
-        result.edits.append(.cancelTimer(values.intern(.timer(timer, due: 0))))
+        result.edits.append(.cancelTimer(values.intern(.timer(timer))))
         rules.bounds.renewBudget(of: timer.label, in: &snapshot.timerBudgets)
       case .write(let record, let store, let ticket):
         snapshot.stores[Int(store.index)].pending.append(.init(record: record, ticket: ticket))

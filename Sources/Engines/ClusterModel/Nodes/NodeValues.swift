@@ -26,21 +26,18 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
   subscript(input: UInt32) -> PendingInput<N.S> { inputValues[Int(inputs[input].valueIndex)] }
 
   func intern(_ pending: PendingInput<N.S>) -> UInt32 {
-    if case .timer(let timer, let due) = pending, due > 0 {
-      return inputs.timer(intern(.timer(timer, due: 0)), due: due)
-    }
     let (id, isNew) = inputs.intern(pending.canonicalBytes)
     guard isNew else { return id }
     let (isMessage, sender, label, view) =
       switch pending {
       case .message(let sender, let message): (true, sender, message.label, message.view)
-      case .timer(let timer, _): (false, UInt16.max, timer.label, timer.view)
+      case .timer(let timer): (false, UInt16.max, timer.label, timer.view)
       }
     inputs.summaries.append(
       InputSummary(
         isMessage: isMessage, sender: sender, label: label, view: view, identity: id,
         valueIndex: UInt32(inputValues.count)))
-    if case .timer(let timer, _) = pending {
+    if case .timer(let timer) = pending {
       inputs.summaries[Int(id)].isRequest = operatorTimers.contains(timer)
     }
     inputValues.append(pending)
@@ -100,7 +97,7 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
       switch self[event.input] {
       case .message(let sender, let message):
         return .received(message, from: rules.routes.nodeID(Int(sender)))
-      case .timer(let timer, _): return .timerFired(timer)
+      case .timer(let timer): return .timerFired(timer)
       }
     case .stored, .storeFailed:
       guard let ticket = locals.snapshots[Int(id)].pendingWrites[Int(event.store)] else {
@@ -138,7 +135,7 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
       guard case .message(let sender, let message) = self[input] else { return nil }
       return Envelope(message, from: rules.routes.nodeID(Int(sender)))
     }
-    let list = forge(known, environment.tick, meter.mustStop)
+    let list = forge(known, environment.time.tick, meter.mustStop)
     meter.record.reached.formUnion(list.limits)
     meter.record.hasForgeries = meter.record.hasForgeries || list.hasForgedAnything
     let ids = list.forgeries.map { envelope, isCounted in

@@ -23,7 +23,7 @@ struct ForcedMove {
 extension MoveTable {
   /// Returns a node's moves for an input, ignoring the budgets; empty if the input is not enabled.
   func forceMoves(_ pending: PrefixInput, at local: UInt32, goalState: UInt32) -> [ForcedMove] {
-    var list = makeMoveList(of: local, atTick: 0)
+    var list = makeMoveList(of: local)
     let position = list.inbox.firstIndex(of: inputs.find(pending.input, in: list.inbox) ?? .max)
     guard isPossible(pending, in: list, at: position) else { return [] }
     let sender = pending.input == .max ? .max : inputs[pending.input].sender

@@ -37,7 +37,7 @@ final class CompoundMoves: StepTableUser {
   func moves(of local: UInt32, under conditions: UInt32) -> LocalMoves? {
     let key = UInt64(conditions) << 32 | UInt64(local)
     if let known = cache[key] { return LocalMoves(own: known) }
-    var list = table.makeMoveList(of: local, atTick: 0)
+    var list = table.makeMoveList(of: local)
     list.moves = computeCompoundMoves(from: local, conditions)
     if meter.isStopped { return nil }
     let range = table.storeMoves(list)
@@ -114,7 +114,7 @@ final class CompoundMoves: StepTableUser {
   /// Whether two moves look the same to other nodes and to properties.
   private func haveSameVisibleEffect(_ move: Move, _ other: Move) -> Bool {
     move.cost == other.cost && move.factBatch == other.factBatch
-      && move.overheard == other.overheard
+      && move.overheard == other.overheard && move.leavesGrid == other.leavesGrid
       && locals.letters[Int(move.local)] == locals.letters[Int(other.local)]
       && steps.sentMessages[move.sends] == steps.sentMessages[other.sends]
   }

@@ -10,6 +10,7 @@ final class ClusterRules: Sendable {
   let actionTable: ActionTable
   let byzantineNodes: NodeSet
   let isFair: Bool
+  let stabilises: Bool
   let messageLabels: [String]
   let timerLabels: [String]
   /// The labels of the timers that only resend; nil if the system has no ``ViewStructure``.
@@ -23,6 +24,7 @@ final class ClusterRules: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   init<N>(_ setting: ClusterSetting<N>) {
     (bounds, actionTable, isFair) = (setting.bounds, setting.actionTable, setting.isFair)
+    stabilises = setting.isFair && setting.stabilises
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
     (messageLabels, timerLabels) = (N.S.Message.labels, N.S.Timer.labels)
     (byzantineNodes, resendTimers) = (setting.byzantineIndices, setting.views?.resendTimers)
@@ -35,6 +37,13 @@ final class ClusterRules: Sendable {
   var nodeIndices: Range<Int> { actionTable.nodeNames.indices }
   var correctNodes: NodeSet { NodeSet(nodeIndices).subtracting(byzantineNodes) }
   var lastTick: UInt32 { UInt32(bounds.clock?.lastTick ?? 0) }
+
+  /// A delay in ticks of the clock. It is rounded up, so that a timer never fires early.
+  func ticks(in delay: Ticks) -> UInt32 {
+    guard let step = bounds.clock?.step.microseconds else { return 0 }
+    let (whole, rest) = delay.microseconds.quotientAndRemainder(dividingBy: step)
+    return UInt32(min(whole, UInt64(lastTick) + 1)) + (rest == 0 ? 0 : 1)
+  }
 
   func isByzantine(_ nodeIndex: Int) -> Bool { byzantineNodes.contains(NodeID(nodeIndex)) }
 

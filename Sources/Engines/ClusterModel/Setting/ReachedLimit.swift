@@ -24,6 +24,8 @@ public struct ReachedLimit: Hashable, Canonical {
     case restart
     /// The run after GST followed one schedule.
     case heals
+    /// After GST, a round had too many steps before its longest timer was due.
+    case longRound
     /// A node did not receive a further forgery. The subject is its type.
     case perTypeViewSlot
     /// The adversary did not send a type of message, which is the subject.

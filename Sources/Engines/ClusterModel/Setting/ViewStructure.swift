@@ -11,7 +11,7 @@ public struct ViewStructure<N: Node>: Sendable {
   /// - Parameters:
   ///   - view: The current view of a node; nil for a node without views, such as a client.
   ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
-  ///     before other timers, and also in the last view.
+  ///     in the last view too.
   public init(view: @escaping @Sendable (N) -> UInt32?, resendTimers: [UInt8] = []) {
     (self.view, self.resendTimers) = (view, resendTimers)
   }

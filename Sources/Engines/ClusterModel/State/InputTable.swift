@@ -12,20 +12,17 @@ struct InputSummary {
   let identity: UInt32
   /// The position of the message or timer in `NodeValues`.
   let valueIndex: UInt32
-  var due: UInt32 = 0
+  var deadline = Deadline()
   /// Whether this timer brings a request of the operator.
   var isRequest = false
   /// Set for a forgery that counts against `perTypeViewSlot`.
   var forgeryKey: ForgeryKey?
-
-  /// The due time of a timer that may fire regardless of its budget.
-  static var releasedAfterGST: UInt32 { .max }
 }
 
 /// Gives each message and timer an ID, and keeps lists of them in canonical order.
 final class InputTable {
-  private let rules: ClusterRules
-  /// The canonical bytes of each `PendingInput`.
+  let rules: ClusterRules
+  /// The canonical bytes of each `PendingInput`, followed by its deadline if it has one.
   private(set) var encodings = Interner<[UInt8]>()
   var summaries: [InputSummary] = []
 
@@ -39,13 +36,13 @@ final class InputTable {
     return (id, Int(id) == summaries.count)
   }
 
-  /// Returns the ID of a timer with another due time.
-  func timer(_ input: UInt32, due: UInt32) -> UInt32 {
+  /// Returns the ID of a timer with another deadline. It has the same place in an inbox.
+  func timer(_ input: UInt32, due deadline: Deadline) -> UInt32 {
     var summary = self[input]
+    if deadline == Deadline() { return summary.identity }
     precondition(!summary.isMessage, "not a timer")
-    summary.due = due
-    // The due time is the last four bytes of the encoding.
-    let (id, isNew) = intern(encodings[input].dropLast(4) + due.canonicalBytes)
+    summary.deadline = deadline
+    let (id, isNew) = intern(encodings[summary.identity] + deadline.canonicalBytes)
     if isNew { summaries.append(summary) }
     return id
   }
@@ -67,15 +64,6 @@ final class InputTable {
       ? inbox.firstIndex { !self[$0].isMessage || self[$0].sender > sender }
       : inbox.firstIndex { !precedes($0, input) }
     inbox.insert(input, at: position ?? inbox.count)
-  }
-
-  /// Applies a change that a node makes to its own inbox at a tick.
-  func apply(_ edit: InboxEdit, to inbox: inout [UInt32], atTick tick: UInt32) {
-    if case .send(let input) = edit { return insert(input, into: &inbox) }
-    inbox.removeAll { self[$0].identity == edit.input }
-    guard case .setTimer(let input, let delay) = edit else { return }
-    insert(
-      delay == 0 ? input : timer(input, due: min(tick + delay, rules.lastTick + 1)), into: &inbox)
   }
 
   /// Returns the ID of an input in an inbox, with its due time; nil if it is not there.

@@ -83,17 +83,28 @@ final class LocalStates {
     return replaceInbox(of: other, with: inbox)
   }
 
-  /// Returns the local state with its timers due, as a round after GST begins.
-  func releasingTimers(of local: UInt32, onlyResends: Bool) -> UInt32 {
+  /// Returns the inputs of a local state without their deadlines.
+  func identities(in local: UInt32) -> [UInt32] { inbox(of: local).map { inputs[$0].identity } }
+
+  /// Returns the timers of a local state that can fire after GST.
+  func timersAfterGST(of local: UInt32) -> [UInt32] {
     let snapshot = summary(of: local)
-    if rules.isByzantine(snapshot.nodeIndex) || !snapshot.isUp { return local }
-    // Timers are sorted by name before due time, so they keep their order.
+    if rules.isByzantine(snapshot.nodeIndex) || !snapshot.isUp { return [] }
+    return inbox(of: local).filter {
+      let input = inputs[$0]
+      return rules.isResendTimer(input)
+        || !input.isMessage && !rules.exceedsViewBound(input, isInLastView: snapshot.isInLastView)
+    }
+  }
+
+  /// Returns the local state after some time has passed after GST.
+  func passing(_ time: Ticks, in local: UInt32, beginsRound: Bool) -> UInt32 {
+    let timers = timersAfterGST(of: local)
     let inbox = inbox(of: local).map { id in
-      let input = inputs[id]
-      let isTimeout =
-        !input.isMessage && !rules.exceedsViewBound(input, isInLastView: snapshot.isInLastView)
-      return rules.isResendTimer(input) || isTimeout && !onlyResends
-        ? inputs.timer(id, due: InputSummary.releasedAfterGST) : id
+      guard timers.contains(id) else { return id }
+      let old = inputs[id].deadline
+      let new = Deadline(delay: old.delay - time, isAwaited: old.isAwaited || beginsRound)
+      return inputs.timer(id, due: new.delay == .zero ? .releasedAfterGST : new)
     }
     return replaceInbox(of: local, with: inbox)
   }

@@ -95,6 +95,5 @@ struct ForgeryKey: Comparable, Canonical {
 @Canonical
 enum PendingInput<S: System>: Canonical {
   case message(from: UInt16, S.Message)
-  /// `due` is the first tick at which the timer may fire, or ``InputSummary/releasedAfterGST``.
-  case timer(S.Timer, due: UInt32)
+  case timer(S.Timer)
 }

@@ -7,8 +7,9 @@ extension SearchTables {
     writer.encode(meter.record)
     typed.monitors.encode(into: &writer)
     writer.put(UInt32(inputs.encodings.count))
-    for input in inputs.encodings.values { writer.put(raw: input) }
+    for input in inputs.summaries { writer.put(raw: inputs.encodings[input.identity]) }
     typed.values.encodeSnapshots(into: &writer)
+    writer.encode(inputs.summaries.map(\.deadline))
     writer.put(UInt32(locals.all.count))
     for local in locals.all {
       writer.put(local.snapshot)
@@ -48,8 +49,11 @@ extension SearchTables {
     meter.record = try reader.decode()
     // Inputs and snapshots may get new IDs, because saved states do not refer to them directly.
     guard try typed.monitors.decode(&reader),
-      let (inputs, snapshots) = try typed.values.decode(&reader)
+      let (identities, snapshots) = try typed.values.decode(&reader)
     else { return false }
+    let timed = zip(identities, try reader.decode() as [Deadline])
+    guard timed.allSatisfy({ !self.inputs[$0].isMessage || $1 == Deadline() }) else { return false }
+    let inputs = timed.map { self.inputs.timer($0, due: $1) }
     for local in 0..<(try reader.readElementCount()) {
       let snapshot = Int(try reader.take(UInt32.self))
       let inbox: [UInt32] = try reader.decode()

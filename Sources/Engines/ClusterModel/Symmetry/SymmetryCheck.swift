@@ -136,6 +136,7 @@ final class SymmetryCheck: StepTableUser {
   {
     let overheard = [original, other].map { steps.overheard[$0.overheard] }
     guard overheard[0].count == overheard[1].count, original.edits.count == other.edits.count,
+      original.takesTime == other.takesTime,
       original.sendCount == other.sendCount, (original.factBatch == 0) == (other.factBatch == 0),
       zip(overheard[0], overheard[1]).allSatisfy({
         recordSymmetricPair(input: $0, $1, by: swapIndex)
@@ -285,7 +286,7 @@ final class SymmetryCheck: StepTableUser {
       let summary = inputs[input]
       guard let image = swaps[swapIndex].inputs[summary.identity] else { return nil }
       inputs.insert(
-        summary.due == 0 ? image : inputs.timer(image, due: summary.due), into: &waiting)
+        inputs.timer(image, due: summary.deadline), into: &waiting)
     }
     return locals.intern(snapshot: snapshot, inbox: waiting)
   }

@@ -38,8 +38,8 @@ extension ClusterSystem {
     let (before, after) = (describeVariables(of: row), describeVariables(of: next))
     let changed = (0..<nodeCount).filter { row[$0] != next[$0] }
     let newInputs = changed.compactMap { nodeIndex -> ModelVariable? in
-      var new = shared { $0.locals.inbox(of: next[nodeIndex]) }
-      for old in shared({ $0.locals.inbox(of: row[nodeIndex]) }) {
+      var new = shared { $0.locals.identities(in: next[nodeIndex]) }
+      for old in shared({ $0.locals.identities(in: row[nodeIndex]) }) {
         if let position = new.firstIndex(of: old) { new.remove(at: position) }
       }
       let name = "new \(after[2 * nodeIndex + 1].name)"

@@ -64,7 +64,7 @@ extension NodeValues {
         label: message.label, from: rules.routes.nodeID(Int(sender)), to: node, nth: 1)
       step.keepsCopy = move.kind == .duplicate || rules.bounds.network == .set
       identify(message)
-    case (_, .timer(let timer, _)?):
+    case (_, .timer(let timer)?):
       step.action = .timer(label: timer.label, node: node, nth: 1)
       identify(timer)
     case (.stored, _), (.storeFailed, _):

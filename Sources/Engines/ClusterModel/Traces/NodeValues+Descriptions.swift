@@ -6,7 +6,7 @@ extension NodeValues {
   func describe(input: UInt32) -> String {
     switch self[input] {
     case .message(_, let message): header(of: message) + valueNamer.describe(message).text
-    case .timer(let timer, _): header(of: timer)
+    case .timer(let timer): header(of: timer)
     }
   }
 
@@ -15,7 +15,7 @@ extension NodeValues {
       switch self[$0] {
       case .message(let sender, let message):
         "\(header(of: message)) of \(rules.actionTable.nodeNames[Int(sender)])"
-      case .timer(let timer, _): header(of: timer)
+      case .timer(let timer): header(of: timer)
       }
     }
     return names.isEmpty ? "nothing" : names.joined(separator: ", ")

@@ -108,7 +108,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     }
     if move.input == .max { return event }
     switch values[move.input] {
-    case .timer(let timer, _):
+    case .timer(let timer):
       (event.label, event.view, event.slot) = (timer.labelText, timer.view, timer.slot)
     case .message(let sender, let message):
       (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
@@ -148,7 +148,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       case .setTimer(let timer, _):
         // The latest setting of a timer replaces the earlier ones.
         pendingCauses.insert(
-          (.input(values.intern(.timer(timer, due: 0)), at: nodeIndex), event.step), at: 0)
+          (.input(values.intern(.timer(timer)), at: nodeIndex), event.step), at: 0)
       default: break
       }
     }
