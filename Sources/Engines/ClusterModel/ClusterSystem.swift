@@ -40,7 +40,7 @@ public struct ClusterSystem: CompiledModel {
   private let firstMonitorBit: UInt64
   /// Whether the system has what liveness needs: idle moves, and the exact facts of each step.
   let isFair: Bool
-  /// Whether a run continues after GST. The row then ends with two words for that.
+  /// Whether a run continues after GST. The row then ends with three words for that.
   let stabilises: Bool
   /// Whether the successors of a state include the idle moves that fairness needs.
   var emitsIdleMoves = false
@@ -77,7 +77,7 @@ public struct ClusterSystem: CompiledModel {
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
     hasConnections = !rules.connectedNodes.isEmpty
     (isFair, stabilises) = (setting.isFair, rules.stabilises)
-    width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 2 : 0)
+    width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 3 : 0)
     firstMonitorBit = UInt64(setting.propositions.count)
     var invariants = setting.properties.map {
       ModelProperty($0.name, .always, "!\($0.name)_violated", about: $0.summary, tla: $0.tla)

@@ -21,10 +21,13 @@ extension ClusterSystem {
   private var progressWord: Int { width - 2 }
   /// The index of the state word with a hash of the state in which the round began.
   private var roundStartWord: Int { width - 1 }
+  /// The same for the latest round whose number is a power of two, as in Brent's cycle detection.
+  private var anchorWord: Int { width - 3 }
 
-  /// Both words, for a state's fingerprint.
+  /// These words, for a state's fingerprint.
   func progressAfterGST(in row: Span<UInt32>) -> UInt64 {
-    UInt64(row[progressWord]) << 32 | UInt64(row[roundStartWord])
+    (UInt64(row[progressWord]) << 32 | UInt64(row[roundStartWord])) &+ UInt64(row[anchorWord])
+      &* 0x9E37_79B9_7F4A_7C15
   }
 
   /// Adds the move that lets time pass if it is due, and after GST keeps only the scheduled moves.
@@ -87,6 +90,22 @@ extension ClusterSystem {
     return recomputingFingerprintSum(after + row[nodeCount...])
   }
 
+  /// Rounds that changed only deadlines are not counted, so that a run without progress has a loop.
+  private mutating func countRound(in row: inout [UInt32]) {
+    let untimed = changingLocalStates(of: row) {
+      $0.replaceInbox(of: $1, with: $0.identities(in: $1))
+    }
+    let hash = untimed[sumWord]
+    var rounds = row[progressWord] >> 16
+    if rounds > 0, row[anchorWord] == hash {
+      rounds = 1 << (31 - rounds.leadingZeroBitCount)
+    } else if rounds == 0 || row[roundStartWord] != hash {
+      rounds += 1
+      if rounds.nonzeroBitCount == 1 { row[anchorWord] = hash }
+    }
+    (row[progressWord], row[roundStartWord]) = (rounds << 16, hash)
+  }
+
   /// Counts a step after GST, or lets time pass.
   mutating func advanceAfterGST(_ row: inout [UInt32], by move: Move) {
     guard move.kind == .round else {
@@ -95,15 +114,7 @@ extension ClusterSystem {
     }
     shared { $0.meter.reach(ReachedLimit(.heals)) }
     let beginsRound = !isRoundOpen(in: row.span)
-    if beginsRound {
-      // A round that changed only deadlines is not counted, so a run without progress has a loop.
-      let hash = changingLocalStates(of: row) {
-        $0.replaceInbox(of: $1, with: $0.identities(in: $1))
-      }[sumWord]
-      let isStuck = row[progressWord] > 0 && row[roundStartWord] == hash
-      let rounds = row[progressWord] >> 16 + (isStuck ? 0 : 1)
-      (row[progressWord], row[roundStartWord]) = (rounds << 16, hash)
-    }
+    if beginsRound { countRound(in: &row) }
     let time = deadlines(in: row.span).map(\.delay).min() ?? .zero
     row = changingLocalStates(of: row) { $0.passing(time, in: $1, beginsRound: beginsRound) }
   }
