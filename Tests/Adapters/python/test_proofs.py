@@ -25,10 +25,6 @@ FORGE = """
 
 
 class ProofTests(test_saving.SmallSystemTest):
-    def check(self, code, node, fields, formula, *words):
-        self.write(node, fields, formula)
-        return " ".join(self.nocturne(code, "check", "n.yaml", "--workers", "1", *words).split())
-
     def test_a_fault_of_the_scenario_needs_a_budget(self):
         self.check(0, ONE_MESSAGE, "n: 2", "F good")
         for fields, limit in [

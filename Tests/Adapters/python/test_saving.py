@@ -15,6 +15,7 @@ class N(Node):
 """
 TAIL = """
 facts = [Fact("bad"), Fact("good"), Fact("blink", lifetime="pulsed")]
+facts += [Fact("leads", lifetime="revocable"), Fact("keeps", lifetime="durable")]
 serve(N, "n", stores=["disk"], facts=facts)
 """
 DICE = """
@@ -36,6 +37,10 @@ class SmallSystemTest(test_end_to_end.ProgramTest):
         (self.folder / "n.yaml").write_text(
             f'name: n\nsystem: n\nformulas: {{P: "{formula}"}}\n' + textwrap.dedent(fields)
         )
+
+    def check(self, code, node, fields, formula, *words):
+        self.write(node, fields, formula)
+        return self.nocturne(code, "check", "n.yaml", "--workers", "1", *words)
 
     def saved(self, node, fields, formula="G !bad", verdict="violated"):
         """Returns the saved file, after it has replayed with this verdict."""

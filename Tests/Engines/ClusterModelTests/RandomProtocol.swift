@@ -81,13 +81,10 @@ struct RandomMessage: Labelled {
 }
 
 /// The only timer.
+@Canonical
 struct RandomTimer: Labelled {
-  static let labels = ["tick"]
-  var label: UInt8 { 0 }
-
-  init() {}
-  func encode(into writer: inout CanonicalWriter) {}
-  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {}
+  static let labels = ["tick", "tock"]
+  var label: UInt8 = 0
 }
 
 struct RandomFact: Labelled {
@@ -207,7 +204,8 @@ struct RandomNode: Forging {
       _ = context.write(RandomMessage(UInt8(outcome.randomBelow(4))), to: StoreID(0))
     }
     if isTimed, outcome.randomBelow(4) == 0 {
-      context.setTimer(RandomTimer(), after: Ticks(500 + 1_000 * outcome.randomBelow(2)))
+      let timer = RandomTimer(label: UInt8(outcome.randomBelow(2)))
+      context.setTimer(timer, after: Ticks(500 * outcome.randomBelow(5)))
     }
   }
 }

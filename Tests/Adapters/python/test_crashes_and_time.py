@@ -1,0 +1,136 @@
+"""Tiny systems for the rules on crashes, timers, clocks and coins."""
+
+import test_saving
+
+LEADERS = """
+    def on_start(self, ctx):
+        if ctx.me < 2: ctx.emit("leads"); ctx.emit("keeps")
+"""
+TWO_TIMERS = """
+    def on_start(self, ctx): ctx.set_timer("b", %d * MILLISECOND); ctx.set_timer("a", %d * MILLISECOND)
+    @timer("b")
+    def on_b(self, ctx, key): ctx.emit("good")
+    @timer("a")
+    def on_a(self, ctx, key): ctx.emit("bad")
+"""
+DETECTOR = """
+    def on_start(self, ctx):
+        if ctx.me == 0: self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key): ctx.send(1, "BEAT"); ctx.set_timer("beat", %d * MILLISECOND)
+    @message("BEAT")
+    def on_message(self, ctx, sender, body): ctx.emit("leads"); ctx.set_timer("suspect", SECOND)
+    @timer("suspect")
+    def on_suspect(self, ctx, key): ctx.retract("leads")
+"""
+RESTART = "check: {budgets: {crash: 1, restart: 1}}\n"
+
+
+class RuleTests(test_saving.SmallSystemTest):
+    def both(self, code, node, fields, formula):
+        self.check(code, node, fields, formula)
+        self.nocturne(code, "run", "n.yaml")
+
+    def test_a_fact_ends_with_the_last_node_that_holds_it(self):
+        crash = "check: {budgets: {crash: 1}}\ncrashes: [{node: replica 0, at: 1 ms}]\n"
+        self.both(1, LEADERS, crash + "n: 1", "G F leads")
+        self.both(0, LEADERS, crash + "n: 2", "G F leads")
+        self.both(0, LEADERS, crash + "n: 1", "G F keeps")
+        self.saved(LEADERS, "n: 3\ncheck: {budgets: {crash: 2}}", "G (keeps -> leads)")
+
+    def test_crashed_is_true_while_a_node_is_down(self):
+        fields = RESTART + "n: 1\ncrashes: [{node: replica 0, at: 1 ms, restart: 2 ms}]"
+        self.both(0, LEADERS, fields, "G (keeps -> (leads xor crashed(node: 0)))")
+        self.both(0, "    pass", fields, "G (crashed -> F !crashed)")
+        self.both(1, "    pass", fields, "G !crashed")
+        self.check(1, LEADERS, "n: 1\ncheck: {prefix: [crash: replica 0]}", "G (keeps -> leads)")
+
+    def test_a_message_to_oneself_is_not_lost(self):
+        node = """
+    def on_start(self, ctx): ctx.send(0, "GO")
+    @message("GO")
+    def on_go(self, ctx, sender, body): ctx.emit("good")
+"""
+        self.check(0, node, "n: 1\ncheck: {budgets: {drop: 1}}", "F good")
+
+    def test_a_request_comes_at_most_once(self):
+        node = """
+    def on_start(self, ctx): pass
+    @operator("backup")
+    def on_backup(self, ctx): ctx.emit("keeps"); ctx.emit("blink"); ctx.write("disk", 1)
+    def on_stored(self, ctx, ticket): ctx.emit("good")
+"""
+        fields = RESTART + "n: 1\noperator: [{at: 100 ms, request: backup}]"
+        self.saved(node, fields, "G (keeps -> F good)", "presumably-violated")
+        self.saved(node, fields, "F keeps", "presumably-violated")
+        self.saved(node, fields, "G (crashed -> G !blink)")
+        self.check(0, node, fields, "G (good -> !blink)")
+
+    def test_timers_keep_their_order_on_a_grid(self):
+        fields = "n: 1\ncheck: {clock: {step: 100 ms, until: 1 s}}"
+        for code, delays in [(0, (100, 500)), (0, (130, 170)), (1, (500, 100))]:
+            self.both(code, TWO_TIMERS % delays, fields, "G (bad -> good)")
+
+    def test_timers_keep_their_order_after_gst(self):
+        for code, period in [(0, 50), (1, 1500)]:
+            self.check(code, DETECTOR % period, "n: 2\ncheck: {timers: 1, heals: true}", "F G leads")
+
+    def test_a_fast_timer_hides_no_slow_one_after_gst(self):
+        node = TWO_TIMERS.replace('ctx.emit("good")', 'ctx.set_timer("b", MILLISECOND)')
+        fields = "n: 1\ncheck: {timers: 0, heals: true}"
+        self.check(1, node % (1, 200), fields, "G !bad")
+        self.assertIn("still not due", self.check(2, node % (1, 60_000), fields, "G !bad"))
+
+    def test_the_default_clock_refutes_nothing(self):
+        for clock in ("now", "monotonic"):
+            node = f"""
+    def on_start(self, ctx): self.end = ctx.{clock} + SECOND; ctx.set_timer("t", SECOND)
+    @timer("t")
+    def on_timer(self, ctx, key): ctx.emit("good" if ctx.{clock} >= self.end else "bad")
+"""
+            for formula in ("F good", "G !bad"):
+                self.assertIn("add 'clock:", self.check(2, node, "n: 1\ncheck: {timers: 1}", formula))
+            self.check(1, node, "n: 1\ncheck: {timers: 1, clock: frozen}", "F good")
+            self.check(0, node, "n: 1\ncheck: {clock: {step: 1 s, until: 1 s}}", "F good")
+
+    def test_the_monotonic_clock_drifts_and_never_jumps(self):
+        (self.folder / "lib.py").write_text("from time import monotonic, perf_counter, time")
+        node = """
+    def on_start(self, ctx):
+        self.begin = [lib.time(), lib.monotonic(), lib.perf_counter()]
+        assert lib.time() - lib.monotonic() > 1e6 and ctx.now != ctx.monotonic
+        ctx.set_timer("t", 20 * SECOND)
+    @timer("t")
+    def on_timer(self, ctx, key):
+        end = [lib.time(), lib.monotonic(), lib.perf_counter()]
+        if [round(b - a) for a, b in zip(self.begin, end)] == [20 + %d, 20, 20]: ctx.emit("good")
+sandbox("lib")
+import lib
+"""
+        for skew in (3600, -3600):
+            clocks = f"clocks: {{step: {{nodes: replica 0, from: 1 s, skew: {skew} s, drift: 200000 ppm}}}}"
+            self.write(node % skew, "n: 1\nduration: 30 s\n" + clocks, "F good")
+            self.nocturne(0, "run", "n.yaml")
+
+    def test_a_coin_shows_each_side_in_the_end(self):
+        node = """
+    def on_start(self, ctx): ctx.send(0, "FLIP")
+    @message("FLIP")
+    def on_flip(self, ctx, sender, body): ctx.emit("good") if ctx.choose(2) else ctx.send(0, "FLIP")
+"""
+        self.assertIn("probability 1", self.check(0, node, "n: 1", "F good"))
+        self.check(1, node.replace('else ctx.send(0, "FLIP")', "else None"), "n: 1", "F good")
+
+    def test_the_scheduler_can_react_to_a_coin(self):
+        node = """
+    def on_start(self, ctx):
+        self.coin, self.first = ctx.choose(2), None
+        for side in (0, 1): ctx.send(0, "GUESS", side)
+    @message("GUESS")
+    def on_guess(self, ctx, sender, side):
+        if self.first is None: self.first = side
+        elif self.first == self.coin: ctx.emit("good")
+        else: self.on_start(ctx)
+"""
+        self.saved(node, "n: 1", "F good", "presumably-violated")
+        self.check(0, node.replace("== self.coin", "== ctx.choose(2)"), "n: 1", "F good")
