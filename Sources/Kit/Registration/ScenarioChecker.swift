@@ -241,19 +241,26 @@ extension ClusterSystem {
         .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
       ])
     }
-    // The scenario has not chosen the frozen clock, so a run that may depend on it refutes nothing.
+    // A run that may need an impossible timing refutes nothing.
     let isFrozenByDefault = result.withheld.contains { $0.field == "check.clock" && $0.hint != nil }
-    let doubtful = run.paths.filter { isFrozenByDefault && readsClockAfterTimer(on: $0.path) }.map(
-      \.property)
-    for (index, property) in result.properties.enumerated() where doubtful.contains(property.name) {
-      (result.properties[index].verdict, result.properties[index].example) = (.inconclusive, nil)
-      result.properties[index].addPremise(
-        "it fails on a run where the clock still reads 0 after a timer")
-    }
-    let scripts = run.paths.filter { !doubtful.contains($0.property) }.map { name, path in
+    var scripts: [ScriptedCounterexample] = []
+    for (name, path) in run.paths {
       let (steps, loopStart) = schedule(for: path)
-      return ScriptedCounterexample(
-        property: name, steps: steps, isLiveness: path.stem != nil, loopStart: loopStart)
+      let doubt: String
+      if isFrozenByDefault, readsClockAfterTimer(on: path) {
+        doubt = "it fails on a run where the clock still reads 0 after a timer"
+      } else if scenario.faultModel.timing == .synchronous, steps.contains(where: \.firesTimer) {
+        doubt =
+          "it fails on a run with a timer, but a search does not keep to synchrony; 'hunt' does"
+      } else {
+        scripts.append(
+          .init(property: name, steps: steps, isLiveness: path.stem != nil, loopStart: loopStart))
+        continue
+      }
+      for index in result.properties.indices where result.properties[index].name == name {
+        (result.properties[index].verdict, result.properties[index].example) = (.inconclusive, nil)
+        result.properties[index].addPremise(doubt)
+      }
     }
     return CheckOutcome(record: result, scripts: scripts)
   }

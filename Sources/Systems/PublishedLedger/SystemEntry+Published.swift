@@ -42,6 +42,7 @@ extension Published {
       .init("observer", "observers", count: .parameter("observers")),
     ]
     schema.implements = [.closedLoad, .think]
+    schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
     schema.stores = [.init("ledger", delay: "100 ms"), .init("views", delay: "2 ms")]
     schema.operations = [.init("sign.a", about: "a gateway's signature of an event")]
     schema.modes = Mode.labels

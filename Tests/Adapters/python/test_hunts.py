@@ -23,12 +23,9 @@ class HuntTests(test_verdicts.NodeTest):
             self.json(2, *words, "--set", "links.default.loss=1 %")["unreached"]["omitted"], ["P"]
         )
 
-    def test_an_excused_stall_is_named(self):
-        fields = 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas:\n  Live: "F good"\n'
-        self.write(IDLE, fields)
-        self.unchecked("allows Live to stay pending", *SEEDS)
-        self.write(IDLE, fields + '  Safe: "G !bad"\n')
-        self.assertIn("progress not demanded", self.text(0, *SEEDS))
+    def test_an_expectation_excuses_no_stall(self):
+        self.write(IDLE, 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas: {Live: "F good"}')
+        self.assertIn("Live violated", self.text(1, *SEEDS))
 
     def test_a_deadline_is_not_missed_before_its_time(self):
         for node, bound, code in [(LATE, "50s", 0), (LATE, "39s", 1), (IDLE, "50s", 1), (IDLE, "9000s", 2)]:
@@ -64,10 +61,11 @@ class HuntTests(test_verdicts.NodeTest):
             self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
             self.text(code, *words)
 
-    def test_a_deadline_that_does_not_count_from_gst_is_named(self):
+    def test_a_deadline_counts_from_gst(self):
         options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline=2 * SECOND'
         self.write(LATE, "n: 2\nduration: 41 s\ngst: 1 s", options)
-        self.assertIn("not tried: a deadline from 'gst'", self.text(0, *SEEDS))
+        self.text(1, *SEEDS, "--budget", "1")
+        self.text(0, *SEEDS, "--set", "gst=39 s")
         self.text(1, *SEEDS, "--budget", "1", "--set", "liveness.after=1 s")
 
     def test_every_strategy_waits_for_the_declared_deadline_and_demands_it(self):

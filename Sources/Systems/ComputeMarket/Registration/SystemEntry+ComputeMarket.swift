@@ -29,6 +29,9 @@ extension Market {
       .init("worker", "workers", count: .parameter("workers")),
       .init("client", "clients", count: .clients),
     ]
+    let untrusted = FaultModel.Role(byzantine: .all, dead: .all)
+    schema.faultModel.others = [Named("relays", untrusted), Named("workers", untrusted)]
+    schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
     schema.defaults = [Named("n", "1")]
     schema.requestKinds = Realm.labels
     schema.implements = [.lanes, .closedLoad, .think, .deadline]

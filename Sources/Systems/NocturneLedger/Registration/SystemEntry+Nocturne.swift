@@ -42,6 +42,7 @@ extension SystemEntry {
       .init("work.view", about: "a lookup in the view, or in the state for a proof"),
     ]
     schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: true)
+    schema.faultModel.others = [Named("observers", .init(byzantine: .all))]
     schema.tuning.lemmas = ["OneVote", "OneCertificate", "KeepsDecision"]
     schema.stages = [Ledger.readStage]
     schema.parameters = ledgerParameters.map(\.declaration)

@@ -12,7 +12,7 @@ extension FaultGenerator {
     if !byzantine.isEmpty, chance(30) { silence(NodeSet(byzantine)) }
     for _ in 0...below(2) {
       switch below(6) {
-      case 0: addLongOutage()
+      case 0: if !scenario.outages(of: scenario.serverNodes).isEmpty { addLongOutage() }
       case 1: if model.clockError != .never, chance(50) { skewClocks() } else { addClockStep() }
       case 2: addStoreFault()
       case 3: addBurst()
@@ -112,7 +112,7 @@ extension FaultGenerator {
   private mutating func addStoreFault() {
     guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
     let (index, start) = (below(edited.stores.count), Ticks(pick(profile.times)))
-    let mayRestart = outages(of: scenario.serverNodes).contains(.crash)
+    let mayRestart = scenario.outages(of: scenario.serverNodes).contains(.crash)
     var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
     if model.storage.contains(.ioErrors) { kinds += [.unavailable, .falseFailure, .falseFailure] }
     if model.storage.contains(.powerLoss), mayRestart { kinds.append(.torn) }

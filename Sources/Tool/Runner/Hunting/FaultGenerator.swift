@@ -193,12 +193,6 @@ struct FaultGenerator {
   /// Whether a message, a node or a store may be slower than the scenario says.
   var mayDelay: Bool { model.timing != .synchronous }
 
-  /// Returns the ways in which these nodes may be away for a while.
-  func outages(of nodes: NodeSet) -> [FaultTrigger.Fault] {
-    (nodes.subtracting(scenario.recoveringNodes).isEmpty ? [.crash] : [])
-      + (model.allowsPartitions ? [.isolate] : []) + (mayDelay ? [.pause] : [])
-  }
-
   private mutating func drawInterval() -> (start: Ticks, end: Ticks)? {
     let start = Ticks(pick(profile.times))
     // A liveness phase ends faults by itself. Without one, they must be over by GST.
@@ -216,7 +210,7 @@ struct FaultGenerator {
   /// Crashes, isolates or pauses some servers.
   mutating func addOutage(of nodes: NodeSet, from start: Ticks, until end: Ticks) {
     let others = NodeSet(servers).subtracting(nodes)
-    let kinds = outages(of: nodes).filter { $0 != .isolate || !others.isEmpty }
+    let kinds = scenario.outages(of: nodes).filter { $0 != .isolate || !others.isEmpty }
     if kinds.isEmpty { return }
     switch pick(kinds) {
     case .crash: edited.crashes.append(Outage(nodes, from: start, until: end))
@@ -230,7 +224,7 @@ struct FaultGenerator {
 
   private mutating func addTriggers() {
     let seen = profile.events.filter { $0.count > 0 }
-    let kinds = outages(of: scenario.serverNodes)
+    let kinds = scenario.outages(of: scenario.serverNodes)
     let milder = Array(kinds.filter { $0 != .crash }.reversed())
     for _ in 0...below(2) where !kinds.isEmpty && !profile.events.isEmpty {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
@@ -317,4 +311,13 @@ struct FaultGenerator {
   /// Without Byzantine nodes, most bugs need an old leader that returns after a failover. So pauses
   /// and long outages are drawn more often.
   private var isCrashModel: Bool { !model.isByzantine }
+}
+
+extension Scenario {
+  /// Returns the ways in which the fault model lets these nodes be away for a while.
+  func outages(of nodes: NodeSet) -> [FaultTrigger.Fault] {
+    (nodes.subtracting(recoveringNodes).isEmpty ? [.crash] : [])
+      + (faultModel.allowsPartitions ? [.isolate] : [])
+      + (faultModel.timing == .synchronous ? [] : [.pause])
+  }
 }

@@ -29,6 +29,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
     case .seeds, .swarm, .operation: nil
     case .calm:
       schema.tuning.resendTimeouts.isEmpty ? "the system does not name its resend timeouts" : nil
+    case .triggers where scenario.outages(of: scenario.serverNodes).isEmpty:
+      "the fault model allows no restart, pause or partition"
     case .triggers:
       // Progress may be due after GST, and only a liveness phase stops a trigger then.
       scenario.gst != .never && scenario.liveness == nil

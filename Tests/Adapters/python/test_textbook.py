@@ -1,0 +1,37 @@
+"""Five correct protocols guard against false alarms, and their ten bugs against a blind hunt."""
+
+import shlex
+import sys
+
+import test_end_to_end
+from support import EXAMPLES
+from test_end_to_end import PROGRAM
+
+BUGS = {
+    "bracha": {"joinsTooEarly": "Integrity", "neverJoins": "Totality"},
+    "abd": {"noWriteBack": "Linearizable", "ignoresTags": "Linearizable"},
+    "paxos": {"forgetsAccepted": "Agreement", "waitsForAll": "Termination"},
+    "benor": {"alwaysFlips": "Agreement", "neverRelays": "Termination"},
+    "chain": {"readsAnywhere": "Linearizable", "neverResends": "Answers"},
+}
+
+
+class TextbookTests(test_end_to_end.ProgramTest):
+    def hunt(self, code, name, *words):
+        node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name}.py")])
+        scenario = EXAMPLES / f"textbook/{name}.yaml"
+        return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", "2000", *words)
+
+    def test_no_alarm(self):
+        for name in BUGS:
+            with self.subTest(name):
+                self.assertNotIn("not demanded", self.hunt(0, name))
+
+    def test_each_bug_is_found_and_shrunk(self):
+        for name, bugs in BUGS.items():
+            for bug, broken in bugs.items():
+                with self.subTest(bug):
+                    words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
+                    text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
+                    self.assertIn(f"{broken} violated", text)
+                    self.assertIn("Shrunk", text)

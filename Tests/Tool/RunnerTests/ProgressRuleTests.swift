@@ -1,0 +1,60 @@
+import TemporalLogic
+import Testing
+
+@testable import Registration
+@testable import Runner
+
+@Suite("Whether a hunted run continues")
+struct ProgressRuleTests {
+  private static func pending(since time: UInt64) -> MonitorResult {
+    var result = MonitorResult(.presumablyViolated)
+    result.pendingSince = time
+    return result
+  }
+
+  private static func violated(at time: UInt64) -> MonitorResult {
+    MonitorResult(
+      .violated, violation: Violation(at: RunPosition(step: 1, microseconds: time, node: 0), ""))
+  }
+
+  @Test("The decision follows from the formula, its verdict and the end of the run")
+  func table() {
+    let eventually = ProgressDemand(isLiveness: true)
+    let forEver = ProgressDemand(isLiveness: true, isPersistence: true)
+    let timed = ProgressDemand(isLiveness: true, hasOwnDeadline: true)
+    let afterHealing = ProgressDemand(isLiveness: true, awaitsHealing: true)
+    let (old, recent) = (Self.pending(since: 10), Self.pending(since: 90))
+    let (early, late) = (Self.violated(at: 10), Self.violated(at: 90))
+    let rows: [(ProgressDemand, MonitorResult, RunEnd, ProgressDemand.Decision)] = [
+      (.none, MonitorResult(.holds), RunEnd(awaitsPhase: true), .met),
+      (.none, late, RunEnd(length: 2, provisionalDeadline: 50), .failed),
+      (eventually, MonitorResult(.vacuous), RunEnd(awaitsPhase: true), .met),
+      (eventually, recent, RunEnd(), .open),
+      (eventually, recent, RunEnd(isAtRest: true), .failed),
+      (eventually, old, RunEnd(length: 2, middle: 50), .open),
+      (eventually, old, RunEnd(length: 8, middle: 50), .stalled),
+      (eventually, old, RunEnd(length: 32, middle: 50), .failed),
+      (eventually, old, RunEnd(length: 32, middle: 50, isBeforeDeadline: true), .open),
+      (eventually, recent, RunEnd(length: 2, middle: 50), .met),
+      (eventually, recent, RunEnd(length: 2, middle: 50, isAtRest: true), .failed),
+      (forEver, recent, RunEnd(length: 2, middle: 50), .open),
+      (forEver, recent, RunEnd(length: 32, middle: 50), .failed),
+      (timed, old, RunEnd(length: 4_096, middle: 50, isAtRest: true), .open),
+      (timed, late, RunEnd(length: 2, provisionalDeadline: 50), .failed),
+      (afterHealing, MonitorResult(.vacuous), RunEnd(awaitsPhase: true), .open),
+      (afterHealing, MonitorResult(.holds), RunEnd(awaitsPhase: true), .open),
+      (afterHealing, MonitorResult(.vacuous), RunEnd(length: 2), .met),
+      (afterHealing, late, RunEnd(), .failed),
+      (afterHealing, early, RunEnd(length: 2, provisionalDeadline: 50), .failed),
+      (afterHealing, late, RunEnd(length: 2, isAtRest: true, provisionalDeadline: 50), .open),
+      (afterHealing, late, RunEnd(length: 32, provisionalDeadline: 50), .failed),
+      (
+        afterHealing, late, RunEnd(length: 32, isBeforeDeadline: true, provisionalDeadline: 50),
+        .open
+      ),
+    ]
+    for (number, (demand, result, end, expected)) in rows.enumerated() {
+      #expect(demand.decide(result, at: end) == expected, "row \(number + 1)")
+    }
+  }
+}
