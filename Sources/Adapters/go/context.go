@@ -172,6 +172,7 @@ func (c *Context) do(kind string, values ...any) {
 		effects = append(effects, ',')
 	}
 	s.effects = appendList(effects, kind, values...)
+	s.effectCount++
 }
 
 func appendList(b []byte, first string, rest ...any) []byte {

@@ -43,6 +43,8 @@ type server struct {
 	seq       uint64
 	effects   []byte
 	readClock bool
+	// effectCount is the number of the effects of this step.
+	effectCount int
 }
 
 // A failure is a panic that ends the process, because the fault is not that of a node's step.
@@ -84,11 +86,16 @@ func (s *server) write(text []byte) {
 }
 
 func (s *server) choose(count int) int {
-	s.write(fmt.Appendf(nil, `{"seq":%d,"choose":%d}`, s.seq, count))
+	question := fmt.Appendf(nil, `{"seq":%d,"choose":%d}`, s.seq, count)
+	return decode[struct{ Chosen int }](s.ask(question)).Chosen
+}
+
+func (s *server) ask(question []byte) (answer []byte) {
+	s.write(question)
 	if !s.in.Scan() {
-		fail("the input has ended during a choice")
+		fail("the input has ended during a choice or a file call")
 	}
-	return decode[struct{ Chosen int }](s.in.Bytes()).Chosen
+	return s.in.Bytes()
 }
 
 // answer appends the fields of the reply to b.
@@ -115,7 +122,7 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 		text := appendJSON(append(b, `,"state":`...), state)
 		return appendJSON(append(text, `,"result":`...), result)
 	}
-	s.effects, s.readClock = s.effects[:0], false
+	s.effects, s.effectCount, s.readClock = s.effects[:0], 0, false
 	node := s.step(in)
 	text := append(append(append(b, `,"do":[`...), s.effects...), ']')
 	if in.Describe || in.In == "forge" {

@@ -42,6 +42,8 @@ type System struct {
 	Assumes map[string]any `json:"assumes,omitempty"`
 	// Connections makes the links between replicas connections; see Connected.
 	Connections bool `json:"connections,omitempty"`
+	// Files gives each node a file system, and adds the store "files"; see Context.OpenFile.
+	Files bool `json:"files,omitempty"`
 	// Operator lists the requests that an operator can make; see OperatorRequest.
 	Operator []RequestKind `json:"operator,omitempty"`
 	// Properties are checked in every scenario that does not list its own.

@@ -128,6 +128,9 @@ extension Ticks {
 final class ExploredStep {
   @usableFromInline
   var hasReadClock = false
+  var failedWrites = 0
+  var maxFailedWrites = 0
+  var sampled: [String] = []
 }
 
 /// A key that a Byzantine node holds besides its own.

@@ -69,6 +69,8 @@ public struct Context<S: System>: ~Copyable {
   /// The costs of the jobs in each call of ``inParallel(_:)``, until the simulator takes them.
   var parallelGroups: [[CPUTime]] = []
   var isInParallelGroup = false
+  /// Nil unless the run has store faults.
+  var drawWriteOutcome: ((NodeID, StoreID) -> WriteOutcome)?
   /// The number of effects that the step has produced so far.
   @inlinable
   public var count: Int { effectCount }

@@ -181,6 +181,7 @@ public final class Simulator {
     beginMeasuring()
     tally.byType = messageLabels.map(MessageStatistics.MessageTypeCounts.init)
     if plan.isJournalled { journal = RunJournal(hosts: count) }
+    if !plan.faults.stores.isEmpty { nodes.connectStoreFaults(of: self) }
     scheduleInitialEvents()
   }
 

@@ -4,6 +4,7 @@
 @_exported public import Determinism
 @_exported public import Diagnostics
 @_exported public import Faults
+@_exported public import Files
 @_exported public import Linearizability
 @_exported public import Machine
 @_exported public import Quorums

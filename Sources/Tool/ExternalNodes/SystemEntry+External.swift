@@ -58,6 +58,7 @@ extension SystemSchema {
     hasConnections = hello.hasConnections
     defaults = [Named("crypto", "ideal")]
     add(hello.declared)
+    if hello.hasFiles { addFiles() }
     check = { scenario in
       var errors: [ValidationError] = []
       if scenario.crypto != .ideal {
@@ -124,7 +125,7 @@ extension Cluster<ExternalNode> {
       (0..<scenario.cluster.replicas).map {
         Member(
           group: "replica", index: $0, node: .replica(ExternalReplica(session)),
-          stores: hello.stores)
+          stores: hello.storeLabels)
       })
     guard hello.clients != nil else { return }
     for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {

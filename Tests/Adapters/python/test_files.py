@@ -1,7 +1,6 @@
-"""Files. The real file system is the oracle for a node that does not crash."""
+"""The sandbox's files in a `TestContext`. The real file system is the oracle."""
 
 import pickle
-import random
 import sys
 import tempfile
 import textwrap
@@ -10,32 +9,11 @@ import types
 import unittest
 from pathlib import Path
 
+import random_file_calls
 from nocturne import sandbox
 from nocturne.testing import TestContext
 
 NODE = "from nocturne import *\nclass N(Node): pass\nserve(N, 'n', files=True)\n"
-LIBRARY = """
-import os, random, time
-from os import replace
-
-def act(folder, action, name, other, offset, data):
-    name, other = os.path.join(folder, name), os.path.join(folder, other)
-    try:
-        if action == "rename": return replace(name, other)
-        if action in ("remove", "mkdir", "makedirs", "rmdir"): return getattr(os, action)(name)
-        if action == "list": return sorted(os.listdir(folder)), os.path.exists(name)
-        if action == "inside": return sorted(os.listdir(name))
-        if action == "size": return os.path.isdir(name) or os.path.getsize(name)
-        with open(name, action) as file:
-            if action == "rb": return file.read()
-            file.seek(offset)
-            file.write(data) if data else file.truncate()
-            file.flush()
-            os.fsync(file.fileno())
-            return file.tell()
-    except OSError as error:
-        return type(error)
-"""
 HIDDEN = """
 import dataclasses, functools, os, time
 
@@ -65,22 +43,6 @@ def save():
 """
 
 
-def library(name):
-    module = sys.modules[name] = types.ModuleType(name)
-    exec(LIBRARY, vars(module))
-    return module
-
-
-class Draws:
-    """Endless answers for `choose`. Each is taken modulo the number of options."""
-
-    def __init__(self, seed):
-        self.random = random.Random(seed)
-
-    def __iter__(self):
-        return iter(lambda: self.random.randrange(720), None)
-
-
 class FileTests(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -88,74 +50,27 @@ class FileTests(unittest.TestCase):
         self.folder = Path(folder.name)
         (self.folder / "n.py").write_text(NODE)
 
-    def context(self, log=(), choices=(), power_loss=False):
-        parameters = {"powerLoss": power_loss}
-        node = self.folder / "n.py"
-        return TestContext(node, durable={"files": log}, parameters=parameters, choices=choices)
+    def context(self, folder=None):
+        return TestContext(self.folder / "n.py", folder=folder)
 
-    def contents(self, ctx):
-        names = [name for name in ctx.files._names if not name.endswith("/")]
-        return {name: ctx.files.open(name, "rb").read() for name in names}
-
-    def test_random_operations_agree_with_real_files(self):
-        real, simulated = library("real"), library("simulated")
-        sandbox(simulated)
-        actions = ["rename", "remove", "list", "size", "rb", "wb", "ab", "xb", "r+b", "w+b"]
-        actions += ["mkdir", "makedirs", "rmdir", "inside"]
-        names = ["a", "b", "c", "a", "b", "a/b", "b/a", "a/b/c"]
-        for seed in range(300):
-            draw, ctx, log = random.Random(seed), self.context(), []
-            (folder := self.folder / str(seed)).mkdir()
-            for _ in range(30):
-                step = draw.choice(actions), *draw.choices(names, k=2), draw.randrange(6)
-                step += (draw.randbytes(draw.randrange(4)),)
-                self.assertEqual(simulated.act(".", *step), real.act(folder, *step), (seed, step))
-                if draw.random() < 0.2:
-                    # A repeated write leaves its record twice.
-                    log += [record for _, record in ctx.writes for _ in range(draw.randint(1, 2))]
-                    ctx = self.context(log)
-            paths = filter(Path.is_file, folder.rglob("*"))
-            expected = {str(path.relative_to(folder)): path.read_bytes() for path in paths}
-            self.assertEqual(self.contents(ctx), expected)
-
-    def outcomes(self, action):
-        """Everything that a power loss can leave. A second one must change nothing."""
-        ctx, found = self.context(), set()
-        action(ctx.files)
-        log = [record for _, record in ctx.writes]
-        for seed in range(300):
-            after = self.context(log, Draws(seed), power_loss=True)
-            contents = self.contents(after)
-            again = self.context(log + [r for _, r in after.writes], Draws(seed + 1000), power_loss=True)
-            self.assertEqual(self.contents(again), contents)
-            found.add(contents.get("data"))
-        return found
-
-    def test_a_power_loss_keeps_what_was_synced(self):
-        def replace(files, syncs):
-            for name, data, is_synced in [("data", b"old", True), ("new", b"new", syncs)]:
-                with files.open(name, "wb", 0) as file:
-                    file.write(data)
-                    if is_synced:
-                        files.fsync(file)
-            files.rename("new", "data")
-
-        self.assertEqual(self.outcomes(lambda files: replace(files, True)), {b"old", b"new"})
-        torn = {b"old", b"new", b"ne", b"n", b""}
-        self.assertEqual(self.outcomes(lambda files: replace(files, False)), torn)
+    def test_random_calls_agree_with_real_files(self):
+        module = sys.modules["simulated"] = types.ModuleType("simulated")
+        exec(Path(random_file_calls.__file__).read_text(), vars(module))
+        sandbox(module)
+        self.context()
+        for seed in range(40):
+            expected = random_file_calls.results(self.folder, seed, module.NAMES)
+            self.assertEqual(module.results(".", seed, module.NAMES), expected)
 
     def test_hidden_clocks_folders_and_synchronous_writes(self):
         module = sys.modules["hidden"] = types.ModuleType("hidden")
         exec(HIDDEN, vars(module))
         sandbox(module)
-        ctx = self.context()
+        self.context(self.folder)
         for reading in module.Lease().readings():
             self.assertAlmostEqual(reading, 10**9, places=2)
         self.assertEqual(module.save(), (False, True))
-        log = [record for _, record in ctx.writes]
-        for seed in range(20):
-            files = self.context(log, Draws(seed), power_loss=True).files
-            self.assertEqual(files.open("data/log", "rb").read(), b"kept")
+        self.assertEqual(self.context(self.folder).files.open("data/log", "rb").read(), b"kept")
 
     def test_a_library_has_the_clock_of_the_handlers_context(self):
         module = sys.modules["timed"] = types.ModuleType("timed")
@@ -228,32 +143,3 @@ class FileTests(unittest.TestCase):
         self.assertFalse((self.folder / "real").exists())
         with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
             module.escape(self.folder / "real", "r")
-
-    def test_locks_agree_with_real_files(self):
-        source = """
-            import fcntl, random
-            def act(path, seed):
-                draw, files, results = random.Random(seed), [open(path, "a") for _ in range(3)], []
-                for _ in range(20):
-                    index, kind = draw.randrange(3), draw.choice([fcntl.LOCK_SH, fcntl.LOCK_EX, fcntl.LOCK_UN, 0])
-                    try:
-                        if kind: fcntl.flock(files[index], kind | fcntl.LOCK_NB)
-                        else: files[index].close(); files[index] = open(path, "a")
-                        results.append(True)
-                    except BlockingIOError: results.append(False)
-                for file in files: file.close()
-                return results
-        """
-        real, simulated = types.ModuleType("locks"), types.ModuleType("simulated_locks")
-        for module in (real, simulated):
-            exec(textwrap.dedent(source), vars(sys.modules.setdefault(module.__name__, module)))
-        sandbox(simulated)
-        self.context()
-        for seed in range(50):
-            self.assertEqual(simulated.act("lock", seed), real.act(self.folder / "lock", seed))
-
-    def test_a_crash_loses_a_buffer(self):
-        ctx = self.context()
-        file = ctx.files.open("data", "w")
-        file.write("text")
-        self.assertEqual(self.contents(self.context([r for _, r in ctx.writes])), {"data": b""})

@@ -60,12 +60,12 @@ class SandboxTests(test_verdicts.NodeTest):
             seeds: 1..20
             crashes: [{node: replica 0, at: 50 ms, restart: 60 ms}]
             """
-        lossy = ["run", "--set", "parameters.powerLoss=true"]
+        gentle = ["run", "--set", "assumes.storage=process-crash"]
         careless = source.replace("SYNC_FOLDER", "").replace("SYNC", "")
         careful = source.replace("SYNC_FOLDER", 'os.fsync(os.open(".", os.O_RDONLY))')
-        self.with_library(0, careless, fields, "run")
-        self.with_library(1, careless, fields, *lossy)
-        self.with_library(0, careful.replace("SYNC", "os.fsync(file.fileno())"), fields, *lossy)
+        self.with_library(0, careless, fields, *gentle)
+        self.with_library(1, careless, fields, "run")
+        self.with_library(0, careful.replace("SYNC", "os.fsync(file.fileno())"), fields, "run")
 
     def test_the_clock_advances_within_a_step(self):
         source = """

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from ._system import Message, System
 
 if TYPE_CHECKING:
-    from ._files import Files
+    from ._files import Backend, Files
     from ._surroundings import Surroundings
 
 MILLISECOND = 1_000
@@ -286,16 +286,15 @@ class Context:
         self._charge("verify")
         return type(by) is int and signature == _signature(by, tag, value)
 
-    def _mount(self) -> None:
+    def _mount(self, backend: Backend) -> None:
         if self._system.has_files:
             from ._files import Files  # Most children never need it.
 
-            self._files = Files(self)
+            self._files = Files(self, backend)
 
     def _hidden_state(self) -> list[tuple[str, object]]:
         """The node's state that is not in its attributes."""
-        parts = [("$files", self._files), ("$sandbox", self._surroundings)]
-        return [(name, part) for name, part in parts if part is not None]
+        return [("$sandbox", self._surroundings)] if self._surroundings else []
 
     def _charge(self, cost: str) -> None:
         if self._effects is not None and cost in self._system.names.get("costs", ()):

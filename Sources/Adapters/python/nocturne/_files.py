@@ -1,273 +1,275 @@
-"""Files on top of a store. Each change is one blocking write, so a crash can follow any of them.
-
-The store's records are a log of changes. A restart replays it. After a power loss, it replays only
-some of the changes that were not synced, and logs the result as an image.
-"""
+"""Python's file objects, on the file calls of the wire protocol. Nocturne keeps the files."""
 
 from __future__ import annotations
 
 import errno
+import gc
 import io
+import operator
 import os
 import posixpath
+from collections.abc import Callable
 from typing import IO, TYPE_CHECKING, Any, Union
-
-from ._system import FILES, POWER_LOSS
 
 if TYPE_CHECKING:
     from ._context import Context
 
 Path = Union[str, "os.PathLike[str]"]
-Change = list[Any]
+# Takes a call and the number of the step's effects so far. Returns the answer.
+Backend = Callable[[list[Any], int], dict[str, Any]]
 
-# Far above real descriptors, so that a real system call fails on one.
-_FIRST_DESCRIPTOR = 1 << 20
-_NULL_INODE = 0
+HOME = "/node"
+FLAGS = {
+    "create": os.O_CREAT,
+    "exclusive": os.O_EXCL,
+    "truncate": os.O_TRUNC,
+    "append": os.O_APPEND,
+    "sync": os.O_SYNC | os.O_DSYNC,
+    "folder": os.O_DIRECTORY,
+}
+ACCESS = {os.O_RDONLY: ["read"], os.O_WRONLY: ["write"], os.O_RDWR: ["read", "write"]}
+ORIGINS = ["start", "current", "end"]
+
+_HARMLESS_FLAGS = os.O_CLOEXEC | os.O_NOFOLLOW | os.O_NONBLOCK | os.O_NOCTTY
+_MODES = {
+    "r": 0,
+    "w": os.O_CREAT | os.O_TRUNC,
+    "x": os.O_CREAT | os.O_EXCL,
+    "a": os.O_CREAT | os.O_APPEND,
+}
+# Added to each descriptor, so that a real system call fails on it. Alone, it is `os.devnull`.
+_NULL = 1 << 20
+_NULL_RESULTS = {"read": "", "fstat": {"inode": 0, "folder": False, "size": 0, "links": 1}}
+_CHUNK = 1 << 20
+_is_collecting = False
 
 
-def _error(number: int, path: object) -> OSError:
-    return OSError(number, os.strerror(number), path)
+def _watch_collector(phase: str, details: object) -> None:
+    global _is_collecting
+    _is_collecting = phase == "start"
+
+
+gc.callbacks.append(_watch_collector)
+
+
+def _error(number: int, *path: object) -> OSError:
+    return OSError(number, os.strerror(number), *path)
+
+
+def _refuse(name: str) -> None:
+    from ._surroundings import _refusal  # That module imports this one.
+
+    _refusal(name)()
 
 
 def _name(path: Path) -> str:
-    return posixpath.normpath(os.fsdecode(path))
+    if isinstance(path, int):
+        _refuse("descriptor in place of this path")
+    name = os.fsdecode(path)
+    if "\0" in name:
+        raise ValueError("embedded null byte")
+    if name.encode(errors="replace").decode() != name:
+        _refuse("path that is not UTF-8")
+    if name.startswith(("/dev/", "/proc/", "/sys/")):
+        _refuse(name)
+    return name
 
 
-def wrap(
-    raw: RawFile, mode: str, buffering: int = -1, encoding: str | None = None,
-    errors: str | None = None, newline: str | None = None,
-) -> IO[Any]:  # fmt: skip
-    """Adds the buffer and the encoding that `open` would."""
-    file: Any = raw
-    if buffering != 0:
-        one_way = io.BufferedReader if "r" in mode else io.BufferedWriter
-        file = (io.BufferedRandom if "+" in mode else one_way)(raw)
-    if "b" not in mode:
-        file = io.TextIOWrapper(file, encoding or "utf-8", errors, newline, buffering == 1)
-    opened: IO[Any] = file
-    return opened
+def _integer(value: int) -> int:
+    if not -(2**63) <= operator.index(value) < 2**63:
+        raise OverflowError("Python int too large to convert to C long")
+    return int(value)
 
 
 class Files:
-    """A node's file system. At first it has the empty folders `.`, `/` and `/tmp`.
+    """A node's file system. At first it has two empty folders: the current one, and `/tmp`.
 
-    A crash keeps all that was written. With the parameter `powerLoss`, it keeps what was synced and
-    any part of the rest. Creating, renaming and removing are atomic and survive in their order. Any
-    `fsync` makes them durable, as in ext4.
+    The guide "Files and power loss" says what a crash keeps.
     """
 
-    def __init__(self, ctx: Context) -> None:
-        self._ctx = ctx
-        self._names: dict[str, int] = {}
-        self._contents: dict[int, bytearray] = {}
-        self._descriptors: dict[int, RawFile | None] = {}
-        log = ctx.durable(FILES)
-        kept = self._survivors(log) if ctx.parameters[POWER_LOSS] else log
-        for change in kept:
-            self._apply(change)
-        if kept is not log:
-            contents = [[inode, self._contents[inode].hex()] for inode in self._names.values()]
-            self._change("image", dict(self._names), contents)
+    def __init__(self, ctx: Context, backend: Backend) -> None:
+        self._ctx, self._backend = ctx, backend
 
-    def open(self, path: Path, mode: str = "r", *values: Any, **options: Any) -> IO[Any]:
+    def open(
+        self, file: Path | int, mode: str = "r", buffering: int = -1, encoding: str | None = None,
+        errors: str | None = None, newline: str | None = None, closefd: bool = True,
+        opener: Callable[[Path, int], int] | None = None,
+    ) -> IO[Any]:  # fmt: skip
         """As the built-in `open`. A crash loses what a buffered file has not flushed."""
-        kinds = set(mode) & set("rwxa")
-        if len(kinds) != 1 or set(mode) - set("rwxa+bt"):
+        kind = "".join(sorted(mode)).replace("+", "", 1).replace("b" if "b" in mode else "t", "", 1)
+        if kind not in _MODES:
             raise ValueError(f"invalid mode: {mode!r}")
-        return wrap(self.open_raw(path, mode), mode, *values, **options)
-
-    def open_raw(self, path: Path, mode: str) -> RawFile:
-        """Opens a file without a buffer."""
-        name = _name(path)
-        if name == os.devnull:
-            return RawFile(self, _NULL_INODE, name, mode)
-        if "x" in mode and (self.exists(path) or self.is_folder(path)):
-            raise _error(errno.EEXIST, path)
-        if "r" in mode or self.is_folder(path):
-            self._inode(path)
-        elif name not in self._names:
-            self._create(name, "")
-        file = RawFile(self, self._names[name], name, mode)
-        if "w" in mode:
-            file.truncate(0)
-        return file
+        if "b" in mode and (encoding, errors, newline) != (None, None, None):
+            raise ValueError("binary mode takes no encoding, errors or newline argument")
+        if not closefd and not isinstance(file, int):
+            raise ValueError("Cannot use closefd=False with file name")
+        flags = _MODES[kind] | (os.O_RDWR if "+" in mode else 0 if kind == "r" else os.O_WRONLY)
+        descriptor = file if isinstance(file, int) else (opener or self._open)(file, flags)
+        raw = RawFile(self, descriptor, file, kind + "b" + "+" * ("+" in mode), descriptor != file)
+        if self._status(descriptor)["folder"]:
+            raw.close()
+            raise _error(errno.EISDIR, file)
+        raw.closefd = closefd
+        if kind == "a":
+            raw.seek(0, os.SEEK_END)
+        wrapped: Any = raw
+        if buffering != 0:
+            one_way = io.BufferedReader if kind == "r" else io.BufferedWriter
+            size = buffering if buffering > 1 else 8192
+            wrapped = (io.BufferedRandom if "+" in mode else one_way)(raw, size)
+        elif "b" not in mode:
+            raw.close()
+            raise ValueError("can't have unbuffered text I/O")
+        if "b" not in mode:
+            wrapped = io.TextIOWrapper(
+                wrapped, encoding or "utf-8", errors, newline, buffering == 1
+            )
+            vars(wrapped)["mode"] = mode
+        opened: IO[Any] = wrapped
+        return opened
 
     def exists(self, path: Path) -> bool:
         """Whether there is a file with this path."""
-        return _name(path) in self._names
+        return self._is_folder(path) is False
 
     def is_folder(self, path: Path) -> bool:
         """Whether there is a folder with this path."""
-        # Only the entries of folders end in a slash.
-        return _name(path) in (".", "/", "/tmp") or _name(path) + "/" in self._names
+        return self._is_folder(path) is True
 
     def make_folder(self, path: Path, exist_ok: bool = False, parents: bool = True) -> None:
         """As `os.makedirs`, or without `parents` as `os.mkdir`."""
-        if self.exists(path) or self.is_folder(path) and not exist_ok:
-            raise _error(errno.EEXIST, path)
-        if not self.is_folder(path):
-            parent = posixpath.dirname(_name(path))
-            if parents and not self.exists(parent):
-                self.make_folder(parent, exist_ok=True)
-            self._create(_name(path), "/")
+        parent, last = posixpath.split(_name(path).rstrip("/"))
+        if parents and parent and self._is_folder(parent) is None:
+            try:
+                self.make_folder(parent, exist_ok)
+            except FileExistsError:
+                pass  # The path has a `..`.
+            if last == ".":
+                return
+        try:
+            self._at("mkdir", path)
+        except OSError:
+            if not exist_ok or not self.is_folder(path):
+                raise
 
     def remove_folder(self, path: Path) -> None:
         """As `os.rmdir`."""
-        if self.listdir(path):
-            raise _error(errno.ENOTEMPTY, path)
-        self._change("names", {_name(path) + "/": None})
+        self._at("rmdir", path)
 
     def size(self, path: Path) -> int:
         """A file's length in bytes."""
-        return len(self._contents[self._inode(path)])
+        return int(self._status(path)["size"])
 
     def listdir(self, folder: Path = ".") -> list[str]:
-        """The names of a folder's files and folders, sorted."""
-        self._require_folder(folder)
-        prefix = "" if _name(folder) == "." else _name(folder).rstrip("/") + "/"
-        inside = (name[len(prefix) :] for name in self._names if name.startswith(prefix))
-        return sorted({name.partition("/")[0] for name in inside} - {""})
+        """The names of a folder's files and folders, in an order that the seed decides."""
+        return list(self._at("listdir", folder))
 
     def rename(self, old: Path, new: Path) -> None:
         """Renames a file or a folder, and replaces the file or empty folder with the new name."""
-        old, new = _name(old), _name(new)
-        for path in (old, new):
-            self._require_folder(posixpath.dirname(path))
-        moved = [name for name in self._names if (name + "/").startswith(old + "/")]
-        if not moved:
-            raise _error(errno.ENOENT, old)
-        if new.startswith(old + "/"):
-            raise _error(errno.EINVAL, new)
-        if old.startswith(new + "/"):
-            raise _error(errno.ENOTEMPTY, new)
-        if self.exists(old) and self.is_folder(new):
-            raise _error(errno.EISDIR, new)
-        is_taken = self.exists(new) or self.is_folder(new)
-        if self.is_folder(old) and is_taken and old != new and self.listdir(new):
-            raise _error(errno.ENOTEMPTY, new)
-        added = {new + name[len(old) :]: self._names[name] for name in moved}
-        self._change("names", {**dict.fromkeys(moved), **added})
+        self._at("rename", old, new)
 
     def remove(self, path: Path) -> None:
         """Removes a name. Those who have the file open can still use it."""
-        self._inode(path)
-        self._change("names", {_name(path): None})
+        self._at("unlink", path)
 
     def fsync(self, file: int | IO[Any]) -> None:
-        """Makes a file's content durable, and all names. Flush a buffered file first."""
-        raw = self._file(file if isinstance(file, int) else file.fileno())
-        self._change("sync", raw.inode if raw else None)
+        """Makes a file's content durable. Flush a buffered file first."""
+        self._on("fsync", file)
 
-    def __describe__(self) -> Any:
-        contents = [[inode, data.hex()] for inode, data in sorted(self._contents.items())]
-        return [sorted(self._names.items()), contents, sorted(self._descriptors)]
+    def fsync_folder(self, path: Path = ".") -> None:
+        """Makes a folder's names durable, as after a `rename`."""
+        descriptor = self._open(path, os.O_DIRECTORY)
+        try:
+            self.fsync(descriptor)
+        finally:
+            self._on("close", descriptor)
 
-    def _inode(self, path: Path) -> int:
-        if not self.exists(path):
-            self._require_folder(posixpath.dirname(_name(path)))
-            raise _error(errno.EISDIR if self.is_folder(path) else errno.ENOENT, path)
-        return self._names[_name(path)]
+    def __describe__(self) -> None:
+        """Nocturne has all the state."""
 
-    def _require_folder(self, path: Path) -> None:
-        if not self.is_folder(path):
-            self._inode(path)
-            raise _error(errno.ENOTDIR, path)
+    @property
+    def _is_reachable(self) -> bool:
+        """The garbage collector closes files at times that differ between processes."""
+        return self._ctx._effects is not None and not _is_collecting
 
-    def _create(self, name: str, suffix: str) -> None:
-        self._require_folder(posixpath.dirname(name))
-        self._change("names", {name + suffix: max(self._contents, default=_NULL_INODE) + 1})
+    def _call(self, *call: Any) -> Any:
+        if not self._is_reachable:
+            raise RuntimeError("only this node's handlers can use its files")
+        answer = self._backend(list(call), len(self._ctx._effects or ()))
+        self._ctx._writes += answer["tickets"]
+        if "error" in answer:
+            path = call[1:2] if isinstance(call[1], str) else ()
+            raise _error(getattr(errno, answer["error"]), *path)
+        return answer["result"]
 
-    def _register(self, file: RawFile | None) -> int:
-        """Returns a new descriptor. None stands for a folder."""
-        descriptor = max(self._descriptors, default=_FIRST_DESCRIPTOR) + 1
-        self._descriptors[descriptor] = file
-        return descriptor
+    def _at(self, call: str, *paths: Path) -> Any:
+        return self._call(call, *map(_name, paths))
 
-    def _file(self, descriptor: int) -> RawFile | None:
-        if descriptor not in self._descriptors:
-            raise _error(errno.EBADF, descriptor)
-        return self._descriptors[descriptor]
+    def _on(self, call: str, file: int | IO[Any], *values: Any) -> Any:
+        descriptor = file if isinstance(file, int) else file.fileno()
+        if descriptor == _NULL:
+            return _NULL_RESULTS.get(call, 0)
+        if 0 <= descriptor < _NULL:
+            _refuse(f"{call} on a descriptor of the machine")
+        return self._call(call, _integer(descriptor - _NULL), *values)
 
-    def _change(self, *change: Any) -> None:
-        # The garbage collector may flush the file of a node that has crashed.
-        if self._ctx._effects is not None:
-            self._ctx.write(FILES, change, wait=True)
-            self._apply(list(change))
+    def _open(self, path: Path, flags: int) -> int:
+        if os.fsdecode(path) == os.devnull:
+            return _NULL
+        access = flags & ~sum(FLAGS.values()) & ~_HARMLESS_FLAGS
+        if access not in ACCESS:
+            _refuse(f"os.open with the flags {access:#o}")
+        words = ACCESS[access] + [word for word, bits in FLAGS.items() if flags & bits]
+        return _NULL + int(self._call("open", _name(path), words))
 
-    def _apply(self, change: Change) -> None:
-        """A change may be in the log twice in a row, so each one is idempotent."""
-        kind = change[0]
-        if kind == "image":
-            self._names = dict(change[1])
-            self._contents = {inode: bytearray.fromhex(data) for inode, data in change[2]}
-        elif kind == "names":
-            for name, inode in change[1].items():
-                if inode is None:
-                    self._names.pop(name, None)
-                else:
-                    self._names[name] = inode
-                    self._contents.setdefault(inode, bytearray())
-        elif kind != "sync":
-            content, offset = self._contents.setdefault(change[1], bytearray()), change[2]
-            content.extend(bytes(max(0, offset - len(content))))
-            if kind == "truncate":
-                del content[offset:]
-            else:
-                data = bytes.fromhex(change[3])
-                content[offset : offset + len(data)] = data
+    def _duplicate(self, descriptor: int) -> int:
+        return _NULL + int(self._on("dup", descriptor))
 
-    def _survivors(self, log: list[Change]) -> list[Change]:
-        """The changes that a power loss leaves. Returns `log` itself if all of them were synced."""
-        kept: list[Change] = []
-        names: list[Change] = []
-        unsynced: dict[int, list[Change]] = {}
-        for change in log:
-            if change[0] == "image":
-                kept, names, unsynced = [change], [], {}
-            elif change[0] == "names":
-                names.append(change)
-            elif change[0] == "sync":
-                kept += names + unsynced.pop(change[1], [])
-                names = []
-            else:
-                unsynced.setdefault(change[1], []).append(change)
-        if not names and not unsynced:
-            return log
-        choose = self._ctx.choose
-        if names:
-            kept += names[: len(names) - choose(len(names) + 1)]
-        for changes in unsynced.values():
-            # Keeping all and losing all must not be rare among many changes.
-            fate = choose(3)
-            if fate == 0:
-                kept += changes
-            elif fate == 1:
-                kept += [self._torn(change) for change in changes if choose(2)]
-        return kept
+    def _status(self, file: Path | int) -> Any:
+        return self._on("fstat", file) if isinstance(file, int) else self._at("stat", file)
 
-    def _torn(self, change: Change) -> Change:
-        """A write whole, or only its beginning."""
-        length = len(change[3]) // 2 if change[0] == "write" else 0
-        if length < 2 or self._ctx.choose(2):
-            return change
-        cuts = min(length - 1, 16)
-        kept = 1 + self._ctx.choose(cuts) * (length - 1) // cuts
-        return [*change[:3], change[3][: 2 * kept]]
+    def _is_folder(self, path: Path) -> bool | None:
+        try:
+            return bool(self._status(path)["folder"])
+        except (OSError, ValueError):
+            return None
+
+    def _read(self, descriptor: int, count: int, *offset: int) -> bytes:
+        data = bytearray()
+        while True:
+            place = [_integer(each + len(data)) for each in offset]
+            part = self._on("read", descriptor, _integer(min(count - len(data), _CHUNK)), *place)
+            data += bytes.fromhex(part)
+            if len(part) < 2 * _CHUNK:
+                return bytes(data)
+
+    def _write(self, descriptor: int, buffer: Any, *offset: int) -> int:
+        data = bytes(memoryview(buffer))
+        for start in range(0, len(data) or 1, _CHUNK):
+            place = [_integer(each + start) for each in offset]
+            self._on("write", descriptor, data[start : start + _CHUNK].hex(), *place)
+        return len(data)
+
+    def _seek(self, descriptor: int, distance: int, whence: int) -> int:
+        if whence not in range(3):
+            _refuse(f"seek from the origin {whence}")
+        return int(self._on("lseek", descriptor, _integer(distance), ORIGINS[whence]))
+
+    def _truncate(self, descriptor: int, length: int) -> None:
+        self._on("ftruncate", descriptor, _integer(length))
 
 
 class RawFile(io.RawIOBase):
-    """An open file without a buffer."""
+    """As `io.FileIO`. Outside its node's steps it drops what a buffer flushes, as a crash does."""
 
-    def __init__(self, files: Files, inode: int, name: str, mode: str) -> None:
-        self.files, self.inode, self.name, self.mode = files, inode, name, mode
-        self.position = len(self.content) if "a" in mode else 0
-        self.descriptor: int | None = None
-        self.syncs_each_write = False
-        self.lock: int | None = None
+    def __init__(
+        self, files: Files, descriptor: int, name: Path | int, mode: str, closefd: bool
+    ) -> None:
+        self._files, self._descriptor, self.mode, self.closefd = files, descriptor, mode, closefd
+        self.name = name if isinstance(name, int) else os.fspath(name)
 
-    @property
-    def content(self) -> bytearray:
-        return bytearray() if self.inode == _NULL_INODE else self.files._contents[self.inode]
+    def __describe__(self) -> Any:
+        return {**vars(self), "closed": self.closed}
 
     def readable(self) -> bool:
         return "r" in self.mode or "+" in self.mode
@@ -279,49 +281,39 @@ class RawFile(io.RawIOBase):
         return True
 
     def fileno(self) -> int:
-        # Only on demand: the table would keep the file alive, and so its buffer unflushed.
-        if self.descriptor is None:
-            self.descriptor = self.files._register(self)
-        return self.descriptor
+        if self.closed:
+            raise ValueError("I/O operation on closed file")
+        return self._descriptor
 
     def close(self) -> None:
-        if self.descriptor is not None and not self.closed:
-            del self.files._descriptors[self.descriptor]
+        was_open = not self.closed
         super().close()
+        if was_open and self.closefd and self._files._is_reachable:
+            self._files._on("close", self._descriptor)
 
     def seek(self, offset: int, whence: int = os.SEEK_SET) -> int:
-        position = offset + (0, self.position, len(self.content))[whence]
-        if position < 0:
-            raise _error(errno.EINVAL, self.name)
-        self.position = position
-        return position
+        return self._files._seek(self.fileno(), offset, whence) if self._files._is_reachable else 0
+
+    def readall(self) -> bytes:
+        return self._files._read(self._open_for("reading"), 2**62)
 
     def readinto(self, buffer: Any) -> int:
-        data = self.content[self.position : self.position + len(buffer)]
-        buffer[: len(data)] = data
-        self.position += len(data)
+        view = memoryview(buffer).cast("B")
+        data = self._files._read(self._open_for("reading"), len(view))
+        view[: len(data)] = data
         return len(data)
 
     def write(self, buffer: Any) -> int:
-        data = bytes(buffer)
-        if "a" in self.mode:
-            self.position = len(self.content)
-        self.write_at(self.position, data)
-        self.position += len(data)
-        return len(data)
-
-    def write_at(self, offset: int, data: bytes) -> None:
-        if not self.writable():
-            raise _error(errno.EBADF, self.name)
-        if data and self.inode != _NULL_INODE:
-            self.files._change("write", self.inode, offset, data.hex())
-            if self.syncs_each_write:
-                self.files._change("sync", self.inode)
+        descriptor = self._open_for("writing")
+        return self._files._write(descriptor, buffer) if self._files._is_reachable else len(buffer)
 
     def truncate(self, size: int | None = None) -> int:
-        size = self.position if size is None else size
-        if not self.writable() or size < 0:
-            raise _error(errno.EINVAL, self.name)
-        if size != len(self.content):
-            self.files._change("truncate", self.inode, size)
+        size = self.tell() if size is None else size
+        self._files._truncate(self._open_for("writing"), size)
         return size
+
+    def _open_for(self, use: str) -> int:
+        descriptor = self.fileno()
+        if not (self.readable() if use == "reading" else self.writable()):
+            raise io.UnsupportedOperation(f"File not open for {use}")
+        return descriptor

@@ -29,27 +29,22 @@ from typing import Any
 from . import _context
 from ._context import SECOND
 from ._file_calls import (
-    _close_descriptor,
+    OS_FILE_CALLS,
+    _absolute,
     _exists,
     _flock,
     _glob,
     _make_temporary,
     _make_temporary_folder,
-    _Mapping,
     _move,
     _move_path,
     _open,
-    _open_descriptor,
-    _open_file_of,
-    _raw,
-    _remove,
-    _rename,
-    _stat,
-    _stat_descriptor,
+    _refusing_options,
     _unlink_path,
     _unused_path,
 )
 from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
+from ._mapping import Mapping
 from ._surroundings import (
     _drawing,
     _files,
@@ -103,7 +98,7 @@ _Path = _with_refusals(
     # These four call `open`.
     **{name: getattr(pathlib.Path, name) for name in _WHOLE_FILE_METHODS},
     open=_open,
-    stat=_stat,
+    stat=OS_FILE_CALLS["stat"],
     unlink=_unlink_path,
     rename=_move_path,
     replace=_move_path,
@@ -138,26 +133,12 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "exists": _exists,
         "isfile": lambda path: _files().exists(path),
         "isdir": lambda path: _files().is_folder(path),
-        **dict.fromkeys(["abspath", "realpath"], os.path.normpath),
+        **dict.fromkeys(["abspath", "realpath"], _refusing_options("realpath", _absolute)),
         "getsize": lambda path: _files().size(path),
     },
     os: {
-        **dict.fromkeys(["rename", "replace"], _rename),
-        **dict.fromkeys(["remove", "unlink"], _remove),
-        **dict.fromkeys(["fsync", "fdatasync"], lambda file: _files().fsync(file)),
-        "mkdir": lambda path, mode=0: _files().make_folder(path, parents=False),
-        "makedirs": lambda name, mode=0, exist_ok=False: _files().make_folder(name, exist_ok),
-        "rmdir": lambda path: _files().remove_folder(path),
-        "listdir": lambda folder=".": _files().listdir(folder),
-        "stat": _stat,
-        "fstat": _stat_descriptor,
-        "open": _open_descriptor,
-        "fdopen": _open_file_of,
-        "close": _close_descriptor,
-        "read": lambda descriptor, count: _raw(descriptor).read(count),
-        "write": lambda descriptor, data: _raw(descriptor).write(data),
-        "lseek": lambda descriptor, offset, whence: _raw(descriptor).seek(offset, whence),
-        "ftruncate": lambda descriptor, size: _raw(descriptor).truncate(size),
+        **OS_FILE_CALLS,
+        "fdopen": _open,
         "urandom": lambda count: _generator().randbytes(count),
         "getpid": lambda: 1_000 + _node().me,
     },
@@ -170,9 +151,9 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
     },
     # The locks of `lockf` belong to a process, and no other process has a node's files.
     fcntl: {"flock": _flock, "lockf": lambda *values: None},
-    glob: {"glob": _glob},
+    glob: {"glob": _refusing_options("glob", _glob)},
     shutil: {"move": _move},
-    mmap: {"mmap": _Mapping},
+    mmap: {"mmap": Mapping},
     io: {"open": _open},
 }
 # The functions that do not touch the machine. A stand-in refuses all others.

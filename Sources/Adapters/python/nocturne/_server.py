@@ -13,7 +13,7 @@ from . import _context
 from ._context import Context, to_json
 from ._declarations import Cost, Mutant, Property, Spec, Tuning, to_tla
 from ._state import CannotDescribe, Describer
-from ._system import FILES, POWER_LOSS, Fact, Message, Model, Node, Parameter, System
+from ._system import Fact, Message, Model, Node, Parameter, System
 
 _decode = json.JSONDecoder().raw_decode
 
@@ -53,7 +53,7 @@ def serve(
         name: What a scenario's `system:` says.
         fault_model: "byzantine" or "crash".
         assumes: The rest of the fault model, as in a scenario: `{"links": "reliable"}`.
-        files: Adds `Context.files`, the store `files` and the parameter `powerLoss`.
+        files: Adds `Context.files` and the store `files`.
         connections: Makes the links between replicas connections; see `Node.on_connected`.
         clients: Adds clients and the property `Linearizable`: "register", "kv", or a `Model`.
         ask_all: Whether the clients send new requests to all replicas by default.
@@ -63,12 +63,6 @@ def serve(
         counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
         phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """
-    if files:
-        about_loss = "whether a crash can lose what was not synced"
-        stores, parameters = (
-            [*stores, FILES],
-            [*parameters, Parameter(POWER_LOSS, False, about_loss)],
-        )
     system = System(node, facts, stores, clients)
     system.has_files = files
     for hook in ("on_connected", "on_disconnected"):
@@ -90,6 +84,7 @@ def serve(
         "properties": [each._asdict() for each in properties],
         "mutants": [each._asdict() for each in mutants],
         "costs": [each._asdict() for each in costs],
+        "files": files,
         "connections": connections,
         "operator": system.operator,
         "assumes": assumes,
@@ -228,7 +223,7 @@ class Server:
         _context.current = ctx
         try:
             if kind == "start":
-                ctx._mount()
+                ctx._mount(self.call_files)
                 node = self.system.node()
                 self.instances[instance] = node, ctx
                 node.on_start(ctx)
@@ -309,11 +304,17 @@ class Server:
         sys.exit(f"error: this adapter does not know the input {kind!r}")
 
     def choose(self, count: int) -> int:
-        self.write(f'{{"seq":{self.seq},"choose":{count}}}')
+        return int(self.ask(f'"choose":{count}')["chosen"])
+
+    def call_files(self, call: list[Any], after: int) -> dict[str, Any]:
+        return self.ask(f'"file":{to_json(call)},"after":{after}')
+
+    def ask(self, fields: str) -> dict[str, Any]:
+        self.write(f'{{"seq":{self.seq},{fields}}}')
         line = self.read()
         if not line:
             sys.exit(0)
-        return int(json.loads(line)["chosen"])
+        return dict(_decode(line.decode())[0])
 
 
 def _is_ours(error: BaseException) -> bool:

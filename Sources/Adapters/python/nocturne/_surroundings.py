@@ -33,6 +33,8 @@ _GUARDED = {
     *("open", "os.listdir", "os.scandir", "os.mkdir", "os.remove", "os.rename", "sqlite3.connect"),
     *("socket.bind", "socket.connect", "subprocess.Popen"),
 }
+# The modules that may use real files below a library's call.
+_TOOLS = ("pdb.", f"{__package__}._folder.")
 
 # The prefixes of the sandboxed modules' names.
 _packages: list[str] = []
@@ -217,7 +219,7 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
         return
     # A traceback reads source files.
     is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
-    if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(("pdb.",)):
+    if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(_TOOLS):
         path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
         way = "turn off what calls it, or pass the package that does so to `sandbox`"
         _refusal(f"way to simulate this {event}{path}", way)()

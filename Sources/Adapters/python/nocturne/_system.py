@@ -12,10 +12,6 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 if TYPE_CHECKING:
     from ._context import Context
 
-# The store and the parameter that `serve(files=True)` adds.
-FILES = "files"
-POWER_LOSS = "powerLoss"
-
 Handler = TypeVar("Handler", bound=Callable[..., None])
 
 # The code flags of generators and coroutines. Calling such a function does not run its body.

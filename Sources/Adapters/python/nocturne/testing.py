@@ -17,6 +17,7 @@ from typing import Any, NamedTuple, Union
 
 from . import _context, _server
 from ._context import Context
+from ._folder import RealFolder
 from ._system import Node, System
 
 __all__ = ["Sent", "Simulator", "TestContext", "debug"]
@@ -160,11 +161,12 @@ class TestContext(Context):
         spares: Sequence[int] = (),
         durable: Mapping[str, Iterable[Any]] = {},
         choices: Iterable[int] = (),
+        folder: File | None = None,
     ) -> None:
         """Takes the declarations from the file that calls `serve`, or from a class in that file.
 
         `durable` has the records of each store. `choose` returns the `choices` in turn, modulo its
-        count, and then 0.
+        count, and then 0. The node's files are real ones, in `folder` or else in a temporary one.
         """
         file = sys.modules[node.__module__].__file__ if isinstance(node, type) else node
         served = _load(file or "")
@@ -196,7 +198,8 @@ class TestContext(Context):
             self._declared("mutants", mutant)
         self._effects = []
         _context.current = self
-        self._mount()
+        if served.system.has_files:
+            self._mount(RealFolder(folder))
 
     def advance(self, time: int) -> None:
         """Moves the clock forward by so many microseconds."""
@@ -292,12 +295,12 @@ def _runs(tape: Path) -> Iterator[list[dict[str, Any]]]:
 
 
 def _inputs_of(replica: int, run: list[dict[str, Any]]) -> Iterator[bytes]:
-    """The inputs of a replica's steps, with the answers to its choices."""
+    """The inputs of a replica's steps, with the answers to its choices and file calls."""
     instances, is_own = set(), False
     for given in run:
         if given.get("in") == "start" and given["me"] == replica:
             instances.add(given["id"])
-        if "chosen" not in given:
+        if "seq" in given:
             is_own = given.get("id") in instances and given["in"] != "forge"
         if is_own:
             kept = {k: value for k, value in given.items() if k not in ("describe", "drop")}

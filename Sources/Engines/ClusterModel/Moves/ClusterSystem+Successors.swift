@@ -25,7 +25,8 @@ extension ClusterSystem {
       let moveIDs = shared { $0.moves.startMoves(of: nodeIndex) }
       refreshCache()
       runs = runs.flatMap { run in
-        (hasTimeRunOut() ? 0..<0 : moveIDs.all).map {
+        (hasTimeRunOut() ? 0..<0 : moveIDs.all).compactMap {
+          guard Budgets(word: run.row[budgetWord]).covers(cache.moves[$0].cost) else { return nil }
           var next = run
           extend(&next, by: cache.moves[$0])
           // Keep the messages that were sent to this node before it started.

@@ -250,6 +250,8 @@ final class MoveTable: StepTableUser {
     let results = symmetry.results(of: event, at: list.snapshot, tick: list.time.tick)
     for index in results.range {
       let result = steps.results[index]
+      // A count above the budget might not fit into its bits.
+      if event.kind == .storeFailed, result.failedWrites == rules.bounds.storeFaults { continue }
       var inbox = rest
       let isUntimedRestart = event.cost == .restart && rules.bounds.clock == nil
       if isUntimedRestart { inbox.removeAll { inputs[$0].isRequest } }
@@ -262,7 +264,7 @@ final class MoveTable: StepTableUser {
       var move = Move(
         action: rules.actionTable.actionIndex(
           event.kind, at: list.nodeIndex, from: Int(event.sender)),
-        cost: event.cost,
+        cost: event.cost.adding(result.failedWrites, of: .storeFault),
         local: locals.intern(snapshot: result.snapshot, inbox: inbox),
         factBatch: result.factBatch, overheard: result.overheard, firstSend: result.firstSend,
         sendCount: result.sendCount, input: event.input, result: UInt32(index),
@@ -273,7 +275,7 @@ final class MoveTable: StepTableUser {
       move.leavesGrid = result.leavesGrid && !list.time.isOffGrid
       if !rules.connectedNodes.isEmpty { dropUnconnectedSends(of: &move, leaving: inbox) }
       let isUnseen =
-        event.cost == .free && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0
+        move.cost == .free && move.sendCount == 0 && move.factBatch == 0 && move.overheard == 0
       let dependsOnTime = rules.bounds.clock != nil && (result.readsClock || !result.edits.isEmpty)
       move.isIdle = isUnseen && move.local == list.local
       move.isSilent =

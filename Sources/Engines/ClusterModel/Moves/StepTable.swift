@@ -29,7 +29,7 @@ struct StepResult {
   var edits: [InboxEdit] = []
   /// The answers to the node's choices. For a crash, the pending writes that survive, from 1.
   var choices: [Int] = []
-  /// For a crash, the number of writes that have failed before one that survives.
+  /// The file calls that have failed. For a crash, the failed writes before one that survives.
   var failedWrites = 0
   var readsClock = false
   /// With a clock, whether the step may take time in a simulation.

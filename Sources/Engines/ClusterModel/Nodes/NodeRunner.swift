@@ -15,6 +15,10 @@ struct NodeRunner<N: Node> {
     var readsClock: Bool
     /// Whether the step has called `work`.
     var takesTime: Bool
+    /// The number of file calls that have failed. Each costs one store fault.
+    var failedWrites: Int
+    /// The choices that have offered only some of their options.
+    var sampled: [String]
   }
 
   private let members: [Cluster<N>.Member]
@@ -22,6 +26,8 @@ struct NodeRunner<N: Node> {
   private let keys: [SigningKey?]
   private let cryptographer: CryptoProvider
   private let coalitions: [NodeSet]
+  /// The most file calls that can fail in one step.
+  var maxFailedWrites = 0
 
   /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
   init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, coalitions: [NodeSet]) {
@@ -56,6 +62,7 @@ struct NodeRunner<N: Node> {
     answers: [Int], isLogged: Bool = false
   ) -> (outcome: Outcome, options: [Int]) {
     var context = makeContext(as: id, at: time, nextTicket: nextTicket, answers: answers)
+    context.allowFailedWrites(maxFailedWrites)
     if isLogged { context.logLines = [] }
     var node = node
     node.step(input, &context)
@@ -64,7 +71,8 @@ struct NodeRunner<N: Node> {
       node: node, nextTicket: context.nextTicketNumber, effects: context.effects,
       log: context.logLines ?? [],
       choices: options.indices.map { $0 < answers.count ? answers[$0] : 0 },
-      readsClock: context.hasReadClock, takesTime: context.cost != .zero)
+      readsClock: context.hasReadClock, takesTime: context.cost != .zero,
+      failedWrites: context.failedWrites, sampled: context.sampledSubjects)
     return (outcome, options)
   }
 

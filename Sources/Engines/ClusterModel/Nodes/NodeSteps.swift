@@ -10,7 +10,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   let stepMonitor: StepMonitorStates<N>?
   /// The monitors for the `until` formulas of a prefix. They are not part of a state.
   let goals: MonitorStates<N.S.Fact>
-  private let runner: NodeRunner<N>
+  private var runner: NodeRunner<N>
   private var scratch = ScratchNode<N>(nil, snapshot: nil)
 
   @_semantics("optimize.sil.specialize.generic.never")
@@ -27,6 +27,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       setting.prefixGoals, correct: correct, keepsLetters: false, hasCrashes: true)
     stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
     runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
+    runner.maxFailedWrites = steps.locals.rules.bounds.storeFaults
   }
 
   func run(_ event: Event, at id: UInt32, tick: UInt32) -> [StepResult] {
@@ -49,6 +50,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       let takesTime = outcome.takesTime || values.setting.sendingTakesTime
       var result = applyEffects(effects, of: event, takesTime: takesTime, to: snapshot, from: id)
       (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
+      result.failedWrites = outcome.failedWrites
+      for subject in outcome.sampled { meter.reach(ReachedLimit(.files, subject)) }
       if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
       // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
       if takesTime, rules.isFair || rules.bounds.network == .fifo,
@@ -108,7 +111,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   /// The facts about the records that a restarted node finds. They precede the step's own.
   private func recoveredFacts(_ event: Event, _ input: Input<N.S>, of node: NodeID) -> [Effect<N.S>]
   {
-    guard case .start(let durable) = input, event.cost == .restart else { return [] }
+    guard case .start(let durable) = input, event.cost.covers(.restart) else { return [] }
     return N.S.facts(recoveredBy: node, durable).map { .observe($0, .latch) }
   }
 

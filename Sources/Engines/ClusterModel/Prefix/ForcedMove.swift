@@ -40,6 +40,8 @@ extension MoveTable {
       return list.moves.map { ForcedMove(move: $0, goalState: goalState) }
     default:
       appendMoves(event, &list, removing: pending.kind == .duplicate ? nil : position)
+      // A prefix has no store faults.
+      list.moves.removeAll { $0.cost != event.cost }
     }
     return list.moves.map { typed.nodes.describe($0, from: local, goalState: goalState) }
   }

@@ -40,6 +40,8 @@ public struct ReachedLimit: Hashable, Canonical {
     case relay
     /// The system's list of forgeries was incomplete. The subject says why.
     case forge
+    /// The files had too many outcomes, so only some were tried. The subject says of what.
+    case files
   }
 
   public let kind: Kind

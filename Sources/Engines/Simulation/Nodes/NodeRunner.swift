@@ -49,6 +49,9 @@ protocol NodeRunner: AnyObject {
   func describeMessage(at index: UInt32) -> [ValuePart]
   /// The changes of the latest traced step; nil if they are not wanted or were taken before.
   func takeStateChanges() -> [StateChange]?
+  /// Lets the faults of the stores reach the callers of files.
+  func connectStoreFaults(of simulator: Simulator)
+
   /// Runs `event` with scripted choices, and returns the number of options that each choice had.
   func withChoices(_ answers: [Int], _ event: () -> Void) -> [Int]
 

@@ -138,6 +138,13 @@ extension SimulatedNodes: NodeRunner {
     stateBeforeStep.take().flatMap { driver.diffStates?($0.state, states[$0.host]) }
   }
 
+  func connectStoreFaults(of simulator: Simulator) {
+    context.drawWriteOutcomes { [unowned simulator] node, store in
+      simulator.stores[Int(node.index)][Int(store.index)]
+        .drawOutcome(at: simulator.now, &simulator.tally)
+    }
+  }
+
   func withChoices(_ answers: [Int], _ event: () -> Void) -> [Int] {
     let random = context.replaceChoices(with: .scripted(answers: answers, alternatives: []))
     defer { _ = context.replaceChoices(with: random) }

@@ -7,6 +7,8 @@ struct StoreFaultSource {
   let fault: StoreFault
   var stream: RandomStream
 
+  var failsWrites: Bool { fault.kind == .unavailable || fault.kind == .falseFailure }
+
   /// Decides at random whether the fault affects this write or crash, and counts it if so.
   mutating func shouldInject(at now: UInt64, _ tally: inout RunCounters) -> Bool {
     guard fault.isActive(at: Ticks(now)), stream.randomBool(fault.chance) else { return false }
@@ -45,6 +47,7 @@ extension StoreDevice {
     var (isFailing, isEarly) = (false, false)
     var rot: UInt64?
     for index in faultSources.indices where !faultSources[index].fault.kind.isTriggeredByCrash {
+      if failsAtOnce, faultSources[index].failsWrites { continue }
       guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let later = time + faultSources[index].fault.by
       switch faultSources[index].fault.kind {
@@ -80,6 +83,19 @@ extension StoreDevice {
     bytes += UInt64(write.length)
     pending.append(write)
     return lastAcknowledged
+  }
+
+  /// Draws the outcome of a write before it begins.
+  mutating func drawOutcome(at now: UInt64, _ tally: inout RunCounters) -> WriteOutcome {
+    failsAtOnce = true
+    for index in faultSources.indices where faultSources[index].failsWrites {
+      guard faultSources[index].shouldInject(at: now, &tally) else { continue }
+      let kind = faultSources[index].fault.kind
+      tally[kind.faultKind].injected += 1
+      tally[kind.faultKind].effective += 1
+      return kind == .unavailable ? .failed : .seemsToFail
+    }
+    return .stored
   }
 
   /// The tickets of the pending writes, oldest first.

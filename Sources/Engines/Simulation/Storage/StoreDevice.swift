@@ -35,6 +35,8 @@ struct StoreDevice {
   /// The total encoded size of the durable and pending records.
   var bytes: UInt64 = 0
   var faultSources: ContiguousArray<StoreFaultSource> = []
+  /// Whether failures are drawn before a write begins, as for files. No write then fails later.
+  var failsAtOnce = false
   /// The time of the latest acknowledgement, in microseconds. Tracked only for faulty stores.
   var lastAcknowledged: UInt64 = 0
   /// The records with bit rot, each with the random number that selects the flipped bit.

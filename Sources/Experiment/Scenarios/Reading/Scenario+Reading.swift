@@ -96,6 +96,7 @@ extension Scenario {
       clientGroups = clients.assigning(clientNodes, kinds: system.requestKinds)
     }
     links = namedLinks.map(\.value)
+    faultModel.applyPowerLoss(in: parameters)
     for store in stores.indices {
       for index in stores[store].value.faults.indices {
         stores[store].value.faults[index].store = StoreID(UInt8(clamping: store))

@@ -26,7 +26,7 @@ final class Conversation {
     let readsClock: Bool
   }
 
-  private static let maxChoices = 100_000
+  private static let maxQuestions = 100_000
   /// A run records its exchanges until they take this many bytes.
   static let maxTapeBytes = 128 << 20
 
@@ -121,15 +121,12 @@ final class Conversation {
     fail(failure)
   }
 
-  /// Sends an input, answers the child's choices, and returns its reply; nil after a failure.
+  /// Sends an input, answers the child's questions, and returns its reply; nil after a failure.
   ///
   /// - Parameter fields: The input's JSON fields after `seq` and `id`, each with a comma before it.
-  /// - Parameter choose: Gets the number of options. Returns the index of one, or throws to refuse.
   func call(
     _ instance: Int?, _ fields: [UInt8], describes: Bool = false,
-    choose: (JSON, Int) throws(WireError) -> Int = { json, _ throws(WireError) in
-      throw json.error("the child cannot choose on this input")
-    }
+    answer: Question.Responder = { question throws(WireError) in throw question.refusal }
   ) -> Reply? {
     sequenceNumber += 1
     lastInput = []
@@ -141,7 +138,7 @@ final class Conversation {
     (log, tapeBeforeStep) = ([], (tape.count, tapedInstanceCount))
     // The tape must not end inside a step, or the second child would still wait for a choice.
     let isTaped = tapeBytesLeft > 0
-    var (input, choices) = (lastInput, 0)
+    var (input, questions) = (lastInput, 0)
     while let line = exchange(input, isTaped: isTaped) {
       do throws(WireError) {
         let json = try JSON(parsing: line)
@@ -149,13 +146,14 @@ final class Conversation {
           "a reply",
           [
             "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
-            "undescribed", "abstraction",
+            "undescribed", "abstraction", "file", "after",
           ])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
         }
-        guard let count = field[3] else {
+        guard let question = try Question(choose: field[3], file: field[10], after: field[11])
+        else {
           if let flag = field[7], flag.boolean == nil {
             throw flag.error("\"readClock\" must be true or false")
           }
@@ -164,16 +162,11 @@ final class Conversation {
             result: field[5], operation: field[6], abstraction: field[9],
             readsClock: field[7]?.boolean ?? true)
         }
-        guard let options = count.number, options > 0 else {
-          throw count.error("a choice needs a positive number of options")
+        questions += 1
+        guard questions <= Self.maxQuestions else {
+          throw json.error("the step makes more than \(Self.maxQuestions) choices or file calls")
         }
-        choices += 1
-        guard choices <= Self.maxChoices else {
-          throw json.error("the step makes more than \(Self.maxChoices) choices")
-        }
-        input = []
-        input.add("{\"chosen\":", try choose(count, Int(options)))
-        input.add("}")
+        input = try answer(question)
       } catch {
         fail(error, in: line)
       }

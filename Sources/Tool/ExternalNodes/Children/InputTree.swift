@@ -10,7 +10,8 @@ struct InputTree {
     let parent: Int?
     let node: NodeID
     let fields: [UInt8]
-    var choices: [(count: Int, answer: Int)] = []
+    /// The child's choices and file calls.
+    var choices: [(question: [UInt8], answer: [UInt8])] = []
     /// The reply's `do` or `panic`.
     var effects: [UInt8] = []
     /// The identity of the state after the step.
@@ -46,13 +47,13 @@ struct InputTree {
   /// Takes a step from a history, or a start if that is nil. Returns nil after a failure.
   mutating func step(
     from parent: Int?, of node: NodeID, _ fields: [UInt8],
-    choose: (JSON, Int) throws(WireError) -> Int
+    answer: Question.Responder
   ) -> (history: Int, key: Fingerprint128, reply: Conversation.Reply)? {
     var step = Step(parent: parent, node: node, fields: fields)
     guard let instance = takeInstance(at: parent) else { return nil }
     let reply = conversation.call(instance, fields, describes: true) {
-      json, count throws(WireError) in
-      step.choices.append((count, try choose(json, count)))
+      question throws(WireError) in
+      step.choices.append((question.bytes, try answer(question)))
       return step.choices[step.choices.count - 1].answer
     }
     guard let reply else {
@@ -147,10 +148,10 @@ struct InputTree {
     reply: Conversation.Reply, hasSameChoices: Bool
   )? {
     var (choices, isSame) = (step.choices[...], true)
-    let reply = conversation.call(instance, step.fields, describes: describes) { _, count in
+    let reply = conversation.call(instance, step.fields, describes: describes) { question in
       let earlier = choices.popFirst()
-      isSame = isSame && earlier?.count == count
-      return isSame ? earlier?.answer ?? 0 : 0
+      isSame = isSame && earlier?.question == question.bytes
+      return (isSame ? earlier?.answer : nil) ?? question.anyAnswer
     }
     return reply.map { ($0, isSame && choices.isEmpty) }
   }

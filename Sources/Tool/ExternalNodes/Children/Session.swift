@@ -28,6 +28,8 @@ final class Session: @unchecked Sendable {
   let neighbours: [[NodeID]]
   /// Whether each reply must have the node's part of the variables of the TLA+ module.
   let abstracts: Bool
+  /// The files of a node before its start; nil if the system has none.
+  let volume: Volume?
   /// Called once, as soon as the child has failed.
   private let onFailure: @Sendable (ChildFailure) -> Void
   private let describes: Bool
@@ -58,6 +60,7 @@ final class Session: @unchecked Sendable {
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
+    volume = hello.hasFiles ? Volume(scenario.faultModel, store: hello.fileStore) : nil
     let declared = hello.declared
     neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
     abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
@@ -91,32 +94,29 @@ final class Session: @unchecked Sendable {
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
   func step(
     _ handle: inout StateHandle, _ fields: [UInt8], _ context: inout Context<External>,
-    chooses: Bool = true,
-    body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
+    files: inout ExternalFiles, chooses: Bool = true,
+    body: (Conversation.Reply, [ExternalFiles.Change], inout Context<External>) throws(WireError) ->
+      Void
   ) {
     withConversation {
       let (node, hadFailed) = (context.me, conversation.failure != nil)
       let isExplored = handle.index == nil ? isSearch || context.isExploring : handle.isExplored
-      func choose(_ json: JSON, _ count: Int) throws(WireError) -> Int {
-        guard chooses else { return 0 }
-        guard !isExplored || count <= Self.maxExploredOptions else {
-          throw json.error(
-            "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
-            hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
+      func answer(_ question: Question) throws(WireError) -> [UInt8] {
+        switch question {
+        case .choice(let json, let count):
+          Question.answer(
+            choosing: chooses ? try Self.choose(json, count, isExplored, &context) : 0)
+        case .fileCall(let json, let after): try files.answer(json, after: after, &context)
         }
-        guard !isExplored || context.nextScriptedAnswer ?? 0 < count else {
-          throw json.error("the same step has had more options before, so it is not deterministic")
-        }
-        return context.choose(count)
       }
       let reply: Conversation.Reply?
       if isExplored {
-        let next = tree.step(from: handle.index, of: node, fields, choose: choose)
+        let next = tree.step(from: handle.index, of: node, fields, answer: answer)
         if let next { handle = StateHandle(index: next.history, isExplored: true, key: next.key) }
         reply = next?.reply
       } else {
         let instance = handle.index ?? conversation.makeInstance()
-        reply = conversation.call(instance, fields, describes: describes, choose: choose)
+        reply = conversation.call(instance, fields, describes: describes, answer: answer)
         let hash = Fingerprint.hash64(reply?.effectBytes ?? [], seed: handle.key.low)
         handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
       }
@@ -133,10 +133,24 @@ final class Session: @unchecked Sendable {
         panic = (text, conversation.exchangeCount - 1)
       }
       for line in conversation.log { context.log(line) }
-      do throws(WireError) { try body(reply, &context) } catch {
+      do throws(WireError) { try body(reply, files.changes, &context) } catch {
         conversation.fail(error, in: reply.line)
       }
     }
+  }
+
+  private static func choose(
+    _ json: JSON, _ count: Int, _ isExplored: Bool, _ context: inout Context<External>
+  ) throws(WireError) -> Int {
+    guard !isExplored || count <= Self.maxExploredOptions else {
+      throw json.error(
+        "'check' tries every option of a choice, and this one has more than \(Self.maxExploredOptions)",
+        hint: "add a parameter that makes the choice smaller, and set it under 'check.with'")
+    }
+    guard !isExplored || context.nextScriptedAnswer ?? 0 < count else {
+      throw json.error("the same step has had more options before, so it is not deterministic")
+    }
+    return context.choose(count)
   }
 
   /// Turns an exit or a hang in the latest step into a panic that ends the run.

@@ -42,7 +42,7 @@ enum External: ClientSystem {
       let hello = Hello.current
       return hello.timers + hello.operatorRequests.map(\.name)
         + (hello.clients == nil ? [] : ClientTimer.labels)
-        + (hello.stores.isEmpty ? [] : [retryWriteName])
+        + (hello.storeLabels.isEmpty ? [] : [retryWriteName])
     }
 
     var label: UInt8 {
@@ -69,7 +69,7 @@ enum External: ClientSystem {
     let label: UInt8
     let body: Payload
 
-    static var labels: [String] { Hello.current.stores }
+    static var labels: [String] { Hello.current.storeLabels }
 
     // The label is encoded twice, so that a flipped bit cannot move the record to another store.
     func encode(into writer: inout CanonicalWriter) {

@@ -14,8 +14,9 @@ struct ExternalReplica: Node {
   /// The node's part of the variables of the TLA+ module, if it was asked for that.
   private(set) var abstraction: Payload?
   private var barrier = WriteBarrier<External>()
+  private var volume: Volume?
 
-  init(_ session: Session) { self.session = session }
+  init(_ session: Session) { (self.session, volume) = (session, session.volume) }
 
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
     step(input, &context, chooses: true)
@@ -29,20 +30,29 @@ struct ExternalReplica: Node {
     guard hasStarted, var fields = fields(of: input, at: context.me) else {
       return barrier.endStep(&context)
     }
+    if case .start(let durable) = input {
+      volume?.mount(durable.compactMap(S.change), &context)
+      volume?.writeChanges(through: &barrier, &context)
+    }
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
+    var files = ExternalFiles(volume.take())
     var (moved, next) = (handle, self)
     next.state = nil
     // The barrier's list would otherwise be copied at each change.
     barrier = WriteBarrier()
-    session.step(&moved, fields, &context, chooses: chooses) { reply, context throws(WireError) in
-      try next.take(reply, &context)
+    session.step(&moved, fields, &context, files: &files, chooses: chooses) {
+      reply, changes, context throws(WireError) in
+      try next.take(reply, changes, &context)
     }
-    next.handle = moved
+    (next.handle, next.volume) = (moved, files.volume)
     self = next
   }
 
-  private mutating func take(_ reply: Conversation.Reply, _ context: inout Context<External>)
+  private mutating func take(
+    _ reply: Conversation.Reply, _ changes: [ExternalFiles.Change],
+    _ context: inout Context<External>
+  )
     throws(WireError)
   {
     if reply.readsClock { _ = context.now }
@@ -52,7 +62,7 @@ struct ExternalReplica: Node {
       (hasPanicked, barrier) = (true, WriteBarrier())
       return context.observe(.panicked(text, endsRun: false))
     }
-    try session.reader.perform(reply.require(reply.effects, "do"), &barrier, &context)
+    try session.reader.perform(reply.require(reply.effects, "do"), changes, &barrier, &context)
     guard session.abstracts else { return }
     let json = try reply.require(reply.abstraction, "abstraction")
     if abstraction?.bytes[...] == json.bytes { return }
@@ -79,7 +89,7 @@ struct ExternalReplica: Node {
         line += ",\"neighbours\":\(session.neighbours[Int(me.index)].map(\.index))".utf8
       }
       line.add(",\"durable\":[")
-      for (index, record) in durable.enumerated() {
+      for (index, record) in durable.filter({ $0.label < hello.stores.count }).enumerated() {
         line.add(index == 0 ? "{\"store\":" : ",{\"store\":", name: hello.stores[Int(record.label)])
         line.add(",\"record\":", record.body)
         line.add("}")
@@ -169,7 +179,7 @@ struct ExternalReplica: Node {
 
   static func == (left: Self, right: Self) -> Bool {
     left.handle.key == right.handle.key && left.hasPanicked == right.hasPanicked
-      && left.barrier == right.barrier
+      && left.barrier == right.barrier && left.volume == right.volume
   }
 
   // Written by hand, because the state is in the child.
@@ -178,6 +188,7 @@ struct ExternalReplica: Node {
     writer.put(handle.key.low)
     writer.encode(hasPanicked)
     barrier.encode(into: &writer)
+    volume?.encode(into: &writer)
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

@@ -29,10 +29,22 @@ struct EffectReader {
   }
 
   func perform(
-    _ effects: JSON, _ barrier: inout WriteBarrier<External>, _ context: inout Context<External>
+    _ effects: JSON, _ fileChanges: [ExternalFiles.Change], _ barrier: inout WriteBarrier<External>,
+    _ context: inout Context<External>
   ) throws(WireError) {
     defer { barrier.endStep(&context) }
-    for effect in try effects.list("\"do\"") {
+    let list = try effects.list("\"do\"")
+    var changes = fileChanges[...]
+    guard changes.last?.after ?? 0 <= list.count else {
+      throw effects.error("there are fewer effects than the \"after\" of a file call has counted")
+    }
+    for position in 0...list.count {
+      while changes.first?.after == position {
+        let record = External.record(for: changes.removeFirst().change)
+        barrier.write(record, to: hello.fileStore, &context)
+      }
+      if position == list.count { break }
+      let effect = list[position]
       let (name, values) = try split(effect)
       guard name == "write" else {
         try perform(name, values, effect, &context)

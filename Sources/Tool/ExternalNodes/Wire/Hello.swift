@@ -32,12 +32,17 @@ final class Hello: Sendable {
   /// Whether the labels of the connection events follow the clients' messages.
   let hasConnections: Bool
   let operatorRequests: [OperatorRequest.Kind]
+  /// The child's own stores. The store of the files follows them.
   let stores: [String]
+  let hasFiles: Bool
   let facts: [Proposition]
   let parameters: [SystemSchema.Parameter]
   let clients: Clients?
   let messageLabels: [String]
   let declared: Declarations
+
+  var fileStore: StoreID { StoreID(UInt8(stores.count)) }
+  var storeLabels: [String] { hasFiles ? stores + [SystemSchema.fileStore] : stores }
 
   private static let registered = Mutex<Hello?>(nil)
 
@@ -68,7 +73,7 @@ final class Hello: Sendable {
       "the hello",
       [
         "nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts",
-        "parameters", "clients", "connections", "operator",
+        "parameters", "clients", "connections", "operator", "files",
       ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
     guard !name.isEmpty,
@@ -93,11 +98,14 @@ final class Hello: Sendable {
     if let json = field[11], timers.count + operatorRequests.count > Self.maxNames {
       throw json.error("there are more than \(Self.maxNames) timers and requests")
     }
-    stores = try Self.readNames(field[6])
+    hasFiles = try field[12]?.flag() ?? false
+    stores = try Self.readNames(field[6], taken: hasFiles ? [SystemSchema.fileStore] : [])
     facts = try Self.readEach(field[7], taken: External.Fact.ownNames + ["healed"], Self.readFact)
     parameters = try Self.readEach(
-      field[8], taken: hasClients ? Self.clientParameters : [], Self.readParameter)
-    declared = try Declarations(Array(field[12...]), facts: facts, clients: clients)
+      field[8],
+      taken: (hasClients ? Self.clientParameters : []) + (hasFiles ? [SystemSchema.powerLoss] : []),
+      Self.readParameter)
+    declared = try Declarations(Array(field[13...]), facts: facts, clients: clients)
   }
 
   /// Reads a list of named declarations. `read` returns a declaration and its name.

@@ -95,5 +95,7 @@ class Replica(Node):
 
 RANGES = {"logCompactionMinEntries": (2, 20), "appendEntriesBatchSizeBytes": (200, 800)}
 FACTS = [Fact("elected", "term", "replica"), Fact("applied", "position", "request")]
+# The library never syncs, so it does not survive a power loss.
+ASSUMES = {"storage": ["process-crash"]}
 serve(Replica, "pysyncobj", fault_model="crash", connections=True, files=True, clients="kv",
-      facts=FACTS, parameters=SETTINGS, tuning=Tuning(RANGES))  # fmt: skip
+      facts=FACTS, parameters=SETTINGS, tuning=Tuning(RANGES), assumes=ASSUMES)  # fmt: skip

@@ -1,0 +1,73 @@
+import Determinism
+import Machine
+
+// The calls on paths. If several errors apply, they come in the order of Linux.
+extension Volume {
+  mutating func create<S>(at place: FileTree.Place, isFolder: Bool, _ context: inout Context<S>)
+    throws(FileFailure) -> Inode
+  {
+    guard place.inode == nil else { throw .exists }
+    let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
+    try make(.name(NameChange(inode: inode, new: place.entry)), &context)
+    return inode
+  }
+
+  mutating func link<S>(_ inode: Inode, as place: FileTree.Place, _ context: inout Context<S>)
+    throws(FileFailure)
+  {
+    if place.inode != nil { throw .exists }
+    if place.endsInSlash { throw .notFound }
+    if inode.isFolder { throw .notPermitted }
+    try make(.name(NameChange(inode: inode, new: place.entry)), &context)
+  }
+
+  mutating func remove<S>(_ path: String, isFolder: Bool, _ context: inout Context<S>)
+    throws(FileFailure)
+  {
+    let place = try tree.find(path)
+    let inode = try place.existing()
+    guard inode.isFolder == isFolder else { throw isFolder ? .notFolder : .isFolder }
+    if place.entry == nil { throw path.split(separator: "/").last == ".." ? .notEmpty : .invalid }
+    try checkRemovable(inode)
+    try make(.name(NameChange(inode: inode, old: place.entry)), &context)
+  }
+
+  mutating func rename<S>(
+    _ old: FileTree.Place, to new: FileTree.Place, _ context: inout Context<S>
+  ) throws(FileFailure) {
+    guard old.entry != nil, new.entry != nil, old.inode != .home else { throw .busy }
+    let inode = try old.existing()
+    if new.endsInSlash, !inode.isFolder { throw .notFolder }
+    if new.folders.contains(inode) { throw .invalid }
+    if let replaced = new.inode {
+      if old.folders.contains(replaced) { throw .notEmpty }
+      if replaced == inode { return }
+      if replaced.isFolder != inode.isFolder { throw inode.isFolder ? .notFolder : .isFolder }
+      try checkRemovable(replaced)
+    }
+    try make(.name(NameChange(inode: inode, old: old.entry, new: new.entry)), &context)
+  }
+
+  mutating func list<S>(_ path: String, _ context: inout Context<S>) throws(FileFailure) -> [String]
+  {
+    let folder = try tree.find(path).existing()
+    guard folder.isFolder else { throw .notFolder }
+    var picker = OutcomePicker("orders of a folder's names", limit: 24)
+    var order = (listings[folder] ?? []).filter { tree.names[$0] != nil }
+    var known = order.sorted()[...]
+    for entry in tree.entries(in: folder) {
+      if entry == known.first {
+        known.removeFirst()
+      } else {
+        order.insert(entry, at: order.count - picker.pick(order.count + 1, &context))
+      }
+    }
+    listings[folder] = order
+    return order.map(\.text)
+  }
+
+  private func checkRemovable(_ inode: Inode) throws(FileFailure) {
+    if inode == .home { throw .busy }
+    if inode.isFolder, !tree.entries(in: inode).isEmpty { throw .notEmpty }
+  }
+}

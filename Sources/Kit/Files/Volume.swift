@@ -1,0 +1,105 @@
+import Determinism
+package import Machine
+
+/// A node's files and descriptors, from one start on.
+@Canonical
+package struct Volume: Canonical {
+  /// The state that the duplicates of a descriptor share.
+  @Canonical
+  struct OpenFile: Canonical {
+    let inode: Inode
+    let flags: [FileCall.OpenFlag]
+    var descriptors: [Int]
+    var position = 0
+    var lock: FileCall.Lock?
+  }
+
+  package let store: StoreID
+  private let hasProcessCrashes: Bool
+  private let hasPowerLoss: Bool
+  private(set) var tree = FileTree()
+  var openFiles: [OpenFile] = []
+  /// The latest listing of each folder. Its names keep their order, as on a real file system.
+  var listings = OrderedMap<Inode, [FolderEntry]>()
+  private var changes: [FileChange] = []
+
+  package init(store: StoreID, hasProcessCrashes: Bool, hasPowerLoss: Bool) {
+    self.store = store
+    self.hasProcessCrashes = hasProcessCrashes
+    self.hasPowerLoss = hasPowerLoss
+  }
+
+  /// Removes the new changes. Each must reach the store before any later effect of the node.
+  package mutating func takeChanges() -> [FileChange] {
+    defer { changes = [] }
+    return changes
+  }
+
+  /// Starts from a store's records. Nothing has seen the last crash yet, so its kind is chosen now.
+  package mutating func mount<S>(_ log: [FileChange], _ context: inout Context<S>) {
+    var disk = Disk()
+    for change in log where change.isValid { disk.apply(change.kind) }
+    if hasPowerLoss, disk.canLoseChanges, !hasProcessCrashes || context.choose(2) == 1 {
+      let loss = disk.choosePowerLoss(&context)
+      context.log("files: the crash was a power loss")
+      context.logLines? += disk.describe(loss).map { "files: " + $0 }
+      disk.apply(.powerLoss(loss))
+      changes.append(FileChange(kind: .powerLoss(loss)))
+    } else if !log.isEmpty {
+      context.log(
+        hasPowerLoss && !disk.canLoseChanges
+          ? "files: all was synced, so neither a process crash nor a power loss loses anything"
+          : "files: the crash was a process crash, which keeps the page cache")
+    }
+    (tree, openFiles, listings) = (disk.cache, [], OrderedMap())
+  }
+
+  package mutating func perform<S>(_ call: FileCall, _ context: inout Context<S>)
+    throws(FileFailure) -> FileResult
+  {
+    switch call {
+    case .open(let path, let flags): return .number(try open(path, flags, &context))
+    case .close(let descriptor): try close(descriptor)
+    case .duplicate(let descriptor): return .number(try duplicate(descriptor))
+    case .read(let descriptor, let count, let offset):
+      return .bytes(try read(descriptor, count, at: offset))
+    case .write(let descriptor, let bytes, let offset):
+      try write(descriptor, bytes, at: offset, &context)
+    case .seek(let descriptor, let distance, let origin):
+      return .number(try seek(descriptor, by: distance, from: origin))
+    case .truncate(let descriptor, let length): try truncate(descriptor, to: length, &context)
+    case .sync(let descriptor): try make(.sync(openFiles[index(of: descriptor)].inode), &context)
+    case .lock(let descriptor, let kind): try lock(descriptor, kind)
+    case .status(let path): return status(of: try tree.find(path).existing())
+    case .statusOfOpen(let descriptor):
+      return status(of: openFiles[try index(of: descriptor)].inode)
+    case .list(let path): return .names(try list(path, &context))
+    case .makeFolder(let path): _ = try create(at: tree.find(path), isFolder: true, &context)
+    case .removeFolder(let path): try remove(path, isFolder: true, &context)
+    case .remove(let path): try remove(path, isFolder: false, &context)
+    case .rename(let old, let new): try rename(tree.find(old), to: tree.find(new), &context)
+    case .link(let old, let new): try link(tree.find(old).existing(), as: tree.find(new), &context)
+    }
+    return .done
+  }
+
+  /// Makes a change, unless the store fails.
+  mutating func make<S>(_ kind: FileChange.Kind, _ context: inout Context<S>) throws(FileFailure) {
+    let (change, outcome) = (FileChange(kind: kind), context.outcomeOfWrite(to: store))
+    let note = outcome == .stored ? "" : outcome == .failed ? ": EIO" : ": EIO, but it is done"
+    context.log("files: " + change.description(in: tree) + note)
+    if outcome != .failed {
+      tree.apply(kind)
+      changes.append(change)
+    } else if case .sync(let inode) = kind {
+      changes.append(FileChange(kind: .failedSync(inode)))
+    }
+    if outcome != .stored { throw .inputOutput }
+  }
+
+  private func status(of inode: Inode) -> FileResult {
+    .status(
+      inode: inode.number, isFolder: inode.isFolder, length: tree[inode].length,
+      links: tree.names.count { $0.value == inode })
+  }
+}

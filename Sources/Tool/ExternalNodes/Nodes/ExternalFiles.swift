@@ -1,0 +1,51 @@
+import NocturneKit
+
+extension External: SystemWithFiles {
+  static var retryTimer: Timer { .retryWrite }
+
+  static func record(for change: FileChange) -> Record {
+    Record(label: Hello.current.fileStore.index, body: Payload(hexadecimal: change.canonicalBytes))
+  }
+
+  static func change(in record: Record) -> FileChange? {
+    guard record.label == Hello.current.fileStore.index else { return nil }
+    return try? FileChange(canonicalBytes: record.body.json.hexadecimalBytes())
+  }
+}
+
+/// The files of a child's node during one step.
+struct ExternalFiles {
+  /// A change, and the number of the reply's effects that precede it.
+  typealias Change = (change: FileChange, after: Int)
+
+  /// Nil if the system has no files.
+  var volume: Volume?
+  private(set) var changes: [Change] = []
+
+  init(_ volume: consuming Volume?) { self.volume = volume }
+
+  /// Performs a call, and returns the line that answers it.
+  mutating func answer(_ json: JSON, after: Int, _ context: inout Context<External>)
+    throws(WireError) -> [UInt8]
+  {
+    let call = try FileCall(json)
+    guard after >= changes.last?.after ?? 0 else {
+      throw json.error("\"after\" must not decrease during a step")
+    }
+    guard var files = volume.take() else {
+      throw json.error("the system has no files", hint: "add \"files\":true to the hello")
+    }
+    var line: [UInt8] = []
+    do {
+      line.add("{\"result\":", Payload(trusting: try files.perform(call, &context).json))
+    } catch {
+      line.add("{\"error\":", name: error.rawValue)
+    }
+    let new = files.takeChanges()
+    volume = files
+    changes += new.map { ($0, after) }
+    line.add(",\"tickets\":", new.count)
+    line.add("}")
+    return line
+  }
+}

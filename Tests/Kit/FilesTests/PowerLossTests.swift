@@ -1,0 +1,164 @@
+import Cryptography
+import Determinism
+import Machine
+import Testing
+
+@testable import Files
+
+private enum Bare: System {
+  typealias Message = NoTimerOrRecord
+  typealias Fact = NoTimerOrRecord
+}
+
+/// One life of a process, with the log of all its lives.
+private struct Life: ~Copyable {
+  var context: Context<Bare>
+  var volume = Volume(store: StoreID(0), hasProcessCrashes: false, hasPowerLoss: true)
+  var log: [FileChange]
+
+  init(after log: [FileChange] = [], _ choices: ChoiceSource = .randomPerNode(seed: 0, nodes: 1)) {
+    let cryptographer = CryptoProvider(mode: .ideal, seed: 0)
+    context = Context(cryptographer: cryptographer, costs: CostModel(), choices: choices)
+    context.beginExploring()
+    volume.mount(log, &context)
+    self.log = log + volume.takeChanges()
+  }
+
+  @discardableResult
+  mutating func perform(_ calls: FileCall...) -> FileResult? {
+    defer { log += volume.takeChanges() }
+    var result: FileResult?
+    for call in calls { result = try? volume.perform(call, &context) }
+    return result
+  }
+
+  mutating func data() -> [UInt8]? {
+    let result = perform(.open("data", [.read]), .read(3, count: .max))
+    return if case .bytes(let bytes) = result { bytes } else { nil }
+  }
+}
+
+/// The contents of the file `data` that a search finds after a power loss.
+private func search(_ log: [FileChange]) -> (found: Set<[UInt8]?>, count: Int, isCut: Bool) {
+  var (found, count, isCut, open) = (Set<[UInt8]?>(), 0, false, [[Int]()])
+  while let answers = open.popLast() {
+    var life = Life(after: log, .scripted(answers: answers, alternatives: []))
+    if let options = life.context.alternatives.dropFirst(answers.count).first {
+      open += (0..<options).map { answers + [$0] }
+    } else {
+      found.insert(life.data())
+      count += 1
+      if !life.context.sampledSubjects.isEmpty { isCut = true }
+    }
+  }
+  return (found, count, isCut)
+}
+
+/// The oracle. It keeps each version of a file of two sectors whole, and mixes them.
+private func mixtures(of versions: [(bytes: [UInt8], isWrite: Bool)]) -> Set<[UInt8]?> {
+  let lengths = versions.map(\.bytes.count)
+  var found = Set<[UInt8]?>()
+  for moment in versions.indices {
+    let end = (moment + 1..<lengths.count).first { lengths[$0] < lengths[$0 - 1] } ?? lengths.count
+    let padded = (0..<end).map {
+      versions[$0].bytes.prefix(lengths[$0..<end].min() ?? 0) + [UInt8](repeating: 0, count: 1_024)
+    }
+    for length in lengths[versions[moment].isWrite ? moment - 1 : moment]...lengths[moment] {
+      for first in padded {
+        for second in padded { found.insert(Array((first[..<512] + second[512...])[..<length])) }
+      }
+    }
+  }
+  return found
+}
+
+@Suite("What a power loss leaves of the files")
+struct PowerLossTests {
+  private let create = FileCall.open("data", [.write, .create])
+
+  @Test("Searches and runs agree with a model that keeps every version", arguments: 0..<60)
+  func oracle(seed: Int) {
+    var random = RandomStream(seed: UInt64(seed), name: "files", index: 0)
+    var (life, bytes) = (Life(), [UInt8](repeating: 9, count: 511))
+    life.perform(create, .write(3, bytes), .sync(3))
+    var versions = [(bytes: bytes, isWrite: false)]
+    for value in 1...UInt8(4) {
+      let (offset, kind) = (509 + Int(random.randomBelow(5)), Int(random.randomBelow(6)))
+      let padded = bytes + [UInt8](repeating: 0, count: 8)
+      if kind == 0 {
+        life.perform(.sync(3))
+        versions = []
+      } else if kind > 3 {
+        life.perform(.truncate(3, length: offset))
+        bytes = Array(padded[..<offset])
+      } else {
+        let data = [UInt8](repeating: value, count: kind)
+        life.perform(.write(3, data, at: offset))
+        bytes = padded[..<offset] + data + bytes.dropFirst(offset + kind)
+      }
+      versions.append((bytes, (1...3).contains(kind)))
+    }
+    let (expected, result) = (mixtures(of: versions), search(life.log))
+    #expect(result.found == expected && !result.isCut)
+    for draw in 0..<UInt64(10) {
+      var next = Life(after: life.log, .randomPerNode(seed: draw, nodes: 1))
+      let (data, again) = (next.data(), search(next.log).found)
+      #expect(expected.contains(data) && again == [data])
+    }
+  }
+
+  @Test("A replaced file is safe only with a sync of the file and of its folder")
+  func replacement() {
+    func outcomes(syncsFile: Bool, then path: String) -> Set<[UInt8]?> {
+      var life = Life()
+      life.perform(.open("other", [.create]), .close(3), create, .write(3, [1]), .sync(3))
+      life.perform(.open("new", [.write, .create]), .write(4, [2]))
+      if syncsFile { life.perform(.sync(4)) }
+      life.perform(.rename("new", to: "data"), .open(path, [.read]), .sync(5))
+      return search(life.log).found
+    }
+    #expect(outcomes(syncsFile: true, then: ".") == [[2]])
+    #expect(outcomes(syncsFile: true, then: "other") == [[1], [2]])
+    #expect(outcomes(syncsFile: true, then: "/tmp") == [[1], [2]])
+    #expect(outcomes(syncsFile: false, then: ".") == [[], [0], [2]])
+  }
+
+  @Test("After a failed sync, only a new write makes the data durable")
+  func failedSync() {
+    var life = Life()
+    life.perform(create, .write(3, [1]))
+    life.context.drawWriteOutcomes { _, _ in .failed }
+    let failed = life.perform(.sync(3))
+    life.context.drawWriteOutcomes { _, _ in .stored }
+    life.perform(.sync(3))
+    let retried = search(life.log).found
+    life.perform(.write(3, [1], at: 0), .sync(3))
+    let rewritten = search(life.log).found
+    #expect(failed == nil && retried == [[0], [1]] && rewritten == [[1]])
+  }
+
+  @Test("A search of many changes has few outcomes, has a hole among them, and says that it cuts")
+  func limit() {
+    var life = Life()
+    life.perform(create, .truncate(3, length: 2_560), .sync(3))
+    life.perform(.write(3, [UInt8](repeating: 1, count: 2_560)))
+    let result = search(life.log)
+    #expect(result.isCut && result.count < 32)
+    #expect(result.found.contains((0..<2_560).map { $0 / 512 == 1 ? 0 : 1 }))
+  }
+
+  @Test("No damaged record makes a restart trap")
+  func bitRot() {
+    var life = Life()
+    life.perform(create, .write(3, [1, 2]), .truncate(3, length: 1), .sync(3), .write(3, [3]))
+    let log = Life(after: life.log).log
+    for (index, change) in log.enumerated() {
+      for position in change.canonicalBytes.indices {
+        var (bytes, damaged) = (change.canonicalBytes, log)
+        bytes[position] ^= 0x80
+        damaged[index] = (try? FileChange(canonicalBytes: bytes)) ?? change
+        _ = Life(after: damaged)
+      }
+    }
+  }
+}
