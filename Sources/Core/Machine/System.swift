@@ -28,6 +28,8 @@ public protocol System: Sendable {
   ///
   /// `durable` holds the records of all the node's stores, in the order of writing.
   static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
+  /// Whether a record belongs to the node's files. Their calls fail at once, and never later.
+  static func isFileChange(_ record: Record) -> Bool
   /// Whether a run cannot go on after this fact, as when the nodes' process has died.
   static func endsRun(_ fact: Fact) -> Bool
   /// Returns the message by which a node learns of an event of its connection to the sender.
@@ -48,6 +50,7 @@ extension System {
   public static var decisionStage: String? { nil }
   public static func milestone(of fact: Fact) -> RequestMilestone? { nil }
   public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
+  public static func isFileChange(_ record: Record) -> Bool { false }
   @inlinable
   public static func endsRun(_ fact: Fact) -> Bool { false }
   public static func message(for event: ConnectionEvent) -> Message? { nil }

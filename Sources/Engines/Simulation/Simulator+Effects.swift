@@ -109,6 +109,14 @@ extension Simulator {
       from: UInt16(store.index))
   }
 
+  /// Decides whether a file call fails. Both copies of a Twins node draw from the first one's faults.
+  func drawWriteOutcome(of store: StoreID, at node: NodeID) -> WriteOutcome {
+    for host in stores.indices where hosts[host].identity == node {
+      stores[host][Int(store.index)].failsAtOnce = true
+    }
+    return stores[Int(node.index)][Int(store.index)].drawOutcome(at: now, &tally)
+  }
+
   func deleteRecords(_ ticket: WriteTicket, _ host: Int, _ store: StoreID) {
     precondition(
       Int(store.index) < stores[host].count, "\(name(ofHost: host)) has no store \(store.index)")

@@ -20,11 +20,11 @@ extension Disk {
   func describe(_ loss: PowerLoss) -> [String] {
     var after = self
     after.apply(.powerLoss(loss))
-    var lines = unsyncedNames.dropFirst(loss.keptNames).map { "lost: " + $0.description }
+    var lines = unsyncedNames.dropFirst(loss.keptNames).map(\.description)
     for file in loss.files.keys {
       let (old, new, name) = (cache[file], after.cache[file], after.cache.name(of: file))
       if old.length != new.length {
-        lines.append("lost: '\(name)' has the length \(new.length), not \(old.length)")
+        lines.append("'\(name)' has the length \(new.length), not \(old.length)")
       }
       var lost: [(range: Range<Int>, isZero: Bool)] = []
       for sector in unsynced[file]?.isDirty.keys ?? [] {
@@ -37,31 +37,40 @@ extension Disk {
         }
         lost.append((start..<end + 1, isZero))
       }
-      lines += lost.map { "lost: bytes \($0) of '\(name)' are \($1 ? "zeros" : "old data")" }
+      lines += lost.map { "bytes \($0) of '\(name)' are \($1 ? "zeros" : "old data")" }
     }
-    if lines.count > 12 { lines[11...] = ["lost: \(lines.count - 11) more"] }
-    return lines.isEmpty ? ["lost: nothing"] : lines
+    if lines.count > 12 { lines[11...] = ["\(lines.count - 11) more"] }
+    return lines.isEmpty ? ["nothing"] : lines
   }
 }
 
 extension Disk.Unsynced {
+  /// The kinds of damage that a run draws first, so that none of them is rare.
+  private enum Damage: CaseIterable { case any, allLost, onlyLengthKept, shortEnd, holes }
+
   /// Chooses a length that the file has had since its sync, and then a version of each sector.
   fileprivate func chooseSurvivors<S>(
     _ syncedLength: Int, _ picker: inout OutcomePicker, _ context: inout Context<S>
   ) -> PowerLoss.File {
-    let kept = resizings.dropLast(picker.pick(resizings.count + 1, &context))
+    let kinds = Damage.allCases
+    let damage = context.hasScriptedChoices ? .any : kinds[context.choose(kinds.count)]
+    if damage == .allLost { return PowerLoss.File(length: syncedLength, edits: 0) }
+    let kept = resizings.dropLast(damage == .any ? picker.pick(resizings.count + 1, &context) : 0)
     // A write that follows a lost truncation goes to blocks which the file does not get.
     let end = resizings.dropFirst(kept.count).first { $0.to < $0.from }?.edit ?? edits.count
     var file = PowerLoss.File(length: kept.last?.to ?? syncedLength, edits: end)
-    if let last = kept.last, last.isWrite {
+    if damage == .onlyLengthKept { return file }
+    if let last = kept.last, last.isWrite, damage != .holes {
       file.length -= picker.pick(last.to - last.from, &context)
     }
     var order: [Int] = []
     for case .write(let sector, let offset, _) in edits[..<end] where offset < file.length {
       order.append(sector)
     }
+    var left = OrderedMap<Int, Int>()
+    for sector in order { left[sector, default: 0] += 1 }
+    if damage != .shortEnd { Self.loseWrites(of: &left, order, &picker, &context) }
     // The writes beyond the length need no choice, but a sector's count includes them.
-    var left = Self.chooseWrites(to: order, &picker, &context)
     for case .write(let sector, let offset, _) in edits[..<end] where left[sector] ?? 0 > 0 {
       file.writes[sector, default: 0] += 1
       if offset < file.length { left[sector, default: 0] -= 1 }
@@ -69,14 +78,13 @@ extension Disk.Unsynced {
     return file
   }
 
-  /// Returns the number of each sector's first writes that survive.
+  /// Lowers the number of each sector's first writes that survive.
   ///
   /// - Parameter order: The sector of each write, oldest first.
-  private static func chooseWrites<S>(
-    to order: [Int], _ picker: inout OutcomePicker, _ context: inout Context<S>
-  ) -> OrderedMap<Int, Int> {
-    var kept = OrderedMap<Int, Int>()
-    for sector in order { kept[sector, default: 0] += 1 }
+  private static func loseWrites<S>(
+    of kept: inout OrderedMap<Int, Int>, _ order: [Int], _ picker: inout OutcomePicker,
+    _ context: inout Context<S>
+  ) {
     var harmed = kept.elements
     // Among many sectors, independent choices would almost never give a single hole or a prefix.
     if harmed.count > 3 {
@@ -86,13 +94,12 @@ extension Disk.Unsynced {
       case 1:
         let lost = order.suffix(picker.pick(order.count + 1, &context))
         for sector in lost { kept[sector, default: 0] -= 1 }
-        return kept
+        return
       default: break
       }
     }
     for sector in harmed {
       kept[sector.key] = sector.value - picker.pick(sector.value + 1, &context)
     }
-    return kept
   }
 }

@@ -39,17 +39,19 @@ package struct Volume: Canonical {
   package mutating func mount<S>(_ log: [FileChange], _ context: inout Context<S>) {
     var disk = Disk()
     for change in log where change.isValid { disk.apply(change.kind) }
-    if hasPowerLoss, disk.canLoseChanges, !hasProcessCrashes || context.choose(2) == 1 {
+    if hasPowerLoss, disk.canLoseChanges,
+      !hasProcessCrashes || context.choose(weights: [1, 2]) == 1
+    {
       let loss = disk.choosePowerLoss(&context)
-      context.log("files: the crash was a power loss")
-      context.logLines? += disk.describe(loss).map { "files: " + $0 }
+      context.log("files: power loss")
+      context.logLines? += disk.describe(loss).map { "lost: " + $0 }
       disk.apply(.powerLoss(loss))
       changes.append(FileChange(kind: .powerLoss(loss)))
     } else if !log.isEmpty {
       context.log(
         hasPowerLoss && !disk.canLoseChanges
           ? "files: all was synced, so neither a process crash nor a power loss loses anything"
-          : "files: the crash was a process crash, which keeps the page cache")
+          : "files: process crash, which keeps the page cache")
     }
     (tree, openFiles, listings) = (disk.cache, [], OrderedMap())
   }

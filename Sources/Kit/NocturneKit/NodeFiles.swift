@@ -12,6 +12,10 @@ public protocol SystemWithFiles: System {
   static func change(in record: Record) -> FileChange?
 }
 
+extension SystemWithFiles {
+  public static func isFileChange(_ record: Record) -> Bool { change(in: record) != nil }
+}
+
 /// A node's files. Each change holds back the node's later effects, as a system call would.
 ///
 /// ```swift

@@ -58,7 +58,7 @@ def start(ctx):
 
 class DiskTests(test_verdicts.NodeTest):
     def library(self, source, fields=""):
-        (self.folder / "lib.py").write_text("import mmap, os, tempfile\n" + textwrap.dedent(source))
+        (self.folder / "lib.py").write_text(textwrap.dedent(source) + "\nimport mmap, os, tempfile")
         self.write(NODE, "n: 1\nduration: 1 s\n" + fields, "files=True, fault_model='crash'")
 
     def command(self, code, command, *words):
@@ -66,7 +66,7 @@ class DiskTests(test_verdicts.NodeTest):
 
     def is_found_and_replayed(self):
         output = self.command(1, "check", "--save", "saved.yaml")
-        self.assertIn("violated", self.text(1, "run", "saved.yaml"))
+        self.assertIn("is violated, as expected", self.text(0, "run", "saved.yaml"))
         (self.folder / "saved.yaml").unlink()
         return output
 
@@ -109,7 +109,7 @@ class DiskTests(test_verdicts.NodeTest):
     def test_each_missing_sync_is_found_by_default(self):
         for sync, loss in [("os.fsync(descriptor)", "'state'"), ("ctx.files.fsync_folder()", "rename")]:
             self.library(REPLACE.replace(sync, ""), DURABLE + CHECK)
-            self.assertRegex(self.is_found_and_replayed(), f"was a power loss.*lost: .*{loss}")
+            self.assertRegex(self.is_found_and_replayed(), f"files: power loss.*lost: .*{loss}")
             self.command(1, "hunt", "--runs", "60", "--fail-fast", "1", "--budget", "20")
             self.command(0, "check", "--set", "assumes.storage=process-crash")
             self.command(0, "check", "--set", "parameters.powerLoss=false")
@@ -117,7 +117,7 @@ class DiskTests(test_verdicts.NodeTest):
     def test_a_power_loss_can_follow_a_process_crash(self):
         source = REPLACE.replace("ctx.files.fsync_folder", "    ctx.files.fsync_folder")
         self.library(source, DURABLE + CHECK)
-        self.assertRegex(self.is_found_and_replayed(), "was a process crash.*was a power loss")
+        self.assertRegex(self.is_found_and_replayed(), "files: process crash.*files: power loss")
         self.command(0, "check", "--set", "assumes.storage=power-loss")
 
     def test_a_power_loss_leaves_zeros_and_holes(self):
@@ -126,7 +126,7 @@ class DiskTests(test_verdicts.NodeTest):
             self.assertIn("of 'log' are zeros", self.is_found_and_replayed())
             self.library(LOG.replace("IS_WHOLE", is_whole), CRASHES.replace("1 ms, 25", "9 ms, 11"))
             seed = re.search(r"--seed (\d+)", self.command(1, "run"))[1]
-        self.command(1, "shrink", "--seed", seed)
+        self.command(0, "shrink", "--seed", seed)
 
     def test_a_crash_leaves_an_empty_file_that_cannot_be_mapped(self):
         source = """
@@ -154,7 +154,7 @@ class DiskTests(test_verdicts.NodeTest):
         for kind in ("unavailable", "falseFailure"):
             self.library(REPLACE, f"stores: {{files: {{faults: [{{kind: {kind}}}]}}}}")
             self.assertIn("Input/output error", self.command(1, "run"))
-        self.command(1, "shrink", "--seed", "1")
+        self.command(0, "shrink", "--seed", "1")
         careless = "try: os.fsync(descriptor)\n            except OSError: os.fsync(descriptor)"
         guard = "\nsave = start\ndef start(ctx):\n    try: save(ctx)\n    except OSError: pass\n"
         fields = DURABLE + "check: {budgets: {crash: 1, restart: 1, store: 1}}"

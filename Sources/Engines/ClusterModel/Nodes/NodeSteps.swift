@@ -38,6 +38,11 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       return [result]
     }
     var snapshot = values.snapshots[id]
+    if event.kind == .storeFailed,
+      N.S.isFileChange(snapshot.stores[Int(event.store)].pending[0].record)
+    {
+      return []
+    }
     updateSnapshotBeforeStep(&snapshot, for: event)
     let node = rules.routes.nodeID(Int(snapshot.nodeIndex))
     let outcomes = runner.outcomes(

@@ -140,8 +140,7 @@ extension SimulatedNodes: NodeRunner {
 
   func connectStoreFaults(of simulator: Simulator) {
     context.drawWriteOutcomes { [unowned simulator] node, store in
-      simulator.stores[Int(node.index)][Int(store.index)]
-        .drawOutcome(at: simulator.now, &simulator.tally)
+      simulator.drawWriteOutcome(of: store, at: node)
     }
   }
 

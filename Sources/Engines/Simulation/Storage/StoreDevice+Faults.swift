@@ -87,7 +87,6 @@ extension StoreDevice {
 
   /// Draws the outcome of a write before it begins.
   mutating func drawOutcome(at now: UInt64, _ tally: inout RunCounters) -> WriteOutcome {
-    failsAtOnce = true
     for index in faultSources.indices where faultSources[index].failsWrites {
       guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let kind = faultSources[index].fault.kind
