@@ -47,20 +47,27 @@ extension Scenario {
       add("stores", "slow writes", if: faultPlan.stores.contains { $0.kind == .delay })
     }
     if !faultModel.allowsPartitions {
-      let correct = NodeSet(0..<nodeCount).subtracting(byzantineNodes.union(nodesStoppedForGood))
-      func separatesCorrectNodes(_ sides: [NodeSet]) -> Bool {
-        sides.count { !$0.intersection(correct).isEmpty } > 1
+      func separatesCorrectNodes(_ sides: [NodeSet], from start: Ticks) -> Bool {
+        let dead = (crashes + pauses).filter { $0.until == .never && $0.from <= start }.flatMap(
+          \.nodes)
+        let correct = NodeSet(0..<nodeCount).subtracting(byzantineNodes.union(NodeSet(dead)))
+        return sides.count { !$0.intersection(correct).isEmpty } > 1
       }
       add(
         "partitions", "late messages",
-        if: partitions.map(\.sides).contains(where: separatesCorrectNodes))
-      add("rounds", "late messages", if: rounds.map(\.sides).contains(where: separatesCorrectNodes))
+        if: partitions.contains { separatesCorrectNodes($0.sides, from: $0.from) })
+      add(
+        "rounds", "late messages",
+        if: rounds.contains { separatesCorrectNodes($0.sides, from: .zero) })
       add("triggers", "late messages", if: triggers.contains { $0.fault == .isolate })
     }
     remedy = "clockError: any"
     add(
       "clocks", "such a clock error",
       if: clocks.contains { Ticks($0.value.skew.magnitude) > faultModel.clockError })
+    add(
+      "clocks", "drift, whose error grows without bound",
+      if: faultModel.clockError != .never && clocks.contains { $0.value.drift != 0 })
     return found
   }
 
@@ -87,9 +94,7 @@ extension Scenario {
       if !recoveringNodes.contains(node) { stopped.insert(node) }
     }
     // The liveness phase brings its core back.
-    if let core = liveness?.core {
-      stopped = stopped.subtracting(core.subtracting(nodesThatStayDown))
-    }
+    stopped = stopped.subtracting(revivedNodes)
     var found = excessNetworkFaults.filter { $0.field != "check" }.map(\.text)
     for allowed in allowances {
       let (nodes, name) = (allowed.group.nodes, allowed.group.plural)

@@ -74,11 +74,16 @@ extension Scenario {
       .union(mortal.intersection(nodesStoppedForGood).subtracting(clientNodes))
   }
 
+  /// The replicas that a liveness phase brings back if they are down.
+  package var revivedNodes: NodeSet { liveness?.core.subtracting(nodesThatStayDown) ?? [] }
+
   /// The fewest replicas from which a liveness phase may demand progress.
   var smallestCore: Int {
     guard let replicas = replicaAllowance else { return 0 }
     let survivors = max(1, cluster.replicas - replicas.dead)
-    if replicas.dead != cluster.faults, faultModel.replicas.dead != .f { return survivors }
+    if replicas.dead != cluster.faults, faultModel.replicas.dead != .f {
+      return liveness?.chosenCore == nil ? max(survivors, cluster.quorum) : survivors
+    }
     return cluster.isUnsafe || liveness?.chosenCore == nil
       ? cluster.quorum : min(cluster.quorum, survivors)
   }

@@ -129,7 +129,10 @@ extension Scenario {
     let correct = serverNodes.subtracting(byzantineNodes.union(faultPlan.byzantine))
     let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : smallestCore
     phase.core = chosen.intersection(correct)
-    for replica in correct where phase.core.count < quorum { phase.core.insert(replica) }
+    let dead = correct.intersection(nodesStoppedForGood).intersection(nodesThatStayDown)
+    for replica in Array(correct.subtracting(dead)) + Array(dead) where phase.core.count < quorum {
+      phase.core.insert(replica)
+    }
     phase.within = phase.chosenDeadline ?? Ticks(1)
     phase.isDeadlineComputed = phase.chosenDeadline == nil && system.implements.contains(.deadline)
     liveness = phase

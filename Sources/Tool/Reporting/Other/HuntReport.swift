@@ -28,7 +28,7 @@ public struct HuntReport: HasRequirements, Sendable {
     public var explanation: String
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
-    /// The seed of that file; nil for a walk or a trap.
+    /// The seed of that file; nil for a trap.
     public var seed: UInt64?
     /// For a stall, the fault that it needs, and the assumption that excludes this fault.
     public var cause: String?

@@ -84,17 +84,19 @@ extension FaultGenerator {
     guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero,
       edited.clocks.isEmpty
     else { return }
-    let (fast, error) = (someServers(), Int64(clamping: model.clockError.microseconds))
+    let (some, error) = (
+      someServers(), Int64(clamping: model.clockError.microseconds) * pick([1, -1])
+    )
     edited.clocks = [
-      Named("slow", ClockFault(NodeSet(servers), skew: -error)),
-      Named("fast", ClockFault(fast, skew: error)),
+      Named("most", ClockFault(NodeSet(0..<scenario.nodeCount), skew: -error)),
+      Named("some", ClockFault(some, skew: error)),
     ]
   }
 
   /// One clock is up to an hour wrong, for up to a second.
   private mutating func addClockStep() {
     guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero else { return }
-    let node = pick(servers)
+    let node = chance(75) ? pick(servers) : NodeID(below(scenario.nodeCount))
     var wrong = ClockFault([node], from: Ticks(pick(profile.times)))
     let error = min(Ticks.seconds(1) * logUniform(upTo: 2_048), model.clockError)
     wrong.skew = Int64(error.microseconds) * pick([1, -1])

@@ -31,7 +31,7 @@ struct FaultGenerator {
     (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
     servers = Array(scenario.serverNodes)
     byzantine = Array(scenario.faultPlan.byzantine.intersection(scenario.serverNodes))
-    let dead = scenario.nodesStoppedForGood.subtracting(scenario.liveness?.core ?? [])
+    let dead = scenario.nodesStoppedForGood.subtracting(scenario.revivedNodes)
       .intersection(scenario.serverNodes).subtracting(NodeSet(byzantine))
     let limit = scenario.replicaAllowance.map { min($0.byzantine, $0.faulty - dead.count) } ?? 0
     let voters = schema.faultModel.voters(
@@ -55,6 +55,11 @@ struct FaultGenerator {
     }
     // A run that never becomes quiescent must not use up the hunt's time.
     edited.limits.events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
+    // The added faults must end at every living replica, unless the scenario chooses a core.
+    if let phase = scenario.liveness, phase.chosenCore == nil {
+      edited.liveness?.chosenCore = scenario.serverNodes.subtracting(scenario.nodesStoppedForGood)
+        .union(phase.core)
+    }
     switch strategy {
     case .seeds, .walks: break
     case .calm:
@@ -118,7 +123,8 @@ struct FaultGenerator {
   /// Lets the last client send changed requests, if a correct client is left to demand progress.
   private mutating func addByzantineClient() {
     guard let allowed = scenario.allowances.first(where: { $0.group.role == .clients }),
-      let client = corruptibleNodes(allowed).last
+      let client = corruptibleNodes(allowed).last,
+      schema.behaviours.contains(where: { $0.name == "mutate" })
     else { return }
     var mutate = behaviour("mutate")
     mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
@@ -141,8 +147,13 @@ struct FaultGenerator {
       if allowed.recovers, chance(15), let (start, end) = drawInterval() {
         edited.crashes.append(Outage([pick(Array(allowed.group.nodes))], from: start, until: end))
       }
-      while allowed.group.role != .clients, !corruptibleNodes(allowed).isEmpty, chance(30) {
-        addBehaviours(to: [pick(corruptibleNodes(allowed))])
+      for _ in 0..<min(allowed.byzantine, 3) where !corruptibleNodes(allowed).isEmpty && chance(15)
+      {
+        if allowed.group.role == .clients {
+          addByzantineClient()
+        } else {
+          addBehaviours(to: [pick(corruptibleNodes(allowed))])
+        }
       }
     }
   }

@@ -153,6 +153,15 @@ struct HuntedCase: Sendable {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
   }
 
+  /// The fault model, and the faults of the scenario and of its walks that go beyond it.
+  var faultScope: FaultScope {
+    var scope = scenarioCase.scenario.faultScope
+    if let walked = walks?.input.cases[0].scenario, let check = walked.check {
+      scope.beyond += walked.faultScope(of: check).beyond.map { $0 + " in walks" }
+    }
+    return scope
+  }
+
   /// The case's share of the runs, relative to others. It gives every case about the same time.
   var weight: UInt64 { (1 << 40) / max(profile.eventCount, 1) + 1 }
 
@@ -324,11 +333,13 @@ struct HuntedCase: Sendable {
       $0.verdict == .violated && !leftOut.contains($0.name)
     }.map { property in
       let script = found.counterexamples.first { $0.property == property.name }
-      return HuntReport.Violation(
+      var violation = HuntReport.Violation(
         property: property.name, verdict: .violated, explanation: "shown by: \(command)",
         scenario: script.flatMap {
           try? exporter.scenarioYAML($0, command: command, isShortest: false)
         })
+      violation.seed = CheckOutcome.seed
+      return violation
     }
     return Run(strategy: .walks, violations: violations, exercised: found.document.record.exercised)
   }

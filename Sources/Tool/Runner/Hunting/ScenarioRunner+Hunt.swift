@@ -69,7 +69,7 @@ extension ScenarioRunner {
     return report
   }
 
-  /// Replays the file of a simulated failure, and looks for the cause of a stall.
+  /// Replays the file of a failure, and looks for the cause of a stall.
   private func confirm(_ violation: inout HuntReport.Violation, of input: LoadedScenario) {
     guard let text = violation.scenario, let seed = violation.seed else { return }
     do {
@@ -133,7 +133,7 @@ private struct Hunt {
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     report = HuntReport(scenario: input.cases[0].scenario.name)
     report.continued.limit = RunEnd.certainStall
-    report.faultScopes = cases.map(\.scenarioCase.scenario.faultScope)
+    report.faultScopes = cases.map(\.faultScope)
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
       guard let run = hunted.trappedRun else { continue }
