@@ -16,7 +16,8 @@ struct OutcomePicker {
       let kind = context.choose(4)
       return kind < 2 ? kind * (count - 1) : context.choose(count)
     }
-    var options = count <= 8 ? Array(0..<count) : [0, 1, count / 2, count - 2, count - 1]
+    var options =
+      count <= min(room, 64) ? Array(0..<count) : [0, 1, count / 2, count - 2, count - 1]
     if options.count > room { options = [0, count - 1].suffix(room) }
     if options.count < count { recordSampling(context) }
     room /= options.count

@@ -15,8 +15,6 @@ extension CheckSettings {
       let subjects = reached.filter { $0.kind == kind }.map(\.subject).filter { !$0.isEmpty }
         .sorted()
       let (path, withheld, line) = describe(kind, subjects, record)
-      // No field widens this limit.
-      if kind == .files { return .init(field: path, withheld: withheld, hint: nil) }
       let section = (["check"] + path.split(separator: ".").dropLast()).joined(separator: ".")
       let hint: String? =
         switch kind {
@@ -87,7 +85,9 @@ extension CheckSettings {
         "steps: \(steps)"
       )
     case .files:
-      return ("stores.files", "only some \(subjects.joined(separator: " and ")) were tried", "")
+      return (
+        "files", "only some \(subjects.joined(separator: " and ")) were tried", "files: sampled"
+      )
     case .relay: return (closure, "overheard messages were not relayed", "")
     case .forge: return ("byzantine", subjects.joined(separator: "; "), "")
     }

@@ -154,6 +154,19 @@ class ProgressTests(test_verdicts.NodeTest):
             self.write(node.replace("SKIPPED", skipped), fields)
             self.text(code, "run", "n.yaml")
 
+    def test_obligations_that_overlap_are_no_stall(self):
+        node = """
+    def on_start(self, ctx): self.go(ctx, 0)
+    @timer("go")
+    def go(self, ctx, key):
+        ctx.emit("blink", key); ctx.set_timer("go", 20 * MS, (key + 1) % 3)
+"""
+        for formula in ["G F blink(at: 0) & G F blink(at: {})", "G (blink(at: 0) -> F (blink(at: 2) & F blink(at: {})))"]:
+            for awaited, code in [(1, 0), (7, 1)]:
+                self.write(node, f'n: 1\nduration: 300 ms\nformulas: {{P: "{formula.format(awaited)}"}}')
+                self.text(code, "run", "n.yaml")
+                self.text(code, *HUNT, "--strategy", "seeds,swarm")
+
     def test_only_a_formula_asks_for_a_liveness_phase(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("t", 1500 * MS)

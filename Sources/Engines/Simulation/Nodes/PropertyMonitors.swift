@@ -12,6 +12,8 @@ struct PropertyMonitors<Fact: Sendable> {
   var monitorProperties: [Int] = []
   /// The property index of each temporal formula in `formulas`.
   private var formulaProperties: [Int] = []
+  /// The property index of each obligation. In `formulas`, these follow the properties themselves.
+  private var obligationProperties: [Int] = []
   var formulas: (any FormulaSetMonitoring<Fact>)?
   var violations: [Violation?]
   /// Whether facts were emitted since the formulas were last evaluated.
@@ -31,6 +33,11 @@ struct PropertyMonitors<Fact: Sendable> {
         formulas.append(formula)
         formulaProperties.append(number)
       }
+    }
+    for (number, formula) in zip(formulaProperties, formulas) {
+      let obligations = formula.obligations
+      formulas += obligations
+      obligationProperties += obligations.map { _ in number }
     }
     self.formulas = FormulaProperty.makeMonitor(formulas)
   }
@@ -74,7 +81,7 @@ struct PropertyMonitors<Fact: Sendable> {
 
   private mutating func collectViolations() {
     while let (number, violation) = formulas?.popUnreportedViolation() {
-      violations[formulaProperties[number]] = violation
+      if number < formulaProperties.count { violations[formulaProperties[number]] = violation }
     }
   }
 
@@ -115,7 +122,13 @@ struct PropertyMonitors<Fact: Sendable> {
 
   private func finalVerdict(_ property: Int, _ end: RunPosition) -> MonitorResult {
     if let number = formulaProperties.firstIndex(of: property), let formulas {
-      return formulas.finalResult(number, end: end)
+      var result = formulas.finalResult(number, end: end)
+      guard let since = result.pendingSince else { return result }
+      let parts = obligationProperties.indices.filter { obligationProperties[$0] == property }
+        .map { formulas.finalResult(formulaProperties.count + $0, end: end) }
+      let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
+      result.pendingSince = max(since, open.map { $0.pendingSince ?? 0 }.min() ?? 0)
+      return result
     }
     let own = monitorProperties.firstIndex(of: property)
     return own.map { monitors[$0].finalResult(end: end) } ?? MonitorResult(.inconclusive)

@@ -41,6 +41,12 @@ extension Simulator {
       guard kind == .timer || kind == .delivery else { return false }
       let node = hosts[Int(other.to)].identity
       if kind == .timer {
+        // Even a slow node takes its own timers in their order.
+        if let input, EventClass(order: input.order) == .timer, input.to == other.to,
+          other.time < input.time
+        {
+          return true
+        }
         // A node's link to itself has a deadline exactly if the node is punctual.
         let isPunctual = plannedGuarantee(for: other, from: node)?.maxDelay ?? .never != .never
         return input != nil && isPunctual && other.time < time

@@ -10,6 +10,9 @@ public struct CheckSettings: Equatable, Sendable {
     case symmetry
   }
 
+  /// The way in which a search covers more outcomes of a file system than it can try.
+  enum FileCoverage: String, CaseIterable, Sendable { case sampled }
+
   /// A bound on the number of timeouts at each node.
   public enum TimerBounds: Hashable, Sendable {
     /// One bound for all timers together.
@@ -66,6 +69,7 @@ public struct CheckSettings: Equatable, Sendable {
   public var symmetry: [NodeSet] = []
   /// The reduction to use unless `--reduce` is given.
   public var reduction: Reduction?
+  var files: FileCoverage?
   public var limits = Limits()
   var expected = Verbatim<[ScenarioExpectation]>([])
   /// The paths of the fields that the scenario writes, such as `timers` and `budgets.crash`. Only a

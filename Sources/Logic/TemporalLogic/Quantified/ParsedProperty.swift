@@ -141,6 +141,7 @@ struct ParsedProperty: Sendable {
   let text: SourceText
   /// Shared by all copies, so that a formula is compiled at most once, and only if it is used.
   let cache = CompiledFormula.Cache()
+  let obligationCache = ObligationCache()
 
   /// Nil if the formula is too large to monitor.
   var compiled: CompiledFormula? { cache.value { CompiledFormula(formula, in: store) } }

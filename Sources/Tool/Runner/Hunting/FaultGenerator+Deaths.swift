@@ -4,7 +4,7 @@ import NocturneKit
 extension FaultGenerator {
   /// Kills nodes of each role, mostly as many as the fault model allows.
   mutating func addDeaths() {
-    var time = Ticks(pick(profile.times))
+    var time = drawTime()
     for allowed in edited.allowances {
       var (alive, room) = edited.roomForDeaths(allowed)
       guard room > 0, allowed.group.role == .replicas || chance(40) else { continue }
@@ -14,7 +14,7 @@ extension FaultGenerator {
       for node in alive.prefix(chance(70) ? room : 1 + below(room)) {
         kill(node, at: chance(20) ? .zero : time)
         // The next one often dies while the others recover from this death.
-        time = chance(50) ? time + drawDuration() : Ticks(pick(profile.times))
+        time = chance(50) ? time + drawDuration() : drawTime()
       }
     }
     guard let core = scenario.liveness?.core else { return }
@@ -37,8 +37,8 @@ extension FaultGenerator {
     let time = min(time, latest)
     edited.crashes.append(Outage([node], from: time))
     // A crash can interrupt a broadcast, so its last messages reach only some nodes.
-    let missed = someServers().subtracting([node])
-    guard !missed.isEmpty, chance(60) else { return }
+    let missed = NodeSet(servers.filter { $0 != node && chance(50) })
+    guard !missed.isEmpty, chance(80) else { return }
     let start = model.allowsPartitions ? time - drawDuration() : time
     edited.partitionRules.append(PartitionRule(.oneWay, sides: [[node], missed], from: start))
   }

@@ -27,7 +27,7 @@ extension FaultGenerator {
     var rule = OperatorRule()
     for index in 0...below(6) {
       let isClose = index > 0 && chance(40)
-      rule.time = isClose ? rule.time + drawDuration() : Ticks(pick(profile.times))
+      rule.time = isClose ? rule.time + drawDuration() : drawTime()
       rule.kind = UInt8(below(schema.operatorRequests.count))
       rule.member = schema.operatorRequests[Int(rule.kind)].namesMember ? pick(servers) : nil
       rule.receivers = chance(70) ? nil : someServers()
@@ -48,7 +48,7 @@ extension FaultGenerator {
     let hasFixedDeadline =
       scenario.liveness.map { $0.chosenDeadline != nil } ?? schema.implements.contains(.deadline)
       || scenario.formulas.contains { timeBound.contains($0.name) }
-    let (nodes, start) = (someServers(), Ticks(pick(profile.times)))
+    let (nodes, start) = (someServers(), drawTime())
     var end = stabilisation
     if scenario.gst == .never, !hasFixedDeadline {
       let length = Ticks.seconds(1) * logUniform(upTo: 512)
@@ -97,7 +97,7 @@ extension FaultGenerator {
   private mutating func addClockStep() {
     guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero else { return }
     let node = chance(75) ? pick(servers) : NodeID(below(scenario.nodeCount))
-    var wrong = ClockFault([node], from: Ticks(pick(profile.times)))
+    var wrong = ClockFault([node], from: drawTime())
     let error = min(Ticks.seconds(1) * logUniform(upTo: 2_048), model.clockError)
     wrong.skew = Int64(error.microseconds) * pick([1, -1])
     let end = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
@@ -113,7 +113,7 @@ extension FaultGenerator {
   /// A store is slow, fails writes or tears one. It never loses what it has acknowledged.
   private mutating func addStoreFault() {
     guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
-    let (index, start) = (below(edited.stores.count), Ticks(pick(profile.times)))
+    let (index, start) = (below(edited.stores.count), drawTime())
     let mayRestart = scenario.outages(of: scenario.serverNodes).contains(.crash)
     var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
     if model.storage.contains(.ioErrors) { kinds += [.unavailable, .falseFailure, .falseFailure] }
@@ -139,7 +139,7 @@ extension FaultGenerator {
   private mutating func holdMessages() {
     let (some, all) = (someServers(), NodeSet(0..<scenario.nodeCount))
     var rule = chance(50) ? LinkRule(from: some, to: all) : LinkRule(from: all, to: some)
-    rule.since = Ticks(pick(profile.times))
+    rule.since = drawTime()
     (rule.until, rule.holds) = (rule.since + drawDuration(), true)
     if rule.until > scenario.gst { return }
     edited.linkRules.append(Named("held\(edited.linkRules.count)", rule))
@@ -161,12 +161,12 @@ extension FaultGenerator {
   /// For a while, some clients reach only some servers. Or one pauses until the faults end.
   private mutating func cutOffClients() {
     if scenario.clientNodes.count > 0, mayDelay, scenario.gst == .never, chance(25) {
-      let (client, start) = (pick(Array(scenario.clientNodes)), Ticks(pick(profile.times)))
+      let (client, start) = (pick(Array(scenario.clientNodes)), drawTime())
       return edited.pauses.append(Outage([client], from: start, until: edited.duration))
     }
     let end =
       stabilisation != .never && chance(40)
-      ? stabilisation : min(Ticks(pick(profile.times)) + drawDuration(), scenario.gst)
+      ? stabilisation : min(drawTime() + drawDuration(), scenario.gst)
     for client in scenario.clientNodes.prefix(4) where end > .zero && chance(70) {
       let lost = chance(50) ? NodeSet(servers) : someServers()
       edited.partitionRules.append(PartitionRule(sides: [[client], lost], until: end))

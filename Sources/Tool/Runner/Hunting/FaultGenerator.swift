@@ -205,7 +205,7 @@ struct FaultGenerator {
   var mayDelay: Bool { model.timing != .synchronous }
 
   private mutating func drawInterval() -> (start: Ticks, end: Ticks)? {
-    let start = Ticks(pick(profile.times))
+    let start = drawTime()
     // A liveness phase ends faults by itself. Without one, they must be over by GST.
     let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
     return start < end ? (start, end) : nil
@@ -310,6 +310,13 @@ struct FaultGenerator {
   mutating func logUniform(upTo limit: UInt64) -> UInt64 {
     let low = UInt64(1) << below(max(1, 64 - limit.leadingZeroBitCount))
     return low + random.randomBelow(low)
+  }
+
+  /// The start of a fault: just before or just after an event of the profile, or sometimes any time.
+  mutating func drawTime() -> Ticks {
+    let end = max((scenario.liveness?.after ?? scenario.duration).microseconds, 1)
+    return Ticks(
+      chance(10) ? random.randomBelow(end) : min(pick(profile.times) + pick([0, 1]), end - 1))
   }
 
   /// A duration from a thousandth of the profile's length to about all of it.

@@ -158,6 +158,9 @@ struct HuntedCase: Sendable {
     var scope = scenarioCase.scenario.faultScope
     if let walked = walks?.input.cases[0].scenario, let check = walked.check {
       scope.beyond += walked.faultScope(of: check).beyond.map { $0 + " in walks" }
+      if check.clock == nil, check.timers != .all(0) {
+        scope.beyond.append("timers in any order in walks")
+      }
     }
     return scope
   }

@@ -28,15 +28,15 @@ struct ReliableLinks: Sendable {
       scenario = (try? scenario.validated()) ?? scenario
     }
     let timed = ReliableLinks(original: scenario, hasDeadlines: true)
-    let ordered =
-      timed.promisesMessages ? ReliableLinks(original: scenario, hasDeadlines: false) : nil
+    let ordered = ReliableLinks(original: scenario, hasDeadlines: false)
     if scenario.schedule == nil { return [timed, ordered] }
-    return ordered == nil ? [nil] : [ordered, nil]
+    return ordered.promisesMessages ? [ordered, nil] : [nil]
   }
 
   /// Returns the promises for a candidate, which may have fewer nodes, and fewer Byzantine ones.
   func guarantees(in candidate: Scenario) -> LinkGuarantee.Lookup? {
-    guard promisesMessages else { return nil }
+    // Without deadlines, the order of the timers is all that keeps a schedule possible.
+    guard promisesMessages || !hasDeadlines else { return nil }
     let renumbering = NodeRenumbering(old: candidate.groups, new: original.groups)
     let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.partitions)
     return { sender, receiver, time in

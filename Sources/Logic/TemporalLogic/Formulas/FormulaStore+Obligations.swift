@@ -1,0 +1,70 @@
+import Synchronization
+
+extension FormulaStore {
+  /// Splits a formula into parts that each wait for one thing. Together they imply the formula.
+  mutating func obligations(of formula: FormulaID) -> [FormulaID] {
+    if isSafety(formula) { return [formula] }
+    let (op, parts) = (topOperator(formula), Array(operands(formula)))
+    switch op {
+    case .and: return parts.flatMap { obligations(of: $0) }
+    case .always: return obligations(of: parts[0]).map { make(.always, $0) }
+    case .implies: return obligations(of: parts[1]).map { make(.implies, parts[0], $0) }
+    case .or:
+      guard let index = parts.firstIndex(where: { !isSafety($0) }) else { break }
+      return obligations(of: parts[index]).map {
+        make(.or, Array(parts[..<index]) + [$0] + parts[(index + 1)...])
+      }
+    case .eventually where topOperator(parts[0]) == .and:
+      // `F (p & F q)` first waits for p, and then for q.
+      let (now, later) = (
+        operands(parts[0]).filter(isPropositional),
+        operands(parts[0]).filter { !isPropositional($0) }
+      )
+      guard !now.isEmpty, !later.allSatisfy(isSafety) else { break }
+      let goal = now.count == 1 ? now[0] : make(.and, now)
+      return [make(.eventually, goal)]
+        + later.flatMap { obligations(of: $0) }.map { make(.always, make(.implies, goal, $0)) }
+    default: break
+    }
+    return [formula]
+  }
+}
+
+extension FormulaProperty {
+  /// The formula's obligations as properties of their own; none if it has only one.
+  ///
+  /// `G F p & G F !p` is pending at every moment, even if both parts are met again and again. Only
+  /// the parts show how old the oldest obligation is.
+  public var obligations: [Self] {
+    let parts = text.obligationCache.parts.withLock { stored in
+      if stored == nil { stored = splitIntoObligations() }
+      return stored ?? []
+    }
+    return parts.map { Self(text: $0, schema: schema, monitorFactory: monitorFactory) }
+  }
+
+  private func splitIntoObligations() -> [ParsedProperty] {
+    guard text.bound == nil, !isSafety else { return [] }
+    var store = text.store
+    let formulas = store.obligations(of: text.formula).filter { !store.isSafety($0) }
+    guard formulas.count > 1 else { return [] }
+    let parts = formulas.map { text.replacingFormula(with: $0, in: store) }
+    var layout = FactTableLayout(schema)
+    return parts.allSatisfy { PropertyPlanner.makePlan($0, &layout).plan != nil } ? parts : []
+  }
+}
+
+/// The obligations of a property, shared by its copies so that no run compiles them again.
+final class ObligationCache: Sendable {
+  let parts = Mutex<[ParsedProperty]?>(nil)
+}
+
+extension ParsedProperty {
+  fileprivate func replacingFormula(with formula: FormulaID, in store: FormulaStore) -> Self {
+    Self(
+      name: name, summary: summary, tla: tla, published: published, variables: variables,
+      quantifiedCount: quantifiedCount, formula: formula, store: store, atoms: atoms,
+      domains: domains,
+      bound: bound, range: range, body: body, text: text)
+  }
+}
