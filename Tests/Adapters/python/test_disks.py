@@ -65,7 +65,7 @@ class DiskTests(test_verdicts.NodeTest):
         return self.text(code, command, "n.yaml", *words)
 
     def is_found_and_replayed(self):
-        output = self.command(1, "check", "--save", "saved.yaml")
+        output = self.command(1, "check", "--verbose", "--save", "saved.yaml")
         self.assertIn("is violated, as expected", self.text(0, "run", "saved.yaml"))
         (self.folder / "saved.yaml").unlink()
         return output
