@@ -11,6 +11,8 @@ public enum FileCall: Equatable, Sendable {
   case read(Int, count: Int, at: Int? = nil)
   /// Writes all bytes or none. With an offset, the position stays.
   case write(Int, [UInt8], at: Int? = nil)
+  /// A write through `mmap`, which ignores the flags `append` and `sync`.
+  case writeMapped(Int, [UInt8], at: Int)
   /// Gives the new position.
   case seek(Int, by: Int, from: Origin)
   case truncate(Int, length: Int)

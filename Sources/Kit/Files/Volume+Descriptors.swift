@@ -64,17 +64,19 @@ extension Volume {
   }
 
   mutating func write<S>(
-    _ descriptor: Int, _ bytes: [UInt8], at offset: Int?, _ context: inout Context<S>
+    _ descriptor: Int, _ bytes: [UInt8], at offset: Int?, isMapped: Bool = false,
+    _ context: inout Context<S>
   ) throws(FileFailure) {
     guard offset ?? 0 >= 0 else { throw .invalid }
     let index = try index(of: descriptor)
     let file = openFiles[index]
     guard file.flags.contains(.write) else { throw .badDescriptor }
     if bytes.isEmpty { return }
-    let start = file.flags.contains(.append) ? tree[file.inode].length : offset ?? file.position
+    let flags = isMapped ? [] : file.flags
+    let start = flags.contains(.append) ? tree[file.inode].length : offset ?? file.position
     guard start <= FileContent.maxLength - bytes.count else { throw .tooLarge }
     try make(.write(file.inode, offset: start, bytes: bytes), &context)
-    if file.flags.contains(.sync) { try make(.sync(file.inode), &context) }
+    if flags.contains(.sync) { try make(.sync(file.inode), &context) }
     if offset == nil { openFiles[index].position = start + bytes.count }
   }
 

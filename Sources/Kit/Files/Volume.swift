@@ -67,6 +67,8 @@ package struct Volume: Canonical {
       return .bytes(try read(descriptor, count, at: offset))
     case .write(let descriptor, let bytes, let offset):
       try write(descriptor, bytes, at: offset, &context)
+    case .writeMapped(let descriptor, let bytes, let offset):
+      try write(descriptor, bytes, at: offset, isMapped: true, &context)
     case .seek(let descriptor, let distance, let origin):
       return .number(try seek(descriptor, by: distance, from: origin))
     case .truncate(let descriptor, let length): try truncate(descriptor, to: length, &context)

@@ -137,6 +137,17 @@ class DiskTests(test_verdicts.NodeTest):
         self.library(source, CRASHES)
         self.assertIn("cannot mmap an empty file", self.command(1, "run"))
 
+    def test_a_mapping_does_not_append(self):
+        source = """
+            def start(ctx):
+                with open("a", "a+b", 0) as file:
+                    file.write(b"ab")
+                    mmap.mmap(file.fileno(), 0)[:1] = b"x"
+                assert open("a").read() == "xb"
+            """
+        self.library(source)
+        self.command(0, "run")
+
     def test_large_files(self):
         source = """
             def start(ctx):

@@ -243,11 +243,11 @@ class Files:
             if len(part) < 2 * _CHUNK:
                 return bytes(data)
 
-    def _write(self, descriptor: int, buffer: Any, *offset: int) -> int:
+    def _write(self, descriptor: int, buffer: Any, *offset: int, call: str = "write") -> int:
         data = bytes(memoryview(buffer))
         for start in range(0, len(data) or 1, _CHUNK):
             place = [_integer(each + start) for each in offset]
-            self._on("write", descriptor, data[start : start + _CHUNK].hex(), *place)
+            self._on(call, descriptor, data[start : start + _CHUNK].hex(), *place)
         return len(data)
 
     def _seek(self, descriptor: int, distance: int, whence: int) -> int:

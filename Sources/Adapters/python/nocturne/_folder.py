@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import fcntl
+import mmap
 import os
 import shutil
 import stat
@@ -49,6 +50,10 @@ class RealFolder:
             values = (self.path(values[0]),)
         elif name == "write":
             values = (bytes.fromhex(values[0]), *values[1:])
+        elif name == "mwrite":
+            with mmap.mmap(file, 0) as mapped:
+                mapped.seek(values[1])
+                return mapped.write(bytes.fromhex(values[0]))
         elif name == "lseek":
             values = (values[0], ORIGINS.index(values[1]))
         elif name == "flock":

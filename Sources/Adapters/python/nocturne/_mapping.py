@@ -65,7 +65,7 @@ class Mapping:
         if len(span) != len(data):
             raise IndexError("mmap slice assignment is wrong size")
         self._read(span[-1:])
-        self._files._write(descriptor, data, span.start)
+        self._files._write(descriptor, data, span.start, call="mwrite")
 
     @property
     def closed(self) -> bool:

@@ -12,6 +12,7 @@ extension FileCall {
     ["fsync", "descriptor"], ["flock", "descriptor", "kind?"], ["stat", "path"],
     ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
     ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
+    ["mwrite", "descriptor", "bytes", "offset"],
   ]
   private static let names = forms.map { $0[0] }
 
@@ -36,6 +37,7 @@ extension FileCall {
     case "dup": self = try .duplicate(number(1))
     case "read": self = try .read(number(1), count: min(number(2), Self.maxReadBytes), at: offset)
     case "write": self = try .write(number(1), parts[2].hexadecimalBytes(), at: offset)
+    case "mwrite": self = try .writeMapped(number(1), parts[2].hexadecimalBytes(), at: number(3))
     case "lseek": self = try .seek(number(1), by: number(2), from: Self.option(parts[3]))
     case "ftruncate": self = try .truncate(number(1), length: number(2))
     case "fsync": self = try .sync(number(1))
