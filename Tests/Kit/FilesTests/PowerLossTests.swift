@@ -79,7 +79,8 @@ struct PowerLossTests {
   @Test("Searches and runs agree with a model that keeps every version", arguments: 0..<60)
   func oracle(seed: Int) {
     var random = RandomStream(seed: UInt64(seed), name: "files", index: 0)
-    var (life, bytes) = (Life(), [UInt8](repeating: 9, count: 511))
+    var life = Life()
+    var bytes = [UInt8](repeating: 9, count: 511)
     life.perform(create, .write(3, bytes), .sync(3))
     var versions = [(bytes: bytes, isWrite: false)]
     for value in 1...UInt8(4) {
