@@ -109,7 +109,7 @@ extension Simulator {
       from: UInt16(store.index))
   }
 
-  /// Decides whether a file call fails. Both copies of a Twins node draw from the first one's faults.
+  /// Decides whether a file call fails. Both copies of a Twins node use the first one's faults.
   func drawWriteOutcome(of store: StoreID, at node: NodeID) -> WriteOutcome {
     for host in stores.indices where hosts[host].identity == node {
       stores[host][Int(store.index)].failsAtOnce = true

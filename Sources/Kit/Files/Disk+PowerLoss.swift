@@ -29,9 +29,10 @@ extension Disk {
       var lost: [(range: Range<Int>, isZero: Bool)] = []
       for sector in unsynced[file]?.isDirty.keys ?? [] {
         let whole = FileContent.range(ofSector: sector)
-        let changed = zip(whole, zip(old.read(whole), new.read(whole))).filter { $1.0 != $1.1 }
+        let changed = zip(whole, zip(old.read(whole), new.read(whole)))
+          .filter { _, bytes in bytes.0 != bytes.1 }
         guard var start = changed.first?.0, let end = changed.last?.0 else { continue }
-        let isZero = changed.allSatisfy { $1.1 == 0 }
+        let isZero = changed.allSatisfy { _, bytes in bytes.1 == 0 }
         if lost.last?.range.upperBound == start, lost.last?.isZero == isZero {
           start = lost.removeLast().range.lowerBound
         }

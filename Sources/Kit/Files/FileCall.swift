@@ -35,7 +35,9 @@ public enum FileCall: Equatable, Sendable {
     case read, write, create, exclusive, truncate, append, sync, folder
   }
 
+  /// The place from which a seek counts.
   public enum Origin: CaseIterable, Sendable { case start, current, end }
+  /// A kind of lock.
   public enum Lock: UInt8, CaseIterable, Canonical { case shared, exclusive }
 }
 
