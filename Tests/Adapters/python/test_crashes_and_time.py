@@ -74,6 +74,10 @@ class RuleTests(test_saving.SmallSystemTest):
     def test_timers_keep_their_order_after_gst(self):
         for code, period in [(0, 50), (1, 1500)]:
             self.check(code, DETECTOR % period, "n: 2\ncheck: {timers: 1, heals: true}", "F G leads")
+        unlimited = "n: 1\ncheck: {timers: unlimited, heals: true}"
+        alone = DETECTOR.replace('ctx.send(1, "BEAT")', "self.on_message(ctx, 0, None)")
+        for code, period in [(0, 50), (1, 1500)]:
+            self.check(code, alone % period, unlimited, "F G leads")
 
     def test_a_fast_timer_hides_no_slow_one_after_gst(self):
         node = TWO_TIMERS.replace('ctx.emit("good")', 'ctx.set_timer("b", MILLISECOND)')

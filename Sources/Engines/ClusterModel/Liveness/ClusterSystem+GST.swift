@@ -30,6 +30,16 @@ extension ClusterSystem {
       &* 0x9E37_79B9_7F4A_7C15
   }
 
+  private func isUnlimitedTimer(_ move: Move) -> Bool {
+    move.kind == .timer && bounds.timers == nil && bounds.timerKinds == nil
+  }
+
+  /// Whether a move fires a timer regardless of its deadline, which GST ends at some point.
+  func endsAtGST(_ move: Move) -> Bool {
+    stabilises && !move.isIdle && isUnlimitedTimer(move)
+      && summary(of: move.input).deadline != .releasedAfterGST
+  }
+
   /// Adds the move that lets time pass if it is due, and after GST keeps only the scheduled moves.
   ///
   /// - Returns: Whether the state is after GST.
@@ -40,7 +50,10 @@ extension ClusterSystem {
     let fair = enabled.ids.filter { cache.moves[$0].isFair }
     let monitor = cache.monitorSummaries[Int(row[monitorWord])]
     if rounds == 0 {
-      if fair.isEmpty, awaitsGST { enabled.ids.append(GlobalMove.round.rawValue) }
+      // Timers without a budget may never rest, so GST can also come before they fire.
+      let isAtRest =
+        fair.isEmpty ? awaitsGST : fair.allSatisfy { isUnlimitedTimer(cache.moves[$0]) }
+      if isAtRest { enabled.ids.append(GlobalMove.round.rawValue) }
       return false
     }
     let timers = fair.filter { cache.moves[$0].kind == .timer }

@@ -65,12 +65,13 @@ extension ClusterSystem {
       } catch { throw .graph(error) }
     }
     for letters in instances {
-      graph.letters = letters
+      (graph.letters, graph.cutsLoopsBeforeGST) = (letters, false)
       var outcome: GraphCheckResult
       do {
         outcome = try checkers[0].check(&graph)
         if outcome.verdict == .violated {
           result.evidence.run = .stoppedByBound
+          graph.cutsLoopsBeforeGST = true
           outcome = try checkers[1].check(&graph)
         }
       } catch { throw .graph(error) }

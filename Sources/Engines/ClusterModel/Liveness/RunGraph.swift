@@ -26,6 +26,8 @@ struct RunGraph: FairGraph {
   var propositions: [String] = []
   /// The letters, indexed by ``Vertex/letter``.
   var letters: [UInt64] = []
+  /// Whether a loop counts as cut if it fires timers, and never comes to GST.
+  var cutsLoopsBeforeGST = false
   let fairness: [Fairness] = []
   let initialStates = [0]
   var hasPendingInputs: Bool { true }
@@ -141,6 +143,11 @@ struct RunGraph: FairGraph {
     vertex + 1 < starts.count ? starts[vertex]..<starts[vertex + 1] : 0..<0
   }
 
+  /// Real time passes in a loop, so a step that reads the clock cannot repeat for ever.
+  private func canRepeat(_ move: Move) -> Bool {
+    !move.readsClock && !(cutsLoopsBeforeGST && system.endsAtGST(move))
+  }
+
   private var cutBit: UInt64 { 1 << UInt64(propositions.count - 1) }
 
   /// Converts a lasso to a path of the system. If its cycle has no move, the path stutters.
@@ -162,9 +169,8 @@ struct RunGraph: FairGraph {
     let (indices, isState) = (edgeIndices(of: state), state >= firstState)
     for index in indices {
       let edge = edges[index]
-      // Real time passes in a loop, so a step that reads the clock cannot repeat for ever.
       let isCut =
-        isState && (vertices[state].isCut || system.cache.moves[Int(edge.move)].readsClock)
+        isState && (vertices[state].isCut || !canRepeat(system.cache.moves[Int(edge.move)]))
       let letter = letters[Int(vertices[Int(edge.target)].letter)] | (isCut ? cutBit : 0)
       steps.append(
         GraphStep(to: Int(edge.target), letter: letter, ordinal: index - indices.lowerBound))

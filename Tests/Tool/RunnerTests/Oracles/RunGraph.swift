@@ -35,6 +35,12 @@ struct RunGraph {
     /// The number of nodes that have started; -1 before the first letter.
     var started = -1
     var hasEnded = false
+
+    mutating func crash(_ node: Int) {
+      (modes[node], writes[node], crashes) = (nil, 0, crashes - 1)
+      for timer in 0..<2 { timers &= ~RunGraph.input(timer: timer, of: node) }
+      facts.setDown(true, node: node)
+    }
   }
 
   private typealias Move = (state: State, letter: Int?, taken: Int)
@@ -124,11 +130,7 @@ struct RunGraph {
         offer(Self.input(writeOf: node), to: node, .stored) { $0.writes[node] -= 1 }
       }
       if state.crashes > 0 {
-        let next = changed {
-          ($0.modes[node], $0.writes[node], $0.crashes) = (nil, 0, $0.crashes - 1)
-          $0.timers &= ~(timers[0] | timers[1])
-          $0.facts.setDown(true, node: node)
-        }
+        let next = changed { $0.crash(node) }
         moves.append([(next, next.facts.letter, 0)])
       }
     }
