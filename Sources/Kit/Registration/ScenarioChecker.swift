@@ -247,7 +247,7 @@ extension ClusterSystem {
     for (name, path) in run.paths {
       let (steps, loopStart) = schedule(for: path)
       let doubt: String
-      if isFrozenByDefault, readsClockAfterTimer(on: path) {
+      if isFrozenByDefault, needsFrozenClock(for: path) {
         doubt = "it fails on a run where the clock still reads 0 after a timer"
       } else if scenario.faultModel.timing == .synchronous, steps.contains(where: \.firesTimer) {
         doubt =

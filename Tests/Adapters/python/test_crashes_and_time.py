@@ -94,6 +94,7 @@ class RuleTests(test_saving.SmallSystemTest):
 """
             for formula in ("F good", "G !bad"):
                 self.assertIn("add 'clock:", self.check(2, node, "n: 1\ncheck: {timers: 1}", formula))
+                self.check(1, node.replace(">=", ">"), "n: 1\ncheck: {timers: 1}", formula)
             self.check(1, node, "n: 1\ncheck: {timers: 1, clock: frozen}", "F good")
             self.check(0, node, "n: 1\ncheck: {clock: {step: 1 s, until: 1 s}}", "F good")
 

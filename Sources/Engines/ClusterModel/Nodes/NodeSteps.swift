@@ -10,7 +10,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   let stepMonitor: StepMonitorStates<N>?
   /// The monitors for the `until` formulas of a prefix. They are not part of a state.
   let goals: MonitorStates<N.S.Fact>
-  private var runner: NodeRunner<N>
+  private(set) var runner: NodeRunner<N>
   private var scratch = ScratchNode<N>(nil, snapshot: nil)
 
   @_semantics("optimize.sil.specialize.generic.never")
@@ -114,8 +114,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   }
 
   /// The facts about the records that a restarted node finds. They precede the step's own.
-  private func recoveredFacts(_ event: Event, _ input: Input<N.S>, of node: NodeID) -> [Effect<N.S>]
-  {
+  func recoveredFacts(_ event: Event, _ input: Input<N.S>, of node: NodeID) -> [Effect<N.S>] {
     guard case .start(let durable) = input, event.cost.covers(.restart) else { return [] }
     return N.S.facts(recoveredBy: node, durable).map { .observe($0, .latch) }
   }

@@ -74,6 +74,8 @@ protocol AnyNodeSteps: AnyObject {
   func internSilentStep(_ event: Event, at snapshot: UInt32, _ result: StepResult) -> UInt32
   /// Repeats a move's step, because a move records neither its writes nor all of its facts.
   func describe(_ move: Move, from local: UInt32, goalState: UInt32) -> ForcedMove
+  /// Whether the moves of a frozen clock end the same way if each timer takes its time.
+  func repeatsWithTime(_ moves: [TracedMove], isLoop: Bool) -> Bool
   /// Converts the moves of a counterexample to events.
   func buildTrace(_ moves: [TracedMove], explaining property: String) -> ExampleTrace
 }

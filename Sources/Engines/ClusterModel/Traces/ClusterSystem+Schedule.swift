@@ -14,12 +14,6 @@ extension ClusterSystem {
     return run.moves
   }
 
-  /// Whether a node reads the clock in the step of a timer, or later. A frozen clock is wrong then.
-  public mutating func readsClockAfterTimer(on path: StatePath) -> Bool {
-    let moves = moves(of: path).map(\.move)
-    return moves.drop { $0.kind != .timer }.contains(where: \.readsClock)
-  }
-
   /// Converts a path to a schedule that the simulator can replay.
   /// - Parameter path: A path from an initial state.
   /// - Returns: The steps, and the index of the loop's first step; nil unless the loop has a move.
