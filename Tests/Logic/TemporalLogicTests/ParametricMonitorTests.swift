@@ -96,7 +96,8 @@ struct ParametricMonitorTests {
           : proposition.name == "q" || formula.contains("\(proposition.name)(")
     }
     while true {
-      let number = Int(random.randomBelow(UInt64(schema.propositions.count)))
+      // The last proposition is `crashed`, which no node emits.
+      let number = Int(random.randomBelow(UInt64(schema.propositions.count - 1)))
       let declaration = schema.propositions[number]
       guard isUsed[number] else { continue }
       let values = declaration.fields.map { _ in random.randomBelow(3) }
