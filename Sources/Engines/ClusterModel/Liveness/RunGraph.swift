@@ -196,7 +196,11 @@ struct RunGraph: FairGraph {
     let indices = edgeIndices(of: state)
     let move = system.cache.moves[Int(edges[indices.lowerBound + step.ordinal].move)]
     guard move.isRandom else { return nil }
-    let outcomes = indices.filter { system.cache.moves[Int(edges[$0].move)].hasSameEvent(as: move) }
+    // A file call that fails is a fault, and fairness demands no fault.
+    let outcomes = indices.filter {
+      let other = system.cache.moves[Int(edges[$0].move)]
+      return other.hasSameEvent(as: move) && other.cost == move.cost
+    }
     return RandomChoice(first: outcomes[0] - indices.lowerBound, outcomeCount: outcomes.count)
   }
 

@@ -54,7 +54,7 @@ final class ClusterRules: Sendable {
   /// The crash or restart that formulas see. They do not know the second copy of a Twins node.
   func change(by event: Event, at nodeIndex: Int) -> NodeChange? {
     guard nodeIndex < routes.originalCount else { return nil }
-    return event.kind == .crash ? .crash : event.cost == .restart ? .restart : nil
+    return event.kind == .crash ? .crash : event.cost.covers(.restart) ? .restart : nil
   }
 
   /// Whether the link between two nodes is a connection.
