@@ -132,12 +132,6 @@ func TestForge(t *testing.T) {
 	expectReplies(t, systemOf(func(*Context, Input) {}), inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"readClock":false}`)
 }
 
-func TestMonotonicClock(t *testing.T) {
-	expectReplies(t, systemOf(func(ctx *Context, _ Input) { ctx.Work(ctx.Monotonic()) }), []string{
-		start, `{"seq":2,"id":1,"in":"timer","now":6,"monotonic":9}`, `{"seq":3,"id":1,"in":"timer","now":7}`,
-	}, `{"seq":1,"do":[["work",1000000000005]]}`, `{"seq":2,"do":[["work",9]]}`, `{"seq":3,"do":[["work",1000000000007]]}`)
-}
-
 type clockReader struct{}
 
 func (clockReader) Step(ctx *Context, input Input) {
@@ -254,4 +248,10 @@ func TestParseLineAgreesWithEncodingJSON(t *testing.T) {
 			t.Errorf("%s:\n got %+v\nwant %+v", text, got, want)
 		}
 	}
+}
+
+func TestMonotonicClock(t *testing.T) {
+	expectReplies(t, systemOf(func(ctx *Context, _ Input) { ctx.Work(ctx.Monotonic()) }), []string{
+		start, `{"seq":2,"id":1,"in":"timer","now":6,"monotonic":9}`, `{"seq":3,"id":1,"in":"timer","now":7}`,
+	}, `{"seq":1,"do":[["work",1000000000005]]}`, `{"seq":2,"do":[["work",9]]}`, `{"seq":3,"do":[["work",1000000000007]]}`)
 }
