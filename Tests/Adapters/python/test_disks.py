@@ -103,8 +103,9 @@ class DiskTests(test_verdicts.NodeTest):
             self.command(0, "run")
             self.library(source, DURABLE + CHECK)
             self.command(0, "hunt", "--runs", "40")
-            is_cut = "only some outcomes of a power loss" in self.command(0, "check")
-            self.assertEqual(is_cut, source != REPLACE)
+            self.command(0 if source == REPLACE else 2, "check")
+            text = self.command(0, "check", "--set", "check.files=sampled")
+            self.assertEqual("only some outcomes of a power loss" in text, source != REPLACE)
 
     def test_each_missing_sync_is_found_by_default(self):
         for sync, loss in [("os.fsync(descriptor)", "'state'"), ("ctx.files.fsync_folder()", "rename")]:
@@ -195,7 +196,7 @@ class DiskTests(test_verdicts.NodeTest):
         self.command(1, "run")
         self.is_found_and_replayed()
         self.library(source.replace("OTHER", "os.listdir()"))
-        self.assertIn("only some orders of a folder's names", self.command(0, "check"))
+        self.assertIn("only some orders of a folder's names", self.command(2, "check"))
 
     def test_the_tickets_of_other_stores_count_the_files_changes(self):
         node = """

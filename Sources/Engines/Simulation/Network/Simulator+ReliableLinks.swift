@@ -3,7 +3,7 @@ import Faults
 
 /// The messages that partitions hold back on reliable links.
 ///
-/// A message travels as usual, and waits at the end of its link. So it keeps its place in the
+/// A message travels to the end of its link, and waits there. So it keeps its place in the
 /// order of sending.
 struct HeldMessages {
   var entries: [EventQueue.Entry] = []

@@ -54,7 +54,7 @@ public struct FaultModel: Hashable, Sendable {
     public var byzantine: Bound
     /// The nodes that may crash and never return.
     public var dead: Bound
-    /// Whether any number of nodes may crash and restart. If nil, they may if the system has a store.
+    /// Whether any number of nodes may crash and restart. By default, only with a store.
     public var recovers: Bool?
 
     public init(byzantine: Bound = 0, dead: Bound = 0, recovers: Bool? = nil) {

@@ -48,7 +48,7 @@ extension CheckSettings {
         "Whether the network stabilises when no step is required any more: messages arrive,",
         "Byzantine nodes are silent, nodes resend, and pending timeouts fire."),
     Field("files", \.files, .enumKeyword("coverage"), ifNil: "such a search is undecided")
-      .about("Accepts a proof that has tried only some outcomes of a large power loss or listing.")
+      .about("Accepts a proof that has tried only some outcomes of a large power loss or listing."),
     Field("symmetry", \.symmetry, .list(of: .nodes))
       .about("Sets of interchangeable nodes, for `--reduce symmetry`."),
     Field("reduce", \.reduction, .enumKeyword("reduction"), ifNil: "no reduction")

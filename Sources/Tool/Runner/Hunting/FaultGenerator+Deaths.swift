@@ -49,7 +49,7 @@ extension Scenario {
   func roomForDeaths(_ allowed: FaultAllowance) -> (alive: [NodeID], count: Int) {
     let correct = allowed.group.nodes.subtracting(faultPlan.byzantine)
     let alive = correct.subtracting(nodesStoppedForGood)
-    // The bound is about the first members. It says nothing about a cluster that the operator changes.
+    // The bound is about the first members, and not about a cluster that the operator changes.
     if operatorRules.contains(where: { $0.member != nil }) { return (Array(alive), 0) }
     let room = min(
       allowed.dead - (correct.count - alive.count),

@@ -70,11 +70,11 @@ extension FaultGenerator {
     guard stabilisation == .never, timeBound.isEmpty, !schema.implements.contains(.deadline) else {
       return
     }
-    let usual = max(scenario.linkDelay(at: .max / 2), .milliseconds(1))
+    let median = max(scenario.linkDelay(at: .max / 2), .milliseconds(1))
     let factor = logUniform(upTo: 256)
     var rule = LinkRule(from: NodeSet(0..<scenario.nodeCount), to: NodeSet(0..<scenario.nodeCount))
     rule.jitter = Self.uniformDelay(
-      from: chance(50) ? .zero : usual * (factor / 2), to: usual * factor)
+      from: chance(50) ? .zero : median * (factor / 2), to: median * factor)
     edited.linkRules.append(Named("slow\(edited.linkRules.count)", rule))
     edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
   }

@@ -312,7 +312,7 @@ struct FaultGenerator {
     return low + random.randomBelow(low)
   }
 
-  /// The start of a fault: just before or just after an event of the profile, or sometimes any time.
+  /// The start of a fault: mostly just before or just after an event of the profile.
   mutating func drawTime() -> Ticks {
     let end = max((scenario.liveness?.after ?? scenario.duration).microseconds, 1)
     return Ticks(

@@ -58,8 +58,8 @@ package struct SeedSweep: Sendable {
     return traps
   }
 
-  /// Runs `size` seeds in parallel. A seed that traps has a nil record, and one that Ctrl-C has left
-  /// behind has no result.
+  /// Runs `size` seeds in parallel. A seed that traps has a nil record, and one that Ctrl-C has
+  /// left behind has no result.
   private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, RunFailure>?] {
     Traps.detectTrapsInForks(count: size, jobs: jobs) { index in
       _ = try? run.runUnlessKnownToTrap(
