@@ -7,6 +7,7 @@ system: compute-market
 n: 4
 crypto: ideal
 let: {bad: router 0}
+assumes: {others: {workers: {byzantine: 3, dead: 1}}}
 
 parameters:
   workers: 7

@@ -5,6 +5,10 @@ about: >-
 system: compute-market
 n: 1
 crypto: ideal
+# A single router keeps no log, and the deadlines need every worker and every tunnel.
+assumes:
+  replicas: {recovers: false}
+  others: {relays: {byzantine: 0, dead: 0}, workers: {byzantine: 0, dead: 0, recovers: false}}
 parameters:
   workers: 4
   realms: 1

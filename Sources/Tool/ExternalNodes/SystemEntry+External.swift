@@ -73,6 +73,15 @@ extension SystemSchema {
       {
         errors.append(.init("assumes.clients", "the clients of a child process can only die"))
       }
+      for step in scenario.schedule?.steps ?? [] where step.fails && hello.hasFiles {
+        guard case .stored(_, let store, _) = step.action,
+          scenario.stores[Int(store.index)].name == SystemSchema.fileStore
+        else { continue }
+        errors.append(
+          .init(
+            "schedule", "a file call fails at once, and not when it is stored",
+            hint: "give the store 'files' the fault 'unavailable'"))
+      }
       if scenario.liveness != nil, scenario.asksForCoverage,
         !scenario.formulas.contains(where: \.demandsProgress),
         !scenario.properties.contains(where: demanding.contains),

@@ -29,7 +29,8 @@ extension Market {
       .init("worker", "workers", count: .parameter("workers")),
       .init("client", "clients", count: .clients),
     ]
-    let untrusted = FaultModel.Role(byzantine: .all, dead: .all)
+    // More faulty ones break no invariant, but the deadlines need the capacity of the others.
+    let untrusted = FaultModel.Role(byzantine: 1, dead: 1)
     schema.faultModel.others = [Named("relays", untrusted), Named("workers", untrusted)]
     schema.faultModel.clients = .init(byzantine: .all, dead: .all, recovers: false)
     schema.defaults = [Named("n", "1")]

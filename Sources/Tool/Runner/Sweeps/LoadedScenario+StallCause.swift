@@ -34,11 +34,19 @@ extension LoadedScenario {
         + FaultScope.reliableLinksHint
     }
     let dead = NodeSet(scenario.crashes.filter { $0.until == .never }.flatMap(\.nodes))
-    guard !dead.isEmpty, passes("alive", { $0.removeDeaths() }) else { return nil }
+    guard let group = scenario.groups.first(where: { dead.contains(where: $0.nodes.contains) }),
+      passes("alive", { $0.removeDeaths() })
+    else { return nil }
     let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")
-    return
-      "This run makes progress without the death of \(names). A formula can excuse a dead node "
-      + "by 'crashed(node: r)'. If no replica may die, write 'assumes: {replicas: {dead: 0}}'."
+    let field =
+      switch group.role {
+      case .replicas: "replicas: {dead: 0}"
+      case .clients: "clients: {dead: 0}"
+      default: "others: {\(group.plural): {dead: 0}}"
+      }
+    return "This run makes progress without the death of \(names). "
+      + "A formula can excuse a dead node by 'crashed(node: r)'. "
+      + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
   }
 }
 
