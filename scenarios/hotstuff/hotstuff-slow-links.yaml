@@ -14,6 +14,6 @@ liveness: {after: 2 s}
 delta: 10 min
 duration: 100 s
 # All requests together need the links for 20 s. A request may take three times as long.
-formulas: {InTime: "forall q: G (submitted(request: q) -> F[<=60s] accepted(request: q))"}
+formulas: {InTime: "forall q: G (submitted(request: q) -> F[<=60s] (accepted(request: q) | abandoned(request: q)))"}
 properties: [InTime]
 expect: {InTime: holds}

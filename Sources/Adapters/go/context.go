@@ -36,11 +36,12 @@ func (c *Context) Now() time.Duration {
 // Monotonic returns a clock for durations. It drifts like Now, never jumps, and has another origin.
 func (c *Context) Monotonic() time.Duration {
 	c.server.readClock = true
-	if c.monotonic == 0 {
-		// The input leaves it out while it has this value.
-		return c.now + 1_000_000*time.Second
+	reading := c.monotonic
+	if reading == 0 {
+		reading = 1_000_000*time.Second + c.Now()
 	}
-	return c.monotonic
+	// No two machines share the origin.
+	return reading + time.Duration(c.Me)*1000*time.Second
 }
 
 // Parameter returns a declared parameter, as a bool, int, time.Duration or string.

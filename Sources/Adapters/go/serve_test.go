@@ -253,5 +253,5 @@ func TestParseLineAgreesWithEncodingJSON(t *testing.T) {
 func TestMonotonicClock(t *testing.T) {
 	expectReplies(t, systemOf(func(ctx *Context, _ Input) { ctx.Work(ctx.Monotonic()) }), []string{
 		start, `{"seq":2,"id":1,"in":"timer","now":6,"monotonic":9}`, `{"seq":3,"id":1,"in":"timer","now":7}`,
-	}, `{"seq":1,"do":[["work",1000000000005]]}`, `{"seq":2,"do":[["work",9]]}`, `{"seq":3,"do":[["work",1000000000007]]}`)
+	}, `{"seq":1,"do":[["work",1001000000005]]}`, `{"seq":2,"do":[["work",1000000009]]}`, `{"seq":3,"do":[["work",1001000000007]]}`)
 }

@@ -67,6 +67,8 @@ enum Consensus: ClientSystem {
     case accepted(request: UInt64, position: UInt64)
     /// The client has stopped for good with this request open.
     case abandoned(request: UInt64)
+
+    static var revocable: [String] { ["started"] }
   }
 
   static var phases: [String] { ["queue", "prevote", "precommit", "delivery"] }

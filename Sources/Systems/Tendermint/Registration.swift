@@ -73,8 +73,9 @@ extension SystemEntry {
       /// A decided block holds only requests that clients have made.
       property Validity = forall q: G (executed(request: q) -> submitted(request: q))
 
-      /// Every height that begins is eventually decided.
-      property Termination = forall h: G (started(height: h) -> F decided(height: h))
+      /// Every height that begins is eventually decided, unless all that began it crash.
+      property Termination =
+        forall h: G (started(height: h) -> F (decided(height: h) | !started(height: h)))
 
       /// Every request eventually completes.
       property Progress =

@@ -9,6 +9,7 @@ class Probe(Node):
         self.offset = ctx.now - ctx.monotonic
         self.received = {}
         ctx.emit("correct", ctx.me)
+        ctx.emit("size", ctx.n)
         ctx.set_timer("tick", 5 * MILLISECOND)
 
     @timer("tick")
@@ -52,11 +53,11 @@ FORMULAS = {
     "NoJump": "G !jumped",
     "NoError": "G !failed",
     "NoRestart": "forall r: G (crashed(node: r) -> G crashed(node: r))",
-    **{f"Byzantine{k}": f"G (sent -> count r: correct(node: r) >= {4 - k})" for k in range(3)},
+    **{f"Byzantine{k}": f"G (sent -> (count r: correct(node: r)) + {k} >= (max n: size(n: n)))" for k in range(3)},
     **{f"Dead{k}": f"G (healed -> count r: crashed(node: r) <= {k})" for k in range(3)},
 }
 
 if __name__ == "__main__":
     facts = [Fact("correct", "node"), Fact("sent", "by", "to", "id", lifetime="pulsed"), Fact("got", "id")]
-    facts += [Fact("duplicated", "by"), Fact("reordered", "by"), Fact("jumped"), Fact("failed")]
+    facts += [Fact("duplicated", "by"), Fact("reordered", "by"), Fact("jumped"), Fact("failed"), Fact("size", "n")]
     serve(Probe, "probe", stores=["disk"], facts=facts, properties=[Property(*each) for each in FORMULAS.items()])

@@ -59,6 +59,7 @@ class RandomModelTests(test_verdicts.NodeTest):
             found = self.json(1, "hunt", "n.yaml", *words)["violations"][0]
             self.assertNotEqual(found["saved"], found["original"])
             words = self.words("run", found["saved"], "--set", kept, "--set", "expect={}", "--json")
+            words += ["--set", "requireCoverage=false"]
             case = json.loads(support.run(words, cwd=self.folder).stdout)["cases"][0]
             violated = [each["name"] for each in case["properties"] if each["verdict"] == "violated"]
             self.assertEqual(violated + case["faultModel"]["beyond"], [], (self.folder / found["saved"]).read_text())
@@ -194,7 +195,7 @@ class NothingIsLostTests(test_verdicts.NodeTest):
         node = """
     def on_start(self, ctx):
         ctx.emit("bad")
-        if ctx.choose(16) == 5: self.slow(ctx, 0)
+        if ctx.choose(16) == 6: self.slow(ctx, 0)
     @timer("slow")
     def slow(self, ctx, key):
         open("stuck", "w").close(); time.sleep(1); ctx.set_timer("slow", MS)

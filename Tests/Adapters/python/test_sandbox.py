@@ -18,12 +18,14 @@ class Slotted:
     __slots__ = ("now", "empty")
 def make(now): return lambda: now()
 clock, slotted, closure, partial = Clock(), Slotted(), make(time.time), functools.partial(time.time)
-slotted.now = time.monotonic
+slotted.now = time.time
 nested = collections.namedtuple("T", "a")(({"b": [(time.time,)]},))
 def readings(default=time.time, *, named=time.time):
     yield from (plain(), clock.now(), clock.shared(), clock.wrapped(), slotted.now(), closure())
-    yield from (partial(), nested.a[0]["b"][0][0](), default(), named(), timeit.default_timer())
-    yield from (sched.scheduler().timefunc(), calendar.timegm(time.gmtime()), START / 10**9)
+    yield from (partial(), nested.a[0]["b"][0][0](), default(), named())
+    # The monotonic clock has another origin.
+    yield from (now - 10**6 + 10**9 for now in (timeit.default_timer(), sched.scheduler().timefunc()))
+    yield from (calendar.timegm(time.gmtime()), START / 10**9)
     yield from (datetime.now().timestamp(), bound().timestamp(), datetime.today().timestamp())
     assert type(datetime.now().date()) is date
 """

@@ -64,7 +64,7 @@ struct RandomProtocolTests {
   func environment(hasAdversary: Bool, hasClock: Bool) throws {
     var tally = Tally()
     (tally.hasAdversary, tally.hasClock, tally.maxStates) = (hasAdversary, hasClock, 5_000)
-    for seed in UInt64(1)...60 { try tally.compare(seed) }
+    for seed in UInt64(1)...90 { try tally.compare(seed) }
     #expect(tally.different == [])
     #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
   }

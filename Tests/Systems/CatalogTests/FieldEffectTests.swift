@@ -123,7 +123,7 @@ struct FieldEffectTests {
   /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect", "paper",
-    "scaling", "requireCoverage",
+    "scaling", "requireCoverage", "assumes",
   ]
 
   private static func overrides(_ text: String) -> [CommandLineOverride] {

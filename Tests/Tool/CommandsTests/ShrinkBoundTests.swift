@@ -115,6 +115,7 @@ struct ShrinkBoundTests {
     let lines = console.errors.split(separator: "\n")
     #expect(lines.first?.hasPrefix("candidates 2 ") == true, "\(lines.prefix(1))")
     #expect(lines.first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
-    #expect(lines.last?.hasSuffix("1 fault, 17 steps") == true)
+    // Three replicas would fork sooner, but they tolerate no Byzantine one.
+    #expect(lines.last?.hasSuffix("4 nodes, 1 fault, 29 steps") == true)
   }
 }

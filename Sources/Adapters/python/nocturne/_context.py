@@ -142,8 +142,8 @@ class Context:
 
     @property
     def monotonic(self) -> int:
-        """A clock for durations. It drifts like `now`, never jumps, and has another origin."""
-        return int(self._input.get("monotonic", MONOTONIC_ORIGIN + self.now))
+        """A clock for durations. It drifts like `now`, never jumps, and differs between nodes."""
+        return int(self._input.get("monotonic", MONOTONIC_ORIGIN + self.now)) + self.me * 10**9
 
     @property
     def neighbours(self) -> list[int]:

@@ -41,6 +41,10 @@ struct FaultGenerator {
     // The first leader is the most dangerous Byzantine node.
     if chance(40) { others.sort() }
     byzantine += others.prefix(max(0, limit - byzantine.count))
+    // The scenario may have more than the model allows. Those get no further behaviour.
+    if let allowed = scenario.replicaAllowance {
+      byzantine = Array(byzantine.prefix(allowed.byzantine))
+    }
   }
 
   mutating func addFaults(of strategy: HuntStrategy) {

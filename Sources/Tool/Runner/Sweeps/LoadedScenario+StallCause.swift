@@ -38,6 +38,7 @@ extension LoadedScenario {
       passes("alive", { $0.removeDeaths() })
     else { return nil }
     let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")
+    let excuse = group.role == .clients ? "abandoned(request: r)" : "crashed(node: r)"
     let field =
       switch group.role {
       case .replicas: "replicas: {dead: 0}"
@@ -45,7 +46,7 @@ extension LoadedScenario {
       default: "others: {\(group.plural): {dead: 0}}"
       }
     return "This run makes progress without the death of \(names). "
-      + "A formula can excuse a dead node by 'crashed(node: r)'. "
+      + "A formula can excuse that by '\(excuse)'. "
       + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
   }
 }
