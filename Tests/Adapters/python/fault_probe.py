@@ -53,7 +53,7 @@ FORMULAS = {
     "NoJump": "G !jumped",
     "NoError": "G !failed",
     "NoRestart": "forall r: G (crashed(node: r) -> G crashed(node: r))",
-    **{f"Byzantine{k}": f"G (sent -> (count r: correct(node: r)) + {k} >= (max n: size(n: n)))" for k in range(3)},
+    **{f"Byzantine{k}": f"forall n: G (size(n: n) & sent -> count r: correct(node: r) >= n - {k})" for k in range(3)},
     **{f"Dead{k}": f"G (healed -> count r: crashed(node: r) <= {k})" for k in range(3)},
 }
 

@@ -158,9 +158,6 @@ struct HuntedCase: Sendable {
     var scope = scenarioCase.scenario.faultScope
     if let walked = walks?.input.cases[0].scenario, let check = walked.check {
       scope.beyond += walked.faultScope(of: check).beyond.map { $0 + " in walks" }
-      if check.clock == nil, check.timers != .all(0) {
-        scope.beyond.append("timers in any order in walks")
-      }
     }
     return scope
   }
@@ -344,7 +341,19 @@ struct HuntedCase: Sendable {
       violation.seed = CheckOutcome.seed
       return violation
     }
-    return Run(strategy: .walks, violations: violations, exercised: found.document.record.exercised)
+    var run = Run(strategy: .walks, exercised: found.document.record.exercised)
+    // A frozen clock lets timers fire in any order, and no fault model does.
+    let runner = ScenarioRunner(systems: systems)
+    run.violations = violations.filter {
+      guard target.input.cases[0].scenario.check?.clock == nil, let text = $0.scenario else {
+        return true
+      }
+      return runner.keepsOrderOfTimers(text, of: input, showing: $0.property)
+    }
+    if run.violations.count < violations.count {
+      run.refusal = "a walk fails with timers out of order; 'check.clock' keeps their order"
+    }
+    return run
   }
 }
 
