@@ -26,7 +26,9 @@ public struct Context<S: System>: ~Copyable {
   ///
   /// It has another origin than ``now``, so only the difference of two readings has a meaning.
   @inlinable
-  public var monotonicNow: Ticks { Ticks(now.microseconds &+ monotonicLead) }
+  public var monotonicNow: Ticks {
+    Ticks(now.microseconds &+ monotonicLead &+ UInt64(me.index) * 1_000_000_000)
+  }
 
   /// The virtual CPU time that the step has used so far, on all cores together.
   @inlinable

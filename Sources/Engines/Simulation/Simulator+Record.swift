@@ -127,7 +127,7 @@ extension Simulator {
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter { index in
         guard let since = record.properties[index].result.pendingSince else { return false }
-        return since >= oldest && !nodes.isPersistence(property: index)
+        return since >= oldest && !nodes.mustSettle(property: index)
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)

@@ -60,7 +60,7 @@ extension Simulator {
     }
     now = time
     switch kind {
-    case .delivery: if !hasReliableLinks || !holdIfPartitioned(entry) { handleOrQueueInput(entry) }
+    case .delivery: if !holdsMessages || !holdIfPartitioned(entry) { handleOrQueueInput(entry) }
     case .timer: handleOrQueueInput(entry)
     case .client:
       scheduleNextRequest(entry)

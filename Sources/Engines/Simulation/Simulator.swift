@@ -33,6 +33,8 @@ public final class Simulator {
   var connections: Connections?
   let hasConnections: Bool
   let hasReliableLinks: Bool
+  /// Whether a partition may stop a message that is already in flight.
+  let holdsMessages: Bool
   var held = HeldMessages()
   /// Whether a schedule currently controls the order of events.
   var isScripted = false
@@ -149,7 +151,9 @@ public final class Simulator {
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     (hostCount, injectsMessages) = (count, plan.schedule?.injectsMessages == true)
     (self.connections, hasConnections) = (connections, connections != nil)
-    hasReliableLinks = plan.hasReliableLinks
+    (hasReliableLinks, holdsMessages) = (
+      plan.hasReliableLinks, plan.hasReliableLinks || plan.synchrony != nil && !hasConnections
+    )
     alwaysUsesSlowPath = plan.needsSlowPath || hasConnections
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)

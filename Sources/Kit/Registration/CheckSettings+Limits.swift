@@ -60,7 +60,7 @@ extension CheckSettings {
     case .roundedDelay: return ("clock", "the delay of the \(noun) \(names) was rounded up", "")
     case .unsent:
       return (
-        "budgets.drop", "a crash loses nothing that a node still computes or sends", "drop: 1"
+        "budgets.drop", "a crash never lost the messages that its node was still sending", "drop: 1"
       )
     case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
     case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")

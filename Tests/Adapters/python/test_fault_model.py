@@ -100,6 +100,7 @@ class LinkTests(test_verdicts.NodeTest):
             fields = GOAL.replace("n: 2", "n: 3").replace("F good", goal)
             self.write(node.replace("RELAYS", relays), fields, RELIABLE + ', fault_model="crash"')
             self.assertEqual("death of replica 0" in " ".join(self.text(code, *HUNT).split()), code == 1)
+            self.text(code, *HUNT, "--set", "gst=50 ms", "--strategy", "deaths")
             self.text(code, "check", "n.yaml", "--bounds", "crash=1,drop=2")
             self.text(2, "check", "n.yaml", "--bounds", "crash=1")
             self.assertIn("dead replicas", self.json(0, "check", "n.yaml")["faultModel"]["untried"])
@@ -172,7 +173,7 @@ class ProgressTests(test_verdicts.NodeTest):
     def go(self, ctx, key):
         ctx.emit("blink", key); ctx.set_timer("go", 20 * MS, (key + 1) % 3)
 """
-        for formula in ["G F blink(at: 0) & G F blink(at: {})", "G (blink(at: 0) -> F (blink(at: 2) & F blink(at: {})))"]:
+        for formula in ["G F blink -> G F blink(at: {})", "G F blink(at: 0) & G F blink(at: {})", "G (blink(at: 0) -> F (blink(at: 2) & F blink(at: {})))"]:
             for awaited, code in [(1, 0), (7, 1)]:
                 self.write(node, f'n: 1\nduration: 300 ms\nformulas: {{P: "{formula.format(awaited)}"}}')
                 self.text(code, "run", "n.yaml")

@@ -216,6 +216,7 @@ extension Simulator {
   /// Emits a node's last facts, unless the liveness phase will bring it back.
   private func stopForGood(_ host: Int, isCrash: Bool) {
     if plan.livenessPhase?.nodes.contains(NodeID(host)) != true || isCrash && !canRestart(host) {
+      if isCrash { held.deadNodes.insert(NodeID(host)) }
       nodes.nodeWillStop(host, self)
     }
   }

@@ -1,11 +1,13 @@
 import Determinism
 import Faults
 
-/// The messages that partitions hold back on reliable links.
+/// The messages that partitions hold back on reliable links, and those of dead nodes after GST.
 ///
 /// A message travels to the end of its link, and waits there. So it keeps its place in the
 /// order of sending.
 struct HeldMessages {
+  /// The nodes that have crashed for good.
+  var deadNodes = NodeSet()
   var entries: [EventQueue.Entry] = []
   /// The FIFO links on which a message waits, by sender and receiver with 16 bits each.
   var blockedLinks = LookupTable<UInt64, Bool>()
@@ -17,8 +19,13 @@ extension Simulator {
   /// Holds a message that has reached the end of a blocked link. Returns false if it can arrive.
   @inline(never)
   func holdIfPartitioned(_ entry: EventQueue.Entry) -> Bool {
+    guard hasReliableLinks || !held.deadNodes.isEmpty else { return false }
     let (sender, receiver) = (NodeID(Int(entry.from)), hosts[Int(entry.to)].identity)
-    if isScripted || deliveryDeadline(from: sender, to: receiver).isAfterGST { return false }
+    // GST promises nothing about the last messages of a dead node.
+    let isAfterGST = deliveryDeadline(from: sender, to: receiver).isAfterGST
+    guard !isScripted, isAfterGST ? held.deadNodes.contains(sender) : hasReliableLinks else {
+      return false
+    }
     // Safe: the link is copied at once, and its profile index was checked when it was created.
     let link = unsafe network.link(from: Int(entry.from), to: receiver).pointee
     let isOrdered = unsafe network.profiles[Int(link.profile)].isOrdered

@@ -60,7 +60,7 @@ protocol NodeRunner: AnyObject {
   func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
     -> [PropertyRunResult]
   /// Whether a property is like `F G p`. A later moment at which it holds may be only flapping.
-  func isPersistence(property index: Int) -> Bool
+  func mustSettle(property index: Int) -> Bool
   var specResults: [SpecResult] { get }
 
   var monitorMemory: MonitorMemoryUsage { get }

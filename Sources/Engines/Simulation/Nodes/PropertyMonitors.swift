@@ -120,6 +120,11 @@ struct PropertyMonitors<Fact: Sendable> {
     }
   }
 
+  /// Nil for a hand-written monitor.
+  func formula(of property: Int) -> FormulaProperty<Fact>? {
+    if case .formula(let formula) = properties[property].implementation { formula } else { nil }
+  }
+
   private func finalVerdict(_ property: Int, _ end: RunPosition) -> MonitorResult {
     if let number = formulaProperties.firstIndex(of: property), let formulas {
       var result = formulas.finalResult(number, end: end)
@@ -127,7 +132,10 @@ struct PropertyMonitors<Fact: Sendable> {
       let parts = obligationProperties.indices.filter { obligationProperties[$0] == property }
         .map { formulas.finalResult(formulaProperties.count + $0, end: end) }
       let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
-      result.pendingSince = max(since, open.map { $0.pendingSince ?? 0 }.min() ?? 0)
+      let oldest = open.map { $0.pendingSince ?? 0 }.min() ?? since
+      // A premise like `G F p` comes and goes, and the formula's own age with it.
+      result.pendingSince =
+        formula(of: property)?.isPersistence == true ? oldest : max(since, oldest)
       return result
     }
     let own = monitorProperties.firstIndex(of: property)

@@ -163,12 +163,7 @@ extension SimulatedNodes: NodeRunner {
     return results + specs.verdicts(ending)
   }
 
-  func isPersistence(property index: Int) -> Bool {
-    guard case .formula(let formula) = monitors.properties[index].implementation else {
-      return false
-    }
-    return formula.isPersistence
-  }
+  func mustSettle(property index: Int) -> Bool { monitors.formula(of: index)?.mustSettle == true }
 
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }

@@ -12,9 +12,9 @@ package struct FaultAllowance: Sendable {
   /// The most nodes that are Byzantine or dead.
   package var faulty: Int { max(byzantine, dead) }
 
-  /// A clause such as `replicas: 1 Byzantine or dead, restarts`.
+  /// A clause such as `replicas: ≤ 1 Byzantine or dead, restarts`.
   fileprivate var text: String {
-    func number(_ count: Int) -> String { count == group.count ? "any" : "\(count)" }
+    func number(_ count: Int) -> String { count == group.count ? "any" : "≤ \(count)" }
     let bounds =
       byzantine == dead
       ? [(dead, "Byzantine or dead")] : [(byzantine, "Byzantine"), (dead, "dead")]

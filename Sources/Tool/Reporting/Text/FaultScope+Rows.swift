@@ -10,7 +10,8 @@ extension [FaultScope] {
     Block.row("beyond that", flatMap(\.beyond).withoutDuplicates.joined(separator: ", "))
     let untried = (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) }
     }
-    Block.row("not tried", untried.joined(separator: ", "))
+    Block.row(
+      "not tried", untried.isEmpty ? "" : untried.joined(separator: ", ") + "; see 'check.budgets'")
     Block.row("the stall", compactMap(\.causeOfStall).first ?? "")
   }
 }

@@ -37,6 +37,9 @@ extension Scenario {
         isSearched: crashes > 0 && budgets.restart > 0)
     }
     if !stores.isEmpty {
+      if faultModel.storage.contains(.powerLoss), budgets.restart == 0 {
+        scope.untried.append("power loss")
+      }
       compare(
         "I/O errors", isAllowed: faultModel.storage.contains(.ioErrors),
         isSearched: budgets.store > 0)

@@ -164,6 +164,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     {
       record.faultScope.causeOfStall = "This run loses a message. " + FaultScope.reliableLinksHint
     }
+    if !stalls.isEmpty, record.faultScope.beyond.contains(where: { $0.contains("dead") }) {
+      record.faultScope.causeOfStall =
+        "The budgets leave more nodes dead than the model allows. Raise 'restart', or lower 'crash'."
+    }
     record.specs += skippedSpecs
     record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)
     let named = chosenProperties + scenario.namedProperties

@@ -186,7 +186,7 @@ extension FaultGenerator {
 
   /// Makes an edit unless the system refuses it, for example because the store is not in use.
   @discardableResult
-  private mutating func attempt(_ edit: (inout Scenario) -> Void) -> Bool {
+  mutating func attempt(_ edit: (inout Scenario) -> Void) -> Bool {
     var changed = edited
     edit(&changed)
     guard schema.check(changed).isEmpty else { return false }

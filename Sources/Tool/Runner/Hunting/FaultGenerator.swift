@@ -266,8 +266,24 @@ struct FaultGenerator {
         if chance(30) { trigger.delay = drawDuration() }
         if chance(30) { trigger.nodes = someServers() }
       }
+      if fault == .crash, chance(50) { aimBetweenWrites(&trigger) }
       edited.triggers.append(trigger)
     }
+  }
+
+  /// Lets some of a step's writes finish before the crash. For that they must take time.
+  private mutating func aimBetweenWrites(_ trigger: inout FaultTrigger) {
+    guard let index = edited.stores.firstIndex(where: { trigger.event == .write($0.name) }) else {
+      return
+    }
+    if edited.stores[index].value.delay.sampler.quantile(at: .max) == 0 {
+      attempt {
+        $0.stores[index].value.delay = Delay(durationText(Ticks(1)), .constantDelay(Ticks(1)))
+      }
+    }
+    let median = Ticks(edited.stores[index].value.delay.sampler.quantile(at: .max / 2))
+    trigger.delay = median * UInt64(1 + below(pick([4, 16])))
+    if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
   }
 
   private mutating func addLinkFaults(percent: Int) {

@@ -42,7 +42,7 @@ extension ProgressDemand {
       if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }
     case .presumablyViolated:
       // A system that never rests always has a recent obligation. For `F G p`, that is flapping.
-      if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isPersistence { return .met }
+      if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !mustSettle { return .met }
       if hasOwnDeadline { return .open }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }

@@ -194,7 +194,7 @@ private struct Hunt {
     report.coverage.add(.checked, scenario.properties, areReached: true)
     report.coverage.add(.property, hunted.specs, areReached: false)
     report.coverage.add(
-      .sampled, scenario.properties.filter { hunted.demands[$0]?.isPersistence == true },
+      .sampled, scenario.properties.filter { hunted.demands[$0]?.isSampled == true },
       areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
     report.coverage.add(

@@ -124,7 +124,7 @@ extension LoadedScenario {
     else { return [] }
     let system = system(of: scenario).variant(for: scenario)
     return item.properties.filter { $0.verdict == .holds }.map(\.name).filter {
-      system.demand(scenario, $0).isPersistence
+      system.demand(scenario, $0).isSampled
     }
   }
 
