@@ -108,7 +108,9 @@ private enum RepeatedRuns {
       let output = console.output.split(separator: "\n", omittingEmptySubsequences: false)
       // The trace also shows the continuation of a run whose liveness is pending.
       let steps = output.count { $0.hasPrefix("{\"step\":") }
-      let isContinued = ["noc-hysteresis-boot", "noc-shadowcat"].contains { scenario.contains($0) }
+      let isContinued = [
+        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults", "tendermint-catch-up",
+      ].contains { scenario.contains($0) }
       #expect(steps == Int(line[4]) || isContinued && steps > Int(line[4]) ?? .max)
       // With a JSON trace, the report goes to standard error.
       #expect(console.errors.contains(line[2]), "\(line[0])")

@@ -140,7 +140,9 @@ struct ShrinkTests {
   private static let largest = [
     "frozenSequence": 13, "showBeforeDurable": 5, "finalAtOneAnchor": 13, "rawBatchTime": 10,
     "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 6, "skipSignatureCheck": 5,
-    "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24, "noc-quorum-fork": 32,
+    "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24,
+    // This fork is shorter only with three replicas, which tolerate no Byzantine one.
+    "n=4 2": 26, "noc-quorum-fork": 32,
     // With this seed, only the second pair of requests arrives out of order.
     "skipLaneCheck 3": 24,
   ]

@@ -92,7 +92,7 @@ struct FaultGenerator {
     case .triggers:
       if chance(70) { addTwins() } else if chance(50) { addBehaviours() }
       if chance(twins.isEmpty ? 30 : 90) { addRounds() }
-      addTriggers()
+      if !addCrashAmongFileCalls() || chance(30) { addTriggers() }
     }
     if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
@@ -266,9 +266,23 @@ struct FaultGenerator {
         if chance(30) { trigger.delay = drawDuration() }
         if chance(30) { trigger.nodes = someServers() }
       }
-      if fault == .crash, chance(50) { aimBetweenWrites(&trigger) }
+      if case .write = event.kind, fault == .crash, chance(50) { aimBetweenWrites(&trigger) }
       edited.triggers.append(trigger)
     }
+  }
+
+  /// Often crashes the nodes in the middle of their file calls. Returns whether it has done that.
+  private mutating func addCrashAmongFileCalls() -> Bool {
+    guard let event = profile.events.first(where: { $0.kind == .write(SystemSchema.fileStore) }),
+      scenario.outages(of: scenario.serverNodes).contains(.crash), chance(60)
+    else { return false }
+    var trigger = FaultTrigger(
+      .crash, after: event.kind, at: scenario.serverNodes, for: drawDuration())
+    let nth = 1 + random.randomBelow(max(event.count, 1))
+    trigger.occurrences = nth...nth
+    if chance(50) { aimBetweenWrites(&trigger) }
+    edited.triggers.append(trigger)
+    return true
   }
 
   /// Lets some of a step's writes finish before the crash. For that they must take time.
