@@ -10,7 +10,9 @@ clients: {lanes: 16, load: {rate: 20/s, commands: 900}}
 crashes: [{node: replica 3, at: 1 ms, restart: 40 s}, {node: replica 0, at: 42 s}]
 duration: 60 s
 crypto: ideal
-properties: [Progress]
+# The mutant is slow and not stuck, so only a deadline shows it.
+formulas: {InTime: "forall q: G (submitted(request: q) -> F[<=15s] accepted(request: q))"}
+properties: [InTime]
 cases:
-  - {name: correct, expect: {Progress: holds}}
-  - {name: sendsWholeHistory, set: {mutant: sendsWholeHistory}, expect: {Progress: presumably-violated}}
+  - {name: correct, expect: {InTime: holds}}
+  - {name: sendsWholeHistory, set: {mutant: sendsWholeHistory}, expect: {InTime: violated}}

@@ -109,7 +109,7 @@ private enum RepeatedRuns {
       // The trace also shows the continuation of a run whose liveness is pending.
       let steps = output.count { $0.hasPrefix("{\"step\":") }
       let isContinued = [
-        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults", "tendermint-catch-up",
+        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults",
       ].contains { scenario.contains($0) }
       #expect(steps == Int(line[4]) || isContinued && steps > Int(line[4]) ?? .max)
       // With a JSON trace, the report goes to standard error.

@@ -52,7 +52,7 @@ struct DeadClientTests {
 
   @Test("A hunt demands progress for the other clients")
   func hunt() throws {
-    var options = HuntOptions(runs: 300)
+    var options = HuntOptions(runs: 1_000)
     (options.strategies, options.failFast) = ([.swarm], 1)
     let report = try ScenarioRunner(systems: Systems.all).hunt(
       "tendermint",
