@@ -35,7 +35,7 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   private var volume: Volume
   private var barrier = WriteBarrier<S>()
 
-  /// - Parameter store: The position of `files` among the node's stores.
+  /// Creates empty files. `store` is the position of `files` among the node's stores.
   public init(_ model: FaultModel, store: StoreID = StoreID(0)) {
     volume = Volume(model, store: store)
   }
