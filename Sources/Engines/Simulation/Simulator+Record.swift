@@ -109,6 +109,7 @@ extension Simulator {
     (recorder.isOn, plan.progress) = (false, nil)
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     extendRunForLiveness(of: &record, end: end)
+    extendRunForPersistence(of: &record, end: end)
     guard recorder.events > events else { return }
     for (index, later) in verdicts(at: now, .duration).enumerated()
     where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
@@ -127,7 +128,7 @@ extension Simulator {
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter { index in
         guard let since = record.properties[index].result.pendingSince else { return false }
-        return since >= oldest && !nodes.mustSettle(property: index)
+        return since >= oldest && record.properties[index].result.holdsIfRepeated == nil
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
@@ -142,6 +143,26 @@ extension Simulator {
           record.properties[index].result = MonitorResult(.presumablyHolds)
         }
       }
+    }
+  }
+
+  /// A formula like `F G p` that has not settled by `end` is judged on a run of twice the length.
+  private func extendRunForPersistence(of record: inout RunRecord, end: Ticks) {
+    let open = record.properties.indices.filter {
+      let result = record.properties[$0].result
+      return result.verdict == .presumablyViolated && result.holdsIfRepeated != nil
+    }
+    if open.isEmpty { return }
+    plan.duration = end + end
+    let ending = run()
+    if ending.reachedLimit { return }
+    let later = verdicts(at: now, ending).map(\.result)
+    for index in open
+    where later[index].verdict == .holds
+      || ending == .duration && later[index].holdsIfRepeated == true
+    {
+      let wasPending = record.properties[index].result.pendingSince != nil
+      record.properties[index].result = MonitorResult(wasPending ? .presumablyHolds : .holds)
     }
   }
 

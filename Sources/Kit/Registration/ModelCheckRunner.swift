@@ -96,6 +96,11 @@ struct ModelCheckRunner {
         if evidence.run == .stoppedByBound {
           premises.append("a limit has cut a run before the formula was settled")
         }
+        if evidence.run == .improbable {
+          premises.append(
+            "it fails if random choices follow a pattern, which may have probability 0; a formula with only F and G is decided"
+          )
+        }
         if evidence.reliesOnChance {
           premises.append(
             "random choices are fair: a 'choose' that repeats for ever gives every answer, which has probability 1"

@@ -6,8 +6,6 @@ package struct ProgressDemand: Equatable, Sendable {
   package var isLiveness = false
   /// Whether something must eventually stay true, as in `F G p`.
   package var mustSettle = false
-  /// Whether it can seem to hold only because of the moment at which a run ends.
-  package var isSampled = false
   /// Whether it has a time bound that no liveness phase changes, as in `F[<=1s] p`.
   package var hasOwnDeadline = false
   /// Whether it names `healed`, so that only a liveness phase exercises all of it.
@@ -20,9 +18,7 @@ package struct ProgressDemand: Equatable, Sendable {
 extension ProgressDemand {
   init<Fact>(_ formula: FormulaProperty<Fact>?) {
     guard let formula else { return }
-    (isLiveness, mustSettle, isSampled) = (
-      formula.isLiveness, formula.mustSettle, formula.isPersistence
-    )
+    (isLiveness, mustSettle) = (formula.isLiveness, formula.isPersistence)
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")
   }

@@ -249,6 +249,9 @@ extension ClusterSystem {
       let doubt: String
       if isFrozenByDefault, needsFrozenClock(for: path) {
         doubt = "it fails on a run where the clock still reads 0 after a timer"
+      } else if needsImpossibleTimerOrder(for: path) {
+        doubt =
+          "it fails on an order of timers that their delays forbid; choose a 'clock.step' that divides the delays"
       } else if scenario.faultModel.timing == .synchronous, steps.contains(where: \.firesTimer) {
         doubt =
           "it fails on a run with a timer, but a search does not keep to synchrony; 'hunt' does"

@@ -29,6 +29,8 @@ public struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   public var pendingSince: UInt64?
+  /// For a formula like `F G p`, whether it holds if the run's second half repeats for ever.
+  public var holdsIfRepeated: Bool?
 
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict

@@ -139,3 +139,50 @@ import lib
 """
         self.saved(node, "n: 1", "F good", "presumably-violated")
         self.check(0, node.replace("== self.coin", "== ctx.choose(2)"), "n: 1", "F good")
+
+    def test_a_pattern_of_flips_refutes_nothing(self):
+        node = """
+    def on_start(self, ctx): ctx.send(0, "FLIP")
+    @message("FLIP")
+    def on_flip(self, ctx, sender, body):
+        ctx.retract("leads"); ctx.retract("keeps"); ctx.send(0, "FLIP")
+        for fact in [["leads"], ["keeps"], []][ctx.choose(3)]: ctx.emit(fact)
+"""
+        # With probability 1, "keeps", "leads" and "keeps" follow each other again and again.
+        pattern = "G F (keeps & (keeps U (leads & (leads U keeps))))"
+        self.assertIn("probability 0", self.check(2, node, "n: 1", pattern))
+        self.check(1, node, "n: 1", "F G leads")
+
+    def test_rounded_delays_refute_nothing(self):
+        node = """
+    def on_start(self, ctx): ctx.set_timer("b", %d * MILLISECOND); ctx.set_timer("a", 30 * MILLISECOND)
+    @timer("b")
+    def on_b(self, ctx, key): ctx.emit("good")
+    @timer("a")
+    def on_a(self, ctx, key): ctx.emit("bad") if key else ctx.set_timer("a", 30 * MILLISECOND, 1)
+"""
+        fields = "n: 1\ncheck: {clock: {step: 100 ms, until: 300 ms}}"
+        self.assertIn("their delays forbid", self.check(2, node % 50, fields, "G (bad -> O good)"))
+        self.check(1, node % 70, fields, "G (bad -> O good)")
+
+    def test_the_end_of_a_run_does_not_decide_persistence(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("leads") if key %% 2 and key < %d else ctx.emit("leads")
+        if key == 5: ctx.emit("good")
+        ctx.set_timer("beat", 10 * MILLISECOND, key + 1)
+"""
+        # The exit codes if "leads" flaps for ever, and if it stays from 160 ms on.
+        for formula, codes in [
+            ("F G leads", (1, 0)),
+            ("G F !leads -> F bad", (1, 0)),
+            ("G F leads -> G F !leads", (0, 1)),
+            ("G (leads -> F (!leads & G !bad))", (0, 1)),
+        ]:
+            for last, code in zip((10**6, 16), codes):
+                for duration in (205, 215):
+                    with self.subTest(formula=formula, last=last, duration=duration):
+                        self.write(node % last, f"n: 1\nduration: {duration} ms", formula)
+                        self.nocturne(code, "run", "n.yaml")

@@ -78,6 +78,10 @@ extension ClusterSystem {
       if outcome.verdict == .inconclusive { result.evidence.coverage = .partial }
       if outcome.reliesOnChance { result.evidence.reliesOnChance = true }
       guard let lasso = outcome.lasso else { continue }
+      if store.dependsOnOrderInLoop(formula), graph.isOrderRandom(inLoopOf: lasso) {
+        result.evidence.run = .improbable
+        continue
+      }
       return PropertyResult(property.name, path: try graph.path(of: lasso), coverage: .complete)
     }
     return result

@@ -163,6 +163,12 @@ struct RunGraph: FairGraph {
     return path
   }
 
+  /// Whether random choices can change the order of the letters in a lasso's loop.
+  mutating func isOrderRandom(inLoopOf lasso: LassoPath) -> Bool {
+    lasso.cycle.contains { $0.step.letter != lasso.cycle[0].step.letter }
+      && lasso.cycle.contains { !$0.isStutter && randomChoice(of: $0.step, from: $0.source) != nil }
+  }
+
   // MARK: FairGraph
 
   mutating func appendSteps(of state: Int, to steps: inout [GraphStep]) {

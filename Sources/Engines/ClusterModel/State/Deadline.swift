@@ -1,7 +1,7 @@
 import Determinism
 import Faults
 
-/// What a search knows of the time at which a timer is due.
+/// The time at which a timer is due, as far as a search knows it.
 ///
 /// A node's timers fire in the order of their deadlines. Those of two nodes do not, because one
 /// node can be slow. On the clock's grid, the ticks give that order.

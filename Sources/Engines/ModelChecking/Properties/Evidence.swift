@@ -18,6 +18,8 @@ public struct Evidence: Hashable, Sendable {
     case witness
     /// The run leaves a temporal formula open, but only because a limit has cut it.
     case stoppedByBound
+    /// The run violates the property, but may need its random choices in one fixed order.
+    case improbable
   }
 
   public var run: Run?
@@ -36,7 +38,7 @@ public struct Evidence: Hashable, Sendable {
     switch (run, coverage) {
     case (.counterexample, _): .violated
     case (.witness, _): .holds
-    case (.stoppedByBound, _), (nil, .partial): .inconclusive
+    case (.stoppedByBound, _), (.improbable, _), (nil, .partial): .inconclusive
     case (nil, .complete): needsWitness ? .violated : isExercised ? .holds : .vacuous
     }
   }

@@ -59,8 +59,6 @@ protocol NodeRunner: AnyObject {
   /// The verdicts of all properties and modules, if the run ends now.
   func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
     -> [PropertyRunResult]
-  /// Whether a property is like `F G p`. A later moment at which it holds may be only flapping.
-  func mustSettle(property index: Int) -> Bool
   var specResults: [SpecResult] { get }
 
   var monitorMemory: MonitorMemoryUsage { get }

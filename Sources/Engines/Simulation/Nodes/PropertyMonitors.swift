@@ -113,29 +113,28 @@ struct PropertyMonitors<Fact: Sendable> {
       } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)
       } else {
-        result = hasCorrectNode ? self.finalVerdict(index, end) : MonitorResult(.vacuous)
+        result = hasCorrectNode ? finalVerdict(index, end, ending) : MonitorResult(.vacuous)
       }
       return PropertyRunResult(
         name: properties[index].name, tla: properties[index].tla, result: result)
     }
   }
 
-  /// Nil for a hand-written monitor.
-  func formula(of property: Int) -> FormulaProperty<Fact>? {
-    if case .formula(let formula) = properties[property].implementation { formula } else { nil }
-  }
-
-  private func finalVerdict(_ property: Int, _ end: RunPosition) -> MonitorResult {
+  private func finalVerdict(_ property: Int, _ end: RunPosition, _ ending: RunRecord.EndReason)
+    -> MonitorResult
+  {
     if let number = formulaProperties.firstIndex(of: property), let formulas {
       var result = formulas.finalResult(number, end: end)
+      if ending == .duration, result.holdsIfRepeated == false, result.pendingSince == nil {
+        result.verdict = .presumablyViolated
+        result.obligation = "it never settles: it fails if the run's second half repeats for ever"
+      }
       guard let since = result.pendingSince else { return result }
       let parts = obligationProperties.indices.filter { obligationProperties[$0] == property }
         .map { formulas.finalResult(formulaProperties.count + $0, end: end) }
       let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
       let oldest = open.map { $0.pendingSince ?? 0 }.min() ?? since
-      // A premise like `G F p` comes and goes, and the formula's own age with it.
-      result.pendingSince =
-        formula(of: property)?.isPersistence == true ? oldest : max(since, oldest)
+      result.pendingSince = max(since, oldest)
       return result
     }
     let own = monitorProperties.firstIndex(of: property)

@@ -163,8 +163,6 @@ extension SimulatedNodes: NodeRunner {
     return results + specs.verdicts(ending)
   }
 
-  func mustSettle(property index: Int) -> Bool { monitors.formula(of: index)?.mustSettle == true }
-
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }
 

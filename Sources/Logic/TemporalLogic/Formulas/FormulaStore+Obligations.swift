@@ -8,11 +8,6 @@ extension FormulaStore {
     switch op {
     case .and: return parts.flatMap { obligations(of: $0) }
     case .always: return obligations(of: parts[0]).map { make(.always, $0) }
-    // A finite run cannot confirm the premise of `G F p -> G F q`, but the conclusion is enough.
-    case .implies where isPersistence(formula) && isPlainLiveness(parts[1]):
-      return obligations(of: parts[1])
-    case .or where isPersistence(formula) && parts.count(where: isPlainLiveness) == 1:
-      return parts.filter(isPlainLiveness).flatMap { obligations(of: $0) }
     case .implies: return obligations(of: parts[1]).map { make(.implies, parts[0], $0) }
     case .or:
       guard let index = parts.firstIndex(where: { !isSafety($0) }) else { break }
@@ -33,10 +28,6 @@ extension FormulaStore {
     }
     return [formula]
   }
-
-  private func isPlainLiveness(_ formula: FormulaID) -> Bool {
-    !isSafety(formula) && !isPersistence(formula)
-  }
 }
 
 extension FormulaProperty {
@@ -52,17 +43,11 @@ extension FormulaProperty {
     return parts.map { Self(text: $0, schema: schema, monitorFactory: monitorFactory) }
   }
 
-  /// Whether even a recent obligation is a bad sign: for `F G p`, it means that p still flaps.
-  public var mustSettle: Bool {
-    isPersistence && (obligations.isEmpty || obligations.contains(where: \.isPersistence))
-  }
-
   private func splitIntoObligations() -> [ParsedProperty] {
-    guard text.bound == nil, !isSafety else { return [] }
+    guard text.bound == nil, !isSafety, !isPersistence else { return [] }
     var store = text.store
     let formulas = store.obligations(of: text.formula).filter { !store.isSafety($0) }
-    guard formulas.count > 1 || isPersistence && !formulas.contains(where: store.isPersistence)
-    else { return [] }
+    guard formulas.count > 1 else { return [] }
     let parts = formulas.map { text.replacingFormula(with: $0, in: store) }
     var layout = FactTableLayout(schema)
     return parts.allSatisfy { PropertyPlanner.makePlan($0, &layout).plan != nil } ? parts : []

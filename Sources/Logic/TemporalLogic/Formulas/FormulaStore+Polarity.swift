@@ -15,6 +15,13 @@ extension FormulaStore {
   /// its syntax.
   public func isPersistence(_ formula: FormulaID) -> Bool { shape(of: formula).isPersistence }
 
+  /// Whether the order of the letters in a loop can matter. With only `F` and `G` it cannot.
+  public func dependsOnOrderInLoop(_ formula: FormulaID) -> Bool {
+    subformulas(of: formula).map(topOperator).contains {
+      !$0.isBoolean && ![.eventually, .always, .once, .historically].contains($0)
+    }
+  }
+
   /// The future operators of a formula in negation normal form.
   private struct Shape {
     var hasEventuality = false

@@ -27,7 +27,7 @@ struct RandomComponent: Sendable {
     private func key(_ ordinal: Int) -> UInt64 { UInt64(step.source) << 32 | UInt64(ordinal) }
   }
 
-  /// What a run achieves if it repeats some edges for ever.
+  /// The conditions that a run meets if it repeats some edges for ever.
   private struct Tally {
     private var missingMarks: UInt64
     /// The inputs that all edges leave waiting; nil before the first edge.

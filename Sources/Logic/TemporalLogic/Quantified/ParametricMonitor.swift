@@ -18,15 +18,19 @@ struct ParametricMonitor: Sendable {
   private(set) var firstUncertainStep: UInt64?
   /// The time in microseconds at which p first held, for `F[<= t after p]`; 0 without `after`.
   private(set) var deadlineClockStart: UInt64?
+  /// Nil unless a simulation checks a formula like `F G p`.
+  var history: LetterHistory?
 
   init(_ plan: PropertyPlan) {
+    if plan.property.store.isPersistence(plan.property.formula) { history = LetterHistory() }
     (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
     if plan.after == nil { deadlineClockStart = 0 }
   }
 
   var memory: MonitorMemoryUsage {
-    MonitorMemoryUsage(window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes })
+    MonitorMemoryUsage(
+      window: instances.bytes + sequences.reduce(0) { $0 + $1.bytes }, history: history?.bytes ?? 0)
   }
 
   // MARK: Processing facts
@@ -180,7 +184,7 @@ struct ParametricMonitor: Sendable {
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
     var (evaluated, isSettled) = (0, false)
-    while evaluated < plan.atoms.count, !isSettled {
+    while evaluated < plan.atoms.count, !isSettled || history != nil {
       if base.holds(plan.atoms[evaluated], bindings, sequences) { letter |= 1 << UInt64(evaluated) }
       evaluated += 1
       isSettled =
@@ -196,6 +200,7 @@ struct ParametricMonitor: Sendable {
       return advanceTimeBoundedAlways(bindings, letter, goal, base, moment)
     }
     let after = plan.table.successor(before, letter)
+    history?.append(letter, state: after, for: values, at: moment.microseconds)
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
       isExercised = plan.after == nil || deadlineClockStart != nil
     }
@@ -204,7 +209,7 @@ struct ParametricMonitor: Sendable {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       violation = formatter.makeSafetyViolation(bindings, letter, at: moment)
     } else if after != plan.idleState || verdict == .presumablyFalse
-      || plan.property.hasFixedBindings
+      || plan.property.hasFixedBindings || history != nil
     {
       instances.insertOrUpdate(
         values, at: offset, state: after, isPending: verdict == .presumablyFalse, moment)
@@ -302,17 +307,18 @@ struct ParametricMonitor: Sendable {
         obligation: "step \(late.step) refers to slot \(late.slot), which was garbage-collected")
     }
     if plan.after != nil, deadlineClockStart == nil { return MonitorResult(.vacuous) }
+    var result = MonitorResult(isExercised ? .holds : .vacuous)
     if plan.boundedAlways == nil, let oldest = end.instances.oldestPendingInstance(),
       let since = oldest.openSince
     {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-      var result = MonitorResult(
+      result = MonitorResult(
         .presumablyViolated,
         obligation: formatter.describePendingEventuality(
           makeBindings(oldest.values), since: since, at: moment))
       result.pendingSince = since.microseconds
-      return result
     }
-    return MonitorResult(isExercised ? .holds : .vacuous)
+    result.holdsIfRepeated = history?.holdsIfRepeated(after: moment.microseconds / 2, plan)
+    return result
   }
 }

@@ -96,11 +96,6 @@ struct RunCommand {
       console.writeError([warning].rendered)
       diagnostics.append(warning)
     }
-    for name in report.cases.flatMap(run.input.sampledProperties).withoutDuplicates {
-      console.writeErrorLine(
-        "note: \(name) is only sampled at the end of each run, so flapping can be missed; 'check' decides it"
-      )
-    }
     if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
     try run.writeResultFolders(report)
     for export in run.exports where !report.isInterrupted {

@@ -68,8 +68,6 @@ public struct HuntReport: HasRequirements, Sendable {
       case leftOut
       /// A property that some runs leave out, because their strategy could break it without a bug.
       case omitted
-      /// A property like `F G p`, which no finite run can fulfil.
-      case sampled
       /// A property of the system that the scenario does not check.
       case checked = "unchecked"
       case `case` = "cases"
@@ -85,7 +83,6 @@ public struct HuntReport: HasRequirements, Sendable {
         case .progress: "pending after some runs, but not demanded, because their faults cannot end"
         case .leftOut: "left out, because the scenario expects them to fail"
         case .omitted: "not checked in some runs, which are calm or have a Byzantine client"
-        case .sampled: "only sampled at the end of each run, so flapping can be missed"
         case .checked: "not checked by this scenario"
         case .case: "cases that never ran"
         case .property: "vacuous in every run"

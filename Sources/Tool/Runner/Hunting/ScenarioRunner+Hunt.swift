@@ -193,9 +193,6 @@ private struct Hunt {
       areReached: false)
     report.coverage.add(.checked, scenario.properties, areReached: true)
     report.coverage.add(.property, hunted.specs, areReached: false)
-    report.coverage.add(
-      .sampled, scenario.properties.filter { hunted.demands[$0]?.isSampled == true },
-      areReached: false)
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)

@@ -117,17 +117,6 @@ extension LoadedScenario {
     }
   }
 
-  /// Returns the properties like `F G p` that hold at the end of a run which has not come to rest.
-  package func sampledProperties(in item: CaseReport) -> [String] {
-    guard let scenario = cases.first(where: { $0.name == item.name })?.scenario,
-      item.endings.contains(where: { $0.ending == .duration })
-    else { return [] }
-    let system = system(of: scenario).variant(for: scenario)
-    return item.properties.filter { $0.verdict == .holds }.map(\.name).filter {
-      system.demand(scenario, $0).isSampled
-    }
-  }
-
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
     SeedRunner(
       system: system(of: scenarioCase.scenario), scenarioCase: scenarioCase, path: path,

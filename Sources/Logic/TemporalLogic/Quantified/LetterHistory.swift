@@ -1,0 +1,47 @@
+import Determinism
+
+/// The letters that each instance of a formula has read in one run.
+///
+/// The last state of a run says little about `F G p`, because p may flap. So the formula is
+/// evaluated on a lasso: the run, with its second half repeated for ever.
+struct LetterHistory: Sendable {
+  private struct Entry {
+    let letter: UInt64
+    /// The monitor's state after the letter.
+    let state: UInt16
+    let microseconds: UInt64
+
+    func matches(_ other: Self) -> Bool { (letter, state) == (other.letter, other.state) }
+  }
+
+  private var instances: [[Entry]] = []
+  private var indices = LookupTable<UInt64, Int>()
+  private(set) var bytes = 0
+
+  mutating func append(_ letter: UInt64, state: UInt16, for binding: FactValues, at time: UInt64) {
+    let index = indices.getOrInsert(binding.hash, instances.count)
+    if index == instances.count { instances.append([]) }
+    let entry = Entry(letter: letter, state: state, microseconds: time)
+    if instances[index].last?.matches(entry) == true { return }
+    instances[index].append(entry)
+    bytes += MemoryLayout<Entry>.stride
+  }
+
+  /// Whether every instance holds if the run repeats what it did after `middle`, in microseconds.
+  func holdsIfRepeated(after middle: UInt64, _ plan: PropertyPlan) -> Bool {
+    instances.allSatisfy { entries in
+      let last = entries.count - 1
+      // The loop returns to the same state of the monitor, so that its seam violates nothing.
+      let current = entries.lastIndex { $0.microseconds <= middle }
+      let start = entries[(current ?? 0)..<last].firstIndex(where: entries[last].matches)
+      // A new instance has had no time to settle.
+      if current == nil, start == nil { return true }
+      let letters = entries.map { entry in
+        plan.table.atoms.indices.filter { entry.letter >> $0 & 1 == 1 }.map { plan.table.atoms[$0] }
+      }
+      let stem = start.map { $0 + 1 } ?? last
+      let word = Word(prefix: Array(letters[..<stem]), cycle: Array(letters[stem...]))
+      return WordEvaluator(plan.property.formula, in: plan.property.store, on: word).holds
+    }
+  }
+}
