@@ -34,7 +34,7 @@ extension PBFTReplica {
   {
     let body = ballot.body
     if body.view < view { resendNewView(to: sender, &context) }
-    guard let index = window.allocateIndex(body.slot),
+    guard body.view >= view || mutant(.votesInOldView), let index = window.allocateIndex(body.slot),
       !window.slots[index].prepares.hasVoted(body.replica, view: body.view)
     else {
       handleStaleVote(for: body.slot, from: sender, &context)
@@ -56,9 +56,15 @@ extension PBFTReplica {
     let (view, digest) = (proposal.body.view, proposal.body.batch)
     let count = window.slots[index].prepares.voteCount(for: digest, in: view)
     guard count >= configuration.voteQuorum - 1 else { return }
+    var endorsements = window.slots[index].prepares.signatures(of: digest, in: view)
+    // More than a quorum would only make the log and each VIEWCHANGE larger.
+    while endorsements.count >= configuration.voteQuorum,
+      let spare = endorsements.lastIndex(where: { $0.replica != id })
+    {
+      endorsements.remove(at: spare)
+    }
     let certificate = PreparedCertificate(
-      body: proposal.body, signature: proposal.signature,
-      endorsements: window.slots[index].prepares.signatures(of: digest, in: view))
+      body: proposal.body, signature: proposal.signature, endorsements: endorsements)
     window.slots[index].stage = .prepared
     window.slots[index].prepared = certificate
     emit(.prepared(proposal.body), &context)
@@ -82,7 +88,7 @@ extension PBFTReplica {
   mutating func sendCommit(at index: Int, _ context: inout Context<S>) {
     guard let body = window.slots[index].proposal?.body else { return }
     let ballot = context.signed(body.voteBody(of: id), .commit)
-    window.slots[index].commits.add(Vote(ballot))
+    if needsCommits(of: body.view, at: index) { window.slots[index].commits.add(Vote(ballot)) }
     broadcast(.commit(ballot), &context)
   }
 
@@ -96,9 +102,17 @@ extension PBFTReplica {
     }
     guard isAuthentic(ballot, .commit, &context) else { return }
     recordPeerView(body.view, of: body.replica, &context)
+    guard needsCommits(of: body.view, at: index) else { return }
     if mutant(.countRepeatedCommits) { window.slots[index].commits.addDuplicate(Vote(ballot)) }
     window.slots[index].commits.add(Vote(ballot))
     decideIfCommitted(body.batch, in: body.view, at: index, &context)
+  }
+
+  private func needsCommits(of view: UInt32, at index: Int) -> Bool {
+    if mutant(.votesInOldView) { return true }
+    guard case .none = window.slots[index].decision else { return false }
+    return window.slots[index].slot > log.lastExecuted
+      && (view >= self.view || view >= views.latestNewView)
   }
 
   private func isNewCommit(_ body: PhaseVoteBody, at index: Int) -> Bool {
@@ -139,6 +153,7 @@ extension PBFTReplica {
       view: view, endorsements: window.slots[index].commits.signatures(of: digest, in: view))
     window.slots[index].decision = DecidedBatch(
       value: value, commandHashes: hashes, certificate: certificate)
+    window.slots[index].commits = VoteList()
     emit(.decided(slot: slot, batch: digest), &context)
     emit(.phaseEnded(.commit, slot: slot), &context)
     context.measure(.decided(slot: slot))

@@ -39,6 +39,14 @@ struct SlotWindow<S: PBFTSystem>: Canonical {
     for index in slots.indices where slots[index].slot > 0 { slots[index].leaveView() }
   }
 
+  mutating func forgetPrepares(below view: UInt32) {
+    for index in slots.indices { slots[index].prepares.removeVotes(below: view) }
+  }
+
+  mutating func forgetCommits(below view: UInt32) {
+    for index in slots.indices { slots[index].commits.removeVotes(below: view) }
+  }
+
   private func index(of slot: UInt64) -> Int { Int(slot % UInt64(slots.count)) }
 }
 
@@ -57,6 +65,7 @@ struct SlotState<S: PBFTSystem>: Canonical {
   /// A proposal that arrived before its view started here.
   var earlyProposal: Proposal<S>?
   var prepares = VoteList()
+  /// Empty once the slot is decided, because the decision has its certificate.
   var commits = VoteList()
   var anchors = VoteList()
   /// The certificate of the highest view in which the replica prepared this slot.

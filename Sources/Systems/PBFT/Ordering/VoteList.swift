@@ -41,6 +41,8 @@ struct VoteList: Canonical {
     }
   }
 
+  mutating func removeVotes(below view: UInt32) { votes.removeAll { $0.view < view } }
+
   /// Adds a vote even if its replica has voted. Only a mutant does this.
   mutating func addDuplicate(_ vote: Vote) {
     votes.insert(vote, at: votes.prefixCount { $0.replica < vote.replica })

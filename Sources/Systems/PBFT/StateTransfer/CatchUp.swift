@@ -65,7 +65,9 @@ extension PBFTReplica {
   mutating func fetchMissingSlots(_ context: inout Context<S>) {
     if mutant(.neverFetches) { return }
     let next = log.lastExecuted + 1
-    let isDecided = window[next]?.commits.voteWithQuorum(quorum: configuration.voteQuorum) != nil
+    let isDecided =
+      window[next]?.decision != nil
+      || window[next]?.commits.voteWithQuorum(quorum: configuration.voteQuorum) != nil
     guard configuration.replicaCount > 1, clusterHeight >= next || isDecided || isInStaleView else {
       return
     }

@@ -90,7 +90,9 @@ extension PBFTReplica {
 
   /// Logs the NEWVIEW before any vote of its view, so that recovery finds both.
   mutating func logNewView(_ newView: NewView, _ context: inout Context<S>) {
-    views.pendingNewView = newView
+    views.accept(newView)
+    // The NEWVIEW proposes again whatever an earlier view may have decided.
+    if !mutant(.votesInOldView) { window.forgetCommits(below: view) }
     restartResendTimer(&context)
     if mutant(.skipWAL) { return didLogNewView(newView.body.newView, &context) }
     writeRecord(.newView(newView), &context)
@@ -199,7 +201,7 @@ extension PBFTReplica {
   }
 
   mutating func recordPeerView(_ view: UInt32, of replica: UInt16, _ context: inout Context<S>) {
-    guard view > views.peerViews[Int(replica)] else { return }
+    guard view > max(self.view, views.peerViews[Int(replica)]) else { return }
     views.peerViews[Int(replica)] = view
     if isInStaleView { armResendTimer(&context) }
   }

@@ -43,7 +43,7 @@ extension PBFTReplica {
     logViewChange(&context)
   }
 
-  /// Stops voting in all views below `newView`. Their commit certificates still decide slots.
+  /// Stops voting in all views below `newView`. Their COMMITs count until a NEWVIEW comes.
   mutating func leaveView(for newView: UInt32, _ context: inout Context<S>) {
     backoff.doubleTimeouts(views: newView - view, at: context.now)
     if mutant(.noTimeoutDoubling) { backoff = TimeoutBackoff() }
@@ -52,6 +52,7 @@ extension PBFTReplica {
     stopViewChangeTimer(&context)
     if mutant(.votesInOldView) { return }
     window.leaveView()
+    window.forgetPrepares(below: newView)
   }
 
   mutating func logViewChange(_ context: inout Context<S>) {
@@ -79,7 +80,8 @@ extension PBFTReplica {
       if mutant(.lateChangeStopsView), body.newView == view { views.isActive = false }
       return resendNewView(to: sender, &context)
     }
-    guard body.newView > views.viewChange(of: body.replica)?.body.newView ?? 0,
+    guard body.newView > views.latestNewView,
+      body.newView > views.viewChange(of: body.replica)?.body.newView ?? 0,
       configuration.isValid(change, &context)
     else { return }
     views.recordViewChange(change)

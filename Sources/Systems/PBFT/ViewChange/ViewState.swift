@@ -11,8 +11,8 @@ struct ViewState: Canonical {
   /// The last slot that `lastNewView` determines. Fresh proposals come after it.
   private(set) var lastReproposed: UInt64 = 0
   /// A valid NEWVIEW for the current view that is being logged.
-  var pendingNewView: NewView?
-  /// This replica's VIEWCHANGE for the current view.
+  private(set) var pendingNewView: NewView?
+  /// This replica's VIEWCHANGE for the current view, until that has started.
   var ownViewChange: ViewChange?
   private(set) var isViewChangeSent = false
   /// The latest valid VIEWCHANGE of each replica, ascending by replica.
@@ -22,12 +22,15 @@ struct ViewState: Canonical {
   var requestTimerStart: Ticks?
   /// The peers that may be sent `lastNewView` again. The resend timer refills this rate limit.
   var resendAllowance = NodeSet()
-  /// The highest view in which each replica has voted.
+  /// The highest view in which each replica has voted; 0 unless that is above the current one.
   var peerViews: [UInt32]
 
   init(replicaCount: Int) { peerViews = Array(repeating: 0, count: replicaCount) }
 
   var currentViewChanges: [ViewChange] { viewChanges.filter { $0.body.newView == current } }
+
+  /// The view of the last NEWVIEW that the replica has accepted.
+  var latestNewView: UInt32 { pendingNewView?.body.newView ?? lastNewView?.body.newView ?? 0 }
 
   /// Whether the replica has entered this view, or has moved past it.
   func hasStarted(_ view: UInt32) -> Bool { view < current || view == current && isActive }
@@ -50,12 +53,20 @@ struct ViewState: Canonical {
   mutating func beginViewChange(to view: UInt32) {
     (current, isActive) = (view, false)
     (pendingNewView, ownViewChange, isViewChangeSent) = (nil, nil, false)
+    peerViews = peerViews.map { $0 > view ? $0 : 0 }
+  }
+
+  /// Keeps a valid NEWVIEW while it is logged. It replaces the VIEWCHANGEs up to its view.
+  mutating func accept(_ newView: NewView) {
+    pendingNewView = newView
+    viewChanges.removeAll { $0.body.newView <= newView.body.newView }
   }
 
   mutating func enterView(_ newView: NewView) {
     let body = newView.body
     (current, isActive) = (body.newView, true)
     (lastNewView, pendingNewView, resendAllowance) = (newView, nil, NodeSet())
+    (ownViewChange, isViewChangeSent) = (nil, false)
     lastReproposed = max(
       body.viewChanges.highestCheckpoint?.slot ?? 0, body.proposals.last?.body.slot ?? 0)
     viewChanges.removeAll { $0.body.newView <= body.newView }
