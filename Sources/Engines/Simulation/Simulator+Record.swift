@@ -128,7 +128,7 @@ extension Simulator {
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter { index in
         guard let since = record.properties[index].result.pendingSince else { return false }
-        return since >= oldest && record.properties[index].result.holdsIfRepeated == nil
+        return since >= oldest && record.properties[index].result.repetition == nil
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)
@@ -146,23 +146,25 @@ extension Simulator {
     }
   }
 
-  /// A formula like `F G p` that has not settled by `end` is judged on a run of twice the length.
+  /// A formula like `F G p` is checked on a run of twice the length.
   private func extendRunForPersistence(of record: inout RunRecord, end: Ticks) {
-    let open = record.properties.indices.filter {
-      let result = record.properties[$0].result
-      return result.verdict == .presumablyViolated && result.holdsIfRepeated != nil
-    }
+    let open = record.properties.indices.filter { record.properties[$0].result.repetition != nil }
     if open.isEmpty { return }
     plan.duration = end + end
     let ending = run()
     if ending.reachedLimit { return }
     let later = verdicts(at: now, ending).map(\.result)
-    for index in open
-    where later[index].verdict == .holds
-      || ending == .duration && later[index].holdsIfRepeated == true
-    {
-      let wasPending = record.properties[index].result.pendingSince != nil
-      record.properties[index].result = MonitorResult(wasPending ? .presumablyHolds : .holds)
+    for index in open where later[index].repetition != nil {
+      let before = record.properties[index].result
+      let fails =
+        ending == .duration
+        ? later[index].repetition == .fails : later[index].verdict == .presumablyViolated
+      if fails, before.verdict != .presumablyViolated {
+        record.properties[index].result = later[index]
+      } else if !fails, before.verdict == .presumablyViolated {
+        record.properties[index].result = MonitorResult(
+          before.pendingSince == nil ? .holds : .presumablyHolds)
+      }
     }
   }
 

@@ -29,8 +29,16 @@ public struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   public var pendingSince: UInt64?
-  /// For a formula like `F G p`, whether it holds if the run's second half repeats for ever.
-  public var holdsIfRepeated: Bool?
+  /// Nil unless the formula is like `F G p`.
+  public var repetition: Repetition?
+
+  /// The value of a formula if the run's second half repeats for ever.
+  @Canonical
+  public enum Repetition: Canonical {
+    case holds, fails
+    /// Only those instances of a quantified formula fail that have had no time to settle.
+    case failsForNewBindings
+  }
 
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict

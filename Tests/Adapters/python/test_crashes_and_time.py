@@ -186,3 +186,29 @@ import lib
                     with self.subTest(formula=formula, last=last, duration=duration):
                         self.write(node % last, f"n: 1\nduration: {duration} ms", formula)
                         self.nocturne(code, "run", "n.yaml")
+
+    def test_a_new_binding_gets_time_to_settle(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key %% 2: ctx.emit("busy", %s)
+        ctx.set_timer("beat", 10 * MILLISECOND, key + 1)
+serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
+"""
+        for job, code in [("key // 6", 0), ("min(key // 6, 6)", 1)]:
+            self.write(node % job, "n: 1\nduration: 505 ms", "forall j: F G !busy(job: j)")
+            self.nocturne(code, "run", "n.yaml")
+
+    def test_one_pulse_at_the_end_does_not_recur(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if %s: ctx.emit("blink")
+        ctx.set_timer("beat", 10 * MILLISECOND, key + 1)
+"""
+        for formula in ("G F blink", "G F good -> G F blink"):
+            for condition, code in [("key == 20", 1), ("key % 5 == 0", 0)]:
+                self.write(node % condition, "n: 1\nduration: 200 ms", formula)
+                self.nocturne(code, "run", "n.yaml")

@@ -123,13 +123,23 @@ struct PropertyMonitors<Fact: Sendable> {
   private func finalVerdict(_ property: Int, _ end: RunPosition, _ ending: RunRecord.EndReason)
     -> MonitorResult
   {
-    if let number = formulaProperties.firstIndex(of: property), let formulas {
+    if let number = formulaProperties.firstIndex(of: property), var formulas {
       var result = formulas.finalResult(number, end: end)
-      if ending == .duration, result.holdsIfRepeated == false, result.pendingSince == nil {
+      if ending == .duration, result.verdict == .holds, result.repetition == nil, formulas.hasPulses
+      {
+        // A pulse in the very last step does not show that `G F p` holds.
+        formulas.endLastStep()
+        let later = formulas.finalResult(number, end: end)
+        if later.verdict == .presumablyViolated { result = later }
+      }
+      if ending == .duration, result.repetition ?? .holds != .holds, result.pendingSince == nil {
         result.verdict = .presumablyViolated
         result.obligation = "it never settles: it fails if the run's second half repeats for ever"
       }
       guard let since = result.pendingSince else { return result }
+      if result.repetition == .fails, since > end.microseconds / 2 {
+        result.obligation?.append("; it does not settle")
+      }
       let parts = obligationProperties.indices.filter { obligationProperties[$0] == property }
         .map { formulas.finalResult(formulaProperties.count + $0, end: end) }
       let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }

@@ -27,21 +27,29 @@ struct LetterHistory: Sendable {
     bytes += MemoryLayout<Entry>.stride
   }
 
-  /// Whether every instance holds if the run repeats what it did after `middle`, in microseconds.
-  func holdsIfRepeated(after middle: UInt64, _ plan: PropertyPlan) -> Bool {
-    instances.allSatisfy { entries in
-      let last = entries.count - 1
-      // The loop returns to the same state of the monitor, so that its seam violates nothing.
-      let current = entries.lastIndex { $0.microseconds <= middle }
-      let start = entries[(current ?? 0)..<last].firstIndex(where: entries[last].matches)
-      // A new instance has had no time to settle.
-      if current == nil, start == nil { return true }
-      let letters = entries.map { entry in
-        plan.table.atoms.indices.filter { entry.letter >> $0 & 1 == 1 }.map { plan.table.atoms[$0] }
-      }
-      let stem = start.map { $0 + 1 } ?? last
-      let word = Word(prefix: Array(letters[..<stem]), cycle: Array(letters[stem...]))
-      return WordEvaluator(plan.property.formula, in: plan.property.store, on: word).holds
+  /// Evaluates a run that ends at `end`, in microseconds.
+  func repetition(end: UInt64, _ plan: PropertyPlan) -> MonitorResult.Repetition {
+    let failing = instances.filter { !Self.holds($0, repeatingAfter: end / 2, plan) }
+    if failing.isEmpty { return .holds }
+    // Each instance gets at least a quarter of the run to settle.
+    let areAllYoung = failing.allSatisfy {
+      $0[0].microseconds > end / 2
+        || $0[0].microseconds > end / 4 && Self.holds($0, repeatingAfter: end / 4 * 3, plan)
     }
+    return areAllYoung ? .failsForNewBindings : .fails
+  }
+
+  private static func holds(_ entries: [Entry], repeatingAfter time: UInt64, _ plan: PropertyPlan)
+    -> Bool
+  {
+    let (last, current) = (entries.count - 1, entries.lastIndex { $0.microseconds <= time } ?? 0)
+    // The loop returns to the same state of the monitor, so that its seam violates nothing.
+    let stem =
+      entries[current..<last].firstIndex(where: entries[last].matches).map { $0 + 1 } ?? last
+    let letters = entries.map { entry in
+      plan.table.atoms.indices.filter { entry.letter >> $0 & 1 == 1 }.map { plan.table.atoms[$0] }
+    }
+    let word = Word(prefix: Array(letters[..<stem]), cycle: Array(letters[stem...]))
+    return WordEvaluator(plan.property.formula, in: plan.property.store, on: word).holds
   }
 }

@@ -318,7 +318,7 @@ struct ParametricMonitor: Sendable {
           makeBindings(oldest.values), since: since, at: moment))
       result.pendingSince = since.microseconds
     }
-    result.holdsIfRepeated = history?.holdsIfRepeated(after: moment.microseconds / 2, plan)
+    result.repetition = history?.repetition(end: moment.microseconds, plan)
     return result
   }
 }
