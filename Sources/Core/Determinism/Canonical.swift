@@ -3,7 +3,8 @@
 /// Integers are fixed-width and big-endian. Byte strings and lists start with a `u32` count. An
 /// optional is `0x00`, or `0x01` and the value. A Boolean is one byte. A map is a list of pairs in
 /// strictly ascending key order. There are no floats. A decoder must reject all bytes that its
-/// encoder would not write.
+/// encoder would not write. Equal values must have the same encoding: the model checker skips a
+/// step that leaves a node equal.
 ///
 /// - Source: Nocturne repaired protocol, canonical encoding NCE-1.
 public protocol Canonical: Equatable, Sendable {

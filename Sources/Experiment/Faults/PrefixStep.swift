@@ -12,6 +12,8 @@ public enum PrefixStep: Equatable, Sendable {
   case run(Selection, timers: [UInt8], until: String?)
   /// Loses the selected messages that are in flight.
   case lose(Selection)
+  /// Gives the receivers one forged message. Each selected one that changes them all is tried.
+  case forge(Selection)
 
   /// A set of messages, by link and type.
   public struct Selection: Equatable, Sendable {

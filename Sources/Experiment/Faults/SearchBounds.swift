@@ -36,6 +36,8 @@ public struct AdversaryBounds: Hashable, Sendable {
   public var honestSteps = 24
   /// Whether they pass on the messages that they receive.
   public var relays = true
+  /// Whether a node also gets the forgeries that it only keeps for later, without any effect.
+  public var sendsEarly = true
 
   public init() {}
 

@@ -30,11 +30,19 @@ public struct ModelCheckResult: Sendable {
   public var byzantine: [String] = []
   /// The limits that have withheld a step.
   public private(set) var withheld: [Limit] = []
-  /// The state-space reductions in use: `por` or `symmetry`.
+  /// The state-space reductions in use: `sets`, `por` or `symmetry`.
   public var reductions: [String] = []
+  /// Whether the search has covered any loss, duplication and order of messages.
+  public var coversAnyDelivery = false
+  /// The reasons why other searches were given up before this one, each as a clause.
+  public var searchNotes: [String] = []
+  /// A property that fails if messages are duplicated more often than the bounds allow.
+  public var failureWithDuplicates: String?
+  /// Set if a search of nodes has reached a limit.
+  public var growth: StateGrowth?
   /// Whether the counterexamples are known to be the shortest possible.
   public var hasShortestTraces: Bool {
-    search == "bfs" && (reductions.isEmpty || limit == nil)
+    search == "bfs" && (reductions.isEmpty || limit == nil && reductions != ["sets"])
   }
   /// The scripted run after which the search started: its number of steps, and its items as text.
   /// The verdicts cover only the runs that begin with it. Nil if there is no prefix.

@@ -35,6 +35,8 @@ public struct CheckOutcome: Sendable {
     var joined = record
     joined.isComplete = record.isComplete && other.record.isComplete
     joined.limit = record.limit ?? other.record.limit
+    joined.growth = record.growth ?? other.record.growth
+    joined.coversAnyDelivery = record.coversAnyDelivery && other.record.coversAnyDelivery
     joined.specs += other.record.specs
     let known = other.record.properties + record.properties
     joined.properties = names.compactMap { name in

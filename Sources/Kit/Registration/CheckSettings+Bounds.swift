@@ -15,6 +15,7 @@ extension CheckSettings {
       bounds.timerKinds = counts.map { TimerBound($0.label, UInt8(clamping: $0.count)) }
     }
     bounds.views = views.map { UInt32($0) }
+    (bounds.undelivered, bounds.hasSlowWrites) = (undelivered, hasSlowWrites)
     bounds.drops = budgets.drop
     bounds.duplicates = budgets.duplicate
     bounds.crashes = budgets.crash
@@ -82,6 +83,12 @@ extension Scenario {
         "check.byzantine", "a Byzantine client would never send the requests of an open load",
         hint: "give it a closed load")
     }
+    if !check.byzantine.sendsEarly, check.byzantine.nodes.count > 1 {
+      throw .unsupported(
+        "check.byzantine.closure.early",
+        "no quorum would ever have the votes of two Byzantine nodes",
+        hint: "remove 'early: false'")
+    }
     if faultPlan.twins.contains(where: { $0.side == nil }) {
       throw .unsupported("byzantine", "exploration needs a 'side' for 'twins'")
     }
@@ -122,7 +129,7 @@ extension PrefixStep {
     switch self {
     case .run(_, let timers, _): !timers.isEmpty
     case .single(let step): step.firesTimer
-    case .lose: false
+    case .lose, .forge: false
     }
   }
 }

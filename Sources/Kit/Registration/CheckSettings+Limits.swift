@@ -88,6 +88,13 @@ extension CheckSettings {
       return (
         "files", "only some \(subjects.joined(separator: " and ")) were tried", "files: sampled"
       )
+    case .undelivered:
+      return (
+        "undelivered", "no \(names) was delivered, nor what follows it on an ordered link", ""
+      )
+    case .slowWrites:
+      return ("slowWrites", "no input came while its node had a write in flight", "")
+    case .early: return (closure, "a forged \(names) came only when it had an effect at once", "")
     case .relay: return (closure, "overheard messages were not relayed", "")
     case .forge: return ("byzantine", subjects.joined(separator: "; "), "")
     }

@@ -42,7 +42,7 @@ struct ModelCheckRunner {
     if !needsStates, request.options.spill != nil {
       throw .spill(.unavailable("only temporal formulas are checked"))
     }
-    let states = needsStates ? try searches.explore(invariants, request) : nil
+    let states = needsStates ? try explore(invariants) : nil
     if let (one, other) = cluster?.asymmetry {
       throw .unsound("\(one) and \(other) are not interchangeable")
     }
@@ -66,6 +66,14 @@ struct ModelCheckRunner {
     record.bounds = bounds
     if states != nil, request.options.usesPartialOrderReduction { record.reductions = ["por"] }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
+    if let delivery = request.setDelivery {
+      (record.reductions, record.workers) = (["sets"], 1)
+      record.coversAnyDelivery = delivery == .repeated && record.isComplete
+    }
+    // With several workers, the sample of states depends on their timing.
+    if let limit, request.setDelivery != nil || limit == .time || limit == .memory {
+      record.growth = cluster?.measureGrowth()
+    }
     record.properties = propertyResults(states, runs)
     record.exercised = request.properties.filter { cluster?.isExercised($0) != false }
     for search in [states, runs] {
@@ -74,6 +82,13 @@ struct ModelCheckRunner {
       }
     }
     return record
+  }
+
+  private func explore(_ invariants: [StateProperty]) throws(ExplorationError) -> Exploration {
+    guard let cluster, let delivery = request.setDelivery else {
+      return try searches.explore(invariants, request)
+    }
+    return try cluster.exploreSets(delivery, request.options)
   }
 
   private var isRandomSearch: Bool { request.search == .random }

@@ -140,6 +140,14 @@ public struct ModelCheckRequest: Sendable {
     case bfs, random
   }
 
+  /// The use of the set search for a scenario's safety properties.
+  public enum SetSearchUse: Sendable { case never, ifLarge, always }
+
+  public var usesSets = SetSearchUse.never
+  /// The properties that are expected to fail. A set search may stop at another one first.
+  public var expectedViolations: [String] = []
+  /// Set if one single search is a set search.
+  var setDelivery: SetDelivery?
   public var variant: String
   /// The values of ``ModelEntry/bounds``, in order; nil for a default.
   public var bounds: [Int?]

@@ -31,7 +31,7 @@ struct ScenarioChecker<N: Node> {
     (own.options.usesPartialOrderReduction, own.options.usesSymmetry) = (false, false)
     own.properties = []
     for spec in specs {
-      outcomes.append(try runSingleSearch(own, .init(), spec: spec))
+      outcomes.append(try runSingleSearch(own, .init(), spec: spec).outcome)
     }
     let all = outcomes.dropFirst().reduce(outcomes[0]) {
       $0.merged(with: $1, inOrder: request.properties)
@@ -108,9 +108,12 @@ struct ScenarioChecker<N: Node> {
     var later = request
     (later.options.usesPartialOrderReduction, later.options.usesSymmetry) = (false, false)
     if finite.isEmpty, !temporal.isEmpty {
-      return try runSingleSearch(later, .init(checked: temporal, isFair: true))
+      return try runSingleSearch(later, .init(checked: temporal, isFair: true)).outcome
     }
-    let first = try runSingleSearch(request, .init(checked: finite))
+    let first = try SearchChoice(scenario: scenario, settings: settings).search(request) {
+      request throws(ModelCheckError) in
+      try runSingleSearch(request, .init(checked: finite))
+    }
     func verdict(_ property: Property<N.S.Fact>) -> Verdict? {
       first.record.properties.first { $0.name == property.name }?.verdict
     }
@@ -140,7 +143,8 @@ struct ScenarioChecker<N: Node> {
       SearchPlan<N>(checked: temporal, isFair: true),
       SearchPlan<N>(checked: safety, awaited: temporal, isFair: true),
     ] where !plan.checked.isEmpty {
-      outcome = outcome.merged(with: try runSingleSearch(later, plan), inOrder: request.properties)
+      outcome = outcome.merged(
+        with: try runSingleSearch(later, plan).outcome, inOrder: request.properties)
     }
     return outcome
   }
@@ -149,9 +153,10 @@ struct ScenarioChecker<N: Node> {
   private func runSingleSearch(
     _ request: ModelCheckRequest, _ plan: SearchPlan<N>,
     spec: SpecBinding? = nil
-  ) throws(ModelCheckError) -> CheckOutcome {
+  ) throws(ModelCheckError) -> SearchChoice.Attempt {
     if !settings.prefix.isEmpty, request.options.usesSymmetry {
-      throw .unsupported("check.prefix", "after a prefix, the only reduction is '--reduce por'")
+      throw .unsupported(
+        "check.prefix", "after a prefix, the reductions are '--reduce sets' and '--reduce por'")
     }
     var (request, plan) = (request, plan)
     // Both reductions assume that a move changes only its own node, and adds to other inboxes.
@@ -178,10 +183,10 @@ struct ScenarioChecker<N: Node> {
     do throws(ExplorationError) {
       let outcome = Result(catching: search)
       guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
-        return try outcome.get()
+        return (try outcome.get(), system.setObstacle)
       }
       request.options.usesPartialOrderReduction = false
-      return try search()
+      return (try search(), nil)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(

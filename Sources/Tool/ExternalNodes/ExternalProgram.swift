@@ -232,9 +232,12 @@ package final class ExternalProgram: NodeHost {
     }
     conversation.startChild = { try? self.startChild() }
     let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
-    let session = Session(conversation, scenario, isSearch: true, checksSpec: checksSpec)
+    let session = Session(
+      conversation, scenario, isSearch: true, adversary: check.byzantine.nodes,
+      checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
+    request.options.limits.otherBytes = { session.memoryBytes }
     if request.options.checkpoints == nil { conversation.shouldStop = shouldStop }
     let result = Result { () throws(ModelCheckError) in
       try declared.entry(session).explore(scenario, check, request)
@@ -271,7 +274,8 @@ package final class ExternalProgram: NodeHost {
     _ shouldStop: () -> Bool
   ) throws(ChildFailure) -> String {
     let effort = max(
-      conversation.exchangeCount, request.search == .random ? 0 : Self.minMergeExchanges)
+      min(conversation.exchangeCount, 100_000 + conversation.exchangeCount / 10),
+      request.search == .random ? 0 : Self.minMergeExchanges)
     let hasSearchFailed = session.hasFailed
     var deadline: UInt64?
     func lacksTime(for microseconds: UInt64) -> Bool {

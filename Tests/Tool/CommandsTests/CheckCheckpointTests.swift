@@ -34,7 +34,7 @@ struct CheckCheckpointTests {
       (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
       (
         [
-          "noc-pipeline-large", "--case", "view-change", "--reduce", "none", "--property", "S1",
+          "noc-pipeline-large", "--case", "silent-primary", "--reduce", "none", "--property", "S1",
           "--set", "check.byzantine={}", "--set", "parameters.askAll=true", "--set",
           "check.network=set", "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 2",
         ], ["200", "3000"],

@@ -129,6 +129,6 @@ struct CheckPrefixTests {
       "check", "three-phase-forks", "--case", "three-votes-of-four", "--reduce", "symmetry",
       "--set", "check.prefix=[run: {}]",
     ])
-    #expect(answer.exit == .badInput && answer.errors.contains("the only reduction"))
+    #expect(answer.exit == .badInput && answer.errors.contains("the reductions are"))
   }
 }

@@ -36,7 +36,7 @@ struct CheckScenarioTests {
 
   /// The arguments of a search in which the first of three replicas is a silent primary.
   static let viewChange =
-    ["check", "noc-pipeline-large", "--case", "view-change"]
+    ["check", "noc-pipeline-large", "--case", "silent-primary"]
     + ["n=3", "f=0", "quorum=2", "unsafe=true"].flatMap { ["--set", $0] }
 
   @Test("The ledger passes a search, and its mutants' counterexamples replay")
@@ -51,7 +51,9 @@ struct CheckScenarioTests {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
     let found = nocturne(
-      one + ["--set", "mutant=finalAtOneAnchor", "--property", "S2f", "--save", saved])
+      one + [
+        "--set", "mutant=finalAtOneAnchor", "--property", "S2f", "--reduce", "por", "--save", saved,
+      ])
     #expect(
       found.exit == .unmet && found.output.contains("none is shorter"), "\(found.errors)")
     let repeated = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])

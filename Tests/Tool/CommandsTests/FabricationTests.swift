@@ -84,7 +84,7 @@ struct FabricationTests {
   @Test("A client retries despite a Byzantine refusal; the mutant gives up")
   func refusals() {
     let words =
-      ["check", "noc-pipeline-large", "--case", "view-change", "--no-expect"]
+      ["check", "noc-pipeline-large", "--case", "silent-primary", "--no-expect"]
       + [
         "n=2", "f=0", "quorum=1", "unsafe=true", "check.timers=unlimited", "check.network=set",
         "check.byzantine.closure={types: [NACK], slots: 1, values: 2, relay: false}",

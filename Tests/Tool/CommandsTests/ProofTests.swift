@@ -13,7 +13,8 @@ struct ProofTests {
   @Test("A bug in the order of a write and a message is found", arguments: ["none", "por"])
   func changeBeforeLog(reduction: String) {
     let answer = nocturne([
-      "check", "noc-pipeline-large", "--case", "view-change", "--property", "ViewMonotone", "--set",
+      "check", "noc-pipeline-large", "--case", "silent-primary", "--property", "ViewMonotone",
+      "--set",
       "mutant=changeBeforeLog", "--set", "check.network=set", "--set", "check.byzantine={}",
       "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
       "--states", "20k",
@@ -158,10 +159,29 @@ struct Pacemaker: Forging {
 struct ProofTestsSlow {
   @Test(
     "The case is proved, and its bounds are wide enough to show a mutant",
-    arguments: [("forging-primary", "quorumOffByOne"), ("view-change", "showBeforeDurable")])
+    arguments: [
+      ("forging-primary", "quorumOffByOne"), ("silent-primary", "showBeforeDurable"),
+      ("restart", "skipWAL"),
+    ])
   func proved(name: String, mutant: String) {
-    let words = ["check", "noc-pipeline-large", "--case", name, "--reduce", "por"]
+    let words = ["check", "noc-pipeline-large", "--case", name]
     #expect(nocturne(words).exit == .met)
+    #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
+  }
+}
+
+@Suite("The view change against a forging primary")
+struct ViewChangeProofTests {
+  private let words = [
+    "check", "noc-pipeline-prefixes", "--case", "two-prepared", "--set", "check.slowWrites=false",
+    "--set", "check.byzantine.closure.early=false",
+  ]
+
+  @Test("It is proved after two replicas have prepared")
+  func proved() { #expect(nocturne(words).exit == .met) }
+
+  @Test("A broken view change forks", arguments: ["noPreparedCarry", "newViewBelowQuorum"])
+  func refuted(mutant: String) {
     #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
   }
 }

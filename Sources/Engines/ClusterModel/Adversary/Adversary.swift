@@ -147,6 +147,8 @@ struct ForgeryList<S: System> {
     let envelope = Envelope<S>(message, from: sender)
     if bounds.adversary.types?.contains(message.label) == false {
       limits.insert(ReachedLimit(.types, message.labelText))
+    } else if bounds.undelivered.contains(message.label) {
+      limits.insert(ReachedLimit(.undelivered, message.labelText))
     } else if let views = bounds.views, message.view >= views {
       limits.insert(ReachedLimit(.views))
     } else if let last = bounds.adversary.lastSlot, message.slot > last {

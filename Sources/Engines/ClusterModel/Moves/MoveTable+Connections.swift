@@ -32,8 +32,8 @@ extension MoveTable {
       }
       for position in next {
         let input = list.inbox[position]
-        if rules.exceedsViewBound(inputs[input], isInLastView: list.isInLastView) {
-          withhold(by: ReachedLimit(.views), &list)
+        if let limit = rules.limit(onMessage: inputs[input]) {
+          withhold(by: limit, &list)
           continue
         }
         appendMoves(

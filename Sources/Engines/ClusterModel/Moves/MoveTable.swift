@@ -34,7 +34,7 @@ final class MoveTable: StepTableUser {
   }
 
   /// Returns the moves that need no forged message.
-  private func ownMoves(of local: UInt32, at time: GridTime) -> MoveRange {
+  func ownMoves(of local: UInt32, at time: GridTime) -> MoveRange {
     let key = UInt64(time.word) << 32 | UInt64(local)
     if let known = moveCache[key] { return known }
     var list = makeMoveList(of: local, at: time)
@@ -46,7 +46,7 @@ final class MoveTable: StepTableUser {
         appendTimerMoves(&list)
         appendRequestAndStoreMoves(&list)
         if summary.mayCrash { appendCrashMoves(&list, storeFaults: rules.bounds.storeFaults) }
-      } else if rules.bounds.restarts > 0 {
+      } else if rules.bounds.restarts > 0, summary.mayStart {
         appendMoves(Event(kind: .start, cost: .restart), &list)
         // The node misses a request that comes now. For safety, that equals one that never comes.
         for (position, input) in list.inbox.enumerated()
@@ -140,8 +140,8 @@ final class MoveTable: StepTableUser {
       }
       // A node's message to itself uses no link.
       let hasFaults = !isSet && sender != list.nodeIndex
-      if rules.exceedsViewBound(inputs[input], isInLastView: list.isInLastView) {
-        withhold(by: ReachedLimit(.views), &list)
+      if let limit = rules.limit(onMessage: inputs[input]) {
+        withhold(by: limit, &list)
       } else {
         appendMoves(Event(kind: .deliver, sender: sender, input: input), &list, removing: position)
         if rules.bounds.duplicates > 0, hasFaults {
@@ -239,6 +239,9 @@ final class MoveTable: StepTableUser {
   func appendMoves(
     _ event: Event, _ list: inout MoveList, removing position: Int? = nil, skipping skipped: Int = 0
   ) {
+    if event.input != .max || event.kind == .request, awaitsWrite(list.snapshot) {
+      return withhold(by: ReachedLimit(.slowWrites), &list)
+    }
     var rest = list.inbox
     if let position, event.kind != .deliver || rules.bounds.network != .set {
       rest.removeSubrange(position - skipped...position)
@@ -288,6 +291,11 @@ final class MoveTable: StepTableUser {
     }
   }
 
+  private func awaitsWrite(_ snapshot: UInt32) -> Bool {
+    !rules.bounds.hasSlowWrites
+      && locals.snapshots[Int(snapshot)].pendingWrites.contains { $0 != nil }
+  }
+
   // MARK: Forged messages
 
   /// Returns the deliveries of forged messages to a node.
@@ -295,6 +303,10 @@ final class MoveTable: StepTableUser {
     let snapshot = locals[local].snapshot
     let summary = locals.snapshots[Int(snapshot)]
     if !rules.bounds.adversary.isActive || !summary.isUp || rules.isByzantine(summary.nodeIndex) {
+      return MoveRange()
+    }
+    if awaitsWrite(snapshot) {
+      meter.reach(ReachedLimit(.slowWrites))
       return MoveRange()
     }
     let relevant = relevantPart(of: conditions, at: snapshot)
@@ -309,31 +321,36 @@ final class MoveTable: StepTableUser {
     return range
   }
 
+  /// Whether `perTypeViewSlot` lets a node receive a forgery. Records the limit if not.
+  func mayReceive(_ forgery: UInt32, at snapshot: UInt32) -> Bool {
+    let received = locals.snapshots[Int(snapshot)].receivedForgeries
+    guard let key = inputs[forgery].forgeryKey, !received.contains(key),
+      received.count(where: { $0.group == key.group }) >= rules.bounds.adversary.perTypeViewSlot
+        ?? .max
+    else { return true }
+    meter.reach(ReachedLimit(.perTypeViewSlot, rules.messageLabels[Int(inputs[forgery].label)]))
+    return false
+  }
+
   /// Keeps the forgeries that have an effect on a node and that it may still receive. One without
   /// effect stays too, because its delivery ends a pulse.
   private func relevantPart(of id: UInt32, at snapshot: UInt32) -> UInt32 {
     let key = UInt64(id) << 32 | UInt64(snapshot)
     if let known = relevantConditions[key] { return known }
-    let (time, received) = (
-      environments.conditions[id].time, locals.snapshots[Int(snapshot)].receivedForgeries
-    )
+    let time = environments.conditions[id].time
     var (kept, hasIdle) = ([UInt32](), false)
     let before = meter.interruptions
     for input in environments.conditions[id].forgeries where meter.interruptions == before {
       let event = Event(kind: .deliver, sender: inputs[input].sender, input: input)
-      let hasEffect = symmetry.results(of: event, at: snapshot, tick: time.tick).range.contains {
+      let results = symmetry.results(of: event, at: snapshot, tick: time.tick).range
+      if results.isEmpty { continue }
+      let hasEffect = results.contains {
         steps.results[$0].snapshot != snapshot || !steps.results[$0].hasNoOutput
       }
       if !hasEffect {
         if !hasIdle { kept.append(input) }
         hasIdle = true
-      } else if let key = inputs[input].forgeryKey, !received.contains(key),
-        received.count(where: { $0.group == key.group }) >= rules.bounds.adversary.perTypeViewSlot
-          ?? .max
-      {
-        let type = rules.messageLabels[Int(inputs[input].label)]
-        meter.reach(ReachedLimit(.perTypeViewSlot, type))
-      } else {
+      } else if mayReceive(input, at: snapshot) {
         kept.append(input)
       }
     }

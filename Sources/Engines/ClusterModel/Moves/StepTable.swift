@@ -51,6 +51,9 @@ final class StepTable {
   /// The results by snapshot and input. Table 0 has the steps that do not depend on the time, and
   /// table `tick + 1` has the others.
   private(set) var ranges = [LookupTable<UInt64, IndexRange>()]
+  private(set) var origins = SnapshotOrigins()
+  /// Set once a set search has begun. Its tables leave out what cannot matter for safety.
+  var setDelivery: SetDelivery?
   private let rules: ClusterRules
 
   init(_ locals: LocalStates, _ meter: SearchMeter) {
@@ -65,7 +68,12 @@ final class StepTable {
     for receiver in receivers {
       guard let target = rules.routes.receiverIndex(from: nodeIndex, to: receiver) else { continue }
       if rules.isAdversary(receiver.index) {
-        if rules.bounds.adversary.isActive, !overheard.contains(input) { overheard.append(input) }
+        guard rules.bounds.adversary.isActive, !overheard.contains(input) else { continue }
+        if let limit = rules.limit(onMessage: locals.inputs[input]), limit.kind == .undelivered {
+          meter.reach(limit)
+        } else {
+          overheard.append(input)
+        }
       } else if target == nodeIndex {
         result.edits.append(.send(input))
       } else {
@@ -96,6 +104,7 @@ final class StepTable {
     if let known = ranges[0][key] { return known }
     if timed < ranges.count, let known = ranges[timed][key] { return known }
     var found: [StepResult] = []
+    let firstNew = locals.snapshots.count
     if !meter.isStopped {
       found =
         event.kind == .crash ? typed.nodes.crashResults(at: id) : typed.runStep(event, id, tick)
@@ -104,10 +113,18 @@ final class StepTable {
       meter.interruptions += 1
       return IndexRange(first: 0, count: 0)
     }
-    let range = IndexRange(first: UInt32(results.count), count: UInt32(found.count))
-    results += found
+    if locals.snapshots.count > firstNew { origins.add(from: firstNew, by: event, at: id, locals) }
     let readsClock = found.contains { $0.readsClock }
     if readsClock, rules.bounds.clock == nil { meter.reach(ReachedLimit(.clock)) }
+    if let setDelivery, event.kind == .deliver, rules.bounds.network != .fifo,
+      found.allSatisfy({ $0.snapshot == id && $0.hasNoOutput })
+    {
+      // An ignored message can stay in flight. Most are, and this search hardly asks twice.
+      if setDelivery == .repeated { return IndexRange(first: 0, count: 0) }
+      found = []
+    }
+    let range = IndexRange(first: UInt32(results.count), count: UInt32(found.count))
+    results += found
     while readsClock, ranges.count <= timed { ranges.append(LookupTable()) }
     ranges[readsClock ? timed : 0].insert(key, range)
     return range

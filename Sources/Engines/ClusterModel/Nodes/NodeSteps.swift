@@ -11,7 +11,10 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   /// The monitors for the `until` formulas of a prefix. They are not part of a state.
   let goals: MonitorStates<N.S.Fact>
   private(set) var runner: NodeRunner<N>
-  private var scratch = ScratchNode<N>(nil, snapshot: nil)
+  /// A snapshot's node, and a copy that is still equal to it.
+  private var (original, scratch): (N?, N?)
+  private var scratchSnapshot: UInt32?
+  private var scratchTicket: UInt32 = 0
 
   @_semantics("optimize.sil.specialize.generic.never")
   init(_ setting: ClusterSetting<N>, _ steps: StepTable) {
@@ -32,10 +35,11 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
 
   func run(_ event: Event, at id: UInt32, tick: UInt32) -> [StepResult] {
     let input = values.nodeInput(of: event, at: id)
-    if event.kind == .deliver, rules.isAdversary(event.sender),
-      let result = resultIfIgnored(input, at: id, tick: tick)
+    if event.kind == .deliver, rules.isAdversary(event.sender) || steps.setDelivery != nil,
+      values.snapshotBytes > 512 * locals.snapshots.count,
+      let results = resultsIfIgnored(event, input, at: id, tick: tick)
     {
-      return [result]
+      return results
     }
     var snapshot = values.snapshots[id]
     if event.kind == .storeFailed,
@@ -43,13 +47,22 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     {
       return []
     }
-    updateSnapshotBeforeStep(&snapshot, for: event)
+    // Only a restart reads the records.
+    let keepsRecords =
+      steps.setDelivery == nil || snapshot.mayStart && locals.snapshots[Int(id)].mayCrash
+    updateSnapshotBeforeStep(&snapshot, for: event, keepsRecords: keepsRecords)
     let node = rules.routes.nodeID(Int(snapshot.nodeIndex))
     let outcomes = runner.outcomes(
       of: input, on: snapshot.node ?? runner.initialState(of: node), as: node,
       at: rules.bounds.time(ofTick: tick), nextTicket: snapshot.nextTicket, mustStop: meter.mustStop
     )
-    return outcomes.map { outcome in
+    return outcomes.compactMap { outcome in
+      if !rules.bounds.adversary.sendsEarly, outcome.effects.isEmpty,
+        outcome.node != values.snapshots[id].node,
+        withholdsEarly(event, readsClock: outcome.readsClock)
+      {
+        return nil
+      }
       (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
       let takesTime = outcome.takesTime || values.setting.sendingTakesTime
@@ -85,18 +98,39 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     if !requests.isEmpty, rules.bounds.clock != nil { result.readsClock = true }
   }
 
-  /// Returns the result of a step that certainly does nothing. That is true of most forged
-  /// messages, so they share one copy of the node: to copy it takes longer than such a step.
-  private func resultIfIgnored(_ input: Input<N.S>, at id: UInt32, tick: UInt32) -> StepResult? {
-    if scratch.snapshot != id { scratch = ScratchNode(values.snapshots[id].node, snapshot: id) }
-    let node = rules.routes.nodeID(locals.snapshots[Int(id)].nodeIndex)
-    var context = runner.makeContext(as: node, at: rules.bounds.time(ofTick: tick))
-    scratch.node?.step(input, &context)
-    if !scratch.isUnchanged { scratch.snapshot = nil }
-    guard scratch.snapshot == id, context.effects.isEmpty, context.alternatives.isEmpty else {
-      return nil
+  /// Returns the result of a step that does nothing. That is true of most forged and repeated
+  /// messages, so they share one copy of a large node: to copy it takes longer than such a step.
+  private func resultsIfIgnored(_ event: Event, _ input: Input<N.S>, at id: UInt32, tick: UInt32)
+    -> [StepResult]?
+  {
+    if scratchSnapshot != id {
+      original = values.snapshots[id].node
+      (scratch, scratchSnapshot, scratchTicket) = (original, id, values.snapshots[id].nextTicket)
     }
-    return StepResult(snapshot: id, readsClock: context.hasReadClock)
+    let node = rules.routes.nodeID(locals.snapshots[Int(id)].nodeIndex)
+    var context = runner.makeContext(
+      as: node, at: rules.bounds.time(ofTick: tick), nextTicket: scratchTicket)
+    scratch?.step(input, &context)
+    guard context.count == 0, context.alternatives.isEmpty, scratch == original else {
+      scratch = original
+      let isWithheld =
+        context.count == 0 && context.alternatives.isEmpty
+        && withholdsEarly(event, readsClock: context.hasReadClock)
+      return isWithheld ? [] : nil
+    }
+    return [StepResult(snapshot: id, readsClock: context.hasReadClock)]
+  }
+
+  /// Whether an input that changes only its node is withheld. Records that limit.
+  private func withholdsEarly(_ event: Event, readsClock: Bool) -> Bool {
+    guard !rules.bounds.adversary.sendsEarly, event.kind == .deliver,
+      rules.isAdversary(event.sender)
+    else { return false }
+    // At another time the input may have an effect.
+    if readsClock, rules.bounds.clock != nil { return false }
+    if readsClock { meter.reach(ReachedLimit(.clock)) }
+    meter.reach(ReachedLimit(.early, rules.messageLabels[Int(inputs[event.input].label)]))
+    return true
   }
 
   /// Repeats the step of a move, for the effects that a move does not record.
@@ -163,7 +197,9 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   }
 
   /// Updates a snapshot's stores and budgets before the node's step runs.
-  private func updateSnapshotBeforeStep(_ snapshot: inout NodeSnapshot<N>, for event: Event) {
+  private func updateSnapshotBeforeStep(
+    _ snapshot: inout NodeSnapshot<N>, for event: Event, keepsRecords: Bool
+  ) {
     switch event.kind {
     case .deliver:
       if let key = inputs[event.input].forgeryKey,
@@ -174,10 +210,15 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     case .timer:
       rules.bounds.chargeTimer(inputs[event.input].label, to: &snapshot.timerBudgets)
     case .stored, .storeFailed:
-      snapshot.stores[Int(event.store)].completeOldestWrite(isDurable: event.kind == .stored)
+      snapshot.stores[Int(event.store)].completeOldestWrite(
+        isDurable: event.kind == .stored && keepsRecords)
     case .start:
       snapshot.timerBudgets = rules.bounds.timerBudgets
       snapshot.mayStart = rules.bounds.restarts > 0 || values.setting.hasPrefix
+      guard steps.setDelivery != nil, rules.bounds.restarts == 1 else { break }
+      // This is the only restart.
+      snapshot.mayStart = false
+      for store in snapshot.stores.indices { snapshot.stores[store].durable = [] }
     case .request: snapshot.requestsLeft = snapshot.requestsLeft.map { $0 - 1 }
     default: break
     }

@@ -54,6 +54,8 @@ protocol AnyNodeValues: AnyObject {
   func describe(inputs list: [UInt32]) -> String
   /// Describes a node's state and stores.
   func describeNode(of local: UInt32) -> String
+  /// Lists the parts of a node's state; none if the setting cannot describe them.
+  func parts(of snapshot: UInt32) -> [ValuePart]
   /// Lists the node's fields that differ; nil if the node is down or the system cannot compare
   /// them.
   func nodeStateChanges(from local: UInt32, to other: UInt32) -> [StateChange]?

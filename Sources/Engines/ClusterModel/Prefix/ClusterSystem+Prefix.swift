@@ -11,7 +11,7 @@ public struct PrefixError: Error, Sendable {
   public let reason: String
 }
 
-/// One execution of a prefix. There are several only if nodes make nondeterministic choices.
+/// One execution of a prefix. There are several only if nodes or the adversary have a choice.
 struct PrefixRun: Sendable {
   /// The state in which the prefix begins.
   let start: [UInt32]
@@ -62,11 +62,19 @@ extension ClusterSystem {
         case .lose(let selection):
           next += lose(selection, in: run)
           reason = "no such message is in flight; " + describePending(run)
+        case .forge(let selection):
+          next += forge(selection, in: run)
+          reason = "no such message of 'check.byzantine' changes all these receivers"
         case .run: next += try runInOrder(index, of: prefix, from: run, reason: &reason)
         }
       }
       if hasTimeRunOut() { return }
-      if next.isEmpty { throw PrefixError(item: index, reason: reason) }
+      if next.isEmpty {
+        let isNarrowed =
+          !bounds.hasSlowWrites || !bounds.adversary.sendsEarly || !bounds.undelivered.isEmpty
+        let note = isNarrowed ? "; a prefix obeys 'slowWrites', 'early' and 'undelivered'" : ""
+        throw PrefixError(item: index, reason: reason + note)
+      }
       try checkSize(next.count, item: index)
       runs = next
     }
@@ -131,6 +139,24 @@ extension ClusterSystem {
       run = take(message, in: run).first ?? run
     }
     return lost.isEmpty ? [] : [run]
+  }
+
+  private mutating func forge(_ selection: PrefixStep.Selection, in run: PrefixRun) -> [PrefixRun] {
+    let (forgeries, correct) = shared {
+      (
+        $0.environments.conditions(of: UInt32(environment(of: run.row.span))).forgeries,
+        $0.rules.correctNodes
+      )
+    }
+    return forgeries.flatMap { forgery -> [PrefixRun] in
+      let deliveries = correct.map {
+        PrefixInput(kind: .deliver, nodeIndex: Int($0.index), input: forgery)
+      }
+      .filter { isSelected($0, by: selection) }
+      return deliveries.reduce(deliveries.isEmpty ? [] : [run]) { runs, delivery in
+        runs.flatMap { take(delivery, in: $0) }.filter { $0.moves.last?.move.isIdle == false }
+      }
+    }
   }
 
   /// Performs the `run` item at `index`. If a run fails, `reason` says why.

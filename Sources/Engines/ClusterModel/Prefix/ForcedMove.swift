@@ -54,6 +54,9 @@ extension MoveTable {
     if pending.kind == .request { return locals.snapshots[Int(list.snapshot)].hasRequest }
     if pending.input == .max { return true }
     let sender = inputs[pending.input].sender
+    if sender != .max, rules.bounds.undelivered.contains(inputs[pending.input].label) {
+      return false
+    }
     guard let position else { return sender != .max && rules.isAdversary(sender) }
     return rules.bounds.network != .fifo || pending.kind == .timer
       || !list.inbox[..<position].contains { inputs[$0].sender == sender }

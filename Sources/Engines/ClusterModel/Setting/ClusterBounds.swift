@@ -16,6 +16,10 @@ public struct ClusterBounds: Hashable, Sendable {
   public var freeTimers: [UInt8] = []
   /// The number of views; nil for no limit. A node's timers do not fire in the last view.
   public var views: UInt32?
+  /// The labels of the messages that stay in flight for ever.
+  public var undelivered: [UInt8] = []
+  /// Whether a node takes other inputs while it has a write in flight.
+  public var hasSlowWrites = true
   /// The maximum number of lost messages. A `set` network needs no drops, because it may leave any
   /// message undelivered. A message to a crashed node is lost without charge.
   public var drops = 0

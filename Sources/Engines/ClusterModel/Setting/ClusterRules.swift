@@ -71,6 +71,14 @@ final class ClusterRules: Sendable {
     !input.isMessage && resendTimers?.contains(input.label) == true
   }
 
+  /// The limit that keeps a message from its receiver, if there is one.
+  func limit(onMessage input: InputSummary) -> ReachedLimit? {
+    if bounds.undelivered.contains(input.label) {
+      return ReachedLimit(.undelivered, messageLabels[Int(input.label)])
+    }
+    return exceedsViewBound(input, isInLastView: false) ? ReachedLimit(.views) : nil
+  }
+
   /// Whether the view bound stops a message, or a timer that would lead to the next view.
   func exceedsViewBound(_ input: InputSummary, isInLastView: Bool) -> Bool {
     guard let bound = bounds.views, input.isMessage || !requestTimers.contains(input.label) else {
@@ -86,6 +94,7 @@ final class SearchMeter {
   var record = SearchRecord()
   /// The number of events whose results are missing, because the time has run out.
   var interruptions = 0
+  var obstacle: SetObstacle?
   private let shouldStop: @Sendable () -> Bool
   private var pollsAfterStop: Int
 

@@ -42,6 +42,12 @@ public struct ReachedLimit: Hashable, Canonical {
     case forge
     /// The files had too many outcomes, so only some were tried. The subject says of what.
     case files
+    /// A message was not delivered. The subject is its type.
+    case undelivered
+    /// A node got no input while it had a write in flight.
+    case slowWrites
+    /// A node did not get a forgery that it would only have kept. The subject is its type.
+    case early
   }
 
   public let kind: Kind

@@ -53,31 +53,6 @@ struct NodeSnapshot<N: Node>: Canonical {
   }
 }
 
-/// A copy of a snapshot's node that notices any change.
-struct ScratchNode<N: Node> {
-  var node: N?
-  /// The ID of the original; nil if the copy is of no use.
-  var snapshot: UInt32?
-  private var bytes: [UInt64] = []
-
-  init(_ node: N?, snapshot: UInt32?) {
-    (self.node, self.snapshot) = (node, snapshot)
-    bytes = currentBytes()
-  }
-
-  /// The original shares all arrays. So a change to one gives it a new address in the copy.
-  var isUnchanged: Bool { mutating get { currentBytes() == bytes } }
-
-  private mutating func currentBytes() -> [UInt64] {
-    var words = [UInt64](repeating: 0, count: (MemoryLayout<N?>.size + 7) / 8)
-    // Safe: the node is only read, and `words` is at least as large.
-    unsafe withUnsafeMutableBytes(of: &node) { source in
-      unsafe words.withUnsafeMutableBytes { unsafe $0.copyMemory(from: .init(source)) }
-    }
-    return words
-  }
-}
-
 /// Identifies a forged message by fingerprints, which do not depend on the order of discovery.
 @Canonical
 struct ForgeryKey: Comparable, Canonical {

@@ -40,6 +40,10 @@ extension NodeValues {
     return text
   }
 
+  func parts(of snapshot: UInt32) -> [ValuePart] {
+    snapshots[snapshot].node.flatMap { setting.describe?($0) } ?? []
+  }
+
   func nodeStateChanges(from local: UInt32, to other: UInt32) -> [StateChange]? {
     guard let before = snapshots[locals[local].snapshot].node,
       let after = snapshots[locals[other].snapshot].node

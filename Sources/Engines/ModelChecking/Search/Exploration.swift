@@ -29,11 +29,13 @@ public struct Exploration: Sendable {
 }
 
 extension Exploration {
-  /// Creates the result for temporal formulas. `limit` is the one that left a formula undecided.
-  package init(counts: ExplorationCounts, limit: SearchLimits.Reason?, properties: [PropertyResult])
-  {
+  /// Creates a result without deadlocks. `limit` is the one that left a formula undecided.
+  package init(
+    counts: ExplorationCounts, limit: SearchLimits.Reason?, coverage: Coverage = .complete,
+    properties: [PropertyResult]
+  ) {
     self.init(
-      counts: counts, limit: limit, coverage: limit == nil ? .complete : .partial,
+      counts: counts, limit: limit, coverage: limit == nil ? coverage : .partial,
       properties: properties, deadlock: nil, failure: nil, fingerprintBits: 128)
   }
 }

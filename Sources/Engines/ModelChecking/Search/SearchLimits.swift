@@ -19,6 +19,8 @@ public struct SearchLimits: Sendable {
   public var shouldStop: @Sendable () -> Bool
   /// Called periodically with the number of distinct states found so far.
   public var onProgress: @Sendable (_ distinct: Int) -> Void = { _ in }
+  /// The memory that the search causes outside its own tables, such as for a child process.
+  public var otherBytes: @Sendable () -> Int = { 0 }
 
   public init(
     states: Int = .max, bytes: Int = .max, depth: Int = .max,
@@ -30,6 +32,6 @@ public struct SearchLimits: Sendable {
 
   /// Returns the first of the state, memory and time limits that a search has exceeded.
   package func firstExceededLimit(states count: Int, bytes used: Int) -> Reason? {
-    count > states ? .states : used > bytes ? .memory : shouldStop() ? .time : nil
+    count > states ? .states : used + otherBytes() > bytes ? .memory : shouldStop() ? .time : nil
   }
 }

@@ -39,6 +39,10 @@ extension CheckSettings {
         "that many times in a row. With a `clock` in steps, the default is `unlimited`."),
     Field("views", \.views, .integerInRange(1...1_000), ifNil: "unlimited")
       .about("The number of views, counted from 0. Timers do not fire in the last view."),
+    Field("undelivered", \.undelivered, .list(of: .message))
+      .about("The types of message that stay in flight for ever, to check one part of a protocol."),
+    Field("slowWrites", \.hasSlowWrites, .boolean)
+      .about("If false, a node's writes end before it takes its next message, timer or request."),
     Field("budgets", \.budgets, budgetsType).about("The maximum number of faults of each kind."),
     Field("crashing", \.crashing, .nodes).about("The nodes that may crash; all nodes if empty."),
     Field("byzantine", \.byzantine, AdversaryBounds.type)
@@ -51,7 +55,7 @@ extension CheckSettings {
       .about("Accepts a proof that has tried only some outcomes of a large power loss or listing."),
     Field("symmetry", \.symmetry, .list(of: .nodes))
       .about("Sets of interchangeable nodes, for `--reduce symmetry`."),
-    Field("reduce", \.reduction, .enumKeyword("reduction"), ifNil: "no reduction")
+    Field("reduce", \.reduction, .enumKeyword("reduction"), ifNil: "`sets` if the search is large")
       .about("The default of `--reduce`."),
     Field("limits", \.limits, limitsType, .text("{}")).about("The resource limits of the search."),
     Field("expect", \.expected, ExpectationParser.forModelChecking)
@@ -191,6 +195,10 @@ extension AdversaryBounds {
         "batch.")
     Field("steps", \.honestSteps, .integerInRange(0...1_000))
       .about("The most steps that a Byzantine node's own code takes, to learn what it can send.")
+    Field("early", \.sendsEarly, .boolean)
+      .about(
+        "If false, a forgery arrives only when it has an effect at once, as the last vote of a",
+        "quorum does.")
     Field("relay", \.relays, .boolean).about("Whether they pass on the messages that they receive.")
   }
 }

@@ -8,6 +8,8 @@ public struct CheckSettings: Equatable, Sendable {
     /// Partial-order reduction.
     case por
     case symmetry
+    /// The search with a set of local states for each node.
+    case sets
   }
 
   /// The way in which a search covers more outcomes of a file system than it can try.
@@ -58,6 +60,10 @@ public struct CheckSettings: Equatable, Sendable {
   var chosenTimers: TimerBounds?
   /// The maximum number of views; nil means unbounded.
   public var views: Int?
+  /// The labels of the messages that are never delivered.
+  public var undelivered: [UInt8] = []
+  /// Whether a node takes other inputs while it has a write in flight.
+  public var hasSlowWrites = true
   public var budgets = FaultBudgets()
   /// The nodes that may crash. Empty means all nodes.
   public var crashing = NodeSet()

@@ -5,7 +5,7 @@ import TemporalLogic
 
 /// An item of `check: prefix:` that stands for many steps.
 struct PrefixItem: Equatable, Sendable {
-  /// The fields of `run:` and `lose:`.
+  /// The fields of `run:`, `lose:` and `forge:`.
   private struct Messages: Equatable {
     var from, to: NodeSet?
     var (types, except, timers) = ([UInt8](), [UInt8](), [UInt8]())
@@ -17,16 +17,19 @@ struct PrefixItem: Equatable, Sendable {
     }
   }
 
-  private var run, lose: Messages?
+  private var run, lose, forge: Messages?
 
   /// Accepts an item, or a step of a schedule.
   static let step = FieldType<Verbatim<PrefixStep>>.verbatim(
     .either([type.shape, .anything("a step, as under `schedule`")]), depth: 2
   ) { node, context in
-    if node["run"] == nil, node["lose"] == nil { return singleStep(node, context) }
+    if node["run"] == nil, node["lose"] == nil, node["forge"] == nil {
+      return singleStep(node, context)
+    }
     let item = type.read(node, context)
     return item?.run.map { .run($0.selection(context.system), timers: $0.timers, until: $0.goal) }
       ?? item?.lose.map { .lose($0.selection(context.system)) }
+      ?? item?.forge.map { .forge($0.selection(context.system)) }
   }
 
   private static let type = FieldType.mapping("many steps", Self()) {
@@ -34,8 +37,11 @@ struct PrefixItem: Equatable, Sendable {
       .about("Delivers messages and completes the writes of their receivers, oldest first.")
     Field("lose", \.lose, .mapping("a loss", Messages()) { selection }, ifNil: "no loss")
       .about("Loses messages that are in flight.")
+    Field("forge", \.forge, .mapping("a forgery", Messages()) { selection }, ifNil: "no forgery")
+      .about("Gives the receivers one forged message. Each one that changes them all is tried.")
   } check: {
-    if $1.has(\.run) { $1.reject([\.lose], "together with 'run'") }
+    if $1.has(\.run) { $1.reject([\.lose, \.forge], "together with 'run'") }
+    if $1.has(\.lose) { $1.reject([\.forge], "together with 'lose'") }
   }
 
   private static let selection: [Field<Messages>] = [

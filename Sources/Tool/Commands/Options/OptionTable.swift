@@ -137,8 +137,8 @@ extension Option {
     "search", "HOW", .word(ModelCheckRequest.Search.allCases.map(\.rawValue)), [.check],
     "The search order (default: bfs, which gives shortest counterexamples)")
   public static let reduce = valueOption(
-    "reduce", "WHAT", .words(["none", "por", "symmetry"]), [.check],
-    "Explore fewer states (default: check.reduce, or none)")
+    "reduce", "WHAT", .words(["none", "sets", "por", "symmetry"]), [.check],
+    "Explore fewer states (default: check.reduce, or sets if a scenario has many)")
   public static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check, .spec],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"

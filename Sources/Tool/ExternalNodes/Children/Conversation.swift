@@ -35,7 +35,7 @@ final class Conversation {
   private(set) var exchangeCount = 0
   private(set) var failure: ChildFailure?
   /// The child's standard error during the last step, as lines.
-  private(set) var log: [String] = []
+  var log: [String] = []
 
   /// Once this is true, a slow step counts as timed out.
   var shouldStop: () -> Bool = { false }

@@ -23,9 +23,13 @@ struct InputTree {
     var histories: [Int] = []
     var arrivals: UInt64 = 0
     var steps: [Int] = []
+    /// The histories that have had a live instance. Some have lost it since.
+    var live: [Int] = []
   }
 
-  private static let maxLiveInstances = 256
+  /// After this many steps, any instance with the right description serves, which saves most
+  /// replays. Until then, an incomplete description cannot be mistaken for nondeterminism.
+  private static let exactSteps = 5_000
   /// The size of each state's sample of histories.
   private static let maxMerged = 4
   /// The number of steps over which a merged history is compared with the search.
@@ -34,11 +38,18 @@ struct InputTree {
   private let conversation: Conversation
   private var steps: [Step] = []
   private var states: [Fingerprint128: State] = [:]
-  /// The instances that the child still holds, each with its history; oldest first.
-  private var live: [(history: Int, instance: Int)] = []
+  /// The instances that the child still holds, by their histories.
+  private var live: [Int: Int] = [:]
+  private var oldestFirst: ArraySlice<Int> = []
+  private var longestDescription = 256
+  /// The steps by their state and input. A search repeats them with other stores and budgets.
+  private var knownSteps: [Fingerprint128: (history: Int, reply: Fingerprint128)] = [:]
+  private var replies: [Fingerprint128: Conversation.Reply] = [:]
   private var random = RandomStream(seed: 0, name: "merges", index: 0)
   /// The kinds of abort that a second child has confirmed.
   private var aborts: [String] = []
+  /// An estimate of the memory that the tree takes.
+  private(set) var bytes = 0
   /// Whether any reply has described a state.
   private(set) var hasDescriptions = false
 
@@ -49,6 +60,14 @@ struct InputTree {
     from parent: Int?, of node: NodeID, _ fields: [UInt8],
     answer: Question.Responder
   ) -> (history: Int, key: Fingerprint128, reply: Conversation.Reply)? {
+    let inputKey = parent.map { Self.key(of: fields, in: steps[$0].key) }
+    if trustsDescriptions, let known = inputKey.flatMap({ knownSteps[$0] }),
+      let reply = replies[known.reply]
+    {
+      conversation.log = []
+      return (known.history, steps[known.history].key, reply)
+    }
+    let parent = parent.map { substitute(for: $0) }
     var step = Step(parent: parent, node: node, fields: fields)
     guard let instance = takeInstance(at: parent) else { return nil }
     let reply = conversation.call(instance, fields, describes: true) {
@@ -65,10 +84,34 @@ struct InputTree {
     step.key = key(of: reply, after: step)
     let history = steps.count
     steps.append(step)
+    bytes += 400 + fields.capacity + step.effects.count
     if let parent { states[steps[parent].key]?.steps.append(history) }
     Self.sample(history, in: &states[step.key, default: State()], &random)
-    keep(instance, at: history)
-    return (history, step.key, reply)
+    longestDescription = max(longestDescription, reply.state?.bytes.count ?? .max)
+    let isUnchanged = trustsDescriptions && parent.map { steps[$0].key } == step.key
+    let reached = isUnchanged ? parent ?? history : history
+    keep(instance, at: reached)
+    if let inputKey, step.choices.isEmpty, conversation.log.isEmpty {
+      let replyKey = Self.key(of: step.effects + [reply.readsClock ? 1 : 0], in: step.key)
+      if replies[replyKey] == nil { bytes += 1_000 + 3 * reply.line.count }
+      (knownSteps[inputKey], replies[replyKey]) = ((reached, replyKey), reply)
+    }
+    return (reached, step.key, reply)
+  }
+
+  private static func key(of bytes: [UInt8], in state: Fingerprint128) -> Fingerprint128 {
+    Fingerprint.hash128([state.high, state.low].canonicalBytes + bytes)
+  }
+
+  private var trustsDescriptions: Bool { steps.count > Self.exactSteps }
+
+  /// Returns a history of the same state that has a live instance, if there is one.
+  private mutating func substitute(for history: Int) -> Int {
+    guard trustsDescriptions else { return history }
+    while let other = states[steps[history].key]?.live.popLast() {
+      if live[other] != nil { return other }
+    }
+    return history
   }
 
   /// Repeats a step in which the child has aborted, in a new child. Returns a panic if that aborts
@@ -77,7 +120,7 @@ struct InputTree {
     guard let first = conversation.failure, let text = conversation.abortText,
       conversation.replaceChild()
     else { return nil }
-    live = []
+    live = [:]
     if !aborts.contains(text) {
       guard let instance = takeInstance(at: step.parent) else { return nil }
       guard repeatStep(step, at: instance, describes: false) == nil else {
@@ -92,6 +135,7 @@ struct InputTree {
 
   /// Sends an input that does not change the instance.
   mutating func ask(at history: Int, _ fields: [UInt8]) -> Conversation.Reply? {
+    let history = substitute(for: history)
     guard let instance = takeInstance(at: history) else { return nil }
     defer { keep(instance, at: history) }
     return conversation.call(instance, fields)
@@ -115,8 +159,14 @@ struct InputTree {
   }
 
   private mutating func keep(_ instance: Int, at history: Int) {
-    live.append((history, instance))
-    if live.count > Self.maxLiveInstances { conversation.drop(live.removeFirst().instance) }
+    live[history] = instance
+    oldestFirst.append(history)
+    states[steps[history].key]?.live.append(history)
+    // The length of a description stands for the memory of an instance.
+    while live.count > max(256, (4 << 20) / longestDescription), let oldest = oldestFirst.popFirst()
+    {
+      if let dropped = live.removeValue(forKey: oldest) { conversation.drop(dropped) }
+    }
   }
 
   private func path(to history: Int?) -> [Int] {
@@ -125,9 +175,7 @@ struct InputTree {
 
   /// Returns an instance with this history. Removes one from `live`, or else replays the history.
   private mutating func takeInstance(at history: Int?) -> Int? {
-    if let index = live.lastIndex(where: { $0.history == history }) {
-      return live.remove(at: index).instance
-    }
+    if let history, let instance = live.removeValue(forKey: history) { return instance }
     let instance = conversation.makeInstance()
     for step in path(to: history).map({ steps[$0] }) {
       guard let (reply, hasSameChoices) = repeatStep(step, at: instance, describes: false) else {
@@ -137,7 +185,8 @@ struct InputTree {
       conversation.fail(
         ChildFailure(
           .nondeterministic,
-          "the child is not deterministic: it replied differently to the same inputs",
+          "the child is not deterministic: it replied differently to the same inputs"
+            + (trustsDescriptions ? ", or its state description omits something" : ""),
           input: Self.line(step), step.effects, reply.effectBytes))
       return nil
     }
@@ -167,6 +216,9 @@ struct InputTree {
   /// - Parameter shouldStop: Ends the test early.
   /// - Returns: The number of trials that agreed.
   mutating func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> Int {
+    // An instance may have taken steps that its history leaves out.
+    for instance in live.values.sorted() { conversation.drop(instance) }
+    live = [:]
     var trials: [(history: Int, step: Int)] = []
     for (_, state) in states.sorted(by: { $0.key < $1.key }) {
       for history in state.histories {

@@ -36,6 +36,7 @@ final class Session: @unchecked Sendable {
   private let lock = Mutex(())
   private let conversation: Conversation
   private let isSearch: Bool
+  private let byzantine: NodeSet
   /// The steps of the explored nodes.
   private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
@@ -44,7 +45,9 @@ final class Session: @unchecked Sendable {
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
 
-  /// The first panic of any node. The engines do not check the facts of Byzantine nodes.
+  var memoryBytes: Int { lock.withLock { _ in tree.bytes } }
+
+  /// The first panic in a run, or of a Byzantine node in a search: no engine checks its facts.
   var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
@@ -52,11 +55,14 @@ final class Session: @unchecked Sendable {
 
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
   init(
-    _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, describes: Bool = false,
+    _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, adversary: NodeSet = [],
+    describes: Bool = false,
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
-    hello = Hello.current
+    (hello, byzantine) = (
+      Hello.current, isSearch ? scenario.faultPlan.byzantine.union(adversary) : []
+    )
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes)
@@ -128,8 +134,10 @@ final class Session: @unchecked Sendable {
       if isSearch, let reason = reply.undescribed {
         return conversation.fail(ChildFailure(.undescribed, "the child \(reason.message)"))
       }
-      // A run does not answer for the steps that its adversary only tries.
-      if panic == nil, isExplored == isSearch, let text = reply.panicText {
+      // A run does not answer for the steps that its adversary only tries. A search sees the
+      // panic of a correct node as a fact, if the step is within its bounds.
+      if panic == nil, isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText
+      {
         panic = (text, conversation.exchangeCount - 1)
       }
       for line in conversation.log { context.log(line) }

@@ -72,7 +72,7 @@ extension ModelCheckResult {
   /// Adjusts the verdict of `NoPanic`, which every search checks without being asked.
   ///
   /// - Parameter isExpected: Whether the scenario expects a verdict of it.
-  /// - Parameter firstPanic: The text of the first panic that the search has caused, at any node.
+  /// - Parameter firstPanic: The text of the first panic of a Byzantine node.
   mutating func completePanicVerdict(isExpected: Bool, firstPanic: String?) {
     guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
     var property = properties[index]

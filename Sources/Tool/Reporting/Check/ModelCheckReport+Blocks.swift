@@ -59,8 +59,10 @@ extension ModelCheckReport {
       Table(
         record.counts.actions.filter { $0.taken > 0 },
         [.left("action", \.name), .count("taken", \.taken), .count("new states", \.distinct)])
-      // Partial-order reduction merges a node's steps, and counts only the last of them.
-      if record.engine != .cluster || !record.reductions.contains("por"), !unusedActions.isEmpty {
+      // These reductions merge a node's steps, and count only the last of them.
+      if record.engine != .cluster || !record.reductions.contains(where: ["por", "sets"].contains),
+        !unusedActions.isEmpty
+      {
         Block.indented { Block.note("never taken: " + unusedActions) }
       }
     }

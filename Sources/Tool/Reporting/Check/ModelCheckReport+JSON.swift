@@ -27,6 +27,8 @@ extension ModelCheckReport {
       "search": record.search, "workers": record.workers, "network": record.network,
       "bounds": JSONObject(record.bounds) { ($0.name, $0.value) }, "byzantine": record.byzantine,
       "withheld": record.withheld, "reductions": record.reductions, "prefix": prefix.unlessNil,
+      "coversAnyDelivery": record.coversAnyDelivery, "searchNotes": record.searchNotes,
+      "growth": (record.growth?.json).unlessNil,
       "complete": record.isComplete, "limit": record.limit, "distinct": counts.distinct,
       "generated": counts.generated, "depth": counts.depth, "initial": counts.initial,
       "deadlocks": counts.deadlocks, "collisionProbability": record.collisionProbability,
@@ -76,4 +78,20 @@ extension ExampleTrace {
       ]
     }
   }
+}
+
+extension StateGrowth {
+  fileprivate var json: JSONObject {
+    let events: [JSONObject] = causes.map {
+      ["event": $0.event, "field": $0.field, "percent": $0.percent]
+    }
+    return [
+      "node": node, "localStates": localStates, "fields": fields.map(\.json),
+      "messages": messages.map(\.json), "causes": events,
+    ]
+  }
+}
+
+extension StateGrowth.Part {
+  fileprivate var json: JSONObject { ["name": name, "values": values] }
 }

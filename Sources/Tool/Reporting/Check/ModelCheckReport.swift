@@ -60,7 +60,12 @@ public struct ModelCheckReport: Sendable {
   }
 
   /// The report's opening sentences if nothing is violated and no expectation is unmet.
-  var noViolationSentences: [String] { [noViolationSentence] + hints }
+  var noViolationSentences: [String] {
+    let warning = record.failureWithDuplicates.map {
+      "But \($0) FAILS with more duplicates, which fair-lossy links allow. To see that, raise 'check.budgets.duplicate'."
+    }
+    return [noViolationSentence] + [warning].compactMap(\.self) + hints
+  }
 
   /// One sentence for each thing that must change before the properties are decided.
   var hints: [String] {
@@ -81,8 +86,8 @@ public struct ModelCheckReport: Sendable {
     if record.engine == .cluster, record.search == "bfs",
       ![nil, "interrupt"].contains(record.limit)
     {
-      let reduce = record.reductions.isEmpty ? ", try '--reduce por'" : ""
-      hints.insert("The search is too large. Lower the bounds\(reduce), or raise the limit.", at: 0)
+      let field = record.growth?.causes.first.map { "'\($0.field)'" } ?? "the bounds"
+      hints.insert("The search is too large. Lower \(field), or raise the limit.", at: 0)
     } else if hints.isEmpty, record.isComplete, fields.contains("check.timers"),
       !fields.contains("check.heals"),
       let first = open.first(where: { $0.premise?.hasPrefix("a limit has cut") == true })
@@ -155,7 +160,7 @@ public struct ModelCheckReport: Sendable {
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
     [record.faultScope].rows
     Block.rows("withheld", record.withheld.map { "\($0.field): \($0.withheld)" })
-    Block.row("search", searchText)
+    Block.rows("search", [searchText] + record.searchNotes)
     if record.search == "random" {
       // Random walks store no states.
       Block.row("steps", "\(commas: counts.generated)")
@@ -166,6 +171,7 @@ public struct ModelCheckReport: Sendable {
       // A bound can disable an action, and an invariant may then hold vacuously.
       if record.engine == .tla, record.isComplete { Block.row("never taken", unusedActions) }
     }
+    Block.rows("growth", record.growth?.lines ?? [])
   }
 
   var unusedActions: String {
@@ -195,7 +201,21 @@ public struct ModelCheckReport: Sendable {
     if let limit = record.limit {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
     }
-    return text
+    guard record.coversAnyDelivery else { return text }
+    return text + "; with any loss, duplication and order"
+      + (record.prefix == nil ? "" : " after the prefix")
+  }
+}
+
+extension StateGrowth {
+  fileprivate var lines: [String] {
+    func list(_ title: String, _ items: [String]) -> [String] {
+      items.isEmpty ? [] : [title + ": " + items.prefix(4).joined(separator: ", ")]
+    }
+    return ["\(node) has the most local states: \(commas: localStates)"]
+      + list("its fields that vary most", fields.map { "\($0.name) (≥ \($0.values) values)" })
+      + list("the share that follows each event", causes.map { "\($0.event) (\($0.percent) %)" })
+      + list("different messages", messages.map { "\(commas: $0.values) \($0.name)" })
   }
 }
 

@@ -41,7 +41,8 @@ public enum CheckDiagnostic: String, DiagnosticCode {
       Explanation(
         "The model does not allow the reduction",
         """
-        'por' needs a model that is made of nodes, and 'symmetry' one that declares which parts \
+        'sets' needs a scenario, \
+        'por' a model that is made of nodes, and 'symmetry' one that declares which parts \
         are interchangeable. Any other model is explored in full.
         """, example: "nocturne check atomic-commit --reduce por")
     case .engineFailure:

@@ -9,7 +9,7 @@ public struct CheckOptions: Sendable {
   /// Overrides of a model's size parameters, or of a scenario's budgets.
   public var bounds: [Setting]
   public var variant: String?
-  /// Nil uses the scenario's `check.reduce`.
+  /// Nil uses the scenario's `check.reduce`, or else the set search if there are many states.
   public var reductions: [CheckSettings.Reduction]?
   public var search = ModelCheckRequest.Search.bfs
   /// Applies only to a random search.
@@ -70,6 +70,13 @@ public struct CheckOptions: Sendable {
     return words
   }
 
+  /// The first given option that the set search does not support.
+  var optionAgainstSets: String? {
+    if search != .bfs { return "search" }
+    if maxDepth != nil { return "depth" }
+    return spillFolder != nil ? "spill" : checkpoint?.optionName
+  }
+
   var boundsArgument: String { bounds.map(\.argument).joined(separator: ",") }
 }
 
@@ -78,5 +85,5 @@ extension [CheckSettings.Reduction] {
   var argument: String { isEmpty ? "none" : map(\.rawValue).joined(separator: ",") }
 
   /// Only the most effective reduction, because a cluster's search cannot combine them.
-  var strongest: Self { contains(.por) ? [.por] : self }
+  var strongest: Self { contains(.sets) ? [.sets] : contains(.por) ? [.por] : self }
 }

@@ -11,6 +11,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   package let reductions: [CheckSettings.Reduction]
   package var warnings: [Diagnostic]
   private let check: CheckSettings
+  private let usesSets: ModelCheckRequest.SetSearchUse
   private let settings: [String]
   /// The expected counts that do not apply, because an option changed the search.
   private var skippedFigures: [String] = []
@@ -44,6 +45,19 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     (warnings, chosenProperties) = (input.warnings + ignored, options.properties)
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
+    // An expected count or length is that of the plain search.
+    let expectsOnlyVerdicts = check.expectations.allSatisfy {
+      if case .verdict(_, nil) = $0.content { true } else { false }
+    }
+    let mayChoose =
+      options.reductions == nil && reductions.isEmpty && options.optionAgainstSets == nil
+      && expectsOnlyVerdicts
+    usesSets = reductions == [.sets] ? .always : mayChoose ? .ifLarge : .never
+    if usesSets == .always, let option = options.optionAgainstSets {
+      throw .checkCommandError(
+        [input.reference, "--\(option)"], CheckDiagnostic.unsupportedReduction,
+        "the set search does not support '--\(option)'", hint: "add '--reduce none'")
+    }
     if reductions == [.symmetry], check.symmetry.isEmpty {
       throw .checkCommandError(
         [input.reference, "--reduce", reductions.argument], CheckDiagnostic.unsupportedReduction,
@@ -131,10 +145,12 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   }
 
   package func configure(_ request: inout ModelCheckRequest) {
-    request.variant = scenario.variant.base.rawValue
+    (request.variant, request.usesSets) = (scenario.variant.base.rawValue, usesSets)
     request.options.limits.states = Int(clamping: check.limits.states)
     request.options.limits.bytes = Int(clamping: check.limits.memory)
     request.options.subject += " (\(input.digest.hex))"
+    request.expectedViolations = check.expectations.filter { $0.verdicts == [.violated] }.map(
+      \.subject)
     // An expected state count needs the whole state space.
     request.options.stopsAtViolation = check.expectations.allSatisfy { $0.verdicts != nil }
     request.skipsLivenessAfterViolation = check.expectations.allSatisfy {
@@ -154,6 +170,12 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     (record.settings, record.faultScope) = (settings, scenario.faultScope(of: check))
+    if record.coversAnyDelivery {
+      // A message that the prefix has delivered does not come again.
+      record.faultScope.untried.removeAll {
+        $0 == "loss" || $0 == "duplication" && check.prefix.isEmpty
+      }
+    }
     record.addLimits(scenario.unexploredFaults(in: check, reached: record.withheld))
     let stalls = record.properties.filter { $0.verdict == .violated && $0.example?.stem != nil }
     if scenario.faultModel.links == .fairLossy,

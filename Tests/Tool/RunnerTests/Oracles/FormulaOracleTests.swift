@@ -54,6 +54,7 @@ private struct FormulaOracle {
     var searches = [
       ("unlimited timers", try unlimited.check()),
       ("--reduce por", try unlimited.check { $0.options.usesPartialOrderReduction = true }),
+      ("--reduce sets", try unlimited.check { $0.usesSets = .always }),
     ]
     if table.hasTimers { searches.append(("timers: \(budget)", try load(timers: budget).check())) }
     for (index, formula) in formulas.enumerated() {
@@ -72,9 +73,13 @@ private struct FormulaOracle {
             \(table.text)
             """)
         }
-        let hasBudget = number == 2
+        let hasBudget = number == 3
         if hasBudget { coverage.count("\(verdict) within a budget") }
-        if hasBudget
+        // The reference treats coins as the checker does, so it has the same doubtful run.
+        if verdict == .inconclusive, property.premise?.contains("probability 0") == true, isViolated
+        {
+          coverage.count("doubted for a pattern of flips", if: number == 0)
+        } else if hasBudget
           ? verdict == .violated && !isViolated : verdict != (isViolated ? .violated : .holds)
         {
           report(isViolated ? "a fair run violates it" : "it holds on all fair runs")

@@ -1,0 +1,78 @@
+"""The set search, on tiny systems whose answers are known."""
+
+import test_saving
+
+VOTES = """
+    def on_start(self, ctx):
+        self.votes = []
+        if ctx.me > 0: ctx.send(0, "VOTE")
+    @message("VOTE")
+    def on_vote(self, ctx, sender, body):
+        self.votes = %s
+        if len(self.votes) == ctx.n: ctx.emit("bad")
+"""
+ONCE = VOTES % "sorted({*self.votes, sender})"
+FORGED = """
+    def on_start(self, ctx): self.values = set()
+    @message("VOTE")
+    def on_vote(self, ctx, sender, value):
+        if ctx.me > 0: self.values.add(value)
+        if len(self.values) == %d: ctx.emit("bad")
+    def forge(self, ctx, seen): return [Message("VOTE", value) for value in range(%d)]
+"""
+FORGER = "check: {byzantine: {nodes: replica 0%s}%s}"
+
+
+class SetSearchTests(test_saving.SmallSystemTest):
+    def sets(self, code, node, fields, *words):
+        return " ".join(self.check(code, node, fields, "G !bad", "--reduce", "sets", *words).split())
+
+    def both(self, code, node, fields):
+        self.check(code, node, fields, "G !bad", "--reduce", "none")
+        return self.sets(code, node, fields)
+
+    def test_a_proof_covers_duplicates_only_if_they_are_harmless(self):
+        self.assertIn("with any loss, duplication and order", self.both(0, ONCE, "n: 3"))
+        for update in ("self.votes + [sender]", "(self.votes + [0])[:3]"):
+            text = self.both(0, VOTES % update, "n: 3")
+            self.assertNotIn("with any loss", text)
+            self.assertIn("duplicates", text)
+            fields = "n: 3\ncheck: {budgets: {duplicate: 1}}"
+            self.sets(1, VOTES % update, fields, "--save", "found.yaml")
+            self.assertIn("P violated", self.nocturne(0, "run", "found.yaml"))
+            (self.folder / "found.yaml").unlink()
+
+    def test_a_panic_beyond_the_bounds_decides_nothing(self):
+        self.both(0, VOTES % "self.votes + [sender]; assert self.votes.count(sender) == 1", "n: 3")
+
+    def test_a_large_search_changes_to_sets(self):
+        self.assertIn("reduced by sets, complete", self.check(0, FORGED % (8, 7), FORGER % ("", ""), "G !bad"))
+
+    def test_a_search_that_does_not_end_says_why(self):
+        for limit in (["--states", "500"], ["--memory", "4 MiB"], ["--time", "2 s"]):
+            text = self.sets(2, FORGED % (99, 24), FORGER % ("", ""), *limit)
+            for part in ("Lower 'check.byzantine.closure'", "values", "a forged VOTE"):
+                self.assertIn(part, text)
+
+    def test_each_narrowing_is_named(self):
+        node = FORGED % (2, 2)
+        self.both(1, node, FORGER % ("", ""))
+        late = FORGER % (", closure: {early: false}", "")
+        self.assertIn("only when it had an effect", self.both(0, node, late))
+        self.both(1, FORGED % (1, 2), late)
+        self.assertIn("no VOTE was delivered", self.both(0, node, FORGER % ("", ", undelivered: [VOTE]")))
+        racing = """
+    def on_start(self, ctx): self.is_stored = False; ctx.write("disk", 1); ctx.send(1 - ctx.me, "ASK")
+    def on_stored(self, ctx, ticket): self.is_stored = True
+    @message("ASK")
+    def on_ask(self, ctx, sender, body): ctx.emit("good" if self.is_stored else "bad")
+"""
+        self.both(1, racing, "n: 2")
+        self.assertIn("write in flight", self.both(0, racing, "n: 2\ncheck: {slowWrites: false}"))
+        self.assertIn("no ASK was delivered", self.both(0, racing, "n: 2\ncheck: {undelivered: [ASK]}"))
+        self.check(2, racing, "n: 2\ncheck: {undelivered: [ASK]}", "F good")
+
+    def test_a_prefix_tries_each_forgery(self):
+        forge = "forge: {to: replica 1}"
+        self.assertIn("3 initial", self.check(0, FORGED % (9, 3), FORGER % ("", f", prefix: [{forge}]"), "G !bad"))
+        self.check(65, FORGED % (9, 1), FORGER % ("", f", prefix: [{forge}, {forge}]"), "G !bad")

@@ -1,0 +1,116 @@
+import Determinism
+import Faults
+import ModelChecking
+import TemporalLogic
+import Testing
+
+@testable import ClusterModel
+
+/// Compares the set search with the plain one on random protocols.
+private struct Comparison {
+  private struct Result {
+    let exploration: Exploration
+    let system: ClusterSystem
+
+    /// A monitor state has all facts so far, and what the properties know of their order.
+    var factSets: Set<Fingerprint128> {
+      var copy = system
+      copy.refreshCache()
+      return Set(copy.cache.monitorKeys)
+    }
+
+    var verdicts: [String] {
+      exploration.properties.map { "\($0.verdict), \(system.isExercised($0.name) == true)" }
+    }
+  }
+
+  private var (compared, violated, smaller, beyondBounds, forged, gaveUp) = (0, 0, 0, 0, 0, 0)
+
+  static func run(count: Int, from first: UInt64) throws {
+    var all = Self()
+    for seed in first... {
+      try all.compare(seed)
+      if all.compared == count { break }
+    }
+    #expect(all.gaveUp <= count / 50, "\(all)")
+    #expect(all.violated > count / 10 && all.violated < count * 9 / 10, "\(all)")
+    #expect(all.smaller > count / 2 && all.forged > count / 10 && all.beyondBounds > 0, "\(all)")
+  }
+
+  private func makeSetting(_ seed: UInt64) -> ClusterSetting<RandomNode> {
+    var random = RandomStream(seed: seed, name: "bounds", index: 0)
+    var setting = RandomProtocol.setting(seed: seed, hasAdversary: random.randomBelow(4) == 0)
+    switch random.randomBelow(12) {
+    case 0: setting.bounds.storeFaults = 1
+    case 1: setting.bounds.crashes += 1
+    case 2:
+      (setting.bounds.crashes, setting.bounds.restarts, setting.bounds.crashing) = (
+        2, 2, [NodeID(0)]
+      )
+    case 3: setting.bounds.undelivered = [0]
+    case 4: setting.bounds.adversary.perTypeViewSlot = 1
+    case 5 where setting.bounds.network != .set: setting.bounds.duplicates += 1
+    case 6: setting.bounds.hasSlowWrites = false
+    case 7: setting.bounds.adversary.sendsEarly = false
+    default: break
+    }
+    return setting
+  }
+
+  private func search(_ seed: UInt64, _ delivery: SetDelivery?) throws -> Result {
+    var options = SearchOptions()
+    (options.checksDeadlock, options.stopsAtViolation) = (false, false)
+    options.limits.states = delivery == nil ? 10_000 : 100_000
+    let system = ClusterSystem(makeSetting(seed))
+    let exploration =
+      try delivery.map { try system.exploreSets($0, options) }
+      ?? ModelChecker(system).explore(system.stateProperties, options)
+    for (index, property) in exploration.properties.enumerated() {
+      var copy = system
+      guard let last = property.path?.last else { continue }
+      let letter = copy.truePropositions(in: last.span)
+      #expect(letter >> index & 1 == 1, "seed \(seed): the run violates nothing")
+    }
+    return Result(exploration: exploration, system: system)
+  }
+
+  private mutating func compare(_ seed: UInt64) throws {
+    let (plain, bounds) = (try search(seed, nil), makeSetting(seed).bounds)
+    guard plain.exploration.isComplete else { return }
+    let sets = try search(seed, bounds.network == .set ? .repeated : .exact)
+    // `check` would go back to the plain search.
+    if sets.system.setObstacle == .endlessStates { return gaveUp += 1 }
+    #expect(sets.exploration.isComplete, "seed \(seed)")
+    #expect(sets.factSets == plain.factSets, "seed \(seed)")
+    #expect(sets.verdicts == plain.verdicts, "seed \(seed)")
+    // A message that waits at a node that is down is withheld only in the set search.
+    #expect(
+      Set(sets.system.record.limits).isSuperset(of: plain.system.record.limits), "seed \(seed)")
+    compared += 1
+    violated += plain.exploration.properties.contains { $0.path != nil } ? 1 : 0
+    smaller += sets.exploration.counts.distinct < plain.exploration.counts.distinct ? 1 : 0
+    forged += bounds.adversary.isActive ? 1 : 0
+    guard bounds.network == .bag else { return }
+    // With any duplication there are more runs. Only those within the bounds may refute.
+    let repeated = try search(seed, .repeated)
+    if case .runBeyondBounds = repeated.system.setObstacle { beyondBounds += 1 }
+    if repeated.exploration.isComplete {
+      #expect(repeated.factSets.isSuperset(of: plain.factSets), "seed \(seed)")
+    }
+    for (one, other) in zip(repeated.exploration.properties, plain.exploration.properties) {
+      #expect([.inconclusive, other.verdict].contains(one.verdict), "seed \(seed)")
+    }
+  }
+}
+
+@Suite("The set search")
+struct SetSearchTests {
+  @Test("It reaches the facts and the verdicts of the plain search")
+  func few() throws { try Comparison.run(count: 150, from: 1) }
+}
+
+@Suite("The set search, on many protocols")
+struct SetSearchTestsSlow {
+  @Test("2,000 random protocols")
+  func many() throws { try Comparison.run(count: 2_000, from: 1_000) }
+}
