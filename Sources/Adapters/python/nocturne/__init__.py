@@ -1,7 +1,7 @@
 """Write a node in Python, and test it with `nocturne --node 'python3 my_node.py'`.
 
 Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve`.
-The guide is Sources/Guides/AnyLanguage.md in Nocturne's sources.
+The guide is AnyLanguage.md; `nocturne help` prints the folder of the installed guides.
 """
 
 from __future__ import annotations
@@ -58,4 +58,4 @@ def sandbox(*packages: str | ModuleType, trusted: Iterable[str] = ()) -> None:
     from ._sandbox import install  # Most children never need it.
 
     names = [each if isinstance(each, str) else each.__name__ for each in packages]
-    install(names, [trusted] if isinstance(trusted, str) else trusted)
+    install(names, [trusted] if isinstance(trusted, str) else list(trusted))

@@ -26,7 +26,7 @@ from time import asctime, gmtime, strftime
 from types import BuiltinMethodType, FunctionType, MethodType, ModuleType
 from typing import Any
 
-from . import _context
+from . import _context, _patches
 from ._context import SECOND
 from ._file_calls import (
     OS_FILE_CALLS,
@@ -45,6 +45,7 @@ from ._file_calls import (
 )
 from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
 from ._mapping import Mapping
+from ._patches import set_attribute, set_item
 from ._surroundings import (
     _drawing,
     _files,
@@ -230,7 +231,7 @@ class _Dependencies:
         )
 
 
-def install(libraries: list[str], trusted: Iterable[str]) -> None:
+def install(libraries: list[str], trusted: list[str]) -> None:
     """See `nocturne.sandbox`."""
     names = tuple(name + "." for name in libraries)
     guard(names, _DIVERTED)
@@ -267,7 +268,7 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
         if type(value) in (list, dict) and id(value) not in patched:
             patched[id(value)] = value
             for key, each in list(value.items() if type(value) is dict else enumerate(value)):
-                value[key] = replaced_item(each)
+                set_item(value, key, replaced_item(each))
         return replacements.get(id(value), value)
 
     def replaced_item(value: Any) -> Any:
@@ -289,18 +290,19 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
                 new = replaced(function)
                 # In a class, a Python function would become a method. A built-in one does not.
                 if isinstance(owner, type):
-                    setattr(owner, key, staticmethod(new) if callable(new) else new)
+                    set_attribute(owner, key, staticmethod(new) if callable(new) else new)
                 else:
-                    vars(owner)[key] = new
+                    set_item(vars(owner), key, new)
             elif type(function) is FunctionType and function.__module__ == module:
                 if function.__defaults__:
-                    function.__defaults__ = tuple(map(replaced, function.__defaults__))
-                options = function.__kwdefaults__ or {}
-                options.update({name: replaced(each) for name, each in options.items()})
+                    defaults = tuple(map(replaced, function.__defaults__))
+                    set_attribute(function, "__defaults__", defaults)
+                for name, each in (function.__kwdefaults__ or {}).items():
+                    set_item(function.__kwdefaults__, name, replaced(each))
                 # A dataclass keeps its default factories in a closure.
                 for cell in function.__closure__ or ():
                     with contextlib.suppress(ValueError):  # The cell is empty.
-                        cell.cell_contents = replaced(cell.cell_contents)
+                        set_attribute(cell, "cell_contents", replaced(cell.cell_contents))
             elif id(value) not in patched and is_ours(value, module):
                 patched[id(value)] = value
                 patch(value, module)
@@ -313,7 +315,9 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
         for name, module in list(sys.modules.items()):
             if name not in done and (name + ".").startswith(names):
                 done.add(name)
-                vars(module).setdefault("open", _open)
+                if "open" not in vars(module):
+                    vars(module)["open"] = _open
+                    _patches.undo.append(functools.partial(vars(module).pop, "open", None))
                 patch(module, name)
 
     real_import = builtins.__import__
@@ -342,4 +346,6 @@ def install(libraries: list[str], trusted: Iterable[str]) -> None:
         _refuse(reason)
     patch_new_modules()
     watch_generators()
-    builtins.__import__ = sandboxed_import
+    set_attribute(builtins, "__import__", sandboxed_import)
+    _patches.installers[names] = lambda: install(list(filter(sys.modules.get, libraries)), trusted)
+    _patches.installed.add(names)

@@ -19,7 +19,7 @@ from threading import get_ident
 from types import BuiltinMethodType, FrameType
 from typing import Any, cast
 
-from . import _context
+from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
 from ._files import Files
 from ._holders import replace_everywhere
@@ -312,16 +312,11 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
     """Guards these packages. `diverted` lists a module, a name in it, and its stand-in."""
     if not _packages:
         sys.addaudithook(_audit)
-        # A run must not depend on the machine's time zone.
-        os.environ["TZ"] = "UTC"
-        time.tzset()
         reals = ((getattr(owner, name), stand_in) for owner, name, stand_in in diverted)
         replace_everywhere([(old, _Diverted(old, new)) for old, new in reals] + _divert_calendar())
         _divert_method(threading.Thread, "start", _refusal("threads"))
         _divert_method(threading.Condition, "wait", _wait)
         _divert_locks()
-        # The compiled form would wait in real time.
-        vars(queue)["SimpleQueue"] = vars(queue)["_PySimpleQueue"]
         real_seed = random.Random.seed
 
         def seed(self: random.Random, a: Any = None, version: int = 2) -> None:
@@ -330,7 +325,19 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
 
         random.Random.seed = seed  # type: ignore[method-assign]
         _context.make_surroundings = Surroundings
-    _packages.extend(prefixes)
+    _packages.extend(each for each in prefixes if each not in _packages)
+    # The compiled form would wait in real time.
+    _patches.set_attribute(queue, "SimpleQueue", vars(queue)["_PySimpleQueue"])
+    # A run must not depend on the machine's time zone.
+    _patches.undo.append(functools.partial(_set_time_zone, os.getenv("TZ")))
+    _set_time_zone("UTC")
+
+
+def _set_time_zone(name: str | None) -> None:
+    os.environ.pop("TZ", None)
+    if name is not None:
+        os.environ["TZ"] = name
+    time.tzset()
 
 
 def watch_generators() -> None:

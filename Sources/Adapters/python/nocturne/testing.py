@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import json
 import os
 import re
@@ -15,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple, Union
 
-from . import _context, _server
+from . import _context, _patches, _server
 from ._context import Context
 from ._folder import RealFolder
 from ._system import Node, System
@@ -31,7 +32,8 @@ class Simulator:
     Each method takes a scenario, further words of the command line, and options: `seeds="1..50"`
     becomes `--seeds 1..50`, `spec=True` becomes `--spec`, and `set={"n": 7}` becomes `--set n=7`.
     It returns the output. Unless the program exits with 0, it raises an AssertionError with the
-    output, which has the replay command. With `violates="Agreement"`, it demands that violation.
+    output, which has the replay command. With `violates="Agreement"`, it demands that violation,
+    in any case of the scenario. The nodes can import whatever the test can import.
     """
 
     def __init__(self, node: File, *, folder: File = ".", out: File | None = None) -> None:
@@ -55,18 +57,31 @@ class Simulator:
         return self._demand("check", scenario, words, violates, options)
 
     def _demand(
-        self, command: str, scenario: File, words: Sequence[str], violates: str,
+        self,
+        command: str,
+        scenario: File,
+        words: Sequence[str],
+        violates: str,
         options: Mapping[str, Any],
-    ) -> str:  # fmt: skip
+    ) -> str:
         __tracebackhide__ = True
-        result = self._call(command, scenario, [*words, *_words(options)])
+        words = [*words, *_words(options)]
+        result = self._call(command, scenario, words)
         output = result.stdout + result.stderr
         if not violates and result.returncode == 0:
             return output
         verdict = rf"^verdict: {re.escape(violates)} (presumably-)?violated$"
-        if violates and result.returncode in (0, 1) and re.search(verdict, output, re.MULTILINE):
-            return output
-        problem = f"did not violate {violates}" if violates else f"exited with {result.returncode}"
+        if violates and result.returncode in (0, 1):
+            if re.search(verdict, result.stdout, re.MULTILINE):
+                return output
+            # A summary does not name every violation.
+            plain = [word for word in words if word not in ("--json", "--quiet", "--verbose")]
+            report = self._call(command, scenario, [*plain, "--json"]).stdout
+            if violates in _violations(json.loads(report or "{}")):
+                return output
+            problem = f"did not violate {violates}"
+        else:
+            problem = f"exited with {result.returncode}"
         raise AssertionError(f"nocturne {command} {scenario} {problem}\n\n{output}")
 
     def _call(
@@ -74,7 +89,7 @@ class Simulator:
     ) -> subprocess.CompletedProcess[str]:
         path = self.folder / scenario
         name = os.path.relpath(path) if path.is_file() else os.fspath(scenario)
-        node = shlex.join([sys.executable, self.node])
+        node = shlex.join([*_python(self.node), self.node])
         if self.out:
             variables["NOCTURNE_RESULTS"] = os.fspath(self.out)
         return subprocess.run(
@@ -85,6 +100,29 @@ class Simulator:
             encoding="utf-8",
             errors="replace",
         )
+
+
+def _violations(report: dict[str, Any]) -> Iterator[str]:
+    """The violated properties in the JSON of `run`, `check` or `hunt`."""
+    for each in [*report.get("properties", ()), *report.get("violations", ())]:
+        if each["verdict"] in ("violated", "presumably-violated"):
+            yield each.get("name") or each["property"]
+    for case in report.get("cases", ()):
+        yield from _violations(case)
+
+
+@functools.cache
+def _default_import_path() -> list[str]:
+    script = "import os, sys; print(os.pathsep.join(filter(None, sys.path)), end='')"
+    return subprocess.check_output([sys.executable, "-Ec", script], text=True).split(os.pathsep)
+
+
+def _python(script: str) -> list[str]:
+    """Starts Python with our import path. That is in the command, so that a replay has it too."""
+    known = [*_default_import_path(), os.path.dirname(os.path.abspath(script))]
+    folders = dict.fromkeys(map(os.path.abspath, sys.path))
+    added = os.pathsep.join(each for each in folders if each not in known and os.path.exists(each))
+    return ["env", f"PYTHONPATH={added}", sys.executable] if added else [sys.executable]
 
 
 def _words(options: Mapping[str, Any]) -> Iterator[str]:
@@ -126,10 +164,21 @@ def _load(file: File) -> _Served:
     try:
         runpy.run_path(os.path.abspath(file), run_name="__main__")
     except _Served as served:
+        _patches.install_all()
         return served
     finally:
         _server.intercept, sys.argv = None, arguments
     raise ValueError(f"{file} does not call serve")
+
+
+def _activate(ctx: Context | None) -> None:
+    """Gives the sandboxed libraries the clock and the files of a context, or else the real ones."""
+    _context.current = None
+    if ctx:
+        _patches.install_all()
+    else:
+        _patches.remove_all()
+    _context.current = ctx
 
 
 class Sent(NamedTuple):
@@ -145,7 +194,8 @@ class Sent(NamedTuple):
 class TestContext(Context):
     """A context that records effects, so that a test can call a handler itself.
 
-    Nothing is delivered, no timer fires, and no write is acknowledged.
+    Nothing is delivered, no timer fires, and no write is acknowledged. A library stays in its
+    sandbox until the end of the test in pytest, and elsewhere until `close`.
     """
 
     __test__ = False  # It is no test for pytest.
@@ -201,6 +251,10 @@ class TestContext(Context):
         if served.system.has_files:
             self._mount(RealFolder(folder))
 
+    def close(self) -> None:
+        """Gives the sandboxed libraries the real files, clock and random numbers again."""
+        _activate(None)
+
     def advance(self, time: int) -> None:
         """Moves the clock forward by so many microseconds."""
         self._start["now"] += time
@@ -225,7 +279,7 @@ class TestContext(Context):
 
     @property
     def facts(self) -> list[tuple[Any, ...]]:
-        """The emitted facts, each as (name, *values)."""
+        """The emitted facts, each as `(name, *values)`."""
         return [tuple(values) for values in self._of("fact")]
 
     @property
@@ -274,9 +328,13 @@ def debug(node: File, scenario: File, *words: str, replica: int, **options: Any)
         raise NoReplay(f"nocturne replay exited with {result.returncode}\n\n{result.stderr}")
     # A tape may also hold a part of the run, which Nocturne has repeated for its trace.
     lines = iter([*_inputs_of(replica, max(runs, key=len)), b""])
+    outer = _context.current
     server = _server.Server(_load(node).system, lambda: next(lines), lambda reply: None)
     server.catches = False
-    server.run()
+    try:
+        server.run()
+    finally:
+        _activate(outer)
     if not server.instances:
         raise NoReplay(f"replica {replica} takes no step in this run")
     return list(server.instances.values())[-1][0]
