@@ -5,13 +5,22 @@
 
 Every verdict on the page is one that the run has obtained. Predictions appear only where they differ.
 """
+
 import json
 import sys
 
-GROUPS = ["refuted, and repaired", "refuted as published", "refuted, tested on the repaired design only",
-          "holds as published", "holds, tested on the repaired design only"]
-UNTESTED = {"testable": "testable, but no experiment yet", "editorial": "editorial",
-            "not-testable": "not testable"}
+GROUPS = [
+    "refuted, and repaired",
+    "refuted as published",
+    "refuted, tested on the repaired design only",
+    "holds as published",
+    "holds, tested on the repaired design only",
+]
+UNTESTED = {
+    "testable": "testable, but no experiment yet",
+    "editorial": "editorial",
+    "not-testable": "not testable",
+}
 
 
 def nearest(verdict):
@@ -28,19 +37,25 @@ def table(titles, rows):
 def summary(rows, counts):
     print(f"""# The papers' claims
 
-`nocturne claims --run` ran {counts['experiments']} experiments for the {counts['rows']} claims of three papers. {counts['agree']} claims got the predicted
-verdicts, and {counts['differ']} did not. `.ci/long claims` writes this page, and [the guide](../Sources/Guides/Claims.md) explains it.""")
-    for title, names in [("verdict on the claim", GROUPS + ["undecided"]),
-                         ("verdict of a nearest test", map(nearest, GROUPS))]:
+`nocturne claims --run` ran {counts["experiments"]} experiments for the {counts["rows"]} claims of three papers. {counts["agree"]} claims got the predicted
+verdicts, and {counts["differ"]} did not. `.ci/long claims` writes this page, and [the guide](../Sources/Guides/Claims.md) explains it.""")
+    for title, names in [
+        ("verdict on the claim", GROUPS + ["undecided"]),
+        ("verdict of a nearest test", map(nearest, GROUPS)),
+    ]:
         lines = []
         for name in names:
             group = [row for row in rows if row["summary"] == name]
-            examples = "; ".join(f"{row['headline']} ({row['id']})" for row in group if row["headline"])
+            examples = "; ".join(
+                f"{row['headline']} ({row['id']})" for row in group if row["headline"]
+            )
             if group:
                 lines.append([f"**{name}**", len(group), examples])
         table([title, "claims", "the most important claims"], lines)
-    untested = [f"{sum(row['kind'] == kind and not row['tests'] for row in rows)} {text}"
-                for kind, text in UNTESTED.items()]
+    untested = [
+        f"{sum(row['kind'] == kind and not row['tests'] for row in rows)} {text}"
+        for kind, text in UNTESTED.items()
+    ]
     print(f"""
 Without a verdict: {"; ".join(untested)}.
 
@@ -61,7 +76,9 @@ def verdict(row, design):
     seen = {}
     for test in row["tests"]:
         if test["design"] == design:
-            seen.setdefault(test["command"], []).append(f"needs {test['needs']}, got {test['observed']}")
+            seen.setdefault(test["command"], []).append(
+                f"needs {test['needs']}, got {test['observed']}"
+            )
     lines = [f"**{obtained}**" + ("" if obtained == predicted else f", BUT PREDICTED {predicted}")]
     lines += [f"`{command}` → {'; '.join(results)}" for command, results in seen.items()]
     return "<br>".join(lines)
@@ -85,17 +102,49 @@ def main():
     for paper in dict.fromkeys(row["paper"] for row in rows):
         own = [row for row in rows if row["paper"] == paper]
         print(f"\n## {paper}\n\n### Claims with a verdict")
-        table(["claim", "section", "the paper says", "as published", "as repaired"],
-              [[row["id"], row["section"], statement(row), verdict(row, "published"), verdict(row, "repaired")]
-               for row in own if row["tests"]])
+        table(
+            ["claim", "section", "the paper says", "as published", "as repaired"],
+            [
+                [
+                    row["id"],
+                    row["section"],
+                    statement(row),
+                    verdict(row, "published"),
+                    verdict(row, "repaired"),
+                ]
+                for row in own
+                if row["tests"]
+            ],
+        )
         print("\n### Claims without a verdict")
-        table(["claim", "section", "the paper says", "why there is no verdict"],
-              [[row["id"], row["section"], statement(row), f"**{UNTESTED[row['kind']]}**<br>{row['reason']}"]
-               for row in own if not row["tests"]])
+        table(
+            ["claim", "section", "the paper says", "why there is no verdict"],
+            [
+                [
+                    row["id"],
+                    row["section"],
+                    statement(row),
+                    f"**{UNTESTED[row['kind']]}**<br>{row['reason']}",
+                ]
+                for row in own
+                if not row["tests"]
+            ],
+        )
         print("\n### Flaws")
-        table(["flaw", "section", "problem", "repair", "claims"],
-              [[flaw["id"], flaw["section"], flaw["problem"], flaw["repair"], ", ".join(flaw["claims"])]
-               for flaw in result["flaws"] if flaw["paper"] == paper])
+        table(
+            ["flaw", "section", "problem", "repair", "claims"],
+            [
+                [
+                    flaw["id"],
+                    flaw["section"],
+                    flaw["problem"],
+                    flaw["repair"],
+                    ", ".join(flaw["claims"]),
+                ]
+                for flaw in result["flaws"]
+                if flaw["paper"] == paper
+            ],
+        )
 
 
 if __name__ == "__main__":

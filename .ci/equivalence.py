@@ -4,6 +4,7 @@
 A and B differ if SPIN's never claim for A && !B or for !A && B accepts a word. Half of the pairs are a formula and a
 rewriting of it, sometimes by a wrong law. Each distinguishing word is also evaluated. Exits with 1 if any answer differs.
 """
+
 import csv
 import functools
 import itertools
@@ -51,14 +52,28 @@ def rewritten(formula, rng):
     form, parts = formula[0], [rewritten(part, rng) for part in formula[1:]]
     choices = [tuple([form] + parts)]
     if form == "<>":
-        choices += [("U", ("true",), parts[0]), negated(("[]", negated(parts[0]))), ("<>", ("<>", parts[0]))]
+        choices += [
+            ("U", ("true",), parts[0]),
+            negated(("[]", negated(parts[0]))),
+            ("<>", ("<>", parts[0])),
+        ]
     if form == "[]":
-        choices += [("V", ("false",), parts[0]), negated(("<>", negated(parts[0]))), ("<>", ("[]", parts[0]))]
+        choices += [
+            ("V", ("false",), parts[0]),
+            negated(("<>", negated(parts[0]))),
+            ("<>", ("[]", parts[0])),
+        ]
     if form == "U":
-        choices += [negated(("V", negated(parts[0]), negated(parts[1]))), ("&&", tuple([form] + parts), ("<>", parts[1]))]
+        choices += [
+            negated(("V", negated(parts[0]), negated(parts[1]))),
+            ("&&", tuple([form] + parts), ("<>", parts[1])),
+        ]
         choices += [("V", parts[1], ("||", parts[0], parts[1]))]
     if form == "V":
-        choices += [negated(("U", negated(parts[0]), negated(parts[1]))), ("V", ("&&", parts[0], parts[1]), parts[1])]
+        choices += [
+            negated(("U", negated(parts[0]), negated(parts[1]))),
+            ("V", ("&&", parts[0], parts[1]), parts[1]),
+        ]
     if form == "->":
         choices += [("||", negated(parts[0]), parts[1])]
     if form == "<->":
@@ -73,15 +88,18 @@ def is_possible(label):
     """Whether the guard of an edge is satisfiable."""
     expression = label.replace("&&", " and ").replace("||", " or ").replace("!", " not ")
     expression = re.sub(r"\btrue\b", "True", re.sub(r"\bfalse\b", "False", expression)).strip()
-    letters = [dict(zip(ATOMS, values)) for values in itertools.product([False, True], repeat=len(ATOMS))]
+    letters = [
+        dict(zip(ATOMS, values)) for values in itertools.product([False, True], repeat=len(ATOMS))
+    ]
     return any(eval(expression, {}, letter) for letter in letters)
 
 
 def is_satisfiable(formula, folder):
     """Whether SPIN's claim of a formula accepts some word; None where it takes too long."""
     try:
-        claim = subprocess.run(["spin", "-f", formula], cwd=folder, capture_output=True, text=True,
-                               timeout=TIMEOUT).stdout
+        claim = subprocess.run(
+            ["spin", "-f", formula], cwd=folder, capture_output=True, text=True, timeout=TIMEOUT
+        ).stdout
     except subprocess.TimeoutExpired:
         return None
     edges, names, accepting, alias, state = {}, [], set(), {}, None
@@ -97,7 +115,9 @@ def is_satisfiable(formula, folder):
             if line.startswith("accept"):
                 accepting.add(state)
         elif line.startswith(":: atomic"):
-            edges[state] = (edges[state] or []) + [(line[len(":: atomic {"):line.index("->")], "matched")]
+            edges[state] = (edges[state] or []) + [
+                (line[len(":: atomic {") : line.index("->")], "matched")
+            ]
         elif line == ":: false":
             edges[state] = edges[state] or []
         elif line.startswith("::"):
@@ -110,7 +130,10 @@ def is_satisfiable(formula, folder):
     assert names, f"no claim of {formula}: {claim}"
     edges["matched"], alias["matched"] = [("1", "matched")], "matched"
     accepting.add("matched")
-    steps = {name: [alias[to] for label, to in leaving or [] if is_possible(label)] for name, leaving in edges.items()}
+    steps = {
+        name: [alias[to] for label, to in leaving or [] if is_possible(label)]
+        for name, leaving in edges.items()
+    }
 
     def reached(starts):
         seen, pending = set(), list(starts)
@@ -139,8 +162,11 @@ def ask(program, folder, task, rows):
     path = os.path.join(folder, "table.csv")
     with open(path, "w") as file:
         csv.writer(file).writerows(rows)
-    run = subprocess.run([program, "ltl", "batch", path, "--task", task, "--dialect", "spin"], capture_output=True,
-                         text=True)
+    run = subprocess.run(
+        [program, "ltl", "batch", path, "--task", task, "--dialect", "spin"],
+        capture_output=True,
+        text=True,
+    )
     answers = [json.loads(line) for line in run.stdout.splitlines()]
     assert len(answers) == len(rows) - 1, run.stderr
     return answers
@@ -160,30 +186,47 @@ def compare(job):
             else:
                 pairs.append((text(one), text(other), theirs))
         wrong, shown = [], []
-        answers = ask(program, folder, "equivalent", [("formula", "other")] + [pair[:2] for pair in pairs])
+        answers = ask(
+            program, folder, "equivalent", [("formula", "other")] + [pair[:2] for pair in pairs]
+        )
         for (one, other, theirs), answer in zip(pairs, answers):
             if answer.get("equivalent") == theirs or "equivalent" not in answer:
                 wrong.append(f"{one} and {other}")
             elif theirs:
                 shown.append((one, other, answer["word"]))
-        rows = [(formula, word["prefix"], word["cycle"]) for one, other, word in shown for formula in (one, other)]
-        verdicts = [answer["verdict"] for answer in ask(program, folder, "eval", [("formula", "prefix", "cycle")] + rows)]
+        rows = [
+            (formula, word["prefix"], word["cycle"])
+            for one, other, word in shown
+            for formula in (one, other)
+        ]
+        verdicts = [
+            answer["verdict"]
+            for answer in ask(program, folder, "eval", [("formula", "prefix", "cycle")] + rows)
+        ]
         for place, (one, other, word) in enumerate(shown):
-            if verdicts[2 * place:2 * place + 2] != [word["holdsFor"] == "A", word["holdsFor"] == "B"]:
+            if verdicts[2 * place : 2 * place + 2] != [
+                word["holdsFor"] == "A",
+                word["holdsFor"] == "B",
+            ]:
                 wrong.append(f"{one} and {other} on {word}")
     return sum(not theirs for _, _, theirs in pairs), left_out, wrong
 
 
 def main():
     program, wanted = os.path.abspath(sys.argv[1]), int(sys.argv[2])
-    jobs = [(program, seed, min(PAIRS, wanted - first)) for seed, first in enumerate(range(0, wanted, PAIRS), 1)]
+    jobs = [
+        (program, seed, min(PAIRS, wanted - first))
+        for seed, first in enumerate(range(0, wanted, PAIRS), 1)
+    ]
     with multiprocessing.Pool() as pool:
         results = pool.map(compare, jobs, chunksize=1)
     wrong = [pair for result in results for pair in result[2]]
     for pair in wrong:
         print(f"differ: {pair}", file=sys.stderr)
-    print(f"SPIN: {wanted} pairs, {sum(result[0] for result in results)} equivalent, {sum(result[1] for result in results)} "
-          f"left out as SPIN took more than {TIMEOUT} s, {len(wrong)} differ")
+    print(
+        f"SPIN: {wanted} pairs, {sum(result[0] for result in results)} equivalent, {sum(result[1] for result in results)} "
+        f"left out as SPIN took more than {TIMEOUT} s, {len(wrong)} differ"
+    )
     return 1 if wrong else 0
 
 

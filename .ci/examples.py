@@ -15,6 +15,7 @@ Each exhaustive model whose recorded run took at most N seconds (default: 60) is
 
 The exit code is 1 if a model is wrong, or if fewer than 85 % are the same.
 """
+
 import argparse
 import collections
 import json
@@ -23,8 +24,12 @@ import subprocess
 import sys
 
 RESULTS = {
-    None: "success", "invariant": "safety failure", "deadlock": "deadlock failure",
-    "temporal": "liveness failure", "assume": "assumption failure", "assert": "assertion failure",
+    None: "success",
+    "invariant": "safety failure",
+    "deadlock": "deadlock failure",
+    "temporal": "liveness failure",
+    "assume": "assumption failure",
+    "assert": "assertion failure",
     "action": "safety failure",
 }
 
@@ -37,7 +42,10 @@ def models(examples, seconds):
                 if model["mode"] != "exhaustive search" or model["result"] == "unknown":
                     continue
                 parts = model["runtime"].split(":")
-                if len(parts) == 3 and int(parts[0]) * 3600 + int(parts[1]) * 60 + int(parts[2]) <= seconds:
+                if (
+                    len(parts) == 3
+                    and int(parts[0]) * 3600 + int(parts[1]) * 60 + int(parts[2]) <= seconds
+                ):
                     yield module["path"], model
 
 
@@ -51,7 +59,10 @@ def compare(answer, model):
         return "limit", answer.get("limit") or message
     result = RESULTS.get(answer.get("kind", "error"), "error")
     # TLC's exit code for a violated action property is that of a liveness failure.
-    if result != model["result"] and (answer.get("kind"), model["result"]) != ("action", "liveness failure"):
+    if result != model["result"] and (answer.get("kind"), model["result"]) != (
+        "action",
+        "liveness failure",
+    ):
         return "WRONG", f"{result}, expected {model['result']}: {message}"
     if result != "success":
         return "same", f"{result} of {answer['violated']}"
@@ -62,16 +73,32 @@ def compare(answer, model):
     counts = (model["distinctStates"], model["totalStates"])
     if (answer["distinct"], answer["generated"]) != counts or answer["depth"] > model["stateDepth"]:
         return "WRONG", f"{found}, expected {counts[0]}, {counts[1]}, {model['stateDepth']}"
-    return "same", found + ("" if answer["depth"] == model["stateDepth"] else f" (recorded: {model['stateDepth']})")
+    return "same", found + (
+        "" if answer["depth"] == model["stateDepth"] else f" (recorded: {model['stateDepth']})"
+    )
 
 
 def check(options, module, model):
-    command = [options.nocturne, "spec", "check", options.examples / module, "--config", options.examples / model["path"],
-               "--no-expect", "--json", "--workers", "1", "--time", f"{options.seconds} s"]
+    command = [
+        options.nocturne,
+        "spec",
+        "check",
+        options.examples / module,
+        "--config",
+        options.examples / model["path"],
+        "--no-expect",
+        "--json",
+        "--workers",
+        "1",
+        "--time",
+        f"{options.seconds} s",
+    ]
     for folder in options.library:
         command += ["--library", folder]
     try:
-        run = subprocess.run(command, capture_output=True, text=True, timeout=2 * options.seconds + 10)
+        run = subprocess.run(
+            command, capture_output=True, text=True, timeout=2 * options.seconds + 10
+        )
     except subprocess.TimeoutExpired:
         return "limit", "killed: it ignored --time", 0
     if not run.stdout:
@@ -94,9 +121,17 @@ def main():
             continue
         outcome, details, seconds = check(options, module, model)
         totals[outcome] += 1
-        print(f"{outcome:7} {seconds:6.1f} s  {model['path'].removeprefix('specifications/')}: {details}", flush=True)
+        print(
+            f"{outcome:7} {seconds:6.1f} s  {model['path'].removeprefix('specifications/')}: {details}",
+            flush=True,
+        )
     count = sum(totals.values())
-    print(f"{count} models: " + ", ".join(f"{totals[name]} {name.lower()}" for name in ("same", "refused", "limit", "WRONG")))
+    print(
+        f"{count} models: "
+        + ", ".join(
+            f"{totals[name]} {name.lower()}" for name in ("same", "refused", "limit", "WRONG")
+        )
+    )
     return 0 if count and not totals["WRONG"] and totals["same"] >= 0.85 * count else 1
 
 

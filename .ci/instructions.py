@@ -4,6 +4,7 @@
 Fails if a count is more than 20 % above the one recorded for this toolchain. Unlike a time, the count does not depend
 on other load. It shows when the compiler stops specialising an engine. --record replaces this toolchain's counts.
 """
+
 import pathlib, platform, re, shutil, subprocess, sys, tempfile
 
 KERNELS = {
@@ -25,11 +26,24 @@ def count(command):
         # Older versions of valgrind cannot read Swift's debug information.
         subprocess.run(["strip", "-o", f"{folder}/nocturne", sys.argv[1]], check=True)
         # Valgrind would count only the supervisor of a worker process.
-        valgrind = ["env", "NOCTURNE_WORKER=off", "valgrind", "--tool=cachegrind", "--cache-sim=no", f"--cachegrind-out-file={folder}/profile"]
-        run = subprocess.run([*valgrind, f"{folder}/nocturne", *command.split(), "--out", folder], capture_output=True, text=True)
+        valgrind = [
+            "env",
+            "NOCTURNE_WORKER=off",
+            "valgrind",
+            "--tool=cachegrind",
+            "--cache-sim=no",
+            f"--cachegrind-out-file={folder}/profile",
+        ]
+        run = subprocess.run(
+            [*valgrind, f"{folder}/nocturne", *command.split(), "--out", folder],
+            capture_output=True,
+            text=True,
+        )
     if run.returncode != 0:
         sys.exit(f"nocturne {command} exited with {run.returncode}\n{run.stdout}{run.stderr}")
-    return sum(int(number.replace(",", "")) for number in re.findall(r"I +refs: +([\d,]+)", run.stderr))
+    return sum(
+        int(number.replace(",", "")) for number in re.findall(r"I +refs: +([\d,]+)", run.stderr)
+    )
 
 
 version = re.search(r"Swift version (\S+)", subprocess.getoutput("swift --version"))[1]
@@ -47,5 +61,7 @@ elif not shutil.which("valgrind"):
 else:
     ratios = {kernel: count(command) / recorded[kernel] for kernel, command in KERNELS.items()}
     for kernel, ratio in ratios.items():
-        print(f"{'SLOWER' if ratio > 1.2 else 'met':8} {kernel}: {ratio:.2f} times the recorded instructions")
+        print(
+            f"{'SLOWER' if ratio > 1.2 else 'met':8} {kernel}: {ratio:.2f} times the recorded instructions"
+        )
     sys.exit(max(ratios.values()) > 1.2)

@@ -2,6 +2,7 @@
 """readers.py PROGRAM [PAGE…]: hands pages and exports to other people's readers. One that is not installed is skipped, loudly.
 
 Debian: chromium, graphviz, libhdrhistogram-java. PyPI: itf-py, junitparser."""
+
 import html, importlib.util, json, pathlib, re, shutil, subprocess, sys, tempfile
 
 program, pages = sys.argv[1], sys.argv[2:]
@@ -33,15 +34,30 @@ def run(*words, text=None):
 
 
 def faults_of(page):
-    frames = "".join(f'<iframe width={width} srcdoc="{html.escape(page)}"></iframe>' for width in (1200, 400))
-    (out / "probe.html").write_text(f"<!DOCTYPE html><meta charset=utf-8><script>{PROBE}</script><body>{frames}")
-    seen = run("chromium", "--headless", "--no-sandbox", "--enable-logging=stderr", "--dump-dom", str(out / "probe.html"))
-    return json.loads(re.search(r"<body>(.*)</body>", seen.stdout, re.S)[1]) + re.findall(r"CONSOLE.*", seen.stderr)
+    frames = "".join(
+        f'<iframe width={width} srcdoc="{html.escape(page)}"></iframe>' for width in (1200, 400)
+    )
+    (out / "probe.html").write_text(
+        f"<!DOCTYPE html><meta charset=utf-8><script>{PROBE}</script><body>{frames}"
+    )
+    seen = run(
+        "chromium",
+        "--headless",
+        "--no-sandbox",
+        "--enable-logging=stderr",
+        "--dump-dom",
+        str(out / "probe.html"),
+    )
+    return json.loads(re.search(r"<body>(.*)</body>", seen.stdout, re.S)[1]) + re.findall(
+        r"CONSOLE.*", seen.stderr
+    )
 
 
 def browser():
     bad = "<svg role=img><text y=20>a</text><text y=22>b</text><path d=x /></svg>"
-    assert all(any(word in fault for fault in faults_of(bad)) for word in ("overlaps", "CONSOLE")), "the probe sees nothing"
+    assert all(
+        any(word in fault for fault in faults_of(bad)) for word in ("overlaps", "CONSOLE")
+    ), "the probe sees nothing"
     for page in [*out.rglob("report.html"), *map(pathlib.Path, pages)]:
         faults = faults_of(page.read_text())
         assert not faults and page.stat().st_size < 2_000_000, (page, faults)
@@ -50,21 +66,42 @@ def browser():
 def histogram():
     (out / "log.hlog").write_text(export("hlog"))
     for case in json.loads(run(program, "report", results, "--json").stdout)["cases"]:
-        table = run("java", "-cp", JAR, "org.HdrHistogram.HistogramLogProcessor", "-i", str(out / "log.hlog"),
-                    "-tag", case["case"] + "/final", "-outputValueUnitRatio", "1").stdout
-        theirs = {float(share): float(value) for value, share in re.findall(r"^ *([\d.]+) ([01]\.\d+) ", table, re.M)}
+        table = run(
+            "java",
+            "-cp",
+            JAR,
+            "org.HdrHistogram.HistogramLogProcessor",
+            "-i",
+            str(out / "log.hlog"),
+            "-tag",
+            case["case"] + "/final",
+            "-outputValueUnitRatio",
+            "1",
+        ).stdout
+        theirs = {
+            float(share): float(value)
+            for value, share in re.findall(r"^ *([\d.]+) ([01]\.\d+) ", table, re.M)
+        }
         ours = case["latencyUs"]["final"]
-        assert [theirs[0.5], theirs[0.9], theirs[0.95]] == [ours["p50"], ours["p90"], ours["p95"]], (theirs, ours)
+        assert [theirs[0.5], theirs[0.9], theirs[0.95]] == [
+            ours["p50"],
+            ours["p90"],
+            ours["p95"],
+        ], (theirs, ours)
 
 
 def junit():
     import junitparser
+
     assert len(list(junitparser.JUnitXml.fromstring(export("junit").encode()))) == 5
 
 
 def itf():
     import itf_py
-    assert len(itf_py.trace_from_json(json.loads(trace("itf"))).states) == trace("jsonl").count("\n")
+
+    assert len(itf_py.trace_from_json(json.loads(trace("itf"))).states) == trace("jsonl").count(
+        "\n"
+    )
 
 
 def graph():
@@ -81,10 +118,25 @@ def trace(form):
 
 with tempfile.TemporaryDirectory() as folder:
     out, results = pathlib.Path(folder), folder + "/noc-partition-heal"
-    run(program, "run", "noc-partition-heal", "noc-write-pbft-sweep", "noc-quorum-fork", "--report", "--out", folder)
-    for check, is_there in [(browser, shutil.which("chromium")), (histogram, shutil.which("java") and pathlib.Path(JAR).exists()),
-                            (junit, importlib.util.find_spec("junitparser")), (itf, importlib.util.find_spec("itf_py")),
-                            (graph, shutil.which("acyclic"))]:
+    run(
+        program,
+        "run",
+        "noc-partition-heal",
+        "noc-write-pbft-sweep",
+        "noc-quorum-fork",
+        "--report",
+        "--out",
+        folder,
+    )
+    for check, is_there in [
+        (browser, shutil.which("chromium")),
+        (histogram, shutil.which("java") and pathlib.Path(JAR).exists()),
+        (junit, importlib.util.find_spec("junitparser")),
+        (itf, importlib.util.find_spec("itf_py")),
+        (graph, shutil.which("acyclic")),
+    ]:
         if is_there:
             check()
-        print(f"{check.__name__}: {'accepted' if is_there else 'SKIPPED, its reader is not installed'}")
+        print(
+            f"{check.__name__}: {'accepted' if is_there else 'SKIPPED, its reader is not installed'}"
+        )

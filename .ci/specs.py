@@ -10,6 +10,7 @@
 JAR is tla2tools.jar. specs/README.md explains where to get it, and the format of `expect` lines.
 TLC runs with one worker, so that its search is breadth-first and its traces are shortest.
 """
+
 import argparse
 import json
 import os
@@ -40,7 +41,7 @@ def line_of(config, prefix):
     """The rest of the first line that starts with the prefix."""
     for line in config.read_text().splitlines():
         if line.startswith(prefix):
-            return line[len(prefix):].strip()
+            return line[len(prefix) :].strip()
     return ""
 
 
@@ -60,18 +61,32 @@ def measure(jar, config):
         plain = pathlib.Path(scratch) / config.name
         plain.write_text(stripped)
         option = ["-deadlock"] if stripped != text else []
-        command = ["java", *JAVA, str(jar.resolve()), *TLC, *option, "-metadir", scratch,
-                   "-config", str(plain), module_of(config)]
+        command = [
+            "java",
+            *JAVA,
+            str(jar.resolve()),
+            *TLC,
+            *option,
+            "-metadir",
+            scratch,
+            "-config",
+            str(plain),
+            module_of(config),
+        ]
         start = time.monotonic()
         run = subprocess.run(command, cwd=config.parent, capture_output=True, text=True)
         seconds = time.monotonic() - start
     for leftover in config.parent.glob("*_TTrace_*"):
         leftover.unlink()
     out = run.stdout
-    counts = re.search(r"^(\d+) states generated, (\d+) distinct states found, (\d+) states left", out, re.M)
+    counts = re.search(
+        r"^(\d+) states generated, (\d+) distinct states found, (\d+) states left", out, re.M
+    )
     depth = re.search(r"^The depth of the complete state graph search is (\d+)", out, re.M)
     states = len(re.findall(r"^State \d+: ", out, re.M))
-    safety = re.search(r"^Error: (?:Invariant|Action property) (\w+) (?:of module \w+ )?is violated", out, re.M)
+    safety = re.search(
+        r"^Error: (?:Invariant|Action property) (\w+) (?:of module \w+ )?is violated", out, re.M
+    )
     constant = re.search(r"^Error: The invariant of (\w+) is equal to FALSE", out, re.M)
     if "Model checking completed. No error has been found." in out and depth:
         text = f"distinct={counts[2]} generated={counts[1]} depth={depth[1]} verdict=holds"
@@ -87,7 +102,7 @@ def measure(jar, config):
         text = "verdict=refused"
     else:
         text = "verdict=error"
-        sys.stderr.write(out[out.find("Error:"):][:3000] + run.stderr)
+        sys.stderr.write(out[out.find("Error:") :][:3000] + run.stderr)
     if text.endswith("holds"):
         figures = (counts[2], counts[1], depth[1])
     else:
@@ -97,7 +112,9 @@ def measure(jar, config):
 
 def measure_natively(program, config):
     """Runs `spec check`. Returns the fields of an `expect` line, and the CPU seconds taken."""
-    run = subprocess.run([program, "spec", "check", config, "--no-expect", "--json"], capture_output=True, text=True)
+    run = subprocess.run(
+        [program, "spec", "check", config, "--no-expect", "--json"], capture_output=True, text=True
+    )
     answer = json.loads(run.stdout or "{}")
     if answer.get("kind") == "unsupported":
         answer["verdict"] = "refused"
@@ -116,7 +133,9 @@ def main():
         missing = "java" if options.jar.is_file() else options.jar
         print(f"error: cannot run TLC: {missing} was not found", file=sys.stderr)
         return 1
-    prefixes = tuple(name if name.startswith("MC") else "MC" + name for name in options.names) or ("MC",)
+    prefixes = tuple(name if name.startswith("MC") else "MC" + name for name in options.names) or (
+        "MC",
+    )
     configs = [path for path in sorted(SPECS.rglob("MC*.cfg")) if path.name.startswith(prefixes)]
     differences, rows = 0, []
     for config in configs:
@@ -129,18 +148,26 @@ def main():
             expected = text
         same = text == expected
         differences += not same
-        print(f"{'same  ' if same else 'DIFFER'} {seconds:6.1f} s  {config.name}: {text}"
-              + ("" if same else f"\n       expected: {expected or 'nothing'}"), flush=True)
+        print(
+            f"{'same  ' if same else 'DIFFER'} {seconds:6.1f} s  {config.name}: {text}"
+            + ("" if same else f"\n       expected: {expected or 'nothing'}"),
+            flush=True,
+        )
         if options.nocturne:
             answer, cpu = measure_natively(options.nocturne, config)
             keys = [field.split("=")[0] for field in text.split()]
             native = " ".join(f"{key}={answer.get(key)}" for key in keys)
             differences += native != text
-            print(f"{'same  ' if native == text else 'DIFFER'} {cpu:6.1f} s    nocturne"
-                  + ("" if native == text else f": {native}"), flush=True)
+            print(
+                f"{'same  ' if native == text else 'DIFFER'} {cpu:6.1f} s    nocturne"
+                + ("" if native == text else f": {native}"),
+                flush=True,
+            )
         verdict = " ".join(re.findall(r"(?:verdict|violated)=(\S+)", text))
-        rows.append(f"| {module_of(config)[2:-4]} | `{config.name}` | {line_of(config, CLAIMS)} "
-                    f"| {verdict} | {' | '.join(figures)} | {seconds:.1f} |")
+        rows.append(
+            f"| {module_of(config)[2:-4]} | `{config.name}` | {line_of(config, CLAIMS)} "
+            f"| {verdict} | {' | '.join(figures)} | {seconds:.1f} |"
+        )
     if options.table:
         print("\n".join(rows))
     print(f"{len(configs)} configurations, {differences} differences")

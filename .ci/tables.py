@@ -4,13 +4,16 @@
 Decimal arithmetic of 60 digits, correctly rounded on every machine, and the standard library only:
 the tables are the same wherever this runs.
 """
+
 import pathlib
 import sys
 from decimal import Decimal, getcontext
 from statistics import NormalDist
 
 getcontext().prec = 60
-FOLDER = pathlib.Path(__file__).resolve().parent.parent / "Sources" / "Core" / "Determinism" / "Tables"
+FOLDER = (
+    pathlib.Path(__file__).resolve().parent.parent / "Sources" / "Core" / "Determinism" / "Tables"
+)
 PI = Decimal("3.14159265358979323846264338327950288419716939937510582097494459")
 LN2 = Decimal(2).ln()
 

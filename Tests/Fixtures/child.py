@@ -3,6 +3,7 @@
 Replica 0 draws a number below 8 and sends it to the others. Replica 2 misbehaves if it gets a 7. The others forward the
 number to replica 0, which emits `done` at the second copy.
 """
+
 import json
 import os
 import subprocess
@@ -12,9 +13,16 @@ import time
 MODE = sys.argv[1]
 SEEN = []
 INVALID = {
-    "type": ["send", 0, "NUMBR", 1], "receiver": ["send", 3, "NUMBER", 1], "effect": ["shout"], "arity": ["timer", "late"],
-    "fact": ["fact", "done", -1], "retract": ["retract", "done", 1], "store": ["write", "disk", 1],
-    "ticket": ["truncate", "log", 0], "client": ["reply", 0, 1, None], "forge": ["forge", "NUMBER", 1],
+    "type": ["send", 0, "NUMBR", 1],
+    "receiver": ["send", 3, "NUMBER", 1],
+    "effect": ["shout"],
+    "arity": ["timer", "late"],
+    "fact": ["fact", "done", -1],
+    "retract": ["retract", "done", 1],
+    "store": ["write", "disk", 1],
+    "ticket": ["truncate", "log", 0],
+    "client": ["reply", 0, 1, None],
+    "forge": ["forge", "NUMBER", 1],
     "repeated": ["send", [0, 0], "NUMBER", 1],
 }
 
@@ -52,8 +60,16 @@ def misbehave(seq):
     return {"do": [INVALID[MODE]]} if MODE in INVALID else None
 
 
-say({"nocturne": 1, "name": "child", "messages": ["NUMBER"], "timers": ["late"], "stores": ["log"],
-     "facts": [{"name": "done", "fields": ["number"]}]})
+say(
+    {
+        "nocturne": 1,
+        "name": "child",
+        "messages": ["NUMBER"],
+        "timers": ["late"],
+        "stores": ["log"],
+        "facts": [{"name": "done", "fields": ["number"]}],
+    }
+)
 nodes = {}
 for line in sys.stdin:
     step = json.loads(line)
@@ -71,7 +87,11 @@ for line in sys.stdin:
         node["copies"] += 1
         reply["do"] = [["fact", "done", step["body"]]] if node["copies"] == 2 else []
     elif step["in"] == "message":
-        reply = (node["me"], step["body"]) == (2, 7) and misbehave(step["seq"]) or {"do": [["send", 0, "NUMBER", step["body"]]]}
+        reply = (
+            (node["me"], step["body"]) == (2, 7)
+            and misbehave(step["seq"])
+            or {"do": [["send", 0, "NUMBER", step["body"]]]}
+        )
     if MODE == "coin" and step["in"] == "message":
         say({"seq": step["seq"], "choose": 2})
         reply["do"] += [["fact", "done", 8]] * json.loads(input())["chosen"]

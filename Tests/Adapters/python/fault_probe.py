@@ -53,11 +53,30 @@ FORMULAS = {
     "NoJump": "G !jumped",
     "NoError": "G !failed",
     "NoRestart": "forall r: G (crashed(node: r) -> G crashed(node: r))",
-    **{f"Byzantine{k}": f"forall n: G (size(n: n) & sent -> count r: correct(node: r) >= n - {k})" for k in range(3)},
+    **{
+        f"Byzantine{k}": f"forall n: G (size(n: n) & sent -> count r: correct(node: r) >= n - {k})"
+        for k in range(3)
+    },
     **{f"Dead{k}": f"G (healed -> count r: crashed(node: r) <= {k})" for k in range(3)},
 }
 
 if __name__ == "__main__":
-    facts = [Fact("correct", "node"), Fact("sent", "by", "to", "id", lifetime="pulsed"), Fact("got", "id")]
-    facts += [Fact("duplicated", "by"), Fact("reordered", "by"), Fact("jumped"), Fact("failed"), Fact("size", "n")]
-    serve(Probe, "probe", stores=["disk"], facts=facts, properties=[Property(*each) for each in FORMULAS.items()])
+    facts = [
+        Fact("correct", "node"),
+        Fact("sent", "by", "to", "id", lifetime="pulsed"),
+        Fact("got", "id"),
+    ]
+    facts += [
+        Fact("duplicated", "by"),
+        Fact("reordered", "by"),
+        Fact("jumped"),
+        Fact("failed"),
+        Fact("size", "n"),
+    ]
+    serve(
+        Probe,
+        "probe",
+        stores=["disk"],
+        facts=facts,
+        properties=[Property(*each) for each in FORMULAS.items()],
+    )

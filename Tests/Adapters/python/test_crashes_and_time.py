@@ -73,7 +73,9 @@ class RuleTests(test_saving.SmallSystemTest):
 
     def test_timers_keep_their_order_after_gst(self):
         for code, period in [(0, 50), (1, 1500)]:
-            self.check(code, DETECTOR % period, "n: 2\ncheck: {timers: 1, heals: true}", "F G leads")
+            self.check(
+                code, DETECTOR % period, "n: 2\ncheck: {timers: 1, heals: true}", "F G leads"
+            )
         unlimited = "n: 1\ncheck: {timers: unlimited, heals: true}"
         alone = DETECTOR.replace('ctx.send(1, "BEAT")', "self.on_message(ctx, 0, None)")
         for code, period in [(0, 50), (1, 1500)]:
@@ -93,7 +95,9 @@ class RuleTests(test_saving.SmallSystemTest):
     def on_timer(self, ctx, key): ctx.emit("good" if ctx.{clock} >= self.end else "bad")
 """
             for formula in ("F good", "G !bad"):
-                self.assertIn("add 'clock:", self.check(2, node, "n: 1\ncheck: {timers: 1}", formula))
+                self.assertIn(
+                    "add 'clock:", self.check(2, node, "n: 1\ncheck: {timers: 1}", formula)
+                )
                 self.check(1, node.replace(">=", ">"), "n: 1\ncheck: {timers: 1}", formula)
             self.check(1, node, "n: 1\ncheck: {timers: 1, clock: frozen}", "F good")
             self.check(0, node, "n: 1\ncheck: {clock: {step: 1 s, until: 1 s}}", "F good")

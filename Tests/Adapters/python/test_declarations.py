@@ -98,7 +98,9 @@ class DeclarationTests(test_verdicts.NodeTest):
         self.unchecked("Spec:Idle was not exercised", "hunt", "n.yaml", "--spec", "--runs", "3")
 
     def test_a_reply_to_an_unknown_client(self):
-        node = "    def on_request(self, ctx, client, request, operation): ctx.reply(client + 1, 1)\n"
+        node = (
+            "    def on_request(self, ctx, client, request, operation): ctx.reply(client + 1, 1)\n"
+        )
         self.write(node, "n: 1\nduration: 1 s", 'clients="register"')
         self.assertIn("NoPanic violated", self.text(1, "run", "n.yaml"))
 
@@ -129,7 +131,11 @@ class DeclarationTests(test_verdicts.NodeTest):
     def on_start(self, ctx): self.value = 1
 """
         (self.folder / "Counter.tla").write_text(COUNTER)
-        self.write(node, "n: 1", 'spec=Spec("Counter.tla", {"Correct": FromScenario("correct"), "Step": 1})')
+        self.write(
+            node,
+            "n: 1",
+            'spec=Spec("Counter.tla", {"Correct": FromScenario("correct"), "Step": 1})',
+        )
         text = self.text(1, "check", "n.yaml", "--spec")
         self.assertIn("abstraction() must return", text)
         self.assertRegex(text, "replay: .* --spec")

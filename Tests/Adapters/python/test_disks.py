@@ -84,7 +84,9 @@ class DiskTests(test_verdicts.NodeTest):
                     assert contents(str(seed)) == real[-1]
             """)
         crash = "crashes: [{node: replicas, at: 800 ms, restart: 900 ms}]\n"
-        self.library(source, crash + "assumes: {storage: process-crash}\nstores: {files: {delay: 1 us}}")
+        self.library(
+            source, crash + "assumes: {storage: process-crash}\nstores: {files: {delay: 1 us}}"
+        )
         self.command(0, "run", "--set", "n=31")
 
     def test_other_calls_are_refused_by_name(self):
@@ -108,7 +110,10 @@ class DiskTests(test_verdicts.NodeTest):
             self.assertEqual("only some outcomes of a power loss" in text, source != REPLACE)
 
     def test_each_missing_sync_is_found_by_default(self):
-        for sync, loss in [("os.fsync(descriptor)", "'state'"), ("ctx.files.fsync_folder()", "rename")]:
+        for sync, loss in [
+            ("os.fsync(descriptor)", "'state'"),
+            ("ctx.files.fsync_folder()", "rename"),
+        ]:
             self.library(REPLACE.replace(sync, ""), DURABLE + CHECK)
             self.assertRegex(self.is_found_and_replayed(), f"files: power loss.*lost: .*{loss}")
             self.command(1, "hunt", "--runs", "60", "--fail-fast", "1", "--budget", "20")
@@ -183,7 +188,9 @@ class DiskTests(test_verdicts.NodeTest):
                 except OSError: ctx.emit("chose", ctx.me)
             """
         for budget, code in [(1, 0), (2, 1)]:
-            self.library(source, test_verdicts.ONE_VALUE + f"check: {{budgets: {{store: {budget}}}}}")
+            self.library(
+                source, test_verdicts.ONE_VALUE + f"check: {{budgets: {{store: {budget}}}}}"
+            )
             self.command(code, "check", "--set", "n=3")
 
     def test_the_seed_orders_a_folder(self):

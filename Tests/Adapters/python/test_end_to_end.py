@@ -60,7 +60,9 @@ class NodeTests(ProgramTest):
 
     def test_hidden_state_stops_a_search(self):
         self.starting_with(0, "self.a = iter([])", "run")
-        self.assertIn("cannot describe self.a", self.starting_with(65, "self.a = iter([])", "check"))
+        self.assertIn(
+            "cannot describe self.a", self.starting_with(65, "self.a = iter([])", "check")
+        )
 
 
 class TemplateTests(ProgramTest):

@@ -29,7 +29,11 @@ class RandomModelTests(test_verdicts.NodeTest):
                 "timing": ["synchronous", "partially-synchronous", "asynchronous"][seed % 3],
                 "fifo": pick([False, True]),
                 "clockError": pick(["5 ms", "any"]),
-                "replicas": {"byzantine": pick([0, 1]), "dead": pick([0, 1, 2]), "recovers": pick([False, True])},
+                "replicas": {
+                    "byzantine": pick([0, 1]),
+                    "dead": pick([0, 1, 2]),
+                    "recovers": pick([False, True]),
+                },
                 "storage": ["power-loss", *pick([[], ["io-errors"]])],
             }
             with self.subTest(model):
@@ -55,14 +59,29 @@ class RandomModelTests(test_verdicts.NodeTest):
         kept = f"properties=[{', '.join(name for name in can_fail if not can_fail[name])}]"
         self.text(0, "hunt", "n.yaml", "--runs", "400", "--budget", "1", "--set", kept)
         for name in filter(can_fail.get, can_fail):
-            words = ("--runs", "2000", "--fail-fast", "1", "--budget", "150", "--set", f"properties=[{name}]")
+            words = (
+                "--runs",
+                "2000",
+                "--fail-fast",
+                "1",
+                "--budget",
+                "150",
+                "--set",
+                f"properties=[{name}]",
+            )
             found = self.json(1, "hunt", "n.yaml", *words)["violations"][0]
             self.assertNotEqual(found["saved"], found["original"])
             words = self.words("run", found["saved"], "--set", kept, "--set", "expect={}", "--json")
             words += ["--set", "requireCoverage=false"]
             case = json.loads(support.run(words, cwd=self.folder).stdout)["cases"][0]
-            violated = [each["name"] for each in case["properties"] if each["verdict"] == "violated"]
-            self.assertEqual(violated + case["faultModel"]["beyond"], [], (self.folder / found["saved"]).read_text())
+            violated = [
+                each["name"] for each in case["properties"] if each["verdict"] == "violated"
+            ]
+            self.assertEqual(
+                violated + case["faultModel"]["beyond"],
+                [],
+                (self.folder / found["saved"]).read_text(),
+            )
 
 
 class LinkTests(test_verdicts.NodeTest):
@@ -79,7 +98,9 @@ class LinkTests(test_verdicts.NodeTest):
         lossy = ("run", "n.yaml", "--set", "links.default.loss=1 %")
         self.assertIn("does not allow lost messages", self.text(65, *lossy))
         self.text(0, *lossy, "--set", "assumes.links=fair-lossy")
-        case = self.json(0, "run", "n.yaml", "--set", "crashes=[{node: replica 0, at: 9 ms}]")["cases"][0]
+        case = self.json(0, "run", "n.yaml", "--set", "crashes=[{node: replica 0, at: 9 ms}]")[
+            "cases"
+        ][0]
         self.assertEqual(case["faultModel"]["beyond"], ["more dead replicas"])
         self.write(JOB, GOAL, 'assumes={"links": "relaible"}')
         self.assertIn("did you mean 'reliable'", self.text(65, "run", "n.yaml"))
@@ -99,7 +120,9 @@ class LinkTests(test_verdicts.NodeTest):
         for relays, code in [("False", 1), ("True", 0)]:
             fields = GOAL.replace("n: 2", "n: 3").replace("F good", goal)
             self.write(node.replace("RELAYS", relays), fields, RELIABLE + ', fault_model="crash"')
-            self.assertEqual("death of replica 0" in " ".join(self.text(code, *HUNT).split()), code == 1)
+            self.assertEqual(
+                "death of replica 0" in " ".join(self.text(code, *HUNT).split()), code == 1
+            )
             self.text(code, *HUNT, "--set", "gst=50 ms", "--strategy", "deaths")
             self.text(code, "check", "n.yaml", "--bounds", "crash=1,drop=2")
             self.text(2, "check", "n.yaml", "--bounds", "crash=1")
@@ -120,7 +143,10 @@ class LinkTests(test_verdicts.NodeTest):
     def t(self, ctx, key): ctx.emit("bad" if key else "good")
 """
         for delay, code in [("12", 2), ("10", 1)]:
-            self.write(node.replace("DELAY", delay), 'n: 1\nformulas: {P: "G (bad -> good)"}\ncheck: {timers: 2}')
+            self.write(
+                node.replace("DELAY", delay),
+                'n: 1\nformulas: {P: "G (bad -> good)"}\ncheck: {timers: 2}',
+            )
             self.text(code, "hunt", "n.yaml", "--strategy", "walks", "--runs", "1")
 
     def test_a_fixed_timeout_makes_no_progress_under_asynchrony(self):
@@ -161,7 +187,9 @@ class ProgressTests(test_verdicts.NodeTest):
     def got(self, ctx, sender, job):
         if job != SKIPPED: ctx.emit("chose", job)
 """
-        fields = GOAL.replace("1 s", "302 ms").replace("F good", "forall j: G (blink(at: j) -> F chose(value: j))")
+        fields = GOAL.replace("1 s", "302 ms").replace(
+            "F good", "forall j: G (blink(at: j) -> F chose(value: j))"
+        )
         for skipped, code in [("0", 0), ("2", 1), ("7", 1)]:
             self.write(node.replace("SKIPPED", skipped), fields)
             self.text(code, "run", "n.yaml")
@@ -173,9 +201,15 @@ class ProgressTests(test_verdicts.NodeTest):
     def go(self, ctx, key):
         ctx.emit("blink", key); ctx.set_timer("go", 20 * MS, (key + 1) % 3)
 """
-        for formula in ["G F blink -> G F blink(at: {})", "G F blink(at: 0) & G F blink(at: {})", "G (blink(at: 0) -> F (blink(at: 2) & F blink(at: {})))"]:
+        for formula in [
+            "G F blink -> G F blink(at: {})",
+            "G F blink(at: 0) & G F blink(at: {})",
+            "G (blink(at: 0) -> F (blink(at: 2) & F blink(at: {})))",
+        ]:
             for awaited, code in [(1, 0), (7, 1)]:
-                self.write(node, f'n: 1\nduration: 300 ms\nformulas: {{P: "{formula.format(awaited)}"}}')
+                self.write(
+                    node, f'n: 1\nduration: 300 ms\nformulas: {{P: "{formula.format(awaited)}"}}'
+                )
                 self.text(code, "run", "n.yaml")
                 self.text(code, *HUNT, "--strategy", "seeds,swarm")
 
@@ -212,10 +246,19 @@ class NothingIsLostTests(test_verdicts.NodeTest):
         open("stuck", "w").close(); time.sleep(1); ctx.set_timer("slow", MS)
 """
         self.write(node, 'n: 1\nformulas: {P: "G !bad"}')
-        for words in [("hunt", "n.yaml", "--strategy", "seeds"), ("run", "n.yaml", "--seeds", "1..999")]:
-            environment = {**os.environ, "PYTHONPATH": str(support.ADAPTER), "NOCTURNE_RESULTS": "results"}
+        for words in [
+            ("hunt", "n.yaml", "--strategy", "seeds"),
+            ("run", "n.yaml", "--seeds", "1..999"),
+        ]:
+            environment = {
+                **os.environ,
+                "PYTHONPATH": str(support.ADAPTER),
+                "NOCTURNE_RESULTS": "results",
+            }
             command = self.words(*words, "--jobs", "1")
-            with subprocess.Popen(command, cwd=self.folder, env=environment, stdout=subprocess.PIPE, text=True) as process:
+            with subprocess.Popen(
+                command, cwd=self.folder, env=environment, stdout=subprocess.PIPE, text=True
+            ) as process:
                 while not (self.folder / "stuck").exists() and process.poll() is None:
                     time.sleep(0.02)
                 process.send_signal(signal.SIGINT)

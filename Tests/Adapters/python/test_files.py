@@ -82,7 +82,10 @@ class FileTests(unittest.TestCase):
 
     def test_pathlib_cannot_reach_the_machine(self):
         module = sys.modules["modern"] = types.ModuleType("modern")
-        exec("import datetime\nfrom pathlib import Path\nfrom stat import S_ISDIR\nHOME = Path('/')", vars(module))
+        exec(
+            "import datetime\nfrom pathlib import Path\nfrom stat import S_ISDIR\nHOME = Path('/')",
+            vars(module),
+        )
         sandbox(module)
         self.context()
         self.assertEqual((module.Path("a") / "b.txt").suffix, ".txt")

@@ -34,7 +34,9 @@ class ContextTests(unittest.TestCase):
                 body = {"value": value, "signature": ctx.sign_as(0, value, "propose")}
                 node.on_propose(ctx, 0, body)
             self.assertEqual(len(ctx.sent), count)
-            self.assertEqual(ctx.sent[0], Sent([0, 2, 3], "VOTE", signed_vote.signed(ctx, 0, "vote")))
+            self.assertEqual(
+                ctx.sent[0], Sent([0, 2, 3], "VOTE", signed_vote.signed(ctx, 0, "vote"))
+            )
         with self.assertRaisesRegex(ValueError, "not declared"):
             ctx.emit("decide", 1)
 
@@ -100,4 +102,6 @@ def test_forks(simulator): simulator("node.py").run("fork.yaml", set=BROKEN)
         (self.folder / "n.yaml").write_text("{name: n, system: n, n: 1}")
         error = self.python("-m", "nocturne", "node.py", "n.yaml", "--replica", "0").stderr
         node = f"{sys.executable} node.py"
-        self.assertIn(error.splitlines()[-1], self.expect(1, PROGRAM, "run", "n.yaml", "--node", node))
+        self.assertIn(
+            error.splitlines()[-1], self.expect(1, PROGRAM, "run", "n.yaml", "--node", node)
+        )

@@ -24,16 +24,25 @@ class HuntTests(test_verdicts.NodeTest):
         )
 
     def test_an_expectation_excuses_no_stall(self):
-        self.write(IDLE, 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas: {Live: "F good"}')
+        self.write(
+            IDLE, 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas: {Live: "F good"}'
+        )
         self.assertIn("Live violated", self.text(1, *SEEDS))
 
     def test_a_deadline_is_not_missed_before_its_time(self):
-        for node, bound, code in [(LATE, "50s", 0), (LATE, "39s", 1), (IDLE, "50s", 1), (IDLE, "9000s", 2)]:
+        for node, bound, code in [
+            (LATE, "50s", 0),
+            (LATE, "39s", 1),
+            (IDLE, "50s", 1),
+            (IDLE, "9000s", 2),
+        ]:
             self.write(node, f'n: 1\nduration: 1 s\nformulas: {{P: "F[<={bound}] good"}}')
             self.assertNotIn("presumably", self.text(code, *SEEDS))
 
     def test_a_limit_makes_no_stall(self):
-        self.write(LATE, 'n: 1\nduration: 10 s\nlimits: {virtualTime: 25 s}\nformulas: {P: "F good"}')
+        self.write(
+            LATE, 'n: 1\nduration: 10 s\nlimits: {virtualTime: 25 s}\nformulas: {P: "F good"}'
+        )
         self.unchecked("P was still pending", *SEEDS)
 
     def test_a_stall_does_not_shrink_to_a_cluster_that_always_stalls(self):
@@ -54,15 +63,25 @@ class HuntTests(test_verdicts.NodeTest):
         self.assertIn("'loss' has no effect", self.text(65, "run", "n.yaml"))
 
     def test_an_added_liveness_phase_keeps_the_declared_deadline(self):
-        options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline={} * SECOND'
+        options = (
+            'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline={} * SECOND'
+        )
         words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "3", "--budget", "1")
         node = LATE.replace("40_000", "10_000")
-        for duration, deadline, code in [(1000, 3, 1), (1000, 20, 0), (100, 9, 1), (100, 20, 0), (1, 9, 2)]:
+        for duration, deadline, code in [
+            (1000, 3, 1),
+            (1000, 20, 0),
+            (100, 9, 1),
+            (100, 20, 0),
+            (1, 9, 2),
+        ]:
             self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
             self.text(code, *words)
 
     def test_a_deadline_counts_from_gst(self):
-        options = 'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline=2 * SECOND'
+        options = (
+            'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline=2 * SECOND'
+        )
         self.write(LATE, "n: 2\nduration: 41 s\ngst: 1 s", options)
         self.text(1, *SEEDS, "--budget", "1")
         self.text(0, *SEEDS, "--set", "gst=39 s")
@@ -82,7 +101,9 @@ class HuntTests(test_verdicts.NodeTest):
         ]:
             with self.subTest((strategy, node)):
                 self.write(node, f"n: 2\nduration: 1 s\nformulas: {formulas}", options)
-                self.text(code, "hunt", "n.yaml", "--strategy", strategy, "--runs", "2", "--budget", "1")
+                self.text(
+                    code, "hunt", "n.yaml", "--strategy", strategy, "--runs", "2", "--budget", "1"
+                )
 
     def test_a_run_goes_on_beyond_the_scenarios_own_faults(self):
         node = """

@@ -52,11 +52,17 @@ class ConnectionTests(test_verdicts.NodeTest):
         self.text(0, "shrink", "n.yaml", *lossy, "--out", "shrunk.yaml")
         for name in ("found.yaml", "shrunk.yaml"):
             self.assertIn("- reset: ", (self.folder / name).read_text())
-            self.assertIn("the connection between replica 0 and replica 1 is reset", self.text(0, "replay", name))
+            self.assertIn(
+                "the connection between replica 0 and replica 1 is reset",
+                self.text(0, "replay", name),
+            )
 
     def test_what_connections_cannot_do_is_refused(self):
         self.write(STREAM, LINKS + 'formulas: {Q: "G !bad"}\n', "connections=True")
-        self.assertIn("a connection does not", self.text(65, "check", "n.yaml", "--set", "check={network: set}"))
+        self.assertIn(
+            "a connection does not",
+            self.text(65, "check", "n.yaml", "--set", "check={network: set}"),
+        )
         self.assertIn("one core", self.text(65, "run", "n.yaml", "--set", "cores=2"))
         twins = "byzantine=[{nodes: replica 0, behaviours: [twins]}]"
         self.assertIn("two ends", self.text(65, "run", "n.yaml", "--set", "n=4", "--set", twins))
@@ -74,7 +80,9 @@ class OperatorTests(test_verdicts.NodeTest):
         )
         self.text(0, "run", "n.yaml")
         self.text(1, "run", "n.yaml", "--set", "operator.0.at=3 ms")
-        self.text(0, "run", "n.yaml", "--set", "operator.0={at: 3 ms, request: count, to: replica 0}")
+        self.text(
+            0, "run", "n.yaml", "--set", "operator.0={at: 3 ms, request: count, to: replica 0}"
+        )
         self.text(1, "check", "n.yaml", "--save", "found.yaml")
         self.text(0, "run", "found.yaml")
 
@@ -91,12 +99,16 @@ class OperatorTests(test_verdicts.NodeTest):
         self.unchecked("item 1 of 'operator' was never injected", "run", "n.yaml")
         self.write_scenario(f"operator: [{add}, {add}]\n")
         self.assertIn("two requests are equal", self.text(65, "run", "n.yaml"))
-        self.write_scenario(f"operator: [{add}, {{at: 3 ms, request: count}}]\ncheck: {{views: 1}}\n")
+        self.write_scenario(
+            f"operator: [{add}, {{at: 3 ms, request: count}}]\ncheck: {{views: 1}}\n"
+        )
         self.text(1, "check", "n.yaml")
 
     def test_a_hunt_draws_them(self):
         self.write_scenario("")
-        self.assertIn("P violated", self.text(1, "hunt", "n.yaml", "--runs", "200", "--fail-fast", "1"))
+        self.assertIn(
+            "P violated", self.text(1, "hunt", "n.yaml", "--runs", "200", "--fail-fast", "1")
+        )
 
     def test_wrong_requests(self):
         for request, error in [

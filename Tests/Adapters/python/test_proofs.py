@@ -8,10 +8,13 @@ GO = """
     @message("GO")
     def on_go(self, ctx, sender, body): ctx.emit("good")
 """
-ONE_MESSAGE = """
+ONE_MESSAGE = (
+    """
     def on_start(self, ctx):
         if ctx.me == 0: ctx.emit("blink"); ctx.send(1, "GO")
-""" + GO
+"""
+    + GO
+)
 TIMER = """
     def on_start(self, ctx): ctx.set_timer("t", 2 * SECOND)
     @timer("t")
@@ -51,10 +54,14 @@ class ProofTests(test_saving.SmallSystemTest):
     def test_a_node_stays_down_if_the_scenario_says_so(self):
         fields = "n: 1\ncheck: {budgets: {crash: 1, restart: 1}, timers: unlimited}\n"
         self.assertIn("restarts while the budget lasts", self.check(0, TIMER, fields, "F good"))
-        self.check(1, TIMER, fields + "crashes: [{node: replica 0, at: 1 ms, restart: never}]", "F good")
+        self.check(
+            1, TIMER, fields + "crashes: [{node: replica 0, at: 1 ms, restart: never}]", "F good"
+        )
 
     def test_a_set_network_proves_no_liveness(self):
-        self.assertIn("needs 'bag'", self.check(2, ONE_MESSAGE, "n: 2\ncheck: {network: set}", "F good"))
+        self.assertIn(
+            "needs 'bag'", self.check(2, ONE_MESSAGE, "n: 2\ncheck: {network: set}", "F good")
+        )
 
     def test_a_cut_run_settles_no_recurrence(self):
         node = """
@@ -73,14 +80,18 @@ class ProofTests(test_saving.SmallSystemTest):
 
     def test_nothing_holds_if_the_time_ends_after_gst(self):
         node = TIMER.replace('ctx.emit("good")', 'time.sleep(60); ctx.emit("good")')
-        report = self.check(2, node, "n: 1\ncheck: {timers: 0, heals: true}", "G !good", "--time", "1 s")
+        report = self.check(
+            2, node, "n: 1\ncheck: {timers: 0, heals: true}", "G !good", "--time", "1 s"
+        )
         self.assertIn("verdict: P inconclusive", report)
 
     def test_the_clock_names_what_it_withholds(self):
         reading = TIMER.replace("ctx.set_timer", "ctx.now; ctx.set_timer")
         frozen = self.check(2, reading, "n: 1\ncheck: {timers: 0}", "G !good")
         self.assertIn("{step: 2000 ms, until: 4000 ms}", frozen)
-        short = self.check(0, TIMER, "n: 1\ncheck: {clock: {step: 300 ms, until: 900 ms}}", "G !good")
+        short = self.check(
+            0, TIMER, "n: 1\ncheck: {clock: {step: 300 ms, until: 900 ms}}", "G !good"
+        )
         self.assertIn("before the timer t could fire", short)
         self.assertIn("the delay of the timer t was rounded up", short)
         self.check(65, TIMER, "n: 1\ncheck: {clock: {step: 400 ms, until: 1 s}}", "G !good")
@@ -98,11 +109,15 @@ class ProofTests(test_saving.SmallSystemTest):
         self.saved(node + FORGE, "n: 7\ncheck: {byzantine: {nodes: replicas 0..1}}")
 
     def test_a_byzantine_node_has_failed_writes_and_restarts(self):
-        node = """
+        node = (
+            """
     def on_start(self, ctx):
         if ctx.me == 0: ctx.send(1, "GO") if ctx.durable("disk") else ctx.write("disk", 1)
     def on_store_failed(self, ctx, ticket): ctx.send(1, "GO")
-""" + GO + FORGE
+"""
+            + GO
+            + FORGE
+        )
         fields = "n: 4\ncheck: {{budgets: {{{}}}, byzantine: {{nodes: replica 0}}}}"
         self.check(0, node, fields.format(""), "G !good")
         for budgets in "store: 1", "crash: 1, restart: 1":
@@ -119,14 +134,19 @@ class ProofTests(test_saving.SmallSystemTest):
     def forge(self, ctx, seen): return [Message("VOTE", 0), Message("VOTE", 1)]
 """
         self.check(0, node + GO, "n: 4\ncheck: {byzantine: {nodes: replica 0}}", "G !good")
-        self.write(node + GO, "n: 4\nbyzantine: [{nodes: replica 0, behaviours: [equivocate]}]", "G !good")
+        self.write(
+            node + GO, "n: 4\nbyzantine: [{nodes: replica 0, behaviours: [equivocate]}]", "G !good"
+        )
         self.nocturne(0, "run", "n.yaml", "--seeds", "1..20", "--set", "requireCoverage=false")
 
     def test_nodes_with_other_rounds_are_not_interchangeable(self):
-        node = """
+        node = (
+            """
     def on_start(self, ctx):
         if ctx.me > 0: ctx.send(0, "GO", round=5 * (ctx.me - 1))
-""" + GO
+"""
+            + GO
+        )
         fields = "n: 3\ncheck: {views: 2, symmetry: [replicas 1..2], reduce: symmetry}"
         self.assertIn("not interchangeable", self.check(65, node, fields, "G !bad"))
 
@@ -142,10 +162,14 @@ class ProofTests(test_saving.SmallSystemTest):
     @timer("t")
     def on_timer(self, ctx, key): ctx.emit("bad")
 """
-        self.check(1, node, "n: 2\ncheck: {clock: {step: 1 ms, until: 1 ms}, reduce: por}", "G !bad")
+        self.check(
+            1, node, "n: 2\ncheck: {clock: {step: 1 ms, until: 1 ms}, reduce: por}", "G !bad"
+        )
 
     def test_a_step_that_hangs_does_not_delay_the_report(self):
         start = time.monotonic()
         node = ONE_MESSAGE.replace('ctx.emit("good")', "time.sleep(60)")
-        self.assertIn("verdict: P inconclusive", self.check(2, node, "n: 2", "G !bad", "--time", "1 s"))
+        self.assertIn(
+            "verdict: P inconclusive", self.check(2, node, "n: 2", "G !bad", "--time", "1 s")
+        )
         self.assertLess(time.monotonic() - start, 1 + 2 + 1)  # The last second is for starting.

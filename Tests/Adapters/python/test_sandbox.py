@@ -78,7 +78,7 @@ class SandboxTests(test_verdicts.NodeTest):
                 sleep(0.1)
                 return 1
             """
-        fields = 'n: 1\nexpect: {P: holds}'
+        fields = "n: 1\nexpect: {P: holds}"
         self.with_library(0, source, fields, "run")
         for bound, code in [("199ms", 1), ("202ms", 0)]:
             late = f'formulas.Q="F[<={bound}] chose(value: 1)"'
@@ -100,14 +100,19 @@ class SandboxTests(test_verdicts.NodeTest):
         self.assertIn("helper was imported outside the sandbox", early)
 
     def test_a_late_import_has_a_fixed_time_and_fixed_numbers(self):
-        late = "import contextlib, queue, random, time\nSTART, NUMBER = time.time(), random.random()\n"
+        late = (
+            "import contextlib, queue, random, time\nSTART, NUMBER = time.time(), random.random()\n"
+        )
         late += "with contextlib.suppress(queue.Empty): queue.Queue().get(timeout=100)\n"
         (self.folder / "late.py").write_text(late)
         for statement in ("import late", "late = importlib.import_module('late')"):
             source = f"import importlib\ndef start():\n {statement}\n assert late.START == 10**9\n return int(late.NUMBER * 99)\n"
             self.with_library(0, source, "n: 2", "run", "--verify")
         (self.folder / "late.py").write_text("")
-        self.assertIn("late was imported outside", self.with_library(1, source, "n: 1", "run", first="import late"))
+        self.assertIn(
+            "late was imported outside",
+            self.with_library(1, source, "n: 1", "run", first="import late"),
+        )
 
     def test_a_timed_wait_takes_the_nodes_time(self):
         source = """
@@ -126,13 +131,21 @@ class SandboxTests(test_verdicts.NodeTest):
         for helper, use, reason in [
             ("from threading import Timer", "helper.Timer(2, int).start()", "no threads"),
             ("import threading\nthreading.Thread().start()", "0", "no threads"),
-            ("from logging.handlers import QueueListener", "helper.QueueListener(0).start()", "no threads"),
+            (
+                "from logging.handlers import QueueListener",
+                "helper.QueueListener(0).start()",
+                "no threads",
+            ),
             ("from importlib import import_module", "helper.import_module('sqlite3')", "compiled"),
             ("from signal import alarm", "helper.alarm(9)", "signal.alarm"),
             ("from uuid import uuid1", "helper.uuid1()", "uuid1"),
             ("import sqlite3", "0", "trusted=['sqlite3']"),
             ("import ctypes\nnow = ctypes.CDLL(None).time", "0", "trusted=['ctypes']"),
-            ("def now():\n try: import ctypes\n except Exception: pass", "helper.now()", "compiled"),
+            (
+                "def now():\n try: import ctypes\n except Exception: pass",
+                "helper.now()",
+                "compiled",
+            ),
         ]:
             (self.folder / "helper.py").write_text(helper + "\n")
             source = f"import helper\ndef start(): {use}; return 1\n"

@@ -57,7 +57,10 @@ def converse(node, *inputs, clients="kv"):
     system = System(node, FACTS, ["wal", "other"], clients)
     server = Server(system, source.readline, lambda line: replies.append(json.loads(line)))
     # Other tests call `sandbox` in this process, which adds a part to every node's state.
-    with contextlib.redirect_stderr(errors), mock.patch("nocturne._context.make_surroundings", None):
+    with (
+        contextlib.redirect_stderr(errors),
+        mock.patch("nocturne._context.make_surroundings", None),
+    ):
         server.run()
     return replies, errors.getvalue(), server
 
@@ -112,11 +115,19 @@ class StepTests(unittest.TestCase):
         durable = [{"store": "other", "record": 1}, {"store": "wal", "record": 2}]
         replies, _, _ = converse(starting(act), {**START, "ticket": 10, "durable": durable})
         expected = [
-            ["send", [0], "PING", None], ["send", [0, 2], "PING", [1, "é"], 0, 2],
-            ["send", [0, 1, 2], "PING", [2], 3, 0], ["timer", "tick", 5, 6], ["cancel", "tick", 0],
-            ["write", "wal", "a"], ["write", "other", {}], ["truncate", "wal", 21],
-            ["fact", "got", 2, True], ["retract", "leads"], ["reply", 3, 7, 1], ["work", 8],
-        ]  # fmt: skip
+            ["send", [0], "PING", None],
+            ["send", [0, 2], "PING", [1, "é"], 0, 2],
+            ["send", [0, 1, 2], "PING", [2], 3, 0],
+            ["timer", "tick", 5, 6],
+            ["cancel", "tick", 0],
+            ["write", "wal", "a"],
+            ["write", "other", {}],
+            ["truncate", "wal", 21],
+            ["fact", "got", 2, True],
+            ["retract", "leads"],
+            ["reply", 3, 7, 1],
+            ["work", 8],
+        ]
         self.assertEqual(json.dumps(replies[0]["do"]), json.dumps(expected))
 
     def test_a_body_is_sent_as_it_was_with_sorted_keys(self):
@@ -182,7 +193,9 @@ class StepTests(unittest.TestCase):
             with self.subTest(text):
                 (reply,), errors, _ = converse(starting(misuse), START)
                 self.assertIn(text, reply["panic"])
-                self.assertIn(f"(test_server.py:{misuse.__code__.co_firstlineno} from ", reply["panic"])
+                self.assertIn(
+                    f"(test_server.py:{misuse.__code__.co_firstlineno} from ", reply["panic"]
+                )
                 self.assertNotIn("nocturne/_", errors)
 
     def test_only_the_start_can_read_a_store(self):
@@ -260,9 +273,16 @@ class DeclarationTests(unittest.TestCase):
             hello.pop("facts")[1], {"name": "leads", "fields": [], "lifetime": "revocable"}
         )
         expected = {
-            "nocturne": 1, "name": "a-1", "about": "text", "faultModel": "crash", "notation": "python",
-            "messages": ["PING"], "timers": ["tick"], "stores": ["wal"], "clients": {"model": "kv"},
-        }  # fmt: skip
+            "nocturne": 1,
+            "name": "a-1",
+            "about": "text",
+            "faultModel": "crash",
+            "notation": "python",
+            "messages": ["PING"],
+            "timers": ["tick"],
+            "stores": ["wal"],
+            "clients": {"model": "kv"},
+        }
         self.assertEqual(hello, expected)
 
     def test_mistakes_are_refused(self):

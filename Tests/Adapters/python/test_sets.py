@@ -25,7 +25,9 @@ FORGER = "check: {byzantine: {nodes: replica 0%s}%s}"
 
 class SetSearchTests(test_saving.SmallSystemTest):
     def sets(self, code, node, fields, *words):
-        return " ".join(self.check(code, node, fields, "G !bad", "--reduce", "sets", *words).split())
+        return " ".join(
+            self.check(code, node, fields, "G !bad", "--reduce", "sets", *words).split()
+        )
 
     def both(self, code, node, fields):
         self.check(code, node, fields, "G !bad", "--reduce", "none")
@@ -46,7 +48,9 @@ class SetSearchTests(test_saving.SmallSystemTest):
         self.both(0, VOTES % "self.votes + [sender]; assert self.votes.count(sender) == 1", "n: 3")
 
     def test_a_large_search_changes_to_sets(self):
-        self.assertIn("reduced by sets, complete", self.check(0, FORGED % (8, 7), FORGER % ("", ""), "G !bad"))
+        self.assertIn(
+            "reduced by sets, complete", self.check(0, FORGED % (8, 7), FORGER % ("", ""), "G !bad")
+        )
 
     def test_a_search_that_does_not_end_says_why(self):
         for limit in (["--states", "500"], ["--memory", "4 MiB"], ["--time", "2 s"]):
@@ -60,7 +64,9 @@ class SetSearchTests(test_saving.SmallSystemTest):
         late = FORGER % (", closure: {early: false}", "")
         self.assertIn("only when it had an effect", self.both(0, node, late))
         self.both(1, FORGED % (1, 2), late)
-        self.assertIn("no VOTE was delivered", self.both(0, node, FORGER % ("", ", undelivered: [VOTE]")))
+        self.assertIn(
+            "no VOTE was delivered", self.both(0, node, FORGER % ("", ", undelivered: [VOTE]"))
+        )
         racing = """
     def on_start(self, ctx): self.is_stored = False; ctx.write("disk", 1); ctx.send(1 - ctx.me, "ASK")
     def on_stored(self, ctx, ticket): self.is_stored = True
@@ -69,10 +75,15 @@ class SetSearchTests(test_saving.SmallSystemTest):
 """
         self.both(1, racing, "n: 2")
         self.assertIn("write in flight", self.both(0, racing, "n: 2\ncheck: {slowWrites: false}"))
-        self.assertIn("no ASK was delivered", self.both(0, racing, "n: 2\ncheck: {undelivered: [ASK]}"))
+        self.assertIn(
+            "no ASK was delivered", self.both(0, racing, "n: 2\ncheck: {undelivered: [ASK]}")
+        )
         self.check(2, racing, "n: 2\ncheck: {undelivered: [ASK]}", "F good")
 
     def test_a_prefix_tries_each_forgery(self):
         forge = "forge: {to: replica 1}"
-        self.assertIn("3 initial", self.check(0, FORGED % (9, 3), FORGER % ("", f", prefix: [{forge}]"), "G !bad"))
+        self.assertIn(
+            "3 initial",
+            self.check(0, FORGED % (9, 3), FORGER % ("", f", prefix: [{forge}]"), "G !bad"),
+        )
         self.check(65, FORGED % (9, 1), FORGER % ("", f", prefix: [{forge}, {forge}]"), "G !bad")

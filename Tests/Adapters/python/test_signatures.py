@@ -134,7 +134,9 @@ class SignatureTests(test_verdicts.NodeTest):
             self.assertTrue(shrunk["scripted"])
             self.assertLessEqual(shrunk["after"]["steps"], shrunk["before"]["steps"])
             after = self.signatures(self.json(0, "run", f"{seed}.yaml"))
-            self.assertLessEqual({each["signature"] for each in after}, {each["signature"] for each in before})
+            self.assertLessEqual(
+                {each["signature"] for each in after}, {each["signature"] for each in before}
+            )
             self.assertNotIn("missing", self.text(0, "replay", f"{seed}.yaml", "--trace", "text"))
 
     def test_shrinking_lets_no_timer_be_late(self):
@@ -153,7 +155,9 @@ class SignatureTests(test_verdicts.NodeTest):
         for links in ["{delay: 5 ms}}", "{delay: 5 ms, loss: 1 %}}\ngst: 0 ms"]:
             self.write(RELAY, f"n: 3\nlinks: {{default: {links}\n" + NEVER_BAD)
             self.text(0, "shrink", "n.yaml", "--out", f"{len(links)}.yaml")
-            self.assertNotIn("missing", self.text(0, "replay", f"{len(links)}.yaml", "--trace", "text"))
+            self.assertNotIn(
+                "missing", self.text(0, "replay", f"{len(links)}.yaml", "--trace", "text")
+            )
 
     def test_the_caller_of_a_helper_and_of_exit_is_part_of_the_place(self):
         for statement in ["raise KeyError(why)", "raise SystemExit(why)"]:
@@ -162,11 +166,15 @@ class SignatureTests(test_verdicts.NodeTest):
 
     def test_a_panic_explains_an_impossible_step(self):
         steps = "schedule: [{timer: {node: replica 0, name: tick}}, {timer: {node: replica 0, name: tick}}]"
-        self.write(FATES.replace("self.ticks += 1", "assert False, 'my assertion'"), "n: 1\n" + steps)
+        self.write(
+            FATES.replace("self.ticks += 1", "assert False, 'my assertion'"), "n: 1\n" + steps
+        )
         self.assertIn("my assertion", self.text(1, "replay", "n.yaml"))
 
     def test_only_a_search_needs_a_description(self):
-        node = '    def on_start(self, ctx): self.lock = threading.Lock(); ctx.emit("chose", ctx.me)\n'
+        node = (
+            '    def on_start(self, ctx): self.lock = threading.Lock(); ctx.emit("chose", ctx.me)\n'
+        )
         self.write(node, "n: 3\ncheck: {}\n" + ONE_VALUE)
         for words in [["run"], ["replay", "--until", "3"], ["hunt", "--runs", "3"]]:
             self.assertIn("P violated", self.text(1, words[0], "n.yaml", *words[1:]))
@@ -185,7 +193,10 @@ class SignatureTests(test_verdicts.NodeTest):
 
     def test_the_shorter_wait_after_a_hang_is_stated(self):
         self.write(FATES.replace("ctx.choose(6)", "3"), "n: 1\n")
-        for code, words in [(1, ["hunt", "n.yaml", "--runs", "2"]), (0, ["shrink", "n.yaml", "--out", "s.yaml"])]:
+        for code, words in [
+            (1, ["hunt", "n.yaml", "--runs", "2"]),
+            (0, ["shrink", "n.yaml", "--out", "s.yaml"]),
+        ]:
             self.assertIn("only half a second", self.text(code, *words, "--node-timeout", "1 s"))
 
     def test_shrinking_takes_no_slow_step_for_a_hang(self):

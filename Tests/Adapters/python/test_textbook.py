@@ -20,7 +20,9 @@ class TextbookTests(test_end_to_end.ProgramTest):
     def hunt(self, code, name, *words):
         node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name}.py")])
         scenario = EXAMPLES / f"textbook/{name}.yaml"
-        return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", "2000", *words)
+        return self.expect(
+            code, PROGRAM, "--node", node, "hunt", scenario, "--runs", "2000", *words
+        )
 
     def test_no_alarm(self):
         for name in BUGS:

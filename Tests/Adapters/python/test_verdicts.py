@@ -63,7 +63,9 @@ class UncheckedTests(NodeTest):
     def test_a_search_reports_only_the_requests_that_the_load_has(self):
         node = "    def on_request(self, ctx, client, request, operation): ctx.reply(client, request, None)\n"
         fields = "n: 1\nclients: {count: 1, mix: {read: 1}, load: {model: open, commands: 2}}\n"
-        self.write(node, fields + "check: {commands: 3, timers: 0, clock: frozen}\n", "clients='register'")
+        self.write(
+            node, fields + "check: {commands: 3, timers: 0, clock: frozen}\n", "clients='register'"
+        )
         text = self.text(0, "check", "n.yaml")
         self.assertIn("commands=2", text)
         self.assertIn("the load's own 'commands' is lower", text)
@@ -105,12 +107,16 @@ class UncheckedTests(NodeTest):
 
     def test_walks_alone_cannot_check_liveness(self):
         self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (good -> F bad)"}')
-        self.unchecked("walks cannot check P", "hunt", "n.yaml", "--runs", "1", "--strategy", "walks")
+        self.unchecked(
+            "walks cannot check P", "hunt", "n.yaml", "--runs", "1", "--strategy", "walks"
+        )
 
     def test_a_child_that_does_not_end(self):
         self.write(JOB, "n: 2", after="time.sleep(600)")
         self.unchecked("did not end", "run", "n.yaml", "--node-timeout", "2 s")
-        self.assertIn("not written", self.text(2, "run", "n.yaml", "--shard", "1/1", "--node-timeout", "2 s"))
+        self.assertIn(
+            "not written", self.text(2, "run", "n.yaml", "--shard", "1/1", "--node-timeout", "2 s")
+        )
 
     def test_a_formula_that_is_never_exercised(self):
         self.write(JOB, 'n: 2\nformulas: {P: "G (bad -> good)"}\ncheck: {}')
@@ -130,7 +136,9 @@ class UncheckedTests(NodeTest):
     def test_a_child_that_ends_with_an_error(self):
         self.write(JOB, "n: 2", after="time.sleep(0.7); raise SystemExit(3)")
         for words in [["run"], ["replay"], ["check"], ["hunt", "--runs", "2"]]:
-            self.unchecked("exited with code 3 after its last input", words[0], "n.yaml", *words[1:])
+            self.unchecked(
+                "exited with code 3 after its last input", words[0], "n.yaml", *words[1:]
+            )
 
     def test_a_loop_in_zero_time(self):
         node = """
@@ -237,7 +245,9 @@ class MonitorTests(NodeTest):
             links: {default: {delay: 20 ms}}
             """
         for act, name in [('ctx.emit("chose", ctx.me)', "P"), ("1 / 0", "NoPanic")]:
-            self.write(node.replace("ACT", act), ONE_VALUE + textwrap.dedent(fields), "clients='register'")
+            self.write(
+                node.replace("ACT", act), ONE_VALUE + textwrap.dedent(fields), "clients='register'"
+            )
             self.assertIn(f"{name} violated", self.text(1, "run", "n.yaml"))
             self.text(0, "shrink", "n.yaml", "--budget", "20")
 

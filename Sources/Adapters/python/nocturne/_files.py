@@ -91,10 +91,16 @@ class Files:
         self._ctx, self._backend = ctx, backend
 
     def open(
-        self, file: Path | int, mode: str = "r", buffering: int = -1, encoding: str | None = None,
-        errors: str | None = None, newline: str | None = None, closefd: bool = True,
+        self,
+        file: Path | int,
+        mode: str = "r",
+        buffering: int = -1,
+        encoding: str | None = None,
+        errors: str | None = None,
+        newline: str | None = None,
+        closefd: bool = True,
         opener: Callable[[Path, int], int] | None = None,
-    ) -> IO[Any]:  # fmt: skip
+    ) -> IO[Any]:
         """As the built-in `open`. A crash loses what a buffered file has not flushed."""
         kind = "".join(sorted(mode)).replace("+", "", 1).replace("b" if "b" in mode else "t", "", 1)
         if kind not in _MODES:

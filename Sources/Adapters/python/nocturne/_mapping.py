@@ -14,10 +14,14 @@ class Mapping:
     """As a shared `mmap.mmap` from the start of a file, with indices and slices only."""
 
     def __init__(
-        self, fileno: int, length: int, flags: int = mmap.MAP_SHARED,
-        prot: int = mmap.PROT_READ | mmap.PROT_WRITE, access: int = mmap.ACCESS_DEFAULT,
+        self,
+        fileno: int,
+        length: int,
+        flags: int = mmap.MAP_SHARED,
+        prot: int = mmap.PROT_READ | mmap.PROT_WRITE,
+        access: int = mmap.ACCESS_DEFAULT,
         offset: int = 0,
-    ) -> None:  # fmt: skip
+    ) -> None:
         if length < 0:
             raise OverflowError("memory mapped length must be positive")
         if fileno == -1 or offset or flags != mmap.MAP_SHARED or access == mmap.ACCESS_COPY:

@@ -48,8 +48,10 @@ def convert(value, kind, change):
 class Replica(Node):
     def on_start(self, ctx):
         def send(peer, fields):
-            body = {name: convert(each, bytes, lambda data: "0x" + data.hex())
-                    for name, each in fields.items()}  # fmt: skip
+            body = {
+                name: convert(each, bytes, lambda data: "0x" + data.hex())
+                for name, each in fields.items()
+            }
             ctx.send(peer.id, "raft", body, round=fields.get("term", 0))
             return True
 
@@ -60,9 +62,13 @@ class Replica(Node):
         self.wire = Transport(None, None, None)
         self.wire.send = send
         conf = pysyncobj.SyncObjConf(
-            autoTick=False, useFork=False, journalFile="journal", fullDumpFile="dump",
-            onStateChanged=changed, **{each.name: ctx.parameters[each.name] for each in SETTINGS},
-        )  # fmt: skip
+            autoTick=False,
+            useFork=False,
+            journalFile="journal",
+            fullDumpFile="dump",
+            onStateChanged=changed,
+            **{each.name: ctx.parameters[each.name] for each in SETTINGS},
+        )
         self.raft = Store(ctx, conf, self.wire)
         self.tick(ctx)
 
@@ -79,8 +85,10 @@ class Replica(Node):
 
     @message("raft")
     def receive(self, ctx, peer, body):
-        fields = {name: convert(each, str, lambda s: bytes.fromhex(s[2:]) if s[:2] == "0x" else s)
-                  for name, each in body.items()}  # fmt: skip
+        fields = {
+            name: convert(each, str, lambda s: bytes.fromhex(s[2:]) if s[:2] == "0x" else s)
+            for name, each in body.items()
+        }
         self.wire._onMessageReceived(Peer(peer), fields)
         self.raft.doTick()
 
@@ -97,5 +105,15 @@ RANGES = {"logCompactionMinEntries": (2, 20), "appendEntriesBatchSizeBytes": (20
 FACTS = [Fact("elected", "term", "replica"), Fact("applied", "position", "request")]
 # The library never syncs, so it does not survive a power loss.
 ASSUMES = {"storage": ["process-crash"]}
-serve(Replica, "pysyncobj", fault_model="crash", connections=True, files=True, clients="kv",
-      facts=FACTS, parameters=SETTINGS, tuning=Tuning(RANGES), assumes=ASSUMES)  # fmt: skip
+serve(
+    Replica,
+    "pysyncobj",
+    fault_model="crash",
+    connections=True,
+    files=True,
+    clients="kv",
+    facts=FACTS,
+    parameters=SETTINGS,
+    tuning=Tuning(RANGES),
+    assumes=ASSUMES,
+)
