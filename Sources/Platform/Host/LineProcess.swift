@@ -20,12 +20,20 @@ public final class LineProcess {
 
   /// The maximum length of a line of output.
   public static let maxLineBytes = 16 << 20
-  private static let maxErrorBytes = 4_096
+  private static let maxErrorBytes = 16_384
 
   /// The end of what the child has written to its standard error.
   public private(set) var errorTail: [UInt8] = []
-  /// The number of bytes at the end of `errorTail` that came during the last exchange.
-  public private(set) var recentErrorBytes = 0
+  /// The start of what the child has written there during the last exchange, and its whole length.
+  private var (errorHead, recentErrorBytes) = ([UInt8](), 0)
+
+  /// The standard error of the last exchange. If it is long, a note replaces its middle.
+  public var recentErrors: [UInt8] {
+    let rest = recentErrorBytes - errorHead.count
+    if rest <= errorTail.count { return errorHead + errorTail.suffix(rest) }
+    return errorHead + Array("\n… \(rest - errorTail.count) bytes are left out …\n".utf8)
+      + errorTail
+  }
 
   /// This side keeps both ends of `input` open, so that a write to a dead child raises no SIGPIPE.
   private let input: Pipe
@@ -53,9 +61,10 @@ public final class LineProcess {
     (errors, lifeline) = (try Pipe(words[0]), try Pipe(words[0]))
     let script = ["/bin/sh", "-c", "exec >&- 2>&-; read line; kill -s KILL 0"]
     keeper = try Self.spawn(script, [:], Array(repeating: lifeline.reading, count: 3), group: 0)
+    let environment = ProcessInfo.processInfo.environment.merging(defaults) { set, _ in set }
+      .merging(Installation.pythonEnvironment) { _, extended in extended }
     child = try Self.spawn(
-      words, ProcessInfo.processInfo.environment.merging(defaults) { set, _ in set },
-      [input.reading, output.writing, errors.writing], group: keeper)
+      words, environment, [input.reading, output.writing, errors.writing], group: keeper)
     output.closeWriteEnd()
     errors.closeWriteEnd()
     nocturne_set_nonblocking(input.writing)
@@ -107,7 +116,7 @@ public final class LineProcess {
   public func exchange(
     _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
   ) throws(Failure) -> [UInt8] {
-    (recentErrorBytes, exchangeCount) = (0, exchangeCount + 1)
+    (errorHead, recentErrorBytes, exchangeCount) = ([], 0, exchangeCount + 1)
     // Now and then, the system may move this thread to a processor with less work.
     let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
     if mayMove { nocturne_release_processor() }
@@ -168,8 +177,10 @@ public final class LineProcess {
   private func readErrors() {
     let count = readSome(from: errors.reading)
     isErrorOpen = count > 0
-    errorTail = Array((errorTail + buffer[..<count]).suffix(Self.maxErrorBytes))
-    recentErrorBytes = min(recentErrorBytes + count, errorTail.count)
+    errorHead += buffer[..<min(count, Self.maxErrorBytes - errorHead.count)]
+    errorTail += buffer[..<count]
+    errorTail.removeFirst(max(errorTail.count - Self.maxErrorBytes, 0))
+    recentErrorBytes += count
   }
 
   /// Returns the child's exit code; nil if it still runs after this time.

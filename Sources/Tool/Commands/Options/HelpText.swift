@@ -1,3 +1,4 @@
+import Host
 import Runner
 
 /// Generates the help text from the commands and the option table.
@@ -18,7 +19,8 @@ struct HelpText {
       'nocturne help COMMAND' lists the options of a command; 'nocturne explain CODE' says more \
       about the code in brackets that ends a diagnostic.
       """
-    return head + table(rows) + [""] + paragraphs(notes)
+    let documents = Installation.documents.map { ["", "Guides and examples: \($0)"] } ?? []
+    return head + table(rows) + [""] + paragraphs(notes) + documents
   }
 
   /// The lines of `nocturne help COMMAND`.

@@ -126,7 +126,7 @@ extension Template {
         ./nocturne shrink {{DASHED}} --case broken     # the first fork, cut down to the steps that matter
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
 
-    Nocturne's `Sources/Guides/AnyLanguage.md` continues from here.
+    The guide `AnyLanguage.md` continues from here. `nocturne help` prints the installed guides' folder.
 
     ## On another machine
 
