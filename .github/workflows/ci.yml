@@ -25,7 +25,14 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
+      - run: .ci/setup curl bzip2
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        with:
+          name: site-${{ matrix.runner }}
+          path: .build/site
+          include-hidden-files: true
 
   nightly:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

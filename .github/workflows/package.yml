@@ -38,7 +38,7 @@ jobs:
     container: debian:bookworm
     timeout-minutes: 15
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates python3-venv
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates jq python3-venv
       - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with:
