@@ -128,8 +128,18 @@ class PageTests(unittest.TestCase):
 
     def make(self, *words):
         """Runs the program, and returns the page that it names."""
-        environment = {**os.environ, "NOCTURNE_RESULTS": "results", "PYTHONPATH": str(ROOT / "Sources/Adapters/python")}
-        result = subprocess.run([os.environ["NOCTURNE"], *words], cwd=self.folder, env=environment, capture_output=True, text=True)
+        environment = {
+            **os.environ,
+            "NOCTURNE_RESULTS": "results",
+            "PYTHONPATH": str(ROOT / "Sources/Adapters/python"),
+        }
+        result = subprocess.run(
+            [os.environ["NOCTURNE"], *words],
+            cwd=self.folder,
+            env=environment,
+            capture_output=True,
+            text=True,
+        )
         found = re.search("^page: (.*)", result.stderr, re.M)
         self.assertTrue(found, result.stdout + result.stderr)
         return self.folder / found[1]
@@ -138,14 +148,19 @@ class PageTests(unittest.TestCase):
         (self.folder / "toy.py").write_text(source)
         scenario = f'name: toy\nabout: "{HOSTILE}"\nsystem: toy\nn: {replicas}\nduration: 1 s\nformulas: {{Right: "{formula}"}}\n'
         (self.folder / "toy.yaml").write_text(scenario)
-        return self.make("--node", shlex.join([sys.executable, "toy.py"]), *(words or ["replay"]), "toy.yaml")
+        return self.make(
+            "--node", shlex.join([sys.executable, "toy.py"]), *(words or ["replay"]), "toy.yaml"
+        )
 
     def open(self, path, address="", **options):
         """The test fails after an error in the console, or a request for anything but the page."""
         page, faults = self.browser.new_page(**options), []
         page.on("console", lambda message: faults.append(message.text))
         page.on("pageerror", lambda error: faults.append(str(error)))
-        page.on("request", lambda request: request.url.startswith(path.as_uri()) or faults.append(request.url))
+        page.on(
+            "request",
+            lambda request: request.url.startswith(path.as_uri()) or faults.append(request.url),
+        )
         self.addCleanup(lambda: self.assertEqual(faults, []))
         self.addCleanup(page.close)
         page.goto(path.as_uri() + address)
@@ -157,11 +172,17 @@ class PageTests(unittest.TestCase):
     def shown(self, page):
         return int(page.locator("#status").inner_text().split()[0])
 
+    def test_a_stall_opens_where_progress_ended(self):
+        source = SLOW.replace("self.limit = 4711", 'ctx.emit("wrong")')
+        page = self.open(self.make_toy(source, formula="F crashed"))
+        expect(page.locator(".row.selected")).to_contain_text("+wrong")
+        expect(page.locator("#answer")).to_contain_text(f"ended at step {self.selected(page)}")
+
     def test_it_opens_on_the_violation_and_steps_by_keys_clicks_and_address(self):
         path = self.make_toy(SLOW)
         page = self.open(path)
         expect(page.locator(".unmet")).to_contain_text("Right is violated")
-        expect(page.locator("#panel")).to_contain_text("limit\": 4711")
+        expect(page.locator("#panel")).to_contain_text('limit": 4711')
         last = self.selected(page)
         page.keyboard.press("ArrowUp")
         self.assertEqual(self.selected(page), last - 1)
@@ -176,7 +197,9 @@ class PageTests(unittest.TestCase):
         page.locator("#panel p a").click()
         expect(page.locator("#panel h2")).to_contain_text("replica 0")
         page.locator(".tree > div", has_text="limit: 4711").locator("a").click()
-        expect(page.locator("#changes tr", has_text="limit").locator("td")).to_have_text(["limit", "5", "4711"])
+        expect(page.locator("#changes tr", has_text="limit").locator("td")).to_have_text(
+            ["limit", "5", "4711"]
+        )
         page.check("#all")
         expect(page.locator("#panel .tree > div", has_text="limit: 5")).to_have_count(2)
 
@@ -208,27 +231,47 @@ class PageTests(unittest.TestCase):
             page = self.open(self.make(*words, "signed-vote", "--case", "broken", "--spec"))
             page.fill("#search", "VoteOnce!Vote")
             page.press("#search", "Enter")
-            expect(page.locator("#panel")).to_contain_text(re.compile("TLA[+] actions.*VoteOnce!Vote"))
+            expect(page.locator("#panel")).to_contain_text(
+                re.compile("TLA[+] actions.*VoteOnce!Vote")
+            )
 
     def test_every_change_is_listed_as_it_is(self):
         page = self.open(self.make_toy(SUBTLE, replicas=1))
-        rows = [row.locator("td").all_inner_texts() for row in page.locator("#changes tr").all()[1:]]
+        rows = [
+            row.locator("td").all_inner_texts() for row in page.locator("#changes tr").all()[1:]
+        ]
         self.assertEqual([row[0] for row in rows], ["long", "big", "call", "order"])
         self.assertIn("changed where this line is cut", rows[0][2])
-        self.assertEqual([row[2] for row in rows[1:]], [str(10**40 + 1), '"B.Put(1)"', '{"b": 2, "a": 1}'])
+        self.assertEqual(
+            [row[2] for row in rows[1:]], [str(10**40 + 1), '"B.Put(1)"', '{"b": 2, "a": 1}']
+        )
         page.locator(".tree summary", has_text="wide").locator("a").click()
         expect(page.locator("#panel h2")).to_contain_text("Step 1")
 
     def test_both_facts_of_a_conflict_lead_to_their_steps(self):
-        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace('Fact("wrong")', 'Fact("a", "x", "y"), Fact("b", "x")')
-        source = source.replace('ctx.emit("wrong")', 'ctx.emit("b", 7)').replace('body): ctx.send', 'body): ctx.emit("a", 7, 1); ctx.send')
+        source = (
+            SUBTLE.replace("Local()", "0")
+            .replace("odd-name", "odd")
+            .replace('Fact("wrong")', 'Fact("a", "x", "y"), Fact("b", "x")')
+        )
+        source = source.replace('ctx.emit("wrong")', 'ctx.emit("b", 7)').replace(
+            "body): ctx.send", 'body): ctx.emit("a", 7, 1); ctx.send'
+        )
         for words in (["replay"], ["check", "--bounds", "timers=0"]):
-            page = self.open(self.make_toy(source, *words, replicas=1, formula="forall x: G !(a(x: x) & b(x: x))"))
+            page = self.open(
+                self.make_toy(
+                    source, *words, replicas=1, formula="forall x: G !(a(x: x) & b(x: x))"
+                )
+            )
             expect(page.locator(".unmet")).to_contain_text("a(x: 7) holds")
             expect(page.locator(".row.violating")).to_have_count(2)
 
     def test_a_search_links_a_message_to_the_start_that_sent_it(self):
-        source = SUBTLE.replace("Local()", "0").replace("odd-name", "odd").replace('ctx.me, "NOTHING"', '1 - ctx.me, "GO"')
+        source = (
+            SUBTLE.replace("Local()", "0")
+            .replace("odd-name", "odd")
+            .replace('ctx.me, "NOTHING"', '1 - ctx.me, "GO"')
+        )
         page = self.open(self.make_toy(source, "check", "--bounds", "timers=0", replicas=2))
         sender = re.search("from (replica .)", page.locator("#panel p").first.inner_text())[1]
         page.locator("#panel p a").click()
@@ -239,7 +282,10 @@ class PageTests(unittest.TestCase):
         page = self.open(path)
         for part in ("ul", "#changes", ".tree"):
             expect(page.locator(f"#panel {part}", has_text="</script><img").first).to_be_visible()
-        self.assertEqual(page.evaluate("[window.attacked, document.images.length, document.scripts.length]"), [None, 0, 2])
+        self.assertEqual(
+            page.evaluate("[window.attacked, document.images.length, document.scripts.length]"),
+            [None, 0, 2],
+        )
         # The policy is the second defence.
         path.write_text(path.read_text().replace("<h1>", "<script>window.attacked=1</script><h1>"))
         changed = self.browser.new_page()
@@ -254,7 +300,9 @@ class PageTests(unittest.TestCase):
         self.assertEqual(len(pairs), 400)
         for printed, shown in pairs:
             # An empty set and an empty dict look the same on the page.
-            self.assertEqual(ast.literal_eval(re.sub(r"set\(\)", "{}", printed)), ast.literal_eval(shown))
+            self.assertEqual(
+                ast.literal_eval(re.sub(r"set\(\)", "{}", printed)), ast.literal_eval(shown)
+            )
 
     def test_the_state_of_a_module_has_whole_variables(self):
         (self.folder / "Pair.tla").write_text(PAIR)
@@ -270,7 +318,9 @@ class PageTests(unittest.TestCase):
     def test_every_command_has_a_page_that_fits_a_narrow_window(self):
         (self.folder / "history.edn").write_text(HISTORY)
         shutil.copytree(self.folder, self.folder / "other")
-        self.assertNotEqual(*(self.make("history", "check", name + "history.edn") for name in ("", "other/")))
+        self.assertNotEqual(
+            *(self.make("history", "check", name + "history.edn") for name in ("", "other/"))
+        )
         (self.folder / "Clock.tla").write_text(CLOCK)
         (self.folder / "Clock.cfg").write_text("SPECIFICATION Spec\nPROPERTY Returns\n")
         quick = SLOW.replace("72", "3")
@@ -280,7 +330,10 @@ class PageTests(unittest.TestCase):
             (lambda: self.make_toy(quick, "run", formula="F G !wrong"), ".row.selected"),
             (lambda: self.make_toy(quick, "shrink", "--out", "small.yaml"), ".row.violating"),
             (lambda: self.make_toy(quick, "hunt", "--runs", "1"), ".row.violating"),
-            (lambda: self.make_toy(quick, "check", "--bounds", "timers=3", replicas=2), ".row.violating"),
+            (
+                lambda: self.make_toy(quick, "check", "--bounds", "timers=3", replicas=2),
+                ".row.violating",
+            ),
             (lambda: self.make("spec", "check", "Clock.tla"), ".row.loop"),
             (lambda: self.make("history", "check", "history.edn"), ".row.violating"),
         ]

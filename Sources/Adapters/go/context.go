@@ -80,12 +80,12 @@ func (c *Context) Others() []int {
 }
 
 // Send sends a message to one replica.
-func (c *Context) Send(to int, m Message) { c.do("send", to, m.Type, m.Body, m.Round, m.Slot) }
+func (c *Context) Send(to int, m Message) { c.do("send", m.appendTo(to)...) }
 
 // Broadcast sends a message to several replicas, such as All or Others.
 func (c *Context) Broadcast(to []int, m Message) {
 	if len(to) > 0 {
-		c.do("send", to, m.Type, m.Body, m.Round, m.Slot)
+		c.do("send", m.appendTo(to)...)
 	}
 }
 
@@ -115,7 +115,7 @@ func (c *Context) WriteAndWait(store string, record any) (ticket uint64) {
 // Truncate deletes a store's records, up to and including the write with this ticket.
 func (c *Context) Truncate(store string, ticket uint64) { c.do("truncate", store, ticket) }
 
-// Emit emits a fact, with one integer or bool for each field.
+// Emit emits a fact, with one integer, bool or string for each field.
 func (c *Context) Emit(fact string, values ...any) {
 	c.do("fact", append([]any{fact}, values...)...)
 }

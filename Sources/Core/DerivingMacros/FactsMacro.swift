@@ -21,13 +21,15 @@ struct FactsMacro: ExtensionMacro {
       }
       return "[\(fields.joined(separator: ", "))]"
     }
-    let values = cases.map { enumCase in
-      let names = enumCase.labels.indices.map { "value\($0)" }
-      let pattern =
-        names.isEmpty
-        ? ".\(enumCase.name)" : "let .\(enumCase.name)(\(names.joined(separator: ", ")))"
-      return
-        "case \(pattern): FactValues(\(names.map { $0 + ".factValue" }.joined(separator: ", ")))"
+    func branches(_ open: String, _ member: String, _ close: String) -> String {
+      cases.map { enumCase in
+        let names = enumCase.labels.indices.map { "value\($0)" }
+        let pattern =
+          names.isEmpty
+          ? ".\(enumCase.name)" : "let .\(enumCase.name)(\(names.joined(separator: ", ")))"
+        return
+          "case \(pattern): \(open)\(names.map { $0 + member }.joined(separator: ", "))\(close)"
+      }.joined(separator: "\n")
     }
     return [
       try ExtensionDeclSyntax(
@@ -36,7 +38,12 @@ struct FactsMacro: ExtensionMacro {
           \(raw: declaration.access)static var fields: [[Proposition.Field]] { [\(raw: fields.joined(separator: ", "))] }
           \(raw: declaration.access)var values: FactValues {
             switch self {
-            \(raw: values.joined(separator: "\n"))
+            \(raw: branches("FactValues(", ".factValue", ")"))
+            }
+          }
+          \(raw: declaration.access)var data: [FactDatum] {
+            switch self {
+            \(raw: branches("[", ".factDatum", "]"))
             }
           }
         }

@@ -80,7 +80,7 @@ public struct ClusterSystem: CompiledModel {
     width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 3 : 0)
     firstMonitorBit = UInt64(setting.propositions.count)
     var invariants = setting.properties.map {
-      ModelProperty($0.name, .always, "!\($0.name)_violated", about: $0.summary, tla: $0.tla)
+      ModelProperty($0.name, .always, "!\($0.name)_violated", about: $0.meaning, tla: $0.tla)
     }
     var flags = setting.properties.map { "\($0.name)_violated" }
     if let spec = setting.stepMonitor?.initialResult {

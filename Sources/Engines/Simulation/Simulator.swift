@@ -92,6 +92,8 @@ public final class Simulator {
   var livenessPhaseStart: Ticks?
   /// The trace entries of the events that the plan has asked for.
   public internal(set) var captured: [TraceEntry] = []
+  /// If it is set before the run, the trace shows propositions in place of facts.
+  public var factNamer: FactNamer?
   /// The causal history and replay steps, if the plan requests them.
   public internal(set) var journal: RunJournal?
   /// The schedule steps performed so far, each identifying its input exactly. The event number is 0

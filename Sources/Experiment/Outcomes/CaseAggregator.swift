@@ -24,6 +24,8 @@ public struct CaseAggregator: Sendable {
   public var faultKinds: [String] = []
   /// See ``CaseReport/leadsWithMismatch``.
   public var leadsWithMismatch = false
+  /// Returns ``PropertySummary/meaning`` for a name.
+  public var meaning: @Sendable (String) -> String? = { _ in nil }
   public var totals = CaseTotals()
 
   public init(
@@ -155,6 +157,7 @@ public struct CaseAggregator: Sendable {
       for (index, failure) in tally.failures.enumerated() {
         summary.failures[index].replay = replay(failure.firstSeed)
       }
+      summary.meaning = meaning(tally.name) ?? ""
       summary.firstSeed = tally.result.verdict == .holds ? nil : tally.seed
       summary.replay = (summary.firstSeed ?? first).map(replay)
       return summary

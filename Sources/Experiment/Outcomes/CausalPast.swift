@@ -34,7 +34,7 @@ public struct CausalPast: Canonical {
   public init(
     _ entries: [TraceEntry], _ violation: Violation, older: UInt64, maxSteps: Int = maxSteps
   ) {
-    violating = violation.against.sorted() + [violation.step]
+    violating = entries.addingEmitters(to: violation.against.sorted() + [violation.step])
     events = violation.step
     var needed: [UInt64] = []
     var shown: [TraceEntry] = []

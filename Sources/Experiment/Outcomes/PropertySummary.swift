@@ -5,6 +5,8 @@ public import TemporalLogic
 @Canonical
 public struct PropertySummary: Canonical {
   public var name: String
+  /// The description or the formula of the property; empty if it has none.
+  public var meaning = ""
   /// The equivalent TLA+ operator.
   public var tla: String?
   /// The worst verdict over the seeds.

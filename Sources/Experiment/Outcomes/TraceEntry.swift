@@ -69,11 +69,30 @@ public struct TraceEntry: Canonical {
     }
   }
 
-  /// Adds a fact, with `+` if it starts to hold and `-` if it stops.
-  public mutating func addFact(_ fact: Any, _ change: FactChange) {
-    // A case that only groups the facts of another enum is left out.
-    let fact = Mirror(reflecting: fact).children.first?.value as? any Labelled ?? fact
-    facts.append((change == .latch ? "+" : change == .unlatch ? "-" : "") + "\(fact)")
+  /// The end of a fact that a handler has emitted, but that counts only after a blocking write.
+  public static let heldSuffix = ", once a write is durable"
+
+  /// Returns a fact as text, with `+` if it starts to hold and `-` if it stops.
+  public static func text(ofFact fact: Any, _ change: FactChange) -> String {
+    var text = "\(fact)"
+    // Formulas know a case by its label, which may differ from its name in Swift.
+    if let fact = fact as? any Labelled, !text.hasPrefix(fact.labelText + "("),
+      !(fact is any CustomStringConvertible), Mirror(reflecting: fact).displayStyle == .enum
+    {
+      text = fact.labelText + text.drop { $0 != "(" }
+    }
+    return (change == .latch ? "+" : change == .unlatch ? "-" : "") + text
+  }
+
+  /// Returns the name in the text of a fact.
+  public static func name(ofFact text: String) -> String {
+    String(text.drop(while: "+-".contains).prefix { !"(,".contains($0) })
+  }
+
+  /// Takes the step's log lines. Those with ``heldSuffix`` are facts, if the node is correct.
+  public mutating func setLog(_ lines: [String], isCorrect: Bool) {
+    log = lines.filter { !$0.hasSuffix(Self.heldSuffix) }
+    if isCorrect { facts += lines.filter { $0.hasSuffix(Self.heldSuffix) } }
   }
 
   /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
@@ -112,5 +131,27 @@ public struct TraceEntry: Canonical {
     self.slot = slot
     self.length = length
     self.payload = payload
+  }
+}
+
+extension [TraceEntry] {
+  /// Returns `steps` and the handlers whose facts have waited until one of them, in order.
+  public func addingEmitters(to steps: [UInt64]) -> [UInt64] {
+    var all = steps
+    for release in self where release.action == "stored" && steps.contains(release.step) {
+      // A node releases its facts in order, and a crash discards them.
+      var waiting: [(fact: String, step: UInt64)] = []
+      for event in self where event.node == release.node && event.step <= release.step {
+        if event.action == "start" { waiting = [] }
+        for fact in event.facts {
+          if fact.hasSuffix(TraceEntry.heldSuffix) { waiting.append((fact, event.step)) }
+          guard event.action == "stored", waiting.first?.fact == fact + TraceEntry.heldSuffix
+          else { continue }
+          let emitter = waiting.removeFirst().step
+          if event.step == release.step, !all.contains(emitter) { all.append(emitter) }
+        }
+      }
+    }
+    return all.count == steps.count ? steps : all.sorted()
   }
 }

@@ -5,7 +5,7 @@ public import TemporalLogic
 /// Lets formulas name the cases of an enumeration and their values.
 ///
 /// In a formula, `case decided(value: UInt8)` is `decided(value: v)`.
-@attached(extension, names: named(fields), named(values))
+@attached(extension, names: named(fields), named(values), named(data))
 public macro Facts() = #externalMacro(module: "DerivingMacros", type: "FactsMacro")
 
 /// An enumeration of facts that formulas can name directly. `@Facts` derives the conformance.
@@ -20,24 +20,31 @@ public protocol Facts: Labelled {
   /// The names of the facts that nodes can retract, and that survive a crash. None by default.
   static var durable: [String] { get }
   var values: FactValues { get }
+  /// The same values with their strings, which reports show.
+  var data: [FactDatum] { get }
 }
 
 extension Facts {
   public static var pulsed: [String] { [] }
   public static var revocable: [String] { [] }
   public static var durable: [String] { [] }
+  public var data: [FactDatum] { (0..<values.count).map { .number(values[$0]) } }
 }
 
-/// The type of a fact's field: a non-negative integer, `Bool`, `NodeID`, `Ticks` and `Digest`.
+/// The type of a fact's field: a non-negative integer, `Bool`, `String`, `NodeID`, `Ticks` and
+/// `Digest`.
 public protocol FactValue {
   /// The format in which reports print the value.
   static var factKind: ValueKind { get }
   /// The number that formulas compare.
   var factValue: UInt64 { get }
+  /// The string whose code is ``factValue``, or by default that number.
+  var factDatum: FactDatum { get }
 }
 
 extension FactValue {
   public static var factKind: ValueKind { .number }
+  public var factDatum: FactDatum { .number(factValue) }
 }
 
 extension FactValue where Self: BinaryInteger {
@@ -52,6 +59,12 @@ extension UInt64: FactValue {}
 
 extension Bool: FactValue {
   public var factValue: UInt64 { self ? 1 : 0 }
+}
+
+extension String: FactValue {
+  public static var factKind: ValueKind { .name }
+  public var factValue: UInt64 { factDatum.code }
+  public var factDatum: FactDatum { .text(self) }
 }
 
 extension NodeID: FactValue {
@@ -69,6 +82,15 @@ extension Digest: FactValue {
   public var factValue: UInt64 { raw.word0 }
 }
 
+extension FactBase {
+  /// Records that a proposition holds for the values of a fact.
+  public mutating func insert(_ proposition: Int, valuesOf fact: some Facts) {
+    guard isUsedByFormula(proposition) else { return }
+    if schema.propositions[proposition].hasStrings { return insert(proposition, fact.data) }
+    insert(proposition, fact.values)
+  }
+}
+
 /// Maps each fact to the proposition with the same name and fields.
 public struct DirectProjection<Fact: Facts>: FactProjection {
   public static var schema: FactSchema {
@@ -83,6 +105,8 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
           name, fields, "A correct node has emitted this fact.", lifetime: lifetime)
       })
   }
+
+  public static var keepsNames: Bool { true }
 
   private let lifetime = schema.propositions.map(\.lifetime)
 
@@ -101,7 +125,7 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
     if change == .unlatch {
       base.revoke(number, fact.values)
     } else {
-      base.insert(number, fact.values)
+      base.insert(number, valuesOf: fact)
     }
   }
 

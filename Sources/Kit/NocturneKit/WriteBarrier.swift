@@ -1,5 +1,6 @@
 public import Determinism
 public import Machine
+import Outcomes
 
 /// Gives a node blocking writes: its later effects wait until such a write is durable.
 ///
@@ -86,6 +87,9 @@ public struct WriteBarrier<S: System>: Canonical {
     for effect in held.isEmpty ? [] : context.removeEffects(since: mark) {
       switch effect {
       case .setTimer, .cancelTimer, .byzantine: context.perform(effect)
+      case .observe(let fact, let change):
+        context.log(TraceEntry.text(ofFact: fact, change) + TraceEntry.heldSuffix)
+        held.append(Held(effect: effect))
       default: held.append(Held(effect: effect))
       }
     }

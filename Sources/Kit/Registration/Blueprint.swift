@@ -42,6 +42,7 @@ public struct Blueprint<N: Node>: Sendable {
   let formulas: [Property<N.S.Fact>]
   /// The facts that a scenario's own formulas may use.
   public private(set) var facts: FactSchema?
+  private(set) var projection: (any FactProjection.Type)?
   /// Compiles a scenario's `formulas:` to properties.
   private(set) var compileFormulas: @Sendable ([PropertyFormula]) -> [Property<N.S.Fact>] = { _ in
     []
@@ -102,6 +103,7 @@ public struct Blueprint<N: Node>: Sendable {
   where Projection.Fact == N.S.Fact {
     var blueprint = self
     blueprint.facts = Projection.schema
+    blueprint.projection = projection
     blueprint.compileFormulas = { formulas in formulas.map { $0.makeProperty(projection) } }
     return blueprint
   }
@@ -113,6 +115,14 @@ public struct Blueprint<N: Node>: Sendable {
     }
   }
 
+  func describe(_ name: String, own: [PropertyFormula]) -> (
+    meaning: String, formula: String?, facts: [Proposition]
+  )? {
+    (formulas + properties + compileFormulas(own)).first { $0.name == name }.map {
+      ($0.meaning, $0.formula?.source, $0.formula?.propositions ?? [])
+    }
+  }
+
   @_semantics("optimize.sil.specialize.generic.never")
   func simulateSeed(_ scenario: Scenario, _ request: RunRequest) throws(ScheduleError) -> RunOutcome
   {
@@ -120,7 +130,7 @@ public struct Blueprint<N: Node>: Sendable {
     let setup = SimulationSetup(
       scenario: scenario, request: request, cluster: cluster(scenario, cryptographer),
       cryptographer: cryptographer, properties: properties + compileFormulas(scenario.formulas),
-      requestTimer: requestTimer)
+      requestTimer: requestTimer, projection: projection)
     switch nodes.kind {
     case .correct(let driver): return try setup.simulate(setup.cluster, driver) { $0 }
     case .forging(let support): return try support.simulate(setup)

@@ -4,6 +4,7 @@ public import Faults
 public import Outcomes
 import Scenarios
 public import Simulation
+package import TemporalLogic
 
 /// The settings for a run of one seed.
 public struct RunRequest: Sendable {
@@ -20,6 +21,8 @@ public struct RunRequest: Sendable {
   public var keptEvents: [UInt64]?
   /// Whether the kept events also have whole states and messages.
   public var keepsValues = false
+  /// Whether a run without kept events finds `RunOutcome.lastNewFacts` within `captured`.
+  package var findsLastNewFacts = false
   /// Whether the causes of all events are recorded.
   public var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
@@ -72,6 +75,8 @@ public struct RunOutcome: Sendable {
   public var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
   public var stores: [String] = []
+  /// For each proposition, the last step at which it held for new values.
+  package var lastNewFacts = OrderedMap<String, RunPosition>()
   /// The signature of the first panic, abort or hang of a child process, at any node.
   public var panic: String?
   /// The result of ``RunRequest/export``.

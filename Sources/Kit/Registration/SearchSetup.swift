@@ -78,6 +78,7 @@ struct SearchSetup<N: Node> {
     }
     setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     setting.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
+    if blueprint.projection?.keepsNames == false { setting.tracedProjection = blueprint.projection }
     let faults = scenario.faultPlan
     (setting.byzantineNodes, setting.twins) = (faults.byzantine, faults.twins)
     (setting.coalitions, setting.views) = (faults.coalitions, views)
@@ -111,8 +112,9 @@ struct SearchSetup<N: Node> {
     setting.bounds.freeTimers += scenario.operatorRequests.compactMap { N.S.timer(for: $0)?.label }
     setting.requestTimer = blueprint.requestTimer
     for group in groups where group.load.model == .open && blueprint.requestTimer != nil {
-      setting.requests += group.nodes.map {
-        .init($0, count: group.load.commands.map { UInt64($0) })
+      setting.requests += group.nodes.enumerated().map { position, client in
+        let count = group.load.eventTimes?[position].count ?? group.load.commands
+        return .init(client, count: count.map { UInt64($0) })
       }
     }
     if setting.requests.isEmpty { setting.bounds.requests = 0 }

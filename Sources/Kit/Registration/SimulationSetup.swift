@@ -15,6 +15,7 @@ struct SimulationSetup<N: Node> {
   let cryptographer: CryptoProvider
   let properties: [Property<N.S.Fact>]
   let requestTimer: N.S.Timer?
+  let projection: (any FactProjection.Type)?
 
   /// Runs the seed.
   ///
@@ -50,6 +51,7 @@ struct SimulationSetup<N: Node> {
     let simulator = Simulator(
       nodes, cryptographer: cryptographer, plan: plan, properties: checked, stepMonitors: monitors,
       driver: driver)
+    simulator.factNamer = makeFactNamer(byzantine: plan.faults.byzantine)
     var outcome = try simulator.run(scenario, stores: cluster.stores)
     outcome.record.specs += refused
     if request.until != nil {
@@ -67,6 +69,14 @@ struct SimulationSetup<N: Node> {
       outcome.exported = export.make(nodes, cryptographer)
     }
     return outcome
+  }
+
+  private func makeFactNamer(byzantine: NodeSet) -> FactNamer? {
+    let isTraced = !request.captured.isEmpty && request.keptEvents != []
+    guard let projection, isTraced ? !projection.keepsNames : request.findsLastNewFacts else {
+      return nil
+    }
+    return FactNamer(projection, correct: NodeSet(cluster.members.indices).subtracting(byzantine))
   }
 
   private func makePlan() -> SimulationPlan {
@@ -98,7 +108,7 @@ extension Simulator {
       hasInjected: { hasInjected($0, at: $1) })
     return RunOutcome(
       record: record, captured: captured, journal: journal, performedSteps: performedSteps,
-      stores: stores)
+      stores: stores, lastNewFacts: factNamer?.lastNewFacts ?? OrderedMap())
   }
 }
 

@@ -4,7 +4,7 @@ public import Machine
 public import Scenarios
 package import Outcomes
 import TLAPlus
-import TemporalLogic
+package import TemporalLogic
 
 /// A registered system: its scenario schema, and its entry points for both engines.
 public struct SystemEntry: Sendable {
@@ -27,6 +27,12 @@ public struct SystemEntry: Sendable {
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
   /// Returns the progress that the named property demands.
   package let demand: @Sendable (Scenario, String) -> ProgressDemand
+
+  /// Describes the named property of the system, or of a scenario with these formulas.
+  package let describe:
+    @Sendable (String, [PropertyFormula]) -> (
+      meaning: String, formula: String?, facts: [Proposition]
+    )?
 
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
@@ -101,6 +107,7 @@ public struct SystemEntry: Sendable {
       )
     }
     demand = { ProgressDemand(blueprint.searchedProperty($1, in: $0)?.formula) }
+    describe = blueprint.describe
   }
 
   /// Returns a copy whose own variant has this name, in scenario files and in result paths.

@@ -23,6 +23,13 @@ public struct Property<Fact: Sendable>: Sendable {
     if case .formula(let formula) = implementation { formula } else { nil }
   }
 
+  /// The summary or else the formula, for reports. A likely mistake in the formula follows.
+  public var meaning: String {
+    guard let formula else { return summary }
+    let pulse = AwaitedPulse(in: formula.text, formula.schema).map { " (Note: \($0.message).)" }
+    return (summary.isEmpty ? formula.source : summary) + (pulse ?? "")
+  }
+
   /// The way a property is checked.
   public enum Implementation: Sendable {
     /// A hand-written monitor, created for each run.
@@ -66,6 +73,15 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   let text: ParsedProperty
   let schema: FactSchema
   let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaSetMonitoring<Fact>
+
+  /// The formula as it was written, on one line.
+  public var source: String { text.text.singleLineText(in: text.range) }
+
+  /// The propositions that the formula uses.
+  public var propositions: [Proposition] { schema.propositions.filter { names($0.name) } }
+
+  /// The fields in which the formula cannot take a string.
+  public var numericFields: [NumericField] { text.numericFields }
 
   /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
   public var isLiveness: Bool {

@@ -34,19 +34,18 @@ package final class ExternalProgram: NodeHost {
   private let onWalkFailure: @Sendable (ChildFailure) -> Void
   private let state: Mutex<State>
 
-  /// Starts the first child, and reads its hello. A process can have only one such program.
+  /// Takes over the first child. A process can have only one such program.
   ///
   /// - Parameter onWalkFailure: Called if the child fails during `check --explore` or `--graph`,
   ///   which cannot throw. It must end the process.
   package init(
-    _ command: NodeCommand, verifiesEveryRun: Bool,
+    _ started: StartedChild, verifiesEveryRun: Bool,
     onWalkFailure: @escaping @Sendable (ChildFailure) -> Void
   ) throws(ChildFailure) {
-    let start = ProcessClock.elapsedMicroseconds
-    let child = try Child(command)
-    startMicroseconds = ProcessClock.elapsedMicroseconds - start
+    let (command, child) = (started.command, started.child)
+    startMicroseconds = started.microseconds
+    started.hello.makeCurrent()
     do {
-      try Hello(child.hello).makeCurrent()
       declared = try ExternalSystem(Hello.current)
     } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
@@ -82,13 +81,7 @@ package final class ExternalProgram: NodeHost {
     return reason.map { [Requirement("the child", uncheckedBecause: $0)] } ?? []
   }
 
-  /// Hashes the files that the command names, and the hello of a child that is asked for its code.
-  package func identifyCode() throws(ChildFailure) -> [UInt8] {
-    let files = command.words.filter { FileSystem.kind(of: $0) == .file }
-      .compactMap { try? FileSystem.content(of: $0, limit: 1 << 30) }
-    let hello = try Child(command, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
-    return (files + [hello]).flatMap { Hashing.blake2b($0).bytes }
-  }
+  package func identifyCode() throws(ChildFailure) -> [UInt8] { try command.identifyCode() }
 
   private func startChild() throws(ChildFailure) -> Child {
     let child = try Child(command)
@@ -151,6 +144,7 @@ package final class ExternalProgram: NodeHost {
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, describes: describes,
+      numericFields: declared.numericFields,
       checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
@@ -203,7 +197,9 @@ package final class ExternalProgram: NodeHost {
     var request = RunRequest(seed: original.seed, crypto: original.crypto, captured: 1..<UInt64.max)
     (request.schedule, request.property) = (original.schedule, original.property)
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
-    let session = Session(Conversation(playing: tape), scenario, isSearch: false) { _ in
+    let session = Session(
+      Conversation(playing: tape), scenario, isSearch: false, numericFields: declared.numericFields
+    ) { _ in
       last.withLock { $0.isFinal = true }
     }
     _ = try? declared.run(scenario, request, in: session)
@@ -234,6 +230,7 @@ package final class ExternalProgram: NodeHost {
     let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
     let session = Session(
       conversation, scenario, isSearch: true, adversary: check.byzantine.nodes,
+      numericFields: declared.numericFields,
       checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
@@ -303,7 +300,9 @@ package final class ExternalProgram: NodeHost {
   {
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
-    let session = Session(conversation, scenario, isSearch: true, onFailure: onWalkFailure)
+    let session = Session(
+      conversation, scenario, isSearch: true, numericFields: declared.numericFields,
+      onFailure: onWalkFailure)
     return try declared.entry(session).walk(scenario, check, properties)
   }
 }

@@ -20,6 +20,8 @@ struct ExternalSystem: Sendable {
     self.schema = schema
   }
 
+  var numericFields: [NumericField] { properties.flatMap { $0.formula?.numericFields ?? [] } }
+
   /// Makes the entry for one run or search. Without a session, its nodes cannot take a step.
   func entry(_ session: Session?) -> SystemEntry {
     let hello = Hello.current

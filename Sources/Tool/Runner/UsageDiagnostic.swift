@@ -45,7 +45,7 @@ public enum UsageDiagnostic: String, DiagnosticCode {
         example: "nocturne completion csh\nnocturne completion bash")
     case .unknownCode:
       Explanation(
-        "There is no such diagnostic code",
+        "There is no such property, fact or diagnostic code",
         "The code of a diagnostic is in brackets at the end of its first line.",
         example: "nocturne explain unknown-option")
     case .badName:

@@ -14,7 +14,7 @@ from nocturne import *
 class N(Node):
 """
 TAIL = """
-facts = [Fact("bad"), Fact("good"), Fact("blink", lifetime="pulsed")]
+facts = [Fact("bad"), Fact("good"), Fact("blink", lifetime="pulsed"), Fact("chose", "value")]
 facts += [Fact("leads", lifetime="revocable"), Fact("keeps", lifetime="durable")]
 serve(N, "n", stores=["disk"], facts=facts)
 """

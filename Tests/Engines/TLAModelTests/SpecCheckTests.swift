@@ -147,6 +147,10 @@ extension SpecCheck {
     ("x' = TLCGet(\"queue\")", "TLCGet"), ("(x' = 1) \\cdot (x' = 2)", "cdot"),
     ("LET RECURSIVE R(_)\nR(v) == v' = 1 IN R(x)", "primes a parameter"),
     ("LET RECURSIVE R(_)\nR(v) == ENABLED v IN x' = 1 /\\ R(x' = 2)", "with ENABLED"),
+    (
+      "LET RECURSIVE R(_, _)\nR(F(_), n) == IF n = 0 THEN F(0) ELSE R(LAMBDA a : F(a) + 1, n - 1)\n"
+        + "IN x' = R(LAMBDA a : a, 20)", "a new operator"
+    ),
     ("x' = <<Nat>>", "an infinite set as a value"),
   ])
   func whatIsUnsupportedIsRefusedByName(next: String, name: String) {
@@ -162,6 +166,26 @@ extension SpecCheck {
     let result = try check("ASSUME \(formula)", "", limits: .small)
     #expect(result.kind == nil && result.record.limit == "evaluation")
     #expect(result.diagnostics.first?.code == "tla-too-large")
+  }
+
+  @Test func aRecursiveOperatorTakesOperators() throws {
+    let result = try check(
+      """
+      VARIABLE x
+      RECURSIVE Over(_, _, _), Swap(_, _, _), Tree(_)
+      Over(F(_, _), sum, S) ==
+        IF S = {} THEN sum ELSE LET e == CHOOSE e \\in S : TRUE IN Over(F, F(sum, e), S \\ {e})
+      Swap(n, F(_), G(_)) == IF n = 0 THEN 1 ELSE F(Swap(n - 1, G, F))
+      Tree(n) == Over(LAMBDA a, b : a + Tree(b) + n, 0, 0..(n - 1))
+      Times(a, b) == a * b
+      Init == x = 0
+      Next == x' = Over(+, x, {1, 2}) % 5
+      Inv == /\\ Over(Times, 1, 1..4) = 24 /\\ Tree(3) = 15
+             /\\ \\A k \\in 1..2 : Over(LAMBDA a, b : a + k * x, 0, 1..3) = 3 * k * x
+             /\\ Over(LAMBDA a, b : Over(LAMBDA c, d : c + b * d, a, 1..2), 0, 1..3) = 18
+             /\\ Swap(3, LAMBDA a : 2 * a, LAMBDA a : a + x) = 4 + 2 * x
+      """, "INIT Init NEXT Next INVARIANT Inv")
+    #expect(result.summary.prefix(2) == ["holds", "5"])
   }
 
   @Test func aRecursiveActionKeepsItsCallersNames() throws {

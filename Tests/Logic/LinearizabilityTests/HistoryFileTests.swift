@@ -152,7 +152,23 @@ import Testing
       return #"{"\#(field)":\#(value),"process":\#(index / 2),"type":"\#(type)","#
         + #""f":"get","value":""}"#
     }
-    #expect(read(entries.joined(separator: "\n")).error?.line == line)
+    let file = read(entries.joined(separator: "\n"))
+    #expect((file.error ?? file.disorder)?.line == line)
+  }
+
+  @Test(arguments: [
+    ("1", [1, 3, 2, 4], "holds"), ("2", [1, 3, 2, 4], "violated"), ("nil", [1, 3, 2, 4], nil),
+    ("1", [3, 4, 1, 2], nil), ("1", [2, 1, 3, 4], nil), ("1", [-1, 3, 2, 4], nil),
+  ])
+  func timesOutOfOrderAreRefusedIfTheyCanChangeTheVerdict(
+    value: String, times: [Int], verdict: String?
+  ) {
+    let entries = [
+      "0 :type :invoke :f :write :value 1", "0 :type :ok :f :write :value 1",
+      "1 :type :invoke :f :read", "1 :type :ok :f :read :value \(value)",
+    ]
+    let file = read(zip(entries, times).map { "{:process \($0) :time \($1)}" }.joined())
+    #expect(file.disorder != nil && file.check()?.verdict.rawValue == verdict)
   }
 
   @Test func timesMayDisagreeIfTheSameOperationsOverlap() {

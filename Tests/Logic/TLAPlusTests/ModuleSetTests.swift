@@ -63,6 +63,8 @@ struct ModuleSetTests {
       ("EXTENDS B\nD == 1 + 1", "unknown-name", "add Naturals"),
       ("EXTENDS A\nD == Hidden", "unknown-name", "define it"),
       ("F(x) == F(x)", "unknown-name", "RECURSIVE"), ("RECURSIVE F(_)", "unknown-name", "define"),
+      ("(* --fair algorithm a { variable x; { skip } } *)\nD == x", "unknown-name", "PlusCal"),
+      ("(* --algorithm a *)\nNext == TRUE\nD == other", "unknown-name", "define it"),
       ("D == [<<>> EXCEPT ![@] = 1]", "unknown-name", "old value"),
       (#"D == \E x \in {}, y \in x : y"#, "unknown-name", "define it"),
       ("I == INSTANCE B WITH x <- 1", "unknown-name", "no names"),

@@ -231,7 +231,7 @@ struct CheckScenarioTests {
     let folder = try TemporaryFolder()
     let path = folder.path + "/small.yaml"
     try AtomicFile.write(scenario, to: path)
-    let (exit, output, _) = nocturne(["check", path])
+    let (exit, output, _) = nocturne(["check", path, "--verbose"])
     #expect(exit == .met)
     // Nobody subscribes, and one replica agrees with itself.
     #expect(output.contains("verdict: S3 vacuous") && output.contains("verdict: Agreement holds"))

@@ -73,6 +73,21 @@ def _natural(value: int, what: str) -> int:
     raise ValueError(f"{what} must be an integer from 0 to 2**53 - 1, not {value!r}")
 
 
+def fact_value(value: int | str, field: str) -> str:
+    """Returns the JSON text of one value of a fact."""
+    if isinstance(value, (bool, str)):
+        return to_json(value)
+    if not isinstance(value, int):
+        raise ValueError(f"{field} must be an integer, a boolean or a string, not {value!r}")
+    return to_json(_natural(value, field))
+
+
+def _size(size: int) -> str:
+    if _natural(size, "a size") > 2**30:
+        raise ValueError(f"a size must be at most 2**30, not {size}")
+    return f",{size:d}" if size else ""
+
+
 def _unknown(kind: str, name: object, declared: Collection[str]) -> ValueError:
     return ValueError(f"the {kind} {name!r} is not declared; declared: {list(declared)}")
 
@@ -178,9 +193,19 @@ class Context:
         return bool(self._start.get("mutant") == name)
 
     def send(
-        self, to: int | Iterable[int], type: str, body: Any = None, *, round: int = 0, slot: int = 0
+        self,
+        to: int | Iterable[int],
+        type: str,
+        body: Any = None,
+        *,
+        round: int = 0,
+        slot: int = 0,
+        size: int = 0,
     ) -> None:
-        """Sends to one replica or several. `round` and `slot` are for traces and for bounds."""
+        """Sends to one replica or several. `round` and `slot` are for traces and for bounds.
+
+        With a `size`, the message takes so many bytes on a link, whatever its body is.
+        """
         n = self._start["n"]
         targets = [to] if isinstance(to, int) else list(to)
         for target in targets:
@@ -188,11 +213,13 @@ class Context:
                 raise ValueError(f"cannot send to {target!r}: the replicas are 0 to {n - 1}")
         if isinstance(to, (set, frozenset)):
             targets.sort()
-        self._add(f'["send",{targets},{self._message(type, body, round, slot)}]')
+        self._add(f'["send",{targets},{self._message(type, body, round, slot, size)}]')
 
-    def broadcast(self, type: str, body: Any = None, *, round: int = 0, slot: int = 0) -> None:
+    def broadcast(
+        self, type: str, body: Any = None, *, round: int = 0, slot: int = 0, size: int = 0
+    ) -> None:
         """Sends to all replicas, this one too. To leave it out, use `send(ctx.others, ...)`."""
-        self._add(f'["send",{list(range(self.n))},{self._message(type, body, round, slot)}]')
+        self._add(f'["send",{list(range(self.n))},{self._message(type, body, round, slot, size)}]')
 
     def set_timer(self, name: str, delay: int, key: int = 0) -> None:
         """Sets a timer. It replaces a timer with the same name and key."""
@@ -225,25 +252,27 @@ class Context:
             raise RuntimeError("only on_start can read a store")
         return [entry["record"] for entry in self._start["durable"] if entry["store"] == store]
 
-    def emit(self, fact: str, *values: int) -> None:
-        """Emits a fact, with one integer or boolean for each of its fields."""
+    def emit(self, fact: str, *values: int | str) -> None:
+        """Emits a fact, with one integer, boolean or string for each of its fields."""
         self._add(f'["fact",{self._fact(fact, values)}]')
 
-    def retract(self, fact: str, *values: int) -> None:
+    def retract(self, fact: str, *values: int | str) -> None:
         """Takes a revocable or durable fact back."""
         text = self._fact(fact, values)
         if self._system.facts[fact].lifetime not in ("revocable", "durable"):
             raise ValueError(f'to retract {fact}, declare it with lifetime="revocable"')
         self._add(f'["retract",{text}]')
 
-    def reply(self, client: int, request: int, result: Any = None, *, slot: int = 0) -> None:
+    def reply(
+        self, client: int, request: int, result: Any = None, *, slot: int = 0, size: int = 0
+    ) -> None:
         """Answers a client's request. Any replica can answer. The slot is that of `end_phase`."""
         if self._system.clients is None:
             raise RuntimeError("there are no clients: pass clients=... to serve")
         client, request = _natural(client, "a client"), _natural(request, "a request")
         if "clients" in self._start and not 0 <= client - self.n < self._start["clients"]:
             raise ValueError(f"cannot reply to {client}: there is no such client")
-        place = f",{_natural(slot, 'a slot')}" if slot else ""
+        place = f",{_natural(slot, 'a slot')}{_size(size)}" if slot or size else ""
         self._add(f'["reply",{client},{request},{to_json(result)}{place}]')
 
     def work(self, cost: int | str, times: int = 1) -> None:
@@ -310,15 +339,15 @@ class Context:
             raise RuntimeError("only this node's handlers can have effects; forge returns messages")
         self._effects.append(effect)
 
-    def _message(self, type: str, body: Any, round: int, slot: int) -> str:
+    def _message(self, type: str, body: Any, round: int, slot: int, size: int) -> str:
         if type not in self._system.messages:
             raise _unknown("message type", type, self._system.messages)
         text = '"' + type + '",' + to_json(body)
-        if round == 0 and slot == 0:
+        if round == 0 and slot == 0 and size == 0:
             return text
         if isinstance(round, int) and round > 2**31:
             raise ValueError(f"a round must be at most 2**31, not {round}")
-        return f"{text},{_natural(round, 'a round')},{_natural(slot, 'a slot')}"
+        return f"{text},{_natural(round, 'a round')},{_natural(slot, 'a slot')}{_size(size)}"
 
     def _forgery(self, forged: Message) -> str:
         if not isinstance(forged, Message):
@@ -335,7 +364,7 @@ class Context:
             raise _unknown("store", name, self._system.stores)
         return '"' + name + '"'
 
-    def _fact(self, name: str, values: tuple[int, ...]) -> str:
+    def _fact(self, name: str, values: tuple[int | str, ...]) -> str:
         if name not in self._system.facts:
             raise _unknown("fact", name, self._system.facts)
         fields = self._system.facts[name].fields
@@ -343,5 +372,5 @@ class Context:
             raise ValueError(f"the fact {name} needs one value for each of {fields}")
         text = '"' + name + '"'
         for field, value in zip(fields, values):
-            text += "," + to_json(value if type(value) is bool else _natural(value, field))
+            text += "," + fact_value(value, field)
         return text

@@ -84,6 +84,8 @@ public struct ClusterSetting<N: Node> {
   public var differences: (@Sendable (N, N) -> [StateChange])?
   /// Lists the parts of a node or a message. If set, traces include states and messages.
   public var describe: (@Sendable (Any) -> [ValuePart])?
+  /// The projection whose propositions a trace shows in place of the facts.
+  public var tracedProjection: (any FactProjection.Type)?
   /// Describes a node's state for traces.
   public var describeNode: @Sendable (N) -> String
 

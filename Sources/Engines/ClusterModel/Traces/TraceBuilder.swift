@@ -49,6 +49,8 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   private var monitor: (any FormulaSetMonitoring<N.S.Fact>)?
   /// The monitor of a property that is no formula, and its violation.
   private var other: (monitor: any Monitor<N.S.Fact>, violation: Violation?)?
+  private let formula: FormulaProperty<N.S.Fact>?
+  private var namer: FactNamer?
   private var pendingCauses: [(cause: Cause, step: UInt64)] = []
   private var specs: [(monitor: any StepMonitor<N>, result: SpecResult)]
 
@@ -56,7 +58,9 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     (self.nodes, steps, values) = (nodes, nodes.steps, nodes.values)
     specs = values.setting.tracedMonitors.map { ($0, $0.initialResult) }
     let property = values.setting.properties.first { $0.name == name }
-    monitor = property?.formula.flatMap { FormulaProperty.makeMonitor([$0]) }
+    formula = property?.formula
+    namer = values.setting.tracedProjection.map { FactNamer($0, correct: nodes.rules.correctNodes) }
+    monitor = formula.flatMap { FormulaProperty.makeMonitor([$0]) }
     monitor?.runDidStart(correct: nodes.rules.correctNodes)
     if monitor == nil { other = property.map { ($0.makeMonitor(), nil) } }
   }
@@ -122,7 +126,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   private mutating func replayStepIntoEntry(_ traced: TracedMove, _ event: inout TraceEntry) {
     let nodeIndex = Int(traced.move.node)
     let result = nodes.repeatStep(of: traced.move, from: traced.before, tick: traced.tick)
-    event.log = result.log
+    event.setLog(result.log, isCorrect: !rules.isByzantine(nodeIndex))
     let step = NodeStep(
       node: rules.routes.nodeID(nodeIndex), isByzantine: rules.isByzantine(nodeIndex),
       state: result.node,
@@ -169,21 +173,20 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   ) {
     let facts = rules.isByzantine(Int(traced.move.node)) ? [] : facts
     let nodeChange = rules.change(by: Event(of: traced.move), at: Int(traced.move.node))
-    // A short report shows only the first fact, so list those that the property uses first.
-    for isUsed in [true, false] {
-      for (fact, change) in facts where (monitor?.isRelevant(fact) ?? true) == isUsed {
-        event.addFact(fact, change)
-      }
-    }
     let moment = RunPosition(step: event.step, microseconds: 0, node: traced.move.node)
     if nodeChange == .restart { monitor?.observe(.restart, at: moment) }
     for (fact, change) in facts {
+      namer?.observe(fact, change, at: moment)
+      event.facts += namer?.latestTexts ?? [TraceEntry.text(ofFact: fact, change)]
       monitor?.observe(fact, change, at: moment)
       if var known = other, known.violation == nil {
         known.violation = known.monitor.observe(fact, change, at: moment)
         other = known
       }
     }
+    // A short report shows only the first fact, so list those that the property uses first.
+    let used = event.facts.filter { formula?.names(TraceEntry.name(ofFact: $0)) == true }
+    event.facts = used + event.facts.filter { !used.contains($0) }
     if nodeChange == .crash { monitor?.observe(.crash, at: moment) }
     monitor?.evaluateStep()
   }
@@ -195,7 +198,8 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     if var violation = monitor?.popUnreportedViolation()?.violation ?? other?.violation {
       violation.substituteNodeNames(rules.actionTable.nodeNames)
       trace.explanation = violation.headline ?? violation.explanation
-      trace.violatingSteps = (violation.against + [violation.step]).filter { $0 > 0 }
+      trace.violatingSteps = trace.events.addingEmitters(to: violation.against + [violation.step])
+        .filter { $0 > 0 }
     } else {
       // A search has no clock, so the times at the end of the text mean nothing.
       let obligation = monitor?.finalResult(0, end: end).obligation

@@ -27,9 +27,9 @@ extension Simulator {
       for store in stores[host].indices { stores[host][store].removeFaults() }
     }
     updateConnections()
-    nodes.beginLivenessPhase(
-      core: phase.core, within: phase.within.microseconds,
-      at: RunPosition(step: recorder.events, microseconds: now, node: 0))
+    let moment = RunPosition(step: recorder.events, microseconds: now, node: 0)
+    nodes.beginLivenessPhase(core: phase.core, within: phase.within.microseconds, at: moment)
+    if moment.step < plan.captured.upperBound { addToTrace(phase, at: moment) }
   }
 
   /// Drops all messages in flight, except those on connections and from a node to itself. A

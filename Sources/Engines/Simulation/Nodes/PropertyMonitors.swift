@@ -101,14 +101,7 @@ struct PropertyMonitors<Fact: Sendable> {
     evaluateFormulas()
     return properties.indices.map { index in
       let result: MonitorResult
-      if var violation = violations[index] {
-        let property = properties[index]
-        // The name and the parts of a formula do not say what the property is for.
-        if formulaProperties.contains(index), violation.headline == nil,
-          property.summary.last == "."
-        {
-          violation.explanation += ". \(property.name) states: \(property.summary.dropLast())"
-        }
+      if let violation = violations[index] {
         result = MonitorResult(.violated, violation: violation)
       } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)

@@ -126,7 +126,7 @@ extension SimulatedNodes {
   /// Passes a step to the trace and to the step monitors.
   @inline(never)
   private func finishWatchedStep(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {
-    if let lines = context.logLines.take() { simulator.addToTrace(log: lines) }
+    if let lines = context.logLines.take() { simulator.addToTrace(log: lines, of: host) }
     isStepWatched = !specs.isEmpty
     guard isStepWatched else { return }
     let (node, isCorrect) = (simulator.hosts[host].identity, simulator.hosts[host].isCorrect)
@@ -182,7 +182,9 @@ extension SimulatedNodes {
       simulator.scratch.reset()
       message.encode(into: &simulator.scratch)
     }
-    let number = simulator.addMessage(label: message.label, view: message.view, slot: message.slot)
+    let number = simulator.addMessage(
+      label: message.label, view: message.view, slot: message.slot,
+      declaredSize: S.declaredSize(of: message))
     if number == messages.count { messages.append(nil) }
     messages[Int(number)] = consume message
     return number
@@ -241,8 +243,8 @@ extension SimulatedNodes {
     if let due, let milestone = S.milestone(of: fact) {
       simulator.record(.milestone(milestone, slot: fact.slot), host, due: due)
     }
-    if simulator.plan.captured.contains(step) {
-      simulator.addToTrace(fact: fact, change, step: step)
+    if step < simulator.plan.captured.upperBound {
+      simulator.addToTrace(fact: fact, change, at: moment)
     }
     monitors.observe(fact, change, at: moment)
     if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.eventBudget = 0 }

@@ -2,6 +2,7 @@ import Determinism
 import Faults
 import Machine
 import Outcomes
+import TemporalLogic
 
 // Builds trace entries for the requested events. All other events cost only one range check.
 extension Simulator {
@@ -71,14 +72,22 @@ extension Simulator {
   }
 
   /// Adds a fact to the trace entry of the step that emitted it, which may not be the latest entry.
-  func addToTrace(fact: Any, _ latch: FactChange, step: UInt64) {
-    guard let position = traceIndex(ofEvent: step) else { return }
-    captured[position].addFact(fact, latch)
+  func addToTrace(fact: Any, _ change: FactChange, at moment: RunPosition) {
+    factNamer?.observe(fact, change, at: moment)
+    guard let position = traceIndex(ofEvent: moment.step) else { return }
+    captured[position].facts += factNamer?.latestTexts ?? [TraceEntry.text(ofFact: fact, change)]
+  }
+
+  func addToTrace(_ phase: LivenessPhase, at moment: RunPosition) {
+    factNamer?.networkDidStabilise(core: phase.core, within: phase.within.microseconds, at: moment)
+    guard let position = traceIndex(ofEvent: moment.step) else { return }
+    captured[position].facts += factNamer?.latestTexts ?? []
   }
 
   /// Adds the log lines of the finished step to its trace entry.
-  func addToTrace(log lines: [String]) {
-    if let index = traceIndex(ofEvent: recorder.events) { captured[index].log = lines }
+  func addToTrace(log lines: [String], of host: Int) {
+    guard let index = traceIndex(ofEvent: recorder.events) else { return }
+    captured[index].setLog(lines, isCorrect: hosts[host].isCorrect)
   }
 
   func addToTrace(specActions: [String]) {

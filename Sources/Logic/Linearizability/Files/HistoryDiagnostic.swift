@@ -34,7 +34,7 @@ public enum HistoryDiagnostic: String, DiagnosticCode {
       Explanation(
         "An index or a time contradicts the order of a history",
         "The order of the entries decides which operations overlap. Indices must rise. Times must "
-          + "agree with the order of each 'invoke' and each 'ok'. Sort the entries.",
+          + "give the same verdict as the order of the file. Sort the entries.",
         example: "{:time 20, :process 0, :type :invoke, :f :read}\n"
           + "{:time 10, :process 0, :type :ok, :f :read, :value nil}")
     }

@@ -1,5 +1,6 @@
 import Determinism
 public import Diagnostics
+import TemporalLogic
 
 /// A history that Jepsen has recorded, of one register or of a key-value store.
 ///
@@ -13,6 +14,8 @@ public struct HistoryFile {
     )] = []
   /// The first error in the file.
   public private(set) var error: Diagnostic?
+  /// The first time that contradicts the order of the file. It is an error if the order matters.
+  public private(set) var disorder: Diagnostic?
 
   /// The fields of one entry, in any format.
   struct Entry {
@@ -42,6 +45,9 @@ public struct HistoryFile {
 
   var reader: EDNReader
   var skippedLines = 0
+  private var firstDisorder: HistoryError?
+  /// The times of the events that have one.
+  private var times: [Numeral] = []
   private let hasKeys: Bool
   private var initial: RegisterModel.Value
   private var isInitialInFile = false
@@ -55,6 +61,11 @@ public struct HistoryFile {
   /// Reads EDN, JSON or a log. `hasKeys` is false for a single register.
   public init(name: String, bytes: [UInt8], hasKeys: Bool, initial: RegisterModel.Value = .empty) {
     (self.hasKeys, self.initial, reader) = (hasKeys, initial, EDNReader(bytes))
+    func diagnostic(_ error: HistoryError) -> Diagnostic {
+      Diagnostic(
+        in: SourceText(name: name, bytes: bytes), at: error.range, code: error.code,
+        message: error.message, hint: error.hint)
+    }
     do throws(HistoryError) {
       // A crash can leave zeros in the place of whole lines.
       if let zero = bytes.firstIndex(of: 0) { throw reader.syntax(zero, "this byte is zero") }
@@ -66,10 +77,9 @@ public struct HistoryFile {
       default: try readLog()
       }
     } catch {
-      self.error = Diagnostic(
-        in: SourceText(name: name, bytes: bytes), at: error.range, code: error.code,
-        message: error.message, hint: error.hint)
+      self.error = diagnostic(error)
     }
+    disorder = firstDisorder.map(diagnostic)
     if reader.isJSON, case .other(let text) = initial, self.initial == initial {
       self.initial = RegisterModel.Value(text, isJSON: true) ?? initial
     }
@@ -81,12 +91,27 @@ public struct HistoryFile {
     }
   }
 
-  /// Checks the history; nil if the file has an error.
+  /// Checks the history; nil if the file has an error, or if its ``disorder`` changes the verdict.
   public func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck? {
     guard error == nil else { return nil }
     var check = HistoryCheck(events, model: KeyValueModel(initialState: initial), limit: limit)
+    if disorder != nil {
+      guard let order = orderByTime else { return nil }
+      let other = HistoryCheck(
+        order.map { events[$0] }, model: KeyValueModel(initialState: initial), limit: limit)
+      if other.verdict == .inconclusive { check = other }
+      guard check.verdict == other.verdict || check.verdict == .inconclusive else { return nil }
+    }
     (check.skippedLines, check.initial) = (skippedLines, initial == .empty ? nil : "\(initial)")
     return check
+  }
+
+  /// The indices of the events; nil if one has no time, or if the time of a process goes back.
+  private var orderByTime: [Int]? {
+    guard times.count == events.count else { return nil }
+    let order = events.indices.sorted { times[$0].precedes(times[$1]) }
+    var last = LookupTable<UInt64, Int>()
+    return order.allSatisfy { last.insert(UInt64(events[$0].client), $0) ?? -1 < $0 } ? order : nil
   }
 
   // MARK: Formats
@@ -140,9 +165,6 @@ public struct HistoryFile {
     let offset = entry.process.range.lowerBound
     place.line += UInt64(reader.bytes[place.offset..<offset].count { $0 == UInt8(ascii: "\n") })
     place.offset = offset
-    func append(_ event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>) {
-      events.append((event, Int(client), place.line))
-    }
     func disorder(_ problem: String) -> HistoryError {
       HistoryError(
         code: .order, range: entry.type.range, message: "process \(client) \(problem)",
@@ -150,6 +172,10 @@ public struct HistoryFile {
     }
     let earlier = running.remove(UInt64(client))
     let time = try checkOrder(of: entry, kind: kind, invoked: earlier?.time)
+    func append(_ event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>) {
+      events.append((event, Int(client), place.line))
+      if let time { times.append(time.number) }
+    }
     let isRead = name == "read" || name == "get"
     if entry.value == nil, kind == (isRead ? "ok" : "invoke") {
       throw HistoryError(
@@ -183,7 +209,7 @@ public struct HistoryFile {
     append(.complete(id: earlier.id, isRead ? .value(try content(result, of: name)) : .ok))
   }
 
-  /// Refuses an index or a time that contradicts the order of the file, and returns the time.
+  /// Refuses an index that contradicts the order of the file, notes such a time, and returns it.
   ///
   /// Jepsen's threads read the clock before they record an entry, so times can be out of order.
   /// Only the order of an `ok` and an `invoke` decides which operations overlap.
@@ -204,7 +230,9 @@ public struct HistoryFile {
     }
     guard let datum = entry.time, let time = try stamp(datum) else { return nil }
     let bound = kind == "invoke" ? latest.ok : kind == "ok" ? latest.invoke : invoked
-    if let bound, time.number.precedes(bound.number) { throw disorder(datum, "time", bound) }
+    if let bound, firstDisorder == nil, time.number.precedes(bound.number) {
+      firstDisorder = disorder(datum, "time", bound)
+    }
     func later(_ old: Stamp?) -> Stamp? { old?.number.precedes(time.number) == false ? old : time }
     if kind == "invoke" { latest.invoke = later(latest.invoke) }
     if kind == "ok" { latest.ok = later(latest.ok) }

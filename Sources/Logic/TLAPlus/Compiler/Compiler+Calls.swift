@@ -159,17 +159,25 @@ extension Compiler {
         _, register throws(SpecError) in try call(recursion, [register], at: span)
       }
     }
-    guard definition.parameters.allSatisfy({ $0.arity == 0 }) else {
-      return try unsupported("a recursive operator with an operator as its parameter", at: span)
+    let plain = arguments.indices.filter { definition.parameters[$0].arity == 0 }
+    let operators = arguments.indices.filter { !plain.contains($0) }.map { arguments[$0] }
+    guard let special = specialise(symbol, for: operators) else {
+      return try unsupported(
+        "a recursive operator that passes itself a new operator in each call", at: span)
     }
-    let names = definition.parameters.map(\.name.text)
-    let recursion = try recursion(of: symbol, context, names: names) {
+    let names = plain.map { definition.parameters[$0].name.text }
+    let recursion = try recursion(of: special, context, names: names) {
       recursion, registers throws(SpecError) in
-      let parameters = registers.map { Symbol(.parameter($0, of: recursion)) }
+      var parameters = arguments
+      for (index, register) in zip(plain, registers) {
+        parameters[index] = Symbol(.parameter(register, of: recursion))
+      }
+      symbol.openSpecialisations += 1
+      defer { symbol.openSpecialisations -= 1 }
       return try expand(definition, parameters, context)
     }
     var values: [Node] = []
-    for argument in arguments {
+    for argument in plain.map({ arguments[$0] }) {
       values.append(try compile(argument, isPrimed: context.isPrimed, at: span))
     }
     if recursion.usesEnabled && values.contains(where: { $0.level == .action }) {
@@ -180,6 +188,17 @@ extension Compiler {
       return try unsupported("a recursive operator that primes a parameter", at: span)
     }
     return try call(recursion, values, at: span)
+  }
+
+  /// Returns the copy of a recursive operator for these operators, which cannot be in registers.
+  /// Returns nil if each copy seems to need another.
+  private func specialise(_ symbol: Symbol, for operators: [Symbol]) -> Symbol? {
+    if operators.isEmpty { return symbol }
+    let known = symbol.specialisations.last { $0.operators.elementsEqual(operators, by: ===) }
+    guard known == nil, symbol.openSpecialisations < 6 else { return known?.symbol }
+    let special = Symbol(symbol.meaning, in: symbol.scope)
+    symbol.specialisations.append((operators, special))
+    return special
   }
 
   private func call(_ recursion: Recursion, _ arguments: [Node], at span: SourceSpan)

@@ -159,6 +159,6 @@ extension Compiler {
     let closest = DidYouMean.closestSpelling(to: name.text, among: scope.entries.map(\.name))
     throw error(
       "the module does not define '\(name.text)'", at: name.span, .unknownName,
-      hint: closest.map { "did you mean '\($0)'?" })
+      hint: modules.sources.translationHint ?? closest.map { "did you mean '\($0)'?" })
   }
 }

@@ -62,6 +62,10 @@ final class Symbol {
   var nodes: [Node?] = [nil, nil]
   /// The compiled forms, unprimed and primed, of a recursive operator.
   var recursions: [Recursion?] = [nil, nil]
+  /// For a recursive operator that takes operators: one copy for each choice of them.
+  var specialisations: [(operators: [Symbol], symbol: Symbol)] = []
+  /// The number of those copies whose bodies are being compiled.
+  var openSpecialisations = 0
   /// For an instance without parameters, the scope of its definitions, once it is loaded.
   unowned var instanceScope: Scope?
 

@@ -52,3 +52,17 @@ public struct ModuleSet: Sendable {
     }
   }
 }
+
+extension [SourceText] {
+  /// A hint for an unknown name, if a module has a PlusCal algorithm but does not define `Next`.
+  var translationHint: String? {
+    first { source in
+      let text = source.bytes.filter { $0 > 0x20 || $0 == 0x0A }
+      func has(_ word: String) -> Bool { text.firstRange(of: word.utf8) != nil }
+      return (has("--algorithm") || has("--fair")) && !has("\nNext==") && !has("\nNext≜")
+    }.map {
+      "the PlusCal algorithm needs its translation: "
+        + "run 'java -cp tla2tools.jar pcal.trans \($0.name)'"
+    }
+  }
+}

@@ -91,11 +91,12 @@ extension NameCheck {
 
   /// Looks in an instance's members, or else in the scope.
   private mutating func resolve(_ call: Expression.Call, in members: Names?) -> Symbol? {
-    let (name, table) = (call.name.text, members ?? scope)
+    let (name, table, sources) = (call.name.text, members ?? scope, sources)
     if let symbol = table[name] { return symbol }
     func hint() -> String {
       let home = StandardModule.all.first { $0.operators.contains { $0.name == name } }
       if let home, members == nil { return "add \(home.name) to EXTENDS" }
+      if let hint = sources.translationHint { return hint }
       let similar = DidYouMean.closestSpelling(to: name, among: table.keys)
       return similar.map { "did you mean '\($0)'?" }
         ?? "define it before its use; an operator that uses itself needs RECURSIVE"

@@ -33,6 +33,10 @@ public struct FactBase: Sendable {
     let slot: UInt64
   }
 
+  typealias LoggedChange = (proposition: Int, values: FactValues, kind: ChangeKind)
+
+  /// The changes to a base without tables, which ``FactNamer`` reads; nil in a monitor.
+  var log: [LoggedChange]?
   public let schema: FactSchema
   var projections: [ProjectedTable]
   /// For each proposition, the indices of its tables. Tables with more columns come first.
@@ -79,7 +83,9 @@ public struct FactBase: Sendable {
   }
 
   /// Whether any formula uses the proposition. If not, its facts need not be inserted.
-  public func isUsedByFormula(_ proposition: Int) -> Bool { !projectionIDs[proposition].isEmpty }
+  public func isUsedByFormula(_ proposition: Int) -> Bool {
+    !projectionIDs[proposition].isEmpty || log != nil
+  }
 
   var memory: MonitorMemoryUsage {
     projections.reduce(MonitorMemoryUsage()) {
@@ -125,16 +131,17 @@ public struct FactBase: Sendable {
 
   /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
   public mutating func internName(_ text: String) -> UInt64 {
-    var copy = text
-    // Safe: the pointer does not escape the closure.
-    let value = copy.withUTF8 { unsafe Fingerprint.hash64(UnsafeRawBufferPointer($0)) }
+    let value = FactDatum.text(text).code
     if names[value] == nil { names.insert(value, text) }
     return value
   }
 
   /// Formats a field value for reports.
   func formatValue(_ value: UInt64, _ kind: ValueKind) -> String {
-    kind == .name ? names[value] ?? kind.format(value) : kind.format(value)
+    guard kind == .name || kind == .value, let text = names[value] else {
+      return kind.format(value)
+    }
+    return FactDatum.text(text).description
   }
 
   public mutating func set(parameter: Int, to value: UInt64) {
@@ -148,7 +155,10 @@ public struct FactBase: Sendable {
   /// - Precondition: There is one value for each field.
   public mutating func insert(_ proposition: Int, _ values: FactValues) {
     let list = projectionIDs[proposition]
-    if list.isEmpty { return }
+    if list.isEmpty {
+      log?.append((proposition, values, .inserted))
+      return
+    }
     let declaration = schema.propositions[proposition]
     precondition(values.count == declaration.fields.count)
     let slot = declaration.slotField.map { values[$0] }
@@ -202,6 +212,7 @@ public struct FactBase: Sendable {
   ) {
     let list = projectionIDs[proposition]
     precondition(schema.propositions[proposition].lifetime.canBeRevoked)
+    log?.append((proposition, values, changeKind))
     if holders?.isEmpty == false {
       holders?.remove(HeldFact(proposition: proposition, values: values))
     }

@@ -40,6 +40,8 @@ public struct Proposition: Sendable {
   public let lifetime: Lifetime
   /// The index of the field that holds the log slot, which ``FactBase/collectGarbage(upTo:)`` uses.
   public let slotField: Int?
+  /// Whether a field can hold a string.
+  public let hasStrings: Bool
 
   /// - Precondition: There are at most ``FactValues/maxCount`` fields.
   public init(
@@ -53,6 +55,7 @@ public struct Proposition: Sendable {
     self.summary = summary
     self.lifetime = lifetime
     self.slotField = slotField
+    hasStrings = fields.contains { $0.kind == .name || $0.kind == .value }
   }
 }
 
@@ -65,11 +68,22 @@ public enum ValueKind: String, Sendable {
   case digest
   /// The fingerprint of a string; see ``FactBase/internName(_:)``.
   case name
+  /// A number or a string; see ``FactDatum``.
+  case value
+
+  /// The kind of the values that both kinds have; nil if there are none.
+  func unified(with other: Self) -> Self? {
+    switch (self, other) {
+    case (.value, .number), (.value, .name): other
+    case (.number, .value), (.name, .value): self
+    default: self == other ? self : nil
+    }
+  }
 
   /// Formats a value for reports.
   func format(_ value: UInt64) -> String {
     switch self {
-    case .number: return String(value)
+    case .number, .value: return String(value)
     case .time: return "\(value) us"
     case .digest, .name:
       let hex = String(value, radix: 16)

@@ -65,6 +65,7 @@ extension ParsedProperty {
       name: name, summary: summary, tla: tla, published: published, variables: variables,
       quantifiedCount: quantifiedCount, formula: formula, store: store, atoms: atoms,
       domains: domains,
-      bound: bound, range: range, body: body, text: text)
+      bound: bound, range: range, body: body, text: text, strings: strings,
+      numericFields: numericFields)
   }
 }

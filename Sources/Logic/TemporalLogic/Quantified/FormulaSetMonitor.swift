@@ -37,6 +37,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     (self.reevaluationRules, self.clockStarters) = (reevaluationRules, clockStarters)
     timedMonitors = plans.indices.filter { plans[$0].span != nil }
     reported = plans.map { _ in false }
+    for text in properties.flatMap(\.strings) { _ = base.internName(text) }
   }
 
   public mutating func runDidStart(correct: NodeSet) {

@@ -139,6 +139,9 @@ struct ParsedProperty: Sendable {
   let range: Range<Int>
   let body: Range<Int>
   let text: SourceText
+  /// The string literals.
+  let strings: [String]
+  let numericFields: [NumericField]
   /// Shared by all copies, so that a formula is compiled at most once, and only if it is used.
   let cache = CompiledFormula.Cache()
   let obligationCache = ObligationCache()

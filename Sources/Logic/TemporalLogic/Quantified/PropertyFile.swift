@@ -8,6 +8,9 @@ public protocol FactProjection<Fact>: Sendable {
   associatedtype Fact: Sendable
 
   static var schema: FactSchema { get }
+  /// Whether each fact prints as its proposition does. If not, which is the default, traces show
+  /// the propositions in place of the facts.
+  static var keepsNames: Bool { get }
 
   init()
 
@@ -36,6 +39,8 @@ public protocol FactProjection<Fact>: Sendable {
 }
 
 extension FactProjection {
+  public static var keepsNames: Bool { false }
+
   public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: 0) }
 
   public func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool { true }

@@ -7,6 +7,9 @@ public struct PropertyFormula: Sendable {
   /// The name of the property.
   public var name: String { text.name }
 
+  /// The fields in which the formula cannot take a string.
+  public var numericFields: [NumericField] { text.numericFields }
+
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
   /// - Returns: The formula and any warnings, or nil and the errors.
@@ -22,6 +25,9 @@ public struct PropertyFormula: Sendable {
     let warnings =
       analysis?.diagnostics(of: read.formula, in: read.store, text, at: read.range) ?? []
     diagnostics += more + warnings.filter { warning in !more.contains { $0.code == warning.code } }
+    if let pulse = AwaitedPulse(in: read, schema) {
+      diagnostics.append(pulse.warning(about: read, schema))
+    }
     return (plan == nil ? nil : PropertyFormula(text: read), diagnostics)
   }
 

@@ -120,7 +120,7 @@ extension PropertyParser {
       if isValue { return try parseComparisonAtom(start) }
       cursor += 1
       return try findOrAddAtom(.pattern(try parsePattern(name, at: start)), start)
-    case .number: return try parseComparisonAtom(start)
+    case .number, .text: return try parseComparisonAtom(start)
     default: throw unexpectedTokenError("a proposition or an operator before one")
     }
   }
@@ -140,7 +140,9 @@ extension PropertyParser {
       throw unexpectedTokenError("a comparison: = != < <= > >=")
     }
     cursor += 1
-    return (left, relation, try parseLinearExpression())
+    let comparison = (left, relation, try parseLinearExpression())
+    comparisons.append(comparison)
+    return comparison
   }
 
   /// Finds or creates the atomic proposition for `atom`, named by its source text.

@@ -50,20 +50,21 @@ extension PropertyParser {
       cursor += 1
       return .any
     case .number(let value, let unit):
-      if let kind, kind != unit, !(kind == .time && value == 0) {
+      if let kind, kind.unified(with: unit) == nil, !(kind == .time && value == 0) {
         throw makeError(start, "expected a \(kind.rawValue), found a \(unit.rawValue)")
       }
       cursor += 1
       return .constant(value)
+    case .constant(let flag) where (kind ?? .number).unified(with: .number) != nil:
+      cursor += 1
+      return .constant(flag ? 1 : 0)
     case .text(let text):
-      if let kind, kind != .name {
+      if let kind, kind.unified(with: .name) == nil {
         throw makeError(
           start, "expected a \(kind.rawValue), found a name",
           "texts in quotes are names; let a variable stand for any other value")
       }
-      cursor += 1
-      var base = FactBase(FactSchema([]), projections: [])
-      return .constant(base.internName(text))
+      return .constant(takeString(text))
     case .name(let name):
       cursor += 1
       guard let known = scope.last(where: { $0.name == name }) else {
@@ -88,6 +89,13 @@ extension PropertyParser {
     }
   }
 
+  /// Consumes a string literal, and returns its code.
+  private mutating func takeString(_ text: String) -> UInt64 {
+    cursor += 1
+    strings.append(text)
+    return FactDatum.text(text).code
+  }
+
   private func unboundVariableHint(_ name: String) -> String {
     let names = scope.map(\.name)
     return names.isEmpty
@@ -99,13 +107,14 @@ extension PropertyParser {
   private mutating func checkVariableType(
     _ variable: Int, _ kind: ValueKind, _ range: Range<Int>
   ) throws(ParseError) {
-    if let known = variables[variable].kind, known != kind {
+    let known = variables[variable].kind ?? kind
+    guard let common = known.unified(with: kind) else {
       throw makeError(
         range,
         "'\(variables[variable].name)' is a \(known.rawValue), but a \(kind.rawValue) is expected "
           + "here")
     }
-    variables[variable].kind = kind
+    variables[variable].kind = common
   }
 
   /// Parses `x, y: (literal & literal …)` after `count`, `max`, `min` or `exists`.
@@ -172,11 +181,15 @@ extension PropertyParser {
     for variable in pair where !pattern.arguments.contains(.variable(variable, plus: 0)) {
       throw makeError(start, "'\(variables[variable].name)' does not occur in the proposition")
     }
+    orderedVariables += pair
     return .increasing(pair[0], pair[1], pattern)
   }
 
   /// Parses a linear expression such as `2 * Q - n + 1`.
   mutating func parseLinearExpression() throws(ParseError) -> LinearExpression {
+    if case .text(let text) = token.kind {
+      return LinearExpression(constant: Int64(takeString(text)))
+    }
     var term = LinearExpression()
     try parseSummand(accept(.sign("-")) ? -1 : 1, &term)
     while let sign = acceptSign() { try parseSummand(sign, &term) }
@@ -207,7 +220,9 @@ extension PropertyParser {
     let range = token.range
     let name = try parseName("a variable, a parameter, 'count', 'max', 'min' or a number")
     if let aggregate = AggregateFunction(rawValue: name) {
-      term.parts.append((factor, .aggregate(aggregate, try parseQuery())))
+      let query = try parseQuery()
+      if aggregate != .count { orderedVariables += query.variables.prefix(1) }
+      term.parts.append((factor, .aggregate(aggregate, query)))
       return
     }
     if let known = scope.last(where: { $0.name == name }) {

@@ -46,6 +46,10 @@ struct PropertyParser {
   var bound: TimeBound?
   var (depth, expansions) = (0, 0)
   var ambiguous: Diagnostic?
+  var strings: [String] = []
+  var comparisons: [(LinearExpression, ComparisonOperator, LinearExpression)] = []
+  /// The variables of `min`, `max` and `increasing`.
+  var orderedVariables: [Int] = []
 
   private init(_ text: SourceText, _ schema: FactSchema) {
     (self.text, self.schema) = (text, schema)
@@ -203,6 +207,7 @@ struct PropertyParser {
   ) throws(ParseError) -> ParsedProperty {
     (store, atoms, variables, scope) = (FormulaStore(), [], [], [])
     (domains, bound, ambiguous, depth, expansions) = ([], nil, nil, 0, 0)
+    (strings, comparisons, orderedVariables) = ([], [], [])
     let start = token.range.lowerBound
     if accept(.name("forall")) { try parseVariableList(takesDomains: true) }
     let quantified = variables.count
@@ -217,7 +222,8 @@ struct PropertyParser {
       name: name, summary: summary, tla: tla, published: published,
       variables: variables.map { ($0.name, $0.kind ?? .number) }, quantifiedCount: quantified,
       formula: formula, store: store, atoms: atoms, domains: domains, bound: bound,
-      range: start..<end, body: inner..<end, text: text)
+      range: start..<end, body: inner..<end, text: text, strings: strings,
+      numericFields: try checkStrings(of: name, at: start..<end))
   }
 
   /// The limit on the product of the sizes of all `in a..b` ranges.

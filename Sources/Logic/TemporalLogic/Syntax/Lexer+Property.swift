@@ -25,6 +25,10 @@ extension Lexer {
       cursor += 2
       return Token(kind: .sign("!="), range: start..<cursor)
     }
+    if text.bytes[start...].starts(with: "\"\"".utf8) {
+      cursor += 2
+      return Token(kind: .text(""), range: start..<cursor)
+    }
     if let content = Self.scanQuotedName(in: text.bytes, at: &cursor) {
       return Token(kind: .text(content), range: start..<cursor)
     }

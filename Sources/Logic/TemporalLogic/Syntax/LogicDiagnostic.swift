@@ -11,6 +11,7 @@ public enum LogicDiagnostic: String, DiagnosticCode {
   case validFormula = "valid-formula"
   case unsatisfiableFormula = "unsatisfiable-formula"
   case stutterSensitive = "stutter-sensitive"
+  case awaitedPulse = "awaited-pulse"
 
   case badProperty = "bad-property"
   case unknownProposition = "unknown-proposition"
@@ -59,6 +60,7 @@ public enum LogicDiagnostic: String, DiagnosticCode {
     case .validFormula: Self.aboutValidFormula
     case .unsatisfiableFormula: Self.aboutUnsatisfiableFormula
     case .stutterSensitive: Self.aboutStutterSensitive
+    case .awaitedPulse: Self.aboutAwaitedPulse
     case .badProperty: Self.aboutBadProperty
     case .unknownProposition: Self.aboutUnknownProposition
     case .unboundFormula: Self.aboutUnboundFormula
@@ -73,6 +75,15 @@ public enum LogicDiagnostic: String, DiagnosticCode {
     without this warning, write F (!p | q).
     """,
     example: "F (request -> reply)\n\n# perhaps\nG (request -> F reply)\nF (request & reply)")
+
+  private static let aboutAwaitedPulse = Explanation(
+    "A fact that stays true awaits a fact that lasts one step",
+    """
+    G (p -> F q) demands a q from every step at which p holds. If p stays true, one pulse of q is \
+    not enough: the next step demands another. O q is true from the first q on. If you do mean \
+    that q repeats for ever, write G (p -> G F q).
+    """,
+    example: "G (submitted -> F shownFinal)\n\n# perhaps\nG (submitted -> F O shownFinal)")
 
   private static let aboutRecurringImplication = Explanation(
     "G F (p -> q) holds if p fails infinitely often",

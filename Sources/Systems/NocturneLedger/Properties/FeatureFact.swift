@@ -24,7 +24,7 @@ extension FeatureFact {
 }
 
 extension FactBase {
-  mutating func insert(_ fact: some FeatureFact) { insert(fact.proposition, fact.values) }
+  mutating func insert(_ fact: some FeatureFact) { insert(fact.proposition, valuesOf: fact) }
   mutating func revoke(_ fact: some FeatureFact) { revoke(fact.proposition, fact.values) }
 
   /// Whether a formula uses one of the named propositions.

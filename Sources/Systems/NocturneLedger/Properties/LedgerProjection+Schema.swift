@@ -7,7 +7,7 @@ extension LedgerProjection {
     case joined, submitted, rejected, ordered, executed, bound, accepted, outcome, final, discarded
     case shown, shownFinal, delivered, cluster, view, healed
     case stored, finalSlot, coreHeight, summary, submitting, height
-    case candidate, resolved, chose, claimed, missed, voted, prepared, abandoned
+    case candidate, resolved, chose, claimed, missed, voted, prepared, abandoned, durable, anchored
   }
 
   /// Indices into the parameters of ``schema``.
@@ -117,6 +117,12 @@ extension LedgerProjection {
     Proposition("voted", voteFields, "A replica has sent its PREPREPARE or PREPARE.", slot: 3),
     Proposition("prepared", voteFields, "A replica has a prepared certificate.", slot: 3),
     Proposition("abandoned", [.command], "A client has stopped for good with this command open."),
+    Proposition(
+      "durable", [.replica, .slot, .init("execution", .digest)],
+      "A replica has stored the record of a slot.", slot: 1, verb: "stored"),
+    Proposition(
+      "anchored", [.replica, .slot, .init("execution", .digest)],
+      "A replica has sent its ANCHOR for a slot.", slot: 1),
   ]
 
   private static let voteFields: [Proposition.Field] = [
@@ -137,12 +143,14 @@ extension Proposition.Field {
 }
 
 extension Ledger {
-  /// The parsed formulas of the `.properties` files.
-  static let propertyFiles = [
+  static let propertyTexts = [
     ("NocturneLedger", PackageResources.NocturneLedger_properties),
     ("Operators", PackageResources.Operators_properties),
     ("Reads", PackageResources.Reads_properties),
-  ].map { PropertyFile<LedgerProjection>(SourceText(name: $0 + ".properties", bytes: $1)) }
+  ].map { SourceText(name: $0 + ".properties", bytes: $1) }
+
+  /// The parsed formulas of the `.properties` files.
+  static let propertyFiles = propertyTexts.map { PropertyFile<LedgerProjection>($0) }
 
   /// The ledger's properties. Those that end in `_pub` are the forms published in the paper.
   public static let properties = propertyFiles.flatMap(\.all)

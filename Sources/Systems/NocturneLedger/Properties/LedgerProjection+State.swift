@@ -8,7 +8,9 @@ extension LedgerProjection {
       proposition.contains { base.isUsedByFormula($0.rawValue) }
     }
     return switch fact {
-    case .offered, .admitted, .durable, .anchored: false
+    case .offered, .admitted: false
+    case .durable: isUsedByFormula(.durable)
+    case .anchored: isUsedByFormula(.anchored)
     // These move the garbage collection horizon, which affects every proposition.
     case .cluster, .snapshot: true
     case .kept: isUsedByFormula(.summary) || needsOutcomeTracking(base)
@@ -34,6 +36,7 @@ extension LedgerProjection {
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)
+    case .application, .panicked: false
     case .reads(let fact): base.isUsedByFormula(fact.proposition)
     // This fact gives the epoch of a vote.
     case .operators(.member) where isUsedByFormula(.voted, .prepared): true

@@ -92,9 +92,14 @@ public struct LedgerProjection: FactProjection {
     case .height(let replica, let slot, let lag):
       base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
       heights.recordHeight(slot, of: replica, &base)
+    case .application, .panicked: break  // See `ApplicationProjection`.
     case .reads(let fact): base.insert(fact)
     case .operators(let fact): projectOperatorFact(fact, &base)
-    case .offered, .admitted, .durable, .anchored, .shown, .shownFinal, .snapshot:
+    case .durable(let replica, let slot, let execution):
+      base.insert(.durable, FactValues(UInt64(replica), slot, execution.value))
+    case .anchored(let replica, let slot, let execution):
+      base.insert(.anchored, FactValues(UInt64(replica), slot, execution.value))
+    case .offered, .admitted, .shown, .shownFinal, .snapshot:
       break  // Unused by formulas, or handled by `updateStoredOutcomes`.
     }
   }

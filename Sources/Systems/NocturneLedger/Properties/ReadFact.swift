@@ -46,8 +46,8 @@ extension Context<Ledger> {
 
 extension Name: FactValue {
   public static var factKind: ValueKind { .name }
-  /// The number that `FactBase.internName` gives the name.
-  public var factValue: UInt64 { Fingerprint.hash64(Array(text.utf8)) }
+  public var factValue: UInt64 { text.factValue }
+  public var factDatum: FactDatum { .text(text) }
 }
 
 extension Item: FactValue {

@@ -10,7 +10,8 @@ import Runner
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
-    .seed, .seeds, .runs, .strategy, .jobs, .failFast, .variant, .case, .set, .crypto, .spec,
+    .seed, .seeds, .runs, .strategy, .latency, .jobs, .failFast, .variant, .case, .set, .crypto,
+    .spec,
     .node, .nodeTimeout, .verify, .each, .explain,
     .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
@@ -29,38 +30,42 @@ extension Option {
   // MARK: Selecting runs
 
   public static let seed = valueOption(
-    "seed", "S", .seed, [.hunt, .run, .replay, .shrink, .check, .spec], excludes: ["seeds"],
+    "seed", "S", .seed, [.hunt, .run, .capacity, .replay, .shrink, .check, .spec],
+    excludes: ["seeds"],
     "The seed, below 2^53 (default: the scenario's; for 'hunt' and for random walks, 1)")
   public static let seeds = valueOption(
-    "seeds", "A..B", .seeds, [.run], excludes: ["seed"],
+    "seeds", "A..B", .seeds, [.run, .capacity], excludes: ["seed"],
     "One run for each seed from A to B, both included")
   public static let jobs = valueOption(
-    "jobs", "N", .integer(1...1024), [.hunt, .run, .audit],
+    "jobs", "N", .integer(1...1024), [.hunt, .run, .capacity, .audit],
     "Work with N threads; the results do not depend on N (default: the processors)")
   public static let failFast = valueOption(
     "fail-fast", "N", .integer(1...(1 << 53)), [.hunt, .run],
     "End each case, or a hunt, after N failing runs; the results are those of the runs so far")
   public static let variant = valueOption(
-    "variant", "V", .text, [.hunt, .run, .replay, .shrink, .check],
+    "variant", "V", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "The variant of the system or model (default: the scenario's, or the first)")
   public static let `case` = valueOption(
-    "case", "NAME", .text, [.hunt, .run, .replay, .shrink, .check], "Only the case of this name")
+    "case", "NAME", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
+    "Only the case of this name")
   public static let set = repeatableOption(
-    "set", "KEY=VALUE", .setting, [.hunt, .run, .replay, .shrink, .check],
+    "set", "KEY=VALUE", .setting, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "Override a field of the scenario, such as 'links.default.loss=0.5 %'")
   public static let crypto = valueOption(
-    "crypto", "MODE", .word(["ideal", "memo", "full"]), [.hunt, .run, .replay, .shrink],
+    "crypto", "MODE", .word(["ideal", "memo", "full"]), [.hunt, .run, .capacity, .replay, .shrink],
     "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
   public static let spec = flag(
     "spec", [.hunt, .run, .replay, .shrink, .check],
     "Check that the system's TLA+ modules allow every step of the nodes")
 
   private static let nodeCommands: [Command] = [
-    .hunt, .run, .replay, .shrink, .check, .report, .merge, .list, .new,
+    .hunt, .run, .capacity, .replay, .shrink, .check, .report, .merge, .list, .new, .audit, .ledger,
+    .explain,
   ]
   public static let node = valueOption(
     "node", "COMMAND", .text, nodeCommands,
-    "Use the nodes of this program, in any language; it is split into words, and no shell runs it")
+    "Use the nodes or the ledger's application of this program, in any language; it is split into words, and no shell runs it"
+  )
   public static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
     "With --node: how long the program may take for one reply (default: 10 s)")
@@ -87,7 +92,7 @@ extension Option {
     "Check nothing, and print 'digests', 'marks', or the events A..B")
   public static let out = valueOption(
     "out", "PATH", .path,
-    [.hunt, .run, .replay, .check, .spec, .history, .shrink, .report, .merge, .results],
+    [.hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
   )
   public static let property = repeatableOption(
@@ -101,7 +106,8 @@ extension Option {
     "shard", "I/N", .text, [.hunt, .run], excludes: ["verify", "emit", "report"],
     "Make only the I-th of N parts of the runs; 'merge' joins the parts of 'run'")
   public static let report = flag(
-    "report", [.run, .merge], excludes: ["shard"], "Also write report.html, with plots")
+    "report", [.run, .capacity, .merge], excludes: ["shard"],
+    "Also write a page in HTML, with plots")
   public static let format = valueOption(
     "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
@@ -121,6 +127,12 @@ extension Option {
   public static let strategy = valueOption(
     "strategy", "NAMES", .words(HuntStrategy.allCases.map(\.rawValue)), [.hunt],
     "Use only these strategies (default: all)")
+
+  // MARK: Capacity
+
+  public static let latency = repeatableOption(
+    "latency", "FIGURE=TIME", .text, [.capacity],
+    "An upper bound, such as final.p99=300ms; it replaces that figure's bound under 'expect:'")
 
   // MARK: Benchmarks
 
@@ -248,8 +260,9 @@ extension Option {
   public static let json = flag(
     "json",
     [
-      .hunt, .run, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report, .merge,
-      .results, .claims, .history,
+      .hunt, .run, .capacity, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report,
+      .merge,
+      .results, .claims, .history, .ledger,
     ],
     excludes: ["emit", "graph", "explore", "format"],
     "One JSON document on standard output")

@@ -1,12 +1,16 @@
 import Runner
 import NocturneKit
+import ModelChecking
+import Outcomes
+import Reporting
 
 extension Subcommand {
   static let explain = Subcommand(
-    summary: "Explain a diagnostic: what is wrong, and how to fix it",
+    summary: "Explain a property, a fact or a diagnostic",
     details:
-      "CODE is in brackets at the end of a diagnostic's first line. Without a code all codes are listed.",
-    operands: Operands("[CODE…]", count: 0...Operands.many)
+      "NAME is a property such as S2f, a fact, or the code in brackets at the end of a "
+      + "diagnostic's first line. Without a name all codes are listed.",
+    operands: Operands("[NAME…]", count: 0...Operands.many)
   ) { $0.explain() }
 
   /// All diagnostic codes of the program.
@@ -31,14 +35,26 @@ extension Invocation {
     }
     var unknown: [Diagnostic] = []
     for (index, code) in arguments.operands.enumerated() {
-      guard let page = Subcommand.diagnostics.explanationText(for: code) else {
+      let page = Subcommand.diagnostics.explanationText(for: code)
+      let blocks = page == nil ? properties(named: code) + facts(named: code) : []
+      guard page != nil || !blocks.isEmpty else {
+        let names = entries.map(\.code) + systems.flatMap(\.entry.schema.properties)
         unknown.append(
           line.diagnostic(
-            UsageDiagnostic.unknownCode, at: index + 1, "no diagnostic has the code '\(code)'",
-            hint: DidYouMean.hint(for: code, among: entries.map(\.code), kind: "codes")))
+            UsageDiagnostic.unknownCode, at: index + 1,
+            "no property, fact or diagnostic is called '\(code)'",
+            hint: DidYouMean.closestSpelling(to: code, among: names.withoutDuplicates).map {
+              "did you mean '\($0)'?"
+            }
+              ?? "'nocturne explain' lists the codes, and 'nocturne list --systems' the properties")
+        )
         continue
       }
       if index > 0 { console.writeLine("") }
+      guard let page else {
+        console.writeReport { blocks }
+        continue
+      }
       // Do not wrap the indented example.
       for text in page.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
         let shown =
@@ -48,5 +64,44 @@ extension Invocation {
     }
     console.writeError(unknown.rendered)
     return unknown.isEmpty ? .met : .usage
+  }
+
+  private var systems: [(title: String, entry: SystemEntry)] {
+    program.systems.flatMap(\.titledVariants)
+  }
+
+  /// The property of each system and model that has one of this name.
+  private func properties(named name: String) -> [Block] {
+    func item(
+      _ owner: String, _ meaning: String, formula: String?, tla: String?, _ facts: [Proposition]
+    ) -> [Block] {
+      let item = Block.item("\(name), a property of \(owner):") {
+        Block.paragraph(meaning == formula ? "" : meaning, hanging: 0)
+        Block.row("formula", formula ?? "")
+        Block.row("TLA+", tla ?? "")
+        facts.map(\.listEntry)
+      }
+      return [.gap, item]
+    }
+    let ofSystems = systems.flatMap { title, system -> [Block] in
+      guard let (meaning, formula, facts) = system.describe(name, []) else { return [] }
+      let tla = system.tlaOperators.first { $0.property == name }?.tla
+      return item(title, meaning, formula: formula, tla: tla, facts)
+    }
+    return ofSystems
+      + program.models.flatMap { model -> [Block] in
+        guard let found = model.properties.first(where: { $0.name == name }) else { return [] }
+        let formula = model.engine == .compiled ? found.formula : nil
+        return item("the model \(model.name)", found.about, formula: formula, tla: found.tla, [])
+      }
+  }
+
+  private func facts(named name: String) -> [Block] {
+    systems.flatMap { title, system -> [Block] in
+      guard let fact = system.schema.facts?.propositions.first(where: { $0.name == name }) else {
+        return []
+      }
+      return [.gap, .item("\(name), a fact of \(title):") { fact.listEntry }]
+    }
   }
 }

@@ -48,7 +48,7 @@ extension Invocation {
       }
       guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
       else {
-        diagnostics += [file.error].compactMap(\.self)
+        diagnostics += [file.error ?? file.disorder].compactMap(\.self)
         exit = exit.combined(with: .badInput)
         continue
       }

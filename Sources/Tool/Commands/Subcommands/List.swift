@@ -192,19 +192,7 @@ extension Invocation {
     guard let facts = system.schema.facts, !facts.propositions.isEmpty else {
       return [.lines(system.schema.emittedFacts)]
     }
-    let entries = facts.propositions.map { proposition in
-      let places = proposition.fields.map { "\($0.name): \($0.kind.rawValue)" }
-      let lasting =
-        switch proposition.lifetime {
-        case .latched: ""
-        case .pulsed: " For its step only."
-        case .revocable: " Until it is retracted, or its node crashes."
-        case .durable: " Until it is no longer so."
-        }
-      return Block.item("\(proposition.name)(\(places.joined(separator: ", ")))", indent: 4) {
-        Block.paragraph(proposition.summary + lasting, hanging: 0)
-      }
-    }
+    let entries = facts.propositions.map(\.listEntry)
     let names = facts.parameters.joined(separator: ", ")
     let all = entries + (names.isEmpty ? [] : [.line("parameters: \(names)")])
     return [.item("Propositions, for 'formulas:' in a scenario of \(title):") { all }]
@@ -221,8 +209,25 @@ extension Invocation {
 
 extension SystemEntry {
   /// The system and its other variants, each with its heading in a list.
-  fileprivate var titledVariants: [(title: String, entry: SystemEntry)] {
+  var titledVariants: [(title: String, entry: SystemEntry)] {
     [(schema.name, self)]
       + otherVariants.map { ("\(schema.name), variant \($0.schema.variants[0])", $0) }
+  }
+}
+
+extension Proposition {
+  /// The name, the fields, the summary and the lifetime.
+  var listEntry: Block {
+    let places = fields.map { "\($0.name): \($0.kind.rawValue)" }
+    let lasting =
+      switch lifetime {
+      case .latched: " Stays true."
+      case .pulsed: " For its step only."
+      case .revocable: " Until it is retracted, or its node crashes."
+      case .durable: " Until it is no longer so."
+      }
+    return .item("\(name)(\(places.joined(separator: ", ")))", indent: 4) {
+      Block.paragraph(summary + lasting, hanging: 0)
+    }
   }
 }

@@ -1,9 +1,10 @@
+import Scenarios
 import Host
 import Outcomes
 
 /// The command of `--node`, and how long its child may take for a reply.
 package struct NodeCommand: Sendable {
-  let words: [String]
+  var words: [String]
   let timeoutMilliseconds: UInt64
 
   /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.
@@ -92,7 +93,7 @@ final class Child: @unchecked Sendable {
   }
 
   /// The lines that the child wrote to its standard error during the last exchange.
-  var recentErrorLines: [String] { lines(of: process.errorTail.suffix(process.recentErrorBytes)) }
+  var recentErrorLines: [String] { lines(of: process.recentErrors) }
 
   /// Waits for the child to end, after its input was closed. Returns its error, if it has one.
   ///
@@ -109,13 +110,17 @@ final class Child: @unchecked Sendable {
 }
 
 extension LineProcess {
-  private static let maxErrorLines = 12
+  private static let minErrorLines = 12
 
   /// Ends the child, and adds its last standard error to a failure.
   func terminate(after failure: ChildFailure) -> ChildFailure {
     terminate()
     var failure = failure
-    let last = lines(of: errorTail[...]).suffix(Self.maxErrorLines)
+    // The output of the last step stays whole, because its first line may name the cause.
+    let recent = lines(of: recentErrors)
+    let last =
+      recent.count > Self.minErrorLines
+      ? recent[...] : lines(of: errorTail).suffix(Self.minErrorLines)
     if !last.isEmpty { failure.details += ["its last standard error:"] + last.map { "  " + $0 } }
     return failure
   }
@@ -138,7 +143,7 @@ extension LineProcess {
   }
 }
 
-private func lines(of bytes: ArraySlice<UInt8>) -> [String] {
+private func lines(of bytes: [UInt8]) -> [String] {
   bytes.split(separator: 0x0A).map { excerpt(Array($0)) }
 }
 

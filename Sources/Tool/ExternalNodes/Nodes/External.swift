@@ -8,6 +8,8 @@ enum External: ClientSystem {
     var view: UInt32 = 0
     var slot: UInt64 = 0
     var body: Payload
+    /// The size that the child has declared, or 0.
+    var size: UInt32 = 0
 
     static var labels: [String] { Hello.current.messageLabels }
 
@@ -18,13 +20,14 @@ enum External: ClientSystem {
         isOwn ? [label] : body.bytes + [label], seed: slot ^ UInt64(view) << 32)
     }
 
-    // Written by hand for the checksum.
+    // Written by hand for the checksum. Only a message with a size spends bytes on it.
     func encode(into writer: inout CanonicalWriter) {
       writer.put(label)
       writer.put(view)
       writer.put(slot)
       writer.encode(body)
-      writer.put(checksum)
+      writer.put(checksum ^ UInt64(size))
+      if size > 0 { writer.put(size) }
     }
   }
 
@@ -81,7 +84,7 @@ enum External: ClientSystem {
 
   @Canonical
   enum Fact: Labelled, CustomStringConvertible {
-    case declared(label: UInt8, values: [UInt64])
+    case declared(label: UInt8, values: [FactDatum])
     /// `endsRun` is true if the child has exited or hung.
     case panicked(String, endsRun: Bool)
     /// A client has sent a request.
@@ -119,6 +122,8 @@ enum External: ClientSystem {
   static var phases: [String] { Hello.current.declared.phases }
   static var decisionStage: String? { phases.count > 2 ? "consensus" : nil }
 
+  static func declaredSize(of message: Message) -> UInt32 { message.size }
+
   static func endsRun(_ fact: Fact) -> Bool {
     if case .panicked(_, let endsRun) = fact { endsRun } else { false }
   }
@@ -144,7 +149,9 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     let start = reader.offset
     (label, view, slot) = (try reader.take(), try reader.take(), try reader.take())
     body = try reader.decode()
-    guard label < Self.labels.count, try reader.take(UInt64.self) == checksum else {
+    let stored: UInt64 = try reader.take()
+    if stored != checksum { size = try reader.take() }
+    guard label < Self.labels.count, stored == checksum ^ UInt64(size) else {
       throw .notCanonical("a damaged message", at: start)
     }
   }
@@ -200,6 +207,8 @@ extension External.Record {
 
 /// Lets formulas name the child's facts, panics, and the clients' requests.
 struct ExternalProjection: FactProjection {
+  static let keepsNames = true
+
   static var schema: FactSchema {
     let (hello, request) = (Hello.current, [Proposition.Field("request", .number)])
     let ofClients = [
@@ -224,15 +233,13 @@ struct ExternalProjection: FactProjection {
   mutating func project(
     _ fact: External.Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    let numbers: [UInt64] =
+    let values: [FactDatum] =
       switch fact {
       case .declared(_, let values): values
       case .panicked: []
       case .invoked(let request, _), .answered(let request, _, _), .abandoned(let request):
-        [request]
+        [.number(request)]
       }
-    var values = FactValues(count: numbers.count)
-    for (column, number) in numbers.enumerated() { values[column] = number }
     if change == .unlatch {
       base.revoke(Int(fact.label), values)
     } else {

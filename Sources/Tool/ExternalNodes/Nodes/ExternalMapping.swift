@@ -70,16 +70,18 @@ struct ExternalMapping: SpecMapping {
       let values = (try? declared.readAbstraction(abstraction.json)) ?? []
       updates = zip(declared.stateVariables, values).map { .assign($0, at: [.node(step.node)], $1) }
     }
-    for case .observe(.declared(let label, let numbers), let change) in step.effects {
+    for case .observe(.declared(let label, let data), let change) in step.effects {
       let variables = declared.variables.filter {
         if case .fact(label) = $0.source { true } else { false }
       }
       if variables.isEmpty { continue }
       let fact = hello.facts[Int(label)]
-      guard numbers.allSatisfy({ $0 <= Int32.max }) else {
+      guard data.allSatisfy({ $0.isText || $0.code <= Int32.max }) else {
         return spec.fail("a value of '\(fact.name)' does not fit the 32 bits of an integer in TLA+")
       }
-      let values = numbers.map { TLAValue.int(Int($0)) }
+      let values = data.map { datum -> TLAValue in
+        if case .text(let text) = datum { .string(text) } else { .int(Int(datum.code)) }
+      }
       let element = values.count == 1 ? values[0] : .tuple(values)
       updates += variables.map {
         change == .unlatch ? .remove($0.name, element) : .insert($0.name, element)

@@ -5,14 +5,15 @@ struct EffectReader {
   let hello: Hello
   let replicaCount: Int
   let clients: NodeSet
+  let numericFields: [NumericField]
 
   /// The name of each effect, its number of further values, and its form for an error's hint.
   private static let forms: [(name: String, values: ClosedRange<Int>, form: String)] = [
-    ("send", 3...5, "to, type, body, round?, slot?"), ("timer", 2...3, "name, delay, key?"),
+    ("send", 3...6, "to, type, body, round?, slot?, size?"), ("timer", 2...3, "name, delay, key?"),
     ("cancel", 1...2, "name, key?"), ("write", 2...3, "store, record, blocks?"),
     ("truncate", 2...2, "store, ticket"), ("fact", 1...9, "name, value…"),
-    ("retract", 1...9, "name, value…"), ("reply", 3...4, "client, request, result, slot?"),
-    ("work", 1...2, "time or cost, times?"), ("forge", 2...4, "type, body, round?, slot?"),
+    ("retract", 1...9, "name, value…"), ("reply", 3...5, "client, request, result, slot?, size?"),
+    ("work", 1...2, "time or cost, times?"), ("forge", 2...5, "type, body, round?, slot?, size?"),
     ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
     ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
   ]
@@ -89,6 +90,7 @@ struct EffectReader {
       var reply = External.Message.reply(
         to: try values[1].integer("the request"), Payload(values[2]))
       reply.slot = try values.dropFirst(3).first?.integer("the slot") ?? 0
+      reply.size = try size(values.dropFirst(4).first)
       context.send(reply, to: client)
     case "work":
       let times = try values.dropFirst().first?.integer("the count", upTo: 1 << 20) ?? 1
@@ -152,13 +154,17 @@ struct EffectReader {
       key: try key?.integer("the key") ?? 0)
   }
 
-  /// Reads a type, a body, and optionally a round and a slot.
+  private func size(_ json: JSON?) throws(WireError) -> UInt32 {
+    UInt32(try json?.integer("the size", upTo: 1 << 30) ?? 0)
+  }
+
+  /// Reads a type, a body, and optionally a round, a slot and a size.
   private func message(_ values: ArraySlice<JSON>) throws(WireError) -> External.Message {
     External.Message(
       label: UInt8(try values[values.startIndex].word("the message type", among: hello.messages)),
       view: UInt32(try values.dropFirst(2).first?.integer("the round", upTo: 1 << 31) ?? 0),
       slot: try values.dropFirst(3).first?.integer("the slot") ?? 0,
-      body: Payload(values[values.startIndex + 1]))
+      body: Payload(values[values.startIndex + 1]), size: try size(values.dropFirst(4).first))
   }
 
   private func fact(_ effect: JSON, _ values: [JSON], isRetracted: Bool) throws(WireError) -> (
@@ -173,11 +179,12 @@ struct EffectReader {
     guard !isRetracted || declared.lifetime.canBeRevoked else {
       throw effect.error("'\(declared.name)' is not revocable")
     }
-    let numbers = try values.dropFirst().map { value throws(WireError) -> UInt64 in
-      if let flag = value.boolean { flag ? 1 : 0 } else { try value.integer("a fact's value") }
+    let data = try values.dropFirst().map { value throws(WireError) in try value.factDatum() }
+    if let refusal = numericFields.refusal(of: data, in: index) {
+      throw effect.error(refusal, hint: "emit a number, or compare only by = and !=")
     }
     return (
-      .declared(label: UInt8(index), values: numbers),
+      .declared(label: UInt8(index), values: data),
       isRetracted ? .unlatch : declared.lifetime == .pulsed ? .pulse : .latch
     )
   }

@@ -25,6 +25,8 @@ final class Hello: Sendable {
 
   let name: String
   let about: String
+  /// Whether the child is a ledger's application, and has no nodes.
+  let isApplication: Bool
   let faultModel: FaultModel
   /// The child's own names. The clients' names follow them in the labels.
   let messages: [String]
@@ -69,10 +71,16 @@ final class Hello: Sendable {
     guard version.number == Self.version else {
       throw version.error("this program speaks only version \(Self.version) of the wire protocol")
     }
+    isApplication = json["application"] != nil
+    if isApplication {
+      _ = try json.fields(
+        "an application's hello", ["nocturne", "application", "facts", "properties", "mutants"])
+    }
     let field = try json.fields(
       "the hello",
       [
-        "nocturne", "name", "about", "faultModel", "messages", "timers", "stores", "facts",
+        "nocturne", isApplication ? "application" : "name", "about", "faultModel", "messages",
+        "timers", "stores", "facts",
         "parameters", "clients", "connections", "operator", "files",
       ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
@@ -151,7 +159,7 @@ final class Hello: Sendable {
     return (
       name,
       Proposition(
-        try name.identifier(), names.map { .init($0, .number) },
+        try name.identifier(), names.map { .init($0, .value) },
         "A correct node has emitted this fact.", lifetime: lifetimes[lifetime])
     )
   }
@@ -210,6 +218,19 @@ extension JSON {
       name.utf8.allSatisfy({ isLetter($0) || $0.isDigit || $0 == 0x5F })
     else { throw error("a name begins with a letter, and has letters, digits and underscores") }
     return name
+  }
+
+  /// Reads an integer, a boolean or a string.
+  func factDatum() throws(WireError) -> FactDatum {
+    if let boolean { return .number(boolean ? 1 : 0) }
+    guard isString else { return .number(try integer("a fact's value, unless it is a string,")) }
+    let text = try string("a fact's value")
+    // Different invalid strings would become equal.
+    guard !text.unicodeScalars.contains("\u{FFFD}") else {
+      throw error(
+        "a fact's string must be valid Unicode, without U+FFFD", hint: "write bytes in hex")
+    }
+    return .text(text)
   }
 
   func flag() throws(WireError) -> Bool {

@@ -5,7 +5,7 @@ import TemporalLogic
 ///
 /// It fits on one screen, unless that would hide a case that failed or did not finish.
 public struct CheckSummary: Sendable {
-  private static let (maxSentences, minTraceLines) = (3, 12)
+  private static let (maxSentences, minTraceLines, maxVerdictLines) = (3, 12, 4)
 
   private let cases: [ModelCheckReport]
   private let pages: [String?]
@@ -54,6 +54,7 @@ public struct CheckSummary: Sendable {
       if !cases[0].record.isMet { Block.line("replay: " + cases[0].wholeCommand) }
     } else {
       results.briefBlocks(atMost: Self.maxSentences)
+      meanings
       Block.lines(cases.compactMap(\.savedLine))
     }
     let mismatched = worstFirst.map { cases[$0] }.filter {
@@ -62,6 +63,16 @@ public struct CheckSummary: Sendable {
     if let spec = mismatched.lazy.compactMap(\.record.specs.firstMismatched).first {
       Block.gap
       spec.mismatchRows(isBrief: true)
+    }
+  }
+
+  /// The meanings of the properties that the answer names.
+  private var meanings: [Block] {
+    let named = worstFirst.flatMap {
+      cases[$0].notableProperties.prefix(cases.count == 1 ? .max : 1)
+    }
+    return named.prefix(Self.maxSentences).map(\.name).withoutDuplicates.compactMap { name in
+      named.first { $0.name == name }?.meaning.brief
     }
   }
 
@@ -99,15 +110,21 @@ public struct CheckSummary: Sendable {
       let names = decided.filter { $0.premise == premise }.map(\.name).joined(separator: ", ")
       rows.append(.row("premise", "\(names): \(premise)"))
     }
-    let undecided = others.filter { $0.verdict == .inconclusive }
-    if !document.violations.isEmpty, !undecided.isEmpty {
-      rows.append(.row("undecided", undecided.map(\.name).joined(separator: ", ")))
-      others.removeAll { $0.verdict == .inconclusive }
+    func list(_ verdict: Verdict, as label: String) {
+      let names = others.filter { $0.verdict == verdict }.map(\.name)
+      rows.append(.row(label, names.joined(separator: ", ")))
+      others.removeAll { $0.verdict == verdict }
+    }
+    let areMany = others.count > Self.maxVerdictLines && document.chosenProperties.isEmpty
+    if areMany || !document.violations.isEmpty { list(.inconclusive, as: "undecided") }
+    if areMany, document.violations.isEmpty {
+      list(.holds, as: "proved")
+      list(.vacuous, as: "unexercised")
     }
     let blocks =
       rows.map(\.brief) + document.record.specs.coverageRows
       + [.gap, .lines(document.notableProperties.map(\.verdictLine))]
-    if blocks.height + others.count > height { others.removeAll { !$0.isUndecided } }
+    if areMany || blocks.height + others.count > height { others.removeAll { !$0.isUndecided } }
     return blocks + [.lines(others.map(\.verdictLine))]
   }
 

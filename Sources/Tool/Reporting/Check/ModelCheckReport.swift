@@ -235,6 +235,9 @@ extension ModelCheckResult.CheckedProperty {
       ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
   }
 
+  /// The property's meaning, unless ``verdictSentence`` has it.
+  var meaning: Block { .meaning(example?.explanation == nil ? "" : about, of: name) }
+
   /// The machine-readable line `verdict: NAME VERDICT`.
   var verdictLine: String { verdict.line(for: name) }
 }

@@ -16,6 +16,8 @@ package struct FailurePage {
   private let evidence: [Block]
   private let replay: String
   private let run: ExampleTrace
+  /// The step on which the page opens, if that is not the violation.
+  private var opening: UInt64?
 
   /// The number of steps in the diagram that needs no script.
   private static let staticSteps = 40
@@ -30,7 +32,7 @@ package struct FailurePage {
     let hash = HistogramLog.base64(Array(SHA256.hash(script.utf8)))
     let policy =
       "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'sha256-\(hash)'"
-    let data = ViewerData(run).json.jsonText().replacing("<", with: "\\u003c")
+    let data = ViewerData(run, opening: opening).json.jsonText().replacing("<", with: "\\u003c")
     var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"
     end += "<style>\(Markup(stringLiteral: text(".css")))</style>"
     end += "<script type='application/json' id='run'>\(Markup(stringLiteral: data))</script>"
@@ -52,7 +54,7 @@ package struct FailurePage {
       .replacingDigestsWithNames().map { event in
         let facts = event.facts.prefix(2).map { String($0.trimmingPrefix("+")) }
         let emitted = facts.isEmpty ? "" : " → " + facts.joined(separator: ", ")
-        let text = Text.abbreviatingHashes("\(event.node): \(event.input)\(emitted)")
+        let text = Text.abbreviatingHashes("\(event.node): \(event.input(fitting: 140))\(emitted)")
         return .row("step \(event.step)", Text.truncated(text, to: 240))
       }
   }
@@ -74,7 +76,7 @@ extension FailurePage {
   /// - Parameter omission: A sentence that says which steps `events` lacks; empty if none.
   package init(
     _ summary: PropertySummary, of item: CaseReport, subject: String, events: [TraceEntry],
-    omission: String
+    omission: String, stall: Stall? = nil
   ) {
     let violation = summary.result.violation
     let mismatch = item.specs.first { $0.property == summary.name }?.mismatchRows(isBrief: false)
@@ -87,9 +89,12 @@ extension FailurePage {
       ", as expected", with: "", maxReplacements: 1)
     self.init(
       property: summary.name, subject: subject, verdict: verdict,
-      evidence: [.note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? [])]
+      evidence: [
+        .meaning(summary.meaning, of: summary.name), .paragraph(stall?.sentence ?? ""),
+        .note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? []),
+      ]
         + (mismatch ?? []) + [.note(omission)],
-      replay: summary.replay ?? item.replay, run: run.markingNamedFacts())
+      replay: summary.replay ?? item.replay, run: run.markingNamedFacts(), opening: stall?.step)
   }
 
   /// The page of the most important counterexample of a search; nil if there is none.
@@ -100,7 +105,7 @@ extension FailurePage {
     let mismatch = report.record.specs.first { $0.property == found.name }
     self.init(
       property: found.name, subject: report.subject, verdict: found.verdictSentence,
-      evidence: [.note("This is \(report.describeLength(of: run)).")]
+      evidence: [found.meaning, .note("This is \(report.describeLength(of: run)).")]
         + (mismatch?.mismatchRows(isBrief: false) ?? []),
       replay: report.replayCommand(for: found.name), run: run.markingNamedFacts())
   }
@@ -148,6 +153,7 @@ extension ExampleTrace {
       }?.step
       if let step { run.violatingSteps = (run.violatingSteps + [step]).sorted().withoutDuplicates }
     }
+    run.violatingSteps = events.addingEmitters(to: run.violatingSteps)
     return run
   }
 }

@@ -12,6 +12,7 @@ struct ViewerData {
   private var names: [NamedDigest] = []
   private let violating: [UInt64]
   private let stem: Int?
+  private let opening: UInt64?
 
   private struct Catalogue<Item: Hashable> {
     private(set) var items: [Item] = []
@@ -28,8 +29,8 @@ struct ViewerData {
   /// A longer message is cut, because a snapshot in each of many messages would fill the page.
   private static let maxMessageParts = 400
 
-  init(_ run: ExampleTrace) {
-    stem = run.stem
+  init(_ run: ExampleTrace, opening: UInt64?) {
+    (stem, self.opening) = (run.stem, opening)
     let isModel = run.events.isEmpty
     violating = isModel && stem == nil ? [UInt64(run.steps.count)] : run.violatingSteps
     for event in isModel ? Self.events(ofModel: run) : run.events { add(event) }
@@ -48,7 +49,8 @@ struct ViewerData {
     }
     return [
       "texts": short, "lists": lists.items, "steps": steps, "violating": violating,
-      "stem": stem, "names": JSONObject(symbols.sorted(by: <)) { (String($0.key), $0.value) },
+      "stem": stem, "opening": opening,
+      "names": JSONObject(symbols.sorted(by: <)) { (String($0.key), $0.value) },
     ]
   }
 

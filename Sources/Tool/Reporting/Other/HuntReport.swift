@@ -26,6 +26,8 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The kind and the place of a panic, an abort or a hang.
     public var signature: String?
     public var explanation: String
+    /// The description or the formula of the property; empty if it has none.
+    public var meaning = ""
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
     /// The seed of that file; nil for a trap.
@@ -242,6 +244,7 @@ public struct HuntReport: HasRequirements, Sendable {
     Block.item(violation.verdict.line(for: violation.property)) {
       Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
       Block.indented { Block.lines(Array(parts.dropFirst())) }
+      Block.meaning(violation.meaning, of: violation.property)
       Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
       Block.paragraph(violation.cause ?? "", hanging: 0)
       if let reason = violation.replayFailure {

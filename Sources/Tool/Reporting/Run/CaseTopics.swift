@@ -31,6 +31,7 @@ struct CaseTopics {
       let (result, tla) = (
         property.isExpected ? "met" : "NOT MET", property.tla.map { " · TLA+ \($0)" }
       )
+      Block.paragraph(property.meaning)
       Block.paragraph("expected \(property.expectation.detailedText): \(result)\(tla ?? "")")
       for failure in property.bySignature {
         evidence(for: failure).map { Block.paragraph($0) }

@@ -4,7 +4,7 @@ import TemporalLogic
 
 /// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.
 public struct RunSummary: Sendable {
-  /// The maximum number of lines.
+  /// The maximum number of lines, without a traceback.
   public static let height = 40
 
   private static let maxStepLines = 10
@@ -21,7 +21,9 @@ public struct RunSummary: Sendable {
     let (answer, footer) = (answer, footer)
     // Ten lines are reserved for the metrics or the cases.
     let closing = paper(height: Self.height - answer.height - footer.height - 10) + footer
-    let room = Self.height - closing.height
+    // A traceback stays whole, even if the summary then needs more than one screen.
+    let hasPanic = report.cases.flatMap(\.properties).contains { !$0.failures.isEmpty }
+    let room = max(Self.height - closing.height, hasPanic ? answer.height + 8 : 0)
     guard report.cases.count == 1 else {
       return (answer + caseTable(rows: max(room - answer.height - 3, 1)) + closing).text
     }
@@ -44,6 +46,7 @@ public struct RunSummary: Sendable {
     let hasSignatures = report.cases.flatMap(\.properties).contains { $0.failures.count > 1 }
     report.headlines.briefBlocks(atMost: hasSignatures ? 6 : 3)
     let cases = report.cases.failedFirst(isMet: \.isMet)
+    meanings
     if let drawing = cases.lazy.compactMap(firstDrawing).first { drawing }
     let mismatched = cases.filter { $0.leadsWithMismatch || !$0.isMet }
     if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
@@ -61,6 +64,15 @@ public struct RunSummary: Sendable {
     Block.gap
   }
 
+  /// The meanings of the properties that the first headlines name.
+  private var meanings: [Block] {
+    let notable = report.cases.failedFirst(isMet: \.isMet).flatMap(\.notable)
+    let words = report.headlines.prefix(3).flatMap { $0.sentence.split(separator: " ") }
+    return words.withoutDuplicates.compactMap { word in
+      notable.first { $0.name == word }.map { Block.meaning($0.meaning, of: $0.name).brief }
+    }
+  }
+
   /// The steps that conflict, and as many of their last causes as fit in a few lines.
   private func lastSteps(of item: CaseReport) -> [Block]? {
     guard let property = item.mainViolation, let past = property.past,
@@ -68,13 +80,16 @@ public struct RunSummary: Sendable {
     else { return nil }
     func trace(last count: Int) -> [Block] {
       let earlier = past.steps.dropLast(count).filter { past.violating.contains($0.step) }
-      let events = earlier.suffix(1) + past.steps.suffix(count)
+      // A fact that has waited for a write takes two steps.
+      let hasWaited = earlier.flatMap(\.facts).contains { $0.hasSuffix(TraceEntry.heldSuffix) }
+      let events = earlier.suffix(hasWaited ? 3 : 1) + past.steps.suffix(count)
       let run = ExampleTrace(
         events: Array(events).preferringFacts(in: violation.explanation),
         violatingSteps: past.violating)
       return [.indented { Block.trace(run, height: .max) }]
     }
-    let count = (2...6).last { trace(last: $0).height <= Self.maxStepLines } ?? 1
+    let height = Self.maxStepLines + (past.steps.last?.traceback.count ?? 0)
+    let count = (2...6).last { trace(last: $0).height <= height } ?? 1
     let title = "The steps that violate \(property.name)\(naming(", case \(item.name)")):"
     return [.gap, .paragraph(title)] + trace(last: count) + [.gap]
   }

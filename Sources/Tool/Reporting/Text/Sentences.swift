@@ -61,6 +61,13 @@ extension PropertySummary {
   }
 }
 
+extension Block {
+  /// Says what a property means; nothing if that is not known.
+  static func meaning(_ text: String, of property: String) -> Block {
+    .paragraph(text.isEmpty ? "" : "\(property) requires: \(text)")
+  }
+}
+
 extension Requirement {
   var sentence: String { "Not checked: \(reason)." }
 
@@ -185,7 +192,7 @@ extension CaseReport {
       sentences.append(("The run was cut short by 'limits.\(limit)'.", replay))
     }
     let misses =
-      figures.filter { !$0.isMet }.map(\.missedSentence)
+      figures.filter { !$0.isMet }.map { $0.missedSentence + throttleNote(for: $0) }
       + paper.filter { !$0.check.isMet }.map { $0.sentence + "." }
     let others = (limit == nil ? misses : []) + gaps.map(\.sentence)
     return sentences + verdictSentences(false) + others.map { ($0, replay) }
@@ -238,25 +245,6 @@ extension CaseReport {
         "\(window.lowerBoundPrefix)\(NumberFormat.milliseconds($0.microseconds)) without an answer (\(window.kind): \(window.nodes))"
           + (window.recovery == .never ? ", not recovered by the end" : "")
       }
-    }
-  }
-
-  /// A description of the bottleneck; nil if the system keeps up with the load.
-  var bottleneckText: String? {
-    guard let (resource, node, percent) = measured.bottleneck else {
-      return measured.throughput.keepsUp == false
-        ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
-    }
-    let share = "\(percent) % of the time"
-    return switch resource {
-    case "cores": "its cores: \(node) was busy \(share)"
-    case "faults": "a fault (\(node)): a client got no answer for \(share)"
-    case "workers": "its workers: all were busy \(share)"
-    case "congestion": "congestion: \(node) held requests back \(share), because answers were slow"
-    case "link": "its links: \(node) was in use \(share)"
-    case _ where measured.clientResources.contains(resource):
-      "its clients: all \(resource) of \(node) were full \(share)"
-    default: "its \(resource): full at \(node) \(share)"
     }
   }
 

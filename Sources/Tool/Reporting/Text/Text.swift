@@ -82,6 +82,11 @@ enum Text {
   static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }
 }
 
+extension String {
+  /// The names and numbers in the text.
+  var words: [String] { split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init) }
+}
+
 extension UInt8 {
   /// Whether the byte is an ASCII letter or digit.
   var isAlphanumeric: Bool {

@@ -22,10 +22,11 @@ struct TracePrinter {
   /// the reasons why a loop is fair.
   func lines(fitting height: Int?) -> [String] {
     var steps = linesByStep(isBrief: height != nil)[...]
-    guard let height else {
+    guard let room = height else {
       return steps.joined() + fairnessReasons.flatMap { remark("fair: " + $0) }
     }
     var count = steps.joined().count
+    let height = min(room, count) + (events.last { !$0.traceback.isEmpty }?.traceback.count ?? 0)
     if count <= height { return Array(steps.joined()) }
     while count >= height, steps.count > 1 { count -= steps.removeFirst().count }
     return remark("… --verbose shows the steps before #\(steps.startIndex)")
@@ -36,7 +37,7 @@ struct TracePrinter {
   private func linesByStep(isBrief: Bool) -> [[String]] {
     // A causal history has only events.
     if run.steps.isEmpty, let step = events.last?.step, step > 0 {
-      return events.map { [heading($0)] + details($0, isShort: isBrief) }
+      return events.map { heading($0) + details($0, isShort: isBrief) }
     }
     var lines = run.stepsFromStart.enumerated().map { number, step in
       let text = step.actionText + (step.changes.isEmpty ? "" : ": " + step.changesText)
@@ -49,9 +50,9 @@ struct TracePrinter {
       // Without an explanation, only the state changes show what went wrong.
       let details = isBrief && run.explanation != nil ? briefDetails(event) : details(event)
       if event.step > 0 {
-        lines[Int(event.step)] = [heading(event)] + details
+        lines[Int(event.step)] = heading(event) + details
       } else if !details.isEmpty {
-        lines[0] += [heading(event)] + details
+        lines[0] += heading(event) + details
       }
     }
     if run.prefixLength > 0 { lines[run.prefixLength] += remark("the prefix ends here") }
@@ -93,7 +94,7 @@ struct TracePrinter {
   }
 
   /// An event and its cause: `#15  replica 1: PREPARE view 0 slot 1 batch A from replica 2 (#14)`.
-  private func heading(_ event: TraceEntry) -> String {
+  private func heading(_ event: TraceEntry) -> [String] {
     let origin = event.causes?.origin ?? 0
     var event = event
     // Under Twins, only the send event identifies which copy of the node was the sender.
@@ -101,19 +102,21 @@ struct TracePrinter {
       event.from = events.first { $0.step == origin }?.node ?? event.from
     }
     let time = timeWidth == 0 ? "" : NumberFormat.milliseconds(event.microseconds)
-    var line = margin(event.step)
-    line += Text.spaces(timeWidth - time.count) + "\(time)  \(event.node): \(event.input)"
-    if event.isFromByzantineNode || event.forged != nil { line += ", Byzantine" }
-    if let behaviours = event.forged { line += ", forged by \(behaviours)" }
-    let ending = (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
-    return Text.truncated(Text.printable(line), to: Text.width - ending.count) + ending
+    let line = margin(event.step) + Text.spaces(timeWidth - time.count) + "\(time)  \(event.node): "
+    var ending = event.isFromByzantineNode || event.forged != nil ? ", Byzantine" : ""
+    if let behaviours = event.forged { ending += ", forged by \(behaviours)" }
+    ending += (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
+    let text = line + event.input(fitting: Text.width - line.count - ending.count) + ending
+    return text.count <= Text.width
+      ? [Text.printable(text)]
+      : Text.wrapped(String(text.dropFirst(line.count)), after: line, hanging: detailIndent)
   }
 
   /// The event's log lines, facts and state changes.
   ///
   /// - Parameter isShort: Whether to give each of the three at most one line.
   private func details(_ event: TraceEntry, isShort: Bool = false) -> [String] {
-    var lines = event.logLines + event.facts.prefix(Self.maxFacts)
+    var lines = Array(event.facts.prefix(Self.maxFacts))
     if event.facts.count > Self.maxFacts {
       lines.append("… and \(event.facts.count - Self.maxFacts, of: "fact") more")
     }
@@ -123,17 +126,32 @@ struct TracePrinter {
     var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
     if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
     if isShort {
-      let parts = [
-        event.logLines.joined(separator: "; "), event.facts.joined(separator: "; "), text,
-      ]
-      return indented(parts.filter { !$0.isEmpty })
+      let parts = [event.facts.joined(separator: "; "), text]
+      return log(of: event, isShort: true) + indented(parts.filter { !$0.isEmpty })
     }
-    return indented(lines) + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
+    return log(of: event) + indented(lines)
+      + Text.wrapped(text, indent: detailIndent, hanging: detailIndent + 2)
   }
 
-  /// The event's log lines, and its first fact if it is part of the violation.
+  /// The event's log lines, and its first fact that is part of the violation.
   private func briefDetails(_ event: TraceEntry) -> [String] {
-    indented(event.logLines + event.facts.prefix(isViolating(event) ? 1 : 0))
+    // All starts are step 0, so only the explanation says which of them matter.
+    let facts = event.facts.filter { fact in
+      isViolating(event)
+        || [" holds", " at "].contains {
+          run.explanation?.contains("\(fact.trimmingPrefix("+"))\($0)") == true
+        }
+    }
+    return log(of: event) + indented(Array(facts.prefix(1)))
+  }
+
+  /// The event's log lines. A traceback is neither joined nor cut.
+  private func log(of event: TraceEntry, isShort: Bool = false) -> [String] {
+    guard event.traceback.isEmpty else {
+      return event.traceback.map { Text.spaces(detailIndent) + Text.printable($0) }
+    }
+    let lines = event.logLines
+    return indented(isShort && lines.count > 1 ? [lines.joined(separator: "; ")] : lines)
   }
 
   private var detailIndent: Int { numberWidth + timeWidth + 4 }
@@ -172,15 +190,36 @@ extension StateChange {
 
 extension TraceEntry {
   var logLines: [String] { log.map { "log: " + $0 } }
+
+  /// The log lines of a step that has panicked. A Byzantine node has no fact that says so.
+  var traceback: [String] {
+    let hasPanicked =
+      facts.contains { $0.hasPrefix("+panicked(") }
+      || log.contains { $0.hasPrefix("Traceback (") || $0.hasPrefix("panic: ") }
+    return hasPanicked ? logLines : []
+  }
+
+  /// The input with a shortened body. Its type and its sender stay, even if they do not fit.
+  func input(fitting columns: Int) -> String {
+    if input.count <= columns { return input }
+    var short = self
+    short.values = Text.truncated(
+      Text.abbreviatingHashes(values), to: max(columns - input.count + values.count, 16))
+    return short.input
+  }
 }
 
 extension [TraceEntry] {
   /// Lists first the facts that a violation's explanation names, because reports show only a few.
   func preferringFacts(in explanation: String) -> Self {
-    map { event in
+    let words = explanation.words
+    return map { event in
       var event = event
-      let named = event.facts.filter { explanation.contains($0.trimmingPrefix("+")) }
-      event.facts = named + event.facts.filter { !named.contains($0) }
+      func rank(_ fact: String) -> Int {
+        explanation.contains(fact.trimmingPrefix("+"))
+          ? 0 : words.contains(TraceEntry.name(ofFact: fact)) ? 1 : 2
+      }
+      event.facts = event.facts.map { (rank($0), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
       return event
     }
   }
@@ -189,6 +228,13 @@ extension [TraceEntry] {
   func replacingDigestsWithNames() -> Self {
     let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
     if names.isEmpty { return self }
+    // A proposition has only the first 12 digits of a digest.
+    let whole = Dictionary(names.keys.sorted().map { ($0.prefix(12), $0) }) { first, _ in first }
+    func completeDigests(_ fact: String) -> String {
+      fact.split(separator: " ", omittingEmptySubsequences: false).map { word in
+        whole[word.dropLast()].map { $0 + word.suffix(1) } ?? String(word)
+      }.joined(separator: " ")
+    }
     func nameDigests(_ text: String) -> String {
       Text.replacingHashes(in: text) { hex, prefix in
         guard let name = names[hex] else { return hex }
@@ -198,7 +244,9 @@ extension [TraceEntry] {
     }
     return map { event in
       var event = event
-      (event.facts, event.log) = (event.facts.map(nameDigests), event.log.map(nameDigests))
+      (event.facts, event.log) = (
+        event.facts.map(completeDigests).map(nameDigests), event.log.map(nameDigests)
+      )
       event.changes = event.changes.map {
         StateChange(
           nameDigests($0.path), before: $0.before.map(nameDigests), after: $0.after.map(nameDigests)

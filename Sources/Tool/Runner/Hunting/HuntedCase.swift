@@ -294,6 +294,11 @@ struct HuntedCase: Sendable {
       + saved.yaml
   }
 
+  func meaning(of property: String) -> String {
+    let scenario = scenarioCase.scenario
+    return input.system(of: scenario).describe(property, scenario.formulas)?.meaning ?? ""
+  }
+
   private func trap(_ scenario: String?) -> HuntReport.Violation {
     HuntReport.Violation(
       property: HuntReport.trapProperty, verdict: .violated,

@@ -137,7 +137,7 @@ private struct Hunt {
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
       guard let run = hunted.trappedRun else { continue }
-      countResult(of: run, hunted.scenarioCase.name)
+      countResult(of: run, hunted)
       last = 0
     }
   }
@@ -230,7 +230,7 @@ private struct Hunt {
     for result in runs where next <= last {
       if let (hunted, run) = result {
         countCoverage(of: run, hunted)
-        countResult(of: run, hunted.scenarioCase.name)
+        countResult(of: run, hunted)
       }
       next += options.shard.count
     }
@@ -274,7 +274,7 @@ private struct Hunt {
     }
   }
 
-  private mutating func countResult(of run: HuntedCase.Run, _ caseName: String) {
+  private mutating func countResult(of run: HuntedCase.Run, _ hunted: HuntedCase) {
     guard let row = report.strategies.firstIndex(where: { $0.name == run.strategy.rawValue })
     else { return }
     report.strategies[row].runs += 1
@@ -288,7 +288,8 @@ private struct Hunt {
         continue
       }
       (violation.firstRun, violation.strategy) = (next, run.strategy.rawValue)
-      violation.caseName = caseName
+      violation.caseName = hunted.scenarioCase.name
+      violation.meaning = hunted.meaning(of: violation.property)
       report.violations.append(violation)
       options.onViolation?(violation)
       // The user is waiting, so a timed hunt ends early. After each new failure it

@@ -36,7 +36,7 @@ extension LoadedScenario {
   /// it comes too late or does not repeat.
   ///
   /// Of a run with more than `maxSteps` steps, it keeps the last steps of the violation's causal
-  /// past, or those around the start of the stall.
+  /// past, or those around the end of progress.
   package func failurePage(_ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int)
     -> FailurePage?
   {
@@ -44,22 +44,23 @@ extension LoadedScenario {
     var request = makeTraceRequest(scenarioCase, seed: seed, property.name)
     request.cutsKnownHangsShort = true
     let violation = property.result.violation
+    var stall = Stall(property.result)
+    request.findsLastNewFacts = stall != nil
     guard let first = try? run(scenarioCase, request), let journal = first.journal,
       first.record.properties.first?.result.violation?.step == violation?.step
     else { return nil }
     let (end, limit) = (violation?.step ?? journal.history.count, UInt64(maxSteps))
+    stall?.advance(in: first, until: violation?.microseconds)
     var omission = ""
     if end <= limit {
       request.keptEvents = Array(1..<end + 1)
-    } else if let violation {
+    } else if let violation, stall == nil {
       let past = CausalPast.eventsToTrace(journal.history, violation, atMost: maxSteps)
       request.keptEvents = past.events
       omission = past.older > 0 ? "the last \(commas: limit) steps of " : ""
       omission += "the violation's causal past"
     } else {
-      let since = Ticks(property.result.pendingSince ?? 0)
-      let opened = journal.steps.first { $0.step.at ?? .zero >= since }?.event ?? 1
-      let last = min(max(opened + limit / 4, limit), end)
+      let last = min(max((stall?.step ?? end) + limit / 4, limit), end)
       (request.keptEvents, request.maxEvents) = (Array(last - limit + 1...last), last)
       omission = "the steps \(commas: last - limit + 1) to \(commas: last)"
     }
@@ -72,7 +73,7 @@ extension LoadedScenario {
     let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
     var page = FailurePage(
       property, of: item, subject: "\(scenarioCase.scenario.name)\(name), seed \(seed)",
-      events: events, omission: omission)
+      events: events, omission: omission, stall: stall)
     page.isShort = !omission.isEmpty && maxSteps < Self.maxTracedSteps
     return page
   }
@@ -141,5 +142,19 @@ extension LoadedScenario {
     (request.property, request.isJournalled, request.keptEvents) = (property, true, [])
     request.maxEvents = Self.maxExplainedStep - 1
     return request
+  }
+}
+
+extension Stall {
+  /// - Parameter deadline: The time of the violation; nil if the wait lasts to the run's end.
+  fileprivate mutating func advance(in run: RunOutcome, until deadline: UInt64?) {
+    let steps = run.journal?.steps ?? []
+    func time(_ entry: RunJournal.Entry?) -> UInt64 { entry?.step.at?.microseconds ?? 0 }
+    let start = time(steps.last { $0.event <= step })
+    let delivery = steps.last { if case .deliver = $0.step.action { true } else { false } }
+    // If the whole run has led towards the goal, its progress counts until it falls quiet.
+    let end = run.record.ending == .quiet && start == 0 ? .max : deadline ?? time(steps.last)
+    advance(
+      toLastOf: run.lastNewFacts, or: delivery.map { ($0.event, time($0)) }, wait: (start, end))
   }
 }

@@ -29,6 +29,7 @@ extension CaseAggregator {
     self.init(
       name: scenarioCase.name, parameters: scenarioCase.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
+    meaning = { system.describe($0, scenarioCase.scenario.formulas)?.meaning }
     loadModel = scenarioCase.scenario.loadModelName
     faultScope = scenarioCase.scenario.faultScope
     point = scenarioCase.point

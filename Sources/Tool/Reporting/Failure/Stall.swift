@@ -1,0 +1,44 @@
+package import Determinism
+package import TemporalLogic
+
+/// The step at which a run's progress towards a pending or overdue obligation has ended.
+package struct Stall {
+  package private(set) var step: UInt64
+  private var reason = "the wait began there"
+  private let obligation: String
+
+  /// Returns nil if the result is no wait.
+  package init?(_ result: MonitorResult) {
+    obligation = result.violation?.explanation ?? result.obligation ?? ""
+    guard let match = obligation.firstMatch(of: /is (?:awaited|open) since step (\d+)/),
+      let since = UInt64(match.1)
+    else { return nil }
+    step = max(since, 1)
+  }
+
+  var sentence: String { "Progress ended at step \(step): \(reason)." }
+
+  /// Moves to the last new fact of an awaited kind, or of any kind if the run has none of those.
+  /// If it has no facts at all, moves to its last delivery.
+  ///
+  /// A kind that goes on into the last tenth of the wait does not count: it is a retry, or the
+  /// progress of others.
+  ///
+  /// - Parameter wait: The times at which the wait began and at which the run gave up.
+  package mutating func advance(
+    toLastOf facts: OrderedMap<String, RunPosition>, or delivery: (step: UInt64, time: UInt64)?,
+    wait: (start: UInt64, end: UInt64)
+  ) {
+    // `healed` comes from the scenario, and not from a node.
+    let (words, all) = (obligation.words, facts.filter { $0.key != "healed" })
+    let awaited = all.filter { words.contains($0.key) }
+    let limit = wait.end - (wait.end - min(wait.start, wait.end)) / 10
+    if all.isEmpty, let delivery, delivery.step > step, delivery.time <= limit {
+      (step, reason) = (delivery.step, "no message arrives after it")
+    }
+    for fact in awaited.isEmpty ? all : awaited
+    where fact.value.step > step && fact.value.microseconds <= limit {
+      (step, reason) = (fact.value.step, "no new '\(fact.key)' follows")
+    }
+  }
+}

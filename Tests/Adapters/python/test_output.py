@@ -1,0 +1,88 @@
+"""Strings in facts, tracebacks, and the steps that a failure shows."""
+
+import re
+
+import test_saving
+
+NAMES = """
+    def on_start(self, ctx): ctx.emit("chose", ["Zoë", "7", 7][ctx.me])
+"""
+DEEP = """
+    def on_start(self, ctx):
+        for depth in range(40): exec(f"def f{depth}(): f{depth + 1}()", globals())
+        f0()
+"""
+LOUD = """
+    def on_start(self, ctx):
+        import os, sys
+        print("THE CAUSE", *["x" * 99] * 2000, "THE END", sep="\\n", file=sys.stderr, flush=True)
+        os._exit(3)
+"""
+WAITS = """
+    def on_start(self, ctx): ctx.send(0, "GO")
+    @message("GO")
+    def on_go(self, ctx, sender, body): ctx.write("disk", 1, wait=True); ctx.emit("bad")
+"""
+FORGES = """
+    @message("GO")
+    def on_go(self, ctx, sender, body): ctx.emit("bad")
+    def forge(self, ctx, seen): yield Message("GO", {"text": "word " * 40})
+"""
+STALLS = """
+    def on_start(self, ctx): ctx.set_timer("t", 1000, 2)
+    @timer("t")
+    def on_timer(self, ctx, step):
+        if step <= 400: ctx.emit("chose", step)
+        ctx.emit("blink"); ctx.set_timer("t", 1000, step + 1)
+"""
+
+
+class OutputTests(test_saving.SmallSystemTest):
+    def both(self, code, *scenario):
+        self.write(*scenario)
+        return [self.nocturne(code, command, "n.yaml") for command in ("run", "check")]
+
+    def test_strings_differ_from_each_other_and_from_numbers(self):
+        self.both(0, NAMES, "n: 3", "F (count v: chose(v) = 3)")
+        for output in self.both(1, NAMES, "n: 3", r"G !chose(\"Zoë\")"):
+            self.assertIn('chose(value: "Zoë") holds', output)
+            self.assertIn('+chose(value: "Zoë")', output)
+
+    def test_a_string_has_no_order(self):
+        for output in self.both(65, NAMES, "n: 3", "forall v: G (chose(v) -> v > 3)"):
+            self.assertIn("'value' of 'chose' is a string, but P uses it as a number", output)
+
+    def test_invalid_strings_are_not_merged(self):
+        self.both(65, NAMES.replace("Zoë", r"\ud800"), "n: 1", "F chose")
+
+    def test_a_traceback_stays_whole(self):
+        for output in self.both(1, DEEP, "n: 1"):
+            self.assertEqual(re.findall(r"in f(\d+)", output), [str(n) for n in range(40)])
+
+    def test_a_long_log_keeps_both_ends(self):
+        self.write(LOUD, "n: 1")
+        self.assertRegex(self.nocturne(1, "run", "n.yaml"), "THE CAUSE.*left out.*THE END")
+
+    def test_a_waiting_fact_is_shown_at_its_handler(self):
+        for output in self.both(1, WAITS, "n: 1"):
+            self.assertRegex(output, r"GO[^←]*← here \+bad, once a write is durable")
+
+    def test_a_long_body_leaves_room_for_its_sender(self):
+        output = self.check(1, FORGES, "check: {byzantine: {nodes: replica 3}}", "G !bad")
+        self.assertIn("… from replica 3, Byzantine", output)
+
+    def test_a_hunt_says_what_the_property_means(self):
+        self.write(WAITS, "n: 1")
+        self.assertIn("P requires: G !bad", self.nocturne(1, "hunt", "n.yaml", "--runs", "1"))
+
+    def test_the_page_of_a_stall_keeps_the_end_of_progress(self):
+        for formula in ["F chose(999)", "F good", "G (chose(2) -> F[<=900ms] chose(999))"]:
+            self.write(STALLS, "n: 1\nduration: 1 s", formula)
+            path = re.search(r"page: (\S+)", self.nocturne(1, "run", "n.yaml"))[1]
+            page = (self.folder / path).read_text()
+            self.assertTrue('"opening":400' in page and "+chose(value: 400)" in page, formula)
+
+    def test_without_facts_progress_ends_at_the_last_message(self):
+        self.write(WAITS.replace('ctx.emit("bad")', "pass"), "n: 1", "F good")
+        path = re.search(r"page: (\S+)", self.nocturne(1, "run", "n.yaml"))[1]
+        self.assertTrue('"opening":2' in (self.folder / path).read_text())
