@@ -5,7 +5,7 @@ public import Machine
 /// waits for matching replies, and measures latency.
 ///
 /// A new request goes to one replica. If it times out, it goes to all replicas, and later requests
-/// go to the next replica. With more than 16 lanes, ``CongestionControl`` limits the load. The
+/// go to the next replica. ``CongestionControl`` limits the load of large or many clients. The
 /// client keeps no log, so it cannot restart after a crash.
 ///
 /// - Source: Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999), §4.1.
@@ -31,7 +31,9 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     self.workload = workload
     load = ClientLoad(configuration.arrivals, client: configuration.index)
     guard configuration.controlsCongestion else { return }
-    congestion = CongestionControl(lanes: configuration.lanes, timeout: configuration.retry.initial)
+    congestion = CongestionControl(
+      lanes: configuration.lanes, clients: configuration.clientCount,
+      timeout: configuration.retry.initial)
   }
 
   public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
@@ -99,7 +101,9 @@ public struct Client<W: Workload>: Node, LoadGenerator {
     if var entry = request.congestion {
       isAllowed = congestion?.allowsRetry(&entry) ?? true
       request.congestion = entry
-      delay = CongestionControl.jitter(delay, &context)
+      delay =
+        congestion?.retryDelay(configuration.retry, afterRetries: request.retries, &context)
+        ?? delay
     }
     if isAllowed, request.contact == contact, !configuration.sendsToAllReplicas,
       request.retries == 1 || congestion != nil

@@ -1,10 +1,13 @@
 public import Machine
 
-/// Keeps a client with many lanes from overloading its servers, by a window and a retry budget.
+/// Keeps clients from overloading their servers, by a window and a retry budget.
 ///
 /// Under overload every request times out, and resending them all would take the capacity that is
 /// left. So a request is sent again only if it seems lost: a later one has been answered, or none
 /// has been answered for a whole timeout. In such a silence, only a few requests probe at a time.
+///
+/// Many small clients can do the same harm as a large one. So the clients of a crowd share the
+/// budget of four: each has fewer probes, can shrink its window further, and backs off longer.
 ///
 /// - Source: the loss detection of RACK-TLP (RFC 8985), with Karn's rule for resent requests.
 @Canonical
@@ -24,11 +27,18 @@ public struct CongestionControl: Canonical {
 
   /// The description of the scenario parameter `congestionControl`.
   public static let parameterText =
-    "whether a client with more than 16 lanes limits its load and retries"
+    "whether large clients, or many small ones, limit their load and retries"
   /// The lane whose retry timer ends a pause between two requests. No request uses it.
   public static let pacingLane = UInt16.max
-  private static let maxProbes = 8
+  /// The most probes in flight of one client, and of a whole crowd.
+  private static let clientProbes = 8
+  private static let crowdProbes = 32
 
+  private let clients: Int
+  private let maxProbes: Int
+  private var isInCrowd: Bool { maxProbes < Self.clientProbes }
+  /// The probes since the last answer. Only a crowd counts them.
+  private var unansweredProbes = 0
   private var window: CongestionWindow
   private var transmissions: UInt64 = 0
   private var answers: UInt64 = 0
@@ -38,22 +48,39 @@ public struct CongestionControl: Canonical {
   /// Whether a request has found no free probe, since one was last given up.
   private var isProbeWanted = false
 
-  /// Returns nil for a client with so few lanes that it needs no control.
+  /// Returns nil if the clients and their lanes are so few that they need no control.
   ///
   /// - Parameters:
   ///   - lanes: The number of requests that the client can have open.
+  ///   - clients: The number of clients that share the servers.
   ///   - timeout: The shortest time until a retry, and the longest wanted wait in queues.
-  public init?(lanes: Int, timeout: Ticks) {
-    guard lanes > 2 * Self.maxProbes else { return nil }
-    window = CongestionWindow(timeout: timeout)
+  public init?(lanes: Int, clients: Int = 1, timeout: Ticks) {
+    let share = min(max(Self.crowdProbes / max(clients, 1), 1), Self.clientProbes)
+    let isCrowd = share < Self.clientProbes && clients * lanes > Self.crowdProbes
+    guard lanes > 2 * Self.clientProbes || isCrowd else { return nil }
+    (self.clients, maxProbes) = (clients, share)
+    window = CongestionWindow(timeout: timeout, minRequests: share)
   }
 
   /// The time until a request's first retry.
   public var firstRetry: Ticks { window.firstRetry }
 
-  /// Shortens a delay by up to a quarter, so that requests which time out together spread out.
-  public static func jitter<S>(_ delay: Ticks, _ context: inout Context<S>) -> Ticks {
-    delay - Ticks(delay.microseconds / 64) * UInt64(context.choose(16))
+  /// Returns the longest time between two retries. It grows beyond `limit` if there are more
+  /// clients than probes.
+  public static func retryLimit(_ limit: Ticks, clients: Int) -> Ticks {
+    max(limit, Ticks(limit.microseconds / UInt64(crowdProbes)) * UInt64(clients))
+  }
+
+  /// Returns the time until a request's next retry. It is shortened by up to a quarter, so that
+  /// requests which time out together spread out.
+  public func retryDelay<S>(
+    _ policy: RetryPolicy, afterRetries retries: UInt8, _ context: inout Context<S>
+  ) -> Ticks {
+    var policy = policy
+    policy.limit = Self.retryLimit(policy.limit, clients: clients)
+    let rounds = UInt8(clamping: unansweredProbes / maxProbes)
+    let delay = policy.delay(afterRetries: max(retries, rounds))
+    return delay - Ticks(delay.microseconds / 64) * UInt64(context.choose(16))
   }
 
   /// Returns how long the next of `backlog` requests must wait; `never` until one completes.
@@ -72,7 +99,7 @@ public struct CongestionControl: Canonical {
   public mutating func didComplete(_ entry: Entry, at now: Ticks) {
     window.didComplete(
       after: now - entry.sentAt, sawOutage: entry.sawSilence || entry.latest > entry.first)
-    answers += 1
+    (answers, unansweredProbes) = (answers + 1, 0)
     answered = max(answered, entry.isProbe ? entry.latest : entry.first)
     if entry.isProbe { probes -= 1 }
   }
@@ -86,11 +113,14 @@ public struct CongestionControl: Canonical {
     if entry.latest > answered {
       guard isSilent else { return false }
       // The requests take turns, because the probes may be the ones that cannot complete.
-      if probes == Self.maxProbes || wasProbe && isProbeWanted {
+      if probes == maxProbes || wasProbe && isProbeWanted {
         isProbeWanted = !wasProbe
         return false
       }
       (probes, entry.isProbe) = (probes + 1, true)
+      if isInCrowd { unansweredProbes += 1 }
+      // A small client gets too few answers to learn of an overload from them alone.
+      if unansweredProbes > 2 * maxProbes { window.halve() }
     }
     transmissions += 1
     entry.latest = transmissions

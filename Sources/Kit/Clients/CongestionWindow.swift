@@ -10,8 +10,10 @@ import Machine
 struct CongestionWindow: Canonical {
   /// The size counts in eighths of a request.
   private static let unit = 8
-  private static let minSize = 8 * unit
+  /// More answers than the smallest window has requests. One outage cannot delay them all.
+  private static let slowAnswersNeeded = 9
 
+  private let minSize: Int
   private let timeout: Ticks
   private var size: Int
   private var isInSlowStart = true
@@ -20,13 +22,15 @@ struct CongestionWindow: Canonical {
   private var minLatency = Ticks.never
   /// The latency that even the smallest window has had, as when each round waits for a timeout.
   private var baseline = Ticks.zero
+  /// The latest latencies, if all were slow even with the smallest window in flight.
+  private var slowAnswers: [Ticks] = []
   private var meanLatency = Ticks.zero
   /// A slowly falling peak of the mean. The mean itself drops whenever a queue drains, and pacing
   /// by it would send the next clump.
   private var pacingLatency = Ticks.zero
 
-  init(timeout: Ticks) {
-    self.timeout = timeout
+  init(timeout: Ticks, minRequests: Int) {
+    (self.timeout, minSize) = (timeout, minRequests * Self.unit)
     // A client that waits longer can risk a longer queue.
     size = Int(min(max(timeout.microseconds / 25_000, 16), 1 << 16)) * Self.unit
   }
@@ -46,19 +50,31 @@ struct CongestionWindow: Canonical {
 
   mutating func didSend(at now: Ticks) { (inFlight, lastSend) = (inFlight + 1, now) }
 
+  mutating func halve() { size = max(size / 2, minSize) }
+
+  /// Learns of a lasting change in the latency that is not caused by this client's load.
+  private mutating func adjustBaseline(to latency: Ticks, sample: Ticks, isSlow: Bool) {
+    guard size == minSize, isSlow else {
+      slowAnswers.removeAll()
+      baseline = baseline - Ticks((baseline - latency).microseconds / UInt64(size))
+      return
+    }
+    baseline = max(baseline, sample)
+    if inFlight * Self.unit <= minSize { slowAnswers.append(latency) }
+    guard slowAnswers.count == Self.slowAnswersNeeded, let least = slowAnswers.min() else { return }
+    (baseline, slowAnswers) = (least, [])
+  }
+
   /// - Parameter sawOutage: Whether the latency says more about an outage than about a queue.
   mutating func didComplete(after latency: Ticks, sawOutage: Bool) {
     minLatency = min(minLatency, latency)
     let sample = min(latency, minLatency + timeout * 4)
     let queueing = latency - max(minLatency, baseline)
-    if size == Self.minSize, queueing > timeout {
-      baseline = max(baseline, sample)
-    } else {
-      baseline = baseline - Ticks((baseline - sample).microseconds / UInt64(size))
-    }
+    adjustBaseline(to: latency, sample: sample, isSlow: queueing > timeout)
     if queueing * 2 > timeout { isInSlowStart = false }
     if queueing > timeout {
-      size = max(size - 1, Self.minSize)
+      // The larger the crowd, the fewer answers each client gets, and the more each one counts.
+      size = max(size - Self.unit * Self.unit / minSize, minSize)
     } else if inFlight * Self.unit * 2 > size {
       size += isInSlowStart || queueing * 8 <= timeout ? Self.unit : 1
     }

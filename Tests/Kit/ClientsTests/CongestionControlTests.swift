@@ -33,6 +33,31 @@ struct CongestionControlTests {
     #expect(latencies.allSatisfy { $0 > .milliseconds(50) && $0 < .milliseconds(600) })
   }
 
+  @Test("The window opens again after a lasting rise in latency", arguments: [2, 10])
+  func slowerPath(seconds: UInt64) throws {
+    var control = try makeControl()
+    let first = control.didSend(at: .zero)
+    control.didComplete(first, at: .milliseconds(40))
+    var (open, now) = ([CongestionControl.Entry](), Ticks.seconds(1))
+    for _ in 0..<16 {
+      open = []
+      while control.pause(backlog: 1, at: now) == .zero { open.append(control.didSend(at: now)) }
+      now = now + .seconds(seconds) + .milliseconds(300)
+      for entry in open { control.didComplete(entry, at: now) }
+    }
+    #expect(open.count > 16)
+  }
+
+  @Test("A few small clients need no control; those of a crowd share their probes")
+  func crowd() throws {
+    #expect(CongestionControl(lanes: 16, clients: 4, timeout: .seconds(1)) == nil)
+    #expect(CongestionControl(lanes: 1, clients: 32, timeout: .seconds(1)) == nil)
+    var control = try #require(CongestionControl(lanes: 16, clients: 100, timeout: .seconds(1)))
+    var entries = (0..<16).map { _ in control.didSend(at: .zero) }
+    let probes = entries.indices.filter { control.allowsRetry(&entries[$0]) }
+    #expect(probes == [0])
+  }
+
   @Test("While earlier requests complete, a request is only waiting; an overtaken one is lost")
   func queue() throws {
     var control = try makeControl()

@@ -31,7 +31,9 @@ public struct Client: Canonical {
     load = ClientLoad(workload.arrivals, client: index)
     lanes = Array(repeating: ClientLane(), count: Int(workload.lanes))
     guard workload.controlsCongestion else { return }
-    congestion = CongestionControl(lanes: Int(workload.lanes), timeout: setup.timing.clientRetry)
+    congestion = CongestionControl(
+      lanes: Int(workload.lanes), clients: setup.genesis.clientKeys.count,
+      timeout: setup.timing.clientRetry)
   }
 
   var index: UInt16 { load.client }
@@ -105,8 +107,10 @@ public struct Client: Canonical {
     var backoff = setup.timing.clientBackoff
     if setup.mutant(.unboundedBackoff) { backoff.limit = .never }
     var delay = backoff.delay(afterRetries: attempt)
-    if let first = congestion?.firstRetry {
-      delay = attempt == 0 ? first : CongestionControl.jitter(delay, &context)
+    if let congestion {
+      delay =
+        attempt == 0
+        ? congestion.firstRetry : congestion.retryDelay(backoff, afterRetries: attempt, &context)
     }
     context.setTimer(.retry(lane: UInt16(lane)), after: delay)
   }

@@ -23,7 +23,8 @@ extension LedgerConfiguration {
       return Ticks(settings?.delay.sampler.quantile(at: .max) ?? 0)
     }
     let resend = maxTimeout(timeouts.resend, upTo: timeouts.resendLimit)
-    var bound = maxTimeout(timing.clientRetry, upTo: timeouts.resendLimit) + delta
+    let retryLimit = CongestionControl.retryLimit(timeouts.resendLimit, clients: clients)
+    var bound = maxTimeout(timing.clientRetry, upTo: retryLimit) + delta
     for view in 0...faults {
       let request = maxTimeout(timeouts.request, upTo: timeouts.limit, moreDoublings: view)
       let viewChange = maxTimeout(timeouts.viewChange, upTo: timeouts.limit, moreDoublings: view)
