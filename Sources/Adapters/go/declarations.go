@@ -141,3 +141,8 @@ func (c *Context) EndPhase(phase string, slot uint64) { c.do("phase", phase, slo
 func (c *Context) ReplyInSlot(slot uint64, client int, request uint64, result any) {
 	c.do("reply", c.client(client), request, result, slot)
 }
+
+// ReplyWithSize is ReplyInSlot for a reply that takes size bytes on a link. The slot may be 0.
+func (c *Context) ReplyWithSize(size, slot uint64, client int, request uint64, result any) {
+	c.do("reply", c.client(client), request, result, slot, size)
+}

@@ -211,7 +211,7 @@ func (s *server) step(in *line) Node {
 	case "forge":
 		if forger, ok := it.node.(Forger); ok {
 			for _, m := range forger.Forge(ctx, in.Seen) {
-				ctx.do("forge", m.Type, m.Body, m.Round, m.Slot)
+				ctx.do("forge", m.appendTo()...)
 			}
 		}
 	default:

@@ -113,7 +113,7 @@ type counter struct{ steps int }
 func (c *counter) Step(*Context, Input) { c.steps++ }
 
 func (c *counter) Forge(_ *Context, seen []Received) []Message {
-	return []Message{{Type: seen[0].Type, Body: seen[0].Body, Round: seen[0].Round, Slot: seen[0].Slot}}
+	return []Message{{Type: seen[0].Type, Body: seen[0].Body, Round: seen[0].Round, Slot: seen[0].Slot, Size: seen[0].Size}}
 }
 
 var counters = System{New: func(*Context) Node { return &counter{} }}
@@ -130,6 +130,16 @@ func TestForge(t *testing.T) {
 	inputs := []string{start, `{"seq":2,"id":1,"in":"forge","seen":[{"type":"A","body":[1],"round":2,"slot":3}]}`}
 	expectReplies(t, counters, inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[["forge","A",[1],2,3]],"readClock":false}`)
 	expectReplies(t, systemOf(func(*Context, Input) {}), inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[],"readClock":false}`)
+}
+
+func TestSize(t *testing.T) {
+	sender := systemOf(func(ctx *Context, _ Input) {
+		ctx.Send(2, Message{Type: "A", Size: 500})
+		ctx.ReplyWithSize(600, 0, 4, 1, nil)
+	})
+	expectReplies(t, sender, []string{start}, `{"seq":1,"do":[["send",2,"A",null,0,0,500],["reply",4,1,null,0,600]]}`)
+	inputs := []string{start, `{"seq":2,"id":1,"in":"forge","seen":[{"type":"A","body":1,"round":2,"slot":3,"size":4}]}`}
+	expectReplies(t, counters, inputs, `{"seq":1,"do":[]}`, `{"seq":2,"do":[["forge","A",1,2,3,4]],"readClock":false}`)
 }
 
 type clockReader struct{}
@@ -167,7 +177,7 @@ func TestPanicDropsTheEffectsAndGoesOn(t *testing.T) {
 		ctx.Work(time.Duration(ctx.All()[ctx.Me+2]))
 	})
 	expectReplies(t, system, []string{start, `{"seq":2,"id":2,"in":"start","n":3}`},
-		`{"seq":1,"panic":"runtime error: index out of range [3] with length 3 (serve_test.go:167)"}`,
+		`{"seq":1,"panic":"runtime error: index out of range [3] with length 3 (serve_test.go:177)"}`,
 		`{"seq":2,"do":[["fact","f"],["work",0]]}`)
 }
 

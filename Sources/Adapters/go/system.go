@@ -129,6 +129,17 @@ type Message struct {
 	Body any
 	// Round and Slot are for traces, "rounds:" and the bounds of "check".
 	Round, Slot uint64
+	// Size is the number of bytes on a link, at most 1<<30. With 0, it follows from Body.
+	Size uint64
+}
+
+// appendTo adds the message to the values of an effect.
+func (m Message) appendTo(values ...any) []any {
+	values = append(values, m.Type, m.Body, m.Round, m.Slot)
+	if m.Size > 0 {
+		values = append(values, m.Size)
+	}
+	return values
 }
 
 // An Input is a Start, Received, Timer, Stored, StoreFailed, Request, Connected, Disconnected or
@@ -149,8 +160,8 @@ type Received struct {
 	From int
 	Type string
 	Body JSON
-	// Round and Slot are set only for Forge, so that it can send the message again.
-	Round, Slot uint64 `json:",omitempty"`
+	// Round, Slot and Size are set only for Forge, so that it can send the message again.
+	Round, Slot, Size uint64 `json:",omitempty"`
 }
 
 // A Timer has a declared name. Its key distinguishes timers with the same name.

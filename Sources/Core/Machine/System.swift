@@ -30,6 +30,8 @@ public protocol System: Sendable {
   static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact]
   /// Whether a record belongs to the node's files. Their calls fail at once, and never later.
   static func isFileChange(_ record: Record) -> Bool
+  /// The bytes that a message takes on a link. With 0, the default, it takes those of its encoding.
+  static func declaredSize(of message: Message) -> UInt32
   /// Whether a run cannot go on after this fact, as when the nodes' process has died.
   static func endsRun(_ fact: Fact) -> Bool
   /// Returns the message by which a node learns of an event of its connection to the sender.
@@ -51,6 +53,8 @@ extension System {
   public static func milestone(of fact: Fact) -> RequestMilestone? { nil }
   public static func facts(recoveredBy member: NodeID, _ durable: [Record]) -> [Fact] { [] }
   public static func isFileChange(_ record: Record) -> Bool { false }
+  @inlinable
+  public static func declaredSize(of message: Message) -> UInt32 { 0 }
   @inlinable
   public static func endsRun(_ fact: Fact) -> Bool { false }
   public static func message(for event: ConnectionEvent) -> Message? { nil }

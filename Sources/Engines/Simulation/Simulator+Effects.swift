@@ -8,10 +8,11 @@ import TemporalLogic
 // The effects of a step, as `SimulatedNodes` passes them on.
 extension Simulator {
   /// Adds a message to the slab and returns its index. `scratch` holds its encoding, if any.
-  func addMessage(label: UInt8, view: UInt32, slot: UInt64) -> UInt32 {
+  func addMessage(label: UInt8, view: UInt32, slot: UInt64, declaredSize: UInt32) -> UInt32 {
     var message = InFlightMessage(slot: slot, view: view, label: label)
     if encodesMessages {
-      (message.fingerprint, message.length) = (scratch.fingerprint, UInt32(scratch.count))
+      message.fingerprint = scratch.fingerprint
+      message.length = declaredSize > 0 ? declaredSize : UInt32(scratch.count)
     }
     return slab.insert(message)
   }

@@ -137,31 +137,6 @@ public struct Measurements: Canonical {
   public var clientLatency: LatencyRecord? {
     latencies.dropFirst(Int(clamping: completingStage)).first
   }
-
-  /// The resource that limits throughput, and the share of time for which it was saturated; nil if
-  /// the system keeps up with the load.
-  ///
-  /// Cores, links and faults take priority, because they cause the other queues to fill.
-  public var bottleneck: (resource: String, node: String, percent: UInt64)? {
-    if throughput.keepsUp == true { return nil }
-    let physical = ["cores", "link"]
-    let serverResources = busy.map(\.name).filter { !clientResources.contains($0) }
-    let order =
-      physical + ["faults"] + serverResources
-      // Without any answer, full lanes are an effect and not the cause.
-      + (load.completed > 0 ? clientResources : [])
-    var thresholds: [(String, UInt64)] = order.map { ($0, physical.contains($0) ? 90 : 25) }
-    // If no resource was saturated, even a short outage (3 % of the time) counts as the cause.
-    if throughput.keepsUp == false { thresholds.append(("faults", 3)) }
-    for (resource, threshold) in thresholds {
-      let parts = busy.filter { $0.name == resource }
-      guard let worst = parts.max(by: { $0.value < $1.value }) else { continue }
-      let percent = UInt64(
-        clamping: parts.reduce(0) { $0 + UInt128($1.value) } * 100 / UInt128(max(activeUs, 1)))
-      if percent >= threshold { return (resource, worst.node, percent) }
-    }
-    return nil
-  }
 }
 
 /// A named counter, of one node or of the whole cluster.

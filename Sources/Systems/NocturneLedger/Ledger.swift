@@ -15,7 +15,7 @@ public enum Ledger: System {
   /// has validated it, so it includes the wait for a core.
   public static let phases = [
     "Nightcrawler", "Xavier: pre-prepare", "Magneto", "Xavier: prepare", "Xavier: commit",
-    "Xavier: store", "Phoenix: anchor", "Phoenix: delivery",
+    "Phoenix: store", "Phoenix: anchor", "Phoenix: delivery",
   ]
 
   public static let decisionStage: String? = "consensus"
@@ -23,7 +23,8 @@ public enum Ledger: System {
   /// The name of the read latency in reports: from the first QUERY to the accepted answer.
   static let readStage = "read"
 
-  /// A request whose final outcome is a receipt counts as rejected.
+  /// A request whose final outcome is a receipt counts as rejected, unless the application has
+  /// discarded it. That is an answer, and has a latency.
   public static func milestone(of fact: LedgerFact) -> RequestMilestone? {
     switch fact {
     case .offered(let request): .offered(request: request)
@@ -31,7 +32,7 @@ public enum Ledger: System {
     case .shown(let accepted):
       .reached(request: accepted.request, stage: 0, completes: false)
     case .shownFinal(let accepted, _):
-      accepted.outcome.kind == .event
+      accepted.outcome.kind == .event || accepted.isDiscarded
         ? .reached(request: accepted.request, stage: 1, completes: true)
         : .rejected(request: accepted.request)
     default: nil

@@ -5,7 +5,8 @@ extension Command {
   /// Runs the command in a supervised child process. Returns nil if this process must run it.
   static func runInWorkerProcess(_ words: [String], _ console: any Console) -> ExitCode? {
     let command = words.first.flatMap(Command.init)
-    guard [.run, .replay, .hunt, .shrink, .check, .report, .merge].contains(command) else {
+    guard [.run, .replay, .hunt, .capacity, .shrink, .check, .report, .merge].contains(command)
+    else {
       return nil
     }
     // `--emit` only prints, so it can exit as soon as nobody reads its output.
@@ -14,7 +15,7 @@ extension Command {
     }
     let code = WorkerProcess.supervise(backtrace: command == .check) { label in
       if console.isTerminal { console.replaceLastLine("") }
-      guard [.run, .hunt, .shrink].contains(command) else { return }
+      guard [.run, .hunt, .capacity, .shrink].contains(command) else { return }
       console.writeErrorLine(
         "note: starting again after a trap in: \(label.split(separator: "  # ")[0])")
     }

@@ -11,6 +11,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case unknownProperty = "no-such-property"
   case nothingFails = "nothing-fails"
   case cannotHunt = "cannot-hunt"
+  case noCapacity = "no-capacity"
   case impossibleStep = "impossible-step"
   case notDeterministic = "not-deterministic"
   case noMapping = "no-mapping"
@@ -37,6 +38,11 @@ public enum RunDiagnostic: String, DiagnosticCode {
       Explanation(
         "The option has no such form", "The hint lists those that it has.",
         example: "nocturne run noc-happy-160 --emit 1..20")
+    case .noCapacity:
+      Explanation(
+        "The scenario has no capacity to search for",
+        "'capacity' needs clients with an open load, and an upper bound on a latency.",
+        example: "nocturne capacity three-limits --latency final.p99=200ms")
     case .manyCases:
       Explanation(
         "The scenario has several cases",

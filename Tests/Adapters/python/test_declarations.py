@@ -50,6 +50,39 @@ class DeclarationTests(test_verdicts.NodeTest):
         self.write(node, fields + rounds)
         self.assertIn("add 'topology' to the system's 'implements'", self.text(65, "run", "n.yaml"))
 
+    def test_a_declared_size_takes_the_place_of_the_body(self):
+        node = """
+    def on_request(self, ctx, client, request, operation):
+        ctx.send(1, "BLOCK", [client, request], size=100_000)
+    @message("BLOCK")
+    def on_block(self, ctx, sender, body): ctx.reply(*body, size=3)
+"""
+        fields = """
+            n: 2
+            links: {default: {delay: 0 ms}, slow: {to: replica 1, bandwidth: 8 Mbit/s}}
+            clients: {mix: {read: 1}, load: {commands: 1}}
+            expect: {reply.max: 100 ms, messages.bytes: at most 100100 B}
+            """
+        self.write(node, fields, 'clients="register"')
+        self.assertIn("REPLY 1 1 3 ", self.text(0, "run", "n.yaml", "--verbose"))
+        self.write(node.replace("100_000", "2**31"), fields, 'clients="register"')
+        self.assertIn("a size must be", self.text(1, "run", "n.yaml"))
+
+    def test_the_capacity_of_a_link(self):
+        node = """
+    def on_request(self, ctx, client, request, operation): ctx.reply(client, request, size=25_000)
+"""
+        fields = """
+            n: 1
+            links: {default: {delay: 1 ms, bandwidth: 8 Mbit/s}}
+            clients: {lanes: 8, mix: {read: 1}, load: {rate: 30/s}}
+            duration: 4 s
+            """
+        self.write(node, fields, 'clients="register"')
+        (case,) = self.json(0, "capacity", "n.yaml", "--latency", "reply.max=50ms")["cases"]
+        self.assertAlmostEqual(case["perSecondMilli"], 40_000, delta=1_000)
+        self.assertEqual(case["limitedBy"], "link")
+
     def test_costs_and_figures(self):
         node = """
     def on_request(self, ctx, client, request, operation):

@@ -21,6 +21,7 @@ struct OptionEffectTests {
     "ltl eval G!p --finite p", "ltl equivalent G!p q",
     "ltl batch @/t.csv", "audit @/s", "history check @/h.edn", "claims MTR-037",
     "hunt @/v.yaml --case known --runs 40 --out @/o",
+    "capacity @/c.yaml --report --out @/o",
     "spec parse @/Count.tla", "spec check @/Count.tla",
   ]
 
@@ -71,6 +72,9 @@ struct OptionEffectTests {
     let known = "{name: known, set: {parameters.votesOnce: false}, expect: {Agreement: violated}}"
     let file = try folder.file(
       "v.yaml", StatusTests.vote.replacing("cases: [", with: "cases: [\(known), "))
+    _ = try folder.file(
+      "c.yaml",
+      "name: c\nsystem: replicated-counter\nn: 1\nduration: 1 s\nexpect: {reply.max: at most 1 ms}")
     _ = try folder.file("t.csv", "formula,prefix,cycle\nG!p,p,p\n")
     _ = try folder.file("h.edn", HistoryCommandTests.staleRead)
     _ = try folder.file("Count.tla", SpecCommandTests.module)

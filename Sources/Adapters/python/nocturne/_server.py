@@ -229,7 +229,7 @@ class Server:
                 node.on_start(ctx)
             elif kind == "forge":
                 seen = [
-                    Message(each["type"], each["body"], each["round"], each["slot"])
+                    Message(*(each.get(field, 0) for field in Message._fields))
                     for each in given["seen"]
                 ]
                 effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))

@@ -25,6 +25,7 @@ class Message(NamedTuple):
     body: Any = None
     round: int = 0
     slot: int = 0
+    size: int = 0
 
 
 class Node:

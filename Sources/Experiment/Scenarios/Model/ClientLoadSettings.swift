@@ -22,7 +22,8 @@ public struct ClientLoadSettings: Hashable, Sendable {
   public var model = LoopKind.open
   public var pattern = ArrivalProcess.constant
   var chosenRate: Rate?
-  var interval: Ticks?
+  /// The field `every`, if it is written in place of `rate`.
+  public internal(set) var interval: Ticks?
   /// The number of commands in a burst.
   public var burst = 10
   /// The number of commands that a closed-loop client keeps in flight.
@@ -37,6 +38,13 @@ public struct ClientLoadSettings: Hashable, Sendable {
   public var isInPhase = false
   /// The drain time: an open-loop load stops this long before the end of the run.
   public var drainTime: Ticks?
+  /// The times of each client's events, after ``start``; nil unless `events:` decides them.
+  public internal(set) var eventTimes: [[Ticks]]?
+
+  /// Whether the load itself says when commands are due.
+  var hasOwnTiming: Bool {
+    model == .closed || chosenRate != nil || interval != nil
+  }
 
   /// The rate of one client's commands, or of its bursts.
   public var rate: Rate { chosenRate ?? Rate(1, per: interval ?? .seconds(1)) }

@@ -88,7 +88,7 @@ extension Int128 {
 }
 
 /// Writes `number / 10^scale` without trailing zeros.
-func decimalText(_ number: UInt64, scale: Int) -> String {
+package func decimalText(_ number: UInt64, scale: Int) -> String {
   var digits = String(number)
   guard scale > 0 else { return digits }
   if digits.utf8.count <= scale {

@@ -1,6 +1,7 @@
 /// The names of the subcommands of `nocturne`.
 public enum Command: String, CaseIterable, Sendable {
-  case run, replay, hunt, check, spec, ltl, history, audit, report, merge, results, shrink
+  case run, replay, hunt, capacity, check, spec, ltl, history, ledger, audit, report, merge,
+    results, shrink
   case claims, list, new, explain, bench, completion, help, version
 
   /// The command's help text and implementation. A program that lacks the command has `help`.
@@ -14,10 +15,12 @@ public enum Command: String, CaseIterable, Sendable {
     case .run: .run
     case .replay: .replay
     case .hunt: .hunt
+    case .capacity: .capacity
     case .list: .list
     case .claims: .claims
     case .history: .history
-    case .audit: program.audit ?? .help
+    case .audit: program.audit?.audit ?? .help
+    case .ledger: program.audit?.ledger ?? .help
     case .bench: .bench
     case .shrink: .shrink
     case .ltl: .logic

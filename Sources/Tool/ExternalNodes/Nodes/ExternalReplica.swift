@@ -153,6 +153,7 @@ struct ExternalReplica: Node {
       line.add(",\"body\":", message.body)
       line.add(",\"round\":", message.view)
       line.add(",\"slot\":", message.slot)
+      if message.size > 0 { line.add(",\"size\":", message.size) }
       line.add("}")
     }
     line.add("]")

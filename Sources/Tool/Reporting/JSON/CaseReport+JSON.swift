@@ -41,7 +41,7 @@ extension CaseReport: JSONRecord {
       "model": loadModel, "offered": load.offered, "admitted": load.admitted,
       "completed": load.completed, "rejected": load.rejected, "censored": load.unfinished,
       "perSecondMilli": perSecondMilli, "activeUs": measured.activeUs,
-      "activePerSecondMilli": perSecondMilli, "limitedBy": measured.bottleneck?.resource,
+      "activePerSecondMilli": perSecondMilli, "limitedBy": bottleneck?.resource,
       "window": window, "missed": load.missed,
     ]
   }

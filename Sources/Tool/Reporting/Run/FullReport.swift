@@ -272,7 +272,7 @@ extension [CaseReport] {
       .right("p50") { $0.latencyText(.p50) }, .right("p99") { $0.latencyText(.p99) },
       .right("max") { $0.latencyText(nil) }, .right("gap") { $0.windowsByGap.first?.gapText },
       .right("dropped") { $0.messages.dropped == 0 ? nil : "\(commas: $0.messages.dropped)" },
-      .left("limited by") { $0.measured.bottleneck?.resource },
+      .left("limited by") { $0.bottleneck?.resource },
     ]
     let filled = columns.filter { column in contains { column.cell($0) != nil } }
     return .section(

@@ -77,28 +77,49 @@ struct SweepPlot {
     return powers.indices.dropLast().first { powers[$0] == powers.max() }
   }
 
-  @Blocks var blocks: [Block] {
-    let shown = groups.prefix(7)
-    let lines = shown.map { name, cases in
-      Plot.Line(
-        name: name.isEmpty ? "mean" : name,
-        points: cases.map {
-          isLoadSweep
-            ? Self.throughputAndLatency($0) : (xValue($0), Self.throughputAndLatency($0).y)
-        },
-        highlightedIndex: isLoadSweep ? Self.saturationPointIndex(cases) : nil)
+  /// Plots these latencies of each shown curve; nil if none has enough samples.
+  private func plot(_ title: String, _ figures: [String]) -> Plot? {
+    let lines = shown.flatMap { name, cases in
+      figures.map { figure in
+        Plot.Line(
+          name: figures.count > 1 || name.isEmpty ? figure : name,
+          points: cases.map { item in
+            let x = isLoadSweep ? Self.throughputAndLatency(item).x : xValue(item)
+            return item.milliseconds(of: figure).map { (x, $0) }
+          },
+          highlightedIndex: isLoadSweep && figure == "mean" ? Self.saturationPointIndex(cases) : nil
+        )
+      }
     }
+    guard lines.flatMap(\.points).contains(where: { $0 != nil }) else { return nil }
     let (field, unit) = (maximum.name, maximum.unit)
     let xTitle =
       isLoadSweep ? "completed requests per second" : field + (unit.isEmpty ? "" : " in \(unit)")
-    Plot(title: "Mean latency in ms", xTitle: xTitle, lines: lines, allowsLogScale: true)
+    return Plot(title: title, xTitle: xTitle, lines: lines, allowsLogScale: true)
+      .withBounds(on: figures, of: shown.flatMap(\.cases))
+  }
+
+  private var shown: ArraySlice<(name: String, cases: [CaseReport])> { groups.prefix(7) }
+
+  @Blocks var blocks: [Block] {
+    let figures = shown.flatMap(\.cases).plottedLatencies.filter { $0 != "mean" }
+    let plots =
+      groups.count == 1
+      ? [plot("Percentiles of latency in ms", figures)]
+      : figures.map { plot("\($0) latency in ms", [$0]) }
+    Block.columns {
+      for plot in (plots + [plot("Mean latency in ms", ["mean"])]).compactMap(\.self) { plot }
+    }
+    if shown.flatMap(\.cases).contains(where: { $0.milliseconds(of: "p99") == nil }) {
+      Block.note("A percentile is left out where fewer than ten samples are above it.")
+    }
     if groups.count > shown.count {
       Block.note("The first \(shown.count) of \(groups.count) curves.")
     }
     if shown.flatMap(\.cases).contains(where: {
       $0.measured.clientLatency?.unfinished.isEmpty == false
     }) {
-      Block.note("Some cases have unfinished requests. Their means are lower bounds.")
+      Block.note("Some cases have unfinished requests. Their latencies are lower bounds.")
     }
     if isLoadSweep {
       Block.note("A ring marks the knee. Beyond it, more load adds more latency than throughput.")
@@ -109,7 +130,7 @@ struct SweepPlot {
           .right("most requests/s") {
             $0.cases.map(\.perSecondMilli).max().map(NumberFormat.milliTo1Decimal)
           },
-          .left("then limited by") { $0.cases.last?.measured.bottleneck?.resource },
+          .left("then limited by") { $0.cases.last?.bottleneck?.resource },
         ])
     }
   }

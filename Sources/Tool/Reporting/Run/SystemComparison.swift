@@ -94,7 +94,7 @@ struct SystemComparison {
       (
         "bytes per request",
         { Self.perRequest($0.messages.bytes, of: $0).map { NumberFormat.withCommas($0 / 1_000) } }
-      ), ("limited by", { $0.measured.bottleneck?.resource }),
+      ), ("limited by", { $0.bottleneck?.resource }),
     ]
     let fault = columns.lazy.compactMap { $0.disturbed.first.flatMap(Self.fault) }.first
     let rows =
@@ -146,24 +146,28 @@ struct SystemComparison {
   }
 
   private var plots: [Plot] {
-    func overLoad(_ title: String, _ thousandths: (CaseReport) -> UInt64?) -> Plot {
+    func overLoad(_ title: String, _ value: (CaseReport) -> Double?) -> Plot {
       let lines = columns.prefix(7).map { column in
         Plot.Line(
           name: column.title,
           points: column.steady.map { item in
-            thousandths(item).map { (Double(item.perSecondMilli) / 1_000, Double($0) / 1_000) }
+            value(item).map { (Double(item.perSecondMilli) / 1_000, $0) }
           })
       }
       return Plot(
         title: title, xTitle: "completed requests per second", lines: lines, allowsLogScale: true)
     }
-    var plots = [
-      servedPlot,
-      overLoad("Median latency in ms") {
-        $0.measured.clientLatency?.percentileIfEnoughSamples(.p50)
-      },
-      overLoad("Messages per request") { Self.perRequest($0.messages.sent, of: $0) },
-    ]
+    let steady = columns.prefix(7).flatMap(\.steady)
+    var plots = [servedPlot]
+    for figure in steady.plottedLatencies {
+      let title = "\(figure == "p50" ? "Median" : figure) latency in ms"
+      plots.append(
+        overLoad(title) { $0.milliseconds(of: figure) }.withBounds(on: [figure], of: steady))
+    }
+    plots.append(
+      overLoad("Messages per request") { item in
+        Self.perRequest(item.messages.sent, of: item).map { Double($0) / 1_000 }
+      })
     let timelines = columns.prefix(7).map { $0.disturbed.first?.waitPlot }
     if var timeline = timelines.compactMap(\.self).first {
       timeline.title = "Slowest request in ms"
@@ -173,6 +177,6 @@ struct SystemComparison {
       }
       plots.append(timeline)
     }
-    return plots.filter { $0.lines.contains { !$0.points.isEmpty } }
+    return plots.filter { $0.lines.contains { $0.points.contains { $0 != nil } } }
   }
 }

@@ -17,7 +17,7 @@ package struct LoadedScenario: Sendable {
   package var hasSingleCase: Bool { caseNames.count == 1 }
   /// The names of all cases of the file, in order.
   package let caseNames: [String]
-  private let systems: Registry<SystemEntry>
+  let systems: Registry<SystemEntry>
   /// The digest of the file with its overrides.
   package let digest: Digest
   /// The overrides in the order of the command line.
@@ -95,7 +95,8 @@ package struct LoadedScenario: Sendable {
     caseNames = file.caseNames
     let chosen = source.crypto.flatMap(CryptoMode.init)
     isIdealByDefault =
-      (command == "hunt" || command == "run" && seeds.count > 1) && chosen == nil
+      (["hunt", "capacity"].contains(command) || command == "run" && seeds.count > 1)
+      && chosen == nil
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
       && schema?.usesCryptography != false
     crypto = isIdealByDefault ? .ideal : chosen

@@ -1,0 +1,69 @@
+/// A resource, its busiest node, and the share of the time for which it was saturated.
+public struct Bottleneck: Equatable, Sendable {
+  /// The resource that stands for the clients' own congestion control.
+  public static let throttle = "congestion"
+
+  public let resource: String
+  public let node: String
+  public let percent: UInt64
+}
+
+extension Measurements {
+  /// Returns the use of a resource; nil if it was never saturated.
+  public func saturation(of resource: String) -> Bottleneck? {
+    let parts = busy.filter { $0.name == resource }
+    guard let worst = parts.max(by: { $0.value < $1.value }) else { return nil }
+    let percent = parts.reduce(0) { $0 + UInt128($1.value) } * 100 / UInt128(max(activeUs, 1))
+    return Bottleneck(resource: resource, node: worst.node, percent: UInt64(clamping: percent))
+  }
+
+  /// Returns the resource that limits the system, if one stands out.
+  ///
+  /// Cores, links and faults take priority, because they cause the other queues to fill. With
+  /// `isTooSlow`, less saturation counts: a percentile suffers long before the throughput does.
+  public func bottleneck(isTooSlow: Bool) -> Bottleneck? {
+    if throughput.keepsUp == true, !isTooSlow { return nil }
+    let physical = ["cores", "link"]
+    let serverResources = busy.map(\.name).filter { !(physical + clientResources).contains($0) }
+    // Without any answer, full lanes are an effect and not the cause.
+    let others = ["faults"] + serverResources + (load.completed > 0 ? clientResources : [])
+    var thresholds: [([String], UInt64)] = [(physical, 90), (others, 25)]
+    // If no resource was saturated, even a short outage (3 % of the time) counts as the cause.
+    if throughput.keepsUp == false { thresholds.append((["faults"], 3)) }
+    if isTooSlow { thresholds += [(physical, 75), (others, 5), (physical, 33), (others, 1)] }
+    for (resources, threshold) in thresholds {
+      let found = resources.compactMap(saturation).first { $0.percent >= threshold }
+      if let found { return found }
+    }
+    return nil
+  }
+}
+
+extension MetricBound {
+  /// Whether all smaller values meet it too.
+  public var isUpper: Bool { self == .atMost(expected) || self == .below(expected) }
+}
+
+extension CaseReport {
+  /// The expected figures that bound a latency from above, such as `final.p99: at most 300 ms`.
+  public var latencyBounds: [MetricCheckResult] {
+    figures.filter { LatencyRecord.split(figure: $0.name) != nil && $0.limit.isUpper }
+  }
+
+  /// Whether a latency is known to be above its bound.
+  public var isTooSlow: Bool { latencyBounds.contains { !$0.isMet && !$0.isUndecided } }
+
+  /// The resource that limits the case; nil if it keeps up with its load and its latency bounds.
+  public var bottleneck: Bottleneck? { measured.bottleneck(isTooSlow: isTooSlow) }
+}
+
+extension LatencyRecord {
+  /// Splits a name such as `final.p99`; nil unless it is a mean, a percentile or a maximum.
+  public static func split(figure name: String) -> (stage: String, statistic: String)? {
+    let parts = name.split(separator: ".").map(String.init)
+    let statistics = ["mean", "max"] + percentiles.map(\.name)
+    guard parts.count == 2, statistics.contains(parts[1]), Measurements().total(ofMean: name) == nil
+    else { return nil }
+    return (parts[0], parts[1])
+  }
+}

@@ -1,0 +1,69 @@
+import Host
+import NocturneKit
+import Outcomes
+import Reporting
+import Runner
+
+extension Subcommand {
+  static let capacity = Subcommand(
+    summary: "Find the highest load that meets a bound on latency, and what limits it",
+    details: """
+      Varies the rate of the clients' open load in each case, over several seeds. The bounds are \
+      those under 'expect:', such as 'final.p99: at most 300 ms', and those of --latency. A load \
+      counts only if all requests are answered, no backlog grows, no property is violated, and \
+      the samples are enough. To try it: capacity three-limits --report.
+      """,
+    operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
+  ) { call throws(RunFailure) in try call.findCapacity() }
+}
+
+extension Invocation {
+  fileprivate func findCapacity() throws(RunFailure) -> ExitCode {
+    Interrupt.installHandlers()
+    var selection = arguments.scenarioSelection(arguments.operands[0])
+    for text in arguments.stringValues(.latency) { selection.settings.append(try bound(text)) }
+    let input = try LoadedScenario(selection, program.systems, command: "capacity")
+    console.writeError(input.warnings.rendered)
+    let progress = ProgressBar(on: console, total: 0, unit: "loads")
+    var search = CapacitySearch(
+      input, jobs: arguments.intValue(.jobs), hasFixedSeeds: arguments.seeds != nil)
+    search.onProbe = { progress.advance() }
+    let result = Result { () throws(RunFailure) in try search.run() }
+    progress.finish()
+    let report = try result.get()
+    var (exit, diagnostics) = (ExitCode(report.outcome), input.warnings)
+    if !arguments.has(.json) { console.write(report.text) }
+    if arguments.has(.report) {
+      do throws(FileError) { try writePage(report, of: input) } catch {
+        exit = exit.combined(with: Command.printFileError(error, console))
+        diagnostics.append(error.diagnostic)
+      }
+    }
+    if arguments.has(.json) {
+      console.writeLine(
+        report.json.output(of: "capacity", exit: exit.rawValue, diagnostics: diagnostics))
+    }
+    return exit
+  }
+
+  /// Converts a value of `--latency` to an expectation.
+  private func bound(_ text: String) throws(RunFailure) -> Setting {
+    let parts = text.split(separator: "=").map(String.init)
+    guard parts.count == 2, LatencyRecord.split(figure: parts[0]) != nil else {
+      throw .optionError(
+        .latency, arguments, OptionDiagnostic.badValue, "'\(text)' is not a bound on a latency",
+        hint: "write a stage, a statistic and a time, as in final.p99=300ms or reply.mean=1s")
+    }
+    return Setting(key: "expect." + parts[0], value: "at most " + parts[1])
+  }
+
+  private func writePage(_ report: CapacityReport, of input: LoadedScenario) throws(FileError) {
+    let folder = Path.join(
+      arguments.resultsFolder, FileName.percentEncoded(input.cases[0].scenario.name))
+    let words = ["capacity"] + arguments.stringValues(.case) + input.changes
+    let path = Path.join(folder, FileName.percentEncoded(words.joined(separator: ",")) + ".html")
+    _ = try FileSystem.makeFolders(folder)
+    try ChecksummedFile.writeHTML(page: report.html, at: path)
+    console.writeErrorLine("report: \(path)")
+  }
+}

@@ -1,0 +1,185 @@
+import Determinism
+package import Outcomes
+
+/// The result of `capacity`, as text, as a page and as JSON.
+package struct CapacityReport: HasRequirements {
+  /// The scenario and its settings, without cases.
+  private let outline: RunReport
+  package var cases: [CaseCapacity] = []
+  /// The doubts that belong to no case.
+  package var gaps: [Requirement] = []
+
+  package init(of outline: RunReport) { self.outline = outline }
+
+  package var requirements: [Requirement] { cases.map(\.requirement) + gaps }
+  package var text: String { blocks.text }
+  package var html: String { blocks.html(title: title) }
+
+  package var json: JSONObject {
+    [
+      "scenario": outline.scenario, "scenarioDigest": outline.scenarioDigest,
+      "variant": outline.variant, "met": isMet, "cases": cases, "notChecked": unchecked,
+    ]
+  }
+
+  private var title: String {
+    "The capacity of " + ([outline.scenario] + outline.settings).joined(separator: ", ")
+  }
+
+  @Blocks private var blocks: [Block] {
+    Block.chapter("answer", "") {
+      Block.title(title)
+      gaps.map { Block.paragraph("UNDECIDED, because \($0.reason).", .unmet) }
+      cases.flatMap(\.answer)
+      Block.page {
+        Block.columns { for item in cases.prefix(FullReport.maxCases) { item.plot } }
+        Block.paragraph(outline.about, hanging: 0)
+      }
+    }
+    // The tables of several cases would push the answers off the screen.
+    if cases.count == 1 { loads } else { Block.page { loads } }
+    Block.chapter("again", "Reproduce") {
+      let reports = cases.compactMap(\.probes.first?.report)
+      let unused = reports.flatMap { item in
+        item.figureChecks.filter { !item.latencyBounds.contains($0) }.map(\.name)
+      }
+      Block.row("not used", unused.withoutDuplicates.joined(separator: ", "))
+      reports.map(\.faultScope).rows
+      Block.gap
+      Block.lines(cases.compactMap(\.replay).map { "replay: " + $0 })
+      Block.page {
+        Block.note("Times follow from the scenario's delays and costs, and not from hardware.")
+      }
+    }
+  }
+
+  private var loads: Block {
+    .chapter("loads", "Loads") { cases.map(\.table) }
+  }
+}
+
+extension CaseCapacity: JSONRecord {
+  package var json: JSONObject {
+    let range: JSONObject = ["from": seeds.first, "to": seeds.last, "count": seeds.count]
+    let isMet = requirement.result == .met
+    return [
+      "case": name, "seeds": range, "met": isMet, "perSecondMilli": best?.perSecondMilli,
+      "limitedBy": bottleneck?.resource, "replay": replay, "loads": probes,
+    ]
+  }
+
+  fileprivate var replay: String? { failure?.report.replay ?? (best ?? excess)?.command }
+  private var reports: [CaseReport] { probes.map(\.report) }
+  private var prefix: String { name == "default" ? "" : name + ": " }
+
+  private var boundsText: String {
+    (reports.first?.latencyBounds ?? []).map {
+      "\($0.name) \($0.expectedText.replacing(".000 ms", with: " ms"))"
+    }.joined(separator: " and ")
+  }
+
+  @Blocks fileprivate var answer: [Block] {
+    Block.gap
+    if let failure {
+      Block.paragraph("\(prefix)FAILED \(failure.clause).", .unmet)
+    } else if requirement.result == .inconclusive {
+      let known = best.map { " \($0.loadText) requests/s meet \(boundsText)." } ?? ""
+      Block.paragraph("\(prefix)UNDECIDED, because \(requirement.reason).\(known)", .unmet)
+    } else if let best, let excess {
+      Block.paragraph("\(prefix)\(best.loadText) requests/s with \(boundsText)", .met)
+      Block.row("limited by", limitText(at: excess))
+      Block.row("beyond it", excess.clause)
+      if let lower = probes.last(where: { $0.rate < best.rate && !$0.status.isTolerable }) {
+        Block.row("but below", lower.clause)
+      }
+    } else if let excess {
+      Block.paragraph("\(prefix)NO LOAD meets \(boundsText): even \(excess.clause).", .unmet)
+    }
+  }
+
+  private func limitText(at excess: LoadProbe) -> String {
+    if let bottleneck {
+      let proof = "; with parameters.congestionControl=false, \(excess.loadText)/s meet the bound"
+      return excess.report.describe(bottleneck) + (isThrottled == true ? proof : "")
+    }
+    let longest = excess.report.phases.max { $0.value < $1.value }
+    return "no saturated resource" + (longest.map { "; the longest phase is '\($0.name)'" } ?? "")
+  }
+
+  fileprivate var plot: Plot {
+    let figures = reports.plottedLatencies
+    let bounded = best.map { best in
+      best.report.latencyBounds.map { best.report.shortName(of: $0.name) }
+    }
+    let lines = figures.map { figure in
+      Plot.Line(
+        name: figure,
+        points: probes.map { probe in probe.report.milliseconds(of: figure).map { (probe.load, $0) }
+        },
+        highlightedIndex: bounded?.contains(figure) == true
+          ? probes.firstIndex { $0.rate == best?.rate } : nil)
+    }
+    var plot = Plot(
+      title: prefix + "Latency in ms", xTitle: "offered requests per second", lines: lines,
+      allowsLogScale: true)
+    if let first = excessive.first, requirement.result == .met {
+      plot.bands = [("too much", first.load, .infinity)]
+    }
+    return plot.withBounds(on: figures, of: reports)
+  }
+
+  fileprivate var table: Block {
+    var columns: [Table.Column<LoadProbe>] = [.right("requests/s", \.loadText)]
+    for figure in reports.plottedLatencies {
+      columns.append(
+        .right(figure) { probe in
+          probe.report.milliseconds(of: figure).map {
+            (probe.report.measured.clientLatency?.lowerBoundPrefix ?? "")
+              + NumberFormat.milliTo1Decimal(UInt64(($0 * 1_000).rounded()))
+          }
+        })
+    }
+    columns += [.left("result", \.status.rawValue), .left("time saturated", \.saturationText)]
+    return .section("\(prefix)Latency in ms, seeds \(seeds)") { Table(probes, columns) }
+  }
+}
+
+extension LoadProbe: JSONRecord {
+  package var json: JSONObject {
+    [
+      "perSecondMilli": perSecondMilli, "status": status.rawValue, "figures": report.latencyBounds,
+      "latencyUs": JSONObject(report.measured.latencies) { ($0.stage, $0) }, "replay": command,
+    ]
+  }
+
+  fileprivate var load: Double { Double(report.point.load) / 1e6 }
+  fileprivate var loadText: String { Axis.format(load) }
+
+  fileprivate var saturationText: String? {
+    let parts = report.busy.map(\.name).withoutDuplicates.compactMap(report.measured.saturation)
+      .filter { $0.percent > 0 }.map { "\($0.resource) \($0.percent) %" }
+    return parts.isEmpty ? nil : parts.joined(separator: ", ")
+  }
+
+  /// The load and its status, such as `at 90/s, the backlog grows`.
+  var clause: String { "at \(loadText)/s, \(reason)" }
+
+  private var reason: String {
+    switch status {
+    case .met: return "the bounds are met"
+    case .fewSamples: return "the samples are too few; use more seeds or a longer duration"
+    case .unchecked: return report.unchecked.first?.reason ?? report.cause
+    case .stopped: return report.limit.map { "'limits.\($0)' ended a run" } ?? "runs are missing"
+    case .backlog: return "the backlog grows"
+    case .unfinished, .shed: return "requests are not served: \(report.requestsText)"
+    case .slow:
+      guard let bound = report.latencyBounds.first(where: { !$0.isMet }) else { return "" }
+      return "\(bound.name) is " + (bound.value == nil ? "above its bound" : bound.valueText)
+    case .late, .failed:
+      var verdicts = report
+      (verdicts.figures, verdicts.paper, verdicts.gaps) = ([], [], [])
+      let sentence = Text.abbreviatingHashes(verdicts.headlines.first?.sentence ?? "a run fails")
+      return sentence.hasSuffix(".") ? String(sentence.dropLast()) : sentence
+    }
+  }
+}

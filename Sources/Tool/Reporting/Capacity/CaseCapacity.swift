@@ -1,0 +1,83 @@
+package import Determinism
+package import Outcomes
+
+/// The runs of one case at one load.
+package struct LoadProbe {
+  /// Whether the load is within the capacity, or else the first reason why not.
+  package enum Status: String {
+    case met
+    /// Nothing speaks against the load, but the evidence is not enough.
+    case fewSamples = "few-samples"
+    case unchecked
+    /// A latency is above its bound, or a property of progress is not met.
+    case slow, late
+    case unfinished, shed, backlog
+    /// A resource limit or Ctrl-C has stopped the runs.
+    case stopped
+    /// A node has trapped, or a safety property is violated.
+    case failed
+
+    /// Whether the search goes on above this load.
+    package var isTolerable: Bool { [.met, .fewSamples, .unchecked].contains(self) }
+  }
+
+  /// The rate of one client of the first group, per million seconds.
+  package let rate: UInt64
+  package let status: Status
+  package let report: CaseReport
+  /// The `run` command that repeats the runs.
+  package let command: String
+
+  package init(rate: UInt64, status: Status, report: CaseReport, command: String) {
+    (self.rate, self.status, self.report, self.command) = (rate, status, report, command)
+  }
+
+  /// The planned requests of all clients per thousand seconds.
+  var perSecondMilli: UInt64 { report.point.load / 1_000 }
+}
+
+/// The search for the highest load at which one case meets its latency bounds.
+package struct CaseCapacity {
+  package let name: String
+  package let seeds: SeedRange
+  /// The loads that were tried, in rising order. There is at least one.
+  package var probes: [LoadProbe] = []
+  /// Whether ``excess`` meets the bounds without the clients' congestion control; nil if not tried.
+  package var isThrottled: Bool?
+
+  package init(name: String, seeds: SeedRange) { (self.name, self.seeds) = (name, seeds) }
+
+  package var failure: LoadProbe? { probes.first { $0.status == .failed } }
+  package var highestTolerable: LoadProbe? { probes.last { $0.status.isTolerable } }
+
+  /// The highest load that meets the bounds. A broken system has none.
+  package var best: LoadProbe? { failure == nil ? probes.last { $0.status == .met } : nil }
+
+  /// The loads above all tolerable ones.
+  package var excessive: [LoadProbe] { probes.filter { $0.rate > highestTolerable?.rate ?? 0 } }
+
+  /// The load that shows what limits the case. At the very edge, chance would decide that.
+  package var excess: LoadProbe? {
+    excessive.first { $0.rate * 100 >= (highestTolerable?.rate ?? 0) * 104 } ?? excessive.first
+  }
+
+  var bottleneck: Bottleneck? {
+    guard best != nil, var measured = excess?.report.measured else { return nil }
+    if isThrottled == true { return measured.saturation(of: Bottleneck.throttle) }
+    if isThrottled == false { measured.busy.removeAll { $0.name == Bottleneck.throttle } }
+    return measured.bottleneck(isTooSlow: true)
+  }
+
+  /// Met if one load meets the bounds, and the next higher one is known to miss them.
+  var requirement: Requirement {
+    let subject = "the capacity of case \(name)"
+    if failure != nil { return Requirement(subject, isMet: false) }
+    for case let probe? in [highestTolerable, excessive.first]
+    where [.fewSamples, .unchecked, .stopped].contains(probe.status) {
+      return Requirement(subject, uncheckedBecause: probe.clause)
+    }
+    return excessive.isEmpty
+      ? Requirement(subject, uncheckedBecause: "the search ended before any load was too high")
+      : Requirement(subject, isMet: best != nil)
+  }
+}

@@ -1,0 +1,35 @@
+import Outcomes
+
+extension CaseReport {
+  /// A description of the bottleneck; nil if the system keeps up with the load.
+  var bottleneckText: String? {
+    if let bottleneck { return describe(bottleneck) }
+    return measured.throughput.keepsUp == false
+      ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
+  }
+
+  func describe(_ bottleneck: Bottleneck) -> String {
+    let (resource, node) = (bottleneck.resource, bottleneck.node)
+    let share = (bottleneck.percent == 0 ? "under 1" : "\(bottleneck.percent)") + " % of the time"
+    return switch resource {
+    case "cores": "its cores: \(node) was busy \(share)"
+    case "faults": "a fault (\(node)): a client got no answer for \(share)"
+    case "workers": "its workers: all were busy \(share)"
+    case Bottleneck.throttle:
+      "the clients' own congestion control: \(node) held requests back \(share)"
+    case "link": "its links: \(node) was in use \(share)"
+    case _ where measured.clientResources.contains(resource):
+      "its clients: all \(resource) of \(node) were full \(share)"
+    default: "its \(resource): full at \(node) \(share)"
+    }
+  }
+
+  /// A sentence to follow the first missed latency bound, if the clients held requests back.
+  func throttleNote(for figure: MetricCheckResult) -> String {
+    guard figure == latencyBounds.first(where: { !$0.isMet && !$0.isUndecided }),
+      measured.saturation(of: Bottleneck.throttle) != nil
+    else { return "" }
+    return " The clients' congestion control held requests back;"
+      + " compare with --set parameters.congestionControl=false."
+  }
+}

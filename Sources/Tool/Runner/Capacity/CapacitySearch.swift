@@ -1,0 +1,117 @@
+import Host
+import NocturneKit
+import Outcomes
+package import Reporting
+
+/// Searches each case for the highest open load that meets its latency bounds.
+package struct CapacitySearch {
+  /// The range of the number of requests in one run.
+  private static let requests: ClosedRange<UInt64> = 10...500_000
+  /// The range of the number of seeds, unless the user has chosen them.
+  private static let seedCounts: ClosedRange<UInt64> = 3...200
+
+  private let input: LoadedScenario
+  private let jobs: Int?
+  private let hasFixedSeeds: Bool
+  /// Called after each load that was tried.
+  package var onProbe: () -> Void = {}
+
+  package init(_ input: LoadedScenario, jobs: Int?, hasFixedSeeds: Bool) {
+    (self.input, self.jobs, self.hasFixedSeeds) = (input, jobs, hasFixedSeeds)
+  }
+
+  package func run() throws(RunFailure) -> CapacityReport {
+    var report = CapacityReport(of: RunReport(input, input.seeds, []))
+    for subject in try VariableLoad.all(in: input) where !Interrupt.isRequested {
+      report.cases.append(try search(subject))
+    }
+    report.gaps = input.endChildren()
+    if Interrupt.isRequested {
+      report.gaps.append(Requirement("the search", uncheckedBecause: "the search was stopped"))
+    }
+    return report
+  }
+
+  /// Searches a case, and again with more seeds while only samples are lacking.
+  private func search(_ subject: VariableLoad) throws(RunFailure) -> CaseCapacity {
+    var (count, start) = (max(UInt64(input.seeds.count), Self.seedCounts.lowerBound), subject.rate)
+    while true {
+      let last = min(input.seeds.first + count, SeedRange.limit) - 1
+      let seeds = hasFixedSeeds ? input.seeds : SeedRange(input.seeds.first, last)
+      var result = try search(subject, from: start, seeds)
+      if Interrupt.isRequested || result.failure != nil { return result }
+      if let sparse = result.highestTolerable, sparse.status == .fewSamples, !hasFixedSeeds,
+        sparse.report.samplePercent > 0, count < Self.seedCounts.upperBound
+      {
+        count = min(count * 125 / sparse.report.samplePercent + 1, Self.seedCounts.upperBound)
+        start = sparse.rate
+        continue
+      }
+      // Clients also hold requests back if the servers are the limit. Only a test shows the cause.
+      if result.best != nil, let excess = result.excess, subject.hasThrottle,
+        excess.report.measured.saturation(of: Bottleneck.throttle) != nil
+      {
+        let free = try probe(subject, at: excess.rate, seeds, isThrottled: false)
+        if free.status == .failed { result.probes.append(free) }
+        result.isThrottled = free.status == .met
+      }
+      return result
+    }
+  }
+
+  private func search(_ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange)
+    throws(RunFailure) -> CaseCapacity
+  {
+    var result = CaseCapacity(name: subject.name, seeds: seeds)
+    let range =
+      subject.rate(for: Self.requests.lowerBound)...subject.rate(for: Self.requests.upperBound)
+    var next: UInt64? = Self.rounded(min(max(start, range.lowerBound), range.upperBound))
+    while let rate = next, !result.probes.contains(where: { $0.rate == rate }) {
+      let position = result.probes.count { $0.rate < rate }
+      result.probes.insert(try probe(subject, at: rate, seeds), at: position)
+      if result.failure != nil || Interrupt.isRequested { break }
+      next = Self.nextRate(after: result, in: range).map(Self.rounded)
+    }
+    return result
+  }
+
+  /// Doubles or halves the rate until the result changes, and then bisects to within 2 %.
+  private static func nextRate(after result: CaseCapacity, in range: ClosedRange<UInt64>) -> UInt64?
+  {
+    guard let lowest = result.probes.first, let highest = result.probes.last else { return nil }
+    let higher = highest.rate * 2 <= range.upperBound ? highest.rate * 2 : nil
+    guard let low = result.highestTolerable?.rate else {
+      if lowest.rate / 2 >= range.lowerBound { return lowest.rate / 2 }
+      // A system that waits for full batches gets faster with more load.
+      return highest.status == .slow ? higher : nil
+    }
+    guard let high = result.excessive.first?.rate else { return higher }
+    if high * 100 > low * 102 { return (low + high) / 2 }
+    // A miss can be chance, so look a little further. The lower loads complete the plot.
+    let untried = [104...108, 65...85, 30...60].first { (percent: ClosedRange<UInt64>) in
+      !result.probes.contains { percent.contains($0.rate * 100 / low) }
+    }
+    return untried.map { low * ($0.lowerBound + $0.upperBound) / 200 }
+  }
+
+  /// Rounds to three significant digits.
+  private static func rounded(_ rate: UInt64) -> UInt64 {
+    var step: UInt64 = 1
+    while rate / step >= 1_000 { step *= 10 }
+    return max((rate + step / 2) / step * step, 1)
+  }
+
+  private func probe(
+    _ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange, isThrottled: Bool = true
+  ) throws(RunFailure) -> LoadProbe {
+    defer { onProbe() }
+    let loaded = try subject.load(rate: rate, seeds: seeds, isThrottled: isThrottled)
+    let (sweep, only) = (ScenarioSweep(loaded, RunOptions(jobs: jobs)), loaded.cases[0])
+    let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
+    if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
+    let system = loaded.system(of: only.scenario).variant(for: only.scenario)
+    return LoadProbe(
+      rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
+      command: CommandLineText.shellLine(loaded.source.runArguments(seeds)))
+  }
+}

@@ -1,0 +1,136 @@
+import NocturneKit
+import Outcomes
+import Reporting
+
+/// A case whose open load can be set to any rate, by overrides that `run --set` takes too.
+///
+/// Rates are those of one client of the first group, per million seconds. Other groups keep their
+/// proportion to it.
+struct VariableLoad {
+  private static let millionSeconds = Ticks.seconds(1_000_000)
+
+  private let input: LoadedScenario
+  private let original: ScenarioCase
+  /// The labels of the axes of `sweep:` that only set a rate.
+  private let rateAxes: [String]
+
+  /// Returns the cases of a scenario. Those that differ only in their rate count as one.
+  static func all(in input: LoadedScenario) throws(RunFailure) -> [Self] {
+    let axes = input.cases[0].point.coordinates.map(\.name).filter { label in
+      input.cases.allSatisfy { item in
+        let value = item.point.coordinates.first { $0.name == label }
+        return item.scenario.activeClientGroups.contains { group in
+          value?.unit == "1/s"
+            ? value?.steps == rate(of: group)
+            : label.hasSuffix("every") && value?.steps == group.load.interval?.microseconds
+        }
+      }
+    }
+    var all: [Self] = []
+    for item in input.cases {
+      let next = Self(input: input, original: item, rateAxes: axes)
+      if let (problem, hint) = next.problem {
+        let subject = input.hasSingleCase ? "'\(input.reference)'" : "the case '\(item.name)'"
+        throw CommandLineText(["capacity", input.reference]).inputError(
+          RunDiagnostic.noCapacity, at: 1, "\(subject) \(problem)", hint: hint)
+      }
+      if !all.contains(where: { $0.name == next.name }) { all.append(next) }
+    }
+    return all
+  }
+
+  private static func rate(of group: ClientGroup) -> UInt64 {
+    let rate = group.load.rate
+    let count = UInt128(rate.count) * UInt128(millionSeconds.microseconds)
+    return max(UInt64(clamping: count / UInt128(rate.span.microseconds)), 1)
+  }
+
+  private var scenario: Scenario { original.scenario }
+  private var groups: [ClientGroup] { scenario.activeClientGroups }
+  private var schema: SystemSchema { input.system(of: scenario).variant(for: scenario).schema }
+
+  /// With several groups, a swept rate changes their mix, so it stays in the name.
+  var name: String { groups.count == 1 ? withoutRates(original.name) : original.name }
+  /// The rate in the file.
+  var rate: UInt64 { Self.rate(of: groups[0]) }
+  var hasThrottle: Bool { scenario.parameters.boolean("congestionControl") == true }
+
+  private var longestBound: Ticks? {
+    scenario.expectations.compactMap { expectation -> Ticks? in
+      guard case .figure(_, let bound) = expectation.content, bound.isUpper,
+        LatencyRecord.split(figure: expectation.subject) != nil
+      else { return nil }
+      return Ticks(bound.expected)
+    }.max()
+  }
+
+  private var problem: (String, hint: String)? {
+    if groups.isEmpty || schema.stages.isEmpty {
+      return ("has no clients", "a capacity needs requests whose latency is measured")
+    }
+    if let closed = groups.first(where: { $0.load.model == .closed }) {
+      return (
+        "has a closed load, which has no rate", "add --set '\(closed.path).load={rate: 10/s}'"
+      )
+    }
+    if scenario.schedule != nil { return ("follows a schedule", "remove 'schedule:'") }
+    guard longestBound == nil else { return nil }
+    let stages = schema.stages.joined(separator: ", ")
+    return ("has no bound on a latency", "add --latency STAGE.p99=300ms; the stages are: \(stages)")
+  }
+
+  private func withoutRates(_ name: String) -> String {
+    let parts = name.split(separator: ",").filter { part in
+      !rateAxes.contains { part.hasPrefix($0 + "=") }
+    }
+    return parts.isEmpty ? "default" : parts.joined(separator: ",")
+  }
+
+  /// Returns the rate at which a run has about so many requests.
+  func rate(for requests: UInt64) -> UInt64 {
+    let load = groups[0].load
+    let time = max((scenario.duration - load.start - (load.drainTime ?? .zero)).microseconds, 1_000)
+    let total = UInt128(requests) * UInt128(Self.millionSeconds.microseconds) / UInt128(time)
+    return max(UInt64(clamping: total * UInt128(rate) / UInt128(max(original.point.load, rate))), 1)
+  }
+
+  /// The load lasts for the whole duration. Then the run goes on, so that requests can finish.
+  private func settings(rate: UInt64) -> [Setting] {
+    let needsRest = groups.contains { $0.load.drainTime == nil }
+    let rest = max((longestBound ?? .zero) * 2, min(scenario.duration, .seconds(10)))
+    var settings: [Setting] = []
+    for group in groups {
+      func set(_ field: String, _ value: String) {
+        settings.append(Setting(key: "\(group.path).load.\(field)", value: value))
+      }
+      let own = UInt64(clamping: UInt128(rate) * UInt128(Self.rate(of: group)) / UInt128(self.rate))
+      set("rate", decimalText(max(own, 1), scale: 6) + "/s")
+      if group.load.interval != nil { set("every", "off") }
+      if group.load.commands != nil { set("commands", "unlimited") }
+      if needsRest { set("rest", durationText(rest + (group.load.drainTime ?? .zero))) }
+    }
+    let longer = Setting(key: "duration", value: durationText(scenario.duration + rest))
+    return settings + (needsRest ? [longer] : [])
+  }
+
+  /// Loads only this case, at a rate.
+  func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool) throws(RunFailure) -> LoadedScenario
+  {
+    var (source, own) = (input.source, settings(rate: rate))
+    if !isThrottled { own.append(Setting(key: "parameters.congestionControl", value: "false")) }
+    source.settings = source.settings.filter { old in !own.contains { $0.key == old.key } } + own
+    source.caseName = input.hasSingleCase ? nil : original.name
+    if input.isIdealByDefault { source.crypto = CryptoMode.ideal.rawValue }
+    let loaded = try LoadedScenario(stored: source, path: input.path, seeds: seeds, input.systems)
+    if input.hasSingleCase || loaded.caseNames.contains(original.name) { return loaded }
+    // An override of a swept field has changed the names of the cases.
+    source.caseName = loaded.caseNames.first { withoutRates($0) == withoutRates(original.name) }
+    guard source.caseName != nil else {
+      throw CommandLineText(["capacity", input.reference]).inputError(
+        RunDiagnostic.noCapacity, at: 1, "the sweep varies a field that the search must set",
+        hint: "choose one value by --set; the search sets " + own.map(\.key).joined(separator: ", ")
+      )
+    }
+    return try LoadedScenario(stored: source, path: input.path, seeds: seeds, input.systems)
+  }
+}

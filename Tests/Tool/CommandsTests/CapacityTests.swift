@@ -1,0 +1,147 @@
+import Testing
+
+@testable import Commands
+@testable import Host
+
+@Suite("The search for a capacity")
+struct CapacityTests {
+  /// One replica that can serve 20 requests a second.
+  private static let server = """
+    name: server
+    system: replicated-counter
+    n: 1
+    crypto: ideal
+    links: {default: {delay: 5 ms}}
+    costs: {verify.cmd: 50 ms}
+    clients: {lanes: 16, load: {rate: 8/s}}
+    duration: 6 s
+    expect: {reply.p90: at most 400 ms}
+    """
+  private let folder: TemporaryFolder
+
+  init() throws { folder = try TemporaryFolder() }
+
+  private func ask(
+    _ settings: [String], _ options: String..., command: String = "capacity",
+    of text: String = server
+  ) throws -> Answer {
+    nocturne(
+      [command, try folder.file("s.yaml", text), "--out", folder.path]
+        + settings.flatMap { ["--set", $0] } + options)
+  }
+
+  /// The first capacity in the text.
+  private func rate(_ answer: Answer) throws -> Double {
+    let match = try #require(answer.output.firstMatch(of: /([0-9.]+) requests.s with/), "\(answer)")
+    #expect(answer.exit == .met)
+    return try #require(Double(match.1))
+  }
+
+  private func page(_ answer: Answer) throws -> String {
+    try fileText(String(try #require(answer.errors.firstMatch(of: /report: (.*)/)).1))
+  }
+
+  @Test("The capacity agrees with a dense sweep within 5 %")
+  func denseSweep() throws {
+    let settings = ["clients.load.pattern=poisson", "clients.load.rest=4 s", "duration=14 s"]
+    let rates = (24...56).map { "\(Double($0) / 4)/s" }.joined(separator: ", ")
+    let sweep = try ask(
+      settings + ["sweep={clients.load.rate: [\(rates)]}"], "--seeds", "1..2", "--report",
+      command: "run")
+    let met = sweep.errors.matches(of: /rate=([0-9.]+)-s: met/).compactMap { Double($0.1) }
+    let highest = try #require(met.max())
+    let answer = try ask(settings, "--seeds", "1..2", "--report")
+    #expect(highest < 14)
+    #expect(abs(try rate(answer) / highest - 1) <= 0.05)
+    #expect(answer.output.contains("its cores"))
+    for page in [try page(sweep), try page(answer)] {
+      #expect(["> p50<", "> p90<", "bound on p90: 400 ms"].allSatisfy(page.contains))
+    }
+  }
+
+  @Test(
+    "A lax bound does not excuse a growing backlog",
+    arguments: [
+      "clients.load={every: 20 ms, commands: 3}", "sweep={clients.load.rate: [9/s, 10/s]}",
+      "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
+    ])
+  func backlog(load: String) throws {
+    let answer = try ask([load], "--latency", "reply.p90=5s", "--seed", "1")
+    #expect((19...21).contains(try rate(answer)))
+    #expect(answer.output.ranges(of: "the backlog grows").count == 1)
+  }
+
+  @Test("Too few samples decide nothing, unless the search may add seeds")
+  func samples() throws {
+    let fixed = try ask(["clients.lanes=1", "duration=3 s"], "--seed", "1", "--json")
+    #expect(fixed.exit == .inconclusive && fixed.output.contains(#""perSecondMilli":null"#))
+    let free = try ask(["clients.lanes=1", "duration=3 s"])
+    #expect(free.exit == .met && free.output.contains("all lanes"), "\(free)")
+  }
+
+  @Test("The client's own throttle is named, also by 'run'")
+  func throttle() throws {
+    let settings = [
+      "costs=off", "links.default.delay=130 ms", "duration=2 s",
+      "clients={lanes: 99, load: {rate: 80/s, rest: 1 s}}", "expect={reply.max: at most 400 ms}",
+    ]
+    for command in ["capacity", "run"] {
+      let answer = try ask(settings, command: command)
+      #expect(answer.output.contains("own congestion control"), "\(answer)")
+    }
+  }
+
+  @Test(
+    "No capacity is reported without evidence",
+    arguments: [
+      ("expect.reply.p90=at most 1 ms", ExitCode.unmet, "NO LOAD"),
+      ("crashes=[{node: replica 0, at: 5 s}]", .unmet, "unfinished"),
+      ("formulas={Idle: 'G false'}", .unmet, "FAILED"),
+      ("limits.events=50", .inconclusive, "limits.events"),
+      ("clients.load={model: closed}", .badInput, "closed load"),
+      ("expect={completed: 3}", .badInput, "no bound"),
+    ])
+  func noCapacity(setting: String, exit: ExitCode, words: String) throws {
+    let answer = try ask([setting], "--seed", "1")
+    #expect(answer.exit == exit && (answer.output + answer.errors).contains(words), "\(answer)")
+    #expect(!answer.output.contains("requests/s with"))
+  }
+
+  @Test(
+    "A crowd of small clients is served after a burst",
+    arguments: [("hotstuff", 100, 8), ("tendermint", 40, 16), ("nocturne", 40, 16)])
+  func crowd(system: String, clients: Int, lanes: Int) throws {
+    let scenario = """
+      name: crowd
+      system: \(system)
+      crypto: ideal
+      properties: [Agreement]
+      links: {default: {delay: 10 ms}}
+      bandwidth: {slow: {nodes: replicas, in: 100 kbit/s}}
+      clients: {count: \(clients), lanes: \(lanes), load: {commands: \(lanes), rate: 16/s}}
+      duration: \(system == "nocturne" ? 10 : 2) min
+      expect: {completed: \(clients * lanes)}
+      """
+    let answer = try ask([], command: "run", of: scenario)
+    #expect(answer.exit == .met, "\(answer)")
+  }
+
+  @Test("A load with refused requests does not count")
+  func refusals() throws {
+    let scenario = """
+      name: rivals
+      system: nocturne
+      clients: {count: 2, lanes: 4, load: {rate: 3/s, together: true}}
+      parameters: {objects: 1}
+      duration: 2 s
+      """
+    let answer = try ask([], "--latency", "final.max=5s", "--seed", "1", of: scenario)
+    #expect(answer.exit == .unmet && answer.output.contains("shed"), "\(answer)")
+  }
+
+  @Test("The write to the ledger counts for Phoenix")
+  func storage() throws {
+    let scenario = "clients: {load: {commands: 1}}\nstores: {ledger: {delay: 700 ms}}"
+    #expect(try folder.run(scenario, "--verbose").output.contains(/Phoenix +7\d\d\./))
+  }
+}
