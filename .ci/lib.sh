@@ -59,7 +59,7 @@ swift_build() {
 # and the closing lines stay.
 swift_test() {
   swift test --disable-xctest "$@" 2>&1 |
-    { grep -vE '^\[[0-9]+/[0-9]+\]|^◇ |started\.$|^✔ (Test "|Test [^r]|Test case|Suite )|^↳ |^ *$' || true; }
+    { grep -vE '^\[[0-9]+/[0-9]+\]|^◇ |started\.$|^✔ (Test "|Test [^r]|Test case|Suite )|^↳ (Testing|Target|//)|^ *$' || true; }
 }
 
 # release_tests ARGUMENTS…: builds and runs tests in release. Not by `swift test` alone, whose libraries are built with

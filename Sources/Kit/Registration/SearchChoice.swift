@@ -41,9 +41,9 @@ struct SearchChoice {
       return try run(request).outcome.noting([.unsupported(feature)])
     }
     if request.usesSets == .never || unsupportedFeature != nil { return try run(request).outcome }
+    var small = request
+    small.options.limits.states = min(request.options.limits.states, Self.smallSearch)
     if request.usesSets == .ifLarge {
-      var small = request
-      small.options.limits.states = min(request.options.limits.states, Self.smallSearch)
       let outcome = try run(small).outcome
       if outcome.record.limit != "states" || outcome.hasViolation
         || request.options.limits.states <= Self.smallSearch
@@ -76,8 +76,8 @@ struct SearchChoice {
         return finish(outcome)
       }
     }
-    if let tooLarge, request.usesSets == .always { return finish(tooLarge) }
-    return finish(try run(request).outcome)
+    // A loop on FIFO links has few plain states, but endless sequences of messages.
+    return finish(try run(tooLarge != nil && request.usesSets == .always ? small : request).outcome)
   }
 }
 

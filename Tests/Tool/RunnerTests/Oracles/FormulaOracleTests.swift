@@ -8,6 +8,13 @@ import Testing
 struct FormulaOracleTests {
   @Test("'check' gives each formula the verdict that the fair runs give it")
   func verdicts() throws { try FormulaOracle.compare(formulas: 120, firstSeed: 1) }
+
+  @Test("An endless loop on FIFO links is decided", arguments: [3_001_327, 4_000_086])
+  func loops(seed: UInt64) throws {
+    var coverage = Coverage()
+    try FormulaOracle.compare(seed: seed, &coverage)
+    #expect(coverage["formulas"] > 0)
+  }
 }
 
 @Suite("Many random formulas against a direct evaluation")
@@ -24,17 +31,20 @@ private struct FormulaOracle {
   let graph: RunGraph
   var formulas: [RandomFormula]
 
+  static func compare(seed: UInt64, _ coverage: inout Coverage) throws {
+    let table = Table(seed: seed)
+    guard let graph = RunGraph(table, limit: 200), graph.edges.count >= 12 else { return }
+    var dice = Dice(seed)
+    let formulas = (0..<dice.pick([1, 4, 8])).map { _ in RandomFormula(table, &dice) }
+    var oracle = Self(table: table, graph: graph, formulas: formulas)
+    try oracle.compare(&coverage)
+  }
+
   static func compare(formulas count: Int, firstSeed: UInt64) throws {
     var (coverage, seed) = (Coverage(), firstSeed)
     while coverage["formulas"] < count {
-      defer { seed += 1 }
-      let table = Table(seed: seed)
-      guard let graph = RunGraph(table, limit: 200), graph.edges.count >= 12 else { continue }
-      var dice = Dice(seed)
-      let formulas = (0..<dice.pick([1, 4, 8])).map { _ in RandomFormula(table, &dice)
-      }
-      var oracle = Self(table: table, graph: graph, formulas: formulas)
-      try oracle.compare(&coverage)
+      try compare(seed: seed, &coverage)
+      seed += 1
     }
     #expect(coverage["refused"] < coverage["formulas"], "\(coverage)")
     if count >= 1_000 { #expect(coverage["holds only by chance"] > 0, "\(coverage)") }
@@ -69,6 +79,7 @@ private struct FormulaOracle {
           Issue.record(
             """
             seed \(table.seed), \(search): P\(index) = \(formula.text) is \(verdict), but \(problem)
+            premise: \(property.premise ?? "none"); limit: \(outcome.record.limit ?? "none")
             \(table.scenario(timers: "unlimited", formulas.map(\.text)))
             \(table.text)
             """)
