@@ -289,7 +289,7 @@ PROOFS = {
     ("noc-pipeline-large", "second-primary"): {"Agreement": "newViewUnchecked"},
     **{("noc-pipeline-prefixes", stage + part): {"Agreement": names} for part in ("", "-operators") for stage, names in STAGES.items()},
     ("noc-pipeline-large", "restart"): {"Agreement": "skipWAL"},
-    ("noc-pipeline-large", "restart-operators"): {"Agreement": "skipWAL", "S2": "forgetsLedger"},
+    ("noc-pipeline-large", "restart-operators"): {"Agreement": "skipWAL", "S2": "showBeforeDurable"},
     ("noc-pipeline-large", "two-forged-slots"): {"Integrity": "skipExecutedCheck"},
     ("noc-pipeline-large", "two-commands-operators"): {"S1": "frozenSequence"},
     ("noc-pipeline-large", "forging-primary"): {"Agreement": "quorumOffByOne skipVoteSignature acceptsTwoDigests"},
@@ -339,10 +339,13 @@ def pipeline(size=1800):
         return nocturne("check", place[0], "--case", place[1], "--time", f"{size} s", *words).json
 
     def refute(place, name, mutant):
+        # This fork is deep, and the mutant multiplies the local states. So two nodes are left out.
+        search = ["--set", "check.prefix=[crash: replica 3, crash: observer 0]", "--reduce", "none"] * (mutant == "acceptsTwoDigests")
+        narrowed = ", among the runs in which replica 3 and the observer take no step" * bool(search)
         with tempfile.TemporaryDirectory() as folder:
-            found = check(place, "--set", f"mutant={mutant}", "--property", name, "--no-expect", "--save", f"{folder}/run.yaml")
+            found = check(place, "--set", f"mutant={mutant}", "--property", name, "--no-expect", "--save", f"{folder}/run.yaml", *search)
             if found["exit"] == 1 and nocturne("run", f"{folder}/run.yaml").exit == 0:
-                return f"`{mutant}` ({name}, {found['properties'][0]['steps']} steps)"
+                return f"`{mutant}` ({name}, {found['properties'][0]['steps']} steps{narrowed})"
         return f"`{mutant}` ({'undecided' if options.short and found['limit'] else 'FAILED'})"
 
     def section(place, tried):

@@ -33,9 +33,12 @@ enum Vocabulary {
     return scan(exceptions.reduce(text) { $0.replacing($1, with: "") })
   }
 
-  /// The same for a line of a file. A market has prices.
+  /// The same for a line of a file. A market has prices, and a hospital has patients.
   static func complaints(_ text: Substring, in path: String) -> [String] {
     let messages = complaints(text)
+    if ["examples/ledger/", "Applications.md"].contains(where: path.contains) {
+      return messages.filter { !$0.hasPrefix("'price") && !$0.hasPrefix("'patient") }
+    }
     guard !messages.isEmpty,
       ["arket", "README.md", "CHANGELOG.md", "claims.md", "hunt.md"].contains(where: path.contains)
     else { return messages }

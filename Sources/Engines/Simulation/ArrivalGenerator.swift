@@ -26,6 +26,8 @@ struct ArrivalGenerator {
       let drawn = sampler.draw(from: &stream) + remainder
       remainder = drawn % count
       return drawn / count
+    case .listed(let times):
+      return (times[Int(scheduledCount)] - times[Int(scheduledCount) - 1]).microseconds
     case .bursts(let size, let count, let span):
       guard scheduledCount % size == 0 else { return 0 }
       return Self.dueTime(scheduledCount / size, count, span)

@@ -97,12 +97,15 @@ public struct LoadPlan: Sendable {
     case poisson(UInt64, per: Ticks)
     /// Bursts of `of` simultaneous requests, with the given rate of bursts.
     case bursts(of: UInt64, UInt64, per: Ticks)
+    /// Requests with the distances of these ascending times.
+    case listed([Ticks])
 
     /// Whether the rate is zero.
     var isNever: Bool {
       switch self {
       case .steady(let count, _), .poisson(let count, _): count == 0
       case .bursts(let size, let count, _): size == 0 || count == 0
+      case .listed(let times): times.isEmpty
       }
     }
   }

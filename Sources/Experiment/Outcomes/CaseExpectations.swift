@@ -1,3 +1,5 @@
+import TemporalLogic
+
 /// The verdicts and metric values that a scenario expects of one case.
 public struct CaseExpectations: Sendable {
   /// Properties that are not listed get ``VerdictExpectation/implicit``.
@@ -10,6 +12,9 @@ public struct CaseExpectations: Sendable {
   public var exercised: [String] = []
   /// Whether some seed must inject each listed fault, unless a figure of its kind may be 0.
   public var requiresFaults = false
+  /// The number of a file's events that must have an outcome in each run, unless a figure says how
+  /// many requests complete, or a violation is expected.
+  public var events = 0
   /// The reasons why no seed can check what the scenario asks for.
   public var gaps: [Requirement] = []
 
@@ -26,6 +31,21 @@ public struct CaseExpectations: Sendable {
       requiresFaults
         && !figures.contains { $0.name.hasPrefix("faults.\(fault.kind).") && $0.limit.isMet(by: 0) }
     }
-    return gaps + required.compactMap { $0.gap(after: runs) }
+    return gaps + required.compactMap { $0.gap(after: runs) } + lostEvents(in: measured, runs: runs)
+  }
+
+  private func lostEvents(in measured: Measurements, runs: UInt64) -> [Requirement] {
+    let (due, answered) = (UInt64(events) * runs, measured.load.completed + measured.load.rejected)
+    guard answered < due, !figures.contains(where: { $0.name == "completed" }),
+      !properties.contains(where: { $0.expectation.verdicts.contains(.violated) })
+    else { return [] }
+    let cause =
+      measured.load.missed > 0
+      ? "a client was down"
+      : "raise 'duration' or 'clients.lanes', or expect a number of 'completed'"
+    return [
+      Requirement(
+        "events", uncheckedBecause: "\(due - answered) of \(due) events have no outcome; \(cause)")
+    ]
   }
 }

@@ -95,7 +95,7 @@ struct ScenarioLoader {
     guard let file = readFile(path) else {
       context.report(
         .badValue, node.location, "the table '\(path.prefix(200))' cannot be read",
-        hint: "name a CSV file of at most 1 MiB, relative to the scenario's folder")
+        hint: "name a CSV file of at most 4 MiB, relative to the scenario's folder")
       return false
     }
     let lines = file.text.trimmingPrefix("\u{FEFF}").split(
@@ -120,6 +120,40 @@ struct ScenarioLoader {
       FieldOverride(
         key: "regions.table", path: ["regions", "table"], location: node.location, value: rows),
       context)
+  }
+
+  /// Replaces the path in `events` with the file's text. So errors point into that file, and the
+  /// digest and a saved failure include it.
+  private mutating func inlineEvents(in tree: inout YAMLNode) -> Bool {
+    let context = ParseContext(tree, texts: texts, systems: systems)
+    defer { appendUniqueDiagnostics(context.diagnostics) }
+    guard let node = tree["events"].flatMap(context.resolveReference), !node.isDisabled,
+      !node.isNull, let path = node.text, !path.hasPrefix("{"), !path.utf8.contains(0x0A)
+    else { return true }
+    guard let file = readFile(path) else {
+      context.report(
+        .badValue, node.location, "the events '\(path.prefix(200))' cannot be read",
+        hint: "name a file of JSON Lines of at most 4 MiB, relative to the scenario's folder")
+      return false
+    }
+    if let offset = file.firstInvalidByte {
+      context.appendDiagnostic(
+        Diagnostic(
+          in: file, at: offset..<offset + 1, code: ScenarioDiagnostic.badValue,
+          message: "the text is not UTF-8", hint: "save the file as UTF-8"))
+      return false
+    }
+    let index = texts.lastIndex { $0.bytes == file.bytes } ?? texts.count
+    if index == texts.count {
+      texts.append(file)
+      canonicalText += file.text
+    }
+    let lines = YAMLNode(
+      content: .scalar(String(file.text.trimmingPrefix("\u{FEFF}")), isPlain: false),
+      location: SourceRange(text: index, range: file.bytes.indices))
+    return tree.applyOverride(
+      FieldOverride(key: "events", path: ["events"], location: node.location, value: lines), context
+    )
   }
 
   /// Parses the `--set` overrides and applies them to the tree.
@@ -164,6 +198,8 @@ struct ScenarioLoader {
   private mutating func parseCase(
     _ expanded: CaseExpansion.ExpandedCase, at location: SourceRange
   ) -> ScenarioCase? {
+    var expanded = expanded
+    guard inlineEvents(in: &expanded.tree) else { return nil }
     let outcome = reader.parseCase(expanded, &budget, at: location)
     appendUniqueDiagnostics(outcome.diagnostics)
     guard let scenario = outcome.scenario else { return nil }

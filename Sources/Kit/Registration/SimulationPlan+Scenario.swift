@@ -116,6 +116,13 @@ extension SimulationPlan {
   ) -> [LoadPlan] {
     let load = group.load
     guard load.model == .open else { return [] }
+    if let eventTimes = load.eventTimes {
+      return zip(group.nodes, eventTimes).map { client, times in
+        LoadPlan(
+          node: client, timer: due, arrivals: .listed(times),
+          first: load.start + (times.first ?? .zero), count: UInt64(times.count))
+      }
+    }
     let arrivals: LoadPlan.Arrivals =
       switch load.pattern {
       case .constant: .steady(load.rate.count, per: load.rate.span)

@@ -30,3 +30,11 @@ public enum Systems {
     .addingVariant("crdt", .lastWriterWins)
     .addingVariant("central", .centralServer)
 }
+
+extension Systems {
+  /// The ledger with an application that is known only at run time.
+  @Sendable
+  package static func ledger(_ application: any LedgerApplication.Type) throws -> SystemEntry {
+    try .ledger(application)
+  }
+}

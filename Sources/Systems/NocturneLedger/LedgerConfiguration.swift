@@ -62,6 +62,9 @@ public struct LedgerConfiguration: Sendable {
   var subscriptions: [LedgerSubscription] = []
   public var operators = OperatorSettings()
   public var reading = ReadSettings()
+  var application = ApplicationSetup()
+  /// The names of the clients that submit events of their own.
+  var clientNames: [String] = []
   /// The name of a ``PlantedBug``.
   public var mutant: String?
 
@@ -93,12 +96,16 @@ public struct LedgerConfiguration: Sendable {
       governorThreshold: UInt16(configuration.governorThreshold),
       sessions: configuration.sessions.sorted { $0.name < $1.name },
       domains: configuration.domains.sorted { $0.name < $1.name },
-      parameters: configuration.parameters)
+      parameters: configuration.parameters,
+      application: configuration.clientNames.isEmpty
+        ? nil
+        : .init(name: configuration.application.code?.name, clients: configuration.clientNames))
     let setup = LedgerSetup(
       genesis: genesis, plantedBug: plantedBug, quorum: configuration.quorum,
       timing: configuration.timing,
       retention: configuration.retention, subscriptions: configuration.subscriptions,
-      operators: configuration.operators, reading: configuration.reading)
+      operators: configuration.operators, reading: configuration.reading,
+      application: configuration.application)
     cryptographer.setChainID(to: setup.chain)
     var crypto = cryptographer
     let state = LedgerState(setup: setup, crypto: &crypto)

@@ -6,7 +6,7 @@ public import NocturneKit
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
   "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators",
-  "reads", "prepared", "abandoned")
+  "reads", "prepared", "abandoned", "application", "panicked")
 public enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
@@ -62,6 +62,9 @@ public enum LedgerFact: Labelled {
   case prepared(replica: UInt16, view: UInt32, slot: UInt64, batch: Digest)
   /// A client has stopped for good with this command open.
   case abandoned(command: Digest)
+  indirect case application(ApplicationFact)
+  /// The application has failed on an event.
+  indirect case panicked(String)
 
   /// The fact as a restarted client emits it: it may already have been emitted before the crash.
   var afterRestart: LedgerFact {
@@ -132,6 +135,8 @@ extension LedgerFact {
     public var command: Digest
     public var outcome: OutcomeDigest
     public var lane: UInt16 = 0
+    /// Whether the outcome is a receipt of the application.
+    public var isDiscarded = false
   }
 
   /// The number of unauthenticated requests that a replica rejected in one interval.

@@ -11,6 +11,8 @@ public final class LedgerSetup: Canonical {
   public let subscriptions: [LedgerSubscription]
   public let operators: OperatorSettings
   public let reading: ReadSettings
+  /// It is not encoded: code cannot be, and it is the same in all states of a search.
+  let application: ApplicationSetup
 
   let hasObjects: Bool
   let hasModes: Bool
@@ -27,7 +29,7 @@ public final class LedgerSetup: Canonical {
     genesis: Genesis, plantedBug: PlantedBug? = nil, quorum: Int? = nil,
     timing: LedgerTiming = LedgerTiming(), retention: UInt32 = 0,
     subscriptions: [LedgerSubscription] = [], operators: OperatorSettings = OperatorSettings(),
-    reading: ReadSettings = ReadSettings()
+    reading: ReadSettings = ReadSettings(), application: ApplicationSetup = ApplicationSetup()
   ) {
     self.genesis = genesis
     self.plantedBug = plantedBug
@@ -36,6 +38,7 @@ public final class LedgerSetup: Canonical {
     self.subscriptions = subscriptions.sorted()
     self.operators = operators
     self.reading = reading
+    self.application = application
     hasObjects = genesis.domains.contains { !$0.objects.isEmpty }
     hasModes = operators.modes != nil
     hasOptionalDuties =

@@ -1,12 +1,11 @@
 package import Host
-package import Cryptography
-package import Determinism
+package import NocturneKit
 import Synchronization
 
 /// The checks of an audit. `Audit.md` describes them.
 package enum AuditCheck: UInt8, CaseIterable, Sendable {
   case a1 = 1
-  case a2, a3, a4, a5, a6, a7, a8, a9, a10, a11, a12, a13, a14
+  case a2, a3, a4, a5, a6, a7, a8, a9, a10, a11, a12, a13, a14, a15
 
   package var name: String { "A\(rawValue)" }
 }
@@ -47,19 +46,33 @@ package struct AuditReport: Equatable, Sendable {
   package var chain: Digest?
   /// The state digest after the last slot; nil after a failure.
   package var state: Digest?
+  /// The application that the genesis names.
+  package var application: String?
+  /// Whether the audit has executed the application. If not, it has used the stored results.
+  package var executedApplication = false
+  /// The events and receipts, and the application's last state. Both are empty unless listed.
+  var outcomes: [ListedOutcome] = []
+  var rows: [ApplicationRow] = []
 }
 
 extension LedgerFiles {
-  /// Performs the checks A1 to A14.
+  /// Performs the checks A1 to A15.
   ///
   /// - Parameters:
   ///   - genesis: The content of a trusted genesis file; nil to trust the ledger's own.
+  ///   - application: The code to execute; nil to use the application's stored results.
+  ///   - listsOutcomes: Whether the report keeps every event and receipt.
   ///   - workers: The threads that verify signatures.
   /// - Throws: `FileError` if a file exists but cannot be read.
-  package func audit(genesis: [UInt8]? = nil, workers: some WorkerPool) throws(FileError)
+  package func audit(
+    genesis: [UInt8]? = nil, application: (any LedgerApplication.Type)? = nil,
+    listsOutcomes: Bool = false, workers: some WorkerPool
+  ) throws(FileError)
     -> AuditReport
   {
-    let reading = Mutex(Reading(files: self, trusted: genesis))
+    let reading = Mutex(
+      Reading(files: self, trusted: genesis, application: application, listsOutcomes: listsOutcomes)
+    )
     var pending = SignatureBatch()
     while true {
       let verification = SignatureBatch.Verification(pending)
@@ -83,6 +96,8 @@ extension LedgerFiles {
 private struct Reading {
   let files: LedgerFiles
   let trusted: [UInt8]?
+  let application: (any LedgerApplication.Type)?
+  let listsOutcomes: Bool
   var auditor: Auditor?
   var chain: Digest?
   /// The signatures that the latest call of `advance` has found.
@@ -101,6 +116,11 @@ private struct Reading {
         let genesis = try reader.readGenesis()
         chain = Hashing.sha256(genesis)
         auditor = try Auditor(genesis: genesis, trusted: trusted, reader)
+        auditor?.state.application.code = application
+        if listsOutcomes { auditor?.listed = [] }
+        if let name = application?.name, name != auditor?.genesis.application?.name {
+          throw .failed(.a15, "The genesis does not name the application '\(name)'.")
+        }
       }
       report.state = try auditor?.checkRecords()
     } catch {
@@ -112,6 +132,12 @@ private struct Reading {
     }
     batch = auditor?.takeSignatures() ?? SignatureBatch()
     (report.counts, report.chain) = (auditor?.counts ?? .init(), chain)
+    report.application = auditor?.genesis.application?.name
+    report.executedApplication = application != nil && application?.name == report.application
+    if report.state != nil, let auditor, let listed = auditor.listed {
+      report.outcomes = listed
+      report.rows = auditor.state.applicationState.rows.map { ApplicationRow(key: $0, value: $1) }
+    }
     if report.state != nil || report.failure != nil { result = .success(report) }
   }
 }

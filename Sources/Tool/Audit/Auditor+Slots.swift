@@ -1,5 +1,4 @@
-import Cryptography
-import Machine
+import NocturneKit
 
 extension Auditor {
   mutating func check(_ stored: StoredSlot) throws(AuditStop) {
@@ -93,6 +92,10 @@ extension Auditor {
       let (body, hash) = state.execute(
         request, hash: hashes[index], index: index, isSuperseded: isResuming)
       outcomes[index] = hash
+      if let defect = state.application.defect { throw .failed(.a15, defect, index: index) }
+      if listed != nil, let outcome = ListedOutcome(body, hash: hash.hash, of: request, genesis) {
+        listed?.append(outcome)
+      }
       if hash == claimed { continue }
       switch (body, claimed.kind) {
       case (.event(let event), .event):
@@ -109,6 +112,9 @@ extension Auditor {
           "The stored outcome (\(claimed.kind)) differs from the executed one (\(hash.kind))."
         throw .failed(.a7, text, index: index)
       }
+    }
+    guard state.application.results.isEmpty else {
+      throw .failed(.a15, "The application has more results than the slot has events.")
     }
     return outcomes
   }

@@ -1,5 +1,4 @@
-import Cryptography
-import Machine
+import NocturneKit
 
 /// Checks the records of a ledger in order. It collects the signatures for its caller to verify.
 struct Auditor {
@@ -7,6 +6,8 @@ struct Auditor {
   let hasher: ChainHasher
   var state: AuditedState
   var counts = AuditReport.Counts()
+  /// The events and receipts so far; nil if nobody has asked for them.
+  var listed: [ListedOutcome]?
   /// The slot that a failure would name.
   private(set) var slot: UInt64 = 0
   /// The execution digest and the state digest of the last slot.
@@ -59,7 +60,12 @@ struct Auditor {
       guard isStart == (reader.recordCount == 1) else {
         throw .failed(.a1, "Segment \(reader.segment) does not begin with its only start record.")
       }
+      if case .slot = record {
+      } else if !isStart, !state.application.results.isEmpty {
+        throw .failed(.a15, "The application's results have no slot.")
+      }
       switch record {
+      case .results(let results): state.application.results = results[...]
       case .start(let version, let chain, let segment): try checkStart(version, chain, segment)
       case .slot(let stored): try check(stored)
       case .anchors(let slot, let votes): try checkProof(.a10, of: slot, votes)

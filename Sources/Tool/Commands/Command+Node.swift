@@ -35,15 +35,26 @@ extension Command {
       ["--node", text] + (timeout.map { ["--node-timeout", "\($0)ms"] } ?? []),
       isAddedByLauncher: CommandLine.arguments[1] == "--node"
         && CommandLineText.program != "nocturne")
-    let external: ExternalProgram
-    do {
-      external = try ExternalProgram(command, verifiesEveryRun: arguments.has(.verify)) {
-        RunFailure.childFailed($0).printError(arguments, console).exit()
+    let external: any NodeHost
+    var hosted: Program
+    do throws(ChildFailure) {
+      let started = try StartedChild(command)
+      if started.isApplication {
+        let child = try ApplicationProgram(started, ledger: program.ledger)
+        (external, hosted) = (child, Program(systems: [child.system], audit: program.audit))
+        hosted.application = child.application
+      } else if [.audit, .ledger].contains(arguments.command) {
+        throw ChildFailure(.invalid, "the child has nodes, and is not a ledger's application")
+      } else {
+        let child = try ExternalProgram(started, verifiesEveryRun: arguments.has(.verify)) {
+          RunFailure.childFailed($0).printError(arguments, console).exit()
+        }
+        (external, hosted) = (child, Program(systems: [child.system]))
       }
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
-    let exit = perform(arguments, console, Program(systems: [external.system]))
+    let exit = perform(arguments, console, hosted)
     let gaps = external.endChildren()
     guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.

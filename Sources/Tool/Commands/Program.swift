@@ -1,5 +1,5 @@
-package import Registration
-package import Scenarios
+package import ExternalNodes
+package import NocturneKit
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
@@ -7,14 +7,19 @@ package struct Program: Sendable {
   let models: Registry<ModelEntry>
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
-  /// The command `audit`; nil if the program has no such command.
-  let audit: Subcommand?
+  /// The commands that read a ledger's files; nil if the program lacks them.
+  let audit: AuditCommands?
+  /// Nil if the program has no ledger for the application of `--node`.
+  let ledger: ApplicationProgram.Ledger?
+  /// The application that an audit executes.
+  package var application: (any LedgerApplication.Type)?
 
   package init(
     systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],
     bench: Subcommand.Action? = nil,
-    audit: Subcommand? = nil
+    audit: AuditCommands? = nil, ledger: ApplicationProgram.Ledger? = nil
   ) {
+    self.ledger = ledger
     (self.systems, self.models, self.bench, self.audit) = (systems, models, bench, audit)
   }
 
@@ -25,7 +30,7 @@ package struct Program: Sendable {
     where !added.contains(where: { $0.name == export.name }) {
       added.append(.export(export.name, about: export.about))
     }
-    added += audit?.options ?? []
+    added += audit?.audit.options ?? []
     return OptionTable.all.flatMap { $0.name == Option.out.name ? [$0] + added : [$0] }
   }
 
@@ -36,7 +41,21 @@ package struct Program: Sendable {
   var commands: [Command] {
     // The evidence of the claims includes an audit, and needs the shipped systems.
     Command.allCases.filter {
-      ($0 != .bench || bench != nil) && (![.audit, .claims].contains($0) || audit != nil)
+      ($0 != .bench || bench != nil) && (![.audit, .ledger, .claims].contains($0) || audit != nil)
+        && ($0 != .claims || application == nil)
     }
   }
+}
+
+/// The commands `audit` and `ledger`.
+package struct AuditCommands: Sendable {
+  let audit, ledger: Subcommand
+
+  package init(audit: Subcommand, ledger: Subcommand) {
+    (self.audit, self.ledger) = (audit, ledger)
+  }
+}
+
+extension Invocation {
+  package var application: (any LedgerApplication.Type)? { program.application }
 }

@@ -38,11 +38,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
       Explanation(
         "The option has no such form", "The hint lists those that it has.",
         example: "nocturne run noc-happy-160 --emit 1..20")
-    case .noCapacity:
-      Explanation(
-        "The scenario has no capacity to search for",
-        "'capacity' needs clients with an open load, and an upper bound on a latency.",
-        example: "nocturne capacity three-limits --latency final.p99=200ms")
+    case .noCapacity: Self.noCapacityExplanation
     case .manyCases:
       Explanation(
         "The scenario has several cases",
@@ -81,6 +77,11 @@ public enum RunDiagnostic: String, DiagnosticCode {
     case .noMapping: Self.noMappingExplanation
     }
   }
+
+  private static let noCapacityExplanation = Explanation(
+    "The scenario has no capacity to search for",
+    "'capacity' needs clients with an open load, and an upper bound on a latency.",
+    example: "nocturne capacity three-limits --latency final.p99=200ms")
 
   private static let cannotHuntExplanation = Explanation(
     "The scenario cannot be hunted",

@@ -4,5 +4,5 @@ import Commands
 
 Command.main(
   hasShippedSystems: true,
-  Program(systems: Systems.all, models: Models.all, audit: .audit)
+  Program(systems: Systems.all, models: Models.all, audit: .all, ledger: Systems.ledger)
 ).exit()

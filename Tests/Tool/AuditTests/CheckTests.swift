@@ -55,6 +55,7 @@ struct CheckTests {
       "duplicateSequence 2", "outOfOrder 3", "keyRevoked 4", "expired 5", "unknownSession 6",
       "sessionClosed 6", "forbidden 6", "domainQuarantined 7", "staleHead 8", "forbidden 9",
       "invariantViolation 9", "teleportNotOwner 9", "teleportVersion 9", "epochSuperseded 0",
+      "discarded 9",
     ]
     #expect(seen == Set(receipts + CommandKind.allCases.map { "\($0)" } + ["none"]))
   }

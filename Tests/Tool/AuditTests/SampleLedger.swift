@@ -38,6 +38,7 @@ struct SampleLedger {
     }
     configuration.workload.sessions = [Name(known: "s")]
     (configuration.parameters.checkpointInterval, configuration.parameters.receiptLimit) = (4, 2)
+    (configuration.application.code, configuration.clientNames) = (Toggle.self, ["a", "b", "c"])
     script = try ScriptedLedger(configuration, seed: seed)
     let crypto = script.crypto
     keys =
@@ -105,6 +106,9 @@ struct SampleLedger {
     let hashes = record.batch.commandHashesIfSorted(&script.crypto) ?? []
     let outcomes = before.apply(
       record.batch, hashes: hashes, setup: script.setup, crypto: &script.crypto)
+    if !outcomes.effects.isEmpty {
+      records.insert(.results(outcomes.effects.map(\.result)), at: records.count - new.count)
+    }
     for outcome in outcomes.bodies {
       switch outcome {
       case nil: seen.insert("none")
@@ -143,7 +147,8 @@ struct SampleLedger {
     let key = pick(draw(4) == 0 ? keys : Array(keys[..<6]))
     let lane = LaneKey(client: publicKey(key), lane: UInt16(draw(30) == 0 ? 16 : draw(3)))
     let next = script.state.lanes.lastSequence(of: lane) + 1
-    var kind = pick(CommandKind.allCases + [.stateTransition, .stateTransition, .teleport])
+    var kind = pick(
+      CommandKind.allCases + [.stateTransition, .stateTransition, .teleport, .application])
     if [.closeSession, .revokeKey, .registerKey].contains(kind), draw(3) > 0 { kind = .teleport }
     let session = name("s", "s", "t", "t", "u", "v", "w")
     var payload = payload(of: kind, by: key, session)
@@ -188,6 +193,8 @@ struct SampleLedger {
       let access = keys.filter { _ in draw(4) == 0 }.map(crypto.publicKey)
       return OpenSessionPayload(domain: name("d", "e", "x"), access: access).canonicalBytes
     case .closeSession: return []
+    case .application:
+      return EventPayload(type: name("on", "on", "off"), payload: JSON(draw(2))).canonicalBytes
     case .quarantineDomain:
       let version = pick(script.state.domains).header.version + 1
       let body = QuarantinePayload.Body(

@@ -7,7 +7,7 @@ import Registration
 @testable import Host
 
 extension Program {
-  static let shipped = Program(systems: Systems.all, models: Models.all, audit: .audit)
+  static let shipped = Program(systems: Systems.all, models: Models.all, audit: .all)
 }
 
 extension Command {

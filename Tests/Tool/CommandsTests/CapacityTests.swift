@@ -4,7 +4,7 @@ import Testing
 @testable import Host
 
 @Suite("The search for a capacity")
-struct CapacityTests {
+final class CapacityTests {
   /// One replica that can serve 20 requests a second.
   private static let server = """
     name: server

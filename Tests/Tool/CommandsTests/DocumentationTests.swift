@@ -53,7 +53,8 @@ struct DocumentationTests {
   @Test("Every command of the README and the guides can be given, and its subject exists")
   func commands() throws {
     let readme = try Self.text(of: "README.md")
-    let guides = readme.matches(of: /\((Sources[^)]*\.md)\)/).map { String($0.1) }
+    let guides = try Self.text(of: "Sources/Guides/README.md").matches(of: /\((\w*\.md)\)/)
+      .map { "Sources/Guides/" + $0.1 }
     #expect(guides.count >= 7)
     let text = try readme + guides.map(Self.text).joined()
     let blocks = text.split(separator: "```sh\n").dropFirst().compactMap {

@@ -1,3 +1,4 @@
+import Scenarios
 import Determinism
 import Testing
 

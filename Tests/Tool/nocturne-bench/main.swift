@@ -6,5 +6,5 @@ import Commands
 // The whole program, because the benchmarks of `spec check` start it again as a child.
 Command.main(
   hasShippedSystems: true,
-  Program(systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: .audit)
+  Program(systems: Systems.all, models: Models.all, bench: runBenchmarks, audit: .all)
 ).exit()

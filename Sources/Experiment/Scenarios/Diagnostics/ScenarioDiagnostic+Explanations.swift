@@ -17,7 +17,7 @@ extension ScenarioDiagnostic {
 
   private static let syntaxExplanations: KeyValuePairs<Self, Explanation> = [
     .fileTooLarge: Explanation(
-      "The file is larger than 1 MiB",
+      "The file is larger than 8 MiB",
       "Scenario files and recorded commands are normally far smaller. Check that the path "
         + "names the right file.",
       example: "nocturne run results/trace.bin"),

@@ -99,7 +99,9 @@ extension Scenario {
   /// The requests of all clients with this kind of load; nil if one has no limit.
   public func offeredCommands(_ model: ClientLoadSettings.LoopKind) -> Int? {
     let groups = activeClientGroups.filter { $0.load.model == model }
-    let counts = groups.compactMap { group in group.load.commands.map { $0 * group.count } }
+    let counts = groups.compactMap { group in
+      group.load.eventTimes?.joined().count ?? group.load.commands.map { $0 * group.count }
+    }
     return counts.count == groups.count ? counts.reduce(0, +) : nil
   }
 
@@ -118,11 +120,14 @@ extension Scenario {
   /// Returns the time at which an open-loop load stops; nil for a closed-loop load.
   func plannedEndTime(of load: ClientLoadSettings) -> Ticks? {
     guard load.model == .open else { return nil }
-    let length = load.commands.map { commands in
-      let rounds = UInt128((commands + load.batchSize - 1) / load.batchSize)
-      return Ticks(
-        UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count)))
-    }
+    let length =
+      load.eventTimes.map { ($0.joined().max() ?? .zero) + Ticks(1) }
+      ?? load.commands.map { commands in
+        let rounds = UInt128((commands + load.batchSize - 1) / load.batchSize)
+        return Ticks(
+          UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count))
+        )
+      }
     return min(load.start + (length ?? .never), duration - (load.drainTime ?? .zero))
   }
 }

@@ -21,7 +21,7 @@ extension Scenario {
   static func mapping(for system: SystemSchema) -> Mapping<Self> {
     let absent =
       (system.hasNodeGroup(.replicas) ? [] : ["n", "f", "quorum", "unsafe"])
-      + (system.hasNodeGroup(.clients) ? [] : ["clients"])
+      + (system.hasNodeGroup(.clients) ? [] : ["clients", "events"])
     var applicable = mapping
     if !absent.isEmpty { applicable.fields.removeAll { absent.contains($0.name) } }
     return applicable
@@ -40,6 +40,10 @@ extension Scenario {
         "`operators`, as `flatnet` does."),
     Field("n", \.cluster.replicas, replicaCount(atLeast: 1))
       .about("The number of replicas, in a system that has them."),
+    Field("events", \.events, ClientEvent.list, .described("generated commands"))
+      .about(
+        "The ledger's events, as a file or as lines under `events: |`. A load with a `rate`",
+        "repeats them. See [Applications](Applications.md)."),
     Field(
       "f", \.chosenFaults, replicaCount(atLeast: 0),
       ifNil: "(n - 1) / 3; for crash faults (n - 1) / 2"

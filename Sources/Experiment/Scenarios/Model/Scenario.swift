@@ -38,6 +38,8 @@ public struct Scenario: Equatable, Sendable {
   /// The system's own parameters, in the order of its schema.
   public package(set) var parameters = Parameters()
   package var clients = ClientGroup()
+  /// The events that the clients submit, in the order of their lines; none for a generated load.
+  public package(set) var events: [ClientEvent] = []
   package var topology = Topology.full
   package var linkRules: [Named<LinkRule>] = []
   package var bandwidthRules: [Named<NodeBandwidth>] = []

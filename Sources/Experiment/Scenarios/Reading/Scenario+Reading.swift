@@ -31,6 +31,7 @@ extension Scenario {
         context.withoutReporting { context.parseValue(.name, node) } ?? "", node.location,
         noun: "system", known: context.systemNames, code: .unknownSystem)
     }
+    Self.countClientsOfEvents(in: &tree, context)
     ScenarioNames.declare(in: tree, context)
     let mapping = Self.mapping(for: context.system)
     guard let scenario = mapping.read(tree, context) else { return nil }
@@ -94,6 +95,7 @@ extension Scenario {
       ? completedCluster(system.faultModel) : ClusterSize(replicas: 0, isUnsafe: true)
     if system.hasNodeGroup(.clients) {
       clientGroups = clients.assigning(clientNodes, kinds: system.requestKinds)
+      assignEventTimes()
     }
     links = namedLinks.map(\.value)
     faultModel.applyPowerLoss(in: parameters)

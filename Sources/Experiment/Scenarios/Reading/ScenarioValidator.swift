@@ -15,6 +15,7 @@ struct ScenarioValidator {
     checkTopology()
     checkNodeClasses()
     checkClientGroupNames()
+    checkEvents()
     checkWarmup()
     checkByzantineCount()
     checkAssumptions()

@@ -116,6 +116,8 @@ extension SystemSchema {
     case leaders
     /// `spares`. The nodes leave `Scenario.spares` out of their first configuration.
     case spares
+    /// `events`. The clients submit `Scenario.events`.
+    case events
   }
 
   /// A role of nodes, such as replica or client.

@@ -22,8 +22,10 @@ extension Scenario {
     full.check?.chosenTimers = check?.timers
     if topology != .full { full.topology.chosenDegree = topology.degree }
     if liveness?.isDeadlineComputed == true { full.liveness?.chosenDeadline = liveness?.within }
-    full.clients.load.stateRate()
-    for index in clients.groups.indices { full.clients.groups[index].value.load.stateRate() }
+    if events.isEmpty {
+      full.clients.load.stateRate()
+      for index in clients.groups.indices { full.clients.groups[index].value.load.stateRate() }
+    }
     return full.written(listsSettings: true).entries.flatMap { $0.value.settings(at: $0.key) }
   }
 
@@ -52,6 +54,9 @@ extension Scenario {
     let line = "\(key): \(entry.value.flowText(isExact: true))"
     if line.count <= width { return lines.append(line) }
     switch entry.value.content {
+    case .scalar(let text, _)
+    where key == "events" && text.utf8.allSatisfy({ $0 == 0x0A || (0x20..<0x7F).contains($0) }):
+      lines += ["\(key): |"] + text.split(separator: "\n").map { "  " + $0 }
     case .scalar: lines.append(line)
     case .mapping(let entries):
       lines.append("\(key):")

@@ -1,6 +1,7 @@
 /// The size limits of a YAML document.
 enum YAMLLimits {
-  static let bytes = 1 << 20
+  /// A saved failure includes the events of its scenario.
+  static let bytes = 8 << 20
   /// The maximum nesting depth.
   static let depth = 64
   /// The maximum number of keys in one mapping.

@@ -41,7 +41,7 @@ struct YAMLParser {
     guard source.bytes.count <= YAMLLimits.bytes else {
       report(
         .fileTooLarge, 0..<1, "the file has more than \(YAMLLimits.bytes) bytes",
-        hint: "a scenario has at most 1 MiB; perhaps the path names another file")
+        hint: "a scenario has at most 8 MiB; perhaps the path names another file")
       return false
     }
     if let offset = source.firstInvalidByte {

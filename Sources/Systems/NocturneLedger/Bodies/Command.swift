@@ -63,4 +63,6 @@ public enum CommandKind: UInt8, CaseIterable, Canonical {
   case closeSession
   /// Starts or ends the quarantine of a domain.
   case quarantineDomain
+  /// A user's own event, for the ledger's application.
+  case application
 }

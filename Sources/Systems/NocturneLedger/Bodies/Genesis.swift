@@ -2,8 +2,6 @@ public import NocturneKit
 
 /// The initial configuration of a ledger. Its hash is the chain ID.
 public struct Genesis: Canonical {
-  public static let version: UInt32 = 1
-
   /// The number of replicas n.
   public var replicas: UInt16
   /// The number of Byzantine replicas that the ledger tolerates, f.
@@ -19,12 +17,14 @@ public struct Genesis: Canonical {
   /// The domains, ascending by name.
   public var domains: [GenesisDomain]
   public var parameters: GenesisParameters
+  /// Set in version 2 of the encoding, and nil in version 1.
+  public var application: GenesisApplication?
 
   /// The chain identifier: SHA-256 of the canonical bytes.
   public var chain: Digest { Hashing.sha256(canonicalBytes) }
 
   public func encode(into writer: inout CanonicalWriter) {
-    writer.put(Self.version)
+    writer.put(UInt32(application == nil ? 1 : 2))
     writer.put(replicas)
     writer.put(faults)
     writer.encode(replicaKeys)
@@ -34,6 +34,7 @@ public struct Genesis: Canonical {
     writer.encode(sessions)
     writer.encode(domains)
     writer.encode(parameters)
+    if let application { writer.encode(application) }
   }
 }
 
@@ -41,7 +42,9 @@ extension Genesis {
   /// - Throws: `CanonicalError`, also for another version or unsorted names.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let version: UInt32 = try reader.take()
-    guard version == Self.version else { throw .unknownTag(UInt64(version), at: reader.offset - 4) }
+    guard version == 1 || version == 2 else {
+      throw .unknownTag(UInt64(version), at: reader.offset - 4)
+    }
     replicas = try reader.take()
     faults = try reader.take()
     replicaKeys = try reader.decode()
@@ -55,6 +58,7 @@ extension Genesis {
       domains.isStrictlyAscending(by: \.name)
     else { throw .notCanonical("names out of order", at: start) }
     parameters = try reader.decode()
+    if version == 2 { application = try reader.decode(GenesisApplication.self) }
   }
 }
 

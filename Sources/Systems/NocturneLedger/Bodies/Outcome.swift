@@ -28,6 +28,11 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
+  /// Whether this is a receipt of the application.
+  var isDiscarded: Bool {
+    if case .receipt(let receipt) = self { receipt.reason == .discarded } else { false }
+  }
+
   public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> OutcomeDigest {
     switch self {
     case .event(let event): OutcomeDigest(kind: .event, hash: crypto.hash(event, .event))

@@ -4,7 +4,7 @@ public import NocturneKit
 @Labelled(
   "DUPLICATE_SEQ", "OUT_OF_ORDER", "STALE_HEAD", "INVARIANT_VIOLATION", "FORBIDDEN",
   "UNKNOWN_SESSION", "SESSION_CLOSED", "EXPIRED", "KEY_REVOKED", "TELEPORT_NOT_OWNER",
-  "TELEPORT_VERSION", "DOMAIN_QUARANTINED", "EPOCH_SUPERSEDED")
+  "TELEPORT_VERSION", "DOMAIN_QUARANTINED", "EPOCH_SUPERSEDED", "DISCARDED")
 public enum RejectionReason: UInt8, CaseIterable, Labelled {
   /// The client has already used this sequence number in this lane.
   case duplicateSequence = 1
@@ -28,10 +28,11 @@ public enum RejectionReason: UInt8, CaseIterable, Labelled {
   case domainQuarantined
   /// The slot was discarded when a new epoch began.
   case epochSuperseded
+  /// The application has discarded the event.
+  case discarded
 }
 
 /// The record of a rejected command.
-@Canonical
 public struct RejectionReceipt: Hashable, Canonical {
   public var epoch: UInt32
   public var slot: UInt64
@@ -52,10 +53,39 @@ public struct RejectionReceipt: Hashable, Canonical {
   public var failedRule: UInt8
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
   public var time: UInt64
+  /// The application's reason, if it has discarded the event.
+  public var note = ""
 
-  func validate() throws(InvalidValue) {
+  // Written by hand, because only a receipt of the application has a note.
+  public func encode(into writer: inout CanonicalWriter) {
+    writer.put(epoch)
+    writer.put(slot)
+    writer.put(index)
+    writer.encode(command)
+    writer.encode(client)
+    writer.put(lane)
+    writer.put(clientSequence)
+    writer.encode(session)
+    writer.encode(attemptedSequence)
+    writer.encode(reason)
+    writer.put(failedRule)
+    if reason == .discarded { writer.encode(note) }
+    writer.put(time)
+  }
+}
+
+extension RejectionReceipt {
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let start = reader.offset
+    (epoch, slot, index) = (try reader.take(), try reader.take(), try reader.take())
+    (command, client) = (try reader.decode(), try reader.decode())
+    (lane, clientSequence) = (try reader.take(), try reader.take())
+    (session, attemptedSequence) = (try reader.decode(), try reader.decode(UInt64?.self))
+    (reason, failedRule) = (try reader.decode(), try reader.take())
+    if reason == .discarded { note = try reader.decode() }
+    time = try reader.take()
     guard failedRule == 0 ? reason == .epochSuperseded : (2...9).contains(failedRule),
       (attemptedSequence != nil) == (failedRule >= 8)
-    else { throw InvalidValue("a receipt of rule \(failedRule)") }
+    else { throw .notCanonical("a receipt of rule \(failedRule)", at: start) }
   }
 }

@@ -13,6 +13,12 @@ extension Client {
   /// The command that the client sends now, without its lane.
   func makeCommand(seed: UInt64) -> Command {
     let number = load.sent
+    if let events = setup.application.events.element(at: Int(index)), !events.isEmpty {
+      let event = events[Int((number - 1) % UInt64(events.count))]
+      return Command(
+        client: key, lane: 0, sequence: 0, session: Name(known: event.session), kind: .application,
+        payload: EventPayload(type: Name(known: event.type), payload: event.payload).canonicalBytes)
+    }
     let session = workload.sessions[Int((number - 1) % UInt64(workload.sessions.count))]
     var command = Command(
       client: key, lane: 0, sequence: 0, session: session, kind: .stateTransition, payload: [])

@@ -43,8 +43,12 @@ extension Client {
       let durable = UInt16(LedgerSetup.quorum(replicas: members, faults: faults)) - faults
       context.observe(
         .shownFinal(makeAcceptedOutcome(outcome, report, lane, position), durable: durable), .latch)
-      if case .receipt(let receipt) = report.outcome {
+      if report.outcome.isDiscarded {
+        context.measure(.count("discarded"))
+      } else if case .receipt(let receipt) = report.outcome {
         context.measure(.refused(receipt.reason.labelText))
+      } else if setup.application.code != nil {
+        context.measure(.count("accepted"))
       }
       if workload.learnsFromOutcomes {
         learn(from: report.outcome, of: lanes[lane].open[position], &context)
@@ -85,7 +89,7 @@ extension Client {
     let request = lanes[lane].open[position]
     return .init(
       client: index, request: request.number, slot: report.header.slot, command: request.hash,
-      outcome: outcome, lane: UInt16(lane))
+      outcome: outcome, lane: UInt16(lane), isDiscarded: report.outcome.isDiscarded)
   }
 
   /// Verifies the outcome's Merkle path. Returns the digests of the outcome and the header, or nil.

@@ -39,7 +39,7 @@ extension RunExport {
         hint: "send commands, or run for longer")
     }
     var writer = best.replica.writeSegments(
-      through: best.last.slot, stored: best.node.records as? [LedgerRecord] ?? [])
+      through: best.last.slot, stored: best.node.records as? [LedgerRecord] ?? [], crypto)
     writer.seal(slot: best.last.slot, replica: best.replica.xavier.log.replica, key: key, crypto)
     return .files(writer.files)
   }
@@ -47,14 +47,25 @@ extension RunExport {
 
 extension Replica {
   /// Writes the slots up to `last`. Checkpoints and summaries come from the `stored` records.
-  fileprivate func writeSegments(through last: UInt64, stored: [LedgerRecord]) -> SegmentWriter {
+  fileprivate func writeSegments(
+    through last: UInt64, stored: [LedgerRecord], _ crypto: CryptoProvider
+  ) -> SegmentWriter {
     var checkpoints = OrderedMap<UInt64, CheckpointProof>()
     for case .consensus(.stable(let proof)) in stored { checkpoints[proof.slot] = proof }
     var writer = SegmentWriter(setup.genesis)
+    // The log lacks the application's results, so the events are folded again.
+    var crypto = crypto
+    var state = setup.application.code.map { _ in LedgerState(setup: setup, crypto: &crypto) }
     for slot in 1...last {
       guard let entry = xavier.log[slot] else { preconditionFailure("slot \(slot) is missing") }
       for resumption in epochs.resumptions where resumption.body.cut + 1 == slot {
         writer.append(.resume(resumption.certificate))
+      }
+      let batch = entry.record.batch
+      let outcomes = state?.apply(
+        batch, hashes: batch.commandHashesIfSorted(&crypto) ?? [], setup: setup, crypto: &crypto)
+      if let effects = outcomes?.effects, !effects.isEmpty {
+        writer.append(.results(effects.map(\.result)))
       }
       writer.append(.slot(entry.record, entry.header))
       if let proof = entry.proof, proof.kind == .anchors {

@@ -10,6 +10,7 @@ enum SegmentRecord: Canonical {
   case resume(ResumeCertificate)
   case rejections(RejectionSummary)
   case seal(SealBody, Signature)
+  case results([ApplicationEffect.Result])
 }
 
 /// A replica's statement of where its copy of the ledger ends.

@@ -75,6 +75,7 @@ struct Nightcrawler: Canonical {
   ) -> (SlotOutcomes, Digest) {
     let before = setup.hasObjects ? state : nil
     let outcomes = state.apply(batch, hashes: hashes, setup: setup, crypto: &context)
+    for effect in outcomes.effects { setup.application.emitFacts(of: effect, &context) }
     if let before { state.emitTeleports(since: before, batch, outcomes, &context) }
     if setup.reading.hasViews { state.emitContents(&context) }
     let digest = state.digest(setup: setup, crypto: &context)

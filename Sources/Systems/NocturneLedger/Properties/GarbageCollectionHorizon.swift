@@ -38,7 +38,8 @@ struct GarbageCollectionHorizon: Sendable {
       return updateSnapshotSlot(kept.replica, forgets: isLost) { _ in kept.snapshot }
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
-      .view, .height, .resolved, .declined, .voted, .operators, .reads, .prepared, .abandoned:
+      .view, .height, .resolved, .declined, .voted, .operators, .reads, .prepared, .abandoned,
+      .application, .panicked:
       return false  // Unrelated to snapshots.
     }
   }

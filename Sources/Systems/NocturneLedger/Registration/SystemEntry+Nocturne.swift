@@ -4,25 +4,33 @@ extension SystemEntry {
   /// The Nocturne event ledger, with the paper's flaws corrected.
   public static let nocturne = SystemEntry(
     nocturneSchema,
-    Blueprint<LedgerNode>(
-      properties: Ledger.properties, requestTimer: .due,
-      behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger
-        + LedgerFeature.all.flatMap(\.behaviours),
-      views: { .pbft($0, resendTimers: [.summary, .poll, .query(read: 0), .project]) }
-    ) { scenario, cryptographer in
-      do throws(LedgerConfigurationError) {
-        return try LedgerConfiguration.cluster(
-          LedgerConfiguration(scenario), cryptographer: cryptographer)
-      } catch {
-        preconditionFailure("validation has let through what makes no cluster: \(error)")
-      }
-    }.withProjection(LedgerProjection.self)
+    ledgerBlueprint(Ledger.properties).withProjection(LedgerProjection.self)
   ).namingVariant("repaired").withExport(.ledger)
     .withSpec(.pbft(LedgerNode.self))
     .withSpec(SpecBinding(shipped: "EventLedger", mapping: EventLedgerMapping.self))
     .withSpec(SpecBinding(shipped: "Hysteresis", mapping: HysteresisMapping.self))
 
-  private static var nocturneSchema: SystemSchema {
+  static func ledgerBlueprint(
+    _ properties: [Property<LedgerFact>],
+    configure: @escaping @Sendable (Scenario, inout ApplicationSetup) -> Void = { _, _ in }
+  ) -> Blueprint<LedgerNode> {
+    Blueprint<LedgerNode>(
+      properties: properties, requestTimer: .due,
+      behaviours: BehaviourDefinition.all + BehaviourDefinition.ledger
+        + LedgerFeature.all.flatMap(\.behaviours),
+      views: { .pbft($0, resendTimers: [.summary, .poll, .query(read: 0), .project]) }
+    ) { scenario, cryptographer in
+      var configuration = LedgerConfiguration(scenario)
+      configure(scenario, &configuration.application)
+      do throws(LedgerConfigurationError) {
+        return try LedgerConfiguration.cluster(configuration, cryptographer: cryptographer)
+      } catch {
+        preconditionFailure("validation has let through what makes no cluster: \(error)")
+      }
+    }
+  }
+
+  static var nocturneSchema: SystemSchema {
     var schema = SystemSchema(
       name: "nocturne",
       about: "The signed event ledger, repaired: PBFT with checkpoints and view changes")
@@ -31,7 +39,7 @@ extension SystemEntry {
       .init("governor", "governors", count: .parameter("governors")),
       .init("observer", "observers", count: .parameter("observers")),
     ]
-    schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline]
+    schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline, .events]
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
       ("mv", "a MODEVOTE"), ("rg", "a RESUME"),
@@ -109,7 +117,9 @@ extension SystemEntry {
   /// Checks the ledger's own constraints on a scenario.
   @Sendable
   private static func validateScenario(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
-    if case let errors = LedgerFeature.validateOperators(scenario), !errors.isEmpty {
+    if case let errors = LedgerFeature.validateOperators(scenario)
+      + LedgerFeature.validateEvents(scenario), !errors.isEmpty
+    {
       return errors
     }
     var configuration = LedgerConfiguration(scenario)
@@ -178,7 +188,12 @@ extension LedgerConfiguration {
     quorum = scenario.cluster.quorum
     isUnsafe = scenario.cluster.isUnsafe
     clients = scenario.clientNodes.count
-    mutant = scenario.mutant
+    if scenario.mutant.flatMap(PlantedBug.init(named:)) == nil {
+      application.mutant = scenario.mutant
+    } else {
+      mutant = scenario.mutant
+    }
+    (application.events, clientNames) = (scenario.events.byClient, scenario.events.clients)
     let given = scenario.parameters
     let consensus = PBFTConfiguration(scenario, keys: [])
     parameters.window = UInt32(consensus.window)
@@ -193,7 +208,11 @@ extension LedgerConfiguration {
     func numberedNames(_ prefix: String, count: Int?) -> [Name] {
       (0..<(count ?? 1)).map { Name(known: $0 == 0 ? "main" : "\(prefix)-\($0)") }
     }
-    let names = numberedNames("session", count: given.count("sessions"))
+    var named = OrderedMap<Name, Bool>()
+    for event in scenario.events { named[Name(known: event.session)] = true }
+    let names =
+      scenario.events.isEmpty
+      ? numberedNames("session", count: given.count("sessions")) : Array(named.keys)
     let domainNames = numberedNames("domain", count: given.count("domains"))
     domains = domainNames.map { GenesisDomain(name: $0, lag: UInt32(given.count("lag") ?? 16)) }
     sessions = names.enumerated().map {

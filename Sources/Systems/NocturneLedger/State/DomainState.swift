@@ -37,7 +37,7 @@ struct DomainState: Canonical {
 /// The key of an entry in a domain's map. Keys sort by kind, then by name.
 struct DomainKey: Hashable, Comparable, Canonical {
   enum Kind: UInt8, Canonical {
-    case header, session, value, counter, placement
+    case header, session, value, counter, placement, row
   }
 
   let kind: Kind
@@ -73,7 +73,7 @@ extension DomainKey {
     kind = try reader.decode()
     scope = try reader.decode()
     switch kind {
-    case .header, .session, .placement: item = nil
+    case .header, .session, .placement, .row: item = nil
     case .value, .counter: item = try reader.decode(Name.self)
     }
   }
@@ -87,6 +87,8 @@ enum DomainValue: Hashable, Canonical {
   case value([UInt8])
   case counter(Int64)
   case placement(ObjectPlacement)
+  /// A key of the application's state, and its value.
+  case row(String, JSON)
 
   var kind: DomainKey.Kind {
     switch self {
@@ -95,6 +97,7 @@ enum DomainValue: Hashable, Canonical {
     case .value: .value
     case .counter: .counter
     case .placement: .placement
+    case .row: .row
     }
   }
 }

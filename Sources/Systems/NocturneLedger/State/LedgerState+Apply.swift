@@ -5,6 +5,8 @@ public struct SlotOutcomes: Sendable {
   /// The outcome of each command; nil if it was skipped.
   public var bodies: [Outcome?] = []
   public var digests: [OutcomeDigest] = []
+  /// One for each command that has reached the application.
+  var effects: [ApplicationEffect] = []
 }
 
 extension LedgerState {
@@ -34,7 +36,9 @@ extension LedgerState {
       let result =
         isResumeSlot
         ? superseded[index].map { (outcome: $0, digest: $0.digest(&crypto)) }
-        : executeCommand(signed.command, at: logPosition, setup: setup, crypto: &crypto)
+        : executeCommand(
+          signed.command, at: logPosition, setup: setup, effects: &outcomes.effects, crypto: &crypto
+        )
       outcomes.bodies.append(result?.outcome)
       outcomes.digests.append(result?.digest ?? OutcomeDigest.none)
       if result == nil { continue }

@@ -18,6 +18,7 @@ extension LedgerState {
     case .revokeKey: return revokeKey(command, logPosition, setup)
     case .openSession: return openSession(command, &crypto)
     case .closeSession: return closeSession(command, domain)
+    case .application: return nil  // See `fold`.
     case .quarantineDomain: return setDomainQuarantine(command, setup, &crypto)
     }
   }

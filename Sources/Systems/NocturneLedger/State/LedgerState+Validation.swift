@@ -6,6 +6,8 @@ struct RuleViolation: Error {
   let rule: UInt8
   /// The session sequence number that the command would have had, if validation got that far.
   var attempted: UInt64?
+  /// The application's reason.
+  var note = ""
 }
 
 extension LedgerState {
@@ -15,7 +17,7 @@ extension LedgerState {
   /// - Returns: The outcome; nil if the command is skipped.
   mutating func executeCommand(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
-    crypto: inout some CryptoVerifier & ~Copyable
+    effects: inout [ApplicationEffect], crypto: inout some CryptoVerifier & ~Copyable
   ) -> (outcome: Outcome, digest: OutcomeDigest)? {
     guard isEligibleForExecution(command, at: logPosition, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
@@ -30,7 +32,8 @@ extension LedgerState {
     var outcome: Outcome
     do throws(RuleViolation) {
       outcome = .event(
-        try validateAndPerform(command, at: logPosition, setup: setup, crypto: &crypto))
+        try validateAndPerform(
+          command, at: logPosition, setup: setup, effects: &effects, crypto: &crypto))
     } catch {
       outcome = makeRejection(for: command, at: logPosition, error)
     }
@@ -107,7 +110,7 @@ extension LedgerState {
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func validateAndPerform(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
-    crypto: inout some CryptoVerifier & ~Copyable
+    effects: inout [ApplicationEffect], crypto: inout some CryptoVerifier & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
     if let revoked = keys[command.client]?.revokedSlot, revoked < logPosition.slot {
       throw RuleViolation(reason: .keyRevoked, rule: 4)
@@ -133,7 +136,9 @@ extension LedgerState {
     if let expected = command.expectedHead, expected != head {
       throw RuleViolation(reason: .staleHead, rule: 8, attempted: attempted)
     }
-    if let reason = performOperation(
+    if command.kind == .application {
+      try fold(command, at: logPosition, attempted: attempted, setup: setup, effects: &effects)
+    } else if let reason = performOperation(
       command, in: domain, at: logPosition, setup: setup, crypto: &crypto)
     {
       throw RuleViolation(reason: reason, rule: 9, attempted: attempted)
@@ -190,7 +195,7 @@ extension LedgerState {
         epoch: epoch, slot: logPosition.slot, index: logPosition.index, command: logPosition.hash,
         client: command.client, lane: command.lane, clientSequence: command.sequence,
         session: command.session, attemptedSequence: violation.attempted, reason: violation.reason,
-        failedRule: violation.rule, time: logPosition.time))
+        failedRule: violation.rule, time: logPosition.time, note: violation.note))
   }
 }
 
@@ -199,7 +204,7 @@ extension CommandKind {
   var isExemptFromQuarantine: Bool {
     switch self {
     case .registerKey, .revokeKey, .quarantineDomain: true
-    case .stateTransition, .teleport, .openSession, .closeSession: false
+    case .stateTransition, .teleport, .openSession, .closeSession, .application: false
     }
   }
 }

@@ -51,6 +51,7 @@ extension AuditedState {
       case .registerKey: return register(try NewKey(canonicalBytes: payload), by: request.client)
       case .revokeKey: return revoke(try PublicKey(canonicalBytes: payload), by: request.client)
       case .quarantine: return quarantine(try QuarantineOrder(canonicalBytes: payload))
+      case .application: break  // See `fold`.
       case .openSession:
         guard domainOfSession[request.session] == nil else { return .invariantViolation }
         openSession(

@@ -1,5 +1,4 @@
-import Cryptography
-import Machine
+import NocturneKit
 
 /// The auditor's copy of the replicated state, with the rules of `Protocol.md`.
 struct AuditedState {
@@ -10,6 +9,7 @@ struct AuditedState {
   var keys = StateMap<PublicKey, KeyEntry>()
   /// The index of each session's domain.
   var domainOfSession: [Identifier: Int] = [:]
+  var application = AuditedApplication()
   private(set) var slot: UInt64 = 0
   private var epoch: UInt32 = 0
   private var lanes = StateMap<Lane, LaneEntry>()
@@ -118,7 +118,7 @@ struct AuditedState {
         throw request.sequence <= last
           ? Refusal(reason: .duplicateSequence, rule: 2) : Refusal(reason: .outOfOrder, rule: 3)
       }
-      let head = try checkAndPerform(request, hash: hash, key)
+      let head = try checkAndPerform(request, hash: hash, time: time, key)
       body = .event(
         Event(
           epoch: epoch, slot: slot, index: index, session: request.session,
@@ -148,7 +148,9 @@ struct AuditedState {
   }
 
   /// Applies rules 4 to 9, and returns the session's head before the command.
-  private mutating func checkAndPerform(_ request: Request, hash: Digest, _ key: KeyEntry)
+  private mutating func checkAndPerform(
+    _ request: Request, hash: Digest, time: UInt64, _ key: KeyEntry
+  )
     throws(Refusal) -> SessionHead
   {
     if key.revokedSlot ?? .max < slot { throw Refusal(reason: .keyRevoked, rule: 4) }
@@ -177,8 +179,12 @@ struct AuditedState {
     guard request.expectedHead ?? head == head else {
       throw Refusal(attempted: attempted, reason: .staleHead, rule: 8)
     }
-    if let reason = perform(request, hash: hash, in: domain) {
-      throw Refusal(attempted: attempted, reason: reason, rule: 9)
+    var note: String?
+    let reason =
+      request.kind == .application
+      ? fold(request, time: time, note: &note) : perform(request, hash: hash, in: domain)
+    if let reason {
+      throw Refusal(attempted: attempted, reason: reason, rule: 9, note: note)
     }
     return head
   }

@@ -1,5 +1,4 @@
-import Cryptography
-import Machine
+import NocturneKit
 
 /// The key of an entry in a domain. Keys sort by case, then by their names.
 @Canonical
@@ -9,6 +8,7 @@ enum EntryKey: Comparable, Canonical {
   case value(session: Identifier, Identifier)
   case counter(session: Identifier, Identifier)
   case object(Identifier)
+  case row(Identifier)
 }
 
 @Canonical
@@ -18,6 +18,7 @@ enum EntryValue: Canonical {
   case value([UInt8])
   case counter(Int64)
   case object(node: Identifier, version: UInt64, movedBy: Digest)
+  case row(String, JSON)
 }
 
 @Canonical
@@ -101,16 +102,32 @@ struct Receipt: Canonical {
 }
 
 /// The reason for a receipt.
-@Canonical
 struct Refusal: Error, Canonical {
   enum Reason: UInt8, Canonical {
     case duplicateSequence = 1
     case outOfOrder, staleHead, invariantViolation, forbidden, unknownSession, sessionClosed
     case expired, keyRevoked, teleportNotOwner, teleportVersion, domainQuarantined, epochSuperseded
+    case discarded
   }
 
   /// The number that the event would have had in its session; nil before rule 8.
   var attempted: UInt64?
   let reason: Reason
   let rule: UInt8
+  /// The application's reason; nil unless it has discarded the event.
+  var note: String?
+
+  // Written by hand, because the reason decides whether there is a note.
+  func encode(into writer: inout CanonicalWriter) {
+    writer.encode(all: attempted, reason, rule)
+    if let note { writer.encode(note) }
+  }
+}
+
+extension Refusal {
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    attempted = try reader.decode(UInt64?.self)
+    (reason, rule) = (try reader.decode(), try reader.take())
+    if reason == .discarded { note = try reader.decode(String.self) }
+  }
 }

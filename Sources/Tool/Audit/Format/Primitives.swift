@@ -4,7 +4,10 @@ import Machine
 /// A name: 1 to 64 printable ASCII characters, without spaces.
 @Canonical
 struct Identifier: Hashable, Comparable, Canonical {
-  private let text: String
+  let text: String
+
+  /// The name of the entry for a key of the application.
+  init(hashing key: String) { text = Hashing.sha256(Array(key.utf8)).hex }
 
   static func < (left: Self, right: Self) -> Bool { left.text < right.text }
 

@@ -1,9 +1,14 @@
-import Cryptography
-import Machine
+import NocturneKit
 
 /// The genesis file.
-@Canonical
-struct GenesisFile: Canonical {
+struct GenesisFile {
+  @Canonical
+  struct Application: Canonical {
+    /// Nil if the ledger accepts every event.
+    let name: String?
+    let clients: [String]
+  }
+
   @Canonical
   struct Session: Keyed {
     let name: Identifier
@@ -46,18 +51,46 @@ struct GenesisFile: Canonical {
   let lanes: UInt16
   let receiptLimit: UInt16
   let clockTolerance: UInt64
+  /// Only version 2 has it.
+  let application: Application?
+
+  /// Nil if the key may not submit events to the application.
+  func name(ofClient key: PublicKey) -> String? {
+    zip(clientKeys, application?.clients ?? []).first { $0.0 == key }?.1
+  }
 
   /// The number of governors that must sign an order.
   var governorQuorum: Int { max(1, Int(governorThreshold)) }
 
   /// The reason why no ledger can have this genesis; nil if there is none.
   var defect: String? {
-    if version != 1 { return "has the unknown version \(version)" }
+    if version != 1, version != 2 { return "has the unknown version \(version)" }
     if checkpointInterval == 0 { return "has a checkpoint interval of 0" }
     if replicaKeys.count != replicas || Set(replicaKeys).count != replicas {
       return "does not have one distinct key for each replica"
     }
     return Set(governorKeys).count == governorKeys.count ? nil : "lists a governor twice"
+  }
+}
+
+// Written by hand, because the version decides about the last field.
+extension GenesisFile: Canonical {
+  init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    (version, replicas, faults) = (try reader.take(), try reader.take(), try reader.take())
+    (replicaKeys, clientKeys) = (try reader.decode(), try reader.decode())
+    (governorKeys, governorThreshold) = (try reader.decode(), try reader.take())
+    (sessions, domains) = (try reader.decode(), try reader.decode())
+    (window, batchLimit) = (try reader.take(), try reader.take())
+    (checkpointInterval, lanes) = (try reader.take(), try reader.take())
+    (receiptLimit, clockTolerance) = (try reader.take(), try reader.take())
+    application = version == 2 ? try reader.decode(Application.self) : nil
+  }
+
+  func encode(into writer: inout CanonicalWriter) {
+    writer.encode(all: version, replicas, faults, replicaKeys, clientKeys, governorKeys)
+    writer.encode(all: governorThreshold, sessions, domains, window, batchLimit)
+    writer.encode(all: checkpointInterval, lanes, receiptLimit, clockTolerance)
+    if let application { writer.encode(application) }
   }
 }
 
@@ -76,6 +109,8 @@ enum Record: Canonical {
   case rejections(Rejections, Signature)
   /// The last record of the ledger.
   case seal(Seal, Signature)
+  /// The application's results for the events of the next slot.
+  case results([ApplicationEffect.Result])
 }
 
 /// An executed slot: the batch, its commit certificate and its results.
@@ -118,6 +153,7 @@ struct SignedRequest: Canonical {
 struct Request: Canonical {
   enum Kind: UInt8, Canonical {
     case stateTransition, teleport, registerKey, revokeKey, openSession, closeSession, quarantine
+    case application
   }
 
   let lane: Lane

@@ -1,3 +1,5 @@
+import Scenarios
+
 /// A line that a child writes during a step. The step goes on when the child has the answer.
 enum Question {
   case choice(JSON, options: Int)

@@ -106,19 +106,12 @@ struct Declarations: Sendable {
   func compileProperties() throws(WireError) -> [Property<External.Fact>] {
     try formulas.map { formula throws(WireError) in
       let text = try formula.text.string("the formula")
-      let alone = PropertyFormula.read(
-        name: formula.name, SourceText(name: formula.name, text: text), ExternalProjection.schema)
-      // Only a file of properties gives each a summary.
-      let about = formula.about.split(whereSeparator: \.isNewline).joined(separator: " ")
-      let file = PropertyFile<ExternalProjection>(
-        SourceText(name: formula.name, text: "/// \(about)\nproperty \(formula.name) = \(text)\n"))
-      let errors = (alone.diagnostics + file.diagnostics).filter { $0.severity == .error }
-      guard errors.isEmpty, file.names == [formula.name] else {
-        throw formula.text.error(
-          "in the property \(formula.name), \(errors.first?.message ?? "this is no formula")",
-          hint: errors.first?.hint)
+      do throws(ApplicationError) {
+        return try ApplicationProperty(formula.name, text, about: formula.about)
+          .compile(ExternalProjection.self)
+      } catch {
+        throw formula.text.error(error.description, hint: error.hint)
       }
-      return file.property(formula.name)
     }
   }
 

@@ -25,7 +25,7 @@ package struct Table {
       Self(title: title, isRightAligned: false) { text($0).map { Cell(text: $0) } }
     }
 
-    static func right(_ title: String, _ text: @escaping (Row) -> String?) -> Self {
+    package static func right(_ title: String, _ text: @escaping (Row) -> String?) -> Self {
       Self(title: title) { text($0).map { Cell(text: $0) } }
     }
 

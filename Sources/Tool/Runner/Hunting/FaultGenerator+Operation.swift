@@ -148,7 +148,9 @@ extension FaultGenerator {
   /// Each client offers all its requests at once.
   private mutating func addBurst() {
     for (group, path) in zip(scenario.clientGroups, scenario.clientGroupPaths) {
-      guard let commands = group.load.commands, commands > 1, commands <= 1_000 else { continue }
+      guard let commands = group.load.commands, commands > 1, commands <= 1_000,
+        group.load.eventTimes == nil
+      else { continue }
       if group.load.model == .open {
         (edited[keyPath: path].load.pattern, edited[keyPath: path].load.burst) = (.burst, commands)
       } else if schema.implements.contains(.lanes) {

@@ -59,7 +59,7 @@ package enum ScenarioLocator {
     { name in
       let path = name.hasPrefix("/") ? name : Path.join(Path.parent(of: scenario), name)
       guard FileSystem.kind(of: path) == .file else { return nil }
-      return (try? FileSystem.content(of: path, limit: 1 << 20)).map {
+      return (try? FileSystem.content(of: path, limit: 4 << 20)).map {
         SourceText(name: path, bytes: $0)
       }
     }

@@ -94,6 +94,8 @@ struct ScenarioSimplifications {
   }
 
   private mutating func addSizeEdits() {
+    // Without its last event, the scenario would have generated commands.
+    if scenario.events.count > 1 { removeItems(of: \.events) }
     // A smaller cluster tolerates fewer faults, so it could stall without the bug.
     for count in 1..<max(1, scenario.cluster.replicas)
     where !lacksProgress || scenario.liveness != nil {

@@ -16,6 +16,9 @@ extension CaseAggregator {
       expectations.exercised = scenarioCase.scenario.namedProperties
       expectations.requiresFaults = scenarioCase.scenario.requiresCoverage
     }
+    if scenarioCase.scenario.requiresCoverage {
+      expectations.events = scenarioCase.scenario.timedEventCount
+    }
     for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):

@@ -1,21 +1,25 @@
-/// A violation of the wire protocol, at some bytes of a line.
-struct WireError: Error {
-  let message: String
-  let range: Range<Int>
-  var hint: String?
+/// An error at some bytes of a line of JSON.
+package struct WireError: Error {
+  package let message: String
+  package let range: Range<Int>
+  package var hint: String?
+
+  package init(message: String, range: Range<Int>, hint: String? = nil) {
+    (self.message, self.range, self.hint) = (message, range, hint)
+  }
 }
 
 /// A valid JSON value (RFC 8259) inside a line. Its parts are parsed only on request, because most
 /// of a reply passes through unread.
-struct JSON: Sendable {
+public struct JSON: Hashable, Sendable {
   /// The value's text, without white space around it. The indices are those of the line.
-  let bytes: ArraySlice<UInt8>
+  package let bytes: ArraySlice<UInt8>
 
-  static let maxDepth = 200
+  package static let maxDepth = 200
   /// The largest integer that every language reads exactly.
-  static let maxInteger: UInt64 = (1 << 53) - 1
+  package static let maxInteger: UInt64 = (1 << 53) - 1
 
-  init(parsing line: [UInt8]) throws(WireError) {
+  package init(parsing line: [UInt8]) throws(WireError) {
     var scanner = Scanner(line[...])
     self = try scanner.readValue(depth: 0)
     guard scanner.peek() == nil else { throw scanner.error("there is more text after the value") }
@@ -25,45 +29,46 @@ struct JSON: Sendable {
   }
 
   /// - Precondition: The bytes are a valid value.
-  init(trusting bytes: ArraySlice<UInt8>) { self.bytes = bytes }
+  package init(trusting bytes: ArraySlice<UInt8>) { self.bytes = bytes }
 
-  func error(_ message: String, hint: String? = nil) -> WireError {
+  package func error(_ message: String, hint: String? = nil) -> WireError {
     WireError(message: message, range: bytes.indices, hint: hint)
   }
 
-  var text: String { String(decoding: bytes, as: UTF8.self) }
-  var isList: Bool { bytes.first == UInt8(ascii: "[") }
-  var isObject: Bool { bytes.first == UInt8(ascii: "{") }
-  var isString: Bool { bytes.first == UInt8(ascii: "\"") }
-  var isNull: Bool { bytes.first == UInt8(ascii: "n") }
+  public var text: String { String(decoding: bytes, as: UTF8.self) }
+  public var isList: Bool { bytes.first == UInt8(ascii: "[") }
+  public var isObject: Bool { bytes.first == UInt8(ascii: "{") }
+  public var isString: Bool { bytes.first == UInt8(ascii: "\"") }
+  public var isNull: Bool { bytes.first == UInt8(ascii: "n") }
 
-  var boolean: Bool? {
+  public var boolean: Bool? {
     bytes.first == UInt8(ascii: "t") ? true : bytes.first == UInt8(ascii: "f") ? false : nil
   }
 
   /// Nil unless the value is an integer from 0 to ``maxInteger``.
-  var number: UInt64? {
+  package var number: UInt64? {
     guard bytes.count <= 16, bytes.allSatisfy(\.isDigit) else { return nil }
     let value = bytes.reduce(0) { $0 * 10 + UInt64($1 - 0x30) }
     return value <= Self.maxInteger ? value : nil
   }
 
   /// Whether the value is this string, written without escapes.
-  func isString(_ ascii: StaticString) -> Bool {
+  package func isString(_ ascii: StaticString) -> Bool {
     // Safe: the buffer is only read.
     isString && bytes.count == ascii.utf8CodeUnitCount + 2
       && ascii.withUTF8Buffer { unsafe bytes.dropFirst().dropLast().elementsEqual($0) }
   }
 
   /// - Parameter what: The value's name in the error.
-  func integer(_ what: String, upTo limit: UInt64 = maxInteger) throws(WireError) -> UInt64 {
+  package func integer(_ what: String, upTo limit: UInt64 = maxInteger) throws(WireError) -> UInt64
+  {
     guard let number, number <= limit else {
       throw error("\(what) must be an integer from 0 to \(limit)")
     }
     return number
   }
 
-  func string(_ what: String) throws(WireError) -> String {
+  package func string(_ what: String) throws(WireError) -> String {
     guard isString else { throw error("\(what) must be a string") }
     var rest = bytes.dropFirst().dropLast()
     guard rest.contains(0x5C) else { return String(decoding: rest, as: UTF8.self) }
@@ -83,13 +88,13 @@ struct JSON: Sendable {
     return String(decoding: units, as: UTF16.self) + String(decoding: rest, as: UTF8.self)
   }
 
-  func list(_ what: String) throws(WireError) -> [JSON] {
+  package func list(_ what: String) throws(WireError) -> [JSON] {
     guard isList else { throw error("\(what) must be a list") }
     return parts
   }
 
   /// The elements of a list, or the keys and values of an object in turn. Empty for other values.
-  var parts: [JSON] {
+  public var parts: [JSON] {
     guard isList || isObject else { return [] }
     var (scanner, parts) = (Scanner(bytes.dropFirst()), [JSON]())
     parts.reserveCapacity(6)
@@ -101,13 +106,13 @@ struct JSON: Sendable {
   }
 
   /// The keys and values of an object, in order. Empty for other values.
-  var members: [(key: JSON, value: JSON)] {
+  public var members: [(key: JSON, value: JSON)] {
     let parts = isObject ? parts : []
     return stride(from: 0, to: parts.count, by: 2).map { (parts[$0], parts[$0 + 1]) }
   }
 
   /// Returns the values of an object's fields, in the order of `names`. Refuses any other field.
-  func fields(_ what: String, _ names: [StaticString]) throws(WireError) -> [JSON?] {
+  package func fields(_ what: String, _ names: [StaticString]) throws(WireError) -> [JSON?] {
     guard isObject else { throw error("\(what) must be an object") }
     var values = [JSON?](repeating: nil, count: names.count)
     for (key, value) in members {
@@ -121,10 +126,6 @@ struct JSON: Sendable {
     }
     return values
   }
-}
-
-extension UInt8 {
-  var isDigit: Bool { (0x30...0x39).contains(self) }
 }
 
 /// Finds the end of a JSON value, and checks its syntax.
@@ -222,37 +223,5 @@ private struct Scanner {
       }
     }
     throw error("the string does not end")
-  }
-}
-
-extension [UInt8] {
-  /// Appends JSON text, and then a number.
-  mutating func add(_ text: StaticString, _ number: some BinaryInteger) {
-    add(text)
-    let (start, value) = (count, UInt64(number))
-    var rest = value
-    repeat {
-      append(0x30 + UInt8(rest % 10))
-      rest /= 10
-    } while rest > 0
-    self[start...].reverse()
-  }
-
-  /// Appends JSON text, and then a string that needs no escapes.
-  mutating func add(_ text: StaticString, name: String) {
-    add(text)
-    append(0x22)
-    self += name.utf8
-    append(0x22)
-  }
-
-  /// Appends JSON text, and then a value.
-  mutating func add(_ text: StaticString, _ value: Payload) {
-    add(text)
-    self += value.bytes
-  }
-
-  mutating func add(_ text: StaticString) {
-    text.withUTF8Buffer { unsafe append(contentsOf: $0) }  // Safe: the buffer is only copied.
   }
 }

@@ -1,0 +1,292 @@
+"""Write the rules of a ledger in Python, and test them with `nocturne --node 'python3 app.py'`.
+
+Subclass `Application`, write `fold`, and call `serve`. The guide is Applications.md.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import re
+import sys
+import time
+import traceback
+from collections.abc import Callable, Iterator, Mapping, MutableMapping, Sequence
+from functools import partial
+from types import FrameType
+from typing import Any, NamedTuple
+
+from ._declarations import Mutant, Property
+from ._server import _code_digest, _take_standard_streams
+from ._system import Fact
+
+__all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "State", "serve"]
+
+_encode = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode
+
+
+class Event(NamedTuple):
+    """An event in the order that the replicas have agreed on."""
+
+    time: int
+    """The ledger's time in microseconds. Each event has a greater time than the one before it."""
+    client: Any
+    """The client whose signature the event has: its name or its number, as in the events' file."""
+    session: str
+    type: str
+    payload: Any
+
+
+class Discard(Exception):
+    """Raise it in `fold` to give the client a receipt with this reason. The state stays as it was."""
+
+
+class State(MutableMapping[str, Any]):
+    """The ledger's state: a dict from strings to JSON values, which you may change in place.
+
+    It is read key by key, so an event costs only what it touches. Iteration is in sorted order.
+    """
+
+    def __init__(self, read: Callable[[str | None], Mapping[str, Any]]) -> None:
+        self._read = read
+        self._values: dict[str, Any] = {}
+        # The text that the ledger has for each key that was read; None if it lacks the key.
+        self._stored: dict[str, str | None] = {}
+        self._is_complete = False
+
+    def _load(self, key: str | None) -> None:
+        """Reads one key from the ledger, or all for None."""
+        if not self._is_complete and key not in self._stored:
+            for name, value in self._read(key).items():
+                if name not in self._stored:
+                    self._values[name], self._stored[name] = value, _encode(value)
+        if key is None:
+            self._is_complete = True
+        else:
+            self._stored.setdefault(key, None)
+
+    def _loaded(self, key: object) -> str:
+        if not isinstance(key, str):
+            raise TypeError(f"a key of the state is a string, not {key!r}")
+        key.encode()  # Refuses half of a surrogate pair, which the ledger would replace.
+        self._load(key)
+        return key
+
+    def __getitem__(self, key: str) -> Any:
+        return self._values[self._loaded(key)]
+
+    def __setitem__(self, key: str, value: Any) -> None:
+        self._values[self._loaded(key)] = value
+
+    def __delitem__(self, key: str) -> None:
+        del self._values[self._loaded(key)]
+
+    def __iter__(self) -> Iterator[str]:
+        self._load(None)
+        return iter(sorted(self._values))
+
+    def __len__(self) -> int:
+        self._load(None)
+        return len(self._values)
+
+    def __repr__(self) -> str:
+        return repr(dict(self))
+
+    def _writes(self) -> list[list[Any]]:
+        writes: list[list[Any]] = []
+        for key, stored in sorted(self._stored.items()):
+            if key in self._values:
+                _require_json(self._values[key], f"state[{key!r}]")
+                if _encode(self._values[key]) != stored:
+                    writes.append([key, self._values[key]])
+            elif stored is not None:
+                writes.append([key])
+        return writes
+
+
+def _require_json(value: Any, place: str) -> None:
+    """Refuses what the next event would read as another value, such as a tuple."""
+    if type(value) is dict:
+        for key, part in value.items():
+            if not isinstance(key, str):
+                raise TypeError(f"{place} has the key {key!r}, and a key in JSON is a string")
+            _require_json(part, place)
+    elif type(value) is list:
+        for part in value:
+            _require_json(part, place)
+    elif value is not None and not isinstance(value, (str, int, float)):
+        raise TypeError(f"{place} holds a {type(value).__name__}; use a list, a dict or a string")
+
+
+class Application:
+    """The rules of a ledger. Keep everything that changes in `state`, and nothing in `self`."""
+
+    facts: Sequence[Fact] = ()
+    properties: Sequence[Property] = ()
+    mutants: Sequence[Mutant] = ()
+
+    def fold(self, state: State, event: Event) -> None:
+        """Applies an event to the state, or raises `Discard`. Any other error violates NoPanic."""
+        raise NotImplementedError("an application needs a method fold(self, state, event)")
+
+    def views(self, state: State) -> Mapping[str, Any]:
+        """The answers that `nocturne ledger` prints after the events, by name."""
+        return {}
+
+    def emit(self, fact: str, /, *values: int | str, **named: int | str) -> None:
+        """Emits a declared fact, unless the event is discarded. A number may not be negative."""
+        fields = next((each.fields for each in self.facts if each.name == fact), None)
+        if fields is None:
+            raise ValueError(f"the fact {fact!r} is not in `facts`")
+        if len(values) > len(fields) or sorted(named) != sorted(fields[len(values) :]):
+            raise TypeError(f"the fact {fact!r} has the fields {fields}")
+        given = [*values, *(named[field] for field in fields[len(values) :])]
+        for field, value in zip(fields, given):
+            if not (isinstance(value, str) or (isinstance(value, int) and 0 <= value < 2**53)):
+                raise ValueError(
+                    f"{field!r} of the fact {fact!r} is {value!r}; a fact holds only strings, "
+                    "and integers from 0 to 2**53 - 1"
+                )
+        _call.facts.append([fact, *given])
+
+    def mutant(self, name: str) -> bool:
+        """Whether the scenario has selected this planted bug."""
+        if name not in (each.name for each in self.mutants):
+            raise ValueError(f"the mutant {name!r} is not in `mutants`")
+        return name == _call.mutant
+
+
+class _Call:
+    """One call of the application. It notices what another replica would not repeat."""
+
+    _CLOCKS = re.compile(r"(time|monotonic|perf_counter|process_time|clock_gettime)(_ns)?")
+    _OTHERS = re.compile(r"urandom|getrandom|getpid|date(time)?\.(now|utcnow|today)")
+
+    def __init__(self, mutant: str | None = None) -> None:
+        self.mutant = mutant
+        self.facts: list[list[Any]] = []
+        self.impurity: str | None = None
+
+    def watch(self, frame: FrameType | None, kind: str, called: Any) -> None:
+        if kind != "c_call" or self.impurity or not frame:
+            return
+        name = called.__qualname__
+        is_unseeded = name == "Random.seed" and frame.f_locals.get("a", 0) is None
+        if not (
+            is_unseeded
+            or (called.__module__ == "time" and self._CLOCKS.fullmatch(name))
+            or self._OTHERS.fullmatch(name)
+            or called.__self__ is vars(random)["_inst"]
+        ):
+            return
+        frames = [each for each, _ in traceback.walk_stack(frame)]
+        packages = {each.f_globals.get("__name__", "").partition(".")[0] for each in frames}
+        # A log line and an import may read the clock, and change no result.
+        if not packages & {"logging", "importlib", "_frozen_importlib"}:
+            standard = os.path.dirname(os.__file__)
+            own = next(
+                (f for f in frames if not f.f_code.co_filename.startswith(standard)), frames[0]
+            )
+            place = f"{os.path.basename(own.f_code.co_filename)}:{own.f_lineno}"
+            self.impurity = f"it calls {name}() at {place}; use only the event and the state"
+
+
+_call = _Call()
+
+
+def _with_clock(function: Callable[..., Any], count: int, *arguments: Any) -> Any:
+    if len(arguments) < count:
+        _call.impurity = f"time.{function.__name__}() reads the clock; give it the event's time"
+    return function(*arguments)
+
+
+def _memory(application: Application) -> dict[str, str]:
+    """The variables in which an application could remember an event, as text."""
+    module = type(application).__module__
+    owners = {"self.": application, "": sys.modules[module]}
+    owners.update({f"{each.__name__}.": each for each in type(application).__mro__[:-2]})
+    plain = (module, "builtins", "collections", "itertools")
+    return {
+        prefix + name: repr((value, getattr(value, "__dict__", None)))
+        for prefix, owner in owners.items()
+        for name, value in vars(owner).items()
+        if type(value).__module__ in plain
+        and not (name.startswith("__") or callable(value) or isinstance(value, type(sys)))
+    }
+
+
+def _perform(application: Application, given: Mapping[str, Any], state: State) -> dict[str, Any]:
+    sys.setprofile(_call.watch)
+    try:
+        if given["in"] == "views":
+            return {"views": dict(application.views(state))}
+        fold: Callable[[State, Event], object] = application.fold
+        returned = fold(state, Event(**given["event"]))
+    except Discard as discard:
+        return {"discard": str(discard)}
+    finally:
+        sys.setprofile(None)
+    if returned is not None and returned is not state:
+        raise TypeError("fold returns nothing: it changes the state in place, or raises Discard")
+    return {"accept": {"writes": state._writes(), "facts": _call.facts}}
+
+
+def _reply(application: Application, given: Mapping[str, Any], state: State) -> str:
+    global _call
+    _call, before = _Call(given.get("mutant")), _memory(application)
+    try:
+        reply = _encode(_perform(application, given, state))
+        reply.encode()
+    except Exception as error:
+        frames = traceback.extract_tb(error.__traceback__)
+        summary = f"{type(error).__name__}: {str(error) or frames[-1].line}"
+        lines = [re.sub(r" at 0x[0-9a-fA-F]+", "", summary)] + [
+            f"  {os.path.basename(each.filename)}:{each.lineno}, in {each.name}: {each.line}"
+            for each in frames
+            if each.filename != __file__
+        ]
+        reply = _encode({"panic": "\n".join(lines)})
+    for name, text in _memory(application).items():
+        if before.get(name) != text:
+            _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
+            break
+    return _encode({"nondeterministic": _call.impurity}) if _call.impurity else reply
+
+
+def serve(application: type[Application], name: str) -> None:
+    """Hosts the application until Nocturne ends. `name` is what a scenario's `system:` says."""
+    if os.isatty(0):
+        sys.exit(f"Nocturne starts this program: nocturne --node 'python3 {sys.argv[0]}' list")
+    read, write = _take_standard_streams()
+
+    def read_state(key: str | None) -> Any:
+        write(_encode({"get": key}))
+        return json.loads(read() or sys.exit(0))
+
+    instance = application()
+    for field, kind in (("facts", Fact), ("properties", Property), ("mutants", Mutant)):
+        if not all(isinstance(each, kind) for each in getattr(instance, field)):
+            sys.exit(f"error: `{field}` must be a list of {kind.__name__}(…)")
+    hello = {
+        "nocturne": 1,
+        "application": name,
+        "facts": [vars(each) for each in instance.facts],
+        "properties": [each._asdict() for each in instance.properties],
+        "mutants": [each._asdict() for each in instance.mutants],
+    }
+    # These read the clock only if their last argument is missing.
+    for function, count in {
+        "localtime": 1,
+        "gmtime": 1,
+        "ctime": 1,
+        "asctime": 1,
+        "strftime": 2,
+    }.items():
+        setattr(time, function, partial(_with_clock, getattr(time, function), count))
+    try:
+        write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
+        while line := read():
+            write(_reply(instance, json.loads(line), State(read_state)))
+    except (BrokenPipeError, KeyboardInterrupt):
+        pass  # Nocturne has ended, and says why.

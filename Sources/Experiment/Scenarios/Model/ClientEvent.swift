@@ -1,0 +1,134 @@
+public import Determinism
+import Diagnostics
+
+/// One line of a scenario's `events:`, which a client submits to a ledger.
+public struct ClientEvent: Equatable, Sendable {
+  /// When the client submits the event, counted from the start of the load.
+  public let time: Ticks
+  /// The client's name, or its index in decimal.
+  public let client: String
+  public let session: String
+  public let type: String
+  public let payload: JSON
+  /// The line as it was written.
+  let line: JSON
+
+  /// Leaves room in a command for the type.
+  private static let maxPayloadBytes = 63 << 10
+  private static let example =
+    #"{"time": "5 ms", "client": "ada", "session": "main", "type": "pay", "payload": {"sum": 3}}"#
+
+  private init(_ bytes: [UInt8], after first: ClientEvent?) throws(WireError) {
+    line = try JSON(parsing: bytes)
+    let field = try line.fields("an event", ["time", "client", "session", "type", "payload"])
+    guard let time = field[0], let client = field[1], let type = field[3] else {
+      throw line.error(#"an event needs "time", "client" and "type""#)
+    }
+    let duration =
+      time.stringValue ?? Self.microseconds(time.text).map { "\($0) us" } ?? time.text + " s"
+    do {
+      self.time = Ticks(UInt64(try QuantityKind.duration.parse(duration)))
+    } catch {
+      throw time.error(
+        "this is no time: \(error.message)",
+        hint: #"write the seconds since the start, as in 0.25, or a duration, as in "250 ms""#)
+    }
+    self.client = try Self.readClient(client, after: first)
+    session = try Self.readName(field[2] ?? JSON("main"), "a session")
+    self.type = try Self.readName(type, "a type")
+    payload = field[4] ?? JSON(object: [])
+    if payload.bytes.count > Self.maxPayloadBytes {
+      throw payload.error("a payload has at most 63 KiB", hint: "split the event")
+    }
+  }
+
+  /// Rounds a number of seconds, because a script writes 0.3 as 0.30000000000000004.
+  private static func microseconds(_ seconds: String) -> UInt64? {
+    let parts = seconds.lowercased().split(separator: "e")
+    let halves = (parts.first ?? "").split(separator: ".")
+    guard halves.joined().isDigits, let exponent = Int8(parts.count > 1 ? parts[1] : "0") else {
+      return nil
+    }
+    let count = max(0, halves[0].count + Int(exponent) + 7)
+    let digits = halves.joined() + String(repeating: "0", count: count)
+    return UInt64("0" + String(digits.prefix(count))).map { $0 / 10 + $0 % 10 / 5 }
+  }
+
+  private static func readClient(_ json: JSON, after first: ClientEvent?) throws(WireError)
+    -> String
+  {
+    let name =
+      json.isString
+      ? try readName(json, "a client") : "\(try json.integer("a client's number", upTo: 250))"
+    if json.isString, name.isDigits {
+      throw json.error("a client's name is not only digits", hint: "leave out the quotes")
+    }
+    if let first, first.client.isDigits != name.isDigits {
+      throw json.error(
+        "some clients have names, and others have numbers", hint: "use one form in all lines")
+    }
+    return name
+  }
+
+  private static func readName(_ json: JSON, _ what: String) throws(WireError) -> String {
+    let name = try json.string(what)
+    guard (1...64).contains(name.utf8.count), name.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
+    else {
+      throw json.error("\(what) has a name of 1 to 64 ASCII characters, without spaces")
+    }
+    return name
+  }
+
+  /// JSON Lines. By now, the loader has replaced the path of a file with its text.
+  static let list = FieldType<[ClientEvent]>(
+    shape: .scalar(noun: "a file of JSON Lines", example: "events.jsonl", pattern: nil),
+    read: { read($0, $1) },
+    write: { events, context in
+      .scalar(
+        context.listsSettings
+          ? "\(events.count) lines" : events.map { $0.line.text + "\n" }.joined())
+    })
+
+  private static func read(_ node: YAMLNode, _ context: ParseContext) -> [ClientEvent]? {
+    let lines = Array((node.text ?? "").utf8).split(separator: 0x0A)
+      .filter { !$0.allSatisfy(" \t\r".utf8.contains) }
+    if lines.isEmpty {
+      return context.refuse(
+        .badValue, node.location, "there are no events",
+        hint: "name a file with lines such as \(example)")
+    }
+    let source = context.hasText(at: node.location) ? context.texts[node.location.text].bytes : []
+    var rest = source[node.location.range.clamped(to: source.indices)]
+    var (events, errors) = ([ClientEvent](), 0)
+    for line in lines where errors < 10 {
+      // YAML has removed the indentation of a block, so look for the line in its source.
+      let start = rest.indices.first { rest[$0...].starts(with: line) }
+      rest = start.map { rest[($0 + line.count)...] } ?? []
+      do { events.append(try ClientEvent(Array(line), after: events.first)) } catch {
+        var place = node.location
+        if let start {
+          place.range = start + error.range.lowerBound..<start + error.range.upperBound
+        }
+        context.report(.badValue, place, error.message, hint: error.hint ?? "a line is \(example)")
+        errors += 1
+      }
+    }
+    return errors == 0 ? events : nil
+  }
+}
+
+extension [ClientEvent] {
+  /// The name of each client, by index. Named clients are in the order of their first lines.
+  public var clients: [String] {
+    var seen = Set<String>()
+    let names = map(\.client).filter { seen.insert($0).inserted }
+    guard names.first?.isDigits == true else { return names }
+    return (0...(names.compactMap { Int($0) }.max() ?? 0)).map { "\($0)" }
+  }
+
+  /// The events of each client, by time. Events at the same time keep the order of their lines.
+  public var byClient: [[ClientEvent]] {
+    let groups = Dictionary(grouping: self, by: \.client)
+    return clients.map { (groups[$0] ?? []).sorted { $0.time < $1.time } }
+  }
+}

@@ -1,0 +1,52 @@
+public import Determinism
+
+// The part of `JSON` that a ledger's application uses.
+extension JSON {
+  public init(_ number: Int) { self.init(trusting: ArraySlice("\(number)".utf8)) }
+  public init(_ flag: Bool) { self.init(trusting: ArraySlice("\(flag)".utf8)) }
+
+  public init(_ text: String) {
+    let escaped = text.utf8.flatMap { byte -> [UInt8] in
+      if byte < 0x20 { return Array("\\u00\(byte >> 4)\(String(byte & 15, radix: 16))".utf8) }
+      return byte == 0x22 || byte == 0x5C ? [0x5C, byte] : [byte]
+    }
+    self.init("\"", [escaped[...]], "\"")
+  }
+
+  public init(list: [JSON]) { self.init("[", list.map(\.bytes), "]") }
+
+  /// Creates an object, whose keys keep this order.
+  public init(object: [(String, JSON)]) {
+    self.init("{", object.map { JSON($0).bytes + ":".utf8 + $1.bytes }, "}")
+  }
+
+  private init(_ opening: String, _ parts: [ArraySlice<UInt8>], _ closing: String) {
+    var bytes = Array(opening.utf8)
+    bytes += parts.joined(separator: ",".utf8)
+    bytes += closing.utf8
+    self.init(trusting: bytes[...])
+  }
+
+  /// The value of an object's field; nil if it has none, or if this is no object.
+  public subscript(key: String) -> JSON? { members.last { $0.key.stringValue == key }?.value }
+
+  public var stringValue: String? { try? string("") }
+  /// Nil unless the value is an integer that fits into 64 bits.
+  public var intValue: Int? { Int(text) }
+}
+
+/// Values are equal if they are written in the same way.
+extension JSON: Canonical, CustomStringConvertible {
+  public var description: String { text }
+
+  // Written by hand, because decoding must check the syntax.
+  public func encode(into writer: inout CanonicalWriter) { writer.encode(Array(bytes)) }
+
+  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+    let (start, bytes) = (reader.offset, try reader.decode([UInt8].self))
+    guard let json = try? JSON(parsing: bytes), json.bytes.count == bytes.count else {
+      throw .notCanonical("a text that is not JSON", at: start)
+    }
+    self = json
+  }
+}

@@ -1,0 +1,122 @@
+import Cryptography
+public import Determinism
+public import Scenarios
+public import TemporalLogic
+
+/// The state of a ledger's application, as one event sees it: a JSON value for each key.
+public struct ApplicationState {
+  /// The planted bug that the scenario has selected.
+  public let mutant: String?
+  private let storedValue: (String) -> JSON?
+  private let storedRows: () -> [ApplicationRow]
+  private var changes = OrderedMap<Digest, ApplicationRow>()
+  private var facts: [ApplicationFact] = []
+
+  package init(
+    mutant: String?, value: @escaping (String) -> JSON?, rows: @escaping () -> [ApplicationRow]
+  ) { (self.mutant, storedValue, storedRows) = (mutant, value, rows) }
+
+  /// The value of a key; nil removes it.
+  public subscript(key: String) -> JSON? {
+    get { if let row = changes[Self.order(key)] { row.value } else { storedValue(key) } }
+    set { changes[Self.order(key)] = ApplicationRow(key: key, value: newValue) }
+  }
+
+  /// All keys with their values, in the order of the keys' bytes. It reads the whole state.
+  public var rows: [(key: String, value: JSON)] {
+    (storedRows().filter { changes[Self.order($0.key)] == nil } + changes.map(\.value))
+      .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
+      .compactMap { row in row.value.map { (row.key, $0) } }
+  }
+
+  /// Swift takes some strings with different bytes as equal. Other languages do not.
+  private static func order(_ key: String) -> Digest { Hashing.sha256(Array(key.utf8)) }
+
+  /// Emits a declared fact.
+  public mutating func emit(_ fact: String, _ values: [FactDatum] = []) {
+    facts.append(ApplicationFact(name: fact, values: values))
+  }
+
+  /// Folds an event twice, because an application that is not deterministic forks the ledger.
+  package func effect(of event: ApplicationEvent, in application: any LedgerApplication.Type)
+    -> ApplicationEffect
+  {
+    let first = fold(event, application)
+    if first == fold(event, application) { return first }
+    return ApplicationEffect(
+      panic: "it is not deterministic: the same event and state gave two results", on: event)
+  }
+
+  private func fold(_ event: ApplicationEvent, _ application: any LedgerApplication.Type)
+    -> ApplicationEffect
+  {
+    var state = self
+    do {
+      try application.fold(event, into: &state)
+      for fact in state.facts { try fact.check(among: application.facts) }
+      return ApplicationEffect(result: .accepted(state.changes.map(\.value)), facts: state.facts)
+    } catch let discard as Discard {
+      return ApplicationEffect(result: .discarded(discard.reason))
+    } catch {
+      return ApplicationEffect(panic: "\(error)", on: event)
+    }
+  }
+}
+
+/// A key of an application's state, and its value. A change that removes the key has no value.
+@Canonical
+package struct ApplicationRow: Canonical {
+  package let key: String
+  package let value: JSON?
+
+  package init(key: String, value: JSON?) { (self.key, self.value) = (key, value) }
+}
+
+/// A fact that an application has emitted.
+@Canonical
+public struct ApplicationFact: Canonical {
+  public let name: String
+  public let values: [FactDatum]
+
+  fileprivate func check(among declared: [Proposition]) throws(ApplicationError) {
+    guard let fields = declared.first(where: { $0.name == name })?.fields else {
+      throw ApplicationError("the fact '\(name)' is not declared")
+    }
+    guard fields.count == values.count else {
+      throw ApplicationError("'\(name)' has \(fields.count) fields, not \(values.count)")
+    }
+    for (field, value) in zip(fields, values)
+    where field.kind != .value {
+      let isText = if case .text = value { true } else { false }
+      if isText == (field.kind == .name) { continue }
+      let kind = isText ? "a number" : "a string"
+      throw ApplicationError("'\(field.name)' of the fact '\(name)' is \(kind), not \(value)")
+    }
+  }
+}
+
+/// Everything that an application has done for one event.
+package struct ApplicationEffect: Equatable, Sendable {
+  /// The part that changes the ledger.
+  @Canonical
+  package enum Result: Canonical {
+    case accepted([ApplicationRow])
+    case discarded(String)
+  }
+
+  package let result: Result
+  package var facts: [ApplicationFact] = []
+  /// The application's error, followed by a line with the event.
+  package var panic: String?
+}
+
+extension ApplicationEffect {
+  /// Discards the event, so that the replicas stay in agreement.
+  fileprivate init(panic: String, on event: ApplicationEvent) {
+    self.init(
+      result: .discarded("the application panicked"),
+      panic:
+        "\(panic)\nevent: \(event.type) \(event.payload.text.prefix(200)) of client \(event.client)"
+    )
+  }
+}

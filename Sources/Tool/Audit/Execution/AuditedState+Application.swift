@@ -1,0 +1,82 @@
+import NocturneKit
+
+/// The payload of a user's own event.
+@Canonical
+struct OwnEvent: Canonical {
+  let type: Identifier
+  let payload: JSON
+}
+
+/// The application's part in an audit.
+struct AuditedApplication {
+  /// Nil if the auditor lacks the application, and takes the stored results in its place.
+  var code: (any LedgerApplication.Type)?
+  /// The stored results of the slot's events that are still to come.
+  var results: ArraySlice<ApplicationEffect.Result> = []
+  /// Why the latest event fails the check A15.
+  var defect: String?
+}
+
+extension AuditedState {
+  var applicationState: ApplicationState {
+    let entries = domains.first ?? StateMap()
+    func row(_ entry: EntryValue?) -> ApplicationRow? {
+      if case .row(let key, let value) = entry {
+        ApplicationRow(key: key, value: value)
+      } else {
+        nil
+      }
+    }
+    return ApplicationState(
+      mutant: nil, value: { row(entries[.row(Identifier(hashing: $0))])?.value },
+      rows: { entries.values.compactMap(row) })
+  }
+
+  /// Rule 9 for a user's own event.
+  mutating func fold(_ request: Request, time: UInt64, note: inout String?) -> Refusal.Reason? {
+    guard let own = try? OwnEvent(canonicalBytes: request.payload) else {
+      return .invariantViolation
+    }
+    guard let client = genesis.name(ofClient: request.client) else { return .forbidden }
+    if genesis.application?.name == nil { return nil }
+    guard let stored = application.results.popFirst() else {
+      application.defect = "The application's result is missing."
+      return nil
+    }
+    if let code = application.code {
+      let event = ApplicationEvent(
+        time: time, client: client, session: request.session.text, type: own.type.text,
+        payload: own.payload)
+      let effect = applicationState.effect(of: event, in: code)
+      if let panic = effect.panic {
+        application.defect = "The application panics: \(panic)"
+      } else if effect.result != stored {
+        application.defect = """
+          The application gives another result for '\(event.type)' of client \(client).
+            the ledger:      \(stored.text)
+            the application: \(effect.result.text)
+          """
+      }
+    }
+    switch stored {
+    case .discarded(let reason):
+      note = reason
+      return .discarded
+    case .accepted(let rows):
+      for row in rows {
+        domains[0][.row(Identifier(hashing: row.key))] = row.value.map { .row(row.key, $0) }
+      }
+      return nil
+    }
+  }
+}
+
+extension ApplicationEffect.Result {
+  fileprivate var text: String {
+    switch self {
+    case .discarded(let reason): "discarded: \(reason)"
+    case .accepted(let rows):
+      "accepted" + rows.map { "; \($0.key) = \($0.value?.text ?? "nothing")" }.joined().prefix(300)
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import Host
+import NocturneKit
+package import Outcomes
+
+/// The first child of `--node`, whose hello says what kind of program it is.
+package struct StartedChild {
+  let command: NodeCommand
+  let child: Child
+  let hello: Hello
+  /// The time that the child took to start.
+  let microseconds: UInt64
+
+  package var isApplication: Bool { hello.isApplication }
+
+  package init(_ command: NodeCommand) throws(ChildFailure) {
+    let start = ProcessClock.elapsedMicroseconds
+    (self.command, child) = (command, try Child(command))
+    microseconds = ProcessClock.elapsedMicroseconds - start
+    do { hello = try Hello(child.hello) } catch {
+      throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
+    }
+  }
+}
+
+extension NodeCommand {
+  /// The command with a variable of the environment, whatever value the user has given it.
+  func setting(_ assignment: String) -> NodeCommand {
+    var command = self
+    command.words = ["env", assignment] + words
+    return command
+  }
+
+  /// Hashes the files that the command names, and the hello of a child that is asked for its code.
+  func identifyCode() throws(ChildFailure) -> [UInt8] {
+    let files = words.filter { FileSystem.kind(of: $0) == .file }
+      .compactMap { try? FileSystem.content(of: $0, limit: 1 << 30) }
+    let hello = try Child(self, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
+    return (files + [hello]).flatMap { Hashing.blake2b($0).bytes }
+  }
+}
