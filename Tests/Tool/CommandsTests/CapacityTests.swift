@@ -44,14 +44,14 @@ final class CapacityTests {
   @Test("The capacity agrees with a dense sweep within 5 %")
   func denseSweep() throws {
     let settings = ["clients.load.pattern=poisson", "clients.load.rest=4 s", "duration=14 s"]
-    let rates = (24...56).map { "\(Double($0) / 4)/s" }.joined(separator: ", ")
+    let rates = (28...48).map { "\(Double($0) / 4)/s" }.joined(separator: ", ")
     let sweep = try ask(
       settings + ["sweep={clients.load.rate: [\(rates)]}"], "--seeds", "1..2", "--report",
-      command: "run")
-    let met = sweep.errors.matches(of: /rate=([0-9.]+)-s: met/).compactMap { Double($0.1) }
+      "--verbose", command: "run")
+    let met = sweep.output.matches(of: /rate=([0-9.]+)-s +yes/).compactMap { Double($0.1) }
     let highest = try #require(met.max())
     let answer = try ask(settings, "--seeds", "1..2", "--report")
-    #expect(highest < 14)
+    #expect(highest < 12)
     #expect(abs(try rate(answer) / highest - 1) <= 0.05)
     #expect(answer.output.contains("its cores"))
     for page in [try page(sweep), try page(answer)] {
