@@ -78,8 +78,7 @@ struct ExplanationTests {
     }
     let shown = Dictionary(facts.map { ($0.prefix { $0 != "(" }, $0) }) { first, _ in first }
     #expect(shown["exec"] != nil && shown.count > 4, "\(output)")
-    let answer = try run("F (\(shown.values.sorted().joined(separator: " & ")))")
-    #expect(answer.exit != .badInput, "\(answer)")
+    for fact in shown.values { #expect(try run("F \(fact)", "--quiet").exit == .met, "\(fact)") }
   }
 
   @Test(arguments: ["run", "check"])
@@ -92,7 +91,8 @@ struct ExplanationTests {
   @Test func checkListsManyPropertiesByVerdict() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file(
-      "c.yaml", "name: c\nsystem: nocturne\nn: 1\nclients: {count: 1}\ncheck: {timers: 0}\n")
+      "c.yaml",
+      "name: c\nsystem: nocturne\nn: 1\nclients: {count: 1}\ncheck: {commands: 1, timers: 0}\n")
     let words = ["check", file, "--out", folder.path]
     let (open, proved) = (nocturne(words), nocturne(words + ["--set", "check.clock=frozen"]))
     #expect(open.output.contains("\nundecided   S1, ") && !open.output.contains("\nproved"))
