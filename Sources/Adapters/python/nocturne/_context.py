@@ -78,7 +78,7 @@ def fact_value(value: int | str, field: str) -> str:
     if isinstance(value, (bool, str)):
         return to_json(value)
     if not isinstance(value, int):
-        raise ValueError(f"{field} must be an integer, a boolean or a string, not {value!r}")
+        raise ValueError(f"{field} must be an integer, a boolean or a string, not {value!r}")  # noqa: TRY004
     return to_json(_natural(value, field))
 
 

@@ -39,7 +39,7 @@ class Event(NamedTuple):
 
 
 class Discard(Exception):
-    """Raise it in `fold` to give the client a receipt with this reason. The state stays as it was."""
+    """Raise it in `fold` to give the client a receipt with this reason. The state is unchanged."""
 
 
 class State(MutableMapping[str, Any]):
@@ -238,7 +238,7 @@ def _reply(application: Application, given: Mapping[str, Any], state: State) -> 
     try:
         reply = _encode(_perform(application, given, state))
         reply.encode()
-    except Exception as error:
+    except Exception as error:  # noqa: BLE001
         frames = traceback.extract_tb(error.__traceback__)
         summary = f"{type(error).__name__}: {str(error) or frames[-1].line}"
         lines = [re.sub(r" at 0x[0-9a-fA-F]+", "", summary)] + [
