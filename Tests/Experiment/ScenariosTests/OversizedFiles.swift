@@ -12,7 +12,7 @@ enum OversizedFiles {
   }
 
   private static let texts = [
-    ("too large", head + String(repeating: "a", count: 1 << 20)),
+    ("too large", head + String(repeating: "a", count: 8 << 20)),
     ("brackets", head + "about: " + String(repeating: "[", count: 225_000)),
     ("nested indentation", many(700) { String(repeating: " ", count: $0) + "a:\n" }),
     ("unknown fields", many(60_000) { "x\($0): 1\n" }),

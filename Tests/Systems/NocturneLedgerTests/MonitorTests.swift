@@ -1,5 +1,6 @@
 import Cryptography
 import Determinism
+@testable import NocturneKit
 @testable import NocturneLedger
 import TemporalLogic
 import Testing
@@ -209,6 +210,7 @@ struct MonitorTests {
         .delivered(client: 1, session: Name(known: "s"), sequence: 3, event: .zero),
         .snapshot(replica: 1, slot: 2), .abandoned(command: .zero),
         .declined(.init(client: Self.key, lane: 1, number: 2, command: .zero)),
+        .application(ApplicationFact(name: "sold", values: ["a", 1])), .panicked("b"),
       ]
     for fact in facts { #expect(try LedgerFact(canonicalBytes: fact.canonicalBytes) == fact) }
     #expect(Set(facts.map(\.label)).count == LedgerFact.labels.count)

@@ -18,7 +18,7 @@ struct OptionEffectTests {
     "check two-phase-commit --explore", "list --mutants", "list --mutants --json",
     "list --propositions three-phase",
     "new scenario a --folder @/o", "ltl check G!p", "ltl eval G!p --cycle -",
-    "ltl eval G!p --finite p", "ltl equivalent G!p q",
+    "ledger @/s", "ltl eval G!p --finite p", "ltl equivalent G!p q",
     "ltl batch @/t.csv", "audit @/s", "history check @/h.edn", "claims MTR-037",
     "hunt @/v.yaml --case known --runs 40 --out @/o",
     "capacity @/c.yaml --report --out @/o",

@@ -123,7 +123,7 @@ struct RecordedRunTests {
   func tooLarge() throws {
     let folder = try TemporaryFolder()
     let scenario = Path.join(folder.path, "large.yaml")
-    for size in [(1 << 20) + 1, (2 << 20) + 1, 3_000_000_000] {
+    for size in [(8 << 20) + 1, (16 << 20) + 1, 3_000_000_000] {
       // A sparse file takes no disk space.
       try AtomicFile.write("#", to: scenario)
       // The path is passed as a C string for the call only.
@@ -132,7 +132,7 @@ struct RecordedRunTests {
         let ran = run(words)
         #expect(ran.exit == .badInput, "\(words)")
         #expect(ran.errors.contains("[file-too-large]") && ran.errors.contains("= hint: "))
-        #expect(ran.errors.contains("more than 1048576 bytes"))
+        #expect(ran.errors.contains("more than 8388608 bytes"))
       }
     }
   }

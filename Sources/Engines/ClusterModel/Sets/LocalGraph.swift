@@ -61,7 +61,8 @@ final class LocalGraph: StepTableUser {
     let path = sequence(first: vertex) { $0.depth == 0 ? nil : self.vertices[Int($0.parent)] }
     let repeats = path.count { $0.offer == vertex.offer } - rules.bounds.restarts
     if rules.bounds.network == .set || rules.isAdversary(inputs[input].sender) {
-      if repeats > 6 { meter.obstacle = .endlessStates }
+      // A small graph may still close, and costs little.
+      if repeats > 6, vertices.count > 4_000 { meter.obstacle = .endlessStates }
     } else if repeats > 3 {
       meter.obstacle = .countsDuplicates(traffic.name(of: input))
     }

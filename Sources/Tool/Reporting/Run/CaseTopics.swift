@@ -44,7 +44,8 @@ struct CaseTopics {
       }
       if let past = property.past {
         Block.paragraph(past.title)
-        Block.trace(ExampleTrace(events: past.steps, violatingSteps: past.violating))
+        let steps = past.steps.preferringFacts(in: property.result.violation?.explanation ?? "")
+        Block.trace(ExampleTrace(events: steps, violatingSteps: past.violating))
       }
     }
   }

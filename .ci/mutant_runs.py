@@ -1,0 +1,64 @@
+"""What the modes of `mutants.py` share."""
+
+import argparse, collections, concurrent.futures, json, math, os, signal, subprocess, sys, tempfile
+
+# The command line, and the output of `nocturne list`. `mutants.py` fills them.
+options, listing = argparse.Namespace(), {}
+COMMAND = " ".join([".ci/mutants.py PROGRAM", *sys.argv[2:]])
+Answer = collections.namedtuple("Answer", "exit json cpu")
+
+
+def nocturne(*words, sets=(), cpu_limit=None):
+    """Runs a command. The system's limit ends it, because `--time` counts wall-clock time; its `json` is None then."""
+    command = [
+        options.program,
+        *map(str, words),
+        *(word for each in sets for word in ("--set", each)),
+        "--json",
+    ]
+    if cpu_limit:
+        command = ["prlimit", f"--cpu={cpu_limit}", *command]
+    with tempfile.TemporaryDirectory() as folder, open(f"{folder}/errors", "w+") as errors:
+        child = subprocess.Popen(
+            command,
+            stdout=subprocess.PIPE,
+            stderr=errors,
+            env={**os.environ, "NOCTURNE_RESULTS": folder},
+        )
+        output = child.stdout.read()
+        _, status, used = os.wait4(child.pid, 0)
+        code, cpu = os.waitstatus_to_exitcode(status), used.ru_utime + used.ru_stime
+        # The system counts CPU time a little differently when it enforces the limit.
+        if cpu_limit and code == 128 + signal.SIGKILL and cpu >= cpu_limit * 0.8:
+            return Answer(code, None, math.inf)
+        if code not in (0, 1, 2):
+            sys.exit(f"{' '.join(command)}: exit code {code}\n{open(errors.name).read()}")
+    return Answer(code, json.loads(output), cpu)
+
+
+def each(work, items):
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        return list(pool.map(work, items))
+
+
+def mutants(system):
+    return [
+        m for m in listing["mutants"] if m["system"] == system and options.only in (None, m["name"])
+    ]
+
+
+def table(titles, rows):
+    return "\n" + "".join(
+        "| " + " | ".join(map(str, row)) + " |\n" for row in [titles, ["---"] * len(titles), *rows]
+    )
+
+
+def write(page, text):
+    print(
+        text,
+        end="",
+        file=sys.stderr
+        if (options.short or options.only) and not options.page
+        else open(f"results/{page}.md", "w"),
+        flush=True,
+    )
