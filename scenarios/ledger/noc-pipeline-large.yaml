@@ -102,6 +102,7 @@ cases:
   - name: byzantine-primary
     set:
       check.with: {properties: [Agreement, Validity, Integrity, OutcomeUnique, Durability, SummaryRate, S1, S2, S2f, S4]}
+      check.reduce: por  # It is twenty times as fast here as the set search.
       check.views: 1
       check.timers: 0
       check.byzantine: {nodes: replica 0, closure: {types: [PREPREPARE, COMMIT], slots: 1, values: 2, perTypeViewSlot: 1, relay: false}}

@@ -53,7 +53,8 @@ struct SearchChoice {
     }
     var (obstacles, tooLarge) = ([SetObstacle](), nil as CheckOutcome?)
     func finish(_ last: CheckOutcome) -> CheckOutcome {
-      let outcome = last.isTooLarge ? tooLarge ?? last : last
+      let losesViolation = tooLarge?.hasViolation == true && !last.record.isComplete
+      let outcome = last.isTooLarge || losesViolation ? tooLarge ?? last : last
       let refuted = outcome.record.properties.filter { $0.example != nil }.map {
         SetObstacle.runBeyondBounds($0.name)
       }
@@ -65,8 +66,10 @@ struct SearchChoice {
       let (outcome, obstacle) = try run(sets)
       if let obstacle {
         obstacles.append(obstacle)
-      } else if outcome.isTooLarge {
-        tooLarge = tooLarge ?? outcome
+      } else if outcome.isTooLarge
+        || !request.options.stopsAtViolation && outcome.record.limit == "states"
+      {
+        if tooLarge == nil || outcome.hasViolation { tooLarge = outcome }
       } else if delivery != deliveries.last, outcome.record.isComplete,
         outcome.record.withheld.contains(where: { $0.hint != nil })
       {

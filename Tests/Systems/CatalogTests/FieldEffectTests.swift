@@ -42,6 +42,7 @@ struct FieldEffectTests {
       "",
       "clients.load.pattern=poisson; clients.load.rate=9/s; clients.load.commands=1; clients.load.start=5 ms"
     ),
+    ("", #"events='{"time": 0, "client": 0, "type": "a"}'"#),
     ("", "warmup=5 ms; clients.load.rest=299 ms; limits.events=9; limits.virtualTime=9 ms"),
     (
       "",
