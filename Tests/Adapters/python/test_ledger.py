@@ -147,12 +147,13 @@ class LedgerTests(test_end_to_end.ProgramTest):
         self.nocturne(0, "run", "found.yaml")
 
     def test_an_event_without_an_outcome_is_no_success(self):
-        for fields in (
-            "crashes: [{node: client 0, at: 1500 ms, restart: 3 s}]",
-            "links: {default: {delay: 3 s}}",
+        # L1 excuses a client that crashed. It does not excuse a run that ends without progress.
+        for code, fields in (
+            (2, "crashes: [{node: client 0, at: 1500 ms, restart: 3 s}]"),
+            (1, "links: {default: {delay: 3 s}}"),
         ):
             self.write("pass", fields=fields)
-            self.assertIn("have no outcome", " ".join(self.nocturne(2, "run", "a.yaml").split()))
+            self.assertIn("have no outcome", " ".join(self.nocturne(code, "run", "a.yaml").split()))
 
     def test_check_takes_all_events(self):
         events = line(1e-05) + line(3 * 0.1) + line(1, type="bad")

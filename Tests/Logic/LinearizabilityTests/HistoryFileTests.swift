@@ -180,8 +180,9 @@ import Testing
       INFO [2020-01-01 10:00:05,500] jepsen.util 0 :invoke :read nil
       INFO [2020-01-01 10:00:0S,499] jepsen.util 0 :ok :read nil
       """
-    #expect(read(log.replacing("S", with: "5")).error == nil)
-    #expect(read(log.replacing("S", with: "4")).error?.code == "history-clock")
+    #expect(read(log.replacing("S", with: "5")).disorder == nil)
+    let backwards = read(log.replacing("S", with: "4"))
+    #expect(backwards.disorder?.code == "history-clock" && backwards.check() == nil)
   }
 
   /// The spellings in one row are equal, and differ from all others.
