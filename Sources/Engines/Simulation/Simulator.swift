@@ -94,6 +94,8 @@ public final class Simulator {
   public internal(set) var captured: [TraceEntry] = []
   /// If it is set before the run, the trace shows propositions in place of facts.
   public var factNamer: FactNamer?
+  /// Follows the propositions, if a trigger waits for one that is not the label of a fact.
+  var triggerFacts: (namer: FactNamer, names: [String])?
   /// The causal history and replay steps, if the plan requests them.
   public internal(set) var journal: RunJournal?
   /// The schedule steps performed so far, each identifying its input exactly. The event number is 0

@@ -15,6 +15,8 @@ public struct CaseExpectations: Sendable {
   /// The number of a file's events that must have an outcome in each run, unless a figure says how
   /// many requests complete, or a violation is expected.
   public var events = 0
+  /// Whether clients that repeat their events must come to the last one, with the same exceptions.
+  public var requiresAllEvents = false
   /// The reasons why no seed can check what the scenario asks for.
   public var gaps: [Requirement] = []
 
@@ -36,9 +38,19 @@ public struct CaseExpectations: Sendable {
 
   private func lostEvents(in measured: Measurements, runs: UInt64) -> [Requirement] {
     let (due, answered) = (UInt64(events) * runs, measured.load.completed + measured.load.rejected)
-    guard answered < due, !figures.contains(where: { $0.name == "completed" }),
+    let unreached = requiresAllEvents ? measured.unreachedEvents : 0
+    guard answered < due || unreached > 0, !figures.contains(where: { $0.name == "completed" }),
       !properties.contains(where: { $0.expectation.verdicts.contains(.violated) })
     else { return [] }
+    if unreached > 0 {
+      if properties.contains(where: { $0.expectation.verdicts == [.presumablyViolated] }) {
+        return []
+      }
+      let reason =
+        "the load ended before the last events of the file (\(unreached) without an outcome); "
+        + "raise 'duration' or the load, or expect a number of 'completed'"
+      return [Requirement("events", uncheckedBecause: reason)]
+    }
     let cause =
       measured.load.missed > 0
       ? "a client was down"

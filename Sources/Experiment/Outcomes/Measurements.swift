@@ -16,6 +16,8 @@ public struct Measurements: Canonical {
   public var faults: [FaultStatistics] = []
   /// The faults that the scenario lists, except for those that come at random.
   public var listedFaults: [ListedFault] = []
+  /// The events of a file that their clients should repeat, and that had not even one outcome.
+  public var unreachedEvents: UInt64 = 0
   /// The nodes whose facts were not checked, only because they have a faulty store.
   public var ignoredNodes: [String] = []
   /// A description of the loop in zero time that has ended a run.
@@ -90,6 +92,7 @@ public struct Measurements: Canonical {
       $0.injected &+= $1.injected
       $0.effective &+= $1.effective
     }
+    unreachedEvents &+= other.unreachedEvents
     ListedFault.merge(other.listedFaults, into: &listedFaults)
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()

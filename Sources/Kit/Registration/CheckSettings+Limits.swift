@@ -21,6 +21,8 @@ extension CheckSettings {
         case .forge:
           "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or a child's 'forge'"
         case .longRound: "bring the timers' delays closer together, or remove 'heals'"
+        case .commands where commands == Self.maxBound && !statedFields.contains(path):
+          "shorten the file to at most \(commands) events"
         default: statedFields.contains(path) ? nil : "add '\(line)' under '\(section):'"
         }
       return .init(field: "check." + path, withheld: withheld, hint: hint)

@@ -52,6 +52,7 @@ struct SimulationSetup<N: Node> {
       nodes, cryptographer: cryptographer, plan: plan, properties: checked, stepMonitors: monitors,
       driver: driver)
     simulator.factNamer = makeFactNamer(byzantine: plan.faults.byzantine)
+    if let projection { simulator.watchPropositions(of: projection, besides: N.S.Fact.labels) }
     var outcome = try simulator.run(scenario, stores: cluster.stores)
     outcome.record.specs += refused
     if request.until != nil {
@@ -106,6 +107,7 @@ extension Simulator {
       in: record.measured, rules: injectedRules,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
+    record.measured.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))
     return RunOutcome(
       record: record, captured: captured, journal: journal, performedSteps: performedSteps,
       stores: stores, lastNewFacts: factNamer?.lastNewFacts ?? OrderedMap())

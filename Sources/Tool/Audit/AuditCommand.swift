@@ -2,6 +2,7 @@ package import Commands
 import Host
 import Cryptography
 import Machine
+import Outcomes
 import Reporting
 import Runner
 
@@ -43,6 +44,10 @@ extension AuditReport {
         workers: ThreadPool(count: arguments.intValue(.jobs) ?? processorCount))
     } catch {
       throw .file(error)
+    }
+    // A broken child says nothing about the ledger, so it must not have the exit code of FAIL.
+    if let failure = call.applicationFailure {
+      throw .childFailed(ChildFailure(.invalid, failure.summary, details: failure.details))
     }
   }
 

@@ -42,7 +42,7 @@ extension Command {
       if started.isApplication {
         let child = try ApplicationProgram(started, ledger: program.ledger)
         (external, hosted) = (child, Program(systems: [child.system], audit: program.audit))
-        hosted.application = child.application
+        (hosted.application, hosted.applicationHost) = (child.application, child)
       } else if [.audit, .ledger].contains(arguments.command) {
         throw ChildFailure(.invalid, "the child has nodes, and is not a ledger's application")
       } else {

@@ -1,5 +1,6 @@
 package import ExternalNodes
 package import NocturneKit
+package import Outcomes
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
@@ -13,6 +14,8 @@ package struct Program: Sendable {
   let ledger: ApplicationProgram.Ledger?
   /// The application that an audit executes.
   package var application: (any LedgerApplication.Type)?
+  /// The child that runs the application, if there is one.
+  var applicationHost: ApplicationProgram?
 
   package init(
     systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],
@@ -58,4 +61,5 @@ package struct AuditCommands: Sendable {
 
 extension Invocation {
   package var application: (any LedgerApplication.Type)? { program.application }
+  package var applicationFailure: ChildFailure? { program.applicationHost?.failure?.child }
 }

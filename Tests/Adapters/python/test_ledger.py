@@ -13,7 +13,8 @@ from test_end_to_end import PROGRAM
 APPLICATION = """
 import os, random, time
 from nocturne.ledger import *
-seen = set()
+from time import strftime as stamp, gmtime
+seen, clocks = set(), [gmtime]
 class A(Application):
     facts = [Fact("owns", "who")]
     def fold(self, state, event):
@@ -99,6 +100,9 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "state['k'] = list(set('abcdefgh'))",
             "random.Random().random()",
             "time.strftime('%Y')",
+            "stamp('%Y')",
+            "clocks[0]()",
+            "time.localtime(None)",
             "self.last = event.client",
             "seen.add(event.client)",
             "os.n = state['k'] = getattr(os, 'n', 0) + 1",
@@ -107,7 +111,10 @@ class LedgerTests(test_end_to_end.ProgramTest):
             self.assertIn("not deterministic", self.nocturne(70, "run", "a.yaml"), fold)
 
     def test_a_seeded_generator_and_a_log_are_deterministic(self):
-        self.write("import logging; logging.error('x'); state['k'] = random.Random(1).random()")
+        self.write(
+            "import logging; logging.error(stamp('%Y', gmtime(0)))\n"
+            "state['k'] = random.Random(1).random()"
+        )
         self.nocturne(0, "run", "a.yaml")
 
     def test_a_mistake_is_a_panic(self):
@@ -116,6 +123,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
             ("state['k'] = {1: 2}", "has the key 1"),
             ("state['k'] = (1, 2)", "tuple"),
             ("state['\\ud800'] = 1", "UnicodeEncodeError"),
+            ("raise ValueError from KeyError(7)", "caused by KeyError: 7"),
             ("return False", "returns nothing"),
             ("self.emit('owns', -1)", "integers from 0"),
         ):
@@ -154,6 +162,30 @@ class LedgerTests(test_end_to_end.ProgramTest):
         ):
             self.write("pass", fields=fields)
             self.assertIn("have no outcome", " ".join(self.nocturne(code, "run", "a.yaml").split()))
+
+    def test_a_rate_must_reach_the_last_event_of_each_client(self):
+        load = "n: 1\nclients: {load: {every: 4 s}}"
+        for code, events, words in (
+            (0, line(0) * 5 + line(0, "bob"), "expectations are met"),
+            (2, line(0) * 7 + line(0, "bob"), "1 without an outcome"),
+            (65, line(0, 1), "a.jsonl:1:1: error: client 0 has no events"),
+        ):
+            self.write("pass", events, load)
+            self.assertIn(words, " ".join(self.nocturne(code, "run", "a.yaml").split()))
+
+    def test_a_dead_child_gives_no_audit(self):
+        self.write("pass", fields="n: 1")
+        self.nocturne(0, "run", "a.yaml", "--ledger", "out")
+        self.write("os._exit(3)")
+        self.assertNotIn("FAIL", self.nocturne(65, "audit", "out"))
+
+    def test_triggers_and_hunts_name_facts_as_formulas_do(self):
+        trigger = "n: 1\ntriggers: [{fact: owns, fault: pause, for: 1 ms}]"
+        for code, fold in ((0, "self.emit('owns', 1)"), (2, "pass")):
+            self.write(fold, fields=trigger)
+            self.nocturne(code, "run", "a.yaml")
+        report = json.loads(self.nocturne(2, "hunt", "a.yaml", "--runs", "1", "--json"))
+        self.assertIn("owns", report["unreached"]["facts"])
 
     def test_check_takes_all_events(self):
         events = line(1e-05) + line(3 * 0.1) + line(1, type="bad")

@@ -48,6 +48,24 @@ class OutputTests(test_saving.SmallSystemTest):
             self.assertIn('chose(value: "Zoë") holds', output)
             self.assertIn('+chose(value: "Zoë")', output)
 
+    def test_a_formula_reads_the_escapes_of_a_trace(self):
+        text = r"a\n\r\t\u001B\u2028\\n"
+        formula = r"G !chose(\"%s\")"
+        code = NAMES.replace("Zoë", text + "😀")
+        written = (text + r"\ud83d\ude00").replace("\\", "\\\\")
+        for output in self.both(1, code, "n: 1", formula % written):
+            self.assertIn(f'+chose(value: "{text}😀")', output)
+        for bad in ("q", "ud800", "u+123"):
+            self.write(code, "n: 1", formula % (r"\\" + bad))
+            self.assertIn("no valid escape", self.nocturne(65, "run", "n.yaml"))
+
+    def test_a_traceback_has_its_cause(self):
+        self.write(DEEP.replace("f0()", "raise ValueError from KeyError('root')"), "n: 1")
+        for command in (["run"], ["hunt", "--runs", "1"]):
+            output = self.nocturne(1, *command, "n.yaml")
+            self.assertRegex(output, "KeyError: 'root'.*direct cause.*Traceback")
+            self.assertNotIn("unknown after", output)
+
     def test_a_string_has_no_order(self):
         for output in self.both(65, NAMES, "n: 3", "forall v: G (chose(v) -> v > 3)"):
             self.assertIn("'value' of 'chose' is a string, but P uses it as a number", output)

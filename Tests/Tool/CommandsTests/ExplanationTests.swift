@@ -61,6 +61,8 @@ struct ExplanationTests {
     ("submitted(m) -> F[<=1s] shownFinal(command: m)", true),
     ("!submitted(m) | F (shown(command: m) | abandoned(m))", true),
     ("submitted(m) -> F O shownFinal(command: m)", false),
+    ("O submitting(m) -> F shownFinal(command: m)", true),
+    ("submitted(m) -> (O shownFinal(command: m) | F shownFinal(command: m))", false),
     ("submitting(m) -> F shownFinal(command: m)", false),
     ("(submitted(m) & !outcome(command: m)) -> F shownFinal(command: m)", false),
     ("submitted(m) -> F final(command: m)", false),

@@ -325,6 +325,14 @@ def _is_ours(error: BaseException) -> bool:
     return place is not None and place.tb_frame.f_code.co_filename == __file__
 
 
+def _cause(error: BaseException) -> tuple[BaseException | None, str]:
+    """The error that led to this one, and the line that Python prints between the two."""
+    if error.__cause__ or error.__suppress_context__:
+        link = "The above exception was the direct cause of the following exception:"
+        return error.__cause__, link
+    return error.__context__, "During handling of the above exception, another exception occurred:"
+
+
 def _report(error: BaseException) -> str:
     """Prints the user's part of the traceback. Returns a text that is equal in every process."""
     import traceback  # Slow to import, and most children never need it.
@@ -335,9 +343,10 @@ def _report(error: BaseException) -> str:
         del frames[0], ours[0]
     # The frames below a call of the context are ours, or belong to `json`.
     del frames[ours.index(True) if True in ours else len(frames) :]
-    cause = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
+    cause, link = _cause(error)
     if cause:
         traceback.print_exception(type(cause), cause, cause.__traceback__)
+        sys.stderr.write(link + "\n")
     summary = "".join(traceback.format_exception_only(type(error), error))
     sys.stderr.write("Traceback (most recent call last):\n" + "".join(frames.format()) + summary)
     # Addresses, and the order within a set, differ between processes.

@@ -18,12 +18,14 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from ._declarations import Mutant, Property
-from ._server import _code_digest, _take_standard_streams
+from ._server import _cause, _code_digest, _take_standard_streams
 from ._system import Fact
 
 __all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "State", "serve"]
 
 _encode = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode
+# These functions of `time` read the clock only if they get fewer arguments, or None.
+_CALENDARS = {"localtime": 1, "gmtime": 1, "ctime": 1, "asctime": 1, "strftime": 2}
 
 
 class Event(NamedTuple):
@@ -173,9 +175,11 @@ class _Call:
             return
         name = called.__qualname__
         is_unseeded = name == "Random.seed" and frame.f_locals.get("a", 0) is None
+        # Only `_with_clock` can see whether such a call has a time.
+        is_unseen = name in _CALENDARS and frame.f_code is not _with_clock.__code__
         if not (
             is_unseeded
-            or (called.__module__ == "time" and self._CLOCKS.fullmatch(name))
+            or (called.__module__ == "time" and (is_unseen or self._CLOCKS.fullmatch(name)))
             or self._OTHERS.fullmatch(name)
             or called.__self__ is vars(random)["_inst"]
         ):
@@ -196,9 +200,21 @@ _call = _Call()
 
 
 def _with_clock(function: Callable[..., Any], count: int, *arguments: Any) -> Any:
-    if len(arguments) < count:
+    if len(arguments) < count or arguments[-1] is None:
         _call.impurity = f"time.{function.__name__}() reads the clock; give it the event's time"
     return function(*arguments)
+
+
+def _wrap_calendars() -> None:
+    """Lets `_with_clock` see the arguments, also where a module has imported such a function."""
+    wrappers = {
+        id(getattr(time, name)): partial(_with_clock, getattr(time, name), count)
+        for name, count in _CALENDARS.items()
+    }
+    for module in list(sys.modules.values()):
+        for name, value in list(getattr(module, "__dict__", {}).items()):
+            if id(value) in wrappers:
+                setattr(module, name, wrappers[id(value)])
 
 
 def _memory(application: Application) -> dict[str, str]:
@@ -232,6 +248,24 @@ def _perform(application: Application, given: Mapping[str, Any], state: State) -
     return {"accept": {"writes": state._writes(), "facts": _call.facts}}
 
 
+def _describe(error: BaseException | None) -> str:
+    """An error and then its causes, each with its frames. It is equal in every process."""
+    lines: list[str] = []
+    seen, link = set(), ""
+    while error is not None and id(error) not in seen:
+        seen.add(id(error))
+        frames = traceback.extract_tb(error.__traceback__)
+        text = str(error) or (frames[-1].line if frames else "")
+        lines += [re.sub(r" at 0x[0-9a-fA-F]+", "", f"{link}{type(error).__name__}: {text}")] + [
+            f"  {os.path.basename(each.filename)}:{each.lineno}, in {each.name}: {each.line}"
+            for each in frames
+            if each.filename != __file__
+        ]
+        link = "caused by " if error.__cause__ else "while handling "
+        error = _cause(error)[0]
+    return "\n".join(lines)
+
+
 def _reply(application: Application, given: Mapping[str, Any], state: State) -> str:
     global _call
     _call, before = _Call(given.get("mutant")), _memory(application)
@@ -239,14 +273,7 @@ def _reply(application: Application, given: Mapping[str, Any], state: State) -> 
         reply = _encode(_perform(application, given, state))
         reply.encode()
     except Exception as error:  # noqa: BLE001
-        frames = traceback.extract_tb(error.__traceback__)
-        summary = f"{type(error).__name__}: {str(error) or frames[-1].line}"
-        lines = [re.sub(r" at 0x[0-9a-fA-F]+", "", summary)] + [
-            f"  {os.path.basename(each.filename)}:{each.lineno}, in {each.name}: {each.line}"
-            for each in frames
-            if each.filename != __file__
-        ]
-        reply = _encode({"panic": "\n".join(lines)})
+        reply = _encode({"panic": _describe(error)})
     for name, text in _memory(application).items():
         if before.get(name) != text:
             _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
@@ -275,15 +302,7 @@ def serve(application: type[Application], name: str) -> None:
         "properties": [each._asdict() for each in instance.properties],
         "mutants": [each._asdict() for each in instance.mutants],
     }
-    # These read the clock only if their last argument is missing.
-    for function, count in {
-        "localtime": 1,
-        "gmtime": 1,
-        "ctime": 1,
-        "asctime": 1,
-        "strftime": 2,
-    }.items():
-        setattr(time, function, partial(_with_clock, getattr(time, function), count))
+    _wrap_calendars()
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():

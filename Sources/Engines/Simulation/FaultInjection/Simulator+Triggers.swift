@@ -1,6 +1,7 @@
-import Determinism
+public import Determinism
 public import Faults
 import Machine
+public import TemporalLogic
 
 /// The steps that a trigger has seen so far.
 struct TriggerState {
@@ -44,6 +45,26 @@ extension Simulator {
     }
   }
 
+  /// Lets triggers wait for the propositions that a projection derives. Call it before the run.
+  public func watchPropositions(of projection: any FactProjection.Type, besides labels: [String]) {
+    let isNeeded = plan.faults.triggers.contains {
+      if case .fact(let label) = $0.event { label >= labels.count } else { false }
+    }
+    guard isNeeded, !projection.keepsNames else { return }
+    let correct = NodeSet(members.indices).subtracting(plan.faults.byzantine)
+    triggerFacts = (FactNamer(projection, correct: correct), projection.schema.names(after: labels))
+  }
+
+  func fireTriggers(afterFact fact: Any, _ change: FactChange, at moment: RunPosition, host: Int) {
+    triggerFacts?.namer.observe(fact, change, at: moment)
+    for name in triggerFacts?.namer.latestNames ?? [] {
+      guard let label = triggerFacts?.names.firstIndex(of: name), label >= factTypeCount else {
+        continue
+      }
+      fireTriggers(after: .fact(UInt8(label)), at: host)
+    }
+  }
+
   func fireTriggers(afterWriteTo store: StoreID, at host: Int) {
     fireTriggers(after: .write(storeName(UInt16(store.index), ofHost: host)), at: host)
   }
@@ -57,6 +78,9 @@ extension Simulator {
       operatorTimers.map(\.hasFired)
     )
   }
+
+  /// The number of a client's requests that have completed or were refused.
+  public func answerCount(of client: NodeID) -> Int { meter.nodes[Int(client.index)].answered }
 
   /// The store faults that have hit a write or a crash.
   public var injectedStoreFaults: [StoreFault] { tally.storeFaults }

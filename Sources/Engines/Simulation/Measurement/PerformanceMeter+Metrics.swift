@@ -14,6 +14,7 @@ struct NodeMetrics {
   var wait = ReplyWait()
   var modes = ModeTracker()
   var offered = 0
+  var answered = 0
 
   /// Accumulates the time for which a resource is saturated, in microseconds.
   struct SaturationTimer {

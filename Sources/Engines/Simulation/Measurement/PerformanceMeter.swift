@@ -195,6 +195,7 @@ struct PerformanceMeter {
     }
     recordServiceGap(until: now)
     wait.recordReply(at: now)
+    nodes[Int(request.host)].answered += 1
     nodes[Int(request.host)].wait.recordReply(at: now)
   }
 

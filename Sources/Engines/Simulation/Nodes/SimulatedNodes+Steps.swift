@@ -240,6 +240,9 @@ extension SimulatedNodes {
   ) {
     if S.endsRun(fact) { (simulator.exceededLimit, simulator.eventBudget) = (.nodeFailure, 0) }
     guard let moment = simulator.countFact(fact.label, change, host, step: step) else { return }
+    if !simulator.triggers.isEmpty, simulator.triggerFacts != nil {
+      simulator.fireTriggers(afterFact: fact, change, at: moment, host: host)
+    }
     if let due, let milestone = S.milestone(of: fact) {
       simulator.record(.milestone(milestone, slot: fact.slot), host, due: due)
     }

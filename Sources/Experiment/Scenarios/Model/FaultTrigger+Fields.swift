@@ -1,5 +1,14 @@
 import Determinism
 import Faults
+import TemporalLogic
+
+extension SystemSchema {
+  /// The names that formulas and traces have for an emitted fact.
+  package func formulaNames(of label: String) -> [String] {
+    guard let facts, facts.propositionIndex(of: label) == nil else { return [label] }
+    return renamedFacts.first { $0.name == label }?.value ?? [label + " (internal)"]
+  }
+}
 
 extension FaultTrigger {
   private static let noEvent = Event.write("")
@@ -22,8 +31,12 @@ extension FaultTrigger {
   static let type = FieldType.mapping(
     "a trigger", Self(.crash, after: noEvent, at: [], for: .never)
   ) {
-    Field("fact", \.fact, .label("fact", .unknownWord) { $0.emittedFacts }, ifNil: "none")
-      .about("The fault follows a step that emits this fact.")
+    Field(
+      "fact", \.fact,
+      .label("fact", .unknownWord) { $0.facts?.names(after: $0.emittedFacts) ?? $0.emittedFacts },
+      ifNil: "none"
+    )
+    .about("The fault follows a step that emits this fact.")
     Field("message", \.message, .message, ifNil: "none")
       .about("The fault follows a step that sends this type of message.")
     Field(

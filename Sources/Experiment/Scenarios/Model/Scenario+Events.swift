@@ -1,4 +1,4 @@
-import Determinism
+public import Determinism
 import Diagnostics
 
 extension Scenario {
@@ -33,6 +33,17 @@ extension Scenario {
     clientGroups.flatMap { zip($0.nodes, $0.load.eventTimes ?? []) }
       .reduce(0) { $0 + (byzantineNodes.contains($1.0) ? 0 : $1.1.count) }
   }
+
+  /// The number of events that repeating clients have not come to, given each client's answers.
+  public func unreachedEventCount(answers: (NodeID) -> Int) -> Int {
+    let clients = clientGroups.flatMap { group in group.nodes.map { ($0, group.load.hasOwnTiming) }
+    }
+    return zip(clients, events.byClient).reduce(0) { sum, next in
+      let ((client, repeats), own) = next
+      return repeats && !byzantineNodes.contains(client)
+        ? sum + max(own.count - answers(client), 0) : sum
+    }
+  }
 }
 
 extension ScenarioValidator {
@@ -56,8 +67,10 @@ extension ScenarioValidator {
         refuse("'payload' has no effect with 'events'", hint: "each event has its own payload")
       }
       guard let times = group.load.eventTimes else {
-        if own.contains(0) {
-          refuse("a client has no events to repeat", hint: "give each client at least one line")
+        if let (idle, _) = zip(group.nodes, own).first(where: { $1 == 0 }) {
+          refuse(
+            "\(scenario.name(of: idle)) has no events to repeat", at: \.events,
+            hint: "give each client at least one line; clients are numbered from 0")
         }
         continue
       }

@@ -34,6 +34,8 @@ public struct SystemSchema: Sendable {
   public var operatorRequests: [OperatorRequest.Kind] = []
   /// The names of the facts that the nodes emit.
   public var emittedFacts: [String] = []
+  /// The names in formulas of those emitted facts that have other names there.
+  public var renamedFacts: [Named<[String]>] = []
   /// The stores of a node, in the order of their `StoreID`s.
   public var stores: [Store] = []
   /// The operations that `costs:` can name.

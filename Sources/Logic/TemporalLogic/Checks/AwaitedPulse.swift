@@ -13,10 +13,11 @@ struct AwaitedPulse {
       for clause in store.topOperator(body) == .and ? Array(store.operands(body)) : [body] {
         let (premises, conclusions) = search.split(clause)
         let (lasting, pulses) = (
-          premises.compactMap(search.lastingFact), conclusions.compactMap(search.awaitedPulse)
+          premises.compactMap { search.lastingFact($0) },
+          conclusions.compactMap(search.awaitedPulse)
         )
         // A premise that ends, or a conclusion that holds at once, can end the demand.
-        guard lasting.count == premises.count, !conclusions.contains(where: store.isPropositional),
+        guard lasting.count == premises.count, !conclusions.contains(where: search.isDecidedAtOnce),
           let premise = lasting.first, let goal = pulses.first
         else { continue }
         (self.premise, self.goal) = (premise, goal)
@@ -27,7 +28,7 @@ struct AwaitedPulse {
   }
 
   var message: String {
-    "'\(premise.name)' stays true, but '\(goal.name)' lasts one step, "
+    "'\(premise.lifetime == .latched ? "" : "O ")\(premise.name)' stays true, but '\(goal.name)' lasts one step, "
       + "so it is awaited again and again"
   }
 
@@ -64,16 +65,22 @@ struct AwaitedPulse {
       }
     }
 
+    func isDecidedAtOnce(_ formula: FormulaID) -> Bool {
+      property.store.subformulas(of: formula).map(property.store.topOperator)
+        .allSatisfy { $0.isBoolean || $0.isPast }
+    }
+
     /// A fact that can keep the formula true for ever.
-    func lastingFact(_ formula: FormulaID) -> Proposition? {
+    func lastingFact(_ formula: FormulaID, isUnderOnce: Bool = false) -> Proposition? {
       let operands = property.store.operands(formula)
-      let found = operands.compactMap(lastingFact)
+      let isUnderOnce = isUnderOnce || property.store.topOperator(formula) == .once
+      let found = operands.compactMap { lastingFact($0, isUnderOnce: isUnderOnce) }
       switch property.store.topOperator(formula) {
       case .or, .once: return found.first
-      case .and: return found.count == operands.count ? found.first : nil
+      case .and: return isUnderOnce || found.count == operands.count ? found.first : nil
       default:
         let facts = requiredFacts(formula)
-        return facts.allSatisfy { $0.lifetime == .latched } ? facts.first : nil
+        return isUnderOnce || facts.allSatisfy { $0.lifetime == .latched } ? facts.first : nil
       }
     }
 

@@ -27,8 +27,14 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .number(let number): "\(number)"
-    case .text(let text): Lexer.quoted(text).map { $0.isNewline ? "\\n" : "\($0)" }.joined()
+    case .text(let text): Lexer.quoted(text).unicodeScalars.map(Self.escaped).joined()
     }
+  }
+
+  private static func escaped(_ scalar: Unicode.Scalar) -> String {
+    if scalar == "\n" || scalar == "\t" || scalar == "\r" { return scalar.escaped(asASCII: true) }
+    guard scalar < " " || Character(scalar).isNewline else { return String(scalar) }
+    return "\\u" + String(0x10000 + scalar.value, radix: 16, uppercase: true).dropFirst()
   }
 
   /// Compares as formulas do. Unlike in Swift, two encodings of one letter differ.

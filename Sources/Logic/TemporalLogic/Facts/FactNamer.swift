@@ -44,6 +44,13 @@ public struct FactNamer: Sendable {
     }
   }
 
+  /// The names of the propositions that the last call has made true.
+  public var latestNames: [String] {
+    latestChanges.filter { $0.kind == .inserted }.map {
+      base.schema.propositions[$0.proposition].name
+    }
+  }
+
   private mutating func takeChanges(at moment: RunPosition) {
     latestChanges.removeAll(keepingCapacity: true)
     for change in base.log ?? [] where change.kind != .released {
@@ -59,6 +66,15 @@ public struct FactNamer: Sendable {
       latestChanges.append(change)
     }
     base.log?.removeAll(keepingCapacity: true)
+  }
+}
+
+extension FactSchema {
+  /// Numbers facts in one byte: first the emitted labels, then the names that only formulas have.
+  public func names(after labels: [String]) -> [String] {
+    // The last proposition is `crashed`, which no step emits.
+    Array(
+      (labels + propositions.dropLast().map(\.name).filter { !labels.contains($0) }).prefix(256))
   }
 }
 

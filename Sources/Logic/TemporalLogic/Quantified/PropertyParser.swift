@@ -305,6 +305,10 @@ struct PropertyParser {
   }
 
   func unexpectedTokenError(_ expected: String) -> ParseError {
-    makeError(token.range, token.mismatch(expected, in: text), nil, .badFormula)
+    if text.bytes[token.range].elementsEqual("\\".utf8) {
+      let hint = #"a string has the escapes of JSON, such as \n, \u001B, \" and \\"#
+      return makeError(token.range, "this is no valid escape", hint, .badFormula)
+    }
+    return makeError(token.range, token.mismatch(expected, in: text), nil, .badFormula)
   }
 }

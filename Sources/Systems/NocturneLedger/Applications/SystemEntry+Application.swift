@@ -24,6 +24,7 @@ extension SystemEntry {
     }
     (schema.name, schema.about) = (Application.name, "An application of the signed event ledger")
     schema.mutants = Application.mutants + schema.mutants
+    schema.renamedFacts.insert(Named("application", Application.facts.map(\.name)), at: 0)
     schema.counters += ["accepted", "discarded"]
     schema.requiredProperties = [PanicMonitor.property.name]
     schema.check = { [check = schema.check] scenario in

@@ -40,6 +40,10 @@ extension SystemEntry {
       .init("observer", "observers", count: .parameter("observers")),
     ]
     schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline, .events]
+    schema.renamedFacts = [
+      Named("summarised", ["summary"]), Named("declined", ["claimed"]), Named("application", []),
+      Named("panicked", []),
+    ]
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),
       ("mv", "a MODEVOTE"), ("rg", "a RESUME"),

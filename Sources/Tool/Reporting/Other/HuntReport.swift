@@ -28,6 +28,8 @@ public struct HuntReport: HasRequirements, Sendable {
     public var explanation: String
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
+    /// The step that has panicked, with its log.
+    package var panic: TraceEntry?
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
     /// The seed of that file; nil for a trap.
@@ -243,7 +245,7 @@ public struct HuntReport: HasRequirements, Sendable {
     let parts = violation.explanation.split(separator: "\n").map(String.init)
     Block.item(violation.verdict.line(for: violation.property)) {
       Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
-      Block.indented { Block.lines(Array(parts.dropFirst())) }
+      Block.indented { Block.lines(Array(parts.dropFirst()) + (violation.panic?.traceback ?? [])) }
       Block.meaning(violation.meaning, of: violation.property)
       Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
       Block.paragraph(violation.cause ?? "", hanging: 0)

@@ -121,8 +121,9 @@ struct TracePrinter {
       lines.append("… and \(event.facts.count - Self.maxFacts, of: "fact") more")
     }
     // Modified fields are more informative than new fields, so they come first.
-    let changes =
-      event.changes.filter { $0.before != nil } + event.changes.filter { $0.before == nil }
+    // A panic loses the whole state, which is no change that the node has made.
+    let own = event.changes.filter { !$0.path.isEmpty || event.traceback.isEmpty }
+    let changes = own.filter { $0.before != nil } + own.filter { $0.before == nil }
     var text = changes.prefix(Self.maxChanges).map(\.text).joined(separator: "; ")
     if changes.count > Self.maxChanges { text += "; … \(changes.count - Self.maxChanges) more" }
     if isShort {
@@ -182,7 +183,7 @@ extension StateChange {
       $0.map { Text.truncated(Text.abbreviatingHashes($0), to: 20) }
     }
     // The end of a long path says more than its start.
-    let field = Text.abbreviatingHashes(path)
+    let field = path.isEmpty ? "state" : Text.abbreviatingHashes(path)
     return (field.count > 60 ? "…" + field.suffix(59) : field) + ": "
       + (after == nil ? "gone" : values.joined(separator: " → "))
   }

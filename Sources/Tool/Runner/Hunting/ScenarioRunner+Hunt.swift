@@ -75,9 +75,21 @@ extension ScenarioRunner {
     do {
       let saved = try replay(text, seed: seed, of: input, showing: violation.property)
       violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
+      violation.panic = violation.property == "NoPanic" ? try? saved.panickingStep(seed: seed) : nil
     } catch {
       violation.replayFailure = error.reason
     }
+  }
+}
+
+extension LoadedScenario {
+  fileprivate func panickingStep(seed: UInt64) throws(RunFailure) -> TraceEntry? {
+    var request = RunRequest(seed: seed, crypto: cases[0].scenario.crypto)
+    (request.property, request.cutsKnownHangsShort) = ("NoPanic", true)
+    let results = try run(cases[0], request).record.properties
+    guard let step = results.compactMap(\.result.violation).first?.step else { return nil }
+    (request.captured, request.keptEvents) = (1..<step + 1, [step])
+    return try run(cases[0], request).captured.last
   }
 }
 
@@ -196,7 +208,7 @@ private struct Hunt {
     report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
     report.coverage.add(
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
-    report.coverage.add(.fact, hunted.schema.emittedFacts, areReached: false)
+    report.coverage.add(.fact, schema.emittedFacts.flatMap(schema.formulaNames), areReached: false)
     report.coverage.add(.message, hunted.schema.messages, areReached: false)
   }
 
@@ -267,7 +279,8 @@ private struct Hunt {
     report.coverage.add(.checked, decided.map(\.name), areReached: true)
     report.coverage.add(.property, decided.map(\.name), areReached: true)
     let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
-    report.coverage.add(.fact, facts.map(\.0), areReached: true)
+    report.coverage.add(
+      .fact, facts.flatMap { hunted.schema.formulaNames(of: $0.0) }, areReached: true)
     report.coverage.add(.message, record.messages.byType.map(\.label), areReached: true)
     for fault in record.faults {
       report.coverage.add(.fault, [fault.kind], areReached: fault.effective > 0)

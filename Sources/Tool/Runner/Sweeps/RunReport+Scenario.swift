@@ -18,6 +18,7 @@ extension CaseAggregator {
     }
     if scenarioCase.scenario.requiresCoverage {
       expectations.events = scenarioCase.scenario.timedEventCount
+      expectations.requiresAllEvents = true
     }
     for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
