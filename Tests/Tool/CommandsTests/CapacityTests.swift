@@ -17,6 +17,8 @@ final class CapacityTests {
     duration: 6 s
     expect: {reply.p90: at most 400 ms}
     """
+  /// Clients that add no load by retries, and hold nothing back.
+  private let patient = "parameters={retry: 60 s, retryLimit: 60 s, congestionControl: false}"
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }
@@ -66,9 +68,34 @@ final class CapacityTests {
       "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
     ])
   func backlog(load: String) throws {
-    let answer = try ask([load], "--latency", "reply.p90=5s", "--seed", "1")
+    let answer = try ask([load, patient], "--latency", "reply.p90=5s", "--seed", "1")
     #expect((19...21).contains(try rate(answer)))
     #expect(answer.output.ranges(of: "the backlog grows").count == 1)
+  }
+
+  @Test(
+    "A rise of the latency that ends is no backlog",
+    arguments: [
+      "pauses=[{node: replica 0, at: 4 s, until: 5500 ms}]", "clients.load.rest=10 ms",
+      "clients.load={pattern: burst, burst: 30, rate: 0.5/s}",
+    ])
+  func passingRise(setting: String) throws {
+    let answer = try ask(
+      [setting, patient], "--latency", "reply.p90=3s", "--seed", "1")
+    // With bursts, the lanes are the limit a little before the cores are.
+    #expect((18...21).contains(try rate(answer)), "\(answer)")
+    #expect(answer.output.contains("held for"), "\(answer)")
+  }
+
+  @Test("A load of few round trips is held for longer")
+  func longRoundTrip() throws {
+    let settings = [
+      "costs=off", "links.default.delay=200 ms", "duration=1 s",
+      "clients={lanes: 16, load: {rate: 39/s}}",
+      patient,
+    ]
+    // Each lane serves one request in 504 ms.
+    #expect((31...32.5).contains(try rate(ask(settings, "--latency", "reply.p90=600ms"))))
   }
 
   @Test("Too few samples decide nothing, unless the search may add seeds")
@@ -99,6 +126,10 @@ final class CapacityTests {
       ("formulas={Idle: 'G false'}", .unmet, "FAILED"),
       ("limits.events=50", .inconclusive, "limits.events"),
       ("clients.load={model: closed}", .badInput, "closed load"),
+      ("duration=100 ms", .badInput, "too short"),
+      (
+        "clients={groups: {a: {load: {rest: 3 s}}, b: {load: {start: 3 s}}}}", .badInput, "together"
+      ),
       ("expect={completed: 3}", .badInput, "no bound"),
     ])
   func noCapacity(setting: String, exit: ExitCode, words: String) throws {

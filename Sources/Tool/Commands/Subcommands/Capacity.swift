@@ -60,7 +60,8 @@ extension Invocation {
   private func writePage(_ report: CapacityReport, of input: LoadedScenario) throws(FileError) {
     let folder = Path.join(
       arguments.resultsFolder, FileName.percentEncoded(input.cases[0].scenario.name))
-    let words = ["capacity"] + arguments.stringValues(.case) + input.changes
+    let seeds = arguments.seeds == nil ? [] : ["seeds=\(input.seeds)"]
+    let words = ["capacity"] + arguments.stringValues(.case) + input.changes + seeds
     let path = Path.join(folder, FileName.percentEncoded(words.joined(separator: ",")) + ".html")
     _ = try FileSystem.makeFolders(folder)
     try ChecksummedFile.writeHTML(page: report.html, at: path)

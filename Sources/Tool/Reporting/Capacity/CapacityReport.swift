@@ -92,9 +92,26 @@ extension CaseCapacity: JSONRecord {
       if let lower = probes.last(where: { $0.rate < best.rate && !$0.status.isTolerable }) {
         Block.row("but below", lower.clause)
       }
+      Block.row("held for", best.heldText)
+      Block.row("events", eventsText(of: best.report))
     } else if let excess {
       Block.paragraph("\(prefix)NO LOAD meets \(boundsText): even \(excess.clause).", .unmet)
     }
+  }
+
+  /// How the measured requests differ from what the reader may assume.
+  private func eventsText(of report: CaseReport) -> String {
+    let (load, total) = (report.measured.load, eventCounts.reduce(0, +))
+    let senders = max(eventCounts.count { $0 > 0 }, 1)
+    let perClient = Int(load.offered / max(report.runs, 1)) / senders
+    let sent = eventCounts.reduce(0) { $0 + min($1, perClient) }
+    var parts = sent < total ? ["a run sends only about \(sent) of the \(total) events"] : []
+    if let discarded = report.measured.counters.first(where: { $0.name == "discarded" }) {
+      parts.append(
+        "the application discarded \(commas: discarded.value) of \(commas: load.offered), "
+          + "which count as served")
+    }
+    return parts.joined(separator: "; ")
   }
 
   private func limitText(at excess: LoadProbe) -> String {
@@ -139,8 +156,32 @@ extension CaseCapacity: JSONRecord {
           }
         })
     }
+    if probes.contains(where: { $0.held != probes[0].held }) {
+      columns.append(.right("held for", \.heldText))
+    }
     columns += [.left("result", \.status.rawValue), .left("time saturated", \.saturationText)]
-    return .section("\(prefix)Latency in ms, seeds \(seeds)") { Table(probes, columns) }
+    return .section("\(prefix)Latency in ms, seeds \(seeds)") {
+      Table(probes, columns)
+      Block.lines(probes.compactMap(\.status.legend).withoutDuplicates)
+    }
+  }
+}
+
+extension LoadProbe.Status {
+  fileprivate var legend: String? {
+    let meaning: String? =
+      switch self {
+      case .met, .failed: nil
+      case .fewSamples: "too few requests to judge a bound"
+      case .unchecked: "a fault or a property was not exercised"
+      case .slow: "a latency is above its bound"
+      case .late: "a property of progress is not met"
+      case .unfinished: "a request had no answer when the run ended"
+      case .shed: "a request was refused"
+      case .backlog: "the latency kept rising when the load was held for longer"
+      case .stopped: "a limit or Ctrl-C ended the runs"
+      }
+    return meaning.map { "  \(rawValue): \($0)" }
   }
 }
 
@@ -149,11 +190,13 @@ extension LoadProbe: JSONRecord {
     [
       "perSecondMilli": perSecondMilli, "status": status.rawValue, "figures": report.latencyBounds,
       "latencyUs": JSONObject(report.measured.latencies) { ($0.stage, $0) }, "replay": command,
+      "heldUs": held.microseconds,
     ]
   }
 
   fileprivate var load: Double { Double(report.point.load) / 1e6 }
   fileprivate var loadText: String { Axis.format(load) }
+  fileprivate var heldText: String { Axis.format(Double(held.microseconds) / 1e6) + " s" }
 
   fileprivate var saturationText: String? {
     let parts = report.busy.map(\.name).withoutDuplicates.compactMap(report.measured.saturation)
@@ -162,12 +205,18 @@ extension LoadProbe: JSONRecord {
   }
 
   /// The load and its status, such as `at 90/s, the backlog grows`.
-  var clause: String { "at \(loadText)/s, \(reason)" }
+  var clause: String { "at \(loadText)/s\(isProlonged ? " for " + heldText : ""), \(reason)" }
 
   private var reason: String {
     switch status {
     case .met: return "the bounds are met"
-    case .fewSamples: return "the samples are too few; use more seeds or a longer duration"
+    case .fewSamples:
+      let seen = (report.measured.latencies + report.measured.details).filter { !$0.all.isEmpty }
+      let stages = report.latencyBounds.compactMap { LatencyRecord.split(figure: $0.name)?.stage }
+      if let stage = stages.first(where: { !seen.map(\.stage).contains($0) }) {
+        return "no request has reached the stage '\(stage)'"
+      }
+      return "the samples are too few; use more seeds or a longer duration"
     case .unchecked: return report.unchecked.first?.reason ?? report.cause
     case .stopped: return report.limit.map { "'limits.\($0)' ended a run" } ?? "runs are missing"
     case .backlog: return "the backlog grows"

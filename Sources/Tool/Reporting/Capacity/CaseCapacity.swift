@@ -23,13 +23,18 @@ package struct LoadProbe {
 
   /// The rate of one client of the first group, per million seconds.
   package let rate: UInt64
-  package let status: Status
+  package var status: Status
   package let report: CaseReport
   /// The `run` command that repeats the runs.
   package let command: String
+  /// For how long the longest runs had the full load, after the warm-up.
+  package var held: Ticks
+  /// Whether ``report`` is from runs that are longer than the scenario's.
+  package var isProlonged = false
 
-  package init(rate: UInt64, status: Status, report: CaseReport, command: String) {
+  package init(rate: UInt64, status: Status, report: CaseReport, command: String, held: Ticks) {
     (self.rate, self.status, self.report, self.command) = (rate, status, report, command)
+    self.held = held
   }
 
   /// The planned requests of all clients per thousand seconds.
@@ -44,6 +49,8 @@ package struct CaseCapacity {
   package var probes: [LoadProbe] = []
   /// Whether ``excess`` meets the bounds without the clients' congestion control; nil if not tried.
   package var isThrottled: Bool?
+  /// The number of each client's lines in `events:`.
+  package var eventCounts: [Int] = []
 
   package init(name: String, seeds: SeedRange) { (self.name, self.seeds) = (name, seeds) }
 

@@ -63,6 +63,7 @@ package struct CapacitySearch {
     throws(RunFailure) -> CaseCapacity
   {
     var result = CaseCapacity(name: subject.name, seeds: seeds)
+    result.eventCounts = subject.eventCounts
     let range =
       subject.rate(for: Self.requests.lowerBound)...subject.rate(for: Self.requests.upperBound)
     var next: UInt64? = Self.rounded(min(max(start, range.lowerBound), range.upperBound))
@@ -101,17 +102,45 @@ package struct CapacitySearch {
     return max((rate + step / 2) / step * step, 1)
   }
 
+  /// Tries a load. If it passes but may be building a backlog, longer runs decide.
   private func probe(
     _ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange, isThrottled: Bool = true
   ) throws(RunFailure) -> LoadProbe {
     defer { onProbe() }
-    let loaded = try subject.load(rate: rate, seeds: seeds, isThrottled: isThrottled)
+    func hold(for extra: Ticks) throws(RunFailure) -> LoadProbe {
+      let loaded = try subject.load(
+        rate: rate, seeds: seeds, isThrottled: isThrottled, longerBy: extra)
+      return try measure(loaded, at: rate, seeds)
+    }
+    var short = try hold(for: .zero)
+    let (measured, time) = (short.report.measured, subject.measuredTime)
+    // A backlog takes several round trips to show.
+    let needed = Ticks(measured.clientLatency?.all.min ?? 0) * 4
+    guard short.status.isTolerable,
+      needed > time || short.held < time || LatencyTrend(measured, over: time).endsHigher
+    else { return short }
+    let longTime = max(time, needed) * 4
+    var long = try hold(for: longTime - time)
+    long.isProlonged = true
+    if ![.failed, .stopped].contains(long.status),
+      LatencyTrend(long.report.measured, over: longTime).keepsRising
+    {
+      long.status = .backlog
+    }
+    short.held = long.held
+    return long.status.isTolerable ? short : long
+  }
+
+  private func measure(_ loaded: LoadedScenario, at rate: UInt64, _ seeds: SeedRange)
+    throws(RunFailure) -> LoadProbe
+  {
     let (sweep, only) = (ScenarioSweep(loaded, RunOptions(jobs: jobs)), loaded.cases[0])
     let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
     if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
     let system = loaded.system(of: only.scenario).variant(for: only.scenario)
     return LoadProbe(
       rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
-      command: CommandLineText.shellLine(loaded.source.runArguments(seeds)))
+      command: CommandLineText.shellLine(loaded.source.runArguments(seeds)),
+      held: only.scenario.fullLoadTime)
   }
 }

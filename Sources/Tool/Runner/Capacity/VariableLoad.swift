@@ -54,6 +54,15 @@ struct VariableLoad {
   /// The rate in the file.
   var rate: UInt64 { Self.rate(of: groups[0]) }
   var hasThrottle: Bool { scenario.parameters.boolean("congestionControl") == true }
+  var eventCounts: [Int] { scenario.events.byClient.map(\.count) }
+
+  private var shortestRest: Ticks { groups.map { $0.load.drainTime ?? .zero }.min() ?? .zero }
+
+  /// For how long any group sends, after the warm-up.
+  var measuredTime: Ticks {
+    let start = groups.map(\.load.start).min() ?? .zero
+    return scenario.duration - shortestRest - max(start, scenario.warmup)
+  }
 
   private var longestBound: Ticks? {
     scenario.expectations.compactMap { expectation -> Ticks? in
@@ -74,7 +83,15 @@ struct VariableLoad {
       )
     }
     if scenario.schedule != nil { return ("follows a schedule", "remove 'schedule:'") }
-    guard longestBound == nil else { return nil }
+    if let longestBound {
+      let least = max(min(longestBound, .seconds(1)), .milliseconds(1))
+      if scenario.fullLoadTime >= least { return nil }
+      return (
+        "has its full load for \(durationText(scenario.fullLoadTime)), which is too short",
+        "all clients must send together for at least \(durationText(least)); "
+          + "raise 'duration', or lower 'start', 'rest' or 'warmup'"
+      )
+    }
     let stages = schema.stages.joined(separator: ", ")
     return ("has no bound on a latency", "add --latency STAGE.p99=300ms; the stages are: \(stages)")
   }
@@ -95,8 +112,10 @@ struct VariableLoad {
   }
 
   /// The load lasts for the whole duration. Then the run goes on, so that requests can finish.
-  private func settings(rate: UInt64) -> [Setting] {
-    let needsRest = groups.contains { $0.load.drainTime == nil }
+  ///
+  /// With extra time, all groups send to the same end, so that no backlog shrinks before it.
+  private func settings(rate: UInt64, extra: Ticks) -> [Setting] {
+    let needsRest = extra > .zero || shortestRest <= (longestBound ?? .zero) * 2
     let rest = max((longestBound ?? .zero) * 2, min(scenario.duration, .seconds(10)))
     var settings: [Setting] = []
     for group in groups {
@@ -107,16 +126,18 @@ struct VariableLoad {
       set("rate", decimalText(max(own, 1), scale: 6) + "/s")
       if group.load.interval != nil { set("every", "off") }
       if group.load.commands != nil { set("commands", "unlimited") }
-      if needsRest { set("rest", durationText(rest + (group.load.drainTime ?? .zero))) }
+      let drainTime = extra > .zero ? shortestRest : group.load.drainTime ?? .zero
+      if needsRest { set("rest", durationText(rest + drainTime)) }
     }
-    let longer = Setting(key: "duration", value: durationText(scenario.duration + rest))
+    let longer = Setting(key: "duration", value: durationText(scenario.duration + extra + rest))
     return settings + (needsRest ? [longer] : [])
   }
 
   /// Loads only this case, at a rate.
-  func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool) throws(RunFailure) -> LoadedScenario
+  func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool, longerBy extra: Ticks)
+    throws(RunFailure) -> LoadedScenario
   {
-    var (source, own) = (input.source, settings(rate: rate))
+    var (source, own) = (input.source, settings(rate: rate, extra: extra))
     if !isThrottled { own.append(Setting(key: "parameters.congestionControl", value: "false")) }
     source.settings = source.settings.filter { old in !own.contains { $0.key == old.key } } + own
     source.caseName = input.hasSingleCase ? nil : original.name
@@ -132,5 +153,14 @@ struct VariableLoad {
       )
     }
     return try LoadedScenario(stored: source, path: input.path, seeds: seeds, input.systems)
+  }
+}
+
+extension Scenario {
+  /// For how long all groups send together, after the warm-up.
+  var fullLoadTime: Ticks {
+    let loads = activeClientGroups.map(\.load)
+    let end = duration - loads.compactMap(\.drainTime).reduce(.zero, max)
+    return end - loads.map(\.start).reduce(warmup, max)
   }
 }

@@ -1,0 +1,35 @@
+import NocturneKit
+import Outcomes
+
+/// How the latency changes under a load. If that is 2 % too high, it rises by 2 % of the time.
+struct LatencyTrend {
+  /// The mean latency of each quarter of the answers, including those after the end of the load.
+  private var means: [UInt128] = [0, 0, 0, 0]
+  /// 2 % of a quarter of the time.
+  private let step: UInt128
+
+  init(_ measured: Measurements, over time: Ticks) {
+    step = UInt128(time.microseconds / 200)
+    let warmup = Int(clamping: measured.throughput.from.microseconds / measured.series.widthUs)
+    let windows = measured.series.windows.dropFirst(warmup).filter { $0.completed > 0 }
+    let total = windows.reduce(0) { $0 + Int($1.completed) }
+    // Each answer takes four places, so that a quarter has `total` places.
+    var places = 0..<0
+    for window in windows {
+      places = places.upperBound..<places.upperBound + 4 * Int(window.completed)
+      let mean = window.latency.sum / UInt128(window.completed)
+      for quarter in means.indices {
+        let share = places.clamped(to: quarter * total..<(quarter + 1) * total).count
+        means[quarter] += mean * UInt128(share) / UInt128(total)
+      }
+    }
+  }
+
+  /// Whether the last quarter is slower than another. Jitter or a fault can cause that too.
+  var endsHigher: Bool { (1...3).contains { means[3] > means[3 - $0] + step * UInt128($0) } }
+
+  /// Whether the rise goes on through the last three quarters.
+  var keepsRising: Bool {
+    means[3] > means[1] + 2 * step && (2...3).allSatisfy { means[$0] > means[$0 - 1] + step / 2 }
+  }
+}
