@@ -9,9 +9,9 @@ import Reporting
 /// schedule, keeps the violation's causal history, applies delta debugging, and simplifies the
 /// times. These passes repeat until nothing changes.
 struct Shrinker {
-  private var runner: CandidateRunner
+  private(set) var runner: CandidateRunner
   /// The last accepted candidate, and finally the result.
-  private(set) var best: FailingRun
+  var best: FailingRun
   /// The original run.
   private let first: FailingRun
   /// The smallest run so far, which is the result if shrinking stops early. Unlike `best`, it is
@@ -45,6 +45,8 @@ struct Shrinker {
   private var maxFaults = UInt64.max
   /// The scenarios of the timed runs that were `best`, oldest first.
   private var acceptedScenarios: [Scenario] = []
+  /// Of those runs, the last one whose violation has the shortest causal history.
+  private var mostDirect: (run: FailingRun, steps: Int)?
 
   /// The first pass over the scenario may use a quarter of the budget.
   private static let firstPassBudgetDivisor = 4
@@ -146,7 +148,8 @@ struct Shrinker {
   }
 
   private mutating func runAllPasses() {
-    acceptedScenarios = []
+    (acceptedScenarios, mostDirect) = ([], nil)
+    rememberTimedRun()
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
@@ -155,6 +158,25 @@ struct Shrinker {
       isFinished = runner.canContinue
       return
     }
+    shrinkSchedule()
+    // With fewer faults, a violation can move to a later slot, and then needs all earlier slots.
+    if isFinished, let mostDirect, mostDirect.steps < best.entries.count {
+      var other = self
+      (other.best, other.isFinished) = (mostDirect.run, false)
+      if other.tryConvertToSchedule() { other.shrinkSchedule() }
+      runner.count = other.runner.count
+      if other.isFinished, other.best.size.total < best.size.total { self = other }
+    }
+  }
+
+  private mutating func rememberTimedRun() {
+    guard best.steps == nil else { return }
+    acceptedScenarios.append(best.scenario)
+    guard !lacksProgress, case let steps = best.causalHistory.count else { return }
+    if steps <= mostDirect?.steps ?? .max { mostDirect = (best, steps) }
+  }
+
+  private mutating func shrinkSchedule() {
     let ofSteps: [Pass] = [
       { _ = $0.tryCandidate($0.best.causalHistory) }, { $0.removeUnneededSteps() },
       { $0.simplifySteps() },
@@ -193,7 +215,7 @@ struct Shrinker {
   }
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
-  private mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
+  mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
     runner.canContinue && accept(runner.reproduceFailure(best.scenario, steps))
   }
 
@@ -220,7 +242,7 @@ struct Shrinker {
       next %= edits.count
       if trySimplerScenario(edits[next]) {
         (edits, failures) = (simplifications, 0)
-        if best.steps == nil { acceptedScenarios.append(best.scenario) }
+        rememberTimedRun()
       } else {
         (next, failures) = (next + 1, failures + 1)
       }
@@ -280,7 +302,7 @@ struct Shrinker {
   private mutating func tryConvertEarlierRun() -> Bool {
     guard lacksProgress, best.scenario.liveness != nil else { return false }
     let (simplest, links) = (best, runner.links)
-    for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
+    for scenario in acceptedScenarios.dropLast().suffix(32).reversed() {
       runner.links = nil
       if tryCandidate(scenario, nil), tryConvertToSchedule() { return true }
     }
@@ -321,79 +343,4 @@ struct Shrinker {
   private static let longRun = 2_000
   /// Longer schedules are not tried.
   private static let maxScheduleLength = 20_000
-
-  // MARK: The steps
-
-  private mutating func removeUnneededSteps() {
-    removeStepsExceptWrites()
-    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { runner.canContinue }) { steps in
-      tryCandidate(steps) ? best.steps : nil
-    }
-  }
-
-  /// Shortens a long run of many writes. Without one acknowledgement, all later ones would come too
-  /// late. So they stay, and those that are no longer pending drop out by themselves.
-  private mutating func removeStepsExceptWrites() {
-    let (others, count) = (best.positionsExceptWrites, best.steps?.count ?? 0)
-    guard count > 200, 3 * others.count < 2 * count else { return }
-    _ = DeltaDebugging.minimise(others, canContinue: { runner.canContinue }) { kept in
-      let removed = Set(best.positionsExceptWrites).subtracting(kept)
-      let steps = (best.steps ?? []).enumerated().filter { !removed.contains($0.offset) }
-      return tryCandidate(steps.map(\.element)) ? best.positionsExceptWrites : nil
-    }
-  }
-
-  /// Tries to remove duplication, corruption and store faults from each step.
-  private mutating func simplifySteps() {
-    for position in (best.steps ?? []).indices {
-      guard var steps = best.steps, steps.indices.contains(position) else { return }
-      if steps[position].fails || !steps[position].survivingWrites.isEmpty {
-        (steps[position].fails, steps[position].survivingWrites) = (false, [])
-        _ = tryCandidate(steps)
-      }
-      guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }
-      steps[position].keepsCopy = false
-      if tryCandidate(steps) { continue }
-      steps[position].flippedBit = nil
-      _ = tryCandidate(steps)
-    }
-  }
-
-  /// Removes as many explicit `at:` times as possible.
-  private mutating func removeUnneededStepTimes() {
-    let untimed = (best.steps ?? []).map(\.withoutTime)
-    if untimed == best.steps || tryCandidate(untimed) { return }
-    let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
-    _ = DeltaDebugging.minimise(timed, canContinue: { runner.canContinue }) { kept in
-      guard var steps = best.steps else { return nil }
-      let count = steps.count
-      for position in steps.indices where !kept.contains(position) { steps[position].at = nil }
-      let known = best
-      guard tryCandidate(steps) else { return nil }
-      // Reject a run with fewer steps, because the indices in `timed` would be wrong.
-      if best.steps?.count != count { best = known }
-      return best.steps?.count == count && best.steps == steps ? kept : nil
-    }
-  }
-
-  /// Rounds the remaining `at:` times up to round numbers.
-  private mutating func roundStepTimes() {
-    for position in (best.steps ?? []).indices {
-      guard let steps = best.steps, steps.indices.contains(position),
-        let time = steps[position].at?.microseconds
-      else { continue }
-      for unit in [1_000_000, 100_000, 10_000, 1_000] as [UInt64] {
-        let (units, rest) = time.quotientAndRemainder(dividingBy: unit)
-        if rest == 0 { break }
-        var rounded = steps
-        rounded[position].at = Ticks((units + 1) * unit)
-        let known = best
-        guard tryCandidate(rounded) else { continue }
-        if best.steps?.count == rounded.count, best.steps?[position].at == rounded[position].at {
-          break
-        }
-        best = known
-      }
-    }
-  }
 }
