@@ -22,7 +22,7 @@ jobs:
     # Only x86-64 is known to pass.
     continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     container: swift:6.3.1-bookworm
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       - run: .ci/setup curl bzip2

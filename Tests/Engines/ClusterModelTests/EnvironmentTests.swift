@@ -5,6 +5,7 @@ import Faults
 import Machine
 import Synchronization
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import ModelChecking
@@ -164,7 +165,8 @@ struct EnvironmentTests {
     #expect(try Self.expectSameAfterResuming { explored.system(isSymmetric: isSymmetric) } > 3)
   }
 
-  @Test("A resumed search of a random protocol reaches the same limits")
+  @Test(
+    "A resumed search of a random protocol reaches the same limits", .enabled(if: TestScale.isFull))
   func resumedAtRandom() throws {
     var (pauses, kinds) = (0, Set<ReachedLimit.Kind>())
     for seed in UInt64(1)...20 {

@@ -5,6 +5,7 @@ import Faults
 import Machine
 import ModelChecking
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import ClusterModel
@@ -136,17 +137,18 @@ struct LedgerPipelineTests {
 
   @Test(
     "Reduction preserves the counterexamples of mutants",
-    arguments: [
-      (LedgerPipeline.retried(mutant: "showBeforeDurable"), "S2"),
-      (LedgerPipeline.retried(mutant: "finalAtOneAnchor"), "S2f"),
-      (LedgerPipeline.commands(2, mutant: "frozenSequence"), "S1"),
-      (LedgerPipeline.commands(2, mutant: "rawBatchTime"), "L2"),
-      (LedgerPipeline.crashed(1, mutant: "forgetsLedger"), nil),
-      (LedgerPipeline.retried(mutant: "showBeforeDurable").on(.set), "S2"),
-      (LedgerPipeline.retried(mutant: "finalAtOneAnchor").on(.set), "S2f"),
-      (LedgerPipeline.crashed(1, mutant: "forgetsLedger").on(.set), nil),
-      (LedgerPipeline.askedAgain, "Integrity"),
-    ])
+    arguments: TestScale.sample(
+      [
+        (LedgerPipeline.retried(mutant: "showBeforeDurable"), "S2"),
+        (LedgerPipeline.retried(mutant: "finalAtOneAnchor"), "S2f"),
+        (LedgerPipeline.commands(2, mutant: "frozenSequence"), "S1"),
+        (LedgerPipeline.commands(2, mutant: "rawBatchTime"), "L2"),
+        (LedgerPipeline.crashed(1, mutant: "forgetsLedger"), nil),
+        (LedgerPipeline.retried(mutant: "showBeforeDurable").on(.set), "S2"),
+        (LedgerPipeline.retried(mutant: "finalAtOneAnchor").on(.set), "S2f"),
+        (LedgerPipeline.crashed(1, mutant: "forgetsLedger").on(.set), nil),
+        (LedgerPipeline.askedAgain, "Integrity"),
+      ], quick: 1))
   func violated(explored: LedgerPipeline.Case, property: String?) throws {
     let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
@@ -190,6 +192,7 @@ struct LedgerPipelineTests {
 
   @Test(
     "The compound form violates the expected properties",
+    .enabled(if: TestScale.isFull),
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])

@@ -2,6 +2,7 @@ import ClusterModel
 import Machine
 import ModelChecking
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("Random protocols, with and without reduction")
@@ -54,8 +55,9 @@ struct RandomProtocolTests {
   @Test("Verdicts and path lengths are equal")
   func few() throws {
     var tally = Tally()
-    for seed in UInt64(1)...100 { try tally.compare(seed) }
+    for seed in UInt64(1)...TestScale.count(100, quick: 15) { try tally.compare(seed) }
     #expect(tally.different == [])
+    guard TestScale.isFull else { return }
     // Guards against vacuity: some protocols fail, some pass, and many are reduced.
     #expect(tally.violated > 10 && tally.compared - tally.violated > 10 && tally.smaller > 50)
   }
@@ -66,8 +68,9 @@ struct RandomProtocolTests {
   func environment(hasAdversary: Bool, hasClock: Bool) throws {
     var tally = Tally()
     (tally.hasAdversary, tally.hasClock, tally.maxStates) = (hasAdversary, hasClock, 5_000)
-    for seed in UInt64(1)...90 { try tally.compare(seed) }
+    for seed in UInt64(1)...TestScale.count(90, quick: 2) { try tally.compare(seed) }
     #expect(tally.different == [])
+    guard TestScale.isFull else { return }
     #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
   }
 }

@@ -5,6 +5,7 @@ import Determinism
 import Faults
 import Machine
 import ModelChecking
+import TestScale
 import Testing
 
 /// Writes to two stores at its first start, and remembers the records that a restart finds.
@@ -76,7 +77,7 @@ struct ReferenceClusterTests {
   @Test("Random protocols have the same state count", arguments: [false, true], [false, true])
   func random(hasAdversary: Bool, hasClock: Bool) throws {
     var compared = 0
-    for seed in UInt64(1)...(hasClock ? 90 : 40) {
+    for seed in UInt64(1)...TestScale.count(hasClock ? 90 : 40, quick: 4) {
       var setting = RandomProtocol.setting(
         seed: seed, hasAdversary: hasAdversary, hasClock: hasClock)
       (setting.properties, setting.isFair) = ([], seed % 2 == 0)
@@ -89,6 +90,7 @@ struct ReferenceClusterTests {
       #expect(try reference.count() == fast, "seed \(seed)")
       compared += 1
     }
+    guard TestScale.isFull else { return }
     #expect(compared >= 15)
   }
 }

@@ -2,6 +2,7 @@ import Determinism
 import Faults
 import ModelChecking
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import ClusterModel
@@ -32,6 +33,7 @@ private struct Comparison {
       try all.compare(seed)
       if all.compared == count { break }
     }
+    guard TestScale.isFull else { return }
     #expect(all.gaveUp <= count / 50, "\(all)")
     #expect(all.violated > count / 10 && all.violated < count * 9 / 10, "\(all)")
     #expect(all.smaller > count / 2 && all.forged > count / 10 && all.beyondBounds > 0, "\(all)")
@@ -106,7 +108,7 @@ private struct Comparison {
 @Suite("The set search")
 struct SetSearchTests {
   @Test("It reaches the facts and the verdicts of the plain search")
-  func few() throws { try Comparison.run(count: 150, from: 1) }
+  func few() throws { try Comparison.run(count: TestScale.count(150, quick: 15), from: 1) }
 }
 
 @Suite("The set search, on many protocols")

@@ -4,16 +4,13 @@ import Machine
 import Outcomes
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 /// Five toy nodes that use every effect, under every kind of fault.
 @Suite("All kinds of faults at once")
 struct AllFaultsTests {
-  #if DEBUG
-    static let seeds: ClosedRange<UInt64> = 1...20
-  #else
-    static let seeds: ClosedRange<UInt64> = 1...1_000
-  #endif
+  static let seeds: ClosedRange<UInt64> = 1...TestScale.count(1_000, quick: 20)
 
   static let size = 5
   static let span: UInt64 = 4_000

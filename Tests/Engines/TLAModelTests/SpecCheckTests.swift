@@ -7,6 +7,7 @@ import Outcomes
 import ShippedSpecs
 import TLAModel
 import TLAPlus
+import TestScale
 import Testing
 
 /// Compiles a module `M` from its body. Other modules come before it.
@@ -77,7 +78,9 @@ extension SpecCheck {
     #expect(try check(laws.replacing("= 610", with: "= 611"), "", limits: limits).kind == .assume)
   }
 
-  @Test(arguments: ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"])
+  @Test(
+    arguments: TestScale.sample(
+      ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"], quick: 1))
   func cachesWorkersAndCollectionsChangeNoResult(module: String) throws {
     let root = try #require(SpecLibrary.module("MC" + module))
     let modules = try ModuleSet(root: root, find: SpecLibrary.module)

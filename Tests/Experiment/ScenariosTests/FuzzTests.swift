@@ -1,6 +1,7 @@
 import Determinism
 import Diagnostics
 import Scenarios
+import TestScale
 import Testing
 
 @Suite("Loading terminates on any input")
@@ -22,7 +23,7 @@ struct FuzzTests {
     let names = ["least", "sweep", "partition", "partition", "sweep", "everything"]
     let corpus = try names.map { try Golden.bytes(of: "Valid/\($0).yaml") }
     var generator = SplitMix64(state: seed)
-    for round in 0..<800 {
+    for round in 0..<TestScale.count(800, quick: 100) {
       var bytes = corpus[round % 20 == 0 ? 5 : Int(generator.next() % 5)]
       for _ in 0...generator.next() % 6 { mutate(&bytes, &generator) }
       let text = SourceText(name: "fuzz.yaml", bytes: bytes)

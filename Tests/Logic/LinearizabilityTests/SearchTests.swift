@@ -1,12 +1,13 @@
 import Determinism
 import Linearizability
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite struct SearchTests {
   @Test func aBruteForceCheckerAgreesOnRandomHistories() throws {
     var (violated, withLostAnswers) = (0, 0)
-    for seed in 0..<10_000 {
+    for seed in 0..<TestScale.count(10_000, quick: 1_000) {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: seed % 7 == 0 ? 2 : 1, values: [2, 3, nil][seed % 3],
         appends: seed % 5 == 0, lostPercent: seed % 11 * 6, wrongPercent: 25,
@@ -26,6 +27,7 @@ import Testing
       try #require(History(events: prefix.dropLast()).isLinearizableByBruteForce, "seed \(seed)")
       try #require(!history.keepingAnswers(of: conflict).isLinearizableByBruteForce, "seed \(seed)")
     }
+    guard TestScale.isFull else { return }
     #expect((3_000...7_000).contains(violated))
     #expect(withLostAnswers > 5_000)
   }
@@ -42,7 +44,7 @@ import Testing
   }
 
   @Test func aStaleReadIsFoundAmongDozensOfLostAnswers() {
-    for seed in 0..<10 as Range<UInt64> {
+    for seed in 0..<TestScale.count(10, quick: 1) as Range<UInt64> {
       var generator = HistoryGenerator(clients: 5, lostPercent: 10, random: SplitMix64(state: seed))
       var history = generator.history(operations: 500)
       for (action, result): (RegisterModel.Operation, RegisterModel.Result) in [

@@ -1,4 +1,5 @@
 import TemporalLogic
+import TestScale
 import Testing
 
 /// A graph whose weakly fair actions have become pending inputs. Its strong ones stay bits.
@@ -59,7 +60,7 @@ struct PendingInputTests {
   @Test("It agrees with weak fairness on random graphs", arguments: [false, true])
   func random(keepsStrongFairness: Bool) throws {
     var (violated, savedByFairness) = (0, 0)
-    for seed in UInt64(1)...300 {
+    for seed in UInt64(1)...TestScale.count(300, quick: 30) {
       var random = RandomFormulas(seed: seed)
       var formula = random.formula(size: seed % 2 == 0 ? 6 : 2)
       if seed % 2 == 1 {
@@ -85,6 +86,7 @@ struct PendingInputTests {
         if try checker.check(&unfair).verdict != expected { savedByFairness += 1 }
       }
     }
+    guard TestScale.isFull else { return }
     #expect(violated > 300 && savedByFairness > 20)
   }
 

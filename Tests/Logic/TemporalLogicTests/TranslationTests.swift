@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import TemporalLogic
@@ -59,7 +60,7 @@ struct TranslationTests {
     #expect(!agrees)
   }
 
-  @Test("An oversized translation returns nil")
+  @Test("An oversized translation returns nil", .enabled(if: TestScale.isFull))
   func tooLarge() throws {
     let formulas = [
       // Exceeds the BDD node limit.

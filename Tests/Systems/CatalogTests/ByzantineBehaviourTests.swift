@@ -6,6 +6,7 @@ import NocturneLedger
 import Outcomes
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Registration
@@ -109,7 +110,9 @@ struct ByzantineBehaviourTests {
     }
   }
 
-  @Test("Each behaviour reaches correct nodes, and violates no property", arguments: settings)
+  @Test(
+    "Each behaviour reaches correct nodes, and violates no property",
+    arguments: TestScale.sample(settings, quick: 6))
   func isEffective(setting: Setting) throws {
     let (others, replicas, fields) = Self.prerequisites(setting)
     let scenario = try Self.scenario(

@@ -4,6 +4,7 @@ import NocturneLedger
 import Outcomes
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Registration
@@ -80,7 +81,9 @@ struct MutantScenarioTests {
     }
   }
 
-  @Test("A mutant violates only the properties that its case expects", arguments: cases)
+  @Test(
+    "A mutant violates only the properties that its case expects",
+    arguments: TestScale.sample(cases, quick: 8))
   func breaks(one: Case) throws {
     let scenario = one.scenario.scenario
     for property in try ByzantineBehaviourTests.run(scenario, seed: 1).properties {
@@ -89,7 +92,9 @@ struct MutantScenarioTests {
     }
   }
 
-  @Test("With the mutant switched off, nothing is broken in the same setting", arguments: honest)
+  @Test(
+    "With the mutant switched off, nothing is broken in the same setting",
+    arguments: TestScale.sample(honest, quick: 4))
   func holds(one: Case) throws {
     #expect(one.scenario.scenario.mutant == nil)
     for seed in UInt64(1)...2 {

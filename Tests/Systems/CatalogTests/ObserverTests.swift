@@ -3,6 +3,7 @@ import Diagnostics
 import NocturneLedger
 import Outcomes
 import Scenarios
+import TestScale
 import Testing
 
 @testable import Registration
@@ -43,7 +44,9 @@ struct ObserverTests {
     }
   }
 
-  @Test("With 0, 1 and 10 observers the other nodes' traces are equal", arguments: UInt64(1)...50)
+  @Test(
+    "With 0, 1 and 10 observers the other nodes' traces are equal",
+    arguments: UInt64(1)...TestScale.count(50, quick: 3))
   func equalTraces(seed: UInt64) throws {
     let alone = try Self.trace(observers: 0, seed: seed)
     #expect(alone.count > 100)

@@ -2,6 +2,7 @@ import Catalog
 import Diagnostics
 import FoundationEssentials
 import Registration
+import TestScale
 import Testing
 
 @testable import Scenarios
@@ -48,7 +49,9 @@ struct RoundTripTests {
   @Test("There are files to test")
   func count() { #expect(Self.files.count > 50) }
 
-  @Test("Each case is read as it was written, and drawn as it would be read", arguments: files)
+  @Test(
+    "Each case is read as it was written, and drawn as it would be read",
+    arguments: TestScale.sample(files, quick: 8))
   func roundTrip(file: String) throws {
     for one in try Self.cases(of: file) {
       // `scaling:` needs the file's sweep, so the text is read as one case and not as a file.

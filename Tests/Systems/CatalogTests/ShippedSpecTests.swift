@@ -5,6 +5,7 @@ import NocturneKit
 import Outcomes
 import TLAModel
 import TLAPlus
+import TestScale
 import Testing
 
 @Suite("The modules of specs/")
@@ -23,7 +24,7 @@ struct ShippedSpecTests {
 
   @Test(
     "The verdict, the counts and the length of the trace equal TLC's",
-    arguments: configurations.filter { !large.contains($0) })
+    arguments: TestScale.sample(configurations.filter { !large.contains($0) }, quick: 8))
   func agreement(file: String) throws { #expect(try Self.differences(file) == []) }
 
   @Test("An edit to a guard changes the result")

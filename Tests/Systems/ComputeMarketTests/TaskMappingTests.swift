@@ -2,6 +2,7 @@ import FoundationEssentials
 import ModelChecking
 import NocturneKit
 import Outcomes
+import TestScale
 import Testing
 
 @testable import ComputeMarket
@@ -43,14 +44,16 @@ struct TaskMappingTests {
 
   @Test(
     "The module's guard rejects the wrong step of a mutant or a flaw",
-    arguments: [
-      ("refundsInFull", "balance'"), ("keepsChange", "balance'"), ("paysWholeEscrow", "balance'"),
-      ("refundsFirstClient", "balance'"), ("escrow-published", "balance'"),
-      ("burnsNothing", "burnt'"), ("reusesEpoch", "leases'"),
-      ("paysDuplicates", #"phase[t] = "done""#), ("leases-published", #"phase[t] = "done""#),
-      ("ignoresRealm", "Realms[w]"), ("routesToSilentWorkers", #"w \in fresh"#),
-      ("ignoresStake", ">= Penalty"), ("ignoresLimit", "<= t.limit"), ("ignoresCost", "Ask[w] <="),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("refundsInFull", "balance'"), ("keepsChange", "balance'"), ("paysWholeEscrow", "balance'"),
+        ("refundsFirstClient", "balance'"), ("escrow-published", "balance'"),
+        ("burnsNothing", "burnt'"), ("reusesEpoch", "leases'"),
+        ("paysDuplicates", #"phase[t] = "done""#), ("leases-published", #"phase[t] = "done""#),
+        ("ignoresRealm", "Realms[w]"), ("routesToSilentWorkers", #"w \in fresh"#),
+        ("ignoresStake", ">= Penalty"), ("ignoresLimit", "<= t.limit"),
+        ("ignoresCost", "Ask[w] <="),
+      ], quick: 2))
   func mutants(name: String, conjunct: String) throws {
     let result = try steps(of: scenario(name, in: "rta-mutants"))
     let mismatch = try #require(result.firstMismatch)

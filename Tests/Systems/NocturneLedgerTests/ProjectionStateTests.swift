@@ -1,6 +1,7 @@
 import Determinism
 @testable import NocturneLedger
 import TemporalLogic
+import TestScale
 import Testing
 
 /// The model checker's assumptions about the projection, on the histories of ``MonitorTests``.
@@ -62,7 +63,7 @@ struct ProjectionStateTests {
 
   @Test(
     "Monitors with equal encodings behave equally afterwards",
-    arguments: Ledger.properties.map(\.name))
+    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 8))
   func alike(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let others = Self.histories.filter { $0.property == name }

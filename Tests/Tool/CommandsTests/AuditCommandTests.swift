@@ -1,6 +1,7 @@
 import Catalog
 import Registration
 import Scenarios
+import TestScale
 import Testing
 
 @testable import Commands
@@ -25,7 +26,7 @@ struct AuditCommandTests {
     return nocturne(["audit", ledger])
   }
 
-  @Test("A ledger of 10,000 events passes")
+  @Test("A ledger of 10,000 events passes", .enabled(if: TestScale.isFull))
   func coldReplay() throws {
     let answer = try runAndAudit("noc-cold-replay")
     #expect(answer.exit == .met && answer.output.hasPrefix("PASS\n"))

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -43,7 +44,7 @@ final class CapacityTests {
     try fileText(String(try #require(answer.errors.firstMatch(of: /report: (.*)/)).1))
   }
 
-  @Test("The capacity agrees with a dense sweep within 5 %")
+  @Test("The capacity agrees with a dense sweep within 5 %", .enabled(if: TestScale.isFull))
   func denseSweep() throws {
     let settings = ["clients.load.pattern=poisson", "clients.load.rest=4 s", "duration=14 s"]
     let rates = (28...48).map { "\(Double($0) / 4)/s" }.joined(separator: ", ")
@@ -75,10 +76,11 @@ final class CapacityTests {
 
   @Test(
     "A rise of the latency that ends is no backlog",
-    arguments: [
-      "pauses=[{node: replica 0, at: 4 s, until: 5500 ms}]", "clients.load.rest=10 ms",
-      "clients.load={pattern: burst, burst: 30, rate: 0.5/s}",
-    ])
+    arguments: TestScale.sample(
+      [
+        "pauses=[{node: replica 0, at: 4 s, until: 5500 ms}]", "clients.load.rest=10 ms",
+        "clients.load={pattern: burst, burst: 30, rate: 0.5/s}",
+      ], quick: 1))
   func passingRise(setting: String) throws {
     let answer = try ask(
       [setting, patient], "--latency", "reply.p90=3s", "--seed", "1")
@@ -140,6 +142,7 @@ final class CapacityTests {
 
   @Test(
     "A crowd of small clients is served after a burst",
+    .enabled(if: TestScale.isFull),
     arguments: [("hotstuff", 100, 8), ("tendermint", 40, 16), ("nocturne", 40, 16)])
   func crowd(system: String, clients: Int, lanes: Int) throws {
     let scenario = """

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import TestScale
 import Testing
 
 @testable import Commands
@@ -26,21 +27,24 @@ struct CheckCheckpointTests {
 
   @Test(
     "A resumed search gives the same document as an uninterrupted search",
-    arguments: [
-      (commit + ["Consistent", "--property", "AllCommit"], ["500", "3000"], []),
-      (["two-phase-commit", "--bounds", "managers=4"], ["100"], []),
-      (["atomic-commit", "--bounds", "managers=4", "--variant", "bag"], ["300", "2000"], []),
-      (["peterson", "--variant", "impatient"], ["2"], []),
-      (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
-      (
-        [
-          "noc-pipeline-large", "--case", "silent-primary", "--reduce", "none", "--property", "S1",
-          "--set", "check.byzantine={}", "--set", "parameters.askAll=true", "--set",
-          "check.network=set", "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 2",
-        ], ["200", "3000"],
-        ["--states", "5000"]
-      ),
-    ])
+    arguments: TestScale.sample(
+      [
+        (commit + ["Consistent", "--property", "AllCommit"], ["500", "3000"], []),
+        (["two-phase-commit", "--bounds", "managers=4"], ["100"], []),
+        (["atomic-commit", "--bounds", "managers=4", "--variant", "bag"], ["300", "2000"], []),
+        (["peterson", "--variant", "impatient"], ["2"], []),
+        (["three-phase-forks", "--case", "two-of-four"], ["200", "3000"], ["--states", "5000"]),
+        (
+          [
+            "noc-pipeline-large", "--case", "silent-primary", "--reduce", "none", "--property",
+            "S1",
+            "--set", "check.byzantine={}", "--set", "parameters.askAll=true", "--set",
+            "check.network=set", "--bounds", "crash=1,restart=1", "--set",
+            "check.crashing=replica 2",
+          ], ["200", "3000"],
+          ["--states", "5000"]
+        ),
+      ], quick: 1))
   func same(words: [String], pauses: [String], end: [String]) throws {
     try Self.withFolder { folder in
       let plain = Self.document(words + end)

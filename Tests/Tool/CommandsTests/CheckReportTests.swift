@@ -3,6 +3,7 @@ import Scenarios
 import Outcomes
 import Reporting
 import Runner
+import TestScale
 import Testing
 
 @testable import Commands
@@ -54,10 +55,12 @@ struct CheckReportTests {
 
   @Test(
     "The answer fits on one screen",
-    arguments: [
-      "noc-quorum-fork", "noc-pipeline --case one-view", "philosophers --bounds seats=7",
-      "noc-pipeline --case lost-message --set check.heals=false", "projection --variant published",
-    ])
+    arguments: TestScale.sample(
+      [
+        "noc-quorum-fork", "noc-pipeline --case one-view", "philosophers --bounds seats=7",
+        "noc-pipeline --case lost-message --set check.heals=false",
+        "projection --variant published",
+      ], quick: 1))
   func oneScreen(line: String) {
     let output = nocturne(["check"] + line.split(separator: " ").map(String.init)).output
     #expect((10...RunSummary.height).contains(output.count { $0 == "\n" }), "\(output)")

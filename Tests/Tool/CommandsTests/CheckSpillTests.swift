@@ -3,6 +3,7 @@ import Diagnostics
 import FoundationEssentials
 import ModelChecking
 import Registration
+import TestScale
 import Testing
 
 @testable import Commands
@@ -35,15 +36,16 @@ struct CheckSpillTests {
 
   @Test(
     "A spilled search gives the same document as a search in memory",
-    arguments: [
-      (commit, "100 KiB"), (commit + ["--states", "5000"], "100 KiB"),
-      (commit + ["--variant", "hasty"], "64 KiB"), (commit + ["--reduce", "symmetry"], "16 KiB"),
-      (
-        ["atomic-commit", "--bounds", "managers=4", "--variant", "bag", "--property", "Commits"],
-        "64 KiB"
-      ),
-      (["three-phase-forks", "--case", "two-of-four", "--states", "5000"], "200 KiB"),
-    ])
+    arguments: TestScale.sample(
+      [
+        (commit, "100 KiB"), (commit + ["--states", "5000"], "100 KiB"),
+        (commit + ["--variant", "hasty"], "64 KiB"), (commit + ["--reduce", "symmetry"], "16 KiB"),
+        (
+          ["atomic-commit", "--bounds", "managers=4", "--variant", "bag", "--property", "Commits"],
+          "64 KiB"
+        ),
+        (["three-phase-forks", "--case", "two-of-four", "--states", "5000"], "200 KiB"),
+      ], quick: 1))
   func same(words: [String], memory: String) throws {
     let plain = Self.document(words)
     #expect(plain.contains(#""distinct":"#))

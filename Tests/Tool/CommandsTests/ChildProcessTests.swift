@@ -1,4 +1,5 @@
 import Commands
+import TestScale
 import Testing
 
 @testable import Host
@@ -113,7 +114,7 @@ final class ChildProcessTests {
 
   @Test(
     "A panic is a violation, although 'properties:' leaves it out",
-    arguments: ["run", "hunt", "check"])
+    arguments: TestScale.sample(["run", "hunt", "check"], quick: 1))
   func panic(verb: String) throws {
     let outcome = try perform(verb, "panic")
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoPanic violated"))

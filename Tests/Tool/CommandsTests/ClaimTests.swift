@@ -1,5 +1,6 @@
 import Diagnostics
 import Runner
+import TestScale
 import Testing
 
 @testable import Commands
@@ -51,20 +52,22 @@ struct ClaimTests {
 
   @Test(
     "The verdict comes from the evidence, whatever is predicted",
-    arguments: [
-      ("\(fork): S1", "refuted"), ("\(fork): not S1", "holds"),
-      ("\(fork): completed 0", "holds"), ("\(fork): completed above 0", "refuted"),
-      ("run noc-happy-160: visible.p50", "holds"), ("run noc-read-56 hit: read.min", "refuted"),
-      ("check noc-s1-fork published-double-submit: S1", "refuted"),
-      ("spec MCFairness_repaired: L1", "holds"), ("\(unfair): L1", "refuted"),
-      // Contradictory, vacuous, unfinished, unchecked, and failing evidence.
-      ("\(fork): [S1, not S1]", "undecided"),
-      ("run noc-published-forms nothing-final: S1", "undecided"), ("\(stuck): L1", "undecided"),
-      ("\(stuck): final.max below 1 h", "undecided"), ("\(fork): S9", "undecided"),
-      ("run noc-s1-fork: S1", "undecided"), ("run gone: S1", "undecided"),
-      ("\(unfair): TypeOK", "undecided"), ("spec MCFairness_repaired: S9", "undecided"),
-      ("spec MCGone: S1", "undecided"), ("audit noc-s1-fork published-no-fault: PASS", "undecided"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("\(fork): S1", "refuted"), ("\(fork): not S1", "holds"),
+        ("\(fork): completed 0", "holds"), ("\(fork): completed above 0", "refuted"),
+        ("run noc-happy-160: visible.p50", "holds"), ("run noc-read-56 hit: read.min", "refuted"),
+        ("check noc-s1-fork published-double-submit: S1", "refuted"),
+        ("spec MCFairness_repaired: L1", "holds"), ("\(unfair): L1", "refuted"),
+        // Contradictory, vacuous, unfinished, unchecked, and failing evidence.
+        ("\(fork): [S1, not S1]", "undecided"),
+        ("run noc-published-forms nothing-final: S1", "undecided"), ("\(stuck): L1", "undecided"),
+        ("\(stuck): final.max below 1 h", "undecided"), ("\(fork): S9", "undecided"),
+        ("run noc-s1-fork: S1", "undecided"), ("run gone: S1", "undecided"),
+        ("\(unfair): TypeOK", "undecided"), ("spec MCFairness_repaired: S9", "undecided"),
+        ("spec MCGone: S1", "undecided"),
+        ("audit noc-s1-fork published-no-fault: PASS", "undecided"),
+      ], quick: 5))
   func verdict(evidence: String, obtained: String) throws {
     for predicted in ["holds", "refuted"] {
       let list = toyClaims("published: {predicted: \(predicted), \(evidence)}")

@@ -1,5 +1,6 @@
 import Diagnostics
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Commands
@@ -23,24 +24,25 @@ struct CrossReferenceTests {
 
   @Test(
     "Evidence that names something missing is reported with its line",
-    arguments: [
-      ("run noc-s1-fork published-two-writers: S1", nil), ("spec MCFairness_repaired: L1", nil),
-      ("run gone: S1", "there is no scenario 'gone'"),
-      ("run noc-s1-fork gone: S1", "no case 'gone'"),
-      ("run noc-s1-fork published-two-writers: S2", "no single result for 'S2'"),
-      ("check noc-s1-fork published-double-submit: NoFalseHalt", "no single result"),
-      ("run noc-s1-fork: S1", "no single result"),
-      ("run noc-happy-160: final.p50", "no single result"),
-      ("run noc-happy-160: gone.max below 1 s", "no single result"),
-      ("run noc-happy-160: final.max below 1 kg", "no single result"),
-      ("run noc-happy-160: growth of events in tree", "no single result"),
-      ("audit noc-cold-replay: S1", "no single result"),
-      ("spec MCFairness_gone: L1", "no configuration 'MCFairness_gone'"),
-      ("spec MCFairness_repaired: Gone", "no module defines 'Fairness!Gone'"),
-      ("spec MCFairness_repaired: L1_pub_latched", "no verdict for 'L1_pub_latched'"),
-      // TLC stopped at the violation of L1.
-      ("spec MCFairness_published_unfair: TypeOK", "no verdict for 'TypeOK'"),
-    ] as [(String, String?)])
+    arguments: TestScale.sample(
+      [
+        ("run noc-s1-fork published-two-writers: S1", nil), ("spec MCFairness_repaired: L1", nil),
+        ("run gone: S1", "there is no scenario 'gone'"),
+        ("run noc-s1-fork gone: S1", "no case 'gone'"),
+        ("run noc-s1-fork published-two-writers: S2", "no single result for 'S2'"),
+        ("check noc-s1-fork published-double-submit: NoFalseHalt", "no single result"),
+        ("run noc-s1-fork: S1", "no single result"),
+        ("run noc-happy-160: final.p50", "no single result"),
+        ("run noc-happy-160: gone.max below 1 s", "no single result"),
+        ("run noc-happy-160: final.max below 1 kg", "no single result"),
+        ("run noc-happy-160: growth of events in tree", "no single result"),
+        ("audit noc-cold-replay: S1", "no single result"),
+        ("spec MCFairness_gone: L1", "no configuration 'MCFairness_gone'"),
+        ("spec MCFairness_repaired: Gone", "no module defines 'Fairness!Gone'"),
+        ("spec MCFairness_repaired: L1_pub_latched", "no verdict for 'L1_pub_latched'"),
+        // TLC stopped at the violation of L1.
+        ("spec MCFairness_published_unfair: TypeOK", "no verdict for 'TypeOK'"),
+      ] as [(String, String?)], quick: 3))
   func evidence(evidence: String, problem: String?) {
     let list = toyClaims("published: {predicted: holds, \(evidence)}")
     let dangling = CrossReference(list, citedIn: [], .shipped).dangling

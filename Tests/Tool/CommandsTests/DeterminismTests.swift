@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -6,12 +7,14 @@ import Testing
 /// A run does not depend on the number of threads, the signature mode, or tracing.
 @Suite("Shipped scenarios")
 struct DeterminismTests {
-  @Test("Digests do not depend on the number of jobs", arguments: RepeatedRuns.short)
+  @Test(
+    "Digests do not depend on the number of jobs",
+    arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
   func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
     "The crypto mode changes the trace digest, but not the shape digest",
-    arguments: RepeatedRuns.short)
+    arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
   @Test("The crypto mode decides neither a tie between batches nor the order within a batch")
@@ -24,7 +27,8 @@ struct DeterminismTests {
     #expect(shapes[0].count == 1 && shapes[0] == shapes[1])
   }
 
-  @Test("Tracing does not change the digest", arguments: RepeatedRuns.short)
+  @Test(
+    "Tracing does not change the digest", arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
   func watched(scenario: String) { RepeatedRuns.capture(scenario) }
 
   @Test("Some scenarios are short, some long")

@@ -1,5 +1,6 @@
 import Catalog
 import Registration
+import TestScale
 import Testing
 
 @testable import Commands
@@ -80,7 +81,7 @@ struct DocumentationTests {
     #expect(known > 40)
   }
 
-  @Test("The README's hunt is the program's")
+  @Test("The README's hunt is the program's", .enabled(if: TestScale.isFull))
   func hunt() throws {
     let text = try Self.text(of: "README.md")
     let folder = try TemporaryFolder()

@@ -7,6 +7,7 @@ import Registration
 import Reporting
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Commands
@@ -107,6 +108,7 @@ struct HuntTests {
 
   @Test(
     "Each known bug is found in the plain scenario, and `run` repeats the saved files",
+    .enabled(if: TestScale.isFull),
     arguments: [
       ("hotstuff", "noLock", "Agreement"), ("hotstuff", "forgetsLock", "Agreement"),
       ("tendermint", "validRoundUnchecked", "KeepsLock"),
@@ -131,6 +133,7 @@ struct HuntTests {
 
   @Test(
     "The faults of operation expose a stall, a slow catch-up and a collapse",
+    .enabled(if: TestScale.isFull),
     arguments: [
       ("hotstuff", "mutant=neverFetchesRequests"),
       ("mtr-slow-links", "mutant=pullsFromAll"),
@@ -148,7 +151,7 @@ struct HuntTests {
 
   @Test(
     "A hunted run and its shrunk form are read as they were written",
-    arguments: ["hotstuff", "all-faults"])
+    arguments: TestScale.sample(["hotstuff", "all-faults"], quick: 1))
   func roundTrip(name: String) throws {
     let selection = try ScenarioSelection(name, nil, nil, [:], nil, checksSpecs: false)
     let scenario = try runner.load(selection, command: "hunt").cases[0].withoutExpectations
@@ -192,6 +195,7 @@ struct HuntTests {
 
   @Test(
     "A hunt demands progress without a liveness phase, and a shrunk stall still runs",
+    .enabled(if: TestScale.isFull),
     arguments: [
       ("tendermint", "neverWishes"), ("tendermint", "neverRepeatsReply"),
       ("hotstuff", "neverTimesOut"), ("hotstuff", "runsAhead"),
@@ -208,7 +212,8 @@ struct HuntTests {
   }
 
   @Test(
-    "A correct system that is only slow is not reported", arguments: ["tendermint", "hotstuff"])
+    "A correct system that is only slow is not reported", .enabled(if: TestScale.isFull),
+    arguments: ["tendermint", "hotstuff"])
   func noFalseStall(scenario: String) throws {
     let report = try runner.hunt(scenario, options: HuntOptions(runs: 500))
     #expect(report.verdict == .notFound && report.coverage.unreached(.checked).isEmpty)
@@ -217,6 +222,7 @@ struct HuntTests {
 
   @Test(
     "Without resends, a message that is dropped for being early stalls the ledger",
+    .enabled(if: TestScale.isFull),
     arguments: ["forgetEarlyPrepares", "forgetEarlyCommits", "none"])
   func calm(mutant: String) throws {
     var options = HuntOptions(runs: 60)

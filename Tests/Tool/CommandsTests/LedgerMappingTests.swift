@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -14,7 +15,7 @@ struct LedgerMappingTests {
     return answer.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  @Test("The scenario noc-specs matches every action")
+  @Test("The scenario noc-specs matches every action", .enabled(if: TestScale.isFull))
   func coverage() throws {
     let text = try output("run", "noc-specs")
     for module in ["EventLedger", "Hysteresis"] {
@@ -37,18 +38,20 @@ struct LedgerMappingTests {
 
   @Test(
     "A mutant is caught by the conjunct that states its rule",
-    arguments: [
-      ("", "frozenSequence", "Append(@, slot)"), ("", "rawBatchTime", "Append(@, slot)"),
-      ("", "skipLaneCheck", "Append(@, slot)"), ("", "skipExecutedCheck", "Append(@, slot)"),
-      ("", "frozenFloors", "Append(@, slot)"), ("-reads", "skipObjectVersion", "Append(@, slot)"),
-      ("", "skipSignatureCheck", "SUBSET submitted"), ("", "finalAtOneAnchor", "Stored(p))}) >= Q"),
-      ("", "forgetsLedger", "![r] = Stored(r)"), ("", "skipDeliveryOrder", "e.sequence = next"),
-      ("-operators", "votesWhenDegraded", "ordersDegraded"),
-      ("-operators", "showsUnfinalWhenVerifying", "mode[r] = WS"),
-      ("-operators", "noHold", "Min(@ + 1, Hold)"),
-      ("-operators", "votersOnlyDegraded", "Append(@, vote)"),
-      ("-operators", "peerBlame", "Cardinality(Byzantine)"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("", "frozenSequence", "Append(@, slot)"), ("", "rawBatchTime", "Append(@, slot)"),
+        ("", "skipLaneCheck", "Append(@, slot)"), ("", "skipExecutedCheck", "Append(@, slot)"),
+        ("", "frozenFloors", "Append(@, slot)"), ("-reads", "skipObjectVersion", "Append(@, slot)"),
+        ("", "skipSignatureCheck", "SUBSET submitted"),
+        ("", "finalAtOneAnchor", "Stored(p))}) >= Q"),
+        ("", "forgetsLedger", "![r] = Stored(r)"), ("", "skipDeliveryOrder", "e.sequence = next"),
+        ("-operators", "votesWhenDegraded", "ordersDegraded"),
+        ("-operators", "showsUnfinalWhenVerifying", "mode[r] = WS"),
+        ("-operators", "noHold", "Min(@ + 1, Hold)"),
+        ("-operators", "votersOnlyDegraded", "Append(@, vote)"),
+        ("-operators", "peerBlame", "Cardinality(Byzantine)"),
+      ], quick: 2))
   func mutant(file: String, name: String, conjunct: String) throws {
     let text = try output("run", "noc-mutants" + file, "--case", name, "--crypto", "ideal")
     #expect(text.contains(conjunct), "\(text)")

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -22,7 +23,7 @@ struct OptionEffectTests {
     "ltl batch @/t.csv", "audit @/s", "history check @/h.edn", "claims MTR-037",
     "hunt @/v.yaml --case known --runs 40 --out @/o",
     "capacity @/c.yaml --report --out @/o",
-    "spec parse @/Count.tla", "spec check @/Count.tla",
+    "explain S2f", "spec parse @/Count.tla", "spec check @/Count.tla",
   ]
 
   /// Values that differ from the defaults. Options without one get a value by their form.
@@ -65,7 +66,9 @@ struct OptionEffectTests {
     return names.flatMap { [$0] + contents(path + "/" + $0) }
   }
 
-  @Test("An option changes the exit code, the output or the files", arguments: lines)
+  @Test(
+    "An option changes the exit code, the output or the files",
+    arguments: TestScale.sample(lines, quick: 4))
   func effect(line: String) throws {
     let folder = try TemporaryFolder()
     let root = folder.path

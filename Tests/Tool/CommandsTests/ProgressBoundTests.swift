@@ -3,6 +3,7 @@ import Determinism
 import Diagnostics
 import Registration
 import Scenarios
+import TestScale
 import Testing
 
 @testable import Commands
@@ -94,7 +95,8 @@ final class ProgressBoundTests {
   }
 
   @Test(
-    "The repaired ledger meets the deadline; a client with unbounded backoff does not")
+    "The repaired ledger meets the deadline; a client with unbounded backoff does not",
+    .enabled(if: TestScale.isFull))
   func keeps() {
     let (exit, output) = run("--seeds", "1..100", "--quiet")
     #expect(exit == .met)

@@ -1,4 +1,5 @@
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Commands
@@ -168,20 +169,21 @@ struct ProofTestsSlow {
     #expect(nocturne(words).exit == .met)
     #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
   }
-}
 
-@Suite("The view change against a forging primary")
-struct ViewChangeProofTests {
-  private let words = [
+  /// The view change against a forging primary.
+  private let viewChange = [
     "check", "noc-pipeline-prefixes", "--case", "two-prepared", "--set", "check.slowWrites=false",
     "--set", "check.byzantine.closure.early=false",
   ]
 
-  @Test("It is proved after two replicas have prepared")
-  func proved() { #expect(nocturne(words).exit == .met) }
+  @Test(
+    "The view change is proved after two replicas have prepared", .enabled(if: TestScale.isFull))
+  func proved() { #expect(nocturne(viewChange).exit == .met) }
 
-  @Test("A broken view change forks", arguments: ["noPreparedCarry", "newViewBelowQuorum"])
+  @Test(
+    "A broken view change forks", .enabled(if: TestScale.isFull),
+    arguments: ["noPreparedCarry", "newViewBelowQuorum"])
   func refuted(mutant: String) {
-    #expect(nocturne(words + ["--set", "mutant=\(mutant)"]).exit == .unmet)
+    #expect(nocturne(viewChange + ["--set", "mutant=\(mutant)"]).exit == .unmet)
   }
 }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import TestScale
 import Testing
 
 @testable import Commands
@@ -44,7 +45,9 @@ struct ReferenceTests {
   @Test("Every shipped scenario gives the digests that are on record")
   func digestsAreOnRecord() throws {
     let isRecording = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil
-    let scenarios = Self.scenarios.filter { isRecording || Self.events($0) <= 15_000 }
+    let scenarios = Self.scenarios.filter {
+      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 3_000)
+    }
     #expect(scenarios.count > 10)
     var all = ""
     for scenario in scenarios {

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 #if canImport(FoundationEssentials)
@@ -66,7 +67,9 @@ struct ReportTests {
     }
   }
 
-  @Test("Sixteen shards, merged, are one run byte for byte; a missing one is named")
+  @Test(
+    "Sixteen shards, merged, are one run byte for byte; a missing one is named",
+    .enabled(if: TestScale.isFull))
   func shards() throws {
     let folder = try TemporaryFolder()
     let (one, parts, merged) = (

@@ -1,4 +1,5 @@
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Commands
@@ -7,7 +8,8 @@ import Testing
 struct ScreenTests {
   @Test(
     "A run answers on 40 lines",
-    arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
+    arguments: TestScale.sample(
+      ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"], quick: 1))
   func height(name: String) {
     #expect(nocturne(["run", name]).output.count { $0 == "\n" } <= 40)
   }

@@ -6,6 +6,7 @@ import Registration
 import Reporting
 import Scenarios
 import Synchronization
+import TestScale
 import Testing
 
 @testable import Commands
@@ -75,7 +76,9 @@ struct ShrinkBoundTests {
     #expect(runner.reproduceFailure(try #require(original).scenario, nil) != nil)
   }
 
-  @Test("A result that would run on for long gets a limit, and still fails")
+  @Test(
+    "A result that would run on for long gets a limit, and still fails",
+    .enabled(if: TestScale.isFull))
   func limit() throws {
     let result = try shrink(Self.endless, ShrinkOptions(property: "Agreement", budget: 1))
     let scenario = try load(result.scenario).scenario

@@ -8,6 +8,7 @@ import Reporting
 import Scenarios
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Commands
@@ -107,7 +108,7 @@ struct ShrinkTests {
 
   @Test(
     "A shrunk run is a scenario that passes, and smaller",
-    arguments: subjects.filter(\.isQuick))
+    arguments: TestScale.sample(subjects.filter(\.isQuick), quick: 1))
   func shrunk(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "shrunk.yaml")
@@ -200,7 +201,7 @@ struct ShrinkTests {
 
   @Test(
     "A partial result is never larger than the original",
-    arguments: [1, 2, 3, 5, 8, 40, 80, 110])
+    arguments: TestScale.sample([1, 2, 3, 5, 8, 40, 80, 110], quick: 2))
   func stopped(budget: Int) throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
     var (run, trial) = try subject.failing()
@@ -224,7 +225,8 @@ struct ShrinkTests {
     #expect(text.contains("shrunk only in part") && !text.contains("as far as possible"))
   }
 
-  @Test("A run that needs none of its faults is found by another seed")
+  @Test(
+    "A run that needs none of its faults is found by another seed", .enabled(if: TestScale.isFull))
   func fewerFaults() throws {
     let yaml = """
       name: faulty

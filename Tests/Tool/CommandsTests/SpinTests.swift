@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Benchmarks
@@ -14,7 +15,7 @@ struct SpinTests {
 
   @Test(
     "SPIN finds as many states of two-phase commit as we do", .enabled(if: isInstalled),
-    arguments: [(3, 288), (5, 8_832)])
+    arguments: TestScale.sample([(3, 288), (5, 8_832)], quick: 1))
   func twoPhaseCommit(managers: Int, states: UInt64) {
     var warnings: [String] = []
     let peer = SpinBaseline(

@@ -1,4 +1,5 @@
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Flatnet
@@ -76,7 +77,7 @@ struct PBFTAdversaryTests {
     #expect(types.isSuperset(of: ["PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "OUTCOME"]))
   }
 
-  @Test(arguments: ["0 B", "300 B"])
+  @Test(.enabled(if: TestScale.isFull), arguments: ["0 B", "300 B"])
   func theLedgerWithViewChangesAndCheckpoints(payload: String) throws {
     var run = try ledger(
       """

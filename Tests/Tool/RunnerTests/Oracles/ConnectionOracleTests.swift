@@ -3,6 +3,7 @@ import ModelChecking
 import NocturneKit
 import Outcomes
 import Simulation
+import TestScale
 import Testing
 
 /// Two nodes that log their inputs, and send in every kind of step.
@@ -135,7 +136,7 @@ private struct SocketModel: Hashable {
 struct ConnectionOracleTests {
   @Test(
     "The checker reaches exactly the logs of the model", arguments: [NetworkSemantics.bag, .fifo],
-    [[0, 0], [2, 0], [0, 2], [1, 1]])
+    TestScale.sample([[0, 0], [2, 0], [0, 2], [1, 1]], quick: 2))
   func checker(network: NetworkSemantics, budgets: [Int]) {
     var bounds = ClusterBounds(network: network)
     (bounds.drops, bounds.crashes, bounds.restarts) = (budgets[0], budgets[1], budgets[1])
@@ -206,7 +207,7 @@ struct ConnectionOracleTests {
     let allowed = SocketModel(resets: 2, crashes: 0).reachableLogs
       .union(SocketModel(resets: 1, crashes: 1).reachableLogs)
     var seen = Set<[String]>()
-    for seed in UInt64(1)...2_000 {
+    for seed in UInt64(1)...TestScale.count(2_000, quick: 200) {
       let (logs, run) = try simulate(drawPlan(seed: seed))
       let steps = run.journal?.steps.map(\.step) ?? []
       // The model is too large for more faults.
@@ -223,7 +224,7 @@ struct ConnectionOracleTests {
       replay.schedule = Schedule(steps)
       #expect(try simulate(replay).logs == logs, "seed \(seed)")
     }
-    #expect(seen.count > 50)
+    #expect(seen.count > TestScale.count(50, quick: 10))
   }
 
   @Test("A schedule cannot skip, repeat or change a message of a connection")

@@ -2,14 +2,19 @@ import ModelChecking
 import NocturneKit
 import Outcomes
 import Runner
+import TestScale
 import Testing
 
 @Suite("Random formulas against a direct evaluation")
 struct FormulaOracleTests {
   @Test("'check' gives each formula the verdict that the fair runs give it")
-  func verdicts() throws { try FormulaOracle.compare(formulas: 120, firstSeed: 1) }
+  func verdicts() throws {
+    try FormulaOracle.compare(formulas: TestScale.count(120, quick: 15), firstSeed: 1)
+  }
 
-  @Test("An endless loop on FIFO links is decided", arguments: [3_001_327, 4_000_086])
+  @Test(
+    "An endless loop on FIFO links is decided", .enabled(if: TestScale.isFull),
+    arguments: [3_001_327, 4_000_086])
   func loops(seed: UInt64) throws {
     var coverage = Coverage()
     try FormulaOracle.compare(seed: seed, &coverage)

@@ -1,5 +1,6 @@
 import ModelChecking
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Runner
@@ -29,6 +30,7 @@ struct Coverage: CustomStringConvertible {
 
   /// Expects each count to be at least its percentage of the count `total`.
   func expect(percentOf total: String, _ shares: KeyValuePairs<String, Int>) {
+    guard TestScale.isFull else { return }
     for (name, percent) in shares {
       #expect(self[name] > 0 && self[name] * 100 >= self[total] * percent, "'\(name)' in \(self)")
     }

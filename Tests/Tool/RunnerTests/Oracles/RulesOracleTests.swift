@@ -1,16 +1,21 @@
 import Catalog
 import NocturneKit
+import TestScale
 import Testing
 
 @Suite("One set of rules for both engines")
 struct RulesOracleTests {
   @Test("Runs of random protocols are paths of the checker, and its counterexamples replay")
-  func randomProtocols() throws { try compareRandomProtocols(seeds: 1...50) }
+  func randomProtocols() throws {
+    try compareRandomProtocols(seeds: 1...TestScale.count(50, quick: 5))
+  }
 
   @Test("Counterexamples of random formulas replay, also those with a loop")
   func loops() throws { try replayTables(count: 20) }
 
-  @Test("The same holds for a small case of each shipped system", arguments: SmallCase.all)
+  @Test(
+    "The same holds for a small case of each shipped system",
+    arguments: TestScale.sample(SmallCase.all, quick: 3))
   func shippedSystems(small: SmallCase) throws { try small.compare(seeds: 1...3) }
 
   @Test("Each shipped system has a small case")
