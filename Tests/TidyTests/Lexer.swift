@@ -142,8 +142,9 @@ struct Lexer {
   // MARK: Words and numbers
 
   private mutating func readNumber() {
-    // After a point digits are a tuple's member: `pair.0.1`.
-    let isMember = tokens.last?.isSymbol(".") == true && isAttached(offset)
+    // After a point digits are a tuple's member: `pair.0.1`. Nor is `$0.1` a fraction.
+    let isMember =
+      tokens.last.map { $0.isSymbol(".") || $0.isSymbol("$") } == true && isAttached(offset)
     var end = end { Self.continuesWord($0) }
     if !isMember, end + 1 < bytes.count, bytes[end] == UInt8(ascii: "."),
       Self.isDigit(bytes[end + 1])

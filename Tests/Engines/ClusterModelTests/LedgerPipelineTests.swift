@@ -122,11 +122,12 @@ enum LedgerPipeline {
 struct LedgerPipelineTests {
   @Test(
     "Reduction changes neither verdicts nor path lengths",
-    arguments: [
-      LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
-      LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
-      LedgerPipeline.crashed(1).on(.set),
-    ])
+    arguments: TestScale.sample(
+      [
+        LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
+        LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
+        LedgerPipeline.crashed(1).on(.set),
+      ], quick: 1))
   func holds(explored: LedgerPipeline.Case) throws {
     let both = try CompoundClusterTests.Comparison(
       LedgerPipeline.system(explored, LedgerPipeline.safety))
@@ -174,10 +175,11 @@ struct LedgerPipelineTests {
 
   @Test(
     "Reduction preserves the reachable combinations of replica progress",
-    arguments: [
-      LedgerPipeline.retried(), LedgerPipeline.crashed(0), LedgerPipeline.crashed(1),
-      LedgerPipeline.retried().on(.set), LedgerPipeline.crashed(1).on(.set),
-    ])
+    arguments: TestScale.sample(
+      [
+        LedgerPipeline.retried(), LedgerPipeline.crashed(0), LedgerPipeline.crashed(1),
+        LedgerPipeline.retried().on(.set), LedgerPipeline.crashed(1).on(.set),
+      ], quick: 1))
   func progressAtOnce(explored: LedgerPipeline.Case) throws {
     try Self.progressAtOnce(explored, minCount: 5)
   }

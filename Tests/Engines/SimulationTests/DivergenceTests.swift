@@ -3,6 +3,7 @@ import Faults
 import Machine
 import Outcomes
 import Simulation
+import TestScale
 import Testing
 
 @Suite("Divergence", .serialized)
@@ -33,7 +34,8 @@ struct DivergenceTests {
 
   @Test(
     "An impure node makes two runs differ, and the first difference is found",
-    arguments: [UInt64(1), 2, 4_095, 4_096, 4_097, 9_000, 12_288, 13_998])
+    arguments: TestScale.sample(
+      [UInt64(1), 2, 4_095, 4_096, 4_097, 9_000, 12_288, 13_998], quick: 3))
   func impure(from: UInt64) {
     let probe = Self.probe(ImpureNode(from: from))
     #expect(

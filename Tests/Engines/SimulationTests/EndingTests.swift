@@ -5,6 +5,7 @@ import Machine
 import Outcomes
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("Ends of runs")
@@ -107,7 +108,9 @@ struct EndingTests {
     #expect(late.record.properties.map(\.result.verdict) == [.violated, .inconclusive])
   }
 
-  @Test("Endless requests at a node that cannot handle them end the run")
+  @Test(
+    "Endless requests at a node that cannot handle them end the run", .enabled(if: TestScale.isFull)
+  )
   func overload() {
     let outcome = simulate([ToyNode()]) { plan in
       plan.captured = 0..<0
@@ -143,7 +146,8 @@ struct EndingTests {
 
   @Test(
     "Every kind of memory use counts towards the memory limit",
-    arguments: ["messages", "timers", "records", "state", "effects", "inputs"])
+    arguments: TestScale.sample(
+      ["messages", "timers", "records", "state", "effects", "inputs"], quick: 1))
   func memory(what: String) {
     let (ticks, answers): ([ToyNode.Act], [ToyNode.Act]) =
       switch what {

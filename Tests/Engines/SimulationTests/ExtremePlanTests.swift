@@ -3,6 +3,7 @@ import Faults
 import Machine
 import Outcomes
 import Simulation
+import TestScale
 import Testing
 
 /// Random plans with extreme parameters. Every run must end without a trap and with consistent
@@ -10,7 +11,8 @@ import Testing
 @Suite("Extreme plans")
 struct ExtremePlanTests {
   @Test(
-    "No parameter traps, and every copy of a message is accounted for", arguments: UInt64(0)..<40)
+    "No parameter traps, and every copy of a message is accounted for",
+    arguments: UInt64(0)..<TestScale.count(40, quick: 8))
   func extremePlan(seed: UInt64) {
     let (first, second) = (Self.outcome(seed), Self.outcome(seed))
     #expect(first.record.traceDigest == second.record.traceDigest)

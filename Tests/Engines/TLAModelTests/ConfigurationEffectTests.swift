@@ -4,6 +4,7 @@ import ModelChecking
 import Outcomes
 import TLAModel
 import TLAPlus
+import TestScale
 import Testing
 
 /// The expected results are those of TLC.
@@ -93,11 +94,13 @@ import Testing
     #expect(try check(module, "SPECIFICATION Spec VIEW Shown " + line).violated != nil)
   }
 
-  @Test(arguments: [
-    ("x' = IF h = 2 THEN 1 ELSE 0", "(h + 1) % 4", "invariant"),
-    ("h < 2 /\\ x' = 0", "h + 1", "deadlock"),
-    ("x' = 0", "h + 1", "holds"), ("h >= 0 /\\ x' = 0", "h + 1", "states"),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("x' = IF h = 2 THEN 1 ELSE 0", "(h + 1) % 4", "invariant"),
+        ("h < 2 /\\ x' = 0", "h + 1", "deadlock"),
+        ("x' = 0", "h + 1", "holds"), ("h >= 0 /\\ x' = 0", "h + 1", "states"),
+      ], quick: 1))
   func aViewProvesOnlyWhatItCannotHide(step: String, history: String, result: String) throws {
     let module = """
       VARIABLES x, h
@@ -149,7 +152,8 @@ import Testing
     }
   }
 
-  @Test func temporaryValuesAreFreed() throws {
+  @Test(.enabled(if: TestScale.isFull))
+  func temporaryValuesAreFreed() throws {
     var limits = EvaluationLimits()
     (limits.valueBytes, limits.garbageBytes) = (4 << 20, 1 << 20)
     let module = """
@@ -162,7 +166,8 @@ import Testing
     #expect(result.record.isComplete && result.record.counts.distinct == 3_001)
   }
 
-  @Test func growingTemporaryValuesReuseTheirMemory() throws {
+  @Test(.enabled(if: TestScale.isFull))
+  func growingTemporaryValuesReuseTheirMemory() throws {
     var limits = EvaluationLimits()
     (limits.valueBytes, limits.garbageBytes) = (16 << 20, 1 << 20)
     let module =
@@ -176,7 +181,8 @@ import Testing
     #expect(try check(module, "", others: [own]).kind == .assume && check(module, "").kind == nil)
   }
 
-  @Test func communityOperatorsEqualTheirDefinitions() throws {
+  @Test(.enabled(if: TestScale.isFull))
+  func communityOperatorsEqualTheirDefinitions() throws {
     let laws = try vector("CommunityLaws.tla")
     let result = try check(laws, "")
     #expect(result.record.isComplete, "\(result.diagnostics.rendered)")

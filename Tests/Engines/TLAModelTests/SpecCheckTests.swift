@@ -79,8 +79,8 @@ extension SpecCheck {
   }
 
   @Test(
-    arguments: TestScale.sample(
-      ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"], quick: 1))
+    .enabled(if: TestScale.isFull),
+    arguments: ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"])
   func cachesWorkersAndCollectionsChangeNoResult(module: String) throws {
     let root = try #require(SpecLibrary.module("MC" + module))
     let modules = try ModuleSet(root: root, find: SpecLibrary.module)

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import TemporalLogic
@@ -8,7 +9,7 @@ struct FormulaTableTests {
   func checks() throws {
     let rows = try Vectors.rows("formulas")
     #expect(rows.count == 241)
-    for row in rows {
+    for row in TestScale.sample(rows, quick: 24) {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &store)
       let check = try #require(FormulaAnalysis(formula, in: store))

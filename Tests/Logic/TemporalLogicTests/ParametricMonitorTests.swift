@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import TestScale
 import Testing
 
 @testable import TemporalLogic
@@ -106,7 +107,9 @@ struct ParametricMonitorTests {
     }
   }
 
-  @Test("Agrees with the reference monitor on random runs", arguments: formulas)
+  @Test(
+    "Agrees with the reference monitor on random runs",
+    arguments: TestScale.sample(formulas, quick: 8))
   func random(formula: String) throws { try Self.compare(formula, seeds: 0..<15) }
 
   /// Compares the verdicts on random runs with those of `ReferenceMonitor`.

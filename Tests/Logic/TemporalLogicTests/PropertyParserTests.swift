@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import TestScale
 import Testing
 
 @testable import TemporalLogic
@@ -170,7 +171,7 @@ struct PropertyParserTests {
       "é", "\u{0}",
     ].map { Array($0.utf8) }
     var kept = 0
-    for _ in 0..<500 {
+    for _ in 0..<TestScale.count(500, quick: 100) {
       var bytes = Array(Self.file.utf8)
       for _ in 0...random.randomBelow(3) {
         let offset = Int(random.randomBelow(UInt64(bytes.count)))

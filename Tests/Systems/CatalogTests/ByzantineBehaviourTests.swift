@@ -146,7 +146,9 @@ struct ByzantineBehaviourTests {
     }
   }
 
-  @Test("A behaviour is inactive outside its time window", arguments: settings)
+  @Test(
+    "A behaviour is inactive outside its time window",
+    arguments: TestScale.sample(settings, quick: 6))
   func windows(setting: Setting) throws {
     let scenario = try Self.scenario(
       nodes: setting.nodes, behaviours: [setting.behaviour], fields: setting.fields,

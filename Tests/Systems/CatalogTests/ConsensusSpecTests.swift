@@ -3,6 +3,7 @@ import NocturneLedger
 import Outcomes
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Registration
@@ -42,7 +43,9 @@ struct ConsensusSpecTests {
     return (record, try #require(record.specs.first { $0.name == "XavierPBFT" }))
   }
 
-  @Test("A mutant is caught at its wrong step, and its setting alone is not", arguments: mutants)
+  @Test(
+    "A mutant is caught at its wrong step, and its setting alone is not",
+    arguments: TestScale.sample(mutants, quick: 3))
   func caught(name: String, action: String, conjunct: String) throws {
     func scenario(in cases: [MutantScenarioTests.Case]) throws -> Scenario {
       try #require(cases.first { $0.scenario.name == name }).scenario.scenario

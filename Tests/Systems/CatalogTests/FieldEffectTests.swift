@@ -2,6 +2,7 @@ import Catalog
 import Diagnostics
 import Outcomes
 import Registration
+import TestScale
 import Testing
 
 @testable import Scenarios
@@ -170,7 +171,7 @@ struct FieldEffectTests {
     #expect(Scenario.mapping.documentation().flatMap { missing($0.shape, $0.name) } == [])
   }
 
-  @Test("Each probe changes the ledger's run", arguments: probes)
+  @Test("Each probe changes the ledger's run", arguments: TestScale.sample(probes, quick: 9))
   func ledger(context: String, values: String) throws {
     let before = try #require(try Self.run(Self.overrides(context)))
     for probe in Self.overrides(values) {

@@ -1,4 +1,5 @@
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Classics
@@ -63,16 +64,17 @@ struct MutatedTypeTests {
 
   @Test("`mutate` can change a field in every message of every system")
   func everyType() {
+    #expect(unchangedTypes(of: HotStuff.self) == [])
+    #expect(unchangedTypes(of: Consensus.self) == [])
+    #expect(unchangedTypes(of: Voting.self) == [])
+    #expect(unchangedTypes(of: ThreePhase.self) == [])
+    #expect(unchangedTypes(of: AtomicCommit.self) == [])
+    guard TestScale.isFull else { return }
     #expect(unchangedTypes(of: Ledger.self) == [])
     #expect(unchangedTypes(of: Published.self) == [])
     #expect(unchangedTypes(of: Baseline.self) == [])
     #expect(unchangedTypes(of: Flatnet.self) == [])
     #expect(unchangedTypes(of: Market.self, except: "WATCH") == [])  // It has no field.
-    #expect(unchangedTypes(of: HotStuff.self) == [])
-    #expect(unchangedTypes(of: Consensus.self) == [])
     #expect(unchangedTypes(of: ReplicatedService<Counter>.self) == [])
-    #expect(unchangedTypes(of: Voting.self) == [])
-    #expect(unchangedTypes(of: ThreePhase.self) == [])
-    #expect(unchangedTypes(of: AtomicCommit.self) == [])
   }
 }

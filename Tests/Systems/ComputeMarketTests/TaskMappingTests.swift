@@ -35,7 +35,9 @@ struct TaskMappingTests {
     #expect(result.actions.count == 13 && result.uncoveredActions == [])
   }
 
-  @Test("Replicated routers take each step once, although one executes its log again")
+  @Test(
+    "Replicated routers take each step once, although one executes its log again",
+    .enabled(if: TestScale.isFull))
   func replicas() throws {
     let overrides = ["n": "4", "crashes": "[{node: router 1, at: 1 s, restart: 2 s}]"]
     let result = try steps(of: scenario("correct-replicated", in: "rta-mutants", overrides))

@@ -4,6 +4,7 @@ import Determinism
 import Machine
 @testable import NocturneLedger
 import TemporalLogic
+import TestScale
 import Testing
 
 /// Monitors discard data when replicas truncate their logs. This must not change any verdict.
@@ -25,7 +26,9 @@ struct ForgettingTests {
     return run
   }
 
-  @Test("Garbage collection gives the same verdicts with less memory", arguments: [0] as [UInt64])
+  @Test(
+    "Garbage collection gives the same verdicts with less memory", .enabled(if: TestScale.isFull),
+    arguments: [0] as [UInt64])
   func sameVerdicts(seed: UInt64) throws {
     let run = try Self.forgetting(seed: seed)
     let end = try #require(run.facts.last).at

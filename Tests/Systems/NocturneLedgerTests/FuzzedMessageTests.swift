@@ -4,6 +4,7 @@ import Faults
 import Machine
 import Quorums
 import Simulation
+import TestScale
 import Testing
 
 @testable import NocturneLedger
@@ -12,7 +13,9 @@ import Testing
 /// A Byzantine replica and client send random signed messages.
 @Suite("Fuzzed messages")
 struct FuzzedMessageTests {
-  @Test("Fuzzed messages cause no trap and violate no property", arguments: UInt64(0)..<6)
+  @Test(
+    "Fuzzed messages cause no trap and violate no property",
+    arguments: UInt64(0)..<TestScale.count(6, quick: 1))
   func nonsense(seed: UInt64) throws {
     var configuration = NormalCaseTests.configuration(
       replicas: 4, commands: 30, outstanding: 2)

@@ -8,6 +8,7 @@ import Machine
 import Outcomes
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("The normal case")
@@ -68,7 +69,8 @@ struct NormalCaseTests {
   }
 
   @Test(
-    "Losses, duplicates and disorder delay commands and break nothing", arguments: 0..<UInt64(4))
+    "Losses, duplicates and disorder delay commands and break nothing",
+    arguments: 0..<TestScale.count(UInt64(4), quick: 1))
   func lossy(seed: UInt64) throws {
     var configuration = ViewChangeTests.configuration(
       replicas: [1, 4, 5, 7][Int(seed % 4)], commands: 60, outstanding: 6, think: .zero)

@@ -47,7 +47,9 @@ struct ProjectionStateTests {
 
   static let histories = MonitorTests.histories + MonitorTests.laterHistories
 
-  @Test("Irrelevant facts can be omitted", arguments: Ledger.properties.map(\.name))
+  @Test(
+    "Irrelevant facts can be omitted",
+    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 8))
   func irrelevantFacts(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let blank = try Self.makeMonitor(property, [])

@@ -3,6 +3,7 @@ import Determinism
 import Machine
 @testable import NocturneLedger
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("Crash recovery")
@@ -44,7 +45,9 @@ struct RecoveryTests {
   }
 
   /// The model checker sorts stored records in this order.
-  @Test("Recovery gives the same result if records are sorted by slot and view", arguments: 1...4)
+  @Test(
+    "Recovery gives the same result if records are sorted by slot and view",
+    arguments: 1...TestScale.count(4, quick: 1))
   func order(seed: UInt64) throws {
     let configuration = ViewChangeTests.configuration(replicas: 4, commands: 40)
     let run = try ClusterRun(configuration, seed: seed)

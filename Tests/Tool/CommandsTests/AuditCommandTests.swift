@@ -33,7 +33,9 @@ struct AuditCommandTests {
     #expect(answer.output.contains("events: 10000, receipts: 0"))
   }
 
-  @Test("A ledger passes after a fork and a resurrection", arguments: ["fork", "crashes"])
+  @Test(
+    "A ledger passes after a fork and a resurrection",
+    arguments: TestScale.sample(["fork", "crashes"], quick: 1))
   func resurrection(name: String) throws {
     let answer = try runAndAudit("noc-resurrect", "--case", name, "--seed", "1")
     #expect(answer.exit == .met && answer.output.contains("epoch: 1\n"), "\(answer.output)")

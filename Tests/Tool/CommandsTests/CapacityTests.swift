@@ -64,10 +64,11 @@ final class CapacityTests {
 
   @Test(
     "A lax bound does not excuse a growing backlog",
-    arguments: [
-      "clients.load={every: 20 ms, commands: 3}", "sweep={clients.load.rate: [9/s, 10/s]}",
-      "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
-    ])
+    arguments: TestScale.sample(
+      [
+        "clients.load={every: 20 ms, commands: 3}", "sweep={clients.load.rate: [9/s, 10/s]}",
+        "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
+      ], quick: 1))
   func backlog(load: String) throws {
     let answer = try ask([load, patient], "--latency", "reply.p90=5s", "--seed", "1")
     #expect((19...21).contains(try rate(answer)))

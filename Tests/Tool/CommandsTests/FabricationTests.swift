@@ -1,4 +1,5 @@
 import Registration
+import TestScale
 import Testing
 
 @testable import Commands
@@ -33,17 +34,18 @@ struct FabricationTests {
 
   @Test(
     "A mutant accepts a forgery, and the shortest counterexample replays",
-    arguments: [
-      ("believeOneWord", "primary", "S2", 1),
-      ("countWordsTwice", "primary", "S2", 2),
-      ("skipWordSignature", "primary", "S2", 2),
-      ("skipProofSignatures", "primary", "S2f", 1),
-      ("slotsUncertified", "backup", "Agreement", 4),
-      ("staleCheckpointAccepted", "state", "S4", 16),
-      ("skipOutcomePath", "voter", "S2f", 7),
-      ("showBeforeDurable", "voter", "S2", 6),
-      ("summaryPerRequest", "backup", "SummaryRate", 3),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("believeOneWord", "primary", "S2", 1),
+        ("countWordsTwice", "primary", "S2", 2),
+        ("skipWordSignature", "primary", "S2", 2),
+        ("skipProofSignatures", "primary", "S2f", 1),
+        ("slotsUncertified", "backup", "Agreement", 4),
+        ("staleCheckpointAccepted", "state", "S4", 16),
+        ("skipOutcomePath", "voter", "S2f", 7),
+        ("showBeforeDurable", "voter", "S2", 6),
+        ("summaryPerRequest", "backup", "SummaryRate", 3),
+      ], quick: 1))
   func acceptsForgery(mutant: String, attacker: String, breaks: String, steps: Int) throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
@@ -73,7 +75,9 @@ struct FabricationTests {
     #expect(found.output.contains("a run of 2 steps"), "\(found.output)")
   }
 
-  @Test("Durability is checked against the records that survive a crash")
+  @Test(
+    "Durability is checked against the records that survive a crash", .enabled(if: TestScale.isFull)
+  )
   func lost() {
     let words = ["check", "noc-pipeline", "--case", "alone", "--reduce", "por"]
     #expect(Self.nocturne(words).exit == .met)

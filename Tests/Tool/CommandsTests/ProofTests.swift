@@ -36,7 +36,7 @@ struct ProofTests {
     #expect(refused.exit == .badInput && refused.errors.contains("needs its log"))
   }
 
-  @Test("A lost message is made up for only after GST")
+  @Test("A lost message is made up for only after GST", .enabled(if: TestScale.isFull))
   func lostMessage() {
     #expect(check("lost-message").exit == .met)
     #expect(check("lost-message", "--set", "check.heals=false").exit == .inconclusive)
@@ -92,7 +92,9 @@ struct ProofTests {
       "\(answer)")
   }
 
-  @Test("A failed check keeps the report of its folder from passing", arguments: [true, false])
+  @Test(
+    "A failed check keeps the report of its folder from passing", .enabled(if: TestScale.isFull),
+    arguments: [true, false])
   func report(heals: Bool) throws {
     let folder = try TemporaryFolder()
     #expect(try folder.run("clients: {load: {commands: 1}}").exit == .met)

@@ -8,8 +8,8 @@ import Testing
 struct ScreenTests {
   @Test(
     "A run answers on 40 lines",
-    arguments: TestScale.sample(
-      ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"], quick: 1))
+    .enabled(if: TestScale.isFull),
+    arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
   func height(name: String) {
     #expect(nocturne(["run", name]).output.count { $0 == "\n" } <= 40)
   }
@@ -59,7 +59,7 @@ struct ScreenTests {
 
   @Test(
     "The screen names the bottleneck, and the reasons for drops and refusals",
-    arguments: causes)
+    arguments: TestScale.sample(causes, quick: 2))
   func reasons(scenario: String, words: String) throws {
     let answer = try TemporaryFolder().run(scenario, "--crypto", "ideal")
     #expect(answer.output.contains(words), "\(answer)")
@@ -67,7 +67,9 @@ struct ScreenTests {
 
   @Test(
     "The last requests of an endless load are pending, unless they never complete",
-    arguments: ["{model: closed}", "{model: closed, think: 3 ms, outstanding: 3}", "{rate: 50/s}"])
+    arguments: TestScale.sample(
+      ["{model: closed}", "{model: closed, think: 3 ms, outstanding: 3}", "{rate: 50/s}"], quick: 1)
+  )
   func endless(load: String) throws {
     let scenario = "duration: 2 s\nclients: {lanes: 16, load: \(load)}\n"
     let folder = try TemporaryFolder()

@@ -92,7 +92,9 @@ struct ShrinkTests {
         scenario: "three-phase", caseName: "n=4", property: "Agreement", settings: fork, seed: seed)
     } + [Subject(scenario: "noc-quorum-fork", caseName: nil, property: "Agreement", seed: 1)]
 
-  @Test("Converting a run into a schedule preserves the violation", arguments: subjects)
+  @Test(
+    "Converting a run into a schedule preserves the violation",
+    arguments: TestScale.sample(subjects, quick: 6))
   func script(subject: Subject) throws {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)

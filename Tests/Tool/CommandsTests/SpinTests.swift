@@ -29,7 +29,9 @@ struct SpinTests {
     #expect(wrong.measurePicosecondsPerItem { warnings.append($0) } == nil && warnings.count == 1)
   }
 
-  @Test("SPIN confirms that some philosopher eats infinitely often", .enabled(if: isInstalled))
+  @Test(
+    "SPIN confirms that some philosopher eats infinitely often", .enabled(if: isInstalled),
+    .enabled(if: TestScale.isFull))
   func philosophers() {
     var warnings: [String] = []
     let peer = SpinBaseline(

@@ -1,5 +1,6 @@
 import Determinism
 import Outcomes
+import TestScale
 import Testing
 
 @testable import Reporting
@@ -26,13 +27,17 @@ struct StatisticsTests {
     }
   }
 
-  @Test("A slowdown of 5 % is found with ten seeds, and not claimed with five")
+  @Test(
+    "A slowdown of 5 % is found with ten seeds, and not claimed with five",
+    .enabled(if: TestScale.isFull))
   func power() {
     #expect(count(.slower, slowdown: 5, noise: 5) >= 990)
     #expect(count(.tooFewSeeds, slowdown: 5, noise: 5, seeds: 5) == 1_000)
   }
 
-  @Test("The false alarm rate is at most 5 %, even with much noise and no threshold")
+  @Test(
+    "The false alarm rate is at most 5 %, even with much noise and no threshold",
+    .enabled(if: TestScale.isFull))
   func falseAlarms() {
     #expect(count(.slower, slowdown: 0, noise: 40, threshold: 0) <= 50)
   }

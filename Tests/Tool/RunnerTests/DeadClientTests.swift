@@ -4,6 +4,7 @@ import NocturneKit
 import Outcomes
 import Reporting
 import Runner
+import TestScale
 import Testing
 
 @Suite("Clients that stop for good")
@@ -31,10 +32,11 @@ struct DeadClientTests {
 
   @Test(
     "A request of a dead client need not complete, but that of a live one must",
-    arguments: [
-      "system: nocturne", "system: hotstuff", "system: tendermint", "system: replicated-counter",
-      "system: compute-market", "system: nocturne\nvariant: published\nproperties: [L1]",
-    ])
+    arguments: TestScale.sample(
+      [
+        "system: nocturne", "system: hotstuff", "system: tendermint", "system: replicated-counter",
+        "system: compute-market", "system: nocturne\nvariant: published\nproperties: [L1]",
+      ], quick: 1))
   func excused(system: String) throws {
     #expect(try holds(system, "crashes: [{node: client 0, at: 1 s}]"))
     #expect(try holds(system, "pauses: [{node: client 0, at: 1 s, until: never}]"))
@@ -50,7 +52,7 @@ struct DeadClientTests {
       try holds("system: hotstuff", "crashes: [{node: client 0, at: 1 s}]\nliveness: {after: 2 s}"))
   }
 
-  @Test("A hunt demands progress for the other clients")
+  @Test("A hunt demands progress for the other clients", .enabled(if: TestScale.isFull))
   func hunt() throws {
     var options = HuntOptions(runs: 1_000)
     (options.strategies, options.failFast) = ([.swarm], 1)

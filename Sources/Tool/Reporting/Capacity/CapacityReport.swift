@@ -172,7 +172,7 @@ extension LoadProbe.Status {
     let meaning: String? =
       switch self {
       case .met, .failed: nil
-      case .fewSamples: "too few requests to judge a bound"
+      case .fewSamples: "too few requests to check a bound"
       case .unchecked: "a fault or a property was not exercised"
       case .slow: "a latency is above its bound"
       case .late: "a property of progress is not met"
