@@ -45,8 +45,6 @@ struct Shrinker {
   private var maxFaults = UInt64.max
   /// The scenarios of the timed runs that were `best`, oldest first.
   private var acceptedScenarios: [Scenario] = []
-  /// Of those runs, the last one whose violation has the shortest causal history.
-  private var mostDirect: (run: FailingRun, steps: Int)?
 
   /// The first pass over the scenario may use a quarter of the budget.
   private static let firstPassBudgetDivisor = 4
@@ -103,6 +101,8 @@ struct Shrinker {
         self = other
       }
     }
+    let isStillLong = best.size.steps > max(100, first.size.steps / 4)
+    if isFinished, isStillLong, !lacksProgress, first.steps == nil { tryScheduleFirst() }
     if isFinished, best.faultCount > 0 { searchOtherSeeds() }
     best = runner.limitingLength(of: best)
   }
@@ -148,8 +148,7 @@ struct Shrinker {
   }
 
   private mutating func runAllPasses() {
-    (acceptedScenarios, mostDirect) = ([], nil)
-    rememberTimedRun()
+    acceptedScenarios = []
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
@@ -159,21 +158,16 @@ struct Shrinker {
       return
     }
     shrinkSchedule()
-    // With fewer faults, a violation can move to a later slot, and then needs all earlier slots.
-    if isFinished, let mostDirect, mostDirect.steps < best.entries.count {
-      var other = self
-      (other.best, other.isFinished) = (mostDirect.run, false)
-      if other.tryConvertToSchedule() { other.shrinkSchedule() }
-      runner.count = other.runner.count
-      if other.isFinished, other.best.size.total < best.size.total { self = other }
-    }
   }
 
-  private mutating func rememberTimedRun() {
-    guard best.steps == nil else { return }
-    acceptedScenarios.append(best.scenario)
-    guard !lacksProgress, case let steps = best.causalHistory.count else { return }
-    if steps <= mostDirect?.steps ?? .max { mostDirect = (best, steps) }
+  /// Starts again with the schedule of the original run. In a simpler scenario the violation may
+  /// have moved to a later slot, and then it needs the steps of all earlier slots.
+  private mutating func tryScheduleFirst() {
+    var other = self
+    (other.best, other.isFinished) = (first, false)
+    if other.tryConvertToSchedule() { other.shrinkSchedule() }
+    runner.count = other.runner.count
+    if other.isFinished, other.best.size.isNoLarger(than: best.size) { self = other }
   }
 
   private mutating func shrinkSchedule() {
@@ -242,7 +236,7 @@ struct Shrinker {
       next %= edits.count
       if trySimplerScenario(edits[next]) {
         (edits, failures) = (simplifications, 0)
-        rememberTimedRun()
+        if best.steps == nil { acceptedScenarios.append(best.scenario) }
       } else {
         (next, failures) = (next + 1, failures + 1)
       }
@@ -302,7 +296,7 @@ struct Shrinker {
   private mutating func tryConvertEarlierRun() -> Bool {
     guard lacksProgress, best.scenario.liveness != nil else { return false }
     let (simplest, links) = (best, runner.links)
-    for scenario in acceptedScenarios.dropLast().suffix(32).reversed() {
+    for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
       runner.links = nil
       if tryCandidate(scenario, nil), tryConvertToSchedule() { return true }
     }
