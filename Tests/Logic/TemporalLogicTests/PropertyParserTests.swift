@@ -188,6 +188,6 @@ struct PropertyParserTests {
       kept += book.names.count
       for diagnostic in book.diagnostics { #expect(!diagnostic.message.isEmpty) }
     }
-    #expect(kept > 100)
+    #expect(kept > TestScale.count(100, quick: 20))
   }
 }

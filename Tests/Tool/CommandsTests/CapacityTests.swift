@@ -19,7 +19,7 @@ final class CapacityTests {
     expect: {reply.p90: at most 400 ms}
     """
   /// Clients that add no load by retries, and hold nothing back.
-  private let patient = "parameters={retry: 60 s, retryLimit: 60 s, congestionControl: false}"
+  private let noRetries = "parameters={retry: 60 s, retryLimit: 60 s, congestionControl: false}"
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }
@@ -70,7 +70,7 @@ final class CapacityTests {
         "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
       ], quick: 1))
   func backlog(load: String) throws {
-    let answer = try ask([load, patient], "--latency", "reply.p90=5s", "--seed", "1")
+    let answer = try ask([load, noRetries], "--latency", "reply.p90=5s", "--seed", "1")
     #expect((19...21).contains(try rate(answer)))
     #expect(answer.output.ranges(of: "the backlog grows").count == 1)
   }
@@ -84,7 +84,7 @@ final class CapacityTests {
       ], quick: 1))
   func passingRise(setting: String) throws {
     let answer = try ask(
-      [setting, patient], "--latency", "reply.p90=3s", "--seed", "1")
+      [setting, noRetries], "--latency", "reply.p90=3s", "--seed", "1")
     // With bursts, the lanes are the limit a little before the cores are.
     #expect((18...21).contains(try rate(answer)), "\(answer)")
     #expect(answer.output.contains("held for"), "\(answer)")
@@ -95,7 +95,7 @@ final class CapacityTests {
     let settings = [
       "costs=off", "links.default.delay=200 ms", "duration=1 s",
       "clients={lanes: 16, load: {rate: 39/s}}",
-      patient,
+      noRetries,
     ]
     // Each lane serves one request in 504 ms.
     #expect((31...32.5).contains(try rate(ask(settings, "--latency", "reply.p90=600ms"))))
