@@ -27,8 +27,8 @@ package struct LoadProbe {
   package let report: CaseReport
   /// The `run` command that repeats the runs.
   package let command: String
-  /// For how long the longest runs had the full load, after the warm-up.
-  package var held: Ticks
+  /// For how long the runs had the full load, after the warm-up.
+  package let held: Ticks
   /// Whether ``report`` is from runs that are longer than the scenario's.
   package var isProlonged = false
 

@@ -112,7 +112,7 @@ package struct CapacitySearch {
         rate: rate, seeds: seeds, isThrottled: isThrottled, longerBy: extra)
       return try measure(loaded, at: rate, seeds)
     }
-    var short = try hold(for: .zero)
+    let short = try hold(for: .zero)
     let (measured, time) = (short.report.measured, subject.measuredTime)
     // A backlog takes several round trips to show.
     let needed = Ticks(measured.clientLatency?.all.min ?? 0) * 4
@@ -127,8 +127,7 @@ package struct CapacitySearch {
     {
       long.status = .backlog
     }
-    short.held = long.held
-    return long.status.isTolerable ? short : long
+    return long
   }
 
   private func measure(_ loaded: LoadedScenario, at rate: UInt64, _ seeds: SeedRange)
