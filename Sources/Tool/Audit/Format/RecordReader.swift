@@ -12,6 +12,9 @@ package struct LedgerFiles: Sendable {
 
   /// The regular files in a folder. A pipe or a device could block the audit, so it is left out.
   package init(folder: String) throws(FileError) {
+    if FileSystem.kind(of: folder) == .file {
+      throw FileError("read", folder, reason: "a ledger is a folder; 'run --ledger' writes one")
+    }
     names = try FileSystem.entryNames(in: folder).filter {
       FileSystem.kind(of: Path.join(folder, $0)) == .file
     }

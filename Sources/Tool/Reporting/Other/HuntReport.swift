@@ -78,6 +78,8 @@ public struct HuntReport: HasRequirements, Sendable {
       /// A property that was vacuous in every run.
       case property = "properties"
       case fact = "facts"
+      /// A fact that shares its count with others, as those of a ledger's application do.
+      case uncounted
       case message = "messages"
       /// A fault that never had an effect.
       case fault = "faults"
@@ -91,6 +93,7 @@ public struct HuntReport: HasRequirements, Sendable {
         case .case: "cases that never ran"
         case .property: "vacuous in every run"
         case .fact: "never emitted by a correct node"
+        case .uncounted: "counted together, so some may never have been emitted"
         case .message: "never sent"
         case .fault: "never had an effect"
         }

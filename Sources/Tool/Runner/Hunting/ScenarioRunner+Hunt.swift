@@ -279,8 +279,10 @@ private struct Hunt {
     report.coverage.add(.checked, decided.map(\.name), areReached: true)
     report.coverage.add(.property, decided.map(\.name), areReached: true)
     let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
-    report.coverage.add(
-      .fact, facts.flatMap { hunted.schema.formulaNames(of: $0.0) }, areReached: true)
+    for names in facts.map({ hunted.schema.formulaNames(of: $0.0) }) {
+      report.coverage.add(.fact, names, areReached: true)
+      if names.count > 1 { report.coverage.add(.uncounted, names, areReached: false) }
+    }
     report.coverage.add(.message, record.messages.byType.map(\.label), areReached: true)
     for fault in record.faults {
       report.coverage.add(.fault, [fault.kind], areReached: fault.effective > 0)
