@@ -80,8 +80,8 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   /// The propositions that the formula uses.
   public var propositions: [Proposition] { schema.propositions.filter { names($0.name) } }
 
-  /// The fields in which the formula cannot take a string.
-  public var numericFields: [NumericField] { text.numericFields }
+  /// The values of facts that the formula cannot check.
+  public var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
 
   /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
   public var isLiveness: Bool {

@@ -144,7 +144,7 @@ package final class ExternalProgram: NodeHost {
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, describes: describes,
-      numericFields: declared.numericFields,
+      fieldConstraints: declared.fieldConstraints,
       checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
@@ -198,7 +198,8 @@ package final class ExternalProgram: NodeHost {
     (request.schedule, request.property) = (original.schedule, original.property)
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
     let session = Session(
-      Conversation(playing: tape), scenario, isSearch: false, numericFields: declared.numericFields
+      Conversation(playing: tape), scenario, isSearch: false,
+      fieldConstraints: declared.fieldConstraints
     ) { _ in
       last.withLock { $0.isFinal = true }
     }
@@ -230,7 +231,7 @@ package final class ExternalProgram: NodeHost {
     let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
     let session = Session(
       conversation, scenario, isSearch: true, adversary: check.byzantine.nodes,
-      numericFields: declared.numericFields,
+      fieldConstraints: declared.fieldConstraints,
       checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
@@ -301,7 +302,7 @@ package final class ExternalProgram: NodeHost {
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
     let session = Session(
-      conversation, scenario, isSearch: true, numericFields: declared.numericFields,
+      conversation, scenario, isSearch: true, fieldConstraints: declared.fieldConstraints,
       onFailure: onWalkFailure)
     return try declared.entry(session).walk(scenario, check, properties)
   }

@@ -20,7 +20,9 @@ struct ExternalSystem: Sendable {
     self.schema = schema
   }
 
-  var numericFields: [NumericField] { properties.flatMap { $0.formula?.numericFields ?? [] } }
+  var fieldConstraints: [FieldConstraint] {
+    properties.flatMap { $0.formula?.fieldConstraints ?? [] }
+  }
 
   /// Makes the entry for one run or search. Without a session, its nodes cannot take a step.
   func entry(_ session: Session?) -> SystemEntry {

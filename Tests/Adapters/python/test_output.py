@@ -70,6 +70,14 @@ class OutputTests(test_saving.SmallSystemTest):
         for output in self.both(65, NAMES, "n: 3", "forall v: G (chose(v) -> v > 3)"):
             self.assertIn("'value' of 'chose' is a string, but P uses it as a number", output)
 
+    def test_a_constant_of_the_wrong_type_does_not_pass(self):
+        for emitted, written in [("7", r"\"7\""), ('"7"', "7")]:
+            code = NAMES.replace('"Zoë"', emitted)
+            for formula in ("G !chose(%s)", "forall v: G (chose(v) -> v != %s)"):
+                for output in self.both(65, code, "n: 1", formula % written):
+                    self.assertIn("of another type", output)
+        self.both(0, NAMES, "n: 3", r"F (chose(7) & chose(\"7\"))")
+
     def test_invalid_strings_are_not_merged(self):
         self.both(65, NAMES.replace("Zoë", r"\ud800"), "n: 1", "F chose")
 

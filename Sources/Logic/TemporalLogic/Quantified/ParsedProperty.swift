@@ -141,7 +141,7 @@ struct ParsedProperty: Sendable {
   let text: SourceText
   /// The string literals.
   let strings: [String]
-  let numericFields: [NumericField]
+  let fieldConstraints: [FieldConstraint]
   /// Shared by all copies, so that a formula is compiled at most once, and only if it is used.
   let cache = CompiledFormula.Cache()
   let obligationCache = ObligationCache()

@@ -7,8 +7,8 @@ public struct PropertyFormula: Sendable {
   /// The name of the property.
   public var name: String { text.name }
 
-  /// The fields in which the formula cannot take a string.
-  public var numericFields: [NumericField] { text.numericFields }
+  /// The values of facts that the formula cannot check.
+  public var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
 
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///

@@ -6,6 +6,11 @@ extension PropertyParser {
   mutating func parsePattern(_ name: String, at range: Range<Int>) throws(ParseError) -> FactPattern
   {
     guard let number = schema.propositionIndex(of: name) else {
+      if name == "forall" {
+        throw makeError(
+          range, "'forall' stands only at the start of a formula",
+          "list all variables there, as in 'forall a, b:'")
+      }
       let names = schema.propositions.map(\.name) + definitions.map(\.name)
       throw makeError(
         range, "there is no proposition '\(name)'",

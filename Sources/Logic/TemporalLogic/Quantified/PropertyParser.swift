@@ -223,7 +223,7 @@ struct PropertyParser {
       variables: variables.map { ($0.name, $0.kind ?? .number) }, quantifiedCount: quantified,
       formula: formula, store: store, atoms: atoms, domains: domains, bound: bound,
       range: start..<end, body: inner..<end, text: text, strings: strings,
-      numericFields: try checkStrings(of: name, at: start..<end))
+      fieldConstraints: try checkStrings(of: name, at: start..<end))
   }
 
   /// The limit on the product of the sizes of all `in a..b` ranges.

@@ -22,14 +22,14 @@ struct ApplicationSetup: Sendable {
   var mutant: String?
   /// The events of each client, in order.
   var events: [[ClientEvent]] = []
-  /// The fields of facts with which a formula calculates.
-  var numericFields: [NumericField] = []
+  /// The values of facts that a formula cannot check.
+  var fieldConstraints: [FieldConstraint] = []
 
   func emitFacts(of effect: ApplicationEffect, _ context: inout Context<Ledger>) {
     let first = LedgerProjection.schema.propositions.count - 1
     for fact in effect.facts {
       let index = code?.facts.firstIndex { $0.name == fact.name } ?? 0
-      let refusal = numericFields.refusal(of: fact.values, in: first + index)
+      let refusal = fieldConstraints.refusal(of: fact.values, in: first + index)
       context.observe(refusal.map(LedgerFact.panicked) ?? .application(fact))
     }
     if let panic = effect.panic { context.observe(LedgerFact.panicked(panic)) }

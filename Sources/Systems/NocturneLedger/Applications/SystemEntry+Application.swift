@@ -34,8 +34,9 @@ extension SystemEntry {
     let builtIn = Ledger.propertyTexts.flatMap { PropertyFile<Projection>($0).all }
     let blueprint = ledgerBlueprint(own + [PanicMonitor.property] + builtIn) { scenario, setup in
       setup.code = application
-      setup.numericFields =
-        own.flatMap { $0.formula?.numericFields ?? [] } + scenario.formulas.flatMap(\.numericFields)
+      setup.fieldConstraints =
+        own.flatMap { $0.formula?.fieldConstraints ?? [] }
+        + scenario.formulas.flatMap(\.fieldConstraints)
     }
     // `EventLedger` computes every outcome again, and cannot know the application's rule.
     return SystemEntry(schema, blueprint.withProjection(Projection.self)).withExport(.ledger)

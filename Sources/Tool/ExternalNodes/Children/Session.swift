@@ -54,10 +54,10 @@ final class Session: @unchecked Sendable {
   var hasAborted: Bool { withConversation { aborted } }
 
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
-  /// - Parameter numericFields: Those of the hello's properties.
+  /// - Parameter fieldConstraints: Those of the hello's properties.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, adversary: NodeSet = [],
-    describes: Bool = false, numericFields: [NumericField] = [],
+    describes: Bool = false, fieldConstraints: [FieldConstraint] = [],
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
@@ -67,7 +67,7 @@ final class Session: @unchecked Sendable {
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes,
-      numericFields: numericFields + scenario.formulas.flatMap(\.numericFields))
+      fieldConstraints: fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
     volume = hello.hasFiles ? Volume(scenario.faultModel, store: hello.fileStore) : nil
     let declared = hello.declared
     neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []

@@ -5,7 +5,7 @@ struct EffectReader {
   let hello: Hello
   let replicaCount: Int
   let clients: NodeSet
-  let numericFields: [NumericField]
+  let fieldConstraints: [FieldConstraint]
 
   /// The name of each effect, its number of further values, and its form for an error's hint.
   private static let forms: [(name: String, values: ClosedRange<Int>, form: String)] = [
@@ -180,8 +180,8 @@ struct EffectReader {
       throw effect.error("'\(declared.name)' is not revocable")
     }
     let data = try values.dropFirst().map { value throws(WireError) in try value.factDatum() }
-    if let refusal = numericFields.refusal(of: data, in: index) {
-      throw effect.error(refusal, hint: "emit a number, or compare only by = and !=")
+    if let refusal = fieldConstraints.refusal(of: data, in: index) {
+      throw effect.error(refusal, hint: "use the same type in the fact and in the formula")
     }
     return (
       .declared(label: UInt8(index), values: data),
