@@ -146,6 +146,8 @@ public struct ModelCheckRequest: Sendable {
   public var usesSets = SetSearchUse.never
   /// The properties that are expected to fail. A set search may stop at another one first.
   public var expectedViolations: [String] = []
+  /// Whether a set search must not try more duplicates than the budget has.
+  public var keepsToDuplicateBudget = false
   /// Set if one single search is a set search.
   var setDelivery: SetDelivery?
   public var variant: String

@@ -27,8 +27,9 @@ struct SearchChoice {
   }
 
   /// A node may trap on a delivery that its fault model excludes, so it never gets one.
-  private var deliveries: [SetDelivery] {
+  private func deliveries(for request: ModelCheckRequest) -> [SetDelivery] {
     if settings.network == .set { return [.repeated] }
+    if request.keepsToDuplicateBudget { return [.exact] }
     return scenario.faultModel.links == .fairLossy && settings.network == .bag
       ? [.repeated, .exact] : [.exact]
   }
@@ -60,6 +61,7 @@ struct SearchChoice {
       }
       return outcome.noting(obstacles.filter { !refuted.contains($0) })
     }
+    let deliveries = deliveries(for: request)
     for delivery in deliveries where !obstacles.contains(.lastingPulse) {
       var sets = request
       sets.setDelivery = delivery
@@ -73,8 +75,7 @@ struct SearchChoice {
       } else if delivery != deliveries.last, outcome.record.isComplete,
         outcome.record.withheld.contains(where: { $0.hint != nil })
       {
-        // Perhaps only a duplicate has led to this limit.
-        continue
+        obstacles.append(.withheldStep)
       } else if outcome.record.limit != nil || outcome.answers(request) {
         return finish(outcome)
       }
@@ -111,6 +112,9 @@ extension SetObstacle {
     switch self {
     case .countsDuplicates(let type):
       "each duplicate of \(type) changes a node, so duplicates keep to their budget"
+    case .endlessVersions(let type):
+      "a node sends many different \(type), so duplicates keep to their budget"
+    case .withheldStep: "a step was withheld, so duplicates keep to their budget"
     case .runBeyondBounds(let property):
       "\(property) fails with enough duplicates, so they keep to their budget"
     case .unsupported(let feature): "the set search does not support \(feature)"

@@ -241,9 +241,19 @@ package final class ExternalProgram: NodeHost {
       try declared.entry(session).explore(scenario, check, request)
     }
     conversation.shouldStop = { false }
+    let found = try? result.get()
+    if found?.record.reductions == ["sets"], !request.keepsToDuplicateBudget,
+      let failure = conversation.failure, [.invalid, .undescribed].contains(failure.kind)
+    {
+      // Perhaps only a duplicate beyond the budget has caused the failure.
+      (request.keepsToDuplicateBudget, request.options.limits.shouldStop) = (true, shouldStop)
+      let outcome = try explore(scenario, check, request)
+      var record = outcome.record
+      record.searchNotes.append("with duplicates beyond the budget, \(failure.summary)")
+      return CheckOutcome(record: record, scripts: outcome.scripts)
+    }
     var premise = "the child's description of its state is complete"
     // If the time ran out during a slow step, the search has left that step out.
-    let found = try? result.get()
     if conversation.failure?.kind != .timedOut || !shouldStop() || found?.record.limit == nil
       || found?.scripts.isEmpty != true
     {

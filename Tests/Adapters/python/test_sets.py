@@ -47,6 +47,32 @@ class SetSearchTests(test_saving.SmallSystemTest):
     def test_a_panic_beyond_the_bounds_decides_nothing(self):
         self.both(0, VOTES % "self.votes + [sender]; assert self.votes.count(sender) == 1", "n: 3")
 
+    def test_an_error_beyond_the_bounds_decides_nothing(self):
+        node = VOTES % "self.votes + [sender]; ctx.choose(5000 if len(self.votes) > 2 else 1)"
+        self.assertIn("duplicates beyond the budget", self.both(0, node, "n: 3"))
+        self.sets(65, node, "n: 3\ncheck: {budgets: {duplicate: 1}}")
+
+    def test_duplicates_that_count_through_two_nodes_keep_to_their_budget(self):
+        node = """
+    def on_start(self, ctx):
+        self.count = 0
+        if ctx.me == 0: ctx.send(1, "READ")
+    @message("READ")
+    def on_read(self, ctx, sender, body): ctx.send(0, "VALUE", self.count)
+    @message("VALUE")
+    def on_value(self, ctx, sender, count): ctx.send(1, "WRITE", count + 1)
+    @message("WRITE")
+    def on_write(self, ctx, sender, count): self.count = count
+"""
+        self.assertIn("many different VALUE", self.both(0, node, "n: 2"))
+
+    def test_no_further_duplicate_exercises_a_property_that_should_be_vacuous(self):
+        node = (
+            VOTES % "(self.votes + [0])[:3]" + "        if len(self.votes) == 3: ctx.emit('good')"
+        )
+        fields = "n: 3\ncheck: {expect: {P: vacuous}}"
+        self.check(0, node, fields, "G (bad -> good)", "--reduce", "sets")
+
     def test_a_large_search_changes_to_sets(self):
         self.assertIn(
             "reduced by sets, complete", self.check(0, FORGED % (8, 7), FORGER % ("", ""), "G !bad")

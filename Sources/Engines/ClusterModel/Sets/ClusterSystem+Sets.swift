@@ -14,6 +14,10 @@ public enum SetDelivery: Sendable {
 public enum SetObstacle: Equatable, Sendable {
   /// A node changes each time that a message of this type arrives again.
   case countsDuplicates(String)
+  /// With duplicates, a node keeps sending new messages of this type.
+  case endlessVersions(String)
+  /// A duplicate may have led to a step that the bounds withhold.
+  case withheldStep
   /// This property fails on a run whose deliveries the bounds do not allow.
   case runBeyondBounds(String)
   /// A node sends the same message of this type again and again.

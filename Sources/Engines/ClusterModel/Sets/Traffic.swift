@@ -28,6 +28,8 @@ final class Traffic: StepTableUser {
   static let adversary = UInt32.max
   /// More copies of one message suggest a cycle, in which a history grows for ever.
   private static let maxCopies = 12
+  /// More messages of one type on one link suggest that duplicates feed a loop through several nodes.
+  private static let maxVersions = 32
 
   let steps: StepTable
   let delivery: SetDelivery
@@ -87,6 +89,13 @@ final class Traffic: StepTableUser {
       let copies = all.count { $0 == sent }
       if copies > 0, !isCounted { continue }
       if copies == Self.maxCopies { meter.obstacle = .endlessSending(name(of: sent.input)) }
+      if delivery == .repeated, rules.bounds.network != .set,
+        all.count(where: {
+          $0.receiver == sent.receiver && inputs[$0.input].label == inputs[sent.input].label
+        }) == Self.maxVersions
+      {
+        meter.obstacle = .endlessVersions(name(of: sent.input))
+      }
       let position = all.firstIndex {
         isOrdered && isCounted ? $0.receiver > sent.receiver : $0.word > sent.word
       }

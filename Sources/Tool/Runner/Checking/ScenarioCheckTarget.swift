@@ -151,6 +151,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     request.options.subject += " (\(input.digest.hex))"
     request.expectedViolations = check.expectations.filter { $0.verdicts == [.violated] }.map(
       \.subject)
+    // A further duplicate could exercise the property.
+    request.keepsToDuplicateBudget = check.expectations.contains { $0.verdicts == [.vacuous] }
     // An expected state count needs the whole state space.
     request.options.stopsAtViolation = check.expectations.allSatisfy { $0.verdicts != nil }
     request.skipsLivenessAfterViolation = check.expectations.allSatisfy {
