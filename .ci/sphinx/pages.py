@@ -7,7 +7,14 @@ from pathlib import Path
 from manual import DeadLink, Manual, files_in
 
 KEPT = (".md", ".png", ".svg", ".html")
-LANGUAGES = {".py": "python", ".go": "go", ".swift": "swift", ".yaml": "yaml", ".json": "json"}
+LANGUAGES = {
+    ".py": "python",
+    ".go": "go",
+    ".rs": "rust",
+    ".swift": "swift",
+    ".yaml": "yaml",
+    ".json": "json",
+}
 
 
 class Site(Manual):
