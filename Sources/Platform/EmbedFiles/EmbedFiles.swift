@@ -11,7 +11,7 @@ import PackagePlugin
 /// The links also make SwiftPM notice new and deleted files.
 @main struct EmbedFiles: BuildToolPlugin {
   private static let suffixes = [
-    ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod", ".js", ".css",
+    ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod", ".rs", ".toml", ".js", ".css",
   ]
 
   /// Writes string literals, because Swift takes many seconds to compile long arrays of bytes.

@@ -13,6 +13,7 @@ from support import EXAMPLES, ROOT, run
 
 PROGRAM = os.environ.get("NOCTURNE") and Path(os.environ["NOCTURNE"]).resolve()
 HERE = Path(__file__).resolve().parent
+HAS_RUST = shutil.which("cargo") and any(Path("/usr/share/cargo/registry").glob("serde_json-*"))
 
 
 @unittest.skipUnless(PROGRAM, "set NOCTURNE to the path of the program")
@@ -27,6 +28,18 @@ class ProgramTest(unittest.TestCase):
         result = run(command, **{"cwd": self.folder, "NOCTURNE": None, **options})
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
         return " ".join((result.stdout + result.stderr).split())
+
+    def new(self, language, name="MyVote"):
+        self.expect(0, PROGRAM, "new", "system", name, "--language", language)
+        if language == "rust":  # All tests share one build of Debian's serde.
+            (self.folder / ".cargo").mkdir()
+            shutil.copy(
+                self.folder / name / "adapter/debian.toml", self.folder / ".cargo/config.toml"
+            )
+            target = ROOT / ".build/rust/target"
+            target.mkdir(parents=True, exist_ok=True)
+            (self.folder / name / ".build").symlink_to(target)
+        return self.folder / name
 
 
 class NodeTests(ProgramTest):
@@ -66,10 +79,6 @@ class NodeTests(ProgramTest):
 
 
 class TemplateTests(ProgramTest):
-    def new(self, language, name="MyVote"):
-        self.expect(0, PROGRAM, "new", "system", name, "--language", language)
-        return self.folder / name
-
     def behaves_like_swift(self, language):
         options = {"cwd": self.new(language), "PYTHONPATH": None}
         output = self.expect(0, "./nocturne", "run", "my-vote", **options)
@@ -90,6 +99,10 @@ class TemplateTests(ProgramTest):
     @unittest.skipUnless(shutil.which("go"), "needs Go")
     def test_go(self):
         self.behaves_like_swift("go")
+
+    @unittest.skipUnless(HAS_RUST, "needs cargo, and Debian's serde_json")
+    def test_rust(self):
+        self.behaves_like_swift("rust")
 
     def test_the_wrapper_finds_the_program(self):
         system, other = self.new("python"), self.new("python", "Other")
@@ -114,3 +127,5 @@ class TemplateTests(ProgramTest):
 
         go = self.new("go", "InGo") / "nocturne"
         self.assertIn("install golang-go", self.expect(69, go, "list", PATH=path))
+        rust = self.new("rust", "InRust") / "nocturne"
+        self.assertIn("install cargo", self.expect(69, rust, "list", PATH=path))

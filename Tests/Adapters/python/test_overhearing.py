@@ -6,7 +6,7 @@ import sys
 import unittest
 
 import test_end_to_end
-from test_end_to_end import HERE, PROGRAM
+from test_end_to_end import HAS_RUST, HERE, PROGRAM
 
 SOURCES = HERE / "overhearing"
 
@@ -24,11 +24,16 @@ class OverhearingTests(test_end_to_end.ProgramTest):
 
     @unittest.skipUnless(shutil.which("go"), "needs Go")
     def test_go(self):
-        new = "new", "system", "Certified", "--language", "go"
-        self.expect(0, PROGRAM, *new)
-        folder = self.folder / "Certified"
+        folder = self.new("go")
         for file in folder.glob("*.go"):
             file.unlink()
         shutil.copy(SOURCES / "main.go", folder)
         self.expect(0, "go", "build", "-o", "node", cwd=folder)
         self.forks_only_with_two_signers(folder / "node")
+
+    @unittest.skipUnless(HAS_RUST, "needs cargo, and Debian's serde_json")
+    def test_rust(self):
+        folder = self.new("rust")
+        shutil.copy(SOURCES / "main.rs", folder / "src")
+        self.expect(0, folder / "nocturne", "list", "--systems")
+        self.forks_only_with_two_signers(folder / ".build/debug/node")

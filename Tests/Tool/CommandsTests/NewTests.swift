@@ -52,6 +52,7 @@ struct NewTests {
     arguments: [
       ("python", "protocol.py", "adapter/nocturne/__init__.py"),
       ("go", "main.go", "adapter/go.mod"),
+      ("rust", "src/main.rs", "adapter/src/lib.rs"),
     ])
   func otherLanguage(language: String, node: String, adapter: String) throws {
     let folder = try TemporaryFolder()

@@ -10,7 +10,7 @@ extension Subcommand {
     details: """
       'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
       folder MyProtocol. An existing file is never overwritten. A system in Swift needs a \
-      checkout of Nocturne; one in Python or Go does not.
+      checkout of Nocturne; other languages do not.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"]))
   ) { call throws(RunFailure) in try call.createFromTemplate() }
@@ -57,6 +57,7 @@ extension Invocation {
     case .swift: try .systemPackage(from: sources.get())
     case .python: try .pythonSystem(program: Subprocess.ownExecutable())
     case .go: try .goSystem(program: Subprocess.ownExecutable())
+    case .rust: try .rustSystem(program: Subprocess.ownExecutable())
     }
   }
 
@@ -76,7 +77,7 @@ extension Invocation {
       "find", "the sources of nocturne",
       reason: """
         a system in Swift is built with them. Install Swift 6.2 or later, clone Nocturne's repository, \
-        run its .ci/setup, and add '--package FOLDER'. '--language python' and '--language go' need no sources
+        run its .ci/setup, and add '--package FOLDER'. '--language python', 'go' and 'rust' need no sources
         """)
   }
 }

@@ -3,7 +3,7 @@ import ShippedFiles
 
 /// A language that `new system` can write a system in.
 enum TemplateLanguage: String, CaseIterable {
-  case swift, python, go
+  case swift, python, go, rust
 }
 
 // Each new folder gets a copy of the adapter. So it needs no package manager, and its committed
@@ -54,6 +54,44 @@ extension Template {
     let adapter = copies(of: source, to: "adapter")
     let rest = commonFiles(program: program, node: "main.go", start: start, ignoring: ".build/")
     return Template(files: [("main.go", node), ("go.mod", manifest)] + rest + adapter)
+  }
+
+  /// The signed vote in Rust. The parameter is that of ``pythonSystem(program:)``.
+  static func rustSystem(program: String) -> Template {
+    let source = "Sources/Adapters/rust"
+    let start = #"""
+      cargo=$(command -v cargo) ||
+        fail "cargo was not found; on Debian: sudo apt-get install cargo librust-serde-json-dev librust-serde-derive-dev"
+      # Debian's cargo takes Debian's crates, if they are installed. Remove the `if` to download crates.
+      crates=
+      if [ "$cargo" -ef /usr/bin/cargo ] && ls -d /usr/share/cargo/registry/serde_json-* >/dev/null 2>&1; then
+        crates=--config=adapter/debian.toml
+      fi
+      (cd "$here" && cargo $crates build --quiet --target-dir .build) >&2 || fail "the node could not be built"
+      exec "$program" --node "$quoted/.build/debug/node" "$@"
+      """#
+    let manifest = """
+      [package]
+      name = "node"
+      version = "0.0.0"
+      edition = "2021"
+
+      [dependencies]
+      nocturne = { path = "adapter" }
+      serde = { version = "1", features = ["derive"] }
+
+      # Unlike the release profile, this one keeps assertions and checks for overflow.
+      [profile.dev]
+      opt-level = 2
+
+      [workspace]
+
+      """
+    let node = shipped("\(source)/examples/signed_vote.rs")
+    let adapter = copies(of: source, to: "adapter") + copies(of: "\(source)/src", to: "adapter/src")
+    let rest = commonFiles(
+      program: program, node: "src/main.rs", start: start, ignoring: ".build/\n/target/")
+    return Template(files: [("src/main.rs", node), ("Cargo.toml", manifest)] + rest + adapter)
   }
 
   /// A file that is compiled in, with a placeholder for the name of the signed vote.
