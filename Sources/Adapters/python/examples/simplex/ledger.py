@@ -17,7 +17,9 @@ class Ledger:
     def __init__(self) -> None:
         self.blocks: dict[int, dict] = {}
         self.chain = [GENESIS]  # The digests of the committed blocks.
-        self.waiting: dict[int, list] = {}  # Each is [client, request, operation], by request.
+        self.requests: dict[int, list] = {}  # Each is [client, request, operation], by request.
+        self.waiting: dict[int, list] = {}  # Those that are not executed yet.
+        self.executions = 0
         self.results: dict[int, object] = {}
         self.values: dict[str, int] = {}
 
@@ -37,7 +39,7 @@ class Ledger:
         if request in self.results:
             ctx.reply(client, request, self.results[request])
         else:
-            self.waiting[request] = [client, request, operation]
+            self.requests[request] = self.waiting[request] = [client, request, operation]
             ctx.gauge("waiting", len(self.waiting))
 
     def next_batch(self, ctx: Context, parent: int) -> list:
@@ -63,6 +65,8 @@ class Ledger:
             for client, request, operation in block["batch"]:
                 if request not in self.results or ctx.mutant("noDedup"):
                     ctx.work("execute")
+                    ctx.emit("executed", self.executions, request)
+                    self.executions += 1
                     self.results[request] = self.execute(operation)
                 self.waiting.pop(request, None)
                 ctx.reply(client, request, self.results[request], slot=block["view"])

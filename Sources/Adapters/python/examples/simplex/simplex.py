@@ -7,6 +7,8 @@ that sees the VOTEs before it has sent NULL sends FINAL. A quorum of FINALs comm
 Unlike the paper's, these replicas rest while no request waits.
 """
 
+from __future__ import annotations
+
 from pathlib import Path
 
 from ledger import GENESIS, Ledger, digest
@@ -247,6 +249,22 @@ class Replica(Node):
                 padded = [[ctx.me, own["signature"]]] * ctx.quorum
                 yield Message("CERTIFICATE", certificate_of(own, padded), view)
 
+    def resign(self, ctx: Context, message: Message) -> Message | None:
+        """Signs a changed message again. The signatures of other replicas stay as they are."""
+        body = message.body
+        if message.type == "PROPOSE":
+            # Real clients sign their requests. So a leader can repeat one, but cannot invent one.
+            if any(each not in self.ledger.requests.values() for each in body["block"]["batch"]):
+                return None
+            body = proposal(ctx, body["block"], body["reasons"])
+        elif message.type in FACTS:
+            body = ballot(ctx, body["kind"], body["view"], body["block"])
+        elif message.type == "CERTIFICATE":
+            own = [ctx.me, ballot(ctx, body["kind"], body["view"], body["block"])["signature"]]
+            signatures = [own if each[:1] == [ctx.me] else each for each in body["signatures"]]
+            body = certificate_of(body, signatures)
+        return message._replace(body=body)
+
 
 def leader(ctx: Context, view: int) -> int:
     return ctx.leader(view, default=view % ctx.n)
@@ -271,6 +289,7 @@ def certificate_of(ballot: dict, signatures: list) -> dict:
 
 PROPERTIES = [
     Property("Agreement", "forall h: G (count b: committed(height: h, block: b) <= 1)"),
+    Property("SameOrder", "forall p: G (count q: executed(position: p, request: q) <= 1)"),
     Property(
         "Progress",
         "forall q: G (invoked(request: q) -> F (answered(request: q) | abandoned(request: q)))",
@@ -307,6 +326,7 @@ if __name__ == "__main__":
             Fact("notarized", "view", "block"),
             Fact("finalized", "view"),
             Fact("committed", "height", "block"),
+            Fact("executed", "position", "request"),
         ],
         properties=PROPERTIES,
         tuning=Tuning(
