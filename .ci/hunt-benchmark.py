@@ -1,0 +1,222 @@
+#!/usr/bin/env python3
+"""Measures the CPU time in which `hunt` finds each fault of Tests/HuntBenchmark.
+
+The README of that folder describes the tables. It needs Linux and Python 3.11.
+"""
+
+import argparse
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from contextlib import suppress
+from hashlib import sha256
+from pathlib import Path
+
+import tomllib
+
+ROOT = Path(__file__).resolve().parents[1]
+TABLES = ROOT / "Tests/HuntBenchmark"
+SCRATCH = tempfile.TemporaryDirectory()
+RESULTS = Path(SCRATCH.name, "results")
+LONG_TAIL = "links.default.delay: {lognormal: {median: 25 ms, sigma: 1.5}}"
+# A hunt is killed if it needs more CPU seconds than this beyond its limit.
+GRACE = 10
+
+
+def read_tables(paths):
+    """Returns the systems and the faults by name. A fault also has the fields of its system."""
+    systems, faults = {}, {}
+    for path in paths:
+        table = tomllib.loads(path.read_text())
+        for name, system in table.pop("systems", {}).items():
+            systems[name] = {**system, "folder": path.parent / system["folder"]}
+        for system, entries in table.items():
+            for name, fault in entries.items():
+                faults[f"{system}.{name}"] = {**systems[system], **fault, "table": path}
+    return systems, faults
+
+
+def overrides(text):
+    """Turns lines of `path: value` into options. An indented line continues the one before."""
+    lines = re.sub(r"\n +", " ", text.strip()).splitlines()
+    return [word for line in lines for word in ("--set", line.replace(": ", "=", 1))]
+
+
+def changed_copy(system, changes):
+    """A temporary copy of the system's folder, changed and built. Equal copies are made once."""
+    key = repr((system["folder"], system.get("build"), changes))
+    folder = Path(SCRATCH.name, sha256(key.encode()).hexdigest()[:16])
+    if not folder.exists():
+        shutil.copytree(system["folder"], folder, copy_function=shutil.copy)
+        for file, old, new in changes:
+            text = (folder / file).read_text()
+            if text.count(old) != 1:
+                sys.exit(f"error: {file} must have this text exactly once: {old}")
+            (folder / file).write_text(text.replace(old, new))
+        if "build" in system:
+            subprocess.run(["sh", "-ec", system["build"]], cwd=folder, stdout=2, check=True)
+    return folder
+
+
+def command(program, verb, system):
+    options = ["--node", system["node"], "--jobs", "1", "--json", "--out", RESULTS]
+    return [program, verb, system["scenario"], *options]
+
+
+def read_report(text):
+    report = json.loads(text)
+    if report["exit"] > 2:
+        raise ValueError("; ".join(each["message"] for each in report["findings"]))
+    return report
+
+
+def process_tree(root):
+    """The CPU seconds of a process and each descendant, with those of their ended children."""
+    stats = {}
+    for name in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError), open(f"/proc/{name}/stat") as file:
+            stats[int(name)] = file.read().rpartition(")")[2].split()
+    tree = [root]
+    for parent in tree:
+        tree += [pid for pid, fields in stats.items() if fields[1:2] == [str(parent)]]
+    return {pid: sum(map(int, stats[pid][11:15])) / os.sysconf("SC_CLK_TCK") for pid in tree}
+
+
+def timed_hunt(words, folder, limit):
+    """Returns the CPU seconds until the first failing run is saved, and the hunt's report."""
+    shutil.rmtree(RESULTS, ignore_errors=True)
+    seconds, is_timing = 0, True
+    with tempfile.TemporaryFile() as output:
+        process = subprocess.Popen(words, cwd=folder, stdout=output, stderr=subprocess.DEVNULL)
+        while process.poll() is None:
+            tree = process_tree(process.pid)
+            if is_timing:
+                seconds = max(seconds, sum(tree.values()))
+                if seconds > limit or any(RESULTS.glob("*/hunt/*.yaml")):
+                    is_timing = False
+                    process.send_signal(signal.SIGINT)  # It reports without shrinking.
+            elif sum(tree.values()) > limit + GRACE and seconds > limit:
+                for pid in tree:
+                    with suppress(ProcessLookupError):
+                        os.kill(pid, signal.SIGKILL)
+                process.wait()
+                return seconds, {"runs": "unknown", "violations": []}
+            time.sleep(min(0.5, 0.05 + seconds / 20))
+        output.seek(0)
+        return seconds, read_report(output.read())
+
+
+def hunt(options, fault):
+    """Returns the CPU seconds, the runs, and the first violation or None."""
+    words = command(options.program, "hunt", fault) + overrides(fault.get("set", ""))
+    words += ["--seed", options.seed, "--time", "100000 s", "--fail-fast", "1", "--budget", "1"]
+    if options.baseline:
+        words += ["--strategy", "seeds", *overrides(fault.get("baseline", LONG_TAIL))]
+    elif options.strategy:
+        words += ["--strategy", options.strategy]
+    folder = changed_copy(fault, fault.get("changes", []))
+    seconds, report = timed_hunt(words, folder, options.seconds)
+    # A false alarm counts even if it comes late.
+    if report["violations"] and (seconds <= options.seconds or options.correct):
+        first = min(report["violations"], key=lambda each: each["firstRun"])
+        return seconds, first["firstRun"], first
+    return min(seconds, options.seconds), report["runs"], None
+
+
+def row(*cells):
+    print("|", " | ".join(map(str, cells)), "|", flush=True)
+
+
+def hunt_all(options, faults):
+    row("system" if options.correct else "fault", "CPU s", "runs", "strategy", "property")
+    row("---", "---:", "---:", "---", "---")
+    found = errors = total = 0
+    for name, fault in faults.items():
+        try:
+            seconds, runs, first = hunt(options, fault)
+        except ValueError as error:
+            errors += 1
+            row(name, "", "", "", "**error:** " + " ".join(str(error).split()))
+            continue
+        found, total = found + bool(first), total + seconds
+        outcome = (first["strategy"], first["property"]) if first else ("", "**not found**")
+        row(name, f"{seconds:.1f}", runs, *outcome)
+    row("**total**", f"{total:.1f}", "", "", f"**{found} of {len(faults)} found**")
+    return not errors and not (options.correct and found)
+
+
+def run_witness(program, fault, is_planted):
+    """Returns whether the witness does what it must, and the property's verdict."""
+    words = command(program, "run", fault) + overrides(fault["witness"])
+    words += ["--seed", str(fault.get("seed", 1)), "--set", f"properties=[{fault['breaks']}]"]
+    words += ["--set", "requireCoverage=false"]
+    changes = fault.get("attack", [])
+    if is_planted:
+        words += overrides(fault.get("set", ""))
+        changes = changes + fault.get("changes", [])
+    folder = changed_copy(fault, changes)
+    process = subprocess.run(words, cwd=folder, stdout=subprocess.PIPE, check=False)
+    report = read_report(process.stdout)
+    (case,) = report["cases"]
+    if case["faultModel"]["beyond"]:
+        return False, "beyond the fault model"
+    (verdict,) = (each["verdict"] for each in case["properties"] if each["name"] == fault["breaks"])
+    return verdict.endswith("violated") if is_planted else report["exit"] == 0, verdict
+
+
+def check_witnesses(program, faults):
+    row("fault", "property", "with the fault", "without it")
+    row(*["---"] * 4)
+    good = 0
+    for name, fault in faults.items():
+        runs = [run_witness(program, fault, is_planted) for is_planted in (True, False)]
+        is_good = all(is_right for is_right, _ in runs)
+        good += is_good
+        # The output must not give away the faults that are held out.
+        if not is_good or fault["table"].parent.name != "held-out":
+            row(name, fault["breaks"], *(text if ok else f"**wrong:** {text}" for ok, text in runs))
+    row("**total**", "", "", f"**{good} of {len(faults)} are right**")
+    return good == len(faults)
+
+
+def parse_options():
+    parser = argparse.ArgumentParser(description=__doc__)
+    add = parser.add_argument
+    add("program", type=os.path.abspath)
+    add("--set", choices=["tuning", "held-out", "all"], default="tuning")
+    add("--only", default="", metavar="PATTERN", help="a regular expression for SYSTEM.FAULT")
+    add("--seconds", type=float, default=60, help="the CPU time of each hunt (default: 60)")
+    add("--seed", default="1", help="the seed of each hunt")
+    add("--extra", type=Path, action="append", default=[], metavar="TABLE", help="a further table")
+    add("--correct", action="store_true", help="hunt the systems without their faults")
+    add = parser.add_mutually_exclusive_group().add_argument
+    add("--strategy", help="only these strategies")
+    add("--baseline", action="store_true", help="only seeds, with long-tailed delays")
+    add("--witnesses", action="store_true", help="check the witnesses, and do not hunt")
+    return parser.parse_args()
+
+
+def main():
+    options = parse_options()
+    tables = sorted(TABLES.glob("*/*.toml" if options.set == "all" else f"{options.set}/*.toml"))
+    systems, faults = read_tables([TABLES / "systems.toml", *tables, *options.extra])
+    entries = systems if options.correct and not options.witnesses else faults
+    chosen = {name: each for name, each in entries.items() if re.search(options.only, name)}
+    if not chosen:
+        sys.exit(f"error: no name matches '{options.only}'")
+    paths = [os.getenv("PYTHONPATH"), str(ROOT / "Sources/Adapters/python")]
+    os.environ.update(PYTHONPATH=os.pathsep.join(filter(None, paths)), ROOT=str(ROOT))
+    if options.witnesses:
+        return check_witnesses(options.program, chosen)
+    return hunt_all(options, chosen)
+
+
+if __name__ == "__main__":
+    with SCRATCH:
+        sys.exit(0 if main() else 1)
