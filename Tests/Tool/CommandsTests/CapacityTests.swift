@@ -90,6 +90,18 @@ final class CapacityTests {
     #expect(answer.output.contains("held for"), "\(answer)")
   }
 
+  @Test(
+    "Neither a slow start nor rare bursts mislead the search", .enabled(if: TestScale.isFull),
+    arguments: [
+      "links.slow={from: replicas, until: 2 s, delay: 1500 ms}",
+      "clients.load={pattern: burst, burst: 80, rate: 4/s}",
+    ])
+  func misleadingTrend(setting: String) throws {
+    let answer = try ask(
+      [setting, "clients.lanes=100", "duration=4 s", noRetries], "--latency", "reply.p90=4s")
+    #expect((18...21).contains(try rate(answer)), "\(answer)")
+  }
+
   @Test("A load of few round trips is held for longer")
   func longRoundTrip() throws {
     let settings = [

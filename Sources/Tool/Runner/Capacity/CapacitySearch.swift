@@ -114,10 +114,16 @@ package struct CapacitySearch {
     }
     let short = try hold(for: .zero)
     let (measured, time) = (short.report.measured, subject.measuredTime)
-    // A backlog takes several round trips to show.
-    let needed = Ticks(measured.clientLatency?.all.min ?? 0) * 4
+    // A backlog takes several round trips, and several bursts, to show.
+    let needed =
+      max(Ticks(measured.clientLatency?.all.min ?? 0), subject.burstInterval(at: rate)) * 4
+    // A slow start can hide a rising latency.
+    let isSaturated = measured.busy.contains {
+      measured.saturation(of: $0.name)?.percent ?? 0 >= 90
+    }
     guard short.status.isTolerable,
-      needed > time || short.held < time || LatencyTrend(measured, over: time).endsHigher
+      needed > time || isSaturated || short.held < time
+        || LatencyTrend(measured, over: time).endsHigher
     else { return short }
     let longTime = max(time, needed) * 4
     var long = try hold(for: longTime - time)

@@ -111,6 +111,17 @@ struct VariableLoad {
     return max(UInt64(clamping: total * UInt128(rate) / UInt128(max(original.point.load, rate))), 1)
   }
 
+  /// Returns the longest time from one burst to the next; zero without bursts.
+  func burstInterval(at rate: UInt64) -> Ticks {
+    groups.filter { $0.load.pattern == .burst }.map {
+      Ticks(Self.millionSeconds.microseconds / scaled(rate, to: $0)) * UInt64($0.load.burst)
+    }.max() ?? .zero
+  }
+
+  private func scaled(_ rate: UInt64, to group: ClientGroup) -> UInt64 {
+    max(UInt64(clamping: UInt128(rate) * UInt128(Self.rate(of: group)) / UInt128(self.rate)), 1)
+  }
+
   /// The load lasts for the whole duration. Then the run goes on, so that requests can finish.
   ///
   /// With extra time, all groups send to the same end, so that no backlog shrinks before it.
@@ -122,8 +133,7 @@ struct VariableLoad {
       func set(_ field: String, _ value: String) {
         settings.append(Setting(key: "\(group.path).load.\(field)", value: value))
       }
-      let own = UInt64(clamping: UInt128(rate) * UInt128(Self.rate(of: group)) / UInt128(self.rate))
-      set("rate", decimalText(max(own, 1), scale: 6) + "/s")
+      set("rate", decimalText(scaled(rate, to: group), scale: 6) + "/s")
       if group.load.interval != nil { set("every", "off") }
       if group.load.commands != nil { set("commands", "unlimited") }
       let drainTime = extra > .zero ? shortestRest : group.load.drainTime ?? .zero
