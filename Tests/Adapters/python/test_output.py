@@ -69,6 +69,7 @@ class OutputTests(test_saving.SmallSystemTest):
     def test_a_string_has_no_order(self):
         for output in self.both(65, NAMES, "n: 3", "forall v: G (chose(v) -> v > 3)"):
             self.assertIn("'value' of 'chose' is a string, but P uses it as a number", output)
+        self.both(65, NAMES, "n: 2", "forall v in 6..8: G !chose(v)")
 
     def test_a_constant_of_the_wrong_type_does_not_pass(self):
         for emitted, written in [("7", r"\"7\""), ('"7"', "7")]:
