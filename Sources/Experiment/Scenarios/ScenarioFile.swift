@@ -22,14 +22,16 @@ public struct ScenarioFile: Sendable {
   ///   - overrides: The `--set` overrides. Later overrides win.
   ///   - name: The only case to load and validate. If nil or unknown, all cases are loaded.
   ///   - subset: The cases to load if `name` is nil. If none of them exists, all are loaded.
+  ///   - validatesDraws: Whether to try the boundary values of `draw:`, which one seed does not need.
   ///   - systems: The schemas of the registered systems.
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(
     _ text: SourceText, overrides: [CommandLineOverride] = [], only name: String? = nil,
-    subset: [String] = [], systems: Registry<SystemSchema>,
+    subset: [String] = [], validatesDraws: Bool = true, systems: Registry<SystemSchema>,
     readFile: @escaping (String) -> SourceText? = { _ in nil }
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems, readFile: readFile)
+    loader.validatesDraws = validatesDraws
     return loader.load(overrides, only: name.map { [$0] } ?? subset)
   }
 

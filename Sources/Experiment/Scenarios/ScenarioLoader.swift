@@ -12,6 +12,8 @@ struct ScenarioLoader {
   private var caseNames: [String] = []
   /// Whether to load only the first case, and to skip `canary:` and the validation of `draw:`.
   var isOutline = false
+  /// Whether to try the boundary values of `draw:`. Each seed still checks its own values.
+  var validatesDraws = true
   private let readFile: (String) -> SourceText?
   private var reader: CaseReader { CaseReader(texts: texts, systems: systems) }
   private var budget = CaseSizeBudget()
@@ -182,7 +184,7 @@ struct ScenarioLoader {
   ) -> ScenarioCase? {
     guard var read = parseCase(expanded, at: location) else { return nil }
     if !isOutline {
-      if let drawPlan = read.drawPlan, errorCount == 0 {
+      if let drawPlan = read.drawPlan, validatesDraws, errorCount == 0 {
         validateRandomFields(drawPlan, of: read.scenario)
       }
       read.canaries = read.scenario.canaries.compactMap { readPlantedBugCase($0, of: expanded) }

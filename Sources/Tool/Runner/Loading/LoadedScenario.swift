@@ -74,7 +74,8 @@ package struct LoadedScenario: Sendable {
       ScenarioFile.load(
         SourceText(name: path, bytes: source.text),
         overrides: settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
-        only: source.caseName, subset: subset, systems: systems.schemas
+        only: source.caseName, subset: subset,
+        validatesDraws: command != "replay" && seeds?.count != 1, systems: systems.schemas
       ) { name in
         let table = readFile(name)
         if let table, !complete.tables.contains(where: { $0.name == name }) {
