@@ -62,7 +62,7 @@ enum HotStuff: ClientSystem {
     case timedOut(view: UInt32)
     case committed(height: UInt64, block: Digest)
     case submitted(request: UInt64)
-    case executed(request: UInt64, slot: UInt64)
+    case executed(request: UInt64, slot: UInt64, position: UInt64)
     case accepted(request: UInt64, slot: UInt64)
     /// The client has stopped for good with this request open.
     case abandoned(request: UInt64)

@@ -30,6 +30,7 @@ struct RequestPool: Canonical {
 
   var streams = OrderedMap<UInt64, Stream>()
   var queue: [Command] = []
+  var executedCount: UInt64 = 0
   /// Whether the timer `want` is set.
   var isWaiting = false
 
@@ -102,13 +103,15 @@ extension Replica {
     let slot = UInt64(block.view)
     context.measure(.phase(1, slot: slot))
     context.measure(.decided(slot: slot))
-    for command in block.batch {
+    let early = mutant(.ordersByArrival) ? pool.queue.filter(block.batch.contains) : []
+    for command in early + block.batch {
       var stream = pool.streams[command.stream] ?? .init()
       guard command.id > stream.executed || mutant(.executesTwice) else { continue }
       (stream.executed, stream.slot) = (command.id, slot)
       pool.streams[command.stream] = stream
       context.work(Tag("execute"))
-      context.observe(.executed(request: command.id, slot: slot))
+      pool.executedCount += 1
+      context.observe(.executed(request: command.id, slot: slot, position: pool.executedCount))
       reply(to: command, slot: slot, &context)
     }
     pool.dequeue(block.batch)

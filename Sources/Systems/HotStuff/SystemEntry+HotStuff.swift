@@ -22,6 +22,9 @@ extension SystemEntry {
       /// No request is executed in two slots.
       property AtMostOnce = forall q: G (count k: executed(request: q, slot: k) <= 1)
 
+      /// All replicas execute the same requests in the same order.
+      property SameOrder = forall p: G (count q: executed(request: q, position: p) <= 1)
+
       /// Every request completes once the network is stable. It needs an unlimited 'lastView' and a 'tenure' of 4.
       property Progress =
         forall q: G (submitted(request: q) -> F (accepted(request: q) | abandoned(request: q)))

@@ -68,7 +68,8 @@ struct Application: Canonical {
   mutating func execute(
     _ block: Block, at height: UInt64, replies: Bool, _ context: inout Context<Consensus>
   ) {
-    for request in block.requests.lazy.map(\.body) where isNew(request) {
+    let early = settings.mutant == .ordersByArrival ? mempool.filter(block.requests.contains) : []
+    for request in (early + block.requests).lazy.map(\.body) where isNew(request) {
       length += 1
       executed[request.stream] = .init(sequence: request.sequence, position: length, height: height)
       context.observe(.executed(request: request.id, position: length))

@@ -73,6 +73,9 @@ extension SystemEntry {
       /// A decided block holds only requests that clients have made.
       property Validity = forall q: G (executed(request: q) -> submitted(request: q))
 
+      /// All replicas execute the same requests in the same order.
+      property SameOrder = forall p: G (count q: executed(request: q, position: p) <= 1)
+
       /// Every height that begins is eventually decided, unless all that began it crash.
       property Termination =
         forall h: G (started(height: h) -> F (decided(height: h) | !started(height: h)))

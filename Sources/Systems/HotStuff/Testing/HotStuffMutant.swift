@@ -23,12 +23,15 @@ enum HotStuffMutant: SystemMutant {
   case runsAhead
   /// Waits for a missing request to come from its client.
   case neverFetchesRequests
+  /// Executes the requests of a block in the order in which they have arrived.
+  case ordersByArrival
 
   var breaks: String {
     switch self {
     case .twoChainCommit, .nonConsecutiveCommit, .noLock, .votesTwice, .forgetsLock: "Agreement"
     case .skipsRequestCheck: "Validity"
     case .executesTwice: "AtMostOnce"
+    case .ordersByArrival: "SameOrder"
     case .neverTimesOut, .runsAhead, .neverFetchesRequests: "Progress"
     }
   }

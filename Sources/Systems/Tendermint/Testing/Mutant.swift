@@ -21,11 +21,14 @@ enum Mutant: SystemMutant {
   case neverRepeatsReply
   /// Every peer answers every WISH with all later decisions, which fills a slow link.
   case sendsWholeHistory
+  /// A replica executes the requests of a block in the order in which they have arrived.
+  case ordersByArrival
 
   var breaks: String {
     switch self {
     case .ignoresLock, .validRoundUnchecked, .countsDuplicateVotes, .forgetsVote: "Agreement"
     case .acceptsInvalidValue: "Validity"
+    case .ordersByArrival: "SameOrder"
     case .neverWishes, .wishesOnlyWhenIdle: "Termination"
     case .neverRepeatsReply, .sendsWholeHistory: "Progress"
     }
