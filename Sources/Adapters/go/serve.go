@@ -125,7 +125,7 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 	s.effects, s.effectCount, s.readClock = s.effects[:0], 0, false
 	node := s.step(in)
 	text := append(append(append(b, `,"do":[`...), s.effects...), ']')
-	if in.Describe || in.In == "forge" {
+	if in.Describe || in.In == "forge" || in.In == "resign" {
 		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock)
 	}
 	if in.Abstract {
@@ -213,6 +213,15 @@ func (s *server) step(in *line) Node {
 			for _, m := range forger.Forge(ctx, in.Seen) {
 				ctx.do("forge", m.appendTo()...)
 			}
+		}
+	case "resign":
+		resigner, ok := it.node.(Resigner)
+		if !ok {
+			fail("the System has Resigns, so %T needs the method Resign", it.node)
+		}
+		changed := Received{Type: in.Type, Body: in.Body, Round: in.Round, Slot: in.Slot, Size: in.Size}
+		if m, ok := resigner.Resign(ctx, changed); ok {
+			ctx.do("forge", m.appendTo()...)
 		}
 	default:
 		fail("unknown input %q", in.In)

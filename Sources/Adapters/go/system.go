@@ -17,6 +17,13 @@ type Node interface {
 	Step(ctx *Context, input Input)
 }
 
+// A Resigner is a Node that signs the messages that "mutate" has changed. Set System.Resigns too.
+type Resigner interface {
+	// Resign replaces the node's own outer signature, and leaves the rest as it is. It returns
+	// false if it cannot decode the message. It must not change the node.
+	Resign(ctx *Context, changed Received) (Message, bool)
+}
+
 // A Forger is a Node that can be Byzantine under "equivocate", "mutate" and "check.byzantine".
 type Forger interface {
 	// Forge lists the messages that the node could send. It may reuse parts of those that it has
@@ -40,6 +47,8 @@ type System struct {
 	Clients    *Clients    `json:"clients,omitempty"`
 	// Assumes is the rest of the fault model, as in a scenario: {"links": "reliable"}.
 	Assumes map[string]any `json:"assumes,omitempty"`
+	// Resigns says that the nodes are Resigners.
+	Resigns bool `json:"resigns,omitempty"`
 	// Connections makes the links between replicas connections; see Connected.
 	Connections bool `json:"connections,omitempty"`
 	// Files gives each node a file system, and adds the store "files"; see Context.OpenFile.
@@ -160,7 +169,7 @@ type Received struct {
 	From int
 	Type string
 	Body JSON
-	// Round, Slot and Size are set only for Forge, so that it can send the message again.
+	// Round, Slot and Size are set only for Forge and Resign, so that they can send the message again.
 	Round, Slot, Size uint64 `json:",omitempty"`
 }
 

@@ -27,8 +27,10 @@ public struct Behaviour<N: Forging>: Canonical {
     /// of them. The versions are all messages that the node can sign with the same type, view and
     /// slot. The node does not deceive itself.
     case equivocate(OverheardMessages<N.S>)
-    /// Makes one small change to some messages, and signs them again.
+    /// Makes one small change to some messages.
     case mutate(MessageMutator<N.S>)
+    /// Sends messages that the node can sign, although its honest code would not.
+    case inject(ForgeryInjector<N.S>)
   }
 
   /// Identifies the behaviour in fault counts and traces.
@@ -74,6 +76,7 @@ public struct Behaviour<N: Forging>: Canonical {
       if case .received(let message, _) = input { replay.storeForReplay(message) }
       attack = .replay(replay)
     case .mutate(var mutator):
+      attack = .amnesia  // Leaves `mutator` as the only reference, which avoids a copy.
       mutator.record(input, at: context.me)
       attack = .mutate(mutator)
     case .equivocate(var overheard):
@@ -86,7 +89,7 @@ public struct Behaviour<N: Forging>: Canonical {
         output.recordDroppedMessage(from: [sender])
       }
       return isAdmitted
-    case .silent, .delay, .badSignature: break  // These change only the output.
+    case .silent, .delay, .badSignature, .inject: break  // These change only the output.
     }
     return true
   }
@@ -141,8 +144,12 @@ public struct Behaviour<N: Forging>: Canonical {
       forgery.rewriteEffects(&output, after: input, at: node, among: colluders, &context)
       attack = .forge(forgery)
     case .mutate(var mutator):
+      attack = .amnesia
       mutator.mutateMessages(&output, at: node, &context)
       attack = .mutate(mutator)
+    case .inject(var injector):
+      injector.inject(&output, after: input, at: node, &context)
+      attack = .inject(injector)
     case .equivocate(let overheard): equivocate(&output, at: node, given: overheard, &context)
     case .amnesia: break  // Amnesia changes only the `start` input.
     }

@@ -41,6 +41,14 @@ public protocol Forging: Node {
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) -> S.Message?
 
+  /// Signs a message that `mutate` has made from `original`; nil if the node cannot sign it.
+  ///
+  /// By default it calls ``signedForInjection(_:given:_:)``.
+  func signedMutation(
+    _ changed: S.Message, of original: S.Message, given observed: [S.Message],
+    _ context: inout Context<S>
+  ) -> S.Message?
+
   /// Whether a message carries a request of one of these nodes, whoever forwards it.
   func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool
 }
@@ -60,6 +68,10 @@ extension Forging {
     let content = message.bytesWithoutSignatures
     return signable.first { $0.bytesWithoutSignatures == content }
   }
+  public func signedMutation(
+    _ changed: S.Message, of original: S.Message, given observed: [S.Message],
+    _ context: inout Context<S>
+  ) -> S.Message? { signedForInjection(changed, given: observed, &context) }
   public func carriesRequest(_ message: S.Message, of nodes: NodeSet) -> Bool { false }
 }
 

@@ -51,34 +51,38 @@ struct MessageField {
     [self] + parts(in: bytes).flatMap { $0.descendants(in: bytes) }
   }
 
-  /// Returns the values anywhere in `other` that can take this field's place: those of its type
-  /// and, for a number, also of its name.
-  func substitutes(in other: any Canonical, named name: String? = nil) -> [any Canonical] {
-    if type(of: other) == type(of: value) {
-      return name == self.name || !isNumber ? [other] : []
-    }
-    return Self.children(of: other).flatMap { substitutes(in: $0.value, named: $0.name ?? name) }
-  }
+  private static let atoms =
+    ([
+      UInt64.self, UInt32.self, UInt16.self, UInt8.self, Bool.self, Digest.self, Signature.self,
+      PublicKey.self, [UInt8].self,
+    ] as [Any.Type]).map(ObjectIdentifier.init)
 
   private static func isAtomic(_ value: any Canonical) -> Bool {
     // A cast would also accept an optional, and any empty list.
-    [Digest.self, Signature.self, PublicKey.self, [UInt8].self].contains { (atom: Any.Type) in
-      atom == type(of: value)
-    }
+    atoms.contains(ObjectIdentifier(type(of: value)))
   }
 
-  private static func children(of value: any Canonical) -> [(name: String?, value: any Canonical)] {
+  static func children(of value: any Canonical, onlyEndsOfList: Bool = false) -> [(
+    name: String?, value: any Canonical
+  )] {
     if isAtomic(value) { return [] }
     let mirror = Mirror(reflecting: value)
-    return mirror.children.flatMap { child in
-      // Labelled or several associated values of an enum are one tuple.
-      let inner =
-        child.value is any Canonical ? [child] : Array(Mirror(reflecting: child.value).children)
-      return inner.compactMap { part in
-        let isNamed = mirror.displayStyle != .optional && part.label?.first != "."
-        return (part.value as? any Canonical).map { (isNamed ? part.label : nil, $0) }
-      }
+    let style = mirror.displayStyle
+    var found: [(name: String?, value: any Canonical)] = []
+    func add(_ part: Mirror.Child) -> Bool {
+      guard let value = part.value as? any Canonical else { return false }
+      let isNamed = style != .optional && part.label?.utf8.first != UInt8(ascii: ".")
+      found.append((isNamed ? part.label : nil, value))
+      return true
     }
+    // Labelled or several associated values of an enum are one tuple.
+    for child in mirror.children where !add(child) {
+      for part in Mirror(reflecting: child.value).children { _ = add(part) }
+    }
+    if onlyEndsOfList, style == .collection, found.count > 2 {
+      found.removeSubrange(1..<found.count - 1)
+    }
+    return found
   }
 }
 

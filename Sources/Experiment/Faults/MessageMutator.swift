@@ -13,10 +13,10 @@ package protocol SelfMutatingMessage {
 
 /// The state of the attack that makes one small change to some outgoing messages.
 ///
-/// It changes a number by one, removes an item from a list, or uses a value from an earlier
-/// message, such as a genuine certificate. It may change two fields, give the content another
-/// type, or move an old message to the current round. Such a message passes a receiver's first
-/// checks, unlike one with a flipped bit. Reflection finds the fields.
+/// It changes a number by one or to an extreme, removes or repeats an item of a list, spoils a
+/// payload or a signature, or uses a value from an earlier message, such as a genuine certificate.
+/// It may change two fields, give the content another type, or move an old message to the current
+/// round. Such a message passes a receiver's first checks. Reflection finds the fields.
 ///
 /// - Source: Winter et al., *Randomized Testing of Byzantine Fault Tolerant Algorithms*
 ///   (OOPSLA 2023), §3: small-scope mutations.
@@ -31,20 +31,25 @@ public struct MessageMutator<S: System>: Canonical {
   /// Decides all changes, together with a message's type, view and slot. So a change stays the
   /// same when the shrinker removes earlier steps.
   private var salt: UInt64?
-  private var earlier = ReplayBuffer<S>(last: 32)
-  private var overheard = OverheardMessages<S>()
+  private let signs: Bool
+  private var earlier = EarlierMessages<S>()
 
   /// - Parameters:
   ///   - chance: The share of the messages that are changed.
   ///   - label: The only message type that is changed; nil for all types.
   ///   - receivers: The nodes that get the changed message; empty for a random choice.
-  public init(chance: Probability, label: UInt8? = nil, to receivers: NodeSet = []) {
+  ///   - signs: Whether it sends only changes that the node can sign, or keeps the old signatures.
+  public init(
+    chance: Probability, label: UInt8? = nil, to receivers: NodeSet = [], signs: Bool = true
+  ) {
     (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)
+    self.signs = signs
   }
 
   mutating func record(_ input: Input<S>, at me: NodeID) {
-    if case .received(let message, _) = input { earlier.storeForReplay(message) }
-    overheard.record(input, at: me)
+    if case .received(let message, let sender) = input {
+      earlier.add(message, isReceived: sender != me)
+    }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
@@ -55,51 +60,48 @@ public struct MessageMutator<S: System>: Canonical {
     self.salt = salt
     output.rewriteMessages { outgoing, output in
       let message = outgoing.message
-      defer { earlier.storeForReplay(message) }
+      let entry = earlier.add(message, isReceived: false)
       guard message.label == label ?? message.label else { return [outgoing] }
       let key = [UInt64(message.label), UInt64(message.view), message.slot, message.conflictKey]
       var random = RandomStream(
         seed: salt, name: "mutate", index: Fingerprint.hash64(key.canonicalBytes))
       guard random.randomBelow(UInt64(Probability.certainty)) < chance else { return [outgoing] }
-      let targets = chooseTargets(among: outgoing.receivers, &random)
+      let all = outgoing.receivers
+      let targets = receivers.isEmpty ? random.allOrSome(of: all) : all.intersection(receivers)
       if targets.isEmpty { return [outgoing] }
-      guard let changed = signedMutation(of: message, at: node, &random, &context) else {
+      // Some bugs need both versions, such as counting two votes of one node.
+      let keepsOriginal = random.randomBelow(4) == 0
+      if !earlier.entries[entry].isTried {
+        let mutation = drawMutation(of: message, at: node, &random, &context)
+        (earlier.entries[entry].isTried, earlier.entries[entry].mutation) = (true, mutation)
+      }
+      guard let mutation = earlier.entries[entry].mutation else {
         output.recordIneffectiveAttack()
         return [outgoing]
       }
+      context.log(
+        "\(signs ? "mutate" : "tamper"): in \(message.labelText), \(mutation.description)")
       return [
-        outgoing.withReceivers(outgoing.receivers.subtracting(targets)),
-        output.forge(outgoing.withReceivers(targets), changed),
+        outgoing.withReceivers(keepsOriginal ? all : all.subtracting(targets)),
+        output.forge(outgoing.withReceivers(targets), mutation.message),
       ]
     }
   }
 
-  /// Without given receivers, chooses all of them or a random half.
-  private func chooseTargets(among all: NodeSet, _ random: inout RandomStream) -> NodeSet {
-    if !receivers.isEmpty { return all.intersection(receivers) }
-    let mask = random.randomBelow(2) == 0 ? UInt64.max : random.next()
-    return NodeSet(all.filter { mask >> UInt64($0.index % 64) & 1 == 1 })
-  }
-
-  /// Prefers a change that the node can sign. Otherwise the message keeps its old signatures.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func signedMutation<N: Forging>(
+  private mutating func drawMutation<N: Forging>(
     of message: S.Message, at node: N, _ random: inout RandomStream, _ context: inout Context<S>
-  ) -> S.Message? where N.S == S {
-    let observed = overheard.messages
-    var result: Mutation?
+  ) -> EarlierMessages<S>.Mutation? where N.S == S {
+    let observed = signs ? earlier.received : []
     for _ in 0..<Self.attempts {
-      guard let (changed, change) = drawChange(of: message, &random) else { continue }
-      guard let signed = node.signedForInjection(changed, given: observed, &context) else {
-        result = result ?? (changed, change)
-        continue
-      }
-      if signed == message { continue }
-      result = (signed, change)
-      break
+      guard let (changed, description) = drawChange(of: message, &random), changed != message,
+        let result = signs
+          ? node.signedMutation(changed, of: message, given: observed, &context) : changed,
+        result != message
+      else { continue }
+      return .init(message: result, description: description)
     }
-    if let result { context.log("mutate: in \(message.labelText), \(result.description)") }
-    return result?.message
+    return nil
   }
 
   /// A changed message, with the words for the trace.
@@ -107,7 +109,7 @@ public struct MessageMutator<S: System>: Canonical {
 
   /// Returns a message with one random kind of change; nil if that change is not possible.
   @_semantics("optimize.sil.specialize.generic.never")
-  func drawChange(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+  mutating func drawChange(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
     switch random.randomBelow(10) {
     case 0: return changeType(of: message, &random)
     case 1: return renewOldMessage(like: message, &random)
@@ -121,11 +123,13 @@ public struct MessageMutator<S: System>: Canonical {
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
-  private func changeField(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+  private mutating func changeField(of message: S.Message, _ random: inout RandomStream)
+    -> Mutation?
+  {
     let bytes = message.canonicalBytes
     let change =
       if let own = message as? any SelfMutatingMessage {
-        own.mutated(using: earlier.remembered, &random)
+        own.mutated(using: earlier.all, &random)
       } else {
         mutate(MessageField(message, count: bytes.count), in: bytes, &random)
       }
@@ -145,17 +149,14 @@ public struct MessageMutator<S: System>: Canonical {
         return try? S.Message(canonicalBytes: changed)
       }
     }.filter { $0.label != message.label }
-    if others.isEmpty { return nil }
-    let other = others[Int(random.randomBelow(UInt64(others.count)))]
-    return (other, "the type becomes \(other.labelText)")
+    return random.pick(others).map { ($0, "the type becomes \($0.labelText)") }
   }
 
   /// Takes a message of the same type from an earlier round, and gives it the current round.
   @_semantics("optimize.sil.specialize.generic.never")
   private func renewOldMessage(like message: S.Message, _ random: inout RandomStream) -> Mutation? {
-    let olds = earlier.remembered.filter { $0.label == message.label && $0.view < message.view }
-    if olds.isEmpty { return nil }
-    let old = olds[Int(random.randomBelow(UInt64(olds.count)))]
+    let olds = earlier.all.filter { $0.label == message.label && $0.view < message.view }
+    guard let old = random.pick(olds) else { return nil }
     let bytes = old.canonicalBytes
     // The round is the number that changes the message's `view`. Certificates keep theirs.
     for field in MessageField(old, count: bytes.count).descendants(in: bytes)
@@ -178,45 +179,64 @@ public struct MessageMutator<S: System>: Canonical {
   ///
   /// It descends level by level, so that a large certificate is not chosen more often than a view.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func mutate(_ field: MessageField, in bytes: [UInt8], _ random: inout RandomStream)
+  private mutating func mutate(
+    _ field: MessageField, in bytes: [UInt8], _ random: inout RandomStream
+  )
     -> Change?
   {
-    let parts = field.parts(in: bytes).filter { !($0.value is Signature) }
+    let parts = field.parts(in: bytes)
     let isWhole = field.range.count == bytes.count
     var changed = bytes
-    if field.isNumber, random.randomBelow(4) > 0 {
-      let step = field.value as? Bool ?? (random.randomBelow(2) == 0) ? -1 : 1
-      return Self.add(step, to: &changed[field.range])
-        ? (changed, field.name, step < 0 ? "is one less" : "is one more") : nil
-    }
-    if !parts.isEmpty {
-      let part = parts[Int(random.randomBelow(UInt64(parts.count)))]
+    if let part = random.pick(parts) {
       if field.isList, random.randomBelow(2) == 0 {
-        changed.removeSubrange(part.range)
-        // A list begins with its count, in four bytes.
-        return Self.add(-1, to: &changed[field.range.prefix(4)])
-          ? (changed, field.name, "lacks an item") : nil
+        let other = random.pick(parts) ?? part
+        let how = Self.changeList(field, item: part, other: other, in: &changed, &random)
+        return (changed, field.name, how)
       }
       if isWhole || random.randomBelow(3) > 0 { return mutate(part, in: bytes, &random) }
+    } else if let how = Self.changeAtom(field, in: &changed[field.range], &random) {
+      return (changed, field.name, how)
     }
-    guard !isWhole, let other = earlierValue(for: field, in: bytes, &random) else { return nil }
+    guard !isWhole, let other = earlier.value(for: field, in: bytes, &random) else { return nil }
     changed.replaceSubrange(field.range, with: other)
     return (changed, field.name, "comes from an earlier message")
   }
 
-  /// Returns the encoding of another value for a field, from a random earlier message.
-  @_semantics("optimize.sil.specialize.generic.never")
-  private func earlierValue(
-    for field: MessageField, in bytes: [UInt8], _ random: inout RandomStream
-  ) -> [UInt8]? {
-    var messages = earlier.remembered
-    random.shuffle(&messages)
-    for message in messages {
-      let others = field.substitutes(in: message).map { $0.canonicalBytes }
-        .filter { !$0.elementsEqual(bytes[field.range]) }
-      if !others.isEmpty { return others[Int(random.randomBelow(UInt64(others.count)))] }
+  /// Removes an item, repeats it, or puts it in the place of the other one.
+  private static func changeList(
+    _ list: MessageField, item: MessageField, other: MessageField, in bytes: inout [UInt8],
+    _ random: inout RandomStream
+  ) -> String {
+    let copy = Array(bytes[item.range])
+    let growth = random.randomBelow(2) == 0 ? -1 : item.range == other.range ? 1 : 0
+    bytes.replaceSubrange(other.range, with: repeatElement(copy, count: growth + 1).joined())
+    // A list begins with its count, in four bytes.
+    _ = add(growth, to: &bytes[list.range.prefix(4)])
+    return growth < 0 ? "lacks an item" : "repeats an item"
+  }
+
+  /// Changes a number, a signature or a payload; nil to use an earlier value instead.
+  private static func changeAtom(
+    _ field: MessageField, in bytes: inout ArraySlice<UInt8>, _ random: inout RandomStream
+  ) -> String? {
+    let kind = type(of: field.value)
+    if kind == Signature.self
+      || kind == [UInt8].self && bytes.count > 4 && random.randomBelow(2) == 0
+    {
+      // A payload begins with its length.
+      let offset = kind == Signature.self ? 0 : 4 + random.randomBelow(UInt64(bytes.count - 4))
+      bytes[bytes.startIndex + Int(offset)] ^= 1
+      return "is spoiled"
     }
-    return nil
+    guard field.isNumber, random.randomBelow(4) > 0 else { return nil }
+    if kind != Bool.self, random.randomBelow(5) == 0 {
+      let isLargest = random.randomBelow(3) > 0
+      for index in bytes.indices { bytes[index] = isLargest ? .max : 0 }
+      return isLargest ? "has all bits set" : "becomes 0"
+    }
+    let step = field.value as? Bool ?? (random.randomBelow(2) == 0) ? -1 : 1
+    guard add(step, to: &bytes) else { return nil }
+    return step < 0 ? "is one less" : "is one more"
   }
 
   /// Adds 1 or -1 to a big-endian number. Returns false if it wraps, which is no small change.

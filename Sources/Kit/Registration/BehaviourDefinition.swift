@@ -35,24 +35,56 @@ extension BehaviourDefinition {
     }
   }
 
-  /// Every system that can forge messages has this behaviour.
-  static var mutate: BehaviourDefinition {
-    let types = N.S.Message.labels
-    return BehaviourDefinition(
+  /// The random behaviours that every system has if it can forge messages.
+  static var randomised: [BehaviourDefinition] {
+    [
+      changing("mutate", "and signs them again", signs: true),
+      changing("tamper", "and keeps their old signatures", signs: false), inject,
+    ]
+  }
+
+  private static func typeOption(_ verb: String) -> SystemSchema.Parameter {
+    .init(
+      "type", .word(["any"] + N.S.Message.labels), "any",
+      about: "the type of message that it \(verb)")
+  }
+
+  private static func label(_ options: Parameters) -> UInt8? {
+    N.S.Message.labels.firstIndex { $0 == options.word("type") }.map { UInt8($0) }
+  }
+
+  private static func changing(_ name: String, _ how: String, signs: Bool) -> BehaviourDefinition {
+    BehaviourDefinition(
       .init(
-        "mutate", about: "makes a small change to some messages, and signs them again",
+        name, about: "makes a small change to some messages, \(how)",
         options: [
           .init("chance", .probability, "20 %", about: "the share of its messages that it changes"),
-          .init(
-            "type", .word(["any"] + types), "any", about: "the type of message that it changes"),
+          typeOption("changes"),
           .init("to", .nodes, "[]", about: "who gets the changed message; drawn when empty"),
         ])
     ) { options in
-      let label = types.firstIndex { $0 == options.word("type") }.map { UInt8($0) }
-      return .mutate(
+      .mutate(
         MessageMutator(
-          chance: options.probability("chance") ?? .never, label: label,
-          to: options.nodes("to") ?? []))
+          chance: options.probability("chance") ?? .never, label: label(options),
+          to: options.nodes("to") ?? [], signs: signs))
+    }
+  }
+
+  private static var inject: BehaviourDefinition {
+    BehaviourDefinition(
+      .init(
+        "inject", about: "sends forgeries out of turn",
+        options: [
+          .init(
+            "chance", .probability, "20 %", about: "the share of its steps after which it sends"),
+          typeOption("sends"), .init("to", .nodes, "[]", about: "who may get them; all when empty"),
+          .init("times", .count(1...1_000_000), "32", about: "the most steps after which it sends"),
+        ])
+    ) { options in
+      .inject(
+        ForgeryInjector(
+          chance: options.probability("chance") ?? .never, label: label(options),
+          to: options.nodes("to") ?? [], times: options.count("times") ?? 0))
     }
   }
 
@@ -146,7 +178,11 @@ extension Cluster {
 extension Behaviour.Attack {
   /// Replaces an empty set of receivers with `everyone`.
   fileprivate func defaultingReceivers(to everyone: NodeSet) -> Self {
-    switch self {
+    if case .inject(var injector) = self, injector.receivers.isEmpty {
+      injector.receivers = everyone
+      return .inject(injector)
+    }
+    return switch self {
     case .silent(let nodes) where nodes.isEmpty: .silent(to: everyone)
     case .delay(let nodes, let delay) where nodes.isEmpty: .delay(to: everyone, by: delay)
     default: self

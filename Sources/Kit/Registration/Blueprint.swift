@@ -29,7 +29,9 @@ public struct Blueprint<N: Node>: Sendable {
       driver: NodeDriver<ByzantineWrapper<N>>
     ) where N: Forging {
       kind = .forging(
-        ForgingSupport(definitions: behaviours + [.mutate], makeViews: views, driver: driver))
+        ForgingSupport(
+          definitions: behaviours + BehaviourDefinition.randomised, makeViews: views, driver: driver
+        ))
     }
   }
 

@@ -92,9 +92,11 @@ extension Scenario {
     if faultPlan.twins.contains(where: { $0.side == nil }) {
       throw .unsupported("byzantine", "exploration needs a 'side' for 'twins'")
     }
-    if byzantine.contains(where: { $0.behaviours.contains { $0.kind == "mutate" } }) {
+    if let kind = byzantine.flatMap(\.behaviours).map(\.kind).first(
+      where: ["mutate", "tamper", "inject"].contains)
+    {
       throw .unsupported(
-        "byzantine", "'mutate' is random; 'check.byzantine' tries every message instead")
+        "byzantine", "'\(kind)' is random; 'check.byzantine' tries every message instead")
     }
     if offeredCommands(.open) == 0, let offered = offeredCommands(.closed),
       check.commands > max(offered, 1)

@@ -74,13 +74,15 @@ struct MutationTests {
     return forged
   }
 
-  @Test("One or two fields change: a number by one, a list item less, or an earlier value")
+  @Test("One or two fields change: a number, the items of a list, or an earlier value")
   func changes() {
     let expected = [
       Ballot(round: 255, block: .zero, voters: [5]), Ballot(round: 257, block: .zero, voters: [5]),
       Ballot(round: 9, block: .zero, voters: [5]), Ballot(round: 256, block: earlier, voters: [5]),
       Ballot(round: 256, block: .zero, voters: []), Ballot(round: 256, block: .zero, voters: [4]),
       Ballot(round: 256, block: .zero, voters: [6]),
+      Ballot(round: 256, block: .zero, voters: [5, 5]),
+      Ballot(round: .max, block: .zero, voters: [5]),
     ]
     let forged = forgedBallots(MessageMutator(chance: .always))
     let seen = Set(forged.map(\.ballot.canonicalBytes))

@@ -85,6 +85,7 @@ def serve(
         "mutants": [each._asdict() for each in mutants],
         "costs": [each._asdict() for each in costs],
         "files": files,
+        "resigns": node.resign is not Node.resign,
         "connections": connections,
         "operator": system.operator,
         "assumes": assumes,
@@ -186,6 +187,10 @@ def _take_standard_streams() -> tuple[Callable[[], bytes], Callable[[str], None]
     return source.readline, write
 
 
+def _message(given: dict[str, Any]) -> Message:
+    return Message(*(given.get(field, 0) for field in Message._fields))
+
+
 class Server:
     """Answers each input with one reply."""
 
@@ -219,7 +224,8 @@ class Server:
         else:
             node, ctx = self.instances[instance]
         ctx._input, ctx._writes, ctx._read_clock = given, 0, False
-        ctx._effects = None if kind == "forge" else effects
+        is_question = kind in ("forge", "resign")
+        ctx._effects = None if is_question else effects
         _context.current = ctx
         try:
             if kind == "start":
@@ -228,11 +234,11 @@ class Server:
                 self.instances[instance] = node, ctx
                 node.on_start(ctx)
             elif kind == "forge":
-                seen = [
-                    Message(*(each.get(field, 0) for field in Message._fields))
-                    for each in given["seen"]
-                ]
+                seen = [_message(each) for each in given["seen"]]
                 effects.extend(ctx._forgery(forged) for forged in node.forge(ctx, seen))
+            elif kind == "resign":
+                if (signed := node.resign(ctx, _message(given))) is not None:
+                    effects.append(ctx._forgery(signed))
             else:
                 self.dispatch(node, ctx, kind, given)
             if ctx._surroundings:
@@ -252,11 +258,11 @@ class Server:
                 text = f"abstraction() must return the variables by name: {_report(error)}"
                 return f'"panic":{to_json(text)}'
             fields += f',"abstraction":{to_json(variables)}'
-        if kind == "forge" or given.get("describe"):
+        if is_question or given.get("describe"):
             fields += ',"readClock":true' if ctx._read_clock else ',"readClock":false'
-        if kind == "forge":
+        if is_question:
             if instance in self.states and self.states[instance] != self.describe(node, ctx):
-                sys.exit(f"error: {type(node).__name__}.forge must not change the node")
+                sys.exit(f"error: {type(node).__name__}.{kind} must not change the node")
         elif self.states:
             self.states.pop(instance, None)
         if given.get("describe"):

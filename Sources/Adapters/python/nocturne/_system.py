@@ -62,6 +62,13 @@ class Node:
         """
         return ()
 
+    def resign(self, ctx: Context, changed: Message) -> Message | None:
+        """Signs a message that `mutate` has changed; None if it cannot. It must not change the node.
+
+        Replace only this node's outer signature, so that a spoiled certificate stays spoiled.
+        """
+        return None
+
     def abstraction(self) -> Mapping[str, Any]:
         """This node's part of the variables of its `Spec`, by name.
 

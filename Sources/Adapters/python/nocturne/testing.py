@@ -359,7 +359,7 @@ def _inputs_of(replica: int, run: list[dict[str, Any]]) -> Iterator[bytes]:
         if given.get("in") == "start" and given["me"] == replica:
             instances.add(given["id"])
         if "seq" in given:
-            is_own = given.get("id") in instances and given["in"] != "forge"
+            is_own = given.get("id") in instances and given["in"] not in ("forge", "resign")
         if is_own:
             kept = {k: value for k, value in given.items() if k not in ("describe", "drop")}
             yield json.dumps(kept).encode()

@@ -8,7 +8,9 @@ extension Simulator {
   func recordMisbehaviour(_ behaviours: BehaviourSet, of host: Int) {
     precondition(
       !hosts[host].isCorrect, "\(name(ofHost: host)) misbehaves, but is not Byzantine in the plan")
-    hosts[host].injected.formUnion(behaviours)
+    // Both copies of a Twins node count as one.
+    let original = Int(hosts[host].identity.index)
+    hosts[original].injected.formUnion(behaviours)
   }
 
   func sendForgery(

@@ -187,8 +187,11 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
   func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
     bytes: [UInt8], field: String?, how: String
   )? {
-    let bodies = earlier.compactMap { ($0 as? Self)?.body }
-    guard isOwn || isReply, let change = body.mutated(using: bodies, &random) else { return nil }
+    let others = earlier.compactMap { $0 as? Self }
+    let alike = others.filter { $0.label == label }
+    guard isOwn || isReply,
+      let change = body.mutated(using: others.map(\.body), alike: alike.map(\.body), &random)
+    else { return nil }
     var changed = self
     changed.body = change.payload
     return (changed.canonicalBytes, change.field, change.how)

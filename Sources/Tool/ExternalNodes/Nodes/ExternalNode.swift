@@ -32,6 +32,13 @@ enum ExternalNode: Forging {
     replica?.signableMessages(given: observed, &context) ?? []
   }
 
+  func signedMutation(
+    _ changed: S.Message, of original: S.Message, given observed: [S.Message],
+    _ context: inout Context<S>
+  ) -> S.Message? {
+    replica?.signedMutation(changed, of: original, given: observed, &context)
+  }
+
   func signedForInjection(
     _ message: S.Message, given observed: [S.Message], _ context: inout Context<S>
   ) -> S.Message? {

@@ -135,6 +135,27 @@ struct ExternalReplica: Node {
   // MARK: Forging
 
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
+    var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
+    for (index, message) in observed.filter(\.isOwn).enumerated() {
+      line.add(index == 0 ? "{" : ",{")
+      line += Self.fields(of: message)
+      line.add("}")
+    }
+    line.add("]")
+    return askForMessages(line, &context)
+  }
+
+  private static func fields(of message: S.Message) -> [UInt8] {
+    var line: [UInt8] = []
+    line.add("\"type\":", name: message.labelText)
+    line.add(",\"body\":", message.body)
+    line.add(",\"round\":", message.view)
+    line.add(",\"slot\":", message.slot)
+    if message.size > 0 { line.add(",\"size\":", message.size) }
+    return line
+  }
+
+  private func askForMessages(_ fields: [UInt8], _ context: inout Context<S>) -> [S.Message] {
     var node = self
     if handle.index == nil {
       // The engines also ask a node that has not started. Its start must have no effect.
@@ -146,23 +167,31 @@ struct ExternalReplica: Node {
       node.step(.start(durable: []), &scratch, chooses: false)
     }
     guard !node.hasPanicked, node.handle.index != nil else { return [] }
-    var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
-    let seen = observed.filter(\.isOwn)
-    for (index, message) in seen.enumerated() {
-      line.add(index == 0 ? "{\"type\":" : ",{\"type\":", name: message.labelText)
-      line.add(",\"body\":", message.body)
-      line.add(",\"round\":", message.view)
-      line.add(",\"slot\":", message.slot)
-      if message.size > 0 { line.add(",\"size\":", message.size) }
-      line.add("}")
-    }
-    line.add("]")
+    var line = fields
     addClockAndTicket(to: &line, context)
     defer { if session.hasFailed { context.discardScriptedAnswers() } }
     return session.ask(at: node.handle, line) { reply throws(WireError) in
       if reply.readsClock { _ = context.now }
       return try session.reader.forgeries(reply.require(reply.effects, "do"))
     } ?? []
+  }
+
+  /// Lets the child sign a changed message. If it cannot, takes the nearest forgery with the change.
+  func signedMutation(
+    _ changed: S.Message, of original: S.Message, given observed: [S.Message],
+    _ context: inout Context<S>
+  ) -> S.Message? {
+    guard changed.isOwn else { return changed.isReply ? changed : nil }
+    if session.hello.resigns {
+      return askForMessages(",\"in\":\"resign\",".utf8 + Self.fields(of: changed), &context).first
+    }
+    guard original.body.mayBeSigned else { return changed }
+    let candidates = signableMessages(given: observed, &context).filter {
+      $0.label == changed.label
+    }
+    return candidates.compactMap { forgery in
+      changed.body.distance(to: forgery.body, keepingChangeTo: original.body).map { (forgery, $0) }
+    }.min { $0.1 < $1.1 }?.0
   }
 
   /// Returns an unsigned message as it is. For a signed one, looks for a forgery with its content.

@@ -37,6 +37,8 @@ final class Hello: Sendable {
   /// The child's own stores. The store of the files follows them.
   let stores: [String]
   let hasFiles: Bool
+  /// Whether the child takes the input `resign`.
+  let resigns: Bool
   let facts: [Proposition]
   let parameters: [SystemSchema.Parameter]
   let clients: Clients?
@@ -81,7 +83,7 @@ final class Hello: Sendable {
       [
         "nocturne", isApplication ? "application" : "name", "about", "faultModel", "messages",
         "timers", "stores", "facts",
-        "parameters", "clients", "connections", "operator", "files",
+        "parameters", "clients", "connections", "operator", "files", "resigns",
       ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
     guard !name.isEmpty,
@@ -107,13 +109,14 @@ final class Hello: Sendable {
       throw json.error("there are more than \(Self.maxNames) timers and requests")
     }
     hasFiles = try field[12]?.flag() ?? false
+    resigns = try field[13]?.flag() ?? false
     stores = try Self.readNames(field[6], taken: hasFiles ? [SystemSchema.fileStore] : [])
     facts = try Self.readEach(field[7], taken: External.Fact.ownNames + ["healed"], Self.readFact)
     parameters = try Self.readEach(
       field[8],
       taken: (hasClients ? Self.clientParameters : []) + (hasFiles ? [SystemSchema.powerLoss] : []),
       Self.readParameter)
-    declared = try Declarations(Array(field[13...]), facts: facts, clients: clients)
+    declared = try Declarations(Array(field[14...]), facts: facts, clients: clients)
   }
 
   /// Reads a list of named declarations. `read` returns a declaration and its name.

@@ -5,7 +5,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
   let bytes: [UInt8]
 
   static let null = Payload(trusting: Array("null".utf8))
-  /// The start of an ideal signature, which `mutate` leaves alone.
+  /// The start of an ideal signature.
   private static let signaturePrefix = Array("\"sig:".utf8)
 
   init(_ json: JSON) { bytes = Array(json.bytes) }
@@ -32,21 +32,25 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return String(decoding: text[..<end], as: UTF8.self) + (end < text.count ? "…" : "")
   }
 
-  /// A number or other simple value inside the payload, with the nearest key above it.
-  typealias Leaf = (name: String?, value: JSON)
+  /// A value inside the payload, with the nearest key above it. A member stands right after that key.
+  typealias Leaf = (name: String?, value: JSON, isMember: Bool)
 
   var leaves: [Leaf] {
     Self.descendants(of: json).filter { !$0.value.isList && !$0.value.isObject }
   }
 
-  private static func descendants(of value: JSON, named name: String? = nil) -> [Leaf] {
+  static func descendants(of value: JSON, named name: String? = nil, isMember: Bool = true)
+    -> [Leaf]
+  {
     let inner: [Leaf] =
       value.isList
-      ? value.parts.map { (name, $0) } : value.members.map { (try? $0.string("a key"), $1) }
-    return [(name, value)] + inner.flatMap { descendants(of: $0.value, named: $0.name) }
+      ? value.parts.map { (name, $0, false) }
+      : value.members.map { (try? $0.string("a key"), $1, true) }
+    return [(name, value, isMember)]
+      + inner.flatMap { descendants(of: $0.value, named: $0.name, isMember: $0.isMember) }
   }
 
-  private static func isSignature(_ value: JSON) -> Bool {
+  static func isSignature(_ value: JSON) -> Bool {
     value.bytes.starts(with: signaturePrefix)
   }
 
@@ -57,47 +61,6 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
       text.removeSubrange(leaf.value.bytes.indices)
     }
     return text
-  }
-
-  /// Makes one small change, as `MessageMutator` does for Swift values; nil if this attempt fails.
-  func mutated(using earlier: [Payload], _ random: inout RandomStream) -> (
-    payload: Payload, field: String?, how: String
-  )? {
-    func pick<Element>(_ list: [Element]) -> Element? {
-      list.isEmpty ? nil : list[Int(random.randomBelow(UInt64(list.count)))]
-    }
-    let all = Self.descendants(of: json).filter {
-      !Self.isSignature($0.value) && !$0.value.isObject
-    }
-    guard let (name, value) = pick(all) else { return nil }
-    let isSmall = random.randomBelow(4) > 0
-    var (text, how) = ("", "comes from an earlier message")
-    if isSmall, let number = value.number {
-      let isLess = number > 0 && random.randomBelow(2) == 0
-      (text, how) = isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
-    } else if isSmall, let negative = Int64(value.text), negative < 0 {
-      (text, how) = ("\(negative + 1)", "is one more")
-    } else if isSmall, let flag = value.boolean {
-      (text, how) = ("\(!flag)", "is inverted")
-    } else if value.isList {
-      // A list of mixed types is a tuple. Removing an item would only make it malformed.
-      var items = value.parts
-      guard name != nil, let index = pick(Array(items.indices)),
-        items.allSatisfy({ $0.isOfKind(of: items[0]) })
-      else { return nil }
-      items.remove(at: index)
-      (text, how) = ("[" + items.map(\.text).joined(separator: ",") + "]", "lacks an item")
-    } else {
-      let others = earlier.flatMap(\.leaves).filter {
-        $0.name == name && $0.value.isOfKind(of: value) && $0.value.bytes != value.bytes
-          && !Self.isSignature($0.value)
-      }
-      guard let other = pick(others) else { return nil }
-      text = other.value.text
-    }
-    var changed = bytes
-    changed.replaceSubrange(value.bytes.indices, with: text.utf8)
-    return (Payload(trusting: changed), name, how)
   }
 
   /// A hash of the structure and the keys. It ignores the values of digits and of strings.
@@ -134,12 +97,5 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     guard try reader.take(UInt64.self) == shape, (try? JSON(parsing: bytes)) != nil else {
       throw .notCanonical("damaged JSON", at: start)
     }
-  }
-}
-
-extension JSON {
-  fileprivate func isOfKind(of other: JSON) -> Bool {
-    (isList, isObject, isString, isNull, boolean == nil)
-      == (other.isList, other.isObject, other.isString, other.isNull, other.boolean == nil)
   }
 }

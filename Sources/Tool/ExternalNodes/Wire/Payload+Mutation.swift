@@ -1,0 +1,141 @@
+import NocturneKit
+
+// Small changes to JSON, like those that `MessageMutator` makes to Swift values.
+extension Payload {
+  /// The limits of common integer types. A larger number could not be the round of a message.
+  private static let extremes: [UInt64] = [0, 1 << 31 - 1, 1 << 32 - 1]
+
+  /// Makes one small change that keeps the body well-formed; nil if this attempt fails.
+  ///
+  /// - Parameters:
+  ///   - earlier: The bodies of earlier messages.
+  ///   - alike: Those of them that have this message's type.
+  func mutated(using earlier: [Payload], alike: [Payload], _ random: inout RandomStream) -> (
+    payload: Payload, field: String?, how: String
+  )? {
+    let all = Self.descendants(of: json).dropFirst(json.isObject ? 1 : 0)
+    // The name comes first, so that a large certificate is not chosen more often than a round.
+    guard let name = random.pick(all.map(\.name).distinct()),
+      let field = random.pick(all.filter { $0.name == name })
+    else { return nil }
+    let prefersOwn = random.randomBelow(4) < (field.value.isString ? 1 : 3)
+    let areAlike = field.value.isNull || random.randomBelow(2) == 0
+    let change =
+      (prefersOwn ? Self.changed(field, &random) : nil)
+      ?? Self.earlierValue(for: field, in: areAlike ? alike : earlier, areAlike: areAlike, &random)
+    guard let (text, how) = change, text != field.value.text else { return nil }
+    var changed = bytes
+    changed.replaceSubrange(field.value.bytes.indices, with: text.utf8)
+    return (Payload(trusting: changed), name, how)
+  }
+
+  private typealias Change = (text: String, how: String)
+
+  private static func changed(_ field: Leaf, _ random: inout RandomStream) -> Change? {
+    let value = field.value
+    if let number = Int128(value.text), number.magnitude < UInt64.max {
+      if random.randomBelow(5) == 0 {
+        return random.pick(extremes).map { ("\($0)", "becomes \($0)") }
+      }
+      let isLess = number > 0 && random.randomBelow(2) == 0
+      return isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
+    }
+    if let flag = value.boolean { return ("\(!flag)", "is inverted") }
+    if value.isString {
+      // Hexadecimal and Base64 stay valid, and a word stays what it is.
+      var text = Array(value.bytes)
+      guard !text.contains(UInt8(ascii: "\\")), let digit = text.firstIndex(where: \.isDigit)
+      else { return nil }
+      text[digit] ^= 1
+      return (String(decoding: text, as: UTF8.self), "is spoiled")
+    }
+    var items =
+      value.isMap ? value.members.map { "\($0.text):\($1.text)" } : value.parts.map(\.text)
+    // A list of mixed types is a tuple. Removing an item would only make it malformed.
+    guard value.isMap || value.isList && field.name != nil && value.isUniform,
+      let index = random.pick(Array(items.indices))
+    else { return nil }
+    let (item, kind) = (items[index], value.isMap ? 0 : random.randomBelow(6))
+    switch kind {
+    case 0, 1: items.remove(at: index)
+    case 2: items = []
+    case 3: items.insert(item, at: index)
+    case 4: items[(index + 1) % items.count] = item
+    default: items = items.map { _ in item }
+    }
+    let list = items.joined(separator: ",")
+    return (
+      value.isMap ? "{\(list)}" : "[\(list)]",
+      kind < 2 ? "lacks an item" : kind == 2 ? "is empty" : "repeats an item"
+    )
+  }
+
+  /// - Parameter areAlike: Whether the bodies have the message's type. Then null may come or go.
+  private static func earlierValue(
+    for field: Leaf, in bodies: [Payload], areAlike: Bool, _ random: inout RandomStream
+  ) -> Change? {
+    var bodies = bodies
+    random.shuffle(&bodies)
+    for body in bodies.prefix(8) {
+      let others = descendants(of: body.json).filter { other in
+        let mayBeNull = areAlike && field.isMember && other.isMember
+        return other.name == field.name && other.value.bytes != field.value.bytes
+          && (other.value.hasForm(of: field.value)
+            || mayBeNull && (other.value.isNull || field.value.isNull))
+          && (other.isMember == field.isMember || !other.value.isList)
+      }
+      if let other = random.pick(others) {
+        return (other.value.text, "comes from an earlier message")
+      }
+    }
+    return nil
+  }
+
+  /// Whether some value could be a signature: a long string, a long number, or a list of bytes.
+  var mayBeSigned: Bool {
+    Self.descendants(of: json).contains { field in
+      let value = field.value
+      if value.isList || value.isObject { return value.isList && value.parts.count >= 16 }
+      return value.bytes.count >= 10 && value.bytes.contains(where: \.isDigit)
+    }
+  }
+
+  /// Counts the values in which a forgery differs from this changed body, such as its signatures.
+  ///
+  /// - Returns: Nil if the forgery lacks the change to `original`.
+  func distance(to forgery: Payload, keepingChangeTo original: Payload) -> Int? {
+    let values = [self, forgery, original].map { $0.leaves.map(\.value.bytes) }
+    guard values[0].count == values[1].count else { return nil }
+    let differing = values[0].indices.filter { values[0][$0] != values[1][$0] }
+    let keepsChange =
+      values[0].count != values[2].count || differing.allSatisfy { values[0][$0] == values[2][$0] }
+    return keepsChange ? differing.count : nil
+  }
+}
+
+extension JSON {
+  /// Whether this is an object whose keys are numbers, such as signatures by replica.
+  var isMap: Bool {
+    isObject && members.allSatisfy { $0.key.bytes.dropFirst().dropLast().allSatisfy(\.isDigit) }
+  }
+
+  fileprivate var isUniform: Bool {
+    let items = parts
+    return items.allSatisfy { $0.isObject && items[0].isObject || $0.hasForm(of: items[0]) }
+  }
+
+  fileprivate func hasForm(of other: JSON) -> Bool {
+    if isObject, other.isObject {
+      return isMap && other.isMap || members.map(\.key.bytes) == other.members.map(\.key.bytes)
+    }
+    if isList, other.isList {
+      return zip(parts, other.parts).allSatisfy { $0.hasForm(of: $1) }
+        && (parts.count == other.parts.count || isUniform && other.isUniform)
+    }
+    return (isList, isObject, isString, isNull, boolean == nil, Payload.isSignature(self))
+      == (
+        other.isList, other.isObject, other.isString, other.isNull, other.boolean == nil,
+        Payload.isSignature(other)
+      )
+  }
+}
