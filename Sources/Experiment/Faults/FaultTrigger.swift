@@ -18,7 +18,7 @@ public struct FaultTrigger: Equatable, Sendable {
   /// The fault that the node suffers.
   public enum Fault: String, CaseIterable, Sendable {
     case crash, pause
-    /// A partition between the node and all others.
+    /// A partition between the node and its ``FaultTrigger/peers``.
     case isolate
 
     /// The kind under which reports count the fault.
@@ -31,6 +31,8 @@ public struct FaultTrigger: Equatable, Sendable {
   /// The matching steps that cause the fault, counted from 1 over all watched nodes.
   public var occurrences: ClosedRange<UInt64> = 1...1
   public var fault: Fault
+  /// The nodes from which `isolate` separates the node; nil for all.
+  public var peers: NodeSet?
   /// The time from the step to the fault. With 0, the step's messages have left, and its writes
   /// are not yet durable.
   public var delay = Ticks.zero

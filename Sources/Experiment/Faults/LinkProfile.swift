@@ -14,10 +14,8 @@ public struct LinkProfile: Equatable, Sendable {
   public var loss: Probability
   /// The probability that a message is duplicated. The copy has an independent delay.
   public var duplicate = Probability.never
-  /// The probability that a message is delayed by ``reorderBy``, so that later ones overtake it.
-  public var reorder = Probability.never
-  /// The extra delay of a reordered message.
-  public var reorderBy = Ticks.zero
+  /// The extra delays by which later messages overtake earlier ones.
+  public var reorder = Reordering()
   /// The probability that one bit of the encoded message is flipped.
   public var corrupt = Probability.never
   /// The link's bandwidth; 0 means unlimited.
@@ -45,7 +43,7 @@ public struct LinkProfile: Equatable, Sendable {
   /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
   public var allowsFastPath: Bool {
     @inlinable get {
-      duplicate == .never && reorder == .never && corrupt == .never
+      duplicate == .never && reorder.chance == .never && corrupt == .never
         && bytesPerSecond == 0 && !isOrdered && relay == nil && heldUntil == .zero
         && changes.isEmpty
     }
@@ -72,7 +70,7 @@ public struct LinkProfile: Equatable, Sendable {
   public mutating func removeFaults() {
     loss = .never
     duplicate = .never
-    reorder = .never
+    reorder.chance = .never
     corrupt = .never
     heldUntil = .zero
   }
@@ -117,7 +115,7 @@ public struct LinkGuarantee: Sendable {
     guard link.loss == .never, link.corrupt == .never else { return nil }
     let leg = [link.delay, link.jitter ?? .instant]
     let parts = (leg + (link.relay.map { leg + [$0] } ?? [])).map(\.bounds)
-    let reordering = link.reorder == .never ? .zero : link.reorderBy
+    let reordering = link.reorder.longest
     isOrdered = link.isOrdered || reordering == .zero && parts.allSatisfy { $0?.count == 1 }
     maxDelay = parts.reduce(reordering) { $0 + Ticks($1?.upperBound ?? .max) }
   }

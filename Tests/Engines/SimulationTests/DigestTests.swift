@@ -70,8 +70,8 @@ struct DigestTests {
     var profile = LinkProfile(delay: delay, loss: .percent(2))
     profile.jitter = delay
     profile.duplicate = .percent(3)
-    profile.reorder = .percent(10)
-    profile.reorderBy = Ticks(300)
+    profile.reorder.chance = .percent(10)
+    profile.reorder.by = Ticks(300)
     profile.corrupt = .percent(1)
     return profile
   }()

@@ -95,8 +95,8 @@ struct ExtremePlanTests {
     if stream.randomBelow(2) == 0 { return profile }
     profile.jitter = sampler(&stream)
     profile.duplicate = chance(&stream)
-    profile.reorder = chance(&stream)
-    profile.reorderBy = Ticks(time(&stream))
+    profile.reorder.chance = chance(&stream)
+    profile.reorder.by = Ticks(time(&stream))
     profile.corrupt = chance(&stream)
     profile.bytesPerSecond = time(&stream)
     profile.isOrdered = stream.randomBelow(2) == 0

@@ -101,8 +101,8 @@ struct LinkTests {
   @Test("Reordering holds a message back", arguments: [UInt64(0), 50])
   func reordering(by time: UInt64) {
     let outcome = Self.flood { profile in
-      profile.reorder = .percent(10)
-      profile.reorderBy = Ticks(time)
+      profile.reorder.chance = .percent(10)
+      profile.reorder.by = Ticks(time)
     }
     var stream = Self.stream()
     var held: UInt64 = 0

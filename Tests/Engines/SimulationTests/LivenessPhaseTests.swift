@@ -49,8 +49,8 @@ struct LivenessPhaseTests {
     let outcome = simulate([ToyNode(), .beacon(at: [110, 120, 130], to: 0)]) { plan in
       plan.profiles[0].loss = .percent(100)
       plan.profiles[0].duplicate = .percent(100)
-      plan.profiles[0].reorder = .percent(100)
-      plan.profiles[0].reorderBy = Ticks(1_000)
+      plan.profiles[0].reorder.chance = .percent(100)
+      plan.profiles[0].reorder.by = Ticks(1_000)
       plan.profiles[0].corrupt = .percent(100)
       plan.livenessPhase = LivenessPhase(
         core: NodeSet(0, 1), clients: NodeSet(), at: Ticks(100), within: Ticks(50),

@@ -34,8 +34,8 @@ struct SynchronyTests {
   @Test("Earlier losses remain; after GST nothing is lost, duplicated, corrupted or reordered")
   func calm() {
     var bad = LinkProfile(delay: .constantDelay(Ticks(1)))
-    bad.reorder = .always
-    bad.reorderBy = Ticks(500)
+    bad.reorder.chance = .always
+    bad.reorder.by = Ticks(500)
     for kind in [FaultKind.drop, .duplicate, .corrupt] {
       var link = bad
       if kind == .drop { link.loss = .always }

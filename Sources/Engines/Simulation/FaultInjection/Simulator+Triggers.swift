@@ -37,7 +37,7 @@ extension Simulator {
         plan.faults.pauses.append(Pause(node, at: start, until: end))
         schedulePause(plan.faults.pauses.count - 1)
       case .isolate:
-        let others = NodeSet(members.indices).subtracting([node])
+        let others = (trigger.peers ?? NodeSet(members.indices)).subtracting([node])
         plan.faults.partitions.append(
           Partition(.symmetric, sides: [[node], others], from: start, until: end))
         schedulePartition(plan.faults.partitions.count - 1)

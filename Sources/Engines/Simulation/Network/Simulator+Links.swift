@@ -168,9 +168,12 @@ extension Simulator {
     // Safe: the link table outlives this call, and the message is in the slab.
     let transfer = makeTransfer(of: number, from: host, to: target, profile)
     var arrival = unsafe Ticks(now) + profile.drawDelay(from: &link.pointee.stream)
-    if profile.reorder != .never, unsafe link.pointee.stream.randomBool(profile.reorder) {
-      tally.countInjectedFault(.reorder, isEffective: profile.reorderBy > .zero)
-      arrival = arrival + profile.reorderBy
+    if profile.reorder.chance != .never,
+      let extra = unsafe drawReordering(
+        profile.reorder, of: number, host, target, &link.pointee.stream)
+    {
+      tally.countInjectedFault(.reorder, isEffective: extra > .zero)
+      arrival = arrival + extra
     }
     if profile.heldUntil > Ticks(now) { tally.countInjectedFault(.hold) }
     arrival = arrival + delay + (profile.heldUntil - Ticks(now))
@@ -200,6 +203,23 @@ extension Simulator {
         from: unsafe link.pointee.from.index)
     }
     return SentMessageCopy(sequence: lastSequenceNumber, bit: flipped)
+  }
+
+  private func drawReordering(
+    _ reordering: Reordering, of number: UInt32, _ host: Int, _ target: Int,
+    _ stream: inout RandomStream
+  ) -> Ticks? {
+    if reordering.keys.isEmpty { return reordering.drawDelay(from: &stream) }
+    var shared = reordering.sharedStream(seed: plan.seed, at: Ticks(now)) { key in
+      switch key {
+      case .sender: UInt64(host)
+      case .receiver: UInt64(target)
+      case .type: UInt64(slab[number].label)
+      case .round: UInt64(slab[number].view)
+      case .slot: slab[number].slot
+      }
+    }
+    return reordering.drawDelay(from: &shared)
   }
 
   /// Flips a random bit of an encoded message. An empty message is returned unchanged.

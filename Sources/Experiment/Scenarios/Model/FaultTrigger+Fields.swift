@@ -51,7 +51,10 @@ extension FaultTrigger {
     Field("nth", \.occurrences, .numbers(in: 1...UInt64.max))
       .about("Which of these steps cause the fault, counted over all watched nodes.")
     Field("fault", \.fault, .enumKeyword("fault"), .required)
-      .about("`crash`, `pause`, or `isolate` from all other nodes.")
+      .about("`crash`, `pause`, or `isolate` from other nodes.")
+    Field("from", \.peers, .nodes, ifNil: "all")
+      .about(
+        "The nodes from which `isolate` separates it. With `replicas`, its clients still reach it.")
     Field("delay", \.delay, .duration)
       .about(
         "The time from the step to the fault. With 0, its messages leave but its writes are",
@@ -64,6 +67,10 @@ extension FaultTrigger {
       section.report(
         .conflictingFields, "a trigger has one of 'fact', 'message' and 'write'",
         hint: "write '{message: \(system.messages.first ?? "VOTE"), fault: crash, for: 50 ms}'")
+    }
+    if trigger.fault != .isolate { section.rejectAndHide([\.peers], "without 'fault: isolate'") }
+    if trigger.peers?.isEmpty == true {
+      section.report(.outOfRange, at: \.peers, "'from' has no node")
     }
     if trigger.duration == .zero {
       section.report(

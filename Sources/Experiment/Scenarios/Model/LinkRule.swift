@@ -5,16 +5,6 @@ public import Faults
 ///
 /// The fields are those of `LinkProfile`. A nil field keeps its value from earlier rules.
 public struct LinkRule: Hashable, Sendable {
-  /// The probability that a link reorders a message, and the extra delay if it does.
-  public struct Reordering: Hashable, Sendable {
-    var chance: Probability
-    package var by: Ticks
-
-    package init(chance: Probability = .never, by: Ticks = .zero) {
-      (self.chance, self.by) = (chance, by)
-    }
-  }
-
   public var from: NodeSet
   public var to: NodeSet
   public var delay: Delay?
@@ -47,7 +37,7 @@ public struct LinkRule: Hashable, Sendable {
     if let relay { profile.relay = relay == .noRelay ? nil : relay.sampler }
     if let loss { profile.loss = loss }
     if let duplicate { profile.duplicate = duplicate }
-    if let reorder { (profile.reorder, profile.reorderBy) = (reorder.chance, reorder.by) }
+    if let reorder { profile.reorder = reorder }
     if let corrupt { profile.corrupt = corrupt }
     if let bytesPerSecond { profile.bytesPerSecond = bytesPerSecond }
     if let isOrdered { profile.isOrdered = isOrdered }
@@ -119,6 +109,19 @@ public struct LinkRule: Hashable, Sendable {
     Field("chance", \.chance, .probability, .required)
       .about("The probability that a message gets an extra delay.")
     Field("by", \.by, .duration, .required).about("The extra delay.")
+    Field("upTo", \.upTo, .duration, ifNil: "`by`")
+      .about("The longest extra delay. Each doubling from `by` up to this is equally likely.")
+    Field("per", \.keys, .list(of: .enumKeyword("key"), allowsSingle: true))
+      .about(
+        "Messages that agree in these share one draw: `sender`, `receiver`, `type`, `round`,",
+        "`slot`.")
+    Field("every", \.period, .durationOrNever).about("How often the shared draws are made anew.")
+  } check: { reordering, section in
+    if reordering.keys.isEmpty { section.rejectAndHide([\.period], "without 'per'") }
+    if reordering.period == .zero { section.report(.outOfRange, at: \.period, "'every' is 0") }
+    if let upTo = reordering.upTo, upTo < reordering.by {
+      section.report(.outOfRange, at: \.upTo, "'upTo' is less than 'by'")
+    }
   }
 }
 

@@ -72,7 +72,7 @@ extension Scenario {
     if gst > other.gst, hasLossyLinks || !partitions.isEmpty { return true }
     guard groups == other.groups, links != other.links else { return false }
     func faults(_ link: LinkProfile) -> [Bool] {
-      [\LinkProfile.loss, \.duplicate, \.reorder, \.corrupt].map { fault in
+      [\LinkProfile.loss, \.duplicate, \.reorder.chance, \.corrupt].map { fault in
         link.phases.contains { $0[keyPath: fault] != .never }
       }
         + [!link.isOrdered && LinkGuarantee(link)?.isOrdered != true]
