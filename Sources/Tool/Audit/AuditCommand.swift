@@ -7,7 +7,17 @@ import Reporting
 import Runner
 
 extension AuditCommands {
-  package static let all = AuditCommands(audit: .audit, ledger: .ledger)
+  package static let all = AuditCommands(
+    audit: .audit, ledger: .ledger, auditor: ("ledger", failure))
+
+  @Sendable
+  private static func failure(in files: [(path: String, bytes: [UInt8])]) -> String? {
+    do {
+      return try LedgerFiles(files).audit(workers: SingleWorker()).failure.map {
+        "the ledger fails \($0.check.name) at slot \($0.slot): \($0.reason)"
+      }
+    } catch { return error.description }
+  }
 }
 
 extension Subcommand {

@@ -1,6 +1,7 @@
 package import ExternalNodes
 package import NocturneKit
 package import Outcomes
+package import Runner
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
@@ -53,9 +54,11 @@ package struct Program: Sendable {
 /// The commands `audit` and `ledger`.
 package struct AuditCommands: Sendable {
   let audit, ledger: Subcommand
+  /// The audit that `hunt` applies to some runs.
+  let auditor: HuntOptions.Auditor
 
-  package init(audit: Subcommand, ledger: Subcommand) {
-    (self.audit, self.ledger) = (audit, ledger)
+  package init(audit: Subcommand, ledger: Subcommand, auditor: HuntOptions.Auditor) {
+    (self.audit, self.ledger, self.auditor) = (audit, ledger, auditor)
   }
 }
 

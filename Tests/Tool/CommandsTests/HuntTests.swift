@@ -80,16 +80,33 @@ struct HuntTests {
     #expect(report.strategies.allSatisfy { $0.runs > 0 && $0.refused == 0 })
   }
 
-  @Test("The number of threads does not matter, and shards make each run once")
+  @Test("The number of threads does not matter, and each shard repeats exactly")
   func determinism() throws {
     let whole = try huntVote("broken") { $0.jobs = 1 }
     #expect(try huntVote("broken") { $0.jobs = 3 }.json(exit: 1) == whole.json(exit: 1))
     #expect(try huntVote("broken") { $0.seed = 2 }.json(exit: 1) != whole.json(exit: 1))
     let parts = try (1...3).map { number in try huntVote("broken") { $0.shard = (number, 3) } }
     #expect(parts.map(\.runs) == [100, 100, 100])
-    let same = parts.flatMap(\.violations).filter { $0.property == whole.violations[0].property }
-    #expect(same.map(\.runs).reduce(0, +) == whole.violations[0].runs)
-    #expect(same.map(\.firstRun).min() == whole.violations[0].firstRun)
+    let again = try huntVote("broken") { ($0.shard, $0.jobs) = ((2, 3), 5) }
+    #expect(again.json(exit: 1) == parts[1].json(exit: 1))
+    #expect(parts.map { $0.violations[0].firstRun % 3 } == [1, 2, 0])
+  }
+
+  @Test("A sample of the ledgers is audited, and a failed audit is a violation")
+  func audit() throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file("a.yaml", "name: a\nsystem: nocturne\nn: 4\nduration: 1 s\n")
+    let answer = nocturne(["hunt", file, "--runs", "1", "--out", folder.path])
+    #expect(answer.output.contains("The files of 1 run passed the audit"), "\(answer)")
+    var options = HuntOptions(runs: 1)
+    options.auditor = ("ledger", { $0.isEmpty ? nil : "wrong" })
+    #expect(try runner.hunt(file, options: options).violations.map(\.property) == ["Audit"])
+  }
+
+  @Test("Some runs use a smaller cluster, and the report says so")
+  func reduced() throws {
+    let report = try runner.hunt("tendermint", set: ["n": "7"], options: HuntOptions(runs: 12))
+    #expect(report.text.contains("checked only safety, with n=4"), "\(report.text)")
   }
 
   @Test("A hunt lists what it never reached, and one without a whole run is inconclusive")
@@ -112,6 +129,7 @@ struct HuntTests {
     arguments: [
       ("hotstuff", "noLock", "Agreement"), ("hotstuff", "forgetsLock", "Agreement"),
       ("tendermint", "validRoundUnchecked", "KeepsLock"),
+      ("tendermint", "ordersByArrival", "SameOrder"), ("hotstuff", "ordersByArrival", "SameOrder"),
     ])
   func saved(scenario: String, mutant: String, property: String) throws {
     let folder = try TemporaryFolder()

@@ -8,8 +8,8 @@ extension Subcommand {
   static let hunt = Subcommand(
     summary: "Search for violations with every kind of fault, and shrink what is found",
     details: """
-      Adds faults to a scenario, within its fault model: Twins with a leader and a partition for \
-      each round, small changes to messages, crashes aimed by events, nodes that never return, \
+      Adds faults to a scenario, within its fault model: long-tailed delays, Twins, forgeries, \
+      small changes to messages, crashes aimed by events, nodes that never return, \
       and random mixes of all other faults. With a 'check:' section it also takes random walks. For each distinct failure \
       it saves a shrunk scenario that 'run' repeats. The exit code is 1 after any violation, \
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
@@ -68,7 +68,7 @@ extension Invocation {
       console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
     } else {
       console.write(report.text)
-      for violation in report.violations where violation.property != HuntReport.trapProperty {
+      for violation in report.violations where violation.seed != nil {
         guard let file = violation.saved, !Interrupt.isRequested else { continue }
         FailurePage.save(beside: file, program.systems, arguments, console)
       }
@@ -81,6 +81,7 @@ extension Invocation {
     if options.runs == nil { options.maxMilliseconds = arguments.uint64Value(.time) ?? 60_000 }
     options.seed = arguments.uint64Value(.seed) ?? options.seed
     options.jobs = arguments.intValue(.jobs) ?? options.jobs
+    options.auditor = program.audit?.auditor
     options.failFast = arguments.uint64Value(.failFast)
     if let names = arguments.stringValue(.strategy)?.split(separator: ",") {
       options.strategies.removeAll { !names.contains($0.rawValue[...]) }
@@ -99,7 +100,7 @@ extension Invocation {
     try violation.saveOriginal(in: folder)
     guard let original = violation.saved, !Interrupt.isRequested else { return }
     let budget = arguments.intValue(.budget) ?? Self.huntBudget
-    guard violation.property != HuntReport.trapProperty, budget > 1 else { return }
+    guard violation.seed != nil, budget > 1 else { return }
     let progress = ProgressBar(
       on: console, total: UInt64(budget), unit: "candidates for \(violation.property)")
     var runner = ScenarioRunner(systems: program.systems)
@@ -134,5 +135,9 @@ extension HuntReport.Violation {
     }
     try ChecksummedFile.write(text, to: path)
     (saved, replay) = (path, CommandLineText.shellLine(["run", path]))
+    guard property == HuntReport.auditProperty else { return }
+    replay = [["run", path, "--ledger", name], ["audit", name]].map {
+      CommandLineText.shellLine($0)
+    }.joined(separator: " && ")
   }
 }

@@ -32,10 +32,12 @@ public struct HuntReport: HasRequirements, Sendable {
     package var panic: TraceEntry?
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
     public let scenario: String?
-    /// The seed of that file; nil for a trap.
+    /// The seed of that file; nil for a trap or an audit.
     public var seed: UInt64?
     /// For a stall, the fault that it needs, and the assumption that excludes this fault.
     public var cause: String?
+    /// For a stall, the kinds of fault without which the run makes progress.
+    public var needs: [String] = []
     /// The reason why the file does not repeat the failure. That is a fault of Nocturne.
     public var replayFailure: String?
     /// The number of runs that violate the property.
@@ -55,6 +57,11 @@ public struct HuntReport: HasRequirements, Sendable {
 
     /// The property and the signature, which together identify the failure.
     package var title: String { property + (signature.map { ": " + $0 } ?? "") }
+
+    /// Whether another run may show the same failure, because it has all that this one needs.
+    package func explains(_ other: Self) -> Bool {
+      title == other.title && needs.allSatisfy(other.needs.contains)
+    }
 
     package init(property: String, verdict: Verdict, explanation: String, scenario: String?) {
       (self.property, self.verdict) = (property, verdict)
@@ -81,6 +88,8 @@ public struct HuntReport: HasRequirements, Sendable {
       /// A fact that shares its count with others, as those of a ledger's application do.
       case uncounted
       case message = "messages"
+      /// A Byzantine behaviour that no run gave to a node.
+      case behaviour = "behaviours"
       /// A fault that never had an effect.
       case fault = "faults"
 
@@ -95,6 +104,7 @@ public struct HuntReport: HasRequirements, Sendable {
         case .fact: "never emitted by a correct node"
         case .uncounted: "counted together, so some may never have been emitted"
         case .message: "never sent"
+        case .behaviour: "never tried"
         case .fault: "never had an effect"
         }
       }
@@ -129,6 +139,8 @@ public struct HuntReport: HasRequirements, Sendable {
 
   /// The name under which a trap in a node is reported.
   public static let trapProperty = "NoTrap"
+  /// The name under which a failed audit is reported.
+  public static let auditProperty = "Audit"
 
   public let scenario: String
   /// The fault model of each case.
@@ -144,6 +156,10 @@ public struct HuntReport: HasRequirements, Sendable {
   /// The runs that met a pending property only after their duration, and the longest time that
   /// they were allowed for it, in durations.
   public var continued: (runs: UInt64, limit: UInt64) = (0, 0)
+  /// The runs that have demanded no progress, and the fields that were smaller in them.
+  public var reduced: (runs: UInt64, changes: [String]) = (0, [])
+  /// The runs whose files were audited.
+  public var auditedRuns: UInt64 = 0
   /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
   /// the report is always the same.
   public var cpuUs: UInt64?
@@ -181,7 +197,7 @@ public struct HuntReport: HasRequirements, Sendable {
         "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
         "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
         "steps": $0.shrinking?.after.steps, "saved": $0.saved, "original": $0.original,
-        "replay": $0.replay, "signature": $0.signature, "cause": $0.cause,
+        "replay": $0.replay, "signature": $0.signature, "cause": $0.cause, "needs": $0.needs,
         "replayFailure": $0.replayFailure.unlessNil,
       ]
     }
@@ -191,7 +207,7 @@ public struct HuntReport: HasRequirements, Sendable {
       "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
-      "faultModel": faultScopes.first,
+      "faultModel": faultScopes.first, "reducedRuns": reduced.runs, "auditedRuns": auditedRuns,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
@@ -251,6 +267,9 @@ public struct HuntReport: HasRequirements, Sendable {
       Block.indented { Block.lines(Array(parts.dropFirst()) + (violation.panic?.traceback ?? [])) }
       Block.meaning(violation.meaning, of: violation.property)
       Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
+      if !violation.needs.isEmpty, violation.cause == nil {
+        Block.paragraph("This run needs \(violation.needs.joined(separator: " and ")).", hanging: 0)
+      }
       Block.paragraph(violation.cause ?? "", hanging: 0)
       if let reason = violation.replayFailure {
         Block.paragraph("THE SAVED FILE DOES NOT REPEAT IT; please report this: " + reason, .bad)
@@ -268,6 +287,14 @@ public struct HuntReport: HasRequirements, Sendable {
     let kinds = Coverage.Kind.allCases.filter { !coverage.unreached($0).isEmpty }
     Block.gap
     kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
+    if reduced.runs > 0 {
+      let changes =
+        reduced.changes.isEmpty ? "" : ", with " + reduced.changes.joined(separator: ", ")
+      Block.paragraph("\(reduced.runs, of: "run") checked only safety\(changes).")
+    }
+    if auditedRuns > 0 {
+      Block.paragraph("The files of \(auditedRuns, of: "run") passed the audit.")
+    }
     if continued.runs > 0 {
       Block.paragraph(
         "\(continued.runs, of: "run") made progress only after the end. A stall is reported only if it "

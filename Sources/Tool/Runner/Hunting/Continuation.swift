@@ -33,6 +33,7 @@ struct Continuation {
     if early.pending.isEmpty { return run }
     let later = continuing(shorter, after: early, addsPhase: endsFaults)
     (run.violations, run.undecided) = (later.violations, later.undecided)
+    run.scenario = later.scenario
     return run
   }
 
@@ -161,7 +162,7 @@ extension Scenario {
     let storeFaults = stores.flatMap(\.value.faults)
     // The longest delay of a heavy tail would be years.
     let rare = UInt64.max - .max / 1_000
-    var times = [duration, gst, linkDelay(at: rare)] + links.compactMap(\.reorder?.by)
+    var times = [duration, gst, linkDelay(at: rare)] + links.compactMap(\.reorder?.longest)
     times += stores.map { Ticks($0.value.delay.sampler.quantile(at: rare)) } + storeFaults.map(\.by)
     times += (costs + classes.flatMap(\.value.costs)).map { Ticks($0.value.nanoseconds / 1_000) }
     let rates = links.map(\.bytesPerSecond) + bandwidth.flatMap { [$0.incoming, $0.outgoing] }

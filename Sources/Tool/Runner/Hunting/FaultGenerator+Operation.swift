@@ -63,13 +63,11 @@ extension FaultGenerator {
   }
 
   /// The time at which the scenario demands that the faults end.
-  private var stabilisation: Ticks { min(scenario.gst, scenario.liveness?.after ?? .never) }
+  var stabilisation: Ticks { min(scenario.gst, scenario.liveness?.after ?? .never) }
 
   /// Under asynchrony no delay is too long, even after the faults. The run grows with the delays.
   mutating func slowDownForGood() {
-    guard stabilisation == .never, timeBound.isEmpty, !schema.implements.contains(.deadline) else {
-      return
-    }
+    guard mayLengthen else { return }
     let median = max(scenario.linkDelay(at: .max / 2), .milliseconds(1))
     let factor = logUniform(upTo: 256)
     var rule = LinkRule(from: NodeSet(0..<scenario.nodeCount), to: NodeSet(0..<scenario.nodeCount))
@@ -233,6 +231,14 @@ extension FaultGenerator {
     if mayDelay {
       edited.keepOnlyOrderOfLinks()
       edited.defaultLink.delay = drawCalmDelay()
+      if chance(50) {
+        // A long tail lets one message fall several phases behind.
+        var tail = Reordering(chance: Probability(percent: pick([5, 25])), by: .milliseconds(4))
+        tail.upTo = .milliseconds(64)
+        (edited.defaultLink.delay, edited.defaultLink.reorder) = (
+          Self.uniformDelay(from: .zero, to: .milliseconds(2)), tail
+        )
+      }
     }
     var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts
     // With a silent replica, the quorum needs every message of every other one.
@@ -280,7 +286,7 @@ extension Scenario {
     }
   }
 
-  fileprivate var hasNoFaults: Bool {
+  var hasNoFaults: Bool {
     partitionRules.isEmpty && crashes.isEmpty && pauses.isEmpty && byzantine.isEmpty
       && rounds.isEmpty && triggers.isEmpty && stores.allSatisfy(\.value.faults.isEmpty)
   }

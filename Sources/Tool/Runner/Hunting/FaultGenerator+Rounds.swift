@@ -18,7 +18,38 @@ extension FaultGenerator {
     guard scenario.rounds.isEmpty || isDrawn("rounds") else { return }
     edited.rounds = drawLeaders()
     guard model.allowsPartitions else { return }
-    if chance(50) { addIndependentPartitions() } else { addMovingPartitions() }
+    switch below(3) {
+    case 0: addIndependentPartitions()
+    case 1: addMovingPartitions()
+    default:
+      var round = rounds.lowerBound + (chance(60) ? 0 : UInt64(below(rounds.count)))
+      for _ in 0..<pick([1, 1, 2, 3]) {
+        hideResult(of: round)
+        round += pick([1, 1, 2])
+      }
+    }
+  }
+
+  /// Lets a quorum finish one round, while the others and some of its own members miss the result.
+  ///
+  /// Some types of message pass. In Tendermint, for example, a timer starts only after a quorum of
+  /// votes, so a side that hears nothing never reaches the round in which it could fork.
+  private mutating func hideResult(of round: UInt64) {
+    var correct = servers.filter { !twins.contains($0) }
+    random.shuffle(&correct)
+    let count = max(scenario.cluster.quorum - twins.count, 1)
+    var inside = twins + correct.prefix(count)
+    var outside =
+      twins.map { NodeID(scenario.nodeCount + Int($0.index)) } + correct.dropFirst(count)
+    let phases = profile.messageTypes
+    let move = chance(50) ? phases.count - 1 : below(phases.count + 1)
+    for (phase, type) in phases.enumerated() {
+      while phase == move, inside.count > twins.count + 1 { outside.append(inside.removeLast()) }
+      if chance(67) { addRule(round, [inside, outside], ([type], nil), isOneWay: true) }
+    }
+    // The remaining types serve to catch up.
+    let others = schema.messages.indices.map { UInt8($0) }.filter { !phases.contains($0) }
+    if chance(50) { addRule(round, [inside, outside], (others, nil), isOneWay: true) }
   }
 
   private mutating func drawLeaders() -> [RoundRule] {

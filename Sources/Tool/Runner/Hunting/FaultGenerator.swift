@@ -14,7 +14,7 @@ struct FaultGenerator {
   /// The replicas that may be Byzantine, including those that the scenario names.
   private(set) var byzantine: [NodeID] = []
   /// The Byzantine replicas that run as two copies.
-  private(set) var twins: [NodeID] = []
+  var twins: [NodeID] = []
   /// False if the system must make progress even while the added faults go on.
   var faultsMustEnd = true
   /// The properties with a time bound of their own.
@@ -73,25 +73,39 @@ struct FaultGenerator {
     case .swarm:
       if chance(70) { addBehaviours() }
       if chance(50) { addTimedFaults() }
-      addFaultsOfOtherRoles()
+      addFaultsOfOtherRoles(percent: 15)
+    case .delays:
+      addDelays()
+      if chance(15) { blockMessageType() }
+      if chance(15) { addTimedFaults() }
+    case .forgeries:
+      addForgeries()
+      if chance(15) { addMutations() }
+      if chance(60) { addDelays() }
+      addFaultsOfOtherRoles(percent: 70)
+    case .leaders:
+      addLeaderFaults()
+      if chance(20) { blockMessageType() }
+      if chance(30) { addDelays() }
     case .deaths:
       if chance(40) { addTimedFaults() }
       // Dead and Byzantine replicas share one bound.
       byzantine = byzantine.dropLast()
       if chance(30) { addBehaviours() }
       addDeaths()
+      if chance(25) { addDelays() }
     case .twins:
       addTwins()
       if chance(40) { addBehaviours() }
-      addRounds()
+      if mayDelay, chance(40) { addDelays() } else { addRounds() }
     case .mutations:
-      if chance(75) { addTwins() }
+      if chance(50) { addTwins() }
       addMutations()
-      if chance(twins.isEmpty ? 60 : 100) { addRounds() }
+      if chance(35) { addDelays() } else if chance(twins.isEmpty ? 50 : 100) { addRounds() }
       if chance(20) { addByzantineClient() }
     case .triggers:
       if chance(70) { addTwins() } else if chance(50) { addBehaviours() }
-      if chance(twins.isEmpty ? 30 : 90) { addRounds() }
+      if chance(twins.isEmpty ? 30 : 80) { addRounds() } else if chance(50) { addDelays() }
       if !addCrashAmongFileCalls() || chance(30) { addTriggers() }
     }
     if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
@@ -99,116 +113,13 @@ struct FaultGenerator {
     if model.timing == .asynchronous, chance(25) { slowDownForGood() }
   }
 
-  // MARK: Byzantine nodes
-
-  private mutating func addTwins() {
-    if byzantine.isEmpty || schema.hasConnections { return }
-    var existing = scenario.faultPlan.twins.map(\.node)
-    if isDrawn("byzantine"), !existing.isEmpty { (edited.byzantine, existing) = ([], []) }
-    // A node has at most two copies, so the scenario may already have made all that are possible.
-    let added = NodeSet(byzantine).subtracting(NodeSet(existing))
-    twins = byzantine
-    var copies = behaviour("twins")
-    // Without partitions by round, the two copies need different peers to differ.
-    if !model.allowsPartitions { copies.options.set("side", to: .nodes(someServers())) }
-    if !added.isEmpty { edited.byzantine.append(ByzantineGroup(added, [copies])) }
-  }
-
-  private mutating func addMutations() {
-    if byzantine.isEmpty { return }
-    let type = chance(30) ? nil : messageType()
-    let share = pick(type == nil ? [5, 15, 40] : [30, 100, 100])
-    var mutate = behaviour("mutate")
-    mutate.options.set("type", to: .word(type.map { schema.messages[Int($0)] } ?? "any"))
-    mutate.options.set("chance", to: .probability(Probability(percent: share)))
-    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), [mutate]))
-  }
-
-  /// Lets the last client send changed requests, if a correct client is left to demand progress.
-  private mutating func addByzantineClient() {
-    guard let allowed = scenario.allowances.first(where: { $0.group.role == .clients }),
-      let client = corruptibleNodes(allowed).last,
-      schema.behaviours.contains(where: { $0.name == "mutate" })
-    else { return }
-    var mutate = behaviour("mutate")
-    mutate.options.set("chance", to: .probability(Probability(percent: pick([30, 100]))))
-    edited.byzantine.append(ByzantineGroup([client], [mutate]))
-    // The scenario's own formulas may rely on the facts of all clients too.
-    leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
-  }
-
-  /// Returns the nodes of a further role of which one may become Byzantine. Another stays correct.
-  private func corruptibleNodes(_ allowed: FaultAllowance) -> [NodeID] {
-    let correct = allowed.group.nodes.subtracting(
-      edited.faultPlan.byzantine.union(edited.nodesStoppedForGood))
-    return correct.count > 1 && allowed.group.count - correct.count < allowed.byzantine
-      ? Array(correct) : []
-  }
-
-  /// Restarts and corrupts nodes that are no replicas.
-  private mutating func addFaultsOfOtherRoles() {
-    for allowed in scenario.allowances where allowed.group.role != .replicas {
-      if allowed.recovers, chance(15), let (start, end) = drawInterval() {
-        edited.crashes.append(Outage([pick(Array(allowed.group.nodes))], from: start, until: end))
-      }
-      for _ in 0..<min(allowed.byzantine, 3) where !corruptibleNodes(allowed).isEmpty && chance(15)
-      {
-        if allowed.group.role == .clients {
-          addByzantineClient()
-        } else {
-          addBehaviours(to: [pick(corruptibleNodes(allowed))])
-        }
-      }
-    }
-  }
-
-  /// Leaves properties out of this run. The report names them.
-  mutating func leaveOut(_ properties: [String]) {
-    let kept = scenario.properties.filter { !properties.contains($0) }
-    if kept != scenario.properties { edited.chosenProperties = kept }
-  }
-
-  /// A behaviour with its default options. Validation refuses it if the system lacks it.
-  func behaviour(_ name: String) -> ByzantineGroup.Behaviour {
-    .init(schema.behaviours.first { $0.name == name } ?? .init(name), in: scenario)
-  }
-
-  /// Adds a few of the system's behaviours, in the system's order.
-  ///
-  /// - Parameter nodes: Nodes of one role; nil for the Byzantine replicas.
-  private mutating func addBehaviours(to nodes: [NodeID]? = nil) {
-    let byzantine = nodes ?? byzantine
-    let role =
-      scenario.groups.first { byzantine.contains(where: $0.nodes.contains) }?.singular ?? ""
-    // With Twins, the partitions already withhold messages, so `silent` and `delayTo` add nothing.
-    let covered = ["twins", "mutate"] + (twins.isEmpty ? [] : ["silent", "delayTo"])
-    let known = schema.behaviours.filter { behaviour in
-      behaviour.isAvailable && (behaviour.groups.isEmpty || behaviour.groups.contains(role))
-        && !covered.contains(behaviour.name)
-        && behaviour.options.allSatisfy { $0.defaultValue != nil || $0.kind == .nodes }
-    }
-    if byzantine.isEmpty || known.isEmpty { return }
-    let chosen = (0...below(4)).map { _ in below(known.count) }
-    let behaviours = known.indices.filter(chosen.contains).map { index in
-      var behaviour = ByzantineGroup.Behaviour(known[index], in: scenario)
-      for option in known[index].options where option.defaultValue == nil || chance(50) {
-        if option.kind == .nodes { behaviour.options.set(option.name, to: .nodes(someServers())) }
-        if option.kind == .duration {
-          behaviour.options.set(option.name, to: .duration(drawDuration()))
-        }
-      }
-      return behaviour
-    }
-    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), behaviours))
-  }
-
-  // MARK: Other faults
+  // MARK: Outages and links
 
   var model: FaultModel { scenario.faultModel }
   /// Whether a message, a node or a store may be slower than the scenario says.
   var mayDelay: Bool { model.timing != .synchronous }
 
-  private mutating func drawInterval() -> (start: Ticks, end: Ticks)? {
+  mutating func drawInterval() -> (start: Ticks, end: Ticks)? {
     let start = drawTime()
     // A liveness phase ends faults by itself. Without one, they must be over by GST.
     let end = min(start + drawDuration(), scenario.liveness == nil ? scenario.gst : .never)
@@ -303,7 +214,7 @@ struct FaultGenerator {
   private mutating func addLinkFaults(percent: Int) {
     let (loss, duplicate, reorder) = (pick([2, 10, 30]), pick([10, 50]), pick([5, 30]))
     let delay = drawDuration()
-    var link = scenario.defaultLink
+    var link = edited.defaultLink
     if model.links != .reliable {
       if link.loss ?? .never == .never, chance(percent) { link.loss = Probability(percent: loss) }
       if link.duplicate ?? .never == .never, chance(percent) {
@@ -313,7 +224,7 @@ struct FaultGenerator {
     if mayDelay, link.reorder == nil, chance(percent) {
       link.reorder = .init(chance: Probability(percent: reorder), by: delay)
     }
-    if link != scenario.defaultLink { edited.defaultLink = link }
+    if link != edited.defaultLink { edited.defaultLink = link }
   }
 
   func isDrawn(_ field: String) -> Bool { drawnFields.contains(field) }

@@ -8,10 +8,16 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   ///
   /// - Source: Groce et al., *Swarm Testing* (ISSTA 2012).
   case swarm
+  /// Messages get long-tailed delays or priorities, and timeouts overtake them.
+  case delays
   /// Byzantine nodes run as two copies. Each round has its own leader and partition.
   case twins
   /// Byzantine nodes make small changes to their messages. Some rounds are partitioned.
   case mutations
+  /// Byzantine nodes of every role send forgeries, also out of turn.
+  case forgeries
+  /// Whoever leads is crashed, paused or isolated, again and again.
+  case leaders
   /// Faults hit the node that has just emitted a fact, sent a message or begun a write.
   case triggers
   /// Long outages, clock steps, store faults, bursts, and clients that reach only some servers.
@@ -23,15 +29,32 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   /// Random walks of the model checker, within the bounds under `check:`.
   case walks
 
+  /// The strategy's shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
+  func shares(hasDraws: Bool) -> (whole: UInt64, reduced: UInt64) {
+    switch self {
+    // A scenario with `draw:` holds its author's knowledge of the system.
+    case .seeds: (hasDraws ? 16 : 1, 0)
+    case .calm, .walks: (2, 0)
+    case .operation, .deaths: (3, 0)
+    case .swarm: (3, 1)
+    case .triggers, .leaders, .forgeries: (2, 2)
+    case .delays, .twins, .mutations: (2, 4)
+    }
+  }
+
   /// The reason why the strategy does not apply to a scenario; nil if it applies.
   func reasonToSkip(in scenario: Scenario, _ schema: SystemSchema) -> String? {
-    switch self {
+    let hasNoOutages = scenario.outages(of: scenario.serverNodes).isEmpty
+    return switch self {
     case .seeds, .swarm, .operation: nil
+    case .delays: scenario.faultModel.timing == .synchronous ? "the timing is synchronous" : nil
+    case .forgeries:
+      scenario.allowances.contains { $0.byzantine > 0 } ? nil : "no node may be Byzantine"
     case .calm:
       schema.tuning.resendTimeouts.isEmpty ? "the system does not name its resend timeouts" : nil
-    case .triggers where scenario.outages(of: scenario.serverNodes).isEmpty:
+    case .triggers where hasNoOutages, .leaders where hasNoOutages:
       "the fault model allows no restart, pause or partition"
-    case .triggers:
+    case .triggers, .leaders:
       // Progress may be due after GST, and only a liveness phase stops a trigger then.
       scenario.gst != .never && scenario.liveness == nil
         ? "the scenario has 'gst' but no 'liveness:' section, which would end the faults" : nil

@@ -1,6 +1,5 @@
 import Diagnostics
 import Host
-import ModelChecking
 import NocturneKit
 import Outcomes
 import Reporting
@@ -26,6 +25,13 @@ struct HuntedCase: Sendable {
     var undecided: [String] = []
     /// Whether the run had to go on beyond its duration.
     var isContinued = false
+    /// Whether the run has demanded no progress.
+    var isReduced = false
+    var isAudited = false
+    /// The scenario of `record`.
+    var scenario: Scenario?
+    /// The events of all simulations for this run.
+    var work: UInt64 = 0
   }
 
   /// The strategies that can be used.
@@ -54,8 +60,9 @@ struct HuntedCase: Sendable {
   private let addedProperties: [String]
   private let input: LoadedScenario
   private let systems: Registry<SystemEntry>
-  private let profile: RunProfile
-  private var walks: ScenarioCheckTarget?
+  let profile: RunProfile
+  private var walks: HuntedWalks?
+  private(set) var reduced: ReducedScenario?
 
   /// The number of runs from one batch of walks to the next. A batch costs far more than a run.
   private static let walkPeriod: UInt64 = 2_048
@@ -113,6 +120,12 @@ struct HuntedCase: Sendable {
     // Walks do not report which modules they have exercised.
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
+    guard !scenarioCase.hasDraws, let whole = try? drawScenario(seed: request.seed) else { return }
+    reduced = ReducedScenario(whole, profile, schema) { small in
+      Traps.runUnlessKnownToTrap("\(input.replayCommand(scenarioCase, seed: nil))  # reduced") {
+        try? system.run(small, request)
+      } ?? nil
+    }
   }
 
   private mutating func prepareWalks(checksSpecs: Bool) throws(RunFailure) {
@@ -131,9 +144,10 @@ struct HuntedCase: Sendable {
       (try? ScenarioCheckTarget(loaded, overrides: [$0], options)) != nil
     }
     let target = try ScenarioCheckTarget(loaded, overrides: overrides, options)
+    let prepared = HuntedWalks(target: target, input: input, systems: systems, leftOut: leftOut)
     // A search that cannot start must be an error, and not a batch without a violation.
     do {
-      let first = try Self.makeWalks(target, seed: 1, count: 1).search()
+      let first = try prepared.makeJob(seed: 1, count: 1).search()
       if strategies == [.walks] {
         unreachable = scenario.properties.filter {
           first.document.record.unexplored.contains($0) || demands[$0]?.isLiveness == true
@@ -145,7 +159,7 @@ struct HuntedCase: Sendable {
       strategies.removeAll { $0 == .walks }
       return
     }
-    walks = target
+    walks = prepared
   }
 
   /// On a slow link, small batches and windows would take away capacity that the load needs.
@@ -156,30 +170,78 @@ struct HuntedCase: Sendable {
   /// The fault model, and the faults of the scenario and of its walks that go beyond it.
   var faultScope: FaultScope {
     var scope = scenarioCase.scenario.faultScope
-    if let walked = walks?.input.cases[0].scenario, let check = walked.check {
+    if let walked = walks?.target.input.cases[0].scenario, let check = walked.check {
       scope.beyond += walked.faultScope(of: check).beyond.map { $0 + " in walks" }
     }
     return scope
   }
 
-  /// The case's share of the runs, relative to others. It gives every case about the same time.
-  var weight: UInt64 { (1 << 40) / max(profile.eventCount, 1) + 1 }
-
-  /// Makes the run with this number. The number and the seed decide everything in it.
+  /// Makes the run with this number. The arguments decide everything in it.
   ///
   /// - Parameter label: Identifies the run after a trap.
-  func run(_ number: UInt64, seed: UInt64, label: String) -> Run {
-    var random = RandomStream(seed: seed, name: "hunt", index: 0)
-    // A scenario with `draw:` holds its author's knowledge of the system, so it gets more runs.
-    let simulated = strategies.filter { $0 != .walks }.flatMap { strategy in
-      Array(repeating: strategy, count: strategy != .seeds ? 2 : scenarioCase.hasDraws ? 6 : 1)
-    }
-    if let walks, simulated.isEmpty || number % Self.walkPeriod == 128 {
-      return Traps.runUnlessKnownToTrap(label) { walk(walks, seed: seed) }
+  func run(_ number: UInt64, _ arm: WorkShares.Arm, seed: UInt64, label: String) -> Run {
+    if let walks, arm.strategy == .walks || number % Self.walkPeriod == 128 {
+      return Traps.runUnlessKnownToTrap(label) { walks.run(seed: seed) }
         ?? Run(strategy: .walks, violations: [trap(nil)])
     }
-    let strategy = simulated[Int(random.randomBelow(UInt64(simulated.count)))]
-    return simulate(strategy, seed: seed, random, label: label)
+    let (strategy, reduced) = (arm.strategy, arm.isReduced ? reduced : nil)
+    let (written, scenario, endsFaults): (Scenario, Scenario, Bool)
+    do {
+      written = if let reduced { reduced.scenario } else { try drawScenario(seed: seed) }
+      (scenario, endsFaults) = try addingFaults(
+        of: strategy, to: written, reduced?.profile ?? profile, seed: seed)
+    } catch {
+      return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
+    }
+    var work: UInt64 = 0
+    let continuation = Continuation(
+      written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
+      demands: demands
+    ) {
+      let run = simulate($0, strategy, seed: seed, label: label)
+      work += run.record?.work ?? 0
+      return run
+    }
+    var run = arm.isReduced ? continuation.simulate(scenario) : continuation.run(scenario)
+    if arm.isReduced { (run.isReduced, run.pending) = (true, []) }
+    run.omitted = written.properties.filter { !scenario.properties.contains($0) }
+    run.work = work
+    return run
+  }
+
+  /// Returns the kinds of fault that a run needs in order to violate a property of progress.
+  func ingredients(of stall: HuntReport.Violation, in scenario: Scenario, label: String)
+    -> [StallIngredient]
+  {
+    StallIngredient.needed(in: scenario) { milder in
+      guard let seed = stall.seed, !Interrupt.isRequested else { return false }
+      let run = simulate(milder, .seeds, seed: seed, label: label)
+      return (run.violations + run.pending).contains {
+        ($0.property, $0.verdict) == (stall.property, stall.verdict)
+      }
+    }
+  }
+
+  /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
+  func audit(_ run: Run, by auditor: HuntOptions.Auditor, label: String) -> [HuntReport.Violation]?
+  {
+    guard run.violations.isEmpty, let scenario = run.scenario, let record = run.record,
+      !scenario.cluster.isUnsafe,
+      let export = input.system(of: scenario).variant(for: scenario).export,
+      export.name == auditor.export
+    else { return nil }
+    var request = RunRequest(seed: record.seed, crypto: .memo)
+    request.export = export
+    let outcome = Traps.runUnlessKnownToTrap(label) {
+      try? input.system(of: scenario).run(scenario, request)
+    }
+    guard case .files(let files) = outcome??.exported else { return nil }
+    guard let failure = auditor.failure(files) else { return [] }
+    return [
+      HuntReport.Violation(
+        property: HuntReport.auditProperty, verdict: .violated, explanation: failure,
+        scenario: yaml(of: scenario, seed: record.seed, crypto: .memo))
+    ]
   }
 
   /// Repeats the run of the profile, so that its verdicts count; nil if `seeds` is not wanted.
@@ -192,30 +254,10 @@ struct HuntedCase: Sendable {
     }.run(scenario)
   }
 
-  private func simulate(
-    _ strategy: HuntStrategy, seed: UInt64, _ random: RandomStream, label: String
-  ) -> Run {
-    let (written, scenario, endsFaults): (Scenario, Scenario, Bool)
-    do {
-      written = try drawScenario(seed: seed)
-      (scenario, endsFaults) = try addingFaults(of: strategy, to: written, seed: seed, random)
-    } catch {
-      return Run(strategy: strategy, refusal: error.message)
-    }
-    var run = Continuation(
-      written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
-      demands: demands
-    ) {
-      simulate($0, strategy, seed: seed, label: label)
-    }.run(scenario)
-    run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    return run
-  }
-
   private func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64, label: String)
     -> Run
   {
-    var run = Run(strategy: strategy)
+    var run = Run(strategy: strategy, scenario: scenario)
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
     request.cutsKnownHangsShort = true
     guard
@@ -268,9 +310,10 @@ struct HuntedCase: Sendable {
   }
 
   private func addingFaults(
-    of strategy: HuntStrategy, to drawn: Scenario, seed: UInt64, _ random: RandomStream
+    of strategy: HuntStrategy, to drawn: Scenario, _ profile: RunProfile, seed: UInt64
   ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
     if strategy == .seeds { return (drawn, false) }
+    let random = RandomStream(seed: seed, name: "hunt", index: 0)
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.addFaults(of: strategy)
@@ -306,59 +349,15 @@ struct HuntedCase: Sendable {
       scenario: scenario)
   }
 
-  private static func makeWalks(_ target: ScenarioCheckTarget, seed: UInt64, count: Int)
-    throws(RunFailure) -> CheckJob
-  {
-    var options = CheckOptions(reductions: [])
-    (options.search, options.workers, options.ignoresExpectations) = (.random, 1, true)
-    // The cost of a step has no bound, but the checker caches each one. So memory bounds the work.
-    options.maxBytes = 16 << 20
-    options.walks = RandomWalks(seed: (try? Seed(seed)) ?? .standard, walks: count, steps: 200)
-    return try CheckJob(target, options)
-  }
+}
 
-  /// Runs a batch of random walks, and converts their counterexamples to scenarios.
-  private func walk(_ target: ScenarioCheckTarget, seed: UInt64) -> Run {
-    let found: (document: ModelCheckReport, counterexamples: [ScriptedCounterexample])
-    do {
-      found = try Self.makeWalks(target, seed: seed, count: 100).search()
-    } catch {
-      var run = Run(strategy: .walks, refusal: "the model checker has failed")
-      guard case .childFailed(let child) = error else { return run }
-      if child.kind == .undescribed {
-        run.refusal = child.summary
-      } else {
-        run.childFailure = RuntimeFailure(seed: seed, event: nil, child: child)
+extension RunRecord {
+  /// The cost of the run, in events. Making a forgery costs as much as a few of them.
+  fileprivate var work: UInt64 {
+    self.events + 2
+      * self.faults.filter { ["mutate", "inject"].contains($0.kind) }.reduce(0) {
+        $0 + $1.requested
       }
-      return run
-    }
-    let command = found.document.command
-    let exporter = CounterexampleExporter(input: target.input, systems: systems)
-    let violations = found.document.record.properties.filter {
-      $0.verdict == .violated && !leftOut.contains($0.name)
-    }.map { property in
-      let script = found.counterexamples.first { $0.property == property.name }
-      var violation = HuntReport.Violation(
-        property: property.name, verdict: .violated, explanation: "shown by: \(command)",
-        scenario: script.flatMap {
-          try? exporter.scenarioYAML($0, command: command, isShortest: false)
-        })
-      violation.seed = CheckOutcome.seed
-      return violation
-    }
-    var run = Run(strategy: .walks, exercised: found.document.record.exercised)
-    // A frozen clock lets timers fire in any order, and no fault model does.
-    let runner = ScenarioRunner(systems: systems)
-    run.violations = violations.filter {
-      guard target.input.cases[0].scenario.check?.clock == nil, let text = $0.scenario else {
-        return true
-      }
-      return runner.keepsOrderOfTimers(text, of: input, showing: $0.property)
-    }
-    if run.violations.count < violations.count {
-      run.refusal = "a walk fails with timers out of order; 'check.clock' keeps their order"
-    }
-    return run
   }
 }
 

@@ -14,6 +14,8 @@ struct RunProfile: Sendable {
   private(set) var rounds: ClosedRange<UInt64> = 0...0
   private(set) var lastSlot: UInt64 = 0
   private(set) var events: [Event] = []
+  /// The rare facts, and the types of message that few servers send in a round.
+  private(set) var leaderEvents: [Event] = []
 
   /// The request for a run from which a profile can be made.
   static func request(seed: UInt64) -> RunRequest {
@@ -53,6 +55,15 @@ struct RunProfile: Sendable {
     events += schema.stores.map { store in
       let traced = trace.count { $0.action == "stored" && $0.label == store.name }
       return (.write(store.name), max(UInt64(traced), record.factCounts.max() ?? 0))
+    }
+    leaderEvents = events.filter { event in
+      guard case .message(let label) = event.kind else {
+        return event.count > 0 && event.count < servers.count
+      }
+      let sent = exchanged.filter { $0.label == schema.messages[Int(label)] }
+      let senders = Set(
+        sent.filter { ($0.view, $0.slot) == (sent[0].view, sent[0].slot) }.map(\.from))
+      return !sent.isEmpty && senders.count * 2 <= servers.count
     }
   }
 }

@@ -1,0 +1,69 @@
+import NocturneKit
+
+/// Chooses the kind of each run of a hunt, so that every kind gets its share of the work.
+///
+/// Work is counted in events and not in time, so a hunt repeats exactly.
+struct WorkShares: Sendable {
+  /// A kind of run.
+  struct Arm: Sendable {
+    let caseIndex: Int
+    let strategy: HuntStrategy
+    /// Whether it uses the case's ``ReducedScenario``.
+    let isReduced: Bool
+    fileprivate let share: UInt64
+    /// The runs so far and their work. The first is an estimate.
+    fileprivate var runs: UInt64 = 1
+    fileprivate var work: UInt64
+  }
+
+  /// The cost of preparing a run, in events.
+  private static let workOfStart: UInt64 = 50
+
+  private(set) var arms: [Arm] = []
+  private var weights: [UInt64] = []
+  private var runs: UInt64 = 0
+  /// The weights change only after fixed numbers of runs, whatever the number of threads is.
+  private(set) var runsUntilUpdate: UInt64 = 0
+
+  init(_ cases: [HuntedCase]) {
+    for (index, hunted) in cases.enumerated() {
+      let strategies = hunted.strategies.filter { $0 != .walks || hunted.strategies == [.walks] }
+      let kinds = strategies.flatMap { strategy in
+        let shares = strategy.shares(hasDraws: hunted.scenarioCase.hasDraws)
+        return [(strategy, false, shares.whole), (strategy, true, shares.reduced)]
+      }
+      let total = kinds.reduce(0) { $0 + $1.2 }
+      for (strategy, isReduced, share) in kinds where share > 0 {
+        arms.append(
+          Arm(
+            caseIndex: index, strategy: strategy, isReduced: isReduced,
+            share: (share << 40) / total,
+            work: hunted.profile.eventCount + Self.workOfStart))
+      }
+    }
+    update()
+  }
+
+  /// Returns the index of the arm for the run with this seed.
+  func arm(for seed: UInt64) -> Int {
+    var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
+    var (rest, index) = (random.randomBelow(weights.reduce(0, +)), 0)
+    while rest >= weights[index] { (rest, index) = (rest - weights[index], index + 1) }
+    return index
+  }
+
+  /// Counts a run. Without an arm, its work does not count.
+  mutating func count(_ work: UInt64, for arm: Int?) {
+    if let arm {
+      arms[arm].runs += 1
+      arms[arm].work += work + Self.workOfStart
+    }
+    (runs, runsUntilUpdate) = (runs + 1, runsUntilUpdate - 1)
+    if runsUntilUpdate == 0 { update() }
+  }
+
+  private mutating func update() {
+    weights = arms.map { $0.share / ($0.work / $0.runs) + 1 }
+    runsUntilUpdate = max(32, runs / 4)
+  }
+}
