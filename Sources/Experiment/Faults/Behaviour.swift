@@ -145,7 +145,7 @@ public struct Behaviour<N: Forging>: Canonical {
       attack = .forge(forgery)
     case .mutate(var mutator):
       attack = .amnesia
-      mutator.mutateMessages(&output, at: node, &context)
+      mutator.mutateMessages(&output, after: input, at: node, &context)
       attack = .mutate(mutator)
     case .inject(var injector):
       injector.inject(&output, after: input, at: node, &context)

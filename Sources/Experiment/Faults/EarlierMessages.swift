@@ -14,36 +14,45 @@ struct EarlierMessages<S: System>: Canonical {
   @Canonical
   struct Entry: Canonical {
     let message: S.Message
-    let label: UInt8
-    let isReceived: Bool
-    /// Whether the mutator has tried to change the message. A resend gets the same `mutation`.
-    var isTried = false
-    var mutation: Mutation?
+    /// Nil until the mutator has tried to change the message. A resend gets the same changes.
+    var mutations: [Mutation]?
     var index = ValueIndex()
   }
 
   /// Oldest first.
   var entries: [Entry] = []
+  /// The label and the view of each entry. A search in them copies no message.
+  private var keys: [UInt64] = []
+  private(set) var received: [S.Message] = []
 
   private static var limit: Int { 48 }
-  /// Reflection is slow, so one search indexes only so many further messages.
-  private static var maxNewIndexes: Int { 1 }
 
   var all: [S.Message] { entries.map(\.message) }
-  var received: [S.Message] { entries.filter(\.isReceived).suffix(32).map(\.message) }
+
+  private static func key(of message: S.Message) -> UInt64 {
+    UInt64(message.label) << 32 | UInt64(message.view)
+  }
+
+  /// Returns the messages of the same type from earlier views.
+  func messages(before message: S.Message) -> [S.Message] {
+    let range = UInt64(message.label) << 32..<Self.key(of: message)
+    return keys.indices.filter { range.contains(keys[$0]) }.map { entries[$0].message }
+  }
 
   /// Returns the position of the message's entry.
   @discardableResult
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func add(_ message: S.Message, isReceived: Bool) -> Int {
-    let label = message.label
-    if let known = entries.indices.last(where: {
-      entries[$0].label == label && entries[$0].message == message
-    }) {
-      return known
+    let key = Self.key(of: message)
+    for position in keys.indices.reversed()
+    where keys[position] == key && entries[position].message == message {
+      return position
     }
-    if entries.count == Self.limit { entries.removeFirst() }
-    entries.append(Entry(message: message, label: label, isReceived: isReceived))
+    if entries.count == Self.limit { _ = (entries.removeFirst(), keys.removeFirst()) }
+    if isReceived { received.append(message) }
+    if received.count > 32 { received.removeFirst() }
+    entries.append(Entry(message: message))
+    keys.append(key)
     return entries.count - 1
   }
 
@@ -52,13 +61,15 @@ struct EarlierMessages<S: System>: Canonical {
   mutating func value(for field: MessageField, in bytes: [UInt8], _ random: inout RandomStream)
     -> [UInt8]?
   {
-    var (order, newIndexes) = (Array(entries.indices), 0)
+    // Reflection is slow, so only some searches index a further message.
+    var mayIndex = entries.count < 8 || random.randomBelow(3) == 0
+    var order = Array(entries.indices)
     random.shuffle(&order)
     let (kind, name) = (ObjectIdentifier(type(of: field.value)), field.isNumber ? field.name : nil)
     for position in order {
       if entries[position].index.values.isEmpty {
-        if newIndexes == Self.maxNewIndexes { continue }
-        newIndexes += 1
+        guard mayIndex else { continue }
+        mayIndex = false
         entries[position].index = ValueIndex(of: entries[position].message)
       }
       let values = entries[position].index.values

@@ -32,6 +32,14 @@ public struct MessageMutator<S: System>: Canonical {
   /// same when the shrinker removes earlier steps.
   private var salt: UInt64?
   private let signs: Bool
+  /// Whether the receivers get several changed versions, and then the original.
+  public var keepsOriginals = false
+  /// Whether all messages of one type get the same kind of change.
+  public var isSteady = false
+  /// The nodes to which it sends changed copies of what it receives. Its own messages then stay.
+  public var relayReceivers: NodeSet?
+  /// Replies to relayed messages are relayed too, so without a limit the run might never rest.
+  private var relaysLeft: UInt8 = 64
   private var earlier = EarlierMessages<S>()
 
   /// - Parameters:
@@ -54,49 +62,73 @@ public struct MessageMutator<S: System>: Canonical {
 
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func mutateMessages<N: Forging>(
-    _ output: inout InterceptedEffects<S>, at node: N, _ context: inout Context<S>
+    _ output: inout InterceptedEffects<S>, after input: Input<S>, at node: N,
+    _ context: inout Context<S>
   ) where N.S == S {
-    let salt = salt ?? UInt64(context.choose(1 << 32))
-    self.salt = salt
+    if salt == nil { salt = UInt64(context.choose(1 << 32)) }
+    if let relayReceivers {
+      for outgoing in output.outgoingMessages { earlier.add(outgoing.message, isReceived: false) }
+      guard case .received(let message, let sender) = input, sender != context.me, relaysLeft > 0,
+        let (versions, targets) = versions(
+          of: message, for: relayReceivers.subtracting([context.me]), at: node, &context)
+      else { return }
+      relaysLeft -= 1
+      if versions.isEmpty { output.recordIneffectiveAttack() }
+      for version in versions { output.send(version, to: targets) }
+      return
+    }
     output.rewriteMessages { outgoing, output in
-      let message = outgoing.message
-      let entry = earlier.add(message, isReceived: false)
-      guard message.label == label ?? message.label else { return [outgoing] }
-      let key = [UInt64(message.label), UInt64(message.view), message.slot, message.conflictKey]
-      var random = RandomStream(
-        seed: salt, name: "mutate", index: Fingerprint.hash64(key.canonicalBytes))
-      guard random.randomBelow(UInt64(Probability.certainty)) < chance else { return [outgoing] }
-      let all = outgoing.receivers
-      let targets = receivers.isEmpty ? random.allOrSome(of: all) : all.intersection(receivers)
-      if targets.isEmpty { return [outgoing] }
-      // Some bugs need both versions, such as counting two votes of one node.
-      let keepsOriginal = random.randomBelow(4) == 0
-      if !earlier.entries[entry].isTried {
-        let mutation = drawMutation(of: message, at: node, &random, &context)
-        (earlier.entries[entry].isTried, earlier.entries[entry].mutation) = (true, mutation)
+      guard
+        let (versions, targets) = versions(
+          of: outgoing.message, for: outgoing.receivers, at: node, &context)
+      else { return [outgoing] }
+      if versions.isEmpty { output.recordIneffectiveAttack() }
+      let spared = outgoing.withReceivers(outgoing.receivers.subtracting(targets))
+      return versions.map { output.forge(outgoing.withReceivers(targets), $0) }
+        + [keepsOriginals || versions.isEmpty ? outgoing : spared]
+    }
+  }
+
+  /// Returns the changed versions of a message, and who gets them; nil if it is left alone.
+  @_semantics("optimize.sil.specialize.generic.never")
+  private mutating func versions<N: Forging>(
+    of message: S.Message, for all: NodeSet, at node: N, _ context: inout Context<S>
+  ) -> ([S.Message], NodeSet)? where N.S == S {
+    let entry = earlier.add(message, isReceived: false)
+    guard message.label == label ?? message.label else { return nil }
+    let key =
+      [UInt64(message.label)]
+      + (isSteady ? [] : [UInt64(message.view), message.slot, message.conflictKey])
+    var random = RandomStream(
+      seed: salt ?? 0, name: "mutate", index: Fingerprint.hash64(key.canonicalBytes))
+    guard random.randomBelow(UInt64(Probability.certainty)) < chance else { return nil }
+    let targets = receivers.isEmpty ? random.allOrSome(of: all) : all.intersection(receivers)
+    if targets.isEmpty { return nil }
+    let mutations =
+      earlier.entries[entry].mutations
+      ?? (0..<(keepsOriginals ? 3 : 1)).compactMap { index in
+        var own = RandomStream(seed: random.next(), name: "version", index: UInt64(index))
+        return drawMutation(of: message, at: node, &own, &context)
       }
-      guard let mutation = earlier.entries[entry].mutation else {
-        output.recordIneffectiveAttack()
-        return [outgoing]
-      }
+    earlier.entries[entry].mutations = mutations
+    for mutation in mutations {
       context.log(
         "\(signs ? "mutate" : "tamper"): in \(message.labelText), \(mutation.description)")
-      return [
-        outgoing.withReceivers(keepsOriginal ? all : all.subtracting(targets)),
-        output.forge(outgoing.withReceivers(targets), mutation.message),
-      ]
     }
+    return (mutations.map(\.message), targets)
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func drawMutation<N: Forging>(
     of message: S.Message, at node: N, _ random: inout RandomStream, _ context: inout Context<S>
   ) -> EarlierMessages<S>.Mutation? where N.S == S {
-    let observed = signs ? earlier.received : []
     for _ in 0..<Self.attempts {
-      guard let (changed, description) = drawChange(of: message, &random), changed != message,
+      let onlySigns = signs && relayReceivers != nil && random.randomBelow(4) == 0
+      guard
+        let (changed, description) = onlySigns
+          ? (message, "the signer is this node") : drawChange(of: message, &random),
         let result = signs
-          ? node.signedMutation(changed, of: message, given: observed, &context) : changed,
+          ? node.signedMutation(changed, of: message, given: earlier.received, &context) : changed,
         result != message
       else { continue }
       return .init(message: result, description: description)
@@ -140,10 +172,10 @@ public struct MessageMutator<S: System>: Canonical {
   /// Gives the content another type with the same fields, as from PREPARE to COMMIT.
   @_semantics("optimize.sil.specialize.generic.never")
   private func changeType(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
-    let bytes = message.canonicalBytes
+    let (bytes, tags) = (message.canonicalBytes, S.Message.labels.indices)
     // The tag of a case comes first. That of a nested enumeration follows it.
     let others = bytes.indices.prefix(2).flatMap { position in
-      S.Message.labels.indices.compactMap { tag in
+      tags.compactMap { tag in
         var changed = bytes
         changed[position] = UInt8(tag)
         return try? S.Message(canonicalBytes: changed)
@@ -155,7 +187,7 @@ public struct MessageMutator<S: System>: Canonical {
   /// Takes a message of the same type from an earlier round, and gives it the current round.
   @_semantics("optimize.sil.specialize.generic.never")
   private func renewOldMessage(like message: S.Message, _ random: inout RandomStream) -> Mutation? {
-    let olds = earlier.all.filter { $0.label == message.label && $0.view < message.view }
+    let olds = earlier.messages(before: message)
     guard let old = random.pick(olds) else { return nil }
     let bytes = old.canonicalBytes
     // The round is the number that changes the message's `view`. Certificates keep theirs.

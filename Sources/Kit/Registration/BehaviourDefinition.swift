@@ -61,12 +61,19 @@ extension BehaviourDefinition {
           .init("chance", .probability, "20 %", about: "the share of its messages that it changes"),
           typeOption("changes"),
           .init("to", .nodes, "[]", about: "who gets the changed message; drawn when empty"),
+          .init(
+            "keep", .boolean, "false", about: "sends three changed versions, and the original too"),
+          .init("steady", .boolean, "false", about: "changes all messages of a type alike"),
+          .init("relay", .boolean, "false", about: "changes and sends what it receives instead"),
         ])
     ) { options in
-      .mutate(
-        MessageMutator(
-          chance: options.probability("chance") ?? .never, label: label(options),
-          to: options.nodes("to") ?? [], signs: signs))
+      var mutator = MessageMutator<N.S>(
+        chance: options.probability("chance") ?? .never, label: label(options),
+        to: options.nodes("to") ?? [], signs: signs)
+      mutator.keepsOriginals = options.boolean("keep") == true
+      mutator.isSteady = options.boolean("steady") == true
+      mutator.relayReceivers = options.boolean("relay") == true ? NodeSet() : nil
+      return .mutate(mutator)
     }
   }
 
@@ -178,6 +185,10 @@ extension Cluster {
 extension Behaviour.Attack {
   /// Replaces an empty set of receivers with `everyone`.
   fileprivate func defaultingReceivers(to everyone: NodeSet) -> Self {
+    if case .mutate(var mutator) = self, mutator.relayReceivers != nil {
+      mutator.relayReceivers = everyone
+      return .mutate(mutator)
+    }
     if case .inject(var injector) = self, injector.receivers.isEmpty {
       injector.receivers = everyone
       return .inject(injector)

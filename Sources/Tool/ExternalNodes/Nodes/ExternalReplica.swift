@@ -181,7 +181,7 @@ struct ExternalReplica: Node {
     _ changed: S.Message, of original: S.Message, given observed: [S.Message],
     _ context: inout Context<S>
   ) -> S.Message? {
-    guard changed.isOwn else { return changed.isReply ? changed : nil }
+    guard changed.isOwn else { return original.isReply && changed.isReply ? changed : nil }
     if session.hello.resigns {
       return askForMessages(",\"in\":\"resign\",".utf8 + Self.fields(of: changed), &context).first
     }

@@ -2,8 +2,14 @@ import NocturneKit
 
 // Small changes to JSON, like those that `MessageMutator` makes to Swift values.
 extension Payload {
-  /// The limits of common integer types. A larger number could not be the round of a message.
-  private static let extremes: [UInt64] = [0, 1 << 31 - 1, 1 << 32 - 1]
+  /// Returns a number at or near a limit of the common integer types. A larger one could be no
+  /// round of a message. Only a child that decodes each change gets a negative one.
+  private static func drawExtreme(_ random: inout RandomStream) -> Int {
+    let limits = [0, 1 << 31 - 1, 1 << 32 - 1] + (Hello.current.resigns ? [-1] : [])
+    let limit = random.pick(limits) ?? 0
+    // The remainder often decides who leads.
+    return limit == 0 ? 0 : limit - Int(random.randomBelow(4))
+  }
 
   /// Makes one small change that keeps the body well-formed; nil if this attempt fails.
   ///
@@ -34,10 +40,11 @@ extension Payload {
   private static func changed(_ field: Leaf, _ random: inout RandomStream) -> Change? {
     let value = field.value
     if let number = Int128(value.text), number.magnitude < UInt64.max {
-      if random.randomBelow(5) == 0 {
-        return random.pick(extremes).map { ("\($0)", "becomes \($0)") }
+      if random.randomBelow(3) == 0 {
+        let extreme = drawExtreme(&random)
+        return ("\(extreme)", "becomes \(extreme)")
       }
-      let isLess = number > 0 && random.randomBelow(2) == 0
+      let isLess = (number > 0 || Hello.current.resigns) && random.randomBelow(2) == 0
       return isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
     }
     if let flag = value.boolean { return ("\(!flag)", "is inverted") }

@@ -31,8 +31,8 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The step that has panicked, with its log.
     package var panic: TraceEntry?
     /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
-    public let scenario: String?
-    /// The seed of that file; nil for a trap or an audit.
+    public var scenario: String?
+    /// The seed of that file; nil if a run with only this property cannot show it, as for a trap.
     public var seed: UInt64?
     /// For a stall, the fault that it needs, and the assumption that excludes this fault.
     public var cause: String?

@@ -6,7 +6,7 @@ import Reporting
 ///
 /// The longer run repeats the first one, because the seed and the faults are the same.
 struct Continuation {
-  typealias Run = HuntedCase.Run
+  typealias Run = HuntedRun
 
   /// The scenario before the hunt has added faults.
   let written: Scenario
@@ -100,7 +100,7 @@ struct Continuation {
   {
     var longer = scenario
     longer.lengthen(by: extra + ((healing ?? .zero) - scenario.duration))
-    longer.limits.events = min(written.limits.events, scenario.limits.events * 10)
+    longer.limits.events = min(written.limits.events, max(scenario.limits.events * 10, 500_000))
     let declared = (scenario.liveness == nil ? written : scenario).declaredDeadline(schema)
     guard let healing else { return (try longer.validated(), declared) }
     var phase = LivenessSettings()
@@ -151,6 +151,18 @@ extension Scenario {
     where group.count > 0 && group.load.model == .open {
       self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
     }
+  }
+
+  /// Returns the scenario whose duration includes this time of the simulator's own extension.
+  func lasting(until time: Ticks) -> Scenario {
+    guard time > duration else { return self }
+    var longer = self
+    longer.lengthen(by: time - duration + Ticks(1))
+    for path in clientGroupPaths
+    where self[keyPath: path].load.drainTime == nil && self[keyPath: path].load.commands == nil {
+      longer[keyPath: path].load.drainTime = nil
+    }
+    return (try? longer.validated()) ?? self
   }
 
   /// The time that a correct system may need: the duration, or a longer delay, cost or fault.

@@ -17,9 +17,14 @@ extension FaultGenerator {
 
   /// - Parameter nodes: Nodes of one role; nil for the Byzantine replicas.
   mutating func addMutations(to nodes: [NodeID]? = nil) {
+    // A node whose messages are all rejected is as good as silent, so it often sends both versions.
+    let flags = [("keep", 45), ("steady", 35), ("relay", 20)].filter { chance($1) }.map(\.0)
     let type = nodes != nil || chance(30) ? nil : messageType()
-    let percent = pick(type == nil ? [5, 15, 40] : [30, 100, 100])
-    add(chance(70) ? "mutate" : "tamper", of: type, percent: percent, to: nodes ?? byzantine)
+    let percent = pick(
+      type != nil ? [flags.isEmpty ? 30 : 100, 100] : flags.isEmpty ? [5, 15, 40] : [40, 100])
+    add(
+      chance(75) ? "mutate" : "tamper", of: type, percent: percent, flags: flags,
+      to: nodes ?? byzantine)
   }
 
   /// Lets the Byzantine replicas send forgeries out of turn, or in place of their messages.
@@ -31,7 +36,8 @@ extension FaultGenerator {
   }
 
   private mutating func add(
-    _ name: String, of type: UInt8? = nil, percent: Int? = nil, to nodes: [NodeID]
+    _ name: String, of type: UInt8? = nil, percent: Int? = nil, flags: [String] = [],
+    to nodes: [NodeID]
   ) {
     guard !nodes.isEmpty,
       schema.behaviours.contains(where: {
@@ -39,6 +45,7 @@ extension FaultGenerator {
       })
     else { return }
     var added = behaviour(name)
+    for flag in flags { added.options.set(flag, to: .boolean(true)) }
     if let type { added.options.set("type", to: .word(schema.messages[Int(type)])) }
     if let percent { added.options.set("chance", to: .probability(Probability(percent: percent))) }
     edited.byzantine.append(ByzantineGroup(NodeSet(nodes), [added]))

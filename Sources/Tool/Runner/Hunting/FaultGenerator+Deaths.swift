@@ -2,7 +2,7 @@ import NocturneKit
 
 // Nodes that crash and never return.
 extension FaultGenerator {
-  /// Kills nodes of each role, mostly as many as the fault model allows.
+  /// Kills nodes of each role, up to as many as the fault model allows.
   mutating func addDeaths() {
     var time = drawTime()
     for allowed in edited.allowances {
@@ -11,7 +11,7 @@ extension FaultGenerator {
       random.shuffle(&alive)
       // The first leaders are missed most.
       if chance(30) { alive.sort() }
-      for node in alive.prefix(chance(70) ? room : 1 + below(room)) {
+      for node in alive.prefix(chance(25) ? room : 1 + below(room)) {
         kill(node, at: chance(20) ? .zero : time)
         // The next one often dies while the others recover from this death.
         time = chance(50) ? time + drawDuration() : drawTime()

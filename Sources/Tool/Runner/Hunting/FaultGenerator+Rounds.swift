@@ -52,7 +52,7 @@ extension FaultGenerator {
     if chance(50) { addRule(round, [inside, outside], (others, nil), isOneWay: true) }
   }
 
-  private mutating func drawLeaders() -> [RoundRule] {
+  mutating func drawLeaders() -> [RoundRule] {
     guard schema.implements.contains(.leaders) else { return [] }
     let byzantinePercent = byzantine.isEmpty ? 0 : pick([30, 70, 100])
     return rounds.map {

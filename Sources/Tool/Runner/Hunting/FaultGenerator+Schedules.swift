@@ -30,7 +30,7 @@ extension FaultGenerator {
       (reorder.by, reorder.upTo) = (Ticks(hop.microseconds / 2), hop * pick([4, 16, 64]))
     } else {
       let timeout = drawTimeout()
-      reorder.chance = Probability(percent: pick([10, 20, 35, 50]))
+      reorder.chance = Probability(percent: pick([10, 20, 35, 35, 50, 75]))
       reorder.by = Ticks(timeout.microseconds / pick([1, 1, 4]))
       reorder.upTo = timeout * pick([2, 4, 16])
     }
@@ -44,8 +44,11 @@ extension FaultGenerator {
       }
     }
     edited.defaultLink.reorder = reorder
+    if !edited.byzantine.isEmpty, edited.rounds.isEmpty, chance(40) {
+      edited.rounds = drawLeaders()
+    }
     if mayLengthen {
-      edited.lengthen(by: min(reorder.longest * pick([1, 4, 8]), scenario.duration * 4))
+      edited.lengthen(by: min(reorder.longest * pick([2, 4, 8]), scenario.duration * 4))
     }
   }
 
@@ -59,6 +62,49 @@ extension FaultGenerator {
     )
     if chance(50) { rule.sides.reverse() }
     edited.rounds.append(rule)
+  }
+
+  /// Adds restarts that take almost no time. They hardly disturb the other faults of a run, and
+  /// show at once what a node has failed to store.
+  mutating func addQuickRestarts() {
+    let all = scenario.serverNodes.subtracting(edited.nodesStoppedForGood)
+    guard scenario.outages(of: all).contains(.crash), scenario.gst == .never else { return }
+    let downtime = Ticks(hop.microseconds / 20)
+    if chance(50) {
+      for _ in 0...below(3) {
+        guard let type = messageType() else { return }
+        let nodes = chance(70) ? all : someServers().intersection(all)
+        var trigger = FaultTrigger(.crash, after: .message(type), at: nodes, for: downtime)
+        let first = chance(60) ? 1 : logUniform(upTo: 32)
+        trigger.occurrences = first...first + logUniform(upTo: 16)
+        if !nodes.isEmpty { edited.triggers.append(trigger) }
+      }
+      return
+    }
+    // The nodes that have just come through another fault are the most likely to lack something.
+    let earlier =
+      (edited.crashes + edited.pauses).map { ($0.nodes, $0.until) }
+      + edited.stores.flatMap(\.value.faults).map { ($0.nodes, $0.until) }
+      + edited.partitionRules.map { ($0.partition.sides.first ?? all, $0.partition.until) }
+    let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
+    let start = after + hop * logUniform(upTo: 16)
+    guard start < min(stabilisation, edited.duration), !nodes.intersection(all).isEmpty else {
+      return
+    }
+    edited.crashes.append(Outage(nodes.intersection(all), from: start, until: start + downtime))
+  }
+
+  /// Lets clients with few requests think between them, so that some come after a failover.
+  mutating func spreadLoad() {
+    guard mayLengthen, schema.implements.contains(.think) else { return }
+    for (group, path) in zip(scenario.clientGroups, scenario.clientGroupPaths)
+    where group.load.model == .closed && group.load.thinkTime == .none && group.load.commands != nil
+    {
+      let think = hop * logUniform(upTo: 8)
+      attempt {
+        $0[keyPath: path].load.thinkTime = Delay(durationText(think), .constantDelay(think))
+      }
+    }
   }
 
   /// Hits whoever leads, several times. A leader shows itself by an event that few nodes have.

@@ -57,8 +57,9 @@ struct FaultGenerator {
       if isDrawn("rounds") { edited.rounds = [] }
       if isDrawn("triggers") { edited.triggers = [] }
     }
-    // A run that never becomes quiescent must not use up the hunt's time.
-    edited.limits.events = min(scenario.limits.events, max(50_000, profile.eventCount * 10))
+    // A run that never becomes quiescent must not use up the hunt's time. A child's steps are slow.
+    edited.limits.events = min(
+      scenario.limits.events, max(schema.hello.isEmpty ? 50_000 : 10_000, profile.eventCount * 10))
     // The added faults must end at every living replica, unless the scenario chooses a core.
     if let phase = scenario.liveness, phase.chosenCore == nil {
       edited.liveness?.chosenCore = scenario.serverNodes.subtracting(scenario.nodesStoppedForGood)
@@ -93,7 +94,7 @@ struct FaultGenerator {
       byzantine = byzantine.dropLast()
       if chance(30) { addBehaviours() }
       addDeaths()
-      if chance(25) { addDelays() }
+      if chance(40) { addDelays() }
     case .twins:
       addTwins()
       if chance(40) { addBehaviours() }
@@ -108,6 +109,10 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 80) { addRounds() } else if chance(50) { addDelays() }
       if !addCrashAmongFileCalls() || chance(30) { addTriggers() }
     }
+    if faultsMustEnd, chance([.operation, .triggers].contains(strategy) ? 50 : 20) {
+      addQuickRestarts()
+    }
+    if chance(20) { spreadLoad() }
     if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
     if model.timing == .asynchronous, chance(25) { slowDownForGood() }

@@ -146,7 +146,7 @@ struct Hunt {
       UInt64(options.jobs) * perJob, (last - first) / options.shard.count + 1,
       shares.runsUntilUpdate)
     let runs = parallelMap(count: Int(count), jobs: options.jobs, shouldStop: shouldStop) {
-      index -> (HuntedCase, HuntedCase.Run, arm: Int?) in
+      index -> (HuntedCase, HuntedRun, arm: Int?) in
       let number = first + UInt64(index) * options.shard.count
       let (seed, label) = ((offset + number) % SeedRange.limit, label + "\(number)")
       let arm = shares.arm(for: seed)
@@ -172,7 +172,7 @@ struct Hunt {
     return true
   }
 
-  private mutating func countCoverage(of run: HuntedCase.Run, _ hunted: HuntedCase) {
+  private mutating func countCoverage(of run: HuntedRun, _ hunted: HuntedCase) {
     if run.refusal == nil {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
@@ -216,7 +216,7 @@ struct Hunt {
     }
   }
 
-  private mutating func countResult(of run: HuntedCase.Run, _ hunted: HuntedCase) {
+  private mutating func countResult(of run: HuntedRun, _ hunted: HuntedCase) {
     guard let row = report.strategies.firstIndex(where: { $0.name == run.strategy.rawValue })
     else { return }
     report.strategies[row].runs += 1

@@ -35,7 +35,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
     // A scenario with `draw:` holds its author's knowledge of the system.
     case .seeds: (hasDraws ? 16 : 1, 0)
     case .calm, .walks: (2, 0)
-    case .operation, .deaths: (3, 0)
+    case .operation: (3, 1)
+    case .deaths: (5, 0)
     case .swarm: (3, 1)
     case .triggers, .leaders, .forgeries: (2, 2)
     case .delays, .twins, .mutations: (2, 4)

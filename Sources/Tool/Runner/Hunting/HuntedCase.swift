@@ -6,33 +6,7 @@ import Reporting
 
 /// One case of a scenario, prepared so that any thread can make any run of a hunt.
 struct HuntedCase: Sendable {
-  /// The result of one run.
-  struct Run: Sendable {
-    let strategy: HuntStrategy
-    /// Nil for walks, after a trap, and if the system refuses the faults.
-    var record: RunRecord?
-    /// The reason why the run was not made.
-    var refusal: String?
-    /// The properties that were pending at the end. They are no violations yet.
-    var pending: [HuntReport.Violation] = []
-    var violations: [HuntReport.Violation] = []
-    /// The properties that a batch of walks has exercised.
-    var exercised: [String]?
-    var childFailure: RuntimeFailure?
-    /// The properties that the strategy has left out of this run.
-    var omitted: [String] = []
-    /// The properties that were still open when a limit ended the continuation.
-    var undecided: [String] = []
-    /// Whether the run had to go on beyond its duration.
-    var isContinued = false
-    /// Whether the run has demanded no progress.
-    var isReduced = false
-    var isAudited = false
-    /// The scenario of `record`.
-    var scenario: Scenario?
-    /// The events of all simulations for this run.
-    var work: UInt64 = 0
-  }
+  typealias Run = HuntedRun
 
   /// The strategies that can be used.
   private(set) var strategies: [HuntStrategy] = []
@@ -121,11 +95,8 @@ struct HuntedCase: Sendable {
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
     guard !scenarioCase.hasDraws, let whole = try? drawScenario(seed: request.seed) else { return }
-    reduced = ReducedScenario(whole, profile, schema) { small in
-      Traps.runUnlessKnownToTrap("\(input.replayCommand(scenarioCase, seed: nil))  # reduced") {
-        try? system.run(small, request)
-      } ?? nil
-    }
+    let label = "\(input.replayCommand(scenarioCase, seed: nil))  # reduced"
+    reduced = ReducedScenario(whole, profile, schema) { attempt($0, request, label: label) }
   }
 
   private mutating func prepareWalks(checksSpecs: Bool) throws(RunFailure) {
@@ -202,11 +173,21 @@ struct HuntedCase: Sendable {
       work += run.record?.work ?? 0
       return run
     }
-    var run = arm.isReduced ? continuation.simulate(scenario) : continuation.run(scenario)
+    var run =
+      arm.isReduced ? continuation.simulate(onlySafety(scenario)) : continuation.run(scenario)
     if arm.isReduced { (run.isReduced, run.pending) = (true, []) }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
     run.work = work
     return run
+  }
+
+  /// Without progress to wait for, a run can end early.
+  private func onlySafety(_ scenario: Scenario) -> Scenario {
+    var edited = scenario
+    let safety = scenario.properties.filter { demands[$0]?.isLiveness != true }
+    if !safety.isEmpty { edited.chosenProperties = safety }
+    edited.limits.events = min(scenario.limits.events, max(1_500, profile.eventCount * 3))
+    return (try? edited.validated()) ?? scenario
   }
 
   /// Returns the kinds of fault that a run needs in order to violate a property of progress.
@@ -232,10 +213,9 @@ struct HuntedCase: Sendable {
     else { return nil }
     var request = RunRequest(seed: record.seed, crypto: .memo)
     request.export = export
-    let outcome = Traps.runUnlessKnownToTrap(label) {
-      try? input.system(of: scenario).run(scenario, request)
+    guard case .files(let files) = attempt(scenario, request, label: label)?.exported else {
+      return nil
     }
-    guard case .files(let files) = outcome??.exported else { return nil }
     guard let failure = auditor.failure(files) else { return [] }
     return [
       HuntReport.Violation(
@@ -283,11 +263,18 @@ struct HuntedCase: Sendable {
     for property in run.record?.properties ?? [] {
       let result = property.result
       guard [.violated, .presumablyViolated].contains(result.verdict) else { continue }
+      // A run goes on while another property is pending. The saved file has only this one.
+      let saved = scenario.lasting(until: Ticks(result.violation?.microseconds ?? 0))
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
         explanation: result.violation?.brief ?? result.obligation ?? "",
-        scenario: yaml(of: scenario, seed: seed, checking: property.name))
+        scenario: yaml(of: saved, seed: seed, checking: property.name))
       (violation.signature, violation.seed) = (result.violation?.signature, seed)
+      if saved.duration > scenario.duration, !violates(saved, property.name, request, label: label)
+      {
+        // The duration has shifted the load. With all its properties, the file is the same run.
+        (violation.scenario, violation.seed) = (yaml(of: scenario, seed: seed), nil)
+      }
       if result.verdict == .violated {
         run.violations.append(violation)
       } else {
@@ -295,6 +282,22 @@ struct HuntedCase: Sendable {
       }
     }
     return run
+  }
+
+  private func violates(
+    _ scenario: Scenario, _ property: String, _ request: RunRequest, label: String
+  ) -> Bool {
+    var request = request
+    request.property = property
+    return attempt(scenario, request, label: label)?.record.properties.first {
+      $0.name == property
+    }?.result.verdict == .violated
+  }
+
+  /// Returns nil if a node traps or its process fails.
+  private func attempt(_ scenario: Scenario, _ request: RunRequest, label: String) -> RunOutcome? {
+    Traps.runUnlessKnownToTrap(label) { try? input.system(of: scenario).run(scenario, request) }
+      ?? nil
   }
 
   /// Returns the scenario with the seed's draws.
@@ -349,16 +352,6 @@ struct HuntedCase: Sendable {
       scenario: scenario)
   }
 
-}
-
-extension RunRecord {
-  /// The cost of the run, in events. Making a forgery costs as much as a few of them.
-  fileprivate var work: UInt64 {
-    self.events + 2
-      * self.faults.filter { ["mutate", "inject"].contains($0.kind) }.reduce(0) {
-        $0 + $1.requested
-      }
-  }
 }
 
 extension LoadedScenario {

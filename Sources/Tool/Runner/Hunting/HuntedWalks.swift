@@ -6,7 +6,7 @@ import Reporting
 
 /// The model checker's random walks, as runs of a hunt.
 struct HuntedWalks: Sendable {
-  typealias Run = HuntedCase.Run
+  typealias Run = HuntedRun
 
   let target: ScenarioCheckTarget
   let input: LoadedScenario

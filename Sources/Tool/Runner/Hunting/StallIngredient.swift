@@ -57,7 +57,10 @@ enum StallIngredient: String, CaseIterable {
       edited.triggers.removeAll { $0.fault == .pause }
     }
     if self == (isReliable ? .delay : .loss) {
-      edited.partitionRules = []
+      // The last messages of a dead node belong to its death.
+      edited.partitionRules.removeAll {
+        $0.partition.sides.first?.subtracting(scenario.nodesStoppedForGood).isEmpty != true
+      }
       edited.rounds.removeAll { !$0.sides.isEmpty }
       edited.triggers.removeAll { $0.fault == .isolate }
     }

@@ -63,7 +63,15 @@ struct WorkShares: Sendable {
   }
 
   private mutating func update() {
-    weights = arms.map { $0.share / ($0.work / $0.runs) + 1 }
     runsUntilUpdate = max(32, runs / 4)
+    // Each arm gets the runs that bring it to its share of the work that will have been done.
+    let done = arms.reduce(0) { $0 + $1.work }
+    let planned = UInt128(done + done * runsUntilUpdate / (runs + UInt64(arms.count)))
+    let total = UInt128(arms.reduce(0) { $0 + $1.share })
+    weights = arms.map { arm in
+      let due = UInt64(planned * UInt128(arm.share) / total)
+      // One very long run must not shut an arm out.
+      return max(due - min(due, arm.work), due / 16) << 10 / (arm.work / arm.runs) + 1
+    }
   }
 }

@@ -1,0 +1,41 @@
+import NocturneKit
+import Outcomes
+import Reporting
+
+/// The result of one run of a hunt.
+struct HuntedRun: Sendable {
+  let strategy: HuntStrategy
+  /// Nil for walks, after a trap, and if the system refuses the faults.
+  var record: RunRecord?
+  /// The reason why the run was not made.
+  var refusal: String?
+  /// The properties that were pending at the end. They are no violations yet.
+  var pending: [HuntReport.Violation] = []
+  var violations: [HuntReport.Violation] = []
+  /// The properties that a batch of walks has exercised.
+  var exercised: [String]?
+  var childFailure: RuntimeFailure?
+  /// The properties that the strategy has left out of this run.
+  var omitted: [String] = []
+  /// The properties that were still open when a limit ended the continuation.
+  var undecided: [String] = []
+  /// Whether the run had to go on beyond its duration.
+  var isContinued = false
+  /// Whether the run has demanded no progress.
+  var isReduced = false
+  var isAudited = false
+  /// The scenario of `record`.
+  var scenario: Scenario?
+  /// The events of all simulations for this run.
+  var work: UInt64 = 0
+}
+
+extension RunRecord {
+  /// The cost of the run, in events. Making a forgery costs as much as a few of them.
+  var work: UInt64 {
+    self.events + 2
+      * self.faults.filter { ["mutate", "inject"].contains($0.kind) }.reduce(0) {
+        $0 + $1.requested
+      }
+  }
+}
