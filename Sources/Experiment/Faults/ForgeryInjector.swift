@@ -37,11 +37,13 @@ public struct ForgeryInjector<S: System>: Canonical {
     // The type comes first, so that one with many versions does not crowd out the others.
     let labels = all.map(\.label).distinct().filter { $0 == label ?? $0 }
     if labels.isEmpty { return output.recordIneffectiveAttack() }
+    let honest = output.effects.count
     for _ in 0...random.randomBelow(4) {
       let label = random.pick(labels)
       guard let forgery = random.pick(all.filter { $0.label == label }) else { continue }
       output.send(forgery, to: random.allOrSome(of: receivers.subtracting([context.me])))
     }
+    if random.randomBelow(2) == 0 { output.moveToFront(from: honest) }
   }
 }
 

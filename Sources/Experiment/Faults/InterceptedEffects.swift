@@ -26,6 +26,11 @@ public struct InterceptedEffects<S: System> {
     effects.append(.byzantine([.withheld(from: nodes, by: behaviour)]))
   }
 
+  /// Lets the effects from this position on come before all others.
+  mutating func moveToFront(from position: Int) {
+    effects = Array(effects[position...] + effects[..<position])
+  }
+
   /// Records that the node tampered with its own state.
   mutating func recordTampering() { effects.append(.byzantine([.tampered(by: behaviour)])) }
 

@@ -2,11 +2,10 @@ import NocturneKit
 
 // Small changes to JSON, like those that `MessageMutator` makes to Swift values.
 extension Payload {
-  /// Returns a number at or near a limit of the common integer types. A larger one could be no
-  /// round of a message. Only a child that decodes each change gets a negative one.
+  /// Returns a very small or large number. A correct node may repeat it as a round or in a fact, so
+  /// it stays within the wire protocol's limits for those.
   private static func drawExtreme(_ random: inout RandomStream) -> Int {
-    let limits = [0, 1 << 31 - 1, 1 << 32 - 1] + (Hello.current.resigns ? [-1] : [])
-    let limit = random.pick(limits) ?? 0
+    let limit = random.pick([0, 1 << 16, 1 << 30]) ?? 0
     // The remainder often decides who leads.
     return limit == 0 ? 0 : limit - Int(random.randomBelow(4))
   }
@@ -44,7 +43,7 @@ extension Payload {
         let extreme = drawExtreme(&random)
         return ("\(extreme)", "becomes \(extreme)")
       }
-      let isLess = (number > 0 || Hello.current.resigns) && random.randomBelow(2) == 0
+      let isLess = number > 0 && random.randomBelow(2) == 0
       return isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
     }
     if let flag = value.boolean { return ("\(!flag)", "is inverted") }
@@ -62,18 +61,21 @@ extension Payload {
     guard value.isMap || value.isList && field.name != nil && value.isUniform,
       let index = random.pick(Array(items.indices))
     else { return nil }
-    let (item, kind) = (items[index], value.isMap ? 0 : random.randomBelow(6))
+    let (item, kind) = (items[index], value.isMap ? 0 : random.randomBelow(8))
     switch kind {
     case 0, 1: items.remove(at: index)
     case 2: items = []
     case 3: items.insert(item, at: index)
     case 4: items[(index + 1) % items.count] = item
-    default: items = items.map { _ in item }
+    case 5: items = items.map { _ in item }
+    default: items.swapAt(index, (index + 1) % items.count)
     }
     let list = items.joined(separator: ",")
     return (
       value.isMap ? "{\(list)}" : "[\(list)]",
-      kind < 2 ? "lacks an item" : kind == 2 ? "is empty" : "repeats an item"
+      kind < 2
+        ? "lacks an item"
+        : kind == 2 ? "is empty" : kind < 6 ? "repeats an item" : "has another order"
     )
   }
 

@@ -39,7 +39,7 @@ extension FaultGenerator {
     // A crash can interrupt a broadcast, so its last messages reach only some nodes.
     let missed = NodeSet(servers.filter { $0 != node && chance(50) })
     guard !missed.isEmpty, chance(80) else { return }
-    let start = model.allowsPartitions ? time - drawDuration() : time
+    let start = !model.allowsPartitions ? time : chance(40) ? .zero : time - drawDuration()
     edited.partitionRules.append(PartitionRule(.oneWay, sides: [[node], missed], from: start))
   }
 }

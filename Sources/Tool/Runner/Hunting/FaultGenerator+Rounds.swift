@@ -18,14 +18,31 @@ extension FaultGenerator {
     guard scenario.rounds.isEmpty || isDrawn("rounds") else { return }
     edited.rounds = drawLeaders()
     guard model.allowsPartitions else { return }
-    switch below(3) {
+    switch below(twins.isEmpty ? 7 : 5) {
     case 0: addIndependentPartitions()
     case 1: addMovingPartitions()
+    case 4...: muteSenders()
     default:
       var round = rounds.lowerBound + (chance(60) ? 0 : UInt64(below(rounds.count)))
       for _ in 0..<pick([1, 1, 2, 3]) {
         hideResult(of: round)
         round += pick([1, 1, 2])
+      }
+    }
+  }
+
+  /// In some rounds, one node hears the others but is not heard. A quorum always remains.
+  private mutating func muteSenders() {
+    let (percent, last) = (pick([50, 100]), pick(Array(rounds)))
+    var node = pick(servers)
+    for round in rounds.lowerBound...last where round == last || chance(percent) {
+      let leader = edited.rounds.first { $0.rounds.contains(round) }?.leader
+      if chance(60) { node = (chance(50) ? leader : nil) ?? pick(servers) }
+      let reachesNobody = chance(50)
+      let deaf = servers.filter { $0 != node && (reachesNobody || chance(50)) }
+      addRule(round, [[node], deaf], isOneWay: true)
+      if round == last, !deaf.isEmpty, chance(60) {
+        edited.rounds[edited.rounds.count - 1].rounds = round...UInt64(UInt32.max)
       }
     }
   }
@@ -54,7 +71,7 @@ extension FaultGenerator {
 
   mutating func drawLeaders() -> [RoundRule] {
     guard schema.implements.contains(.leaders) else { return [] }
-    let byzantinePercent = byzantine.isEmpty ? 0 : pick([30, 70, 100])
+    let byzantinePercent = byzantine.isEmpty || edited.byzantine.isEmpty ? 0 : pick([30, 70, 100])
     return rounds.map {
       RoundRule($0...$0, leader: pick(chance(byzantinePercent) ? byzantine : servers))
     }

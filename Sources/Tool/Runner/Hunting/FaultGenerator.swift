@@ -76,13 +76,13 @@ struct FaultGenerator {
       if chance(50) { addTimedFaults() }
       addFaultsOfOtherRoles(percent: 15)
     case .delays:
-      addDelays()
+      if profile.rounds.count > 1, chance(30) { addRounds() } else { addDelays() }
       if chance(15) { blockMessageType() }
       if chance(15) { addTimedFaults() }
     case .forgeries:
       addForgeries()
-      if chance(15) { addMutations() }
-      if chance(60) { addDelays() }
+      if chance(25) { addMutations() }
+      if chance(40) { addDelays() } else if chance(60) { addRounds() }
       addFaultsOfOtherRoles(percent: 70)
     case .leaders:
       addLeaderFaults()
@@ -109,6 +109,7 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 80) { addRounds() } else if chance(50) { addDelays() }
       if !addCrashAmongFileCalls() || chance(30) { addTriggers() }
     }
+    if faultsMustEnd, chance(8) { addStoreFault() }
     if faultsMustEnd, chance([.operation, .triggers].contains(strategy) ? 50 : 20) {
       addQuickRestarts()
     }
