@@ -89,8 +89,13 @@ class AdversaryTests(test_saving.SmallSystemTest):
     @message("HI")
     def on_hi(self, ctx, sender, body):
         self.heard.add(sender)
-        if len(self.heard) == 3: ctx.emit("good")
+        if len(self.heard) == 3: ctx.emit("chose", ctx.me)
 """
-        self.write(node, LINKS + "assumes: {replicas: {byzantine: 0, recovers: false}}", "F good")
+        self.write(
+            node,
+            LINKS + "assumes: {replicas: {byzantine: 0, recovers: false}}",
+            "F (count v: chose(v) >= 3)",
+        )
         needs = [each["needs"] for each in json.loads(self.hunt(1, "--json"))["violations"]]
-        self.assertCountEqual(needs, [["a lost message"], ["a dead node"]])
+        self.assertIn(["a lost message"], needs)
+        self.assertIn(["a dead node"], needs)

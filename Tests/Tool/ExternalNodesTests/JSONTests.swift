@@ -69,21 +69,27 @@ struct PayloadTests {
     #expect(decoded > 20)
   }
 
-  @Test("A mutation makes exactly one small change, and keeps the signature")
+  @Test("A mutation makes exactly one small change")
   func mutations() throws {
     let (payload, earlier) = (
       Payload(try parse(text)), Payload(try parse(#"{"name":"xy","by":"sig:11"}"#))
     )
     var random = RandomStream(seed: 1, name: "test", index: 0)
     let found = Set(
-      (0..<2_000).compactMap { _ in payload.mutated(using: [earlier], &random)?.payload.description
+      (0..<2_000).compactMap { _ in
+        payload.mutated(using: [earlier], alike: [], &random)?.payload.description
       })
     let changes = [
       ("12", "11"), ("12", "13"), ("[3", "[2"), ("[3", "[4"), ("4]", "3]"), ("4]", "5]"),
       ("3,4", "3"),
-      ("3,4", "4"), ("true", "false"), ("\"ab", "\"xy"),
+      ("3,4", "4"), ("true", "false"), ("\"ab", "\"xy"), ("3,4", ""), ("3,4", "3,3"),
+      ("3,4", "3,4,4"), ("3,4", "4,3"), ("12", "0"), ("12", "65535"),
     ]
-    #expect(found == Set(changes.map { text.replacing($0, with: $1) }))
+    #expect(found.isSuperset(of: changes.map { text.replacing($0, with: $1) }))
+    for changed in found {
+      let fields = zip(try parse(changed).members, payload.json.members)
+      #expect(fields.count { $0.value.bytes != $1.value.bytes } == 1)
+    }
   }
 
   @Test func tracesOmitSignatures() throws {

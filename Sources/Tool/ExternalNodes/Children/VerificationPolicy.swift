@@ -11,7 +11,7 @@ struct VerificationPolicy {
   private var runs = 0
   private var violations = 0
   /// The number of exchanges that may still be repeated. Each run adds a fortieth of its length.
-  private var allowance = 3_000
+  private var allowance = 10_000
 
   init(verifiesEveryRun: Bool = false) { self.verifiesEveryRun = verifiesEveryRun }
 
