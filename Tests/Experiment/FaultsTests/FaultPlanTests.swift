@@ -68,7 +68,7 @@ struct FaultPlanTests {
     jittery.jitter = .instant
     #expect(LinkProfile().allowsFastPath && jittery.allowsFastPath)
     let changes: [(inout LinkProfile) -> Void] = [
-      { $0.duplicate = .always }, { $0.reorder = .always }, { $0.corrupt = .always },
+      { $0.duplicate = .always }, { $0.reorder.chance = .always }, { $0.corrupt = .always },
       { $0.bytesPerSecond = 1 }, { $0.isOrdered = true },
     ]
     for change in changes {

@@ -11,9 +11,9 @@ struct ReorderingTests {
     reordering.upTo = Ticks(16_000)
     var stream = RandomStream(seed: 1, name: "test", index: 0)
     let delays = (0..<4_000).compactMap { _ in reordering.drawDelay(from: &stream)?.microseconds }
-    #expect(delays.allSatisfy((1_000...16_000).contains))
+    #expect(delays.allSatisfy { $0 >= 1_000 && $0 <= 16_000 })
     for low: UInt64 in [1_000, 2_000, 4_000, 8_000] {
-      #expect((900...1_100).contains(delays.count(where: (low..<2 * low).contains)))
+      #expect((900...1_100).contains(delays.count { $0 / low == 1 }))
     }
   }
 
