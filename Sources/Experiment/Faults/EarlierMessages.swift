@@ -1,7 +1,7 @@
 package import Determinism
 import Machine
 
-/// The latest different messages that a mutator has sent or received, with an index of their values.
+/// The latest different messages that a mutator has seen, with an index of their values.
 @Canonical
 struct EarlierMessages<S: System>: Canonical {
   /// A changed message, with the words for the trace.

@@ -22,7 +22,7 @@ public struct ScenarioFile: Sendable {
   ///   - overrides: The `--set` overrides. Later overrides win.
   ///   - name: The only case to load and validate. If nil or unknown, all cases are loaded.
   ///   - subset: The cases to load if `name` is nil. If none of them exists, all are loaded.
-  ///   - validatesDraws: Whether to try the boundary values of `draw:`, which one seed does not need.
+  ///   - validatesDraws: Whether to try the boundary values of `draw:`.
   ///   - systems: The schemas of the registered systems.
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
   public static func load(

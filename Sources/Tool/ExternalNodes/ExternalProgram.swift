@@ -212,13 +212,6 @@ package final class ExternalProgram: NodeHost {
   package func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
     throws(ModelCheckError) -> CheckOutcome
   {
-    func failed(_ failure: ChildFailure) -> ModelCheckError {
-      // A hunt goes on without walks.
-      if failure.kind != .undescribed {
-        _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
-      }
-      return .child(failure)
-    }
     var request = request
     if !request.properties.contains(PanicMonitor.name) {
       request.properties.append(PanicMonitor.name)
@@ -274,6 +267,14 @@ package final class ExternalProgram: NodeHost {
       record.properties[index].addPremise(premise)
     }
     return CheckOutcome(record: record, scripts: outcome.scripts)
+  }
+
+  private func failed(_ failure: ChildFailure) -> ModelCheckError {
+    // A hunt goes on without walks.
+    if failure.kind != .undescribed {
+      _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
+    }
+    return .child(failure)
   }
 
   /// Tests the child's descriptions and its determinism, and returns the premise of the verdicts.

@@ -57,7 +57,12 @@ FORMULAS = {
         f"Byzantine{k}": f"forall n: G (size(n: n) & sent -> count r: correct(node: r) >= n - {k})"
         for k in range(3)
     },
-    **{f"Dead{k}": f"G (healed -> count r: crashed(node: r) <= {k})" for k in range(3)},
+    # A Byzantine node may stop too, and then it is down but not dead.
+    **{
+        f"Dead{k}": f"G (healed -> count r: (crashed(node: r) & correct(node: r)) <= {k})"
+        for k in range(3)
+    },
+    **{f"Down{k}": f"G (healed -> count r: crashed(node: r) <= {k})" for k in range(3)},
 }
 
 if __name__ == "__main__":

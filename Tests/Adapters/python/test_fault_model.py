@@ -50,6 +50,7 @@ class RandomModelTests(test_verdicts.NodeTest):
             "NoError": "io-errors" in model["storage"],
             "NoRestart": replicas["recovers"],
             **{f"Byzantine{k}": replicas["byzantine"] > k for k in range(3)},
+            f"Down{max(replicas['byzantine'], replicas['dead'])}": False,
             **{f"Dead{k}": replicas["dead"] > k for k in range(3)},
         }
         (self.folder / "n.yaml").write_text(

@@ -75,7 +75,9 @@ class HuntTests(test_verdicts.NodeTest):
             (100, 20, 0),
             (1, 9, 2),
         ]:
-            self.write(node, f"n: 2\nduration: {duration} ms", options.format(deadline))
+            # Without faults that make the run longer, the last deadline is out of reach.
+            calm = "assumes: {timing: synchronous}" if code == 2 else ""
+            self.write(node, f"n: 2\nduration: {duration} ms\n{calm}", options.format(deadline))
             self.text(code, *words)
 
     def test_a_deadline_counts_from_gst(self):

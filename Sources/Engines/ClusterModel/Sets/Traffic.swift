@@ -28,7 +28,7 @@ final class Traffic: StepTableUser {
   static let adversary = UInt32.max
   /// More copies of one message suggest a cycle, in which a history grows for ever.
   private static let maxCopies = 12
-  /// More messages of one type on one link suggest that duplicates feed a loop through several nodes.
+  /// More messages of one type on one link suggest that duplicates feed a loop of nodes.
   private static let maxVersions = 32
 
   let steps: StepTable

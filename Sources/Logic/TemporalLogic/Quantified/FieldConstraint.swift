@@ -1,7 +1,7 @@
 /// The values that a formula cannot check in a field that holds numbers or strings.
 ///
-/// A string has no order. And a formula about `"7"` would miss every fact with `7`. So the source of
-/// the facts must refuse such values.
+/// A string has no order. And a formula about `"7"` would miss every fact with `7`. So the source
+/// of the facts must refuse such values.
 public struct FieldConstraint: Sendable {
   /// The index of the proposition in its schema.
   public let proposition: Int

@@ -176,7 +176,7 @@ struct ExternalReplica: Node {
     } ?? []
   }
 
-  /// Lets the child sign a changed message. If it cannot, takes the nearest forgery with the change.
+  /// Lets the child sign a changed message. Else takes the nearest forgery with the change.
   func signedMutation(
     _ changed: S.Message, of original: S.Message, given observed: [S.Message],
     _ context: inout Context<S>

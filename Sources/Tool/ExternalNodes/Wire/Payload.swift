@@ -32,7 +32,7 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return String(decoding: text[..<end], as: UTF8.self) + (end < text.count ? "…" : "")
   }
 
-  /// A value inside the payload, with the nearest key above it. A member stands right after that key.
+  /// A value inside the payload, with the nearest key above it. A member is in no list.
   typealias Leaf = (name: String?, value: JSON, isMember: Bool)
 
   var leaves: [Leaf] {

@@ -131,7 +131,7 @@ extension FaultGenerator {
     // Only a restart shows a torn write, or whether a failed one has persisted.
     let downtime = Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
     guard mayRestart, kind != .delay else { return }
-    let crash = kind == .torn ? start : chance(50) ? end : end + drawDuration()
+    let crash = kind == .torn ? start : chance(50) ? end : end + drawDuration() * 3
     if crash + downtime <= scenario.gst {
       edited.crashes.append(Outage(nodes, from: crash, until: crash + downtime))
     }

@@ -65,11 +65,24 @@ struct FaultGenerator {
       edited.liveness?.chosenCore = scenario.serverNodes.subtracting(scenario.nodesStoppedForGood)
         .union(phase.core)
     }
+    addMainFaults(of: strategy)
+    if strategy == .calm { return }
+    if faultsMustEnd, chance(8) { addStoreFault() }
+    if faultsMustEnd, chance([.operation, .triggers].contains(strategy) ? 50 : 20) {
+      addQuickRestarts()
+    }
+    if chance(20) { spreadLoad() }
+    if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
+    if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
+    if model.timing == .asynchronous, chance(25) { slowDownForGood() }
+  }
+
+  private mutating func addMainFaults(of strategy: HuntStrategy) {
     switch strategy {
     case .seeds, .walks: break
     case .calm:
       faultsMustEnd = false
-      return makeCalm()
+      makeCalm()
     case .operation: addOperationFaults()
     case .swarm:
       if chance(70) { addBehaviours() }
@@ -109,14 +122,6 @@ struct FaultGenerator {
       if chance(twins.isEmpty ? 30 : 80) { addRounds() } else if chance(50) { addDelays() }
       if !addCrashAmongFileCalls() || chance(30) { addTriggers() }
     }
-    if faultsMustEnd, chance(8) { addStoreFault() }
-    if faultsMustEnd, chance([.operation, .triggers].contains(strategy) ? 50 : 20) {
-      addQuickRestarts()
-    }
-    if chance(20) { spreadLoad() }
-    if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
-    if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
-    if model.timing == .asynchronous, chance(25) { slowDownForGood() }
   }
 
   // MARK: Outages and links
