@@ -94,7 +94,7 @@ final class CapacityTests {
     "Neither a slow start nor rare bursts mislead the search", .enabled(if: TestScale.isFull),
     arguments: [
       "links.slow={from: replicas, until: 2 s, delay: 1500 ms}",
-      "clients.load={pattern: burst, burst: 80, rate: 4/s}",
+      "clients.load={pattern: burst, burst: 80, rate: 0.2/s}",
     ])
   func misleadingTrend(setting: String) throws {
     let answer = try ask(

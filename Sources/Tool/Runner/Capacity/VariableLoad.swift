@@ -114,7 +114,7 @@ struct VariableLoad {
   /// Returns the longest time from one burst to the next; zero without bursts.
   func burstInterval(at rate: UInt64) -> Ticks {
     groups.filter { $0.load.pattern == .burst }.map {
-      Ticks(Self.millionSeconds.microseconds / scaled(rate, to: $0)) * UInt64($0.load.burst)
+      Ticks(Self.millionSeconds.microseconds / scaled(rate, to: $0))
     }.max() ?? .zero
   }
 
