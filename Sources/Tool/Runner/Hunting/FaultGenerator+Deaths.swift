@@ -37,7 +37,10 @@ extension FaultGenerator {
     let time = min(time, latest)
     edited.crashes.append(Outage([node], from: time))
     // A crash can interrupt a broadcast, so its last messages reach only some nodes.
-    let missed = NodeSet(servers.filter { $0 != node && chance(50) })
+    var others = servers.filter { $0 != node }
+    random.shuffle(&others)
+    let missed = NodeSet(
+      others.prefix(chance(20) ? others.count : 1 + below(max(others.count - 1, 1))))
     guard !missed.isEmpty, chance(80) else { return }
     let start = !model.allowsPartitions ? time : chance(40) ? .zero : time - drawDuration()
     edited.partitionRules.append(PartitionRule(.oneWay, sides: [[node], missed], from: start))

@@ -28,9 +28,11 @@ struct WorkShares: Sendable {
   init(_ cases: [HuntedCase]) {
     for (index, hunted) in cases.enumerated() {
       let strategies = hunted.strategies.filter { $0 != .walks || hunted.strategies == [.walks] }
+      // Reduced runs would only look for panics, which the others do too.
+      let hasSafety = hunted.demands.contains { !$1.isLiveness && $0 != "NoPanic" }
       let kinds = strategies.flatMap { strategy in
         let shares = strategy.shares(hasDraws: hunted.scenarioCase.hasDraws)
-        return [(strategy, false, shares.whole), (strategy, true, shares.reduced)]
+        return [(strategy, false, shares.whole), (strategy, true, hasSafety ? shares.reduced : 0)]
       }
       let total = kinds.reduce(0) { $0 + $1.2 }
       for (strategy, isReduced, share) in kinds where share > 0 {
