@@ -133,6 +133,7 @@ SCENARIOS = {
 # Mutants that only make a system slow need a scenario with a deadline. It has no faults either.
 OTHER_SCENARIOS = {
     ("tendermint", "sendsWholeHistory"): ["tendermint-slow-links", "--strategy", "operation"],
+    ("tendermint", "ordersByArrival"): ["tendermint", "--set", "clients.count=3"],
     ("flatnet", "pullsFromAll"): ["mtr-slow-links", "--strategy", "operation"],
     ("compute-market", "queuesWithoutLimit"): ["rta-one-router"],
     ("compute-market", "trustsClock"): ["rta-one-router"],

@@ -103,6 +103,14 @@ struct HuntTests {
     #expect(try runner.hunt(file, options: options).violations.map(\.property) == ["Audit"])
   }
 
+  @Test("Equal blocks do not excuse a different order of execution")
+  func order() throws {
+    let report = try runner.hunt(
+      "tendermint", set: ["mutant": "ordersByArrival", "clients.count": "3"],
+      options: HuntOptions(runs: 1))
+    #expect(report.violations.map(\.property) == ["SameOrder"])
+  }
+
   @Test("Some runs use a smaller cluster, and the report says so")
   func reduced() throws {
     let report = try runner.hunt("tendermint", set: ["n": "7"], options: HuntOptions(runs: 12))
@@ -129,7 +137,7 @@ struct HuntTests {
     arguments: [
       ("hotstuff", "noLock", "Agreement"), ("hotstuff", "forgetsLock", "Agreement"),
       ("tendermint", "validRoundUnchecked", "KeepsLock"),
-      ("tendermint", "ordersByArrival", "SameOrder"), ("hotstuff", "ordersByArrival", "SameOrder"),
+      ("hotstuff", "ordersByArrival", "SameOrder"),
     ])
   func saved(scenario: String, mutant: String, property: String) throws {
     let folder = try TemporaryFolder()
@@ -264,7 +272,7 @@ struct HuntTests {
   }
 
   @Test(
-    "`mutate` changes the messages that a system wraps",
+    "`tamper` changes the messages that a system wraps",
     arguments: ["nocturne", "flatnet", "replicated-counter"], ["PREPREPARE", "PREPARE", "COMMIT"])
   func wrappedMessages(system: String, type: String) throws {
     let folder = try TemporaryFolder()
@@ -279,10 +287,10 @@ struct HuntTests {
       links: {default: {delay: 5 ms}}
       byzantine:
         - nodes: \(type == "PREPREPARE" ? 0 : 1)
-          behaviours: [{kind: mutate, type: \(type), chance: 100 %, to: [2, 3]}]
+          behaviours: [{kind: tamper, type: \(type), chance: 100 %, to: [2, 3]}]
       """)
     let answer = nocturne(["run", file, "--json", "--out", folder.path])
-    #expect(answer.output.contains(/"kind":"mutate","requested":\d+,"injected":[1-9]/))
+    #expect(answer.output.contains(/"kind":"tamper","requested":\d+,"injected":[1-9]/))
   }
 
   @Test("After `gst`, no added fault keeps a correct system from meeting its deadline")
