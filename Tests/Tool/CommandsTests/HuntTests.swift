@@ -113,7 +113,9 @@ struct HuntTests {
 
   @Test("Some runs use a smaller cluster, and the report says so")
   func reduced() throws {
-    let report = try runner.hunt("tendermint", set: ["n": "7"], options: HuntOptions(runs: 12))
+    let folder = try TemporaryFolder()
+    let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
+    let report = try runner.hunt(file, options: HuntOptions(runs: 12))
     #expect(report.text.contains("checked only safety, with n=4"), "\(report.text)")
   }
 
