@@ -63,7 +63,7 @@ class Node:
         return ()
 
     def resign(self, ctx: Context, changed: Message) -> Message | None:
-        """Signs a message that `mutate` has changed; None if it cannot. It must not change the node.
+        """Signs a message that `mutate` has changed, or returns None. It must not change the node.
 
         Replace only this node's outer signature, so that a spoiled certificate stays spoiled.
         """
