@@ -4,8 +4,8 @@ public import Determinism
 ///
 /// Messages that share a draw have one priority, and ``period`` gives the points of change.
 ///
-/// - Source: Burckhardt et al., *A Randomized Scheduler with Probabilistic Guarantees of Finding
-///   Bugs* (PCT; ASPLOS 2010). Here a low priority is a long delay, so timers can overtake too.
+/// - Source: Burckhardt et al., PCT (ASPLOS 2010). Here a low priority is a long delay, so timers
+///   can overtake too.
 public struct Reordering: Hashable, Sendable {
   /// A property that messages can have in common.
   public enum Key: String, CaseIterable, Sendable { case sender, receiver, type, round, slot }

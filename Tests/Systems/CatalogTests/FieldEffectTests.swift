@@ -71,8 +71,9 @@ struct FieldEffectTests {
     ("links.wal.until=50 ms", "links.wal.hold=true"),
     (
       "links.wal.reorder={chance: 50 %, by: 9 ms}",
-      "links.wal.reorder.chance=9 %; links.wal.reorder.by=1 ms"
+      "links.wal.reorder.chance=9 %; links.wal.reorder.by=1 ms; links.wal.reorder.upTo=90 ms; links.wal.reorder.per=[sender]"
     ),
+    ("links.wal.reorder={chance: 50 %, by: 9 ms, per: [sender]}", "links.wal.reorder.every=1 ms"),
     (
       store,
       "stores.wal.faults.0.nodes=0; stores.wal.faults.0.from=1 s; stores.wal.faults.0.until=1 ms"
@@ -110,6 +111,7 @@ struct FieldEffectTests {
       "triggers=[{message: PREPARE, fault: crash, for: 9 ms}]",
       "triggers.0.message=COMMIT; triggers.0.nodes=3; triggers.0.nth=2; triggers.0.fault=pause; triggers.0.delay=7 ms; triggers.0.for=1 s"
     ),
+    ("triggers=[{message: PREPARE, fault: isolate, for: 90 ms}]", "triggers.0.from=client 0"),
     ("triggers=[{fact: exec, fault: crash}]", "triggers.0.fact=final"),
     ("triggers=[{write: wal, fault: crash}]", "triggers.0.write=ledger"),
     ("n=31", "limits.memory=1 KiB"),

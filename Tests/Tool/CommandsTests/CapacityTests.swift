@@ -97,8 +97,9 @@ final class CapacityTests {
       "clients.load={pattern: burst, burst: 80, rate: 0.2/s}",
     ])
   func misleadingTrend(setting: String) throws {
+    // One burst alone takes 80 × 50 ms.
     let answer = try ask(
-      [setting, "clients.lanes=100", "duration=4 s", noRetries], "--latency", "reply.p90=4s")
+      [setting, "clients.lanes=100", "duration=4 s", noRetries], "--latency", "reply.p90=6s")
     #expect((18...21).contains(try rate(answer)), "\(answer)")
   }
 
