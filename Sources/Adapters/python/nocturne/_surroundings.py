@@ -46,6 +46,14 @@ _imports: list[_Import] = []
 imported_inside: set[str] = set()
 
 
+def _state_of(generator: random.Random) -> object:
+    """Copies the generator's bytes, because `getstate` would make 625 integers in every step."""
+    if sys.implementation.name != "cpython":
+        return generator.getstate()
+    start, end = object.__basicsize__, random.Random.__mro__[1].__basicsize__
+    return ctypes.string_at(id(generator) + start, end - start), vars(generator).get("gauss_next")
+
+
 class Surroundings:
     """The clock and the random numbers of one node."""
 
@@ -56,7 +64,7 @@ class Surroundings:
         self.elapsed = self.readings = 0
         self.refusal: Exception | None = None
         if _watched:
-            _states[:] = [each.getstate() for each in _watched]
+            _states[:] = [_state_of(each) for each in _watched]
 
     def count_reading(self) -> int:
         """Returns the time since the step began."""
@@ -68,7 +76,7 @@ class Surroundings:
         # The library may have caught it, and a run must not pass without that call's effect.
         if self.refusal:
             raise self.refusal
-        states = [each.getstate() for each in _watched]
+        states = [_state_of(each) for each in _watched]
         if states != _states:
             _states[:] = states
             raise NotImplementedError(
@@ -343,6 +351,6 @@ def _set_time_zone(name: str | None) -> None:
 def watch_generators() -> None:
     """From now on, no step may draw from a generator that exists already."""
     _watched[:] = [each for each in gc.get_objects() if type(each) is random.Random]
-    _states[:] = [each.getstate() for each in _watched]
+    _states[:] = [_state_of(each) for each in _watched]
     if _context.current:
         _surroundings()
