@@ -50,4 +50,12 @@ extension ReplicaOrClient: Forging {
     if case .client(let client) = self { return client.workload.signedAgain(message, &context) }
     return replica?.signedForInjection(message, given: observed, &context)
   }
+
+  public func signedMutation(
+    _ changed: S.Message, of original: S.Message, given observed: [S.Message],
+    _ context: inout Context<S>
+  ) -> S.Message? {
+    guard let replica else { return signedForInjection(changed, given: observed, &context) }
+    return replica.signedMutation(changed, of: original, given: observed, &context)
+  }
 }

@@ -47,6 +47,10 @@ class Replica(Node):
             yield Message("PROPOSE", signed(ctx, value, "propose"))
             yield Message("VOTE", signed(ctx, value, "vote"))
 
+    def resign(self, ctx: Context, changed: Message) -> Message:
+        """Signs a message that `hunt` has changed, so that it passes the check of signatures."""
+        return changed._replace(body=signed(ctx, changed.body["value"], changed.type.lower()))
+
 
 def signed(ctx: Context, value: int, tag: str) -> dict:
     # The tag keeps a signed proposal from passing for a signed vote.

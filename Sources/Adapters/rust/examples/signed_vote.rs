@@ -53,6 +53,11 @@ impl Node for Replica {
     fn forge(&self, ctx: &Context, _seen: &[Message]) -> Vec<Message> {
         (0..2).flat_map(|value| [sign(ctx, "PROPOSE", value), sign(ctx, "VOTE", value)]).collect()
     }
+
+    /// Signs a message that `hunt` has changed, so that it passes the check of signatures.
+    fn resign(&self, ctx: &Context, changed: Message) -> Option<Message> {
+        Some(sign(ctx, &changed.kind, changed.decode::<Signed>().ok()?.value))
+    }
 }
 
 impl Replica {
@@ -89,6 +94,7 @@ fn main() -> std::io::Result<()> {
         name: "signed-vote",
         about: "One round of signed votes on a leader's proposal",
         messages: &["PROPOSE", "VOTE"],
+        resigns: true,
         // The events that formulas can name.
         facts: &[Fact { name: "decided", fields: &["value"], lifetime: Lifetime::Latched }],
         parameters: &[Parameter::boolean("votesOnce", true, "whether a replica votes only once")],

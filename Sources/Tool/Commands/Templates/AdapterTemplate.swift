@@ -67,7 +67,9 @@ extension Template {
       if [ "$cargo" -ef /usr/bin/cargo ] && ls -d /usr/share/cargo/registry/serde_json-* >/dev/null 2>&1; then
         crates=--config=adapter/debian.toml
       fi
-      (cd "$here" && cargo $crates build --quiet --target-dir .build) >&2 || fail "the node could not be built"
+      [ -d "$here/.build" ] || [ ! -t 2 ] || echo "building the node and its crates" >&2
+      (cd "$here" && cargo $crates build --quiet --target-dir .build) >&2 ||
+        fail "the node could not be built; to use Debian's crates offline, copy adapter/debian.toml to .cargo/config.toml"
       exec "$program" --node "$quoted/.build/debug/node" "$@"
       """#
     let manifest = """
@@ -162,6 +164,7 @@ extension Template {
 
         ./nocturne run {{DASHED}}                      # 200 seeds of each case; 'broken' forks
         ./nocturne shrink {{DASHED}} --case broken     # the first fork, cut down to the steps that matter
+        ./nocturne hunt {{DASHED}} --case correct      # a minute of further faults and attacks
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
 
     The guide `AnyLanguage.md` continues from here. `nocturne help` prints the installed guides' folder.

@@ -80,11 +80,19 @@ func (r *replica) Forge(ctx *nocturne.Context, _ []nocturne.Received) []nocturne
 	}
 }
 
+// Resign signs a message that "hunt" has changed, so that it passes the check of signatures.
+func (r *replica) Resign(ctx *nocturne.Context, changed nocturne.Received) (nocturne.Message, bool) {
+	var body signed
+	err := json.Unmarshal(changed.Body, &body)
+	return sign(ctx, changed.Type, body.Value), err == nil
+}
+
 func main() {
 	nocturne.Main(nocturne.System{
 		Name:     "signed-vote",
 		About:    "One round of signed votes on a leader's proposal",
 		Messages: []string{"PROPOSE", "VOTE"},
+		Resigns:  true,
 		// The events that formulas can name.
 		Facts: []nocturne.Fact{{Name: "decided", Fields: []string{"value"}}},
 		Parameters: []nocturne.Parameter{
