@@ -106,14 +106,16 @@ package final class ExternalProgram: NodeHost {
   /// - Parameter lacksTime: Whether work of so many microseconds would end too late.
   /// - Returns: The failure or the first difference, and the number of exchanges before it.
   private func finish(
-    _ conversation: Conversation, hasViolation: Bool, lacksTime: (UInt64) -> Bool = { _ in false }
+    _ conversation: Conversation, hasViolation: Bool, isHunted: Bool = false,
+    lacksTime: (UInt64) -> Bool = { _ in false }
   ) -> Conversation.Difference? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
     if getpid() != process { return nil }
     let (child, length) = (conversation.finish(), conversation.tape.count)
     let (choice, idle) = state.withLock {
       if let child { $0.idleChildren.append(child) }
-      let choice = $0.verification.verifier(forRunOfLength: length, hasViolation: hasViolation)
+      let choice = $0.verification.verifier(
+        forRunOfLength: length, hasViolation: hasViolation, isHunted: isHunted)
       return (choice, choice == nil ? nil : $0.idleVerifiers.popLast())
     }
     guard let choice, !lacksTime(startMicroseconds) else { return nil }
@@ -159,7 +161,9 @@ package final class ExternalProgram: NodeHost {
     if session.hasAborted {
       let kind = conversation.lastInputKind
       if conversation.failure?.kind == .timedOut { state.withLock { _ = $0.hangs.insert(kind) } }
-    } else if let (index, failure) = finish(conversation, hasViolation: hasViolation == true) {
+    } else if let (index, failure) = finish(
+      conversation, hasViolation: hasViolation == true, isHunted: request.cutsKnownHangsShort)
+    {
       let event = event(ofExchange: index, in: conversation, scenario, request)
       throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
     }
@@ -174,7 +178,7 @@ package final class ExternalProgram: NodeHost {
     }
     var outcome = try result.get()
     outcome.panic = PanicMonitor.signature(of: text)
-    outcome.record.addUnseenPanic(text) {
+    outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {
       event(ofExchange: index, in: conversation, scenario, request)
     }
     if var abort = conversation.failure, index == conversation.exchangeCount - 1 {

@@ -99,3 +99,54 @@ class AdversaryTests(test_saving.SmallSystemTest):
         needs = [each["needs"] for each in json.loads(self.hunt(1, "--json"))["violations"]]
         self.assertIn(["a lost message"], needs)
         self.assertIn(["a dead node"], needs)
+
+    def test_a_fault_that_every_run_has_does_not_explain_every_stall(self):
+        node = """
+    def on_start(self, ctx): self.count = 0; ctx.send(ctx.others, "HI"); ctx.set_timer("t", 500_000)
+    @message("HI")
+    def on_hi(self, ctx, sender, body): self.count += 1
+    @timer("t")
+    def on_timer(self, ctx, key):
+        if self.count <= 3: ctx.emit("chose", ctx.me)
+"""
+        links = LINKS.replace("5 ms", "5 ms, duplicate: 50 %")
+        assumes = "assumes: {replicas: {byzantine: 0, recovers: false}}"
+        self.write(node, links + assumes, "F (count v: chose(v) >= 4)")
+        needs = [each["needs"] for each in json.loads(self.hunt(1, "--json"))["violations"]]
+        self.assertEqual(needs[0], ["a duplicate"])
+        self.assertIn(["a dead node"], needs)
+
+    def test_the_panic_of_an_attacker_is_listed_but_is_no_violation(self):
+        node = """
+    def on_start(self, ctx): ctx.broadcast("A", 5)
+    @message("A")
+    def on_a(self, ctx, sender, body): assert body == 5 or sender %s ctx.me
+"""
+        self.write(node % "!=", LINKS)
+        self.assertIn("attacks cut short", self.hunt(0, "--strategy", "mutations"))
+        self.write(node % "==", LINKS)
+        self.hunt(1, "--strategy", "mutations")
+
+    def test_a_payload_without_digits_is_spoiled(self):
+        node = """
+    def on_start(self, ctx): ctx.send(ctx.others, "A", {"text": "pay ten coins"})
+    @message("A")
+    def on_a(self, ctx, sender, body):
+        if body["text"] != "pay ten coins": ctx.emit("bad")
+"""
+        self.attack(1, node, "kind: mutate")
+
+    def test_an_idle_node_forges(self):
+        node = """
+    def on_start(self, ctx):
+        self.is_late = False
+        if ctx.me == 3: ctx.set_timer("t", 500_000)
+    @timer("t")
+    def on_timer(self, ctx, key): self.is_late = True
+    @message("GO")
+    def on_go(self, ctx, sender, body):
+        if self.is_late: ctx.emit("bad")
+    def forge(self, ctx, seen): return [Message("GO")]
+"""
+        self.write(node, LINKS + "assumes: {timing: synchronous, links: reliable}")
+        self.hunt(1, "--strategy", "forgeries", "--fail-fast", "1")

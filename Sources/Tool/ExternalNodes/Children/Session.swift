@@ -40,6 +40,7 @@ final class Session: @unchecked Sendable {
   /// The steps of the explored nodes.
   private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
+  private var panickedNodes = NodeSet()
   private var aborted = false
   private let failed = Atomic(false)
 
@@ -49,6 +50,11 @@ final class Session: @unchecked Sendable {
 
   /// The first panic in a run, or of a Byzantine node in a search: no engine checks its facts.
   var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
+
+  /// Whether the run has gone on after each panic, and all were in Byzantine nodes.
+  var hasOnlyByzantinePanics: Bool {
+    withConversation { !aborted && panickedNodes.subtracting(byzantine).isEmpty }
+  }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
   var hasAborted: Bool { withConversation { aborted } }
@@ -61,9 +67,7 @@ final class Session: @unchecked Sendable {
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
-    (hello, byzantine) = (
-      Hello.current, isSearch ? scenario.faultPlan.byzantine.union(adversary) : []
-    )
+    (hello, byzantine) = (Hello.current, scenario.faultPlan.byzantine.union(adversary))
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes,
@@ -138,9 +142,9 @@ final class Session: @unchecked Sendable {
       }
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
-      if panic == nil, isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText
-      {
-        panic = (text, conversation.exchangeCount - 1)
+      if isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText {
+        panic = panic ?? (text, conversation.exchangeCount - 1)
+        panickedNodes.insert(node)
       }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, files.changes, &context) } catch {

@@ -12,12 +12,16 @@ struct VerificationPolicy {
   private var violations = 0
   /// The number of exchanges that may still be repeated. Each run adds a fortieth of its length.
   private var allowance = 10_000
+  /// A hunt leaves this much of it unused. It makes many runs, and replays each failure anyway.
+  private static let unusedByHunts = 9_000
 
   init(verifiesEveryRun: Bool = false) { self.verifiesEveryRun = verifiesEveryRun }
 
   /// Returns nil if the run is not repeated. A new process repeats the 1st, 4th, 16th, … run, and
   /// the 1st, 4th, 16th, … run with a violation.
-  mutating func verifier(forRunOfLength length: Int, hasViolation: Bool) -> Verifier? {
+  mutating func verifier(forRunOfLength length: Int, hasViolation: Bool, isHunted: Bool = false)
+    -> Verifier?
+  {
     func isPowerOfFour(_ count: Int) -> Bool {
       count.nonzeroBitCount == 1 && count.trailingZeroBitCount.isMultiple(of: 2)
     }
@@ -25,7 +29,8 @@ struct VerificationPolicy {
     violations += hasViolation ? 1 : 0
     allowance += length / 40
     if isPowerOfFour(runs) || hasViolation && isPowerOfFour(violations) { return .new }
-    guard verifiesEveryRun || allowance >= length else { return nil }
+    let available = allowance - (isHunted ? Self.unusedByHunts : 0)
+    guard verifiesEveryRun || available >= length else { return nil }
     allowance -= length
     return .reused
   }

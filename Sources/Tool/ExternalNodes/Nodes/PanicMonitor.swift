@@ -45,7 +45,7 @@ struct PanicMonitor: Monitor {
 
 extension RunRecord {
   /// Makes `NoPanic` violated if its monitor has missed a panic, such as that of a Byzantine node.
-  mutating func addUnseenPanic(_ text: String, at findEvent: () -> TraceEntry?) {
+  mutating func addUnseenPanic(_ text: String, isByzantine: Bool, at findEvent: () -> TraceEntry?) {
     guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }),
       properties[index].result.verdict != .violated
     else { return }
@@ -54,8 +54,9 @@ extension RunRecord {
       step: min(event?.step ?? self.events, self.events),
       microseconds: event?.microseconds ?? self.virtualUs,
       node: 0)
+    let node = (isByzantine ? "Byzantine " : "") + (event?.node ?? "node")
     properties[index].result = MonitorResult(
-      .violated, violation: PanicMonitor.violation(text, of: event?.node ?? "a node", at: moment))
+      .violated, violation: PanicMonitor.violation(text, of: node, at: moment))
   }
 
   /// Adds the evidence for an abort to the violation of `NoPanic`, as further lines.

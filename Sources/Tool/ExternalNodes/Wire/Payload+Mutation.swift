@@ -20,8 +20,11 @@ extension Payload {
   )? {
     let all = Self.descendants(of: json).dropFirst(json.isObject ? 1 : 0)
     // The name comes first, so that a large certificate is not chosen more often than a round.
-    guard let name = random.pick(all.map(\.name).distinct()),
-      let field = random.pick(all.filter { $0.name == name })
+    guard let name = random.pick(all.map(\.name).distinct()) else { return nil }
+    // A list is as likely as all its items together.
+    let (named, prefersWhole) = (all.filter { $0.name == name }, random.randomBelow(2) == 0)
+    guard
+      let field = random.pick(named.filter { $0.isMember == prefersWhole }) ?? random.pick(named)
     else { return nil }
     let prefersOwn = random.randomBelow(4) < (field.value.isString ? 1 : 3)
     let areAlike = field.value.isNull || random.randomBelow(2) == 0
@@ -47,14 +50,7 @@ extension Payload {
       return isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
     }
     if let flag = value.boolean { return ("\(!flag)", "is inverted") }
-    if value.isString {
-      // Hexadecimal and Base64 stay valid, and a word stays what it is.
-      var text = Array(value.bytes)
-      guard !text.contains(UInt8(ascii: "\\")), let digit = text.firstIndex(where: \.isDigit)
-      else { return nil }
-      text[digit] ^= 1
-      return (String(decoding: text, as: UTF8.self), "is spoiled")
-    }
+    if value.isString { return spoiled(Array(value.bytes)).map { ($0, "is spoiled") } }
     var items =
       value.isMap ? value.members.map { "\($0.text):\($1.text)" } : value.parts.map(\.text)
     // A list of mixed types is a tuple. Removing an item would only make it malformed.
@@ -77,6 +73,24 @@ extension Payload {
         ? "lacks an item"
         : kind == 2 ? "is empty" : kind < 6 ? "repeats an item" : "has another order"
     )
+  }
+
+  /// Changes one character of a string with its quotes. Hexadecimal and Base64 stay valid.
+  ///
+  /// - Returns: Nil for a single word, which is probably the case of an enumeration.
+  private static func spoiled(_ string: [UInt8]) -> String? {
+    var (text, content) = (string, string.dropFirst().dropLast())
+    // The characters of an escape must stay.
+    content = content.prefix { $0 != UInt8(ascii: "\\") }
+    let isHexadecimal = content.count >= 8 && content.allSatisfy("abcdef".utf8.contains)
+    if let digit = content.firstIndex(where: \.isDigit) {
+      text[digit] ^= 1
+    } else if isHexadecimal || content.count >= 24 || content.contains(where: " =:".utf8.contains),
+      let letter = content.firstIndex(where: { (0x61...0x7A).contains($0 | 0x20) })
+    {
+      text[letter] = UInt8(ascii: text[letter] == UInt8(ascii: "a") ? "b" : "a")
+    }
+    return text == string ? nil : String(decoding: text, as: UTF8.self)
   }
 
   /// - Parameter areAlike: Whether the bodies have the message's type. Then null may come or go.

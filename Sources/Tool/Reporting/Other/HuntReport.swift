@@ -90,6 +90,8 @@ public struct HuntReport: HasRequirements, Sendable {
       case message = "messages"
       /// A Byzantine behaviour that no run gave to a node.
       case behaviour = "behaviours"
+      /// The panic of a Byzantine node, after which it is silent.
+      case attack = "attacks"
       /// A fault that never had an effect.
       case fault = "faults"
 
@@ -105,6 +107,7 @@ public struct HuntReport: HasRequirements, Sendable {
         case .uncounted: "counted together, so some may never have been emitted"
         case .message: "never sent"
         case .behaviour: "never tried"
+        case .attack: "attacks cut short, because the Byzantine node itself panicked"
         case .fault: "never had an effect"
         }
       }

@@ -33,6 +33,14 @@ extension FaultGenerator {
     guard chance(80) else { return }
     add(
       "inject", of: chance(65) ? nil : messageType(), percent: pick([15, 40, 100]), to: byzantine)
+    // The node sends only in its own steps. A delay lets forgeries arrive while it is idle.
+    guard !byzantine.isEmpty, chance(20),
+      schema.behaviours.contains(where: { $0.name == "delayTo" })
+    else { return }
+    var late = behaviour("delayTo")
+    late.options.set(
+      "by", to: .duration(Ticks(1 + random.randomBelow(max(scenario.duration.microseconds, 1)))))
+    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), [late]))
   }
 
   private mutating func add(
@@ -62,11 +70,13 @@ extension FaultGenerator {
     leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
   }
 
-  /// Returns the nodes of a further role of which one may become Byzantine. Another stays correct.
+  /// Returns the nodes of a further role of which one may become Byzantine.
   private func corruptibleNodes(_ allowed: FaultAllowance) -> [NodeID] {
     let correct = allowed.group.nodes.subtracting(
       edited.faultPlan.byzantine.union(edited.nodesStoppedForGood))
-    return correct.count > 1 && allowed.group.count - correct.count < allowed.byzantine
+    // Progress may need one correct node of each role, and every run needs a correct client.
+    let needed = demandsProgress || allowed.group.role == .clients ? 1 : 0
+    return correct.count > needed && allowed.group.count - correct.count < allowed.byzantine
       ? Array(correct) : []
   }
 

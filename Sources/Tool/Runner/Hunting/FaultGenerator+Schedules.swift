@@ -3,7 +3,7 @@ import NocturneKit
 // Schedules that need no knowledge of the protocol. Unlike a partition, a delay never takes a
 // quorum away for good, so the protocol goes on into later rounds.
 extension FaultGenerator {
-  /// The usual delay of one message.
+  /// The median delay of one message.
   private var hop: Ticks { max(scenario.linkDelay(at: .max / 2), Ticks(100)) }
 
   /// Whether the run may get more time without moving a deadline.
@@ -15,15 +15,18 @@ extension FaultGenerator {
   private mutating func drawTimeout() -> Ticks {
     let given = scenario.parameters
     let declared = given.values.compactMap { given.duration($0.name) }
-      .filter { $0 > hop && $0 * 2 <= scenario.duration }
-    if !declared.isEmpty, chance(60) { return pick(declared) }
+      .filter { $0 > hop && $0 < scenario.duration * 4 }
+    // A long timeout needs a long run, so the short ones come first.
+    let short = declared.filter { $0 * 2 <= scenario.duration }
+    if !short.isEmpty, chance(60) { return pick(short) }
+    if !declared.isEmpty, chance(20) { return pick(declared) }
     let span = max(profile.times.last ?? 0, hop.microseconds * 32)
     return hop * 2 * logUniform(upTo: span / hop.microseconds / 8)
   }
 
   /// Delays messages with a long tail, or for so long that timeouts come first.
   mutating func addDelays() {
-    guard mayDelay, edited.defaultLink.reorder == nil else { return }
+    guard mayDelay, edited.defaultLink.reorder == nil || chance(75) else { return }
     var reorder = Reordering()
     if chance(40) {
       reorder.chance = Probability(percent: pick([25, 50, 100]))
@@ -112,11 +115,11 @@ extension FaultGenerator {
     let events = profile.leaderEvents.isEmpty ? profile.events : profile.leaderEvents
     let kinds = scenario.outages(of: scenario.serverNodes)
     guard !events.isEmpty, !kinds.isEmpty else { return }
-    let (event, usual, timeout) = (pick(events), pick(kinds), drawTimeout())
+    let (event, preferred, timeout) = (pick(events), pick(kinds), drawTimeout())
     var nth: UInt64 = 0
     for _ in 0...1 + below(5) {
       var trigger = FaultTrigger(
-        chance(60) ? usual : pick(kinds), after: event.kind, at: scenario.serverNodes,
+        chance(60) ? preferred : pick(kinds), after: event.kind, at: scenario.serverNodes,
         for: chance(50) ? timeout * pick([1, 2, 4]) : drawDuration())
       nth += logUniform(upTo: event.count / 2)
       trigger.occurrences = nth...nth

@@ -17,6 +17,8 @@ struct FaultGenerator {
   var twins: [NodeID] = []
   /// False if the system must make progress even while the added faults go on.
   var faultsMustEnd = true
+  /// False if the run checks only safety.
+  var demandsProgress = true
   /// The properties with a time bound of their own.
   var timeBound: [String] = []
 

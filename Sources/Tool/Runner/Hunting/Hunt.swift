@@ -20,6 +20,8 @@ struct Hunt {
   private var standstill: String?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
+  /// Whether a run that demands progress has come to its end.
+  private var hasEndedWholeRun = false
 
   /// The number of runs from one audit to the next. It is prime, so that every shard gets some.
   private static let auditPeriod: UInt64 = 61
@@ -55,7 +57,7 @@ struct Hunt {
     }
     let label = "\(CommandLineText.program) hunt \(input.reference), run "
     let trapped = Traps.knownLabels.filter { $0.hasPrefix(label) }
-      .compactMap { UInt64($0.dropFirst(label.count)) }.min()
+      .compactMap { UInt64($0.dropFirst(label.count).prefix(while: \.isNumber)) }.min()
     (self.options, self.label, hasTrapped) = (options, label, trapped != nil)
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     shares = WorkShares(cases)
@@ -99,7 +101,12 @@ struct Hunt {
           "\($0) was still pending when a run reached a limit; raise 'limits.events', or "
           + "'duration' if the deadline is thousands of times as long")
     }
-    return (loop + open + all).withoutDuplicates
+    let lacksProgress =
+      !hasEndedWholeRun && report.reduced.runs > 0
+      && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
+    let progress = Requirement(
+      "progress", uncheckedBecause: "no run that demands progress came to its end")
+    return (loop + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
   /// Lists the strategies, and everything that the runs should reach.
@@ -155,7 +162,7 @@ struct Hunt {
       let hunted = cases[written == nil ? shares.arms[arm].caseIndex : Int(number - 1)]
       var run = written ?? hunted.run(number, shares.arms[arm], seed: seed, label: label)
       if number % Self.auditPeriod == 1, let auditor = options.auditor,
-        let failures = hunted.audit(run, by: auditor, label: label)
+        let failures = hunted.simulator(label: label + ", audit").audit(run, by: auditor)
       {
         (run.isAudited, run.violations) = (true, failures)
       }
@@ -177,6 +184,7 @@ struct Hunt {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
+    if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     if run.isReduced { report.reduced.runs += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     if run.isContinued { report.continued.runs += 1 }
@@ -188,6 +196,7 @@ struct Hunt {
       report.coverage.hasWalks = true
     }
     guard let record = run.record else { return }
+    if !run.isReduced, record.ending.limit == nil { hasEndedWholeRun = true }
     var known = listed[hunted.scenarioCase.name] ?? (0, [])
     // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
     let own = record.listedFaults.filter { hunted.listedFaults.contains($0.name) }
@@ -224,18 +233,15 @@ struct Hunt {
     report.firstRefusal = report.firstRefusal ?? run.refusal
     if run.record?.ending.limit != nil { report.strategies[row].reachedLimit += 1 }
     if !run.violations.isEmpty { report.strategies[row].failed += 1 }
-    for var violation in run.violations {
+    let simulator = hunted.simulator(label: label + "\(next), causes")
+    let violations = run.violations.flatMap { violation in
       // A hunt that stops at its first failure has nothing to keep apart.
-      if hunted.demands[violation.property]?.isLiveness == true, options.failFast != 1,
+      guard hunted.demands[violation.property]?.isLiveness == true, options.failFast != 1,
         let scenario = run.scenario
-      {
-        violation.needs = StallIngredient.all(in: scenario).map(\.rawValue)
-        if !report.violations.contains(where: { $0.explains(violation) }) {
-          violation.needs = hunted.ingredients(
-            of: violation, in: scenario, label: label + "\(next)"
-          ).map(\.rawValue)
-        }
-      }
+      else { return [violation] }
+      return simulator.classify(violation, in: scenario, known: report.violations)
+    }
+    for var violation in violations {
       if let known = report.violations.firstIndex(where: { $0.explains(violation) }) {
         report.violations[known].runs += 1
         continue

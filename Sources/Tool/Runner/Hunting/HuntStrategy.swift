@@ -61,7 +61,7 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
         ? "the scenario has 'gst' but no 'liveness:' section, which would end the faults" : nil
     case .deaths:
       scenario.allowances.contains { scenario.roomForDeaths($0).count > 0 }
-        ? nil : "the fault model leaves no node that may die"
+        ? nil : "the fault model allows no dead node beside the scenario's own faulty ones"
     case .walks:
       if scenario.check == nil {
         "the scenario has no 'check:' section"

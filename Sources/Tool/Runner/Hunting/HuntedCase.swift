@@ -76,9 +76,9 @@ struct HuntedCase: Sendable {
     listedFaults = scenario.requiresCoverage ? first?.record.listedFaults.map(\.name) ?? [] : []
     if first == nil {
       let text = (try? plain.samplingRandomFields(seed: request.seed)).map {
-        yaml(of: $0.scenario, seed: request.seed, crypto: request.crypto)
+        simulator(label: "").yaml(of: $0.scenario, request)
       }
-      (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [trap(text)]))
+      (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [.trap(text)]))
       return
     }
     for strategy in wanted {
@@ -88,6 +88,7 @@ struct HuntedCase: Sendable {
         strategies.append(strategy)
       }
     }
+    skipped += untriedChanges
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
     }
@@ -95,8 +96,10 @@ struct HuntedCase: Sendable {
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
     guard !scenarioCase.hasDraws, let whole = try? drawScenario(seed: request.seed) else { return }
-    let label = "\(input.replayCommand(scenarioCase, seed: nil))  # reduced"
-    reduced = ReducedScenario(whole, profile, schema) { attempt($0, request, label: label) }
+    let label = input.replayCommand(scenarioCase, seed: nil) + ReducedScenario.labelSuffix
+    reduced = ReducedScenario(whole, profile, schema) {
+      try? simulator(label: label).attempt($0, request)?.get()
+    }
   }
 
   private mutating func prepareWalks(checksSpecs: Bool) throws(RunFailure) {
@@ -133,6 +136,16 @@ struct HuntedCase: Sendable {
     walks = prepared
   }
 
+  /// The changes that `mutate` cannot make to the messages of a child's nodes.
+  private var untriedChanges: [Named<String>] {
+    guard strategies.contains(.mutations), let hello = try? JSON(parsing: schema.hello),
+      hello["application"] == nil
+    else { return [] }
+    let values = Named("malformed bodies, numbers outside 0..2^30", "'mutate' does not make them")
+    let signatures = Named("new signatures on changed messages", "the node has no 'resign'")
+    return hello["resigns"]?.boolean == true ? [values] : [values, signatures]
+  }
+
   /// On a slow link, small batches and windows would take away capacity that the load needs.
   private var keepsParameters: Bool {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
@@ -153,31 +166,27 @@ struct HuntedCase: Sendable {
   func run(_ number: UInt64, _ arm: WorkShares.Arm, seed: UInt64, label: String) -> Run {
     if let walks, arm.strategy == .walks || number % Self.walkPeriod == 128 {
       return Traps.runUnlessKnownToTrap(label) { walks.run(seed: seed) }
-        ?? Run(strategy: .walks, violations: [trap(nil)])
+        ?? Run(strategy: .walks, violations: [.trap(nil)])
     }
     let (strategy, reduced) = (arm.strategy, arm.isReduced ? reduced : nil)
     let (written, scenario, endsFaults): (Scenario, Scenario, Bool)
     do {
       written = if let reduced { reduced.scenario } else { try drawScenario(seed: seed) }
       (scenario, endsFaults) = try addingFaults(
-        of: strategy, to: written, reduced?.profile ?? profile, seed: seed)
+        of: arm, to: written, reduced?.profile ?? profile, seed: seed)
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
     }
-    var work: UInt64 = 0
+    let simulator = simulator(label: label)
     let continuation = Continuation(
       written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
       demands: demands
-    ) {
-      let run = simulate($0, strategy, seed: seed, label: label)
-      work += run.record?.work ?? 0
-      return run
-    }
+    ) { simulator.simulate($0, strategy, seed: seed) }
     var run =
       arm.isReduced ? continuation.simulate(onlySafety(scenario)) : continuation.run(scenario)
     if arm.isReduced { (run.isReduced, run.pending) = (true, []) }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    run.work = work
+    run.work = simulator.work
     return run
   }
 
@@ -190,38 +199,9 @@ struct HuntedCase: Sendable {
     return (try? edited.validated()) ?? scenario
   }
 
-  /// Returns the kinds of fault that a run needs in order to violate a property of progress.
-  func ingredients(of stall: HuntReport.Violation, in scenario: Scenario, label: String)
-    -> [StallIngredient]
-  {
-    StallIngredient.needed(in: scenario) { milder in
-      guard let seed = stall.seed, !Interrupt.isRequested else { return false }
-      let run = simulate(milder, .seeds, seed: seed, label: label)
-      return (run.violations + run.pending).contains {
-        ($0.property, $0.verdict) == (stall.property, stall.verdict)
-      }
-    }
-  }
-
-  /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
-  func audit(_ run: Run, by auditor: HuntOptions.Auditor, label: String) -> [HuntReport.Violation]?
-  {
-    guard run.violations.isEmpty, let scenario = run.scenario, let record = run.record,
-      !scenario.cluster.isUnsafe,
-      let export = input.system(of: scenario).variant(for: scenario).export,
-      export.name == auditor.export
-    else { return nil }
-    var request = RunRequest(seed: record.seed, crypto: .memo)
-    request.export = export
-    guard case .files(let files) = attempt(scenario, request, label: label)?.exported else {
-      return nil
-    }
-    guard let failure = auditor.failure(files) else { return [] }
-    return [
-      HuntReport.Violation(
-        property: HuntReport.auditProperty, verdict: .violated, explanation: failure,
-        scenario: yaml(of: scenario, seed: record.seed, crypto: .memo))
-    ]
+  /// - Parameter label: Identifies the simulations after a trap.
+  func simulator(label: String) -> HuntSimulator {
+    HuntSimulator(input, caseName: scenarioCase.name, leftOut: leftOut, label: label)
   }
 
   /// Repeats the run of the profile, so that its verdicts count; nil if `seeds` is not wanted.
@@ -229,75 +209,10 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.seeds) else { return nil }
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
+    let simulator = simulator(label: label)
     return Continuation(written: scenario, schema: schema, strategy: .seeds, demands: demands) {
-      simulate($0, .seeds, seed: seed, label: label)
+      simulator.simulate($0, .seeds, seed: seed)
     }.run(scenario)
-  }
-
-  private func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64, label: String)
-    -> Run
-  {
-    var run = Run(strategy: strategy, scenario: scenario)
-    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
-    request.cutsKnownHangsShort = true
-    guard
-      let result = Traps.runUnlessKnownToTrap(
-        label,
-        { Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) } })
-    else {
-      run.violations = [trap(yaml(of: scenario, seed: seed))]
-      return run
-    }
-    if case .failure(.child(let failure)) = result {
-      run.childFailure = failure
-      run.violations = [
-        HuntReport.Violation(
-          property: HuntReport.trapProperty,
-          verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
-          explanation: "\(failure)",
-          scenario: yaml(of: scenario, seed: seed))
-      ]
-    }
-    run.record = try? result.get().record
-    run.record?.properties.removeAll { leftOut.contains($0.name) }
-    for property in run.record?.properties ?? [] {
-      let result = property.result
-      guard [.violated, .presumablyViolated].contains(result.verdict) else { continue }
-      // A run goes on while another property is pending. The saved file has only this one.
-      let saved = scenario.lasting(until: Ticks(result.violation?.microseconds ?? 0))
-      var violation = HuntReport.Violation(
-        property: property.name, verdict: result.verdict,
-        explanation: result.violation?.brief ?? result.obligation ?? "",
-        scenario: yaml(of: saved, seed: seed, checking: property.name))
-      (violation.signature, violation.seed) = (result.violation?.signature, seed)
-      if saved.duration > scenario.duration, !violates(saved, property.name, request, label: label)
-      {
-        // The duration has shifted the load. With all its properties, the file is the same run.
-        (violation.scenario, violation.seed) = (yaml(of: scenario, seed: seed), nil)
-      }
-      if result.verdict == .violated {
-        run.violations.append(violation)
-      } else {
-        run.pending.append(violation)
-      }
-    }
-    return run
-  }
-
-  private func violates(
-    _ scenario: Scenario, _ property: String, _ request: RunRequest, label: String
-  ) -> Bool {
-    var request = request
-    request.property = property
-    return attempt(scenario, request, label: label)?.record.properties.first {
-      $0.name == property
-    }?.result.verdict == .violated
-  }
-
-  /// Returns nil if a node traps or its process fails.
-  private func attempt(_ scenario: Scenario, _ request: RunRequest, label: String) -> RunOutcome? {
-    Traps.runUnlessKnownToTrap(label) { try? input.system(of: scenario).run(scenario, request) }
-      ?? nil
   }
 
   /// Returns the scenario with the seed's draws.
@@ -313,45 +228,23 @@ struct HuntedCase: Sendable {
   }
 
   private func addingFaults(
-    of strategy: HuntStrategy, to drawn: Scenario, _ profile: RunProfile, seed: UInt64
+    of arm: WorkShares.Arm, to drawn: Scenario, _ profile: RunProfile, seed: UInt64
   ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
-    if strategy == .seeds { return (drawn, false) }
+    if arm.strategy == .seeds { return (drawn, false) }
     let random = RandomStream(seed: seed, name: "hunt", index: 0)
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
-    generator.addFaults(of: strategy)
+    generator.demandsProgress = !arm.isReduced
+    generator.addFaults(of: arm.strategy)
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     if !keepsParameters { generator.varyParameters(&stream) }
     return (try generator.edited.validated(), generator.faultsMustEnd)
-  }
-
-  /// The text of a scenario file that repeats a run. It expects no violation, so it tests a fix.
-  private func yaml(
-    of scenario: Scenario, seed: UInt64, crypto: CryptoMode? = nil, checking property: String? = nil
-  ) -> String {
-    var saved = scenario
-    saved.prepareForSaving(
-      name: [scenario.name, input.hasSingleCase ? nil : scenarioCase.name], seed: seed)
-    saved.chosenCrypto = crypto ?? input.cryptoMode(of: scenario)
-    if let property { saved.chosenProperties = [property] }
-    saved.asksForCoverage = false
-    return
-      "# A run that 'nocturne hunt' found, before shrinking. It fails until the bug is fixed.\n\n"
-      + saved.yaml
   }
 
   func meaning(of property: String) -> String {
     let scenario = scenarioCase.scenario
     return input.system(of: scenario).describe(property, scenario.formulas)?.meaning ?? ""
   }
-
-  private func trap(_ scenario: String?) -> HuntReport.Violation {
-    HuntReport.Violation(
-      property: HuntReport.trapProperty, verdict: .violated,
-      explanation: "a node trapped" + (scenario == nil ? " in 'check --search random'" : ""),
-      scenario: scenario)
-  }
-
 }
 
 extension LoadedScenario {

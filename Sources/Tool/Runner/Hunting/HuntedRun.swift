@@ -28,6 +28,19 @@ struct HuntedRun: Sendable {
   var scenario: Scenario?
   /// The events of all simulations for this run.
   var work: UInt64 = 0
+  /// The signature of a panic that has ended the attack of a Byzantine node.
+  var byzantinePanic: String?
+
+  /// The honest code inside an attacker meets forgeries with its own signature. No correct node
+  /// does, so a panic there shows no bug.
+  mutating func excuseByzantinePanic() {
+    guard let index = record?.properties.firstIndex(where: { $0.name == "NoPanic" }),
+      let panic = record?.properties[index].result.violation,
+      panic.explanation.hasPrefix("Byzantine ")
+    else { return }
+    byzantinePanic = panic.signature
+    record?.properties[index].result = MonitorResult(.holds)
+  }
 }
 
 extension RunRecord {

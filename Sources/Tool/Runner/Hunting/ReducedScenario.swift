@@ -8,6 +8,9 @@ struct ReducedScenario: Sendable {
   /// The fields that differ, such as `n=4`.
   let changes: [String]
 
+  /// Ends the label of the first run. A trap there only shows that the system cannot be reduced.
+  static let labelSuffix = "  # reduced"
+
   /// Returns nil if the scenario is small already, or has faults of its own that must keep their
   /// nodes and times.
   ///
@@ -29,8 +32,9 @@ struct ReducedScenario: Sendable {
       attempt("duration=\(durationText(duration))") { $0.duration = duration }
     }
     // A child's code, a formula or a parameter may be right for only one size of cluster.
+    // With f = 1 already, the protocol may need its further replicas, as one with 5f + 1 does.
     let fewest = whole.faultModel.isByzantine ? 4 : 3
-    if whole.cluster.replicas > fewest, schema.hello.isEmpty, whole.formulas.isEmpty,
+    if whole.cluster.faults > 1, schema.hello.isEmpty, whole.formulas.isEmpty,
       whole.chosenFaults == nil, whole.chosenQuorum == nil,
       whole.faultModel == whole.defaults.faultModel,
       whole.parameters.written.allSatisfy({ name in

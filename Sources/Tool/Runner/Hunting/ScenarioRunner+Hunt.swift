@@ -51,10 +51,13 @@ extension ScenarioRunner {
 
   package func hunt(_ input: LoadedScenario, options: HuntOptions) throws(RunFailure) -> HuntReport
   {
-    let (start, cpu) = (ProcessClock.elapsedMicroseconds, ProcessClock.cpuMicroseconds)
+    let cpu = ProcessClock.cpuMicroseconds
     var hunt = try Hunt(input, systems, options)
+    // The preparation must not use up a short hunt's time.
+    let start = ProcessClock.elapsedMicroseconds
     // After a trap, the program starts again. It must then get as far as before, however slowly.
-    let limit = Traps.knownLabels.isEmpty ? options.maxMilliseconds : nil
+    let isRepeat = Traps.knownLabels.contains { !$0.hasSuffix(ReducedScenario.labelSuffix) }
+    let limit = isRepeat ? nil : options.maxMilliseconds
     let elapsed: @Sendable () -> UInt64 = { (ProcessClock.elapsedMicroseconds - start) / 1_000 }
     let host = input.host
     let isOver: @Sendable () -> Bool = {

@@ -12,20 +12,24 @@ enum StallIngredient: String, CaseIterable {
   case loss = "a lost message"
   case delay = "a delay"
 
-  /// Returns the kinds that a scenario has.
-  static func all(in scenario: Scenario) -> [Self] {
-    allCases.filter { $0.removed(from: scenario) != nil }
-  }
-
   /// Returns the kinds that a stall needs: without any one of them, the run makes progress.
-  static func needed(in scenario: Scenario, stalls: (Scenario) -> Bool) -> [Self] {
-    var scenario = scenario
-    for kind in allCases {
-      if let milder = try? kind.removed(from: scenario)?.validated(), stalls(milder) {
+  ///
+  /// - Parameter suspects: The needs of known stalls. If the run needs all kinds of one of them,
+  ///   that is the answer.
+  static func needed(in scenario: Scenario, suspects: [[Self]], stalls: (Scenario) -> Bool)
+    -> [Self]
+  {
+    var (scenario, needed) = (scenario, [Self]())
+    func isNeeded(_ kind: Self) -> Bool {
+      guard let edited = kind.removed(from: scenario) else { return false }
+      if !needed.contains(kind), let milder = try? edited.validated(), stalls(milder) {
         scenario = milder
+        return false
       }
+      needed.append(kind)
+      return true
     }
-    return all(in: scenario)
+    return suspects.first { $0.allSatisfy(isNeeded) } ?? allCases.filter(isNeeded)
   }
 
   /// Returns nil if the scenario has no fault of this kind.
