@@ -118,22 +118,28 @@ package struct CapacitySearch {
     let needed =
       max(Ticks(measured.clientLatency?.all.min ?? 0), subject.burstInterval(at: rate)) * 4
     // A slow start can hide a rising latency.
-    let isSaturated = measured.busy.contains {
-      measured.saturation(of: $0.name)?.percent ?? 0 >= 90
-    }
     guard short.status.isTolerable,
-      needed > time || isSaturated || short.held < time
+      needed > time || measured.isSaturated || short.held < time
         || LatencyTrend(measured, over: time).endsHigher
     else { return short }
-    let longTime = max(time, needed) * 4
-    var long = try hold(for: longTime - time)
-    long.isProlonged = true
-    if ![.failed, .stopped].contains(long.status),
-      LatencyTrend(long.report.measured, over: longTime).keepsRising
-    {
-      long.status = .backlog
+    func prolong(to longTime: Ticks) throws(RunFailure) -> LoadProbe {
+      var long = try hold(for: longTime - time)
+      long.isProlonged = true
+      if ![.failed, .stopped].contains(long.status),
+        LatencyTrend(long.report.measured, over: longTime).keepsRising
+      {
+        long.status = .backlog
+      }
+      return long
     }
-    return long
+    let longTime = max(time, needed) * 4
+    let long = try prolong(to: longTime)
+    // Under overload, batches grow. A run of only a few batches shows no trend.
+    let slowest = Ticks(long.report.measured.clientLatency?.all.max ?? 0)
+    guard long.status.isTolerable, long.report.measured.isSaturated, slowest * 8 > longTime else {
+      return long
+    }
+    return try prolong(to: max(longTime * 4, slowest * 16))
   }
 
   private func measure(_ loaded: LoadedScenario, at rate: UInt64, _ seeds: SeedRange)
@@ -147,5 +153,11 @@ package struct CapacitySearch {
       rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
       command: CommandLineText.shellLine(loaded.source.runArguments(seeds)),
       held: only.scenario.fullLoadTime)
+  }
+}
+
+extension Measurements {
+  fileprivate var isSaturated: Bool {
+    busy.contains { saturation(of: $0.name)?.percent ?? 0 >= 90 }
   }
 }
