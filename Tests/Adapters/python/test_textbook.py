@@ -17,17 +17,16 @@ BUGS = {
 
 
 class TextbookTests(test_end_to_end.ProgramTest):
-    def hunt(self, code, name, *words):
+    def hunt(self, code, name, *words, runs="2000"):
         node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name}.py")])
         scenario = EXAMPLES / f"textbook/{name}.yaml"
-        return self.expect(
-            code, PROGRAM, "--node", node, "hunt", scenario, "--runs", "2000", *words
-        )
+        return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", runs, *words)
 
     def test_no_alarm(self):
+        """`.ci/hunt-benchmark.py --correct` hunts for longer."""
         for name in BUGS:
             with self.subTest(name):
-                self.assertNotIn("not demanded", self.hunt(0, name))
+                self.assertNotIn("not demanded", self.hunt(0, name, runs="600"))
 
     def test_each_bug_is_found_and_shrunk(self):
         for name, bugs in BUGS.items():
