@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 import random_file_calls
+import support  # noqa: F401 (finds the adapter)
 from nocturne import sandbox
 from nocturne.testing import TestContext
 
