@@ -49,8 +49,10 @@ public struct Behaviour<N: Forging>: Canonical {
   }
 
   /// Whether the behaviour is active for only a part of the run.
+  @inlinable
   var isTimed: Bool { from > .zero || until != .never }
 
+  @inlinable
   func isActive(at now: Ticks) -> Bool { from <= now && now < until }
 
   /// Filters or changes an input before the honest node gets it. Returns false to drop the input.

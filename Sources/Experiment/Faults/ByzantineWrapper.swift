@@ -35,15 +35,16 @@ public struct ByzantineWrapper<N: Forging>: Node {
   public var factsWhenStopped: [N.S.Fact] { node.factsWhenStopped }
 
   // These loops use indices, because a closure would get a copy of each behaviour.
-  @usableFromInline
+  @inlinable
   func hasActiveBehaviour(_ context: borrowing Context<N.S>) -> Bool {
     let now = time(context)
     return behaviours.indices.contains { behaviours[$0].isActive(at: now) }
   }
 
   /// Reads the clock only if a behaviour depends on it, because a reading can limit a proof.
-  private func time(_ context: borrowing Context<N.S>) -> Ticks {
-    behaviours.indices.contains { behaviours[$0].isTimed } ? context.now : context.unreadClock
+  @inlinable
+  func time(_ context: borrowing Context<N.S>) -> Ticks {
+    behaviours.indices.contains { behaviours[$0].isTimed } ? context.now : .zero
   }
 
   /// Runs the honest node's step, with the active behaviours applied to its input and effects.
