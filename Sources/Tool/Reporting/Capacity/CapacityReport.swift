@@ -44,6 +44,10 @@ package struct CapacityReport: HasRequirements {
         item.figureChecks.filter { !item.latencyBounds.contains($0) }.map(\.name)
       }
       Block.row("not used", unused.withoutDuplicates.joined(separator: ", "))
+      if cases.contains(where: { $0.best != nil }) {
+        Block.row(
+          "precision", "about 2 %; an overload below that shows only with a longer 'duration'")
+      }
       reports.map(\.faultScope).rows
       Block.gap
       Block.lines(cases.compactMap(\.replay).map { "replay: " + $0 })
