@@ -124,11 +124,13 @@ extension Simulator {
   /// instead of violated.
   private func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
     // Without such load, only an obligation from the second half of the run counts as recent.
+    // But `G F p` is open at almost every moment, so the age at the end of a run is chance.
     let oldest = plan.isLoadEndless ? 0 : end.microseconds / 2 + 1
     for shift in (0...6).reversed() {
       let open = record.properties.indices.filter { index in
         guard let since = record.properties[index].result.pendingSince else { return false }
-        return since >= oldest && record.properties[index].result.repetition == nil
+        return record.properties[index].result.repetition == nil
+          && (since >= oldest || nodes.isEndless(property: index))
       }
       if open.isEmpty { return }
       plan.duration = end + Ticks(end.microseconds >> shift)

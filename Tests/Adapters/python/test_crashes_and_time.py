@@ -216,3 +216,15 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
             for condition, code in [("key == 20", 1), ("key % 5 == 0", 0)]:
                 self.write(node % condition, "n: 1\nduration: 200 ms", formula)
                 self.nocturne(code, "run", "n.yaml")
+
+    def test_a_rare_pulse_recurs_wherever_the_run_ends(self):
+        node = """
+    def on_start(self, ctx): ctx.set_timer("beat", %d * MILLISECOND)
+    @timer("beat")
+    def on_beat(self, ctx, key): ctx.emit("blink"); ctx.set_timer("beat", %d * MILLISECOND)
+"""
+        for first in (100, 400, 900):
+            self.write(node % (first, 950), "n: 1\nduration: 1 s", "G F blink")
+            self.nocturne(0, "run", "n.yaml")
+        self.write(node % (400, 1900), "n: 1\nduration: 1 s", "G F blink")
+        self.assertIn("8 times as long", self.nocturne(1, "run", "n.yaml"))

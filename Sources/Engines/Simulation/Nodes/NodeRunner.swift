@@ -59,6 +59,8 @@ protocol NodeRunner: AnyObject {
   /// The verdicts of all properties and modules, if the run ends now.
   func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
     -> [PropertyRunResult]
+  /// Whether the property at this index of the verdicts is like `G F p`.
+  func isEndless(property index: Int) -> Bool
   var specResults: [SpecResult] { get }
 
   var monitorMemory: MonitorMemoryUsage { get }
