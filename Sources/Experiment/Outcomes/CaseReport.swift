@@ -82,6 +82,11 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
     if endings.contains(where: { $0.ending == .nodeFailure }) {
       return "a node's failure ended the run"
     }
+    if limit == nil,
+      properties.contains(where: { $0.name == "NoPanic" && $0.result.obligation != nil })
+    {
+      return "a Byzantine node has panicked, so its attack is incomplete"
+    }
     let isRefused = limit == nil && specs.contains { $0.isRefused && $0.runs == 0 }
     return isRefused ? "a mapping refuses the scenario" : "a limit came first"
   }

@@ -178,6 +178,11 @@ package final class ExternalProgram: NodeHost {
     }
     var outcome = try result.get()
     outcome.panic = PanicMonitor.signature(of: text)
+    outcome.hasOnlyByzantinePanics = session.hasOnlyByzantinePanics
+    if outcome.hasOnlyByzantinePanics, scenario.makesUpMessages {
+      outcome.record.leavePanicUndecided(text)
+      return outcome
+    }
     outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {
       event(ofExchange: index, in: conversation, scenario, request)
     }

@@ -124,6 +124,8 @@ class AdversaryTests(test_saving.SmallSystemTest):
 """
         self.write(node % "!=", LINKS)
         self.assertIn("attacks cut short", self.hunt(0, "--strategy", "mutations"))
+        self.assertIn("Byzantine node", self.attack(2, node % "!=", "kind: mutate", seeds=5))
+        self.attack(1, node % "==", "kind: mutate", seeds=5)
         self.write(node % "==", LINKS)
         self.hunt(1, "--strategy", "mutations")
 

@@ -111,7 +111,7 @@ public struct LinkRule: Hashable, Sendable {
     Field("by", \.by, .duration, .required).about("The extra delay.")
     Field("upTo", \.upTo, .duration, ifNil: "`by`")
       .about("The longest extra delay. Each doubling from `by` up to this is equally likely.")
-    Field("per", \.keys, .list(of: .enumKeyword("key"), allowsSingle: true))
+    Field("per", \.keys, .list(of: .enumKeyword("attribute"), allowsSingle: true))
       .about(
         "Messages that agree in these share one draw: `sender`, `receiver`, `type`, `round`,",
         "`slot`.")

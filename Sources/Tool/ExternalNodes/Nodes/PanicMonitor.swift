@@ -43,6 +43,15 @@ struct PanicMonitor: Monitor {
   }
 }
 
+extension Scenario {
+  /// Whether a Byzantine node sends messages that its honest code knows nothing of.
+  var makesUpMessages: Bool {
+    byzantine.flatMap(\.behaviours).contains {
+      ["mutate", "tamper", "inject", "equivocate", "twins"].contains($0.kind)
+    }
+  }
+}
+
 extension RunRecord {
   /// Makes `NoPanic` violated if its monitor has missed a panic, such as that of a Byzantine node.
   mutating func addUnseenPanic(_ text: String, isByzantine: Bool, at findEvent: () -> TraceEntry?) {
@@ -57,6 +66,14 @@ extension RunRecord {
     let node = (isByzantine ? "Byzantine " : "") + (event?.node ?? "node")
     properties[index].result = MonitorResult(
       .violated, violation: PanicMonitor.violation(text, of: node, at: moment))
+  }
+
+  /// Leaves `NoPanic` undecided. The honest code inside an attacker has perhaps met a forgery with
+  /// its own signature, which no correct node does.
+  mutating func leavePanicUndecided(_ text: String) {
+    for index in properties.indices where properties[index].name == PanicMonitor.name {
+      properties[index].result = MonitorResult(.inconclusive, obligation: text)
+    }
   }
 
   /// Adds the evidence for an abort to the violation of `NoPanic`, as further lines.

@@ -54,7 +54,7 @@ final class HuntSimulator {
     }
     run.record = try? result.get().record
     run.record?.properties.removeAll { leftOut.contains($0.name) }
-    if strategy != .seeds { run.excuseByzantinePanic() }
+    if case .success(let outcome) = result { run.excuseByzantinePanic(in: outcome) }
     work += run.record?.work ?? 0
     for property in run.record?.properties ?? [] {
       let result = property.result

@@ -141,7 +141,8 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.mutations), let hello = try? JSON(parsing: schema.hello),
       hello["application"] == nil
     else { return [] }
-    let values = Named("malformed bodies, numbers outside 0..2^30", "'mutate' does not make them")
+    let values = Named(
+      "malformed bodies, new words, numbers outside 0..2^30", "'mutate' makes none")
     let signatures = Named("new signatures on changed messages", "the node has no 'resign'")
     return hello["resigns"]?.boolean == true ? [values] : [values, signatures]
   }

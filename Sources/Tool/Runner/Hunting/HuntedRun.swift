@@ -33,12 +33,12 @@ struct HuntedRun: Sendable {
 
   /// The honest code inside an attacker meets forgeries with its own signature. No correct node
   /// does, so a panic there shows no bug.
-  mutating func excuseByzantinePanic() {
-    guard let index = record?.properties.firstIndex(where: { $0.name == "NoPanic" }),
-      let panic = record?.properties[index].result.violation,
-      panic.explanation.hasPrefix("Byzantine ")
+  mutating func excuseByzantinePanic(in outcome: RunOutcome) {
+    guard outcome.hasOnlyByzantinePanics,
+      let index = record?.properties.firstIndex(where: { $0.name == "NoPanic" }),
+      strategy != .seeds || record?.properties[index].result.verdict == .inconclusive
     else { return }
-    byzantinePanic = panic.signature
+    byzantinePanic = outcome.panic
     record?.properties[index].result = MonitorResult(.holds)
   }
 }
