@@ -25,8 +25,6 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-      - run: .ci/setup curl bzip2
-      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - uses: actions/upload-artifact@v4
         with:
@@ -39,11 +37,21 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: [slow-tests, debug-tests, specs, fuzz --seconds 120, all-faults --seconds 200]
+        task:
+          - slow-tests
+          - debug-tests
+          - adapters
+          - versions
+          - instructions
+          - specs
+          - fuzz --seconds 120
+          - all-faults --seconds 200
     runs-on: ubuntu-24.04
     container: swift:6.3.1-bookworm
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/setup curl bzip2
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/long ${{ matrix.task }}

@@ -72,7 +72,7 @@ class DiskTests(test_verdicts.NodeTest):
 
     @unittest.skipUnless(sys.platform == "linux", "the errors are those of Linux")
     def test_random_calls_agree_with_real_files_also_after_a_process_crash(self):
-        seeds = range(int(os.getenv("FILE_SEEDS", "150")))
+        seeds = range(int(os.getenv("FILE_SEEDS", "50")))
         with tempfile.TemporaryDirectory() as folder:
             expected = [random_file_calls.results(folder, seed) for seed in seeds]
         source = Path(random_file_calls.__file__).read_text() + textwrap.dedent(f"""

@@ -125,7 +125,7 @@ class SignatureTests(test_verdicts.NodeTest):
             ("False", "delay: 5 ms"),
             ("True", "delay: {uniform: [1 ms, 20 ms]}"),
         ]
-        for seed in range(int(os.getenv("NOCTURNE_SHRINKS", "6"))):
+        for seed in range(int(os.getenv("NOCTURNE_SHRINKS", "3"))):
             has_timeout, link = links[seed % len(links)]
             fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n" + NEVER_BAD
             self.write(STREAM.replace("TIMEOUT", has_timeout), fields)

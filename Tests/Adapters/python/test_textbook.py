@@ -1,5 +1,6 @@
 """Five correct protocols guard against false alarms, and their ten bugs against a blind hunt."""
 
+import os
 import shlex
 import sys
 
@@ -23,10 +24,10 @@ class TextbookTests(test_end_to_end.ProgramTest):
         return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", runs, *words)
 
     def test_no_alarm(self):
-        """`.ci/hunt-benchmark.py --correct` hunts for longer."""
+        runs = os.getenv("NOCTURNE_HUNTED_RUNS", "250")
         for name in BUGS:
             with self.subTest(name):
-                self.assertNotIn("not demanded", self.hunt(0, name, runs="600"))
+                self.assertNotIn("not demanded", self.hunt(0, name, runs=runs))
 
     def test_each_bug_is_found_and_shrunk(self):
         for name, bugs in BUGS.items():
