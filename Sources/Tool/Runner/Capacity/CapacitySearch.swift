@@ -120,26 +120,24 @@ package struct CapacitySearch {
     // A slow start can hide a rising latency.
     guard short.status.isTolerable,
       needed > time || measured.isSaturated || short.held < time
-        || LatencyTrend(measured, over: time).endsHigher
+        || LatencyTrend.both(of: measured, over: time).contains(where: \.endsHigher)
     else { return short }
-    func prolong(to longTime: Ticks) throws(RunFailure) -> LoadProbe {
-      var long = try hold(for: longTime - time)
-      long.isProlonged = true
-      if ![.failed, .stopped].contains(long.status),
-        LatencyTrend(long.report.measured, over: longTime).keepsRising
-      {
-        long.status = .backlog
-      }
-      return long
+    var longTime = max(time, needed) * 4
+    var long = try hold(for: longTime - time)
+    func keepsRising() -> Bool {
+      LatencyTrend.both(of: long.report.measured, over: longTime).contains(where: \.keepsRising)
     }
-    let longTime = max(time, needed) * 4
-    let long = try prolong(to: longTime)
-    // Under overload, batches grow. A run of only a few batches shows no trend.
+    // A run of only a few batches may show no trend under overload, and a false one without.
     let slowest = Ticks(long.report.measured.clientLatency?.all.max ?? 0)
-    guard long.status.isTolerable, long.report.measured.isSaturated, slowest * 8 > longTime else {
-      return long
+    if long.status.isTolerable, slowest * 8 > longTime,
+      long.report.measured.isSaturated || keepsRising()
+    {
+      longTime = max(longTime * 4, slowest * 16)
+      long = try hold(for: longTime - time)
     }
-    return try prolong(to: max(longTime * 4, slowest * 16))
+    long.isProlonged = true
+    if ![.failed, .stopped].contains(long.status), keepsRising() { long.status = .backlog }
+    return long
   }
 
   private func measure(_ loaded: LoadedScenario, at rate: UInt64, _ seeds: SeedRange)

@@ -3,12 +3,38 @@ import Outcomes
 
 /// How the latency changes under a load. If that is 2 % too high, it rises by 2 % of the time.
 struct LatencyTrend {
-  /// The mean latency of each quarter of the answers, including those after the end of the load.
+  /// The mean latency of each quarter.
   private var means: [UInt128] = [0, 0, 0, 0]
-  /// 2 % of a quarter of the time.
+  /// 2 % of a quarter of the time, in the unit of `means`.
   private let step: UInt128
 
-  init(_ measured: Measurements, over time: Ticks) {
+  /// The trend as the answers show it, and as the open requests do.
+  ///
+  /// A server that takes the newest request first answers quickly while its backlog grows.
+  static func both(of measured: Measurements, over time: Ticks) -> [Self] {
+    [Self(ofAnswers: measured, over: time), Self(ofOpenRequests: measured)].compactMap(\.self)
+  }
+
+  /// By Little's law, the number of open requests measures the latency too.
+  private init?(ofOpenRequests measured: Measurements) {
+    let windows = measured.series.windows
+    let warmup = Int(clamping: measured.throughput.from.microseconds / measured.series.widthUs)
+    var open = [0]
+    for window in windows {
+      open.append(open[open.count - 1] + Int(window.offered) - Int(window.completed))
+    }
+    guard open.last == 0, let end = windows.lastIndex(where: { $0.offered > 0 }),
+      case let length = (end - warmup) / 4, length > 0
+    else { return nil }
+    let start = end - 4 * length
+    step = windows[start..<end].reduce(0) { $0 + UInt128($1.offered) } * UInt128(length) / 200
+    for index in 0..<4 * length {
+      means[index / length] += UInt128(clamping: open[start + index + 1])
+    }
+  }
+
+  /// Uses the quarters of the answers, including those after the end of the load.
+  private init(ofAnswers measured: Measurements, over time: Ticks) {
     step = UInt128(time.microseconds / 200)
     let warmup = Int(clamping: measured.throughput.from.microseconds / measured.series.widthUs)
     let windows = measured.series.windows.dropFirst(warmup).filter { $0.completed > 0 }
