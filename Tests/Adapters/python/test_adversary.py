@@ -129,6 +129,29 @@ class AdversaryTests(test_saving.SmallSystemTest):
         self.write(node % "==", LINKS)
         self.hunt(1, "--strategy", "mutations")
 
+    def test_the_exit_of_an_attacker_is_no_violation(self):
+        node = """
+    def on_start(self, ctx): ctx.broadcast("A", 5)
+    @message("A")
+    def on_a(self, ctx, sender, body):
+        if body != 5 and sender == ctx.me: __import__("os")._exit(3)
+"""
+        self.write(node, LINKS)
+        text = self.nocturne(0, "hunt", "n.yaml", "--runs", "12", "--strategy", "mutations")
+        self.assertIn("attacks cut short", text)
+
+    def test_a_correct_nodes_panic_does_not_shrink_to_that_of_the_attacker(self):
+        node = """
+    def on_start(self, ctx): ctx.broadcast("A", 5)
+    @message("A")
+    def on_a(self, ctx, sender, body):
+        if body != 5: raise ValueError if sender == ctx.me else KeyError
+"""
+        self.write(node, LINKS)
+        text = self.nocturne(1, "hunt", "n.yaml", "--runs", "20", "--strategy", "mutations")
+        self.assertIn("KeyError", text)
+        self.assertNotIn("panicked: ValueError", text)
+
     def test_a_payload_without_digits_is_spoiled(self):
         node = """
     def on_start(self, ctx): ctx.send(ctx.others, "A", {"text": "pay ten coins"})

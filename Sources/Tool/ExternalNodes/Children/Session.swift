@@ -49,11 +49,12 @@ final class Session: @unchecked Sendable {
   var memoryBytes: Int { lock.withLock { _ in tree.bytes } }
 
   /// The first panic in a run, or of a Byzantine node in a search: no engine checks its facts.
+  /// That of a correct node goes before any of a Byzantine one.
   var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
 
-  /// Whether the run has gone on after each panic, and all were in Byzantine nodes.
+  /// Whether all panics were in Byzantine nodes.
   var hasOnlyByzantinePanics: Bool {
-    withConversation { !aborted && panickedNodes.subtracting(byzantine).isEmpty }
+    withConversation { panickedNodes.subtracting(byzantine).isEmpty }
   }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
@@ -143,8 +144,7 @@ final class Session: @unchecked Sendable {
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
       if isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText {
-        panic = panic ?? (text, conversation.exchangeCount - 1)
-        panickedNodes.insert(node)
+        notePanic(text, of: node)
       }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, files.changes, &context) } catch {
@@ -167,10 +167,18 @@ final class Session: @unchecked Sendable {
     return context.choose(count)
   }
 
+  private func notePanic(_ text: String, of node: NodeID) {
+    if panic == nil || !byzantine.contains(node) && panickedNodes.subtracting(byzantine).isEmpty {
+      panic = (text, conversation.exchangeCount - 1)
+    }
+    panickedNodes.insert(node)
+  }
+
   /// Turns an exit or a hang in the latest step into a panic that ends the run.
   private func reportAbort(_ context: inout Context<External>) {
     guard let text = conversation.abortText else { return }
-    (aborted, panic) = (true, panic ?? (text, conversation.exchangeCount - 1))
+    aborted = true
+    notePanic(text, of: context.me)
     context.observe(.panicked(text, endsRun: true))
   }
 
