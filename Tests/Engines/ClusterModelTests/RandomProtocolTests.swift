@@ -66,17 +66,29 @@ struct RandomProtocolTests {
     "They are also equal with an adversary or a clock",
     arguments: [(true, false), (false, true), (true, true)])
   func environment(hasAdversary: Bool, hasClock: Bool) throws {
+    let tally = try Self.compare(seeds: TestScale.count(25, quick: 2), hasAdversary, hasClock)
+    #expect(tally.compared > 0 || !TestScale.isFull)
+  }
+
+  static func compare(seeds: UInt64, _ hasAdversary: Bool, _ hasClock: Bool) throws -> Tally {
     var tally = Tally()
     (tally.hasAdversary, tally.hasClock, tally.maxStates) = (hasAdversary, hasClock, 5_000)
-    for seed in UInt64(1)...TestScale.count(90, quick: 2) { try tally.compare(seed) }
+    for seed in 1...seeds { try tally.compare(seed) }
     #expect(tally.different == [])
-    guard TestScale.isFull else { return }
-    #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
+    return tally
   }
 }
 
 @Suite("A thousand random protocols")
 struct RandomProtocolTestsSlow {
+  @Test(
+    "Verdicts are equal with an adversary or a clock",
+    arguments: [(true, false), (false, true), (true, true)])
+  func environment(hasAdversary: Bool, hasClock: Bool) throws {
+    let tally = try RandomProtocolTests.compare(seeds: 90, hasAdversary, hasClock)
+    #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
+  }
+
   @Test("Verdicts and path lengths are equal")
   func many() throws {
     var tally = RandomProtocolTests.Tally()

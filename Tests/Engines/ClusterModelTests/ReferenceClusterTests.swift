@@ -76,8 +76,14 @@ struct ReferenceClusterTests {
 
   @Test("Random protocols have the same state count", arguments: [false, true], [false, true])
   func random(hasAdversary: Bool, hasClock: Bool) throws {
+    let seeds: UInt64 = TestScale.count(hasClock ? 25 : 12, quick: 4)
+    #expect(try Self.compare(seeds: seeds, hasAdversary, hasClock) > 0 || !TestScale.isFull)
+  }
+
+  /// Returns the number of the protocols that were small enough.
+  static func compare(seeds: UInt64, _ hasAdversary: Bool, _ hasClock: Bool) throws -> Int {
     var compared = 0
-    for seed in UInt64(1)...TestScale.count(hasClock ? 90 : 40, quick: 4) {
+    for seed in 1...seeds {
       var setting = RandomProtocol.setting(
         seed: seed, hasAdversary: hasAdversary, hasClock: hasClock)
       (setting.properties, setting.isFair) = ([], seed % 2 == 0)
@@ -90,13 +96,19 @@ struct ReferenceClusterTests {
       #expect(try reference.count() == fast, "seed \(seed)")
       compared += 1
     }
-    guard TestScale.isFull else { return }
-    #expect(compared >= 15)
+    return compared
   }
 }
 
 @Suite("Larger clusters against the reference model")
 struct ReferenceClusterTestsSlow {
+  @Test(
+    "More random protocols have the same state count", arguments: [false, true], [false, true])
+  func random(hasAdversary: Bool, hasClock: Bool) throws {
+    let seeds: UInt64 = hasClock ? 90 : 40
+    #expect(try ReferenceClusterTests.compare(seeds: seeds, hasAdversary, hasClock) >= 15)
+  }
+
   @Test("A three-replica slot has the same state count", arguments: NetworkSemantics.allCases)
   func slot(network: NetworkSemantics) throws {
     let cluster = ThreePhaseCase.cluster(replicas: 3, quorum: 2, payloads: 2)
