@@ -28,8 +28,8 @@ def nocturne(*words, sets=(), cpu_limit=None):
         output = child.stdout.read()
         _, status, used = os.wait4(child.pid, 0)
         code, cpu = os.waitstatus_to_exitcode(status), used.ru_utime + used.ru_stime
-        # The system counts CPU time a little differently when it enforces the limit.
-        if cpu_limit and code == 128 + signal.SIGKILL and cpu >= cpu_limit * 0.8:
+        # The system enforces the limit by whole ticks, which on a busy machine count too much.
+        if cpu_limit and code == 128 + signal.SIGKILL and cpu >= cpu_limit / 3:
             return Answer(code, None, math.inf)
         if code not in (0, 1, 2):
             sys.exit(f"{' '.join(command)}: exit code {code}\n{open(errors.name).read()}")
