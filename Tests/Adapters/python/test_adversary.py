@@ -125,11 +125,12 @@ class AdversaryTests(test_saving.SmallSystemTest):
         self.write(node % "!=", LINKS)
         self.assertIn("attacks cut short", self.hunt(0, "--strategy", "mutations"))
         self.assertIn("Byzantine node", self.attack(2, node % "!=", "kind: mutate", seeds=5))
+        self.nocturne(2, "hunt", "n.yaml", "--strategy", "seeds", "--runs", "5")
         self.attack(1, node % "==", "kind: mutate", seeds=5)
         self.write(node % "==", LINKS)
         self.hunt(1, "--strategy", "mutations")
 
-    def test_the_exit_of_an_attacker_is_no_violation(self):
+    def test_the_exit_of_an_attacker_leaves_a_hunt_undecided(self):
         node = """
     def on_start(self, ctx): ctx.broadcast("A", 5)
     @message("A")
@@ -137,8 +138,8 @@ class AdversaryTests(test_saving.SmallSystemTest):
         if body != 5 and sender == ctx.me: __import__("os")._exit(3)
 """
         self.write(node, LINKS)
-        text = self.nocturne(0, "hunt", "n.yaml", "--runs", "12", "--strategy", "mutations")
-        self.assertIn("attacks cut short", text)
+        text = self.nocturne(2, "hunt", "n.yaml", "--runs", "12", "--strategy", "mutations")
+        self.assertIn("Byzantine node has ended", text)
 
     def test_a_correct_nodes_panic_does_not_shrink_to_that_of_the_attacker(self):
         node = """

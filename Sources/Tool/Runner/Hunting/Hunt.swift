@@ -18,6 +18,8 @@ struct Hunt {
   /// By case: the simulated runs, and the faults that the scenario lists.
   private var listed: [String: (runs: UInt64, faults: [ListedFault])] = [:]
   private var standstill: String?
+  /// The first panic of an attacker that has left more unchecked than an added attack.
+  private var cutAttack: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -106,7 +108,8 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    return (loop + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
+    let cut = cutAttack.map { [$0] } ?? []
+    return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
   /// Lists the strategies, and everything that the runs should reach.
@@ -185,6 +188,7 @@ struct Hunt {
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
+    cutAttack = cutAttack ?? run.gapAfterByzantinePanic
     if run.isReduced { report.reduced.runs += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     if run.isContinued { report.continued.runs += 1 }

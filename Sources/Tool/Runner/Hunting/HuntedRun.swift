@@ -31,6 +31,15 @@ struct HuntedRun: Sendable {
   /// The signature of a panic that has ended the attack of a Byzantine node.
   var byzantinePanic: String?
 
+  /// Nil if such a panic has only ended an attack that the hunt has added.
+  var gapAfterByzantinePanic: Requirement? {
+    let hasEndedRun = record?.ending == .nodeFailure
+    guard let byzantinePanic, hasEndedRun || strategy == .seeds else { return nil }
+    let loss = hasEndedRun ? "a whole run" : "the scenario's own attack"
+    return Requirement(
+      "the attack", uncheckedBecause: "a Byzantine node has ended \(loss): \(byzantinePanic)")
+  }
+
   /// The honest code inside an attacker meets forgeries with its own signature. No correct node
   /// does, so a panic there shows no bug.
   mutating func excuseByzantinePanic(in outcome: RunOutcome) {
