@@ -113,7 +113,8 @@ private enum RepeatedRuns {
       // The trace also shows the continuation of a run whose liveness is pending.
       let steps = output.count { $0.hasPrefix("{\"step\":") }
       let isContinued = [
-        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults",
+        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults", "noc-l1-finality",
+        "noc-published-forms",
       ].contains { scenario.contains($0) }
       #expect(steps == Int(line[4]) || isContinued && steps > Int(line[4]) ?? .max)
       // With a JSON trace, the report goes to standard error.
