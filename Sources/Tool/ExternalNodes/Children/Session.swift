@@ -115,7 +115,7 @@ final class Session: @unchecked Sendable {
   /// The seed for a node that starts now; nil if it gets none.
   func drawSeed(_ context: inout Context<External>) -> UInt64? {
     guard let seed, hello.isProgram || hello.isSeeded else { return nil }
-    // The choice tells twins apart. Other nodes must make the same choices as in a search.
+    // The choice makes twins differ. Other nodes must make the same choices as in a search.
     let choice = hello.isProgram ? UInt64(context.choose(1 << 30)) : 0
     let parts = [UInt64(context.me.index), context.unreadClock.microseconds, choice]
     return 1 + Fingerprint.hash64(parts.canonicalBytes, seed: seed) >> 12

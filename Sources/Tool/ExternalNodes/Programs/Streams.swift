@@ -76,7 +76,7 @@ struct Streams {
 
   // MARK: The network's inputs
 
-  /// Returns the fields of an input for the program; nil if there is nothing to tell it.
+  /// Returns the fields of an input for the program; nil if there is nothing new.
   mutating func receive(_ segment: Segment, from peer: NodeID, _ context: inout Context<External>)
     -> [UInt8]?
   {
