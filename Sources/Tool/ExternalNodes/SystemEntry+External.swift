@@ -148,9 +148,7 @@ extension Cluster<ExternalNode> {
       configuration.replicas = Array(
         configuration.replicas[first...] + configuration.replicas[..<first])
       let client = Client(configuration, workload: ExternalWorkload(session, scenario))
-      let node: ExternalNode =
-        hello.clients?.sendsOnce == true ? .attemptingClient(.init(client)) : .client(client)
-      members.append(Member(group: "client", index: index, node: node))
+      members.append(Member(group: "client", index: index, node: .client(client)))
     }
   }
 }

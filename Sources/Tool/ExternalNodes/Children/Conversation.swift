@@ -74,8 +74,7 @@ final class Conversation {
   /// Describes an exit or a hang in the latest step; nil after any other failure.
   var abortText: String? {
     guard let failure, failure.isAbort else { return nil }
-    let hang = child?.isProgram == true ? "is in a busy loop" : "did not answer in time"
-    let cause = failure.kind == .exited ? failure.summary : "the child \(hang)"
+    let cause = failure.kind == .exited ? failure.summary : "the child did not answer in time"
     return "\(cause) (\(lastInputKind))"
   }
 
@@ -102,7 +101,7 @@ final class Conversation {
   }
 
   func drop(_ instance: Int) {
-    if liveInstances.remove(instance) != nil { child?.drop([instance]) }
+    if liveInstances.remove(instance) != nil { child?.droppedInstances.append(instance) }
   }
 
   /// Drops all instances, and returns the child if it can serve another conversation.
@@ -125,12 +124,11 @@ final class Conversation {
   /// Sends an input, answers the child's questions, and returns its reply; nil after a failure.
   ///
   /// - Parameter fields: The input's JSON fields after `seq` and `id`, each with a comma before it.
-  /// - Parameter isCounted: If false, the input leaves no trace in the `seq` of later ones.
   func call(
-    _ instance: Int?, _ fields: [UInt8], describes: Bool = false, isCounted: Bool = true,
+    _ instance: Int?, _ fields: [UInt8], describes: Bool = false,
     answer: Question.Responder = { question throws(WireError) in throw question.refusal }
   ) -> Reply? {
-    if isCounted { sequenceNumber += 1 }
+    sequenceNumber += 1
     lastInput = []
     lastInput.reserveCapacity(fields.count + 48)
     lastInput.add("{\"seq\":", sequenceNumber)
@@ -148,15 +146,11 @@ final class Conversation {
           "a reply",
           [
             "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
-            "undescribed", "abstraction", "file", "after", "refused",
+            "undescribed", "abstraction", "file", "after",
           ])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
-        }
-        if let refusal = try field[12]?.string("\"refused\"") {
-          fail(ChildFailure(.invalid, "the child uses what Nocturne cannot simulate: \(refusal)"))
-          return nil
         }
         guard let question = try Question(choose: field[3], file: field[10], after: field[11])
         else {
@@ -243,7 +237,7 @@ final class Conversation {
         return error.kind == .timedOut && shouldStop() ? nil : (index, error)
       }
     }
-    other.drop(Array(stride(from: 1, through: tapedInstanceCount, by: 1)))
+    other.droppedInstances += stride(from: 1, through: tapedInstanceCount, by: 1)
     return nil
   }
 }

@@ -21,12 +21,8 @@ struct ExternalFiles {
   /// Nil if the system has no files.
   var volume: Volume?
   private(set) var changes: [Change] = []
-  /// For a program, whether earlier changes are still being written. Else nil.
-  private let isWriting: Bool?
 
-  init(_ volume: consuming Volume?, isWriting: Bool? = nil) {
-    (self.volume, self.isWriting) = (volume, isWriting)
-  }
+  init(_ volume: consuming Volume?) { self.volume = volume }
 
   /// Performs a call, and returns the line that answers it.
   mutating func answer(_ json: JSON, after: Int, _ context: inout Context<External>)
@@ -48,8 +44,7 @@ struct ExternalFiles {
     let new = files.takeChanges()
     volume = files
     changes += new.map { ($0, after) }
-    line.add(",\"tickets\":", isWriting == nil ? new.count : 0)
-    if let isWriting, isWriting || !changes.isEmpty { line.add(",\"waits\":true") }
+    line.add(",\"tickets\":", new.count)
     line.add("}")
     return line
   }

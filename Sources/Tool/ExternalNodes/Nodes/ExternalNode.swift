@@ -5,7 +5,6 @@ import NocturneKit
 enum ExternalNode: Forging {
   case replica(ExternalReplica)
   case client(Client<ExternalWorkload>)
-  case attemptingClient(AttemptingClient)
 
   typealias S = External
 
@@ -18,18 +17,11 @@ enum ExternalNode: Forging {
       // After a failure of the child, a client would retry for ever.
       if !client.workload.session.hasFailed { client.step(input, &context) }
       self = .client(client)
-    case .attemptingClient(var node):
-      if !node.client.workload.session.hasFailed { node.step(input, &context) }
-      self = .attemptingClient(node)
     }
   }
 
   var factsWhenStopped: [External.Fact] {
-    switch self {
-    case .replica: []
-    case .client(let client): client.factsWhenStopped
-    case .attemptingClient(let node): node.client.factsWhenStopped
-    }
+    if case .client(let client) = self { client.factsWhenStopped } else { [] }
   }
 
   private var replica: ExternalReplica? {
