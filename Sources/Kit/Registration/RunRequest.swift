@@ -79,7 +79,7 @@ public struct RunOutcome: Sendable {
   package var lastNewFacts = OrderedMap<String, RunPosition>()
   /// The signature of the first panic, abort or hang of a child process, at any node.
   public var panic: String?
-  /// Whether there were panics, all in Byzantine nodes, and the run has gone on after each.
+  /// Whether there were panics, and all were in Byzantine nodes.
   public var hasOnlyByzantinePanics = false
   /// The result of ``RunRequest/export``.
   public var exported: RunExport.Content?
