@@ -130,6 +130,21 @@ func (c *Context) Reply(client int, request uint64, result any) {
 	c.do("reply", c.client(client), request, result)
 }
 
+// An Outcome is what a client can conclude from an error.
+type Outcome string
+
+const (
+	// Failed promises that the request has had no effect, and never will.
+	Failed Outcome = "failed"
+	// Unknown says that the request may take effect at any time, or never.
+	Unknown Outcome = "unknown"
+)
+
+// Fail answers a request with an error. With Clients.Once, the client tries the next replica.
+func (c *Context) Fail(client int, request uint64, outcome Outcome) {
+	c.do("fail", c.client(client), request, string(outcome))
+}
+
 // client panics for an unknown client, because a Byzantine node may have changed the number.
 func (c *Context) client(number int) int {
 	if c.clients != nil && (number < c.N || number >= c.N+*c.clients) {
@@ -168,11 +183,14 @@ func sign(signer int, tag string, value any) Signature {
 
 func (c *Context) do(kind string, values ...any) {
 	s := c.server
-	effects := s.effects
-	if len(effects) > 0 {
-		effects = append(effects, ',')
+	// A value's MarshalJSON may let another goroutine run, so the buffer has one user at a time.
+	effect := s.spare[:0]
+	s.spare = nil
+	effect = appendList(effect, kind, values...)
+	if len(s.effects) > 0 {
+		s.effects = append(s.effects, ',')
 	}
-	s.effects = appendList(effects, kind, values...)
+	s.effects, s.spare = append(s.effects, effect...), effect
 	s.effectCount++
 }
 

@@ -13,11 +13,13 @@ import (
 )
 
 // describe appends JSON for all that a value reaches, private fields included. "check" merges
-// states with equal descriptions. So describe fails on a value whose contents it cannot see.
-func describe(b []byte, value any, omit []string) []byte {
+// states with equal descriptions. So gap names the first value whose contents are left out.
+func describe(b []byte, value any, omit []string) (text []byte, gap string) {
 	d := describer{text: b, omit: omit, seen: map[address]int{}}
-	d.value(reflect.ValueOf(value))
-	return d.text
+	if d.value(reflect.ValueOf(value)); d.isTooDeep {
+		return append(b, "null"...), d.gap
+	}
+	return d.text, d.gap
 }
 
 type describer struct {
@@ -26,9 +28,11 @@ type describer struct {
 	// seen numbers the pointers and maps in the order of their first visit.
 	seen map[address]int
 	// owner and field name the innermost field, for errors.
-	owner reflect.Type
-	field string
-	depth int
+	owner     reflect.Type
+	field     string
+	depth     int
+	gap       string
+	isTooDeep bool
 }
 
 // An address has a type, because a struct and its first field are at the same place.
@@ -43,9 +47,13 @@ var plainFunction = regexp.MustCompile(`^(.*/)?[^./]+\.(\(\*[\pL\d_]+\)\.)?[\pL\
 
 func (d *describer) put(text string) { d.text = append(d.text, text...) }
 
+// refuse writes the kind of a value in its place.
 func (d *describer) refuse(what string) {
+	if d.string("(" + what + ")"); d.gap != "" {
+		return
+	}
 	place := fmt.Sprintf("%v.%s", d.owner, d.field)
-	fail("cannot describe the state: %s holds %s. If it hides no state, "+
+	d.gap = fmt.Sprintf("cannot describe the state: %s holds %s. If it hides no state, "+
 		"tag the field `nocturne:\"-\"`, or add %q to System.Omit", place, what, place)
 }
 
@@ -68,10 +76,11 @@ func canBeNil(kind reflect.Kind) bool {
 }
 
 func (d *describer) value(v reflect.Value) {
-	if d.depth++; d.depth > 100_000 {
-		d.refuse("a slice that contains itself, or a value that is too deep")
-	}
+	d.depth++
 	switch kind := v.Kind(); {
+	case d.isTooDeep || d.depth > 100_000:
+		d.isTooDeep = true
+		d.refuse("a slice that contains itself, or a value that is too deep")
 	case canBeNil(kind) && v.IsNil(), d.omits(strings.TrimPrefix(v.Type().String(), "*")):
 		d.put("null")
 	case kind == reflect.Bool:
@@ -106,8 +115,9 @@ func (d *describer) value(v reflect.Value) {
 		name := functionName(v.Pointer())
 		if !plainFunction.MatchString(name) || strings.HasPrefix(name, "reflect.") {
 			d.refuse("a closure")
+		} else {
+			d.string(name)
 		}
-		d.string(name)
 	default:
 		d.refuse("a " + v.Type().String())
 	}
@@ -202,7 +212,12 @@ func (d *describer) entries(v reflect.Value) {
 	}
 	entries := make([]entry, 0, v.Len())
 	for it := v.MapRange(); it.Next(); {
-		entries = append(entries, entry{d.name(it.Key()), it.Value()})
+		name, ok := keyText(it.Key())
+		if !ok {
+			d.refuse("a map with pointers in its keys, which have no order")
+			return
+		}
+		entries = append(entries, entry{name, it.Value()})
 	}
 	sort.Slice(entries, func(i, j int) bool { return entries[i].name < entries[j].name })
 	d.put("{")
@@ -213,14 +228,12 @@ func (d *describer) entries(v reflect.Value) {
 	d.put("}")
 }
 
-// name returns the text of a map's key.
-func (d *describer) name(key reflect.Value) string {
+// keyText returns the text of a map's key, and false if the key holds an address.
+func keyText(key reflect.Value) (string, bool) {
 	if key.Kind() == reflect.String {
-		return key.String()
+		return key.String(), true
 	}
-	alone := describer{seen: map[address]int{}, owner: d.owner, field: d.field, depth: d.depth}
-	if alone.value(key); len(alone.seen) > 0 {
-		d.refuse("a map with pointers in its keys, which have no order")
-	}
-	return string(alone.text)
+	alone := describer{seen: map[address]int{}}
+	alone.value(key)
+	return string(alone.text), len(alone.seen) == 0 && alone.gap == ""
 }

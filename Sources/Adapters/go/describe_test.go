@@ -25,13 +25,12 @@ func makeLeaf(n *int) func() { return func() { increment(n) } }
 
 func increment(n *int) { *n++ }
 
-func text(value any, omit ...string) (text string) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			text = fmt.Sprint(cause)
-		}
-	}()
-	return string(describe(nil, value, omit))
+func text(value any, omit ...string) string {
+	text, gap := describe(nil, value, omit)
+	if gap != "" {
+		return gap
+	}
+	return string(text)
 }
 
 func TestDescriptionIsReadable(t *testing.T) {
@@ -97,6 +96,9 @@ func TestHiddenStateIsRefused(t *testing.T) {
 		if got := text(box{value}); !strings.HasPrefix(got, "cannot describe the state: nocturne.box.content") {
 			t.Errorf("value %d is %.80s", i, got)
 		}
+	}
+	if got, _ := describe(nil, []any{make(chan int), 7}, nil); string(got) != `[{"chan int":"(a chan int)"},{"int":7}]` {
+		t.Errorf("the other values are %s", got)
 	}
 	// It must not pass for a bug of the protocol.
 	replies, err := talk(systemOf(func(*Context, Input) { count++ }), `{"in":"start","describe":true}`)

@@ -36,22 +36,30 @@ var fileErrors = map[string]syscall.Errno{
 
 // OpenFile is os.OpenFile on the node's files. The System must set Files.
 func (c *Context) OpenFile(path string, flag int) (File, error) {
-	words := []string{"read"}
-	if flag&os.O_WRONLY != 0 {
-		words = nil
+	words, unknown := openFlags(flag)
+	if unknown != 0 {
+		panic(fmt.Sprintf("the files have no flag %#o", unknown))
 	}
-	names := []string{"write", "write", "create", "exclusive", "truncate", "append", "sync"}
-	bits := []int{os.O_WRONLY, os.O_RDWR, os.O_CREATE, os.O_EXCL, os.O_TRUNC, os.O_APPEND, os.O_SYNC}
+	descriptor, err := fileResult[Descriptor](c, "open", path, words)
+	return c.File(descriptor), err
+}
+
+// openFlags returns the names of the flags on the wire, and the flags that have none.
+func openFlags(flag int) (words []string, unknown int) {
+	if flag&os.O_WRONLY == 0 {
+		words = []string{"read"}
+	}
+	names := []string{"write", "write", "create", "exclusive", "truncate", "append", "sync", "folder"}
+	bits := []int{
+		os.O_WRONLY, os.O_RDWR, os.O_CREATE, os.O_EXCL, os.O_TRUNC, os.O_APPEND, os.O_SYNC,
+		syscall.O_DIRECTORY,
+	}
 	for i, bit := range bits {
 		if flag&bit != 0 {
 			words, flag = append(words, names[i]), flag&^bit
 		}
 	}
-	if flag != 0 {
-		panic(fmt.Sprintf("the files have no flag %#o", flag))
-	}
-	descriptor, err := fileResult[Descriptor](c, "open", path, words)
-	return c.File(descriptor), err
+	return words, flag
 }
 
 // File returns a file that an earlier step has opened.
@@ -127,9 +135,17 @@ func (c *Context) fileCall(name string, values ...any) error {
 
 func fileResult[T any](c *Context, name string, values ...any) (result T, err error) {
 	s := c.server
+	if p := s.program; p != nil {
+		// No goroutine may see a change before it is written, because a crash could still undo it.
+		p.disk <- struct{}{}
+		defer func() { <-p.disk }()
+	}
 	question := fmt.Appendf(nil, `{"seq":%d,"after":%d,"file":`, s.seq, s.effectCount)
 	answer := decode[fileAnswer](s.ask(append(appendList(question, name, values...), '}')))
 	c.ticket += answer.Tickets
+	if answer.Waits {
+		s.program.awaitWrite()
+	}
 	if answer.Error != "" {
 		return result, &fs.PathError{Op: name, Path: fmt.Sprint(values[0]), Err: fileErrors[answer.Error]}
 	}
@@ -140,4 +156,5 @@ type fileAnswer struct {
 	Result  JSON
 	Error   string
 	Tickets uint64
+	Waits   bool
 }

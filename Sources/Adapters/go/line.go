@@ -7,19 +7,43 @@ import (
 
 // line has the fields of all inputs. The guide "The wire protocol" defines them.
 type line struct {
-	Seq, ID, Now, Ticket, Key, Of, Request, Number uint64
-	Monotonic, Round, Slot, Size                   uint64
-	Me, N, F, Quorum, From, Client, Member         int
-	In, Type, Name, Mutant                         string
-	Body, Operation, State                         JSON
-	Clients                                        *int
-	Leaders                                        [][3]uint64
-	Neighbours, Spares                             []int
-	Describe, Abstract                             bool
-	Drop                                           []uint64
-	Parameters                                     map[string]JSON
-	Durable                                        []Record
-	Seen                                           []Received
+	Seq, ID, Now, Ticket, Key, Of, Request, Number       uint64
+	Monotonic, Round, Slot, Size, Seed                   uint64
+	Me, N, F, Quorum, From, Client, Member, Stream, Port int
+	In, Type, Name, Mutant, Bytes, End                   string
+	Body, Operation, State                               JSON
+	Clients                                              *int
+	Leaders                                              [][3]uint64
+	Neighbours, Spares                                   []int
+	Describe, Abstract                                   bool
+	Drop                                                 []uint64
+	Parameters                                           map[string]JSON
+	Durable                                              []Record
+	Seen                                                 []Received
+}
+
+// input converts a line after the start.
+func (in *line) input() Input {
+	switch in.In {
+	case "message":
+		return Received{From: in.From, Type: in.Type, Body: in.Body}
+	case "timer":
+		return Timer{in.Name, in.Key}
+	case "stored":
+		return Stored{in.Of}
+	case "storeFailed":
+		return StoreFailed{in.Of}
+	case "request":
+		return Request{in.Client, in.Request, in.Operation}
+	case "connected":
+		return Connected{in.From}
+	case "disconnected":
+		return Disconnected{in.From}
+	case "operator":
+		return OperatorRequest{in.Name, in.Member}
+	}
+	fail("unknown input %q", in.In)
+	return nil
 }
 
 // parseLine reads the frequent inputs by hand, because encoding/json takes longer than most steps.
@@ -79,6 +103,10 @@ func (in *line) set(name, value []byte) (ok bool) {
 		return setNumber(&in.Of, value)
 	case `"from"`:
 		return setNumber(&in.From, value)
+	case `"stream"`:
+		return setNumber(&in.Stream, value)
+	case `"bytes"`:
+		return setName(&in.Bytes, value)
 	case `"in"`:
 		return setName(&in.In, value)
 	case `"type"`:

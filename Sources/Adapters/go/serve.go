@@ -33,18 +33,22 @@ func Main(system System) {
 type instance struct {
 	node    Node
 	context Context
+	// seed is that of the next step. It is 0 under "check", which must not see only one order of maps.
+	seed uint64
 }
 
 type server struct {
-	system    System
-	in        *bufio.Scanner
-	out, log  io.Writer
-	instances map[uint64]*instance
-	seq       uint64
-	effects   []byte
-	readClock bool
+	system         System
+	in             *bufio.Scanner
+	out, log       io.Writer
+	instances      map[uint64]*instance
+	seq            uint64
+	effects, spare []byte
+	readClock      bool
 	// effectCount is the number of the effects of this step.
 	effectCount int
+	// program is nil unless this process is one node.
+	program *Program
 }
 
 // A failure is a panic that ends the process, because the fault is not that of a node's step.
@@ -61,10 +65,7 @@ func serve(system System, in io.Reader, out, log io.Writer) (err error) {
 	s := &server{system: system, in: bufio.NewScanner(in), out: out, log: log}
 	s.instances = map[uint64]*instance{}
 	s.in.Buffer(nil, 16<<20+1)
-	s.write(appendJSON(nil, struct {
-		Version int `json:"nocturne"`
-		System
-	}{1, system}))
+	s.write(hello(system))
 	var reply []byte
 	for s.in.Scan() {
 		input := parseLine(s.in.Bytes())
@@ -77,6 +78,26 @@ func serve(system System, in io.Reader, out, log io.Writer) (err error) {
 		s.write(reply)
 	}
 	return s.in.Err()
+}
+
+func hello(system System) []byte {
+	kind := ""
+	if system.New != nil && system.Run != nil {
+		fail("the System cannot have both New and Run")
+	} else if system.Run != nil {
+		if !hasOverlay {
+			fail("a System with Run needs a simulated runtime: build it with 'go run nocturne/build'")
+		}
+		kind = "spawned"
+		system.Messages = append([]string{datagramType}, system.Messages...)
+		system.Timers = append([]string{wakeTimer.Name}, system.Timers...)
+	}
+	return appendJSON(nil, struct {
+		Version int `json:"nocturne"`
+		System
+		Program string `json:"program,omitempty"`
+		Seeded  bool   `json:"seeded,omitempty"`
+	}{1, system, kind, hasOverlay})
 }
 
 func (s *server) write(text []byte) {
@@ -108,7 +129,7 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 			fmt.Fprintf(s.log, "panic: %v\n%s", cause, debug.Stack())
 			delete(s.instances, in.ID)
 			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause)+panicPlace())
-			if in.Describe && !s.readClock {
+			if in.Describe && !s.readClock && !hasReadTime() {
 				reply = append(reply, `,"readClock":false`...)
 			}
 		}
@@ -126,7 +147,7 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 	node := s.step(in)
 	text := append(append(append(b, `,"do":[`...), s.effects...), ']')
 	if in.Describe || in.In == "forge" || in.In == "resign" {
-		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock)
+		text = strconv.AppendBool(append(text, `,"readClock":`...), s.readClock || hasReadTime())
 	}
 	if in.Abstract {
 		mapped, ok := node.(Abstracter)
@@ -141,14 +162,13 @@ func (s *server) answer(b []byte, in *line) (reply []byte) {
 	return text
 }
 
-// appendState appends the node's description, or the reason why it has none. Only "check" needs it.
-func (s *server) appendState(b []byte, node Node) (reply []byte) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			reply = appendString(append(b, `,"undescribed":`...), fmt.Sprint(cause))
-		}
-	}()
-	return describe(append(b, `,"state":`...), node, s.system.Omit)
+// appendState appends the node's description, and the reason if that is incomplete.
+func (s *server) appendState(b []byte, node Node) []byte {
+	b, gap := describe(append(b, `,"state":`...), node, s.system.Omit)
+	if gap != "" {
+		b = appendString(append(b, `,"undescribed":`...), gap)
+	}
+	return b
 }
 
 // panicPlace returns the file and the line that have begun the current panic, as " (node.go:4)".
@@ -175,7 +195,7 @@ func codeDigest() string {
 
 func (s *server) step(in *line) Node {
 	if in.In == "start" {
-		s.instances[in.ID] = &instance{context: Context{
+		s.instances[in.ID] = &instance{seed: in.Seed, context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
 			clients: in.Clients, mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
 			spares: in.Spares,
@@ -188,26 +208,18 @@ func (s *server) step(in *line) Node {
 	ctx := &it.context
 	ctx.now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
 	ctx.monotonic = time.Duration(in.Monotonic) * time.Microsecond
+	simulateRuntime(ctx.Me, it.seed, in)
+	if it.seed != 0 && in.In != "forge" && in.In != "resign" {
+		it.seed++
+	}
+	if s.system.Run != nil {
+		s.stepProgram(ctx, in)
+		return nil
+	}
 	switch in.In {
 	case "start":
 		it.node = s.system.New(ctx)
 		it.node.Step(ctx, Start{in.Durable})
-	case "message":
-		it.node.Step(ctx, Received{From: in.From, Type: in.Type, Body: in.Body})
-	case "timer":
-		it.node.Step(ctx, Timer{in.Name, in.Key})
-	case "stored":
-		it.node.Step(ctx, Stored{in.Of})
-	case "storeFailed":
-		it.node.Step(ctx, StoreFailed{in.Of})
-	case "request":
-		it.node.Step(ctx, Request{in.Client, in.Request, in.Operation})
-	case "connected":
-		it.node.Step(ctx, Connected{in.From})
-	case "disconnected":
-		it.node.Step(ctx, Disconnected{in.From})
-	case "operator":
-		it.node.Step(ctx, OperatorRequest{in.Name, in.Member})
 	case "forge":
 		if forger, ok := it.node.(Forger); ok {
 			for _, m := range forger.Forge(ctx, in.Seen) {
@@ -224,7 +236,7 @@ func (s *server) step(in *line) Node {
 			ctx.do("forge", m.appendTo()...)
 		}
 	default:
-		fail("unknown input %q", in.In)
+		it.node.Step(ctx, in.input())
 	}
 	return it.node
 }

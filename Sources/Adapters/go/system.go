@@ -2,8 +2,8 @@
 //
 // Describe your protocol as a System, call Main, and run the program with
 // "nocturne --node PROGRAM". Nocturne keeps the time, the network, the stores and the randomness.
-// So a node must use no clock, goroutine, file or global variable, and must not depend on the
-// order of a map.
+// A node is either a step function (System.New), which uses no goroutine, real file or global
+// variable, or an ordinary program (System.Run). Build it with "go run nocturne/build".
 package nocturne
 
 import (
@@ -75,6 +75,9 @@ type System struct {
 
 	// New makes a node, at the start and after each crash. Its first input is Start.
 	New func(ctx *Context) Node `json:"-"`
+	// Run takes the place of New, and makes each node a process. It is that node's main function,
+	// at the start and after each crash. Its goroutines go on if it returns.
+	Run func(node *Program) `json:"-"`
 
 	// Omit leaves types ("log.Logger") and fields ("raft.raft.tick") out of the description of a
 	// node's state. In your own types, use the field tag `nocturne:"-"`. Omit only what cannot
@@ -122,6 +125,9 @@ type Clients struct {
 	Initial    any      `json:"initial,omitempty"`
 	// AskAll makes the clients send new requests to all replicas by default.
 	AskAll bool `json:"askAll,omitempty"`
+	// Once is for a program that cannot recognise a repeated request. Each attempt then has a new
+	// number, and reaches one replica at most once; see Context.Fail.
+	Once bool `json:"once,omitempty"`
 	// Generate makes an operation with this name. The number is unique in a run.
 	Generate func(name string, number uint64) (operation any) `json:"-"`
 	// Apply gives the sequential meaning of an operation.

@@ -81,6 +81,12 @@ public final class LineProcess {
   /// Closes the child's input, which asks it to end.
   public func closeInput() { input.closeWriteEnd() }
 
+  /// Sends SIGQUIT, on which some runtimes write their stacks, and waits a moment for the end.
+  public func quit() {
+    if exitCode == nil { kill(child, SIGQUIT) }
+    _ = waitForExit(microseconds: 1_000_000)
+  }
+
   /// Kills the child and its descendants.
   public func terminate() {
     guard keeper > 0 else { return }

@@ -145,7 +145,7 @@ package final class ExternalProgram: NodeHost {
     }
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(
-      conversation, scenario, isSearch: false, describes: describes,
+      conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
       fieldConstraints: declared.fieldConstraints,
       checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
@@ -207,7 +207,7 @@ package final class ExternalProgram: NodeHost {
     (request.schedule, request.property) = (original.schedule, original.property)
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
     let session = Session(
-      Conversation(playing: tape), scenario, isSearch: false,
+      Conversation(playing: tape), scenario, isSearch: false, seed: original.seed,
       fieldConstraints: declared.fieldConstraints
     ) { _ in
       last.withLock { $0.isFinal = true }
@@ -221,6 +221,7 @@ package final class ExternalProgram: NodeHost {
   package func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
     throws(ModelCheckError) -> CheckOutcome
   {
+    try Self.refusePrograms()
     var request = request
     if !request.properties.contains(PanicMonitor.name) {
       request.properties.append(PanicMonitor.name)
@@ -278,6 +279,13 @@ package final class ExternalProgram: NodeHost {
     return CheckOutcome(record: record, scripts: outcome.scripts)
   }
 
+  private static func refusePrograms() throws(ModelCheckError) {
+    guard Hello.current.isProgram else { return }
+    throw .unsupported(
+      "system", "'check' must copy and compare states, and a program's state is a whole process",
+      hint: "use 'hunt'")
+  }
+
   private func failed(_ failure: ChildFailure) -> ModelCheckError {
     // A hunt goes on without walks.
     if failure.kind != .undescribed {
@@ -319,6 +327,7 @@ package final class ExternalProgram: NodeHost {
   package func walk(_ scenario: Scenario, _ check: CheckSettings, _ properties: [String])
     throws(ModelCheckError) -> any SteppableModel
   {
+    try Self.refusePrograms()
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
     let session = Session(

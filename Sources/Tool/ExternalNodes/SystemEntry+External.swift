@@ -148,7 +148,9 @@ extension Cluster<ExternalNode> {
       configuration.replicas = Array(
         configuration.replicas[first...] + configuration.replicas[..<first])
       let client = Client(configuration, workload: ExternalWorkload(session, scenario))
-      members.append(Member(group: "client", index: index, node: .client(client)))
+      let node: ExternalNode =
+        hello.clients?.sendsOnce == true ? .attemptingClient(.init(client)) : .client(client)
+      members.append(Member(group: "client", index: index, node: node))
     }
   }
 }

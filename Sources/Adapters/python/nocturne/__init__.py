@@ -1,6 +1,7 @@
 """Write a node in Python, and test it with `nocturne --node 'python3 my_node.py'`.
 
 Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve`.
+Or give `serve` an `async def main(node)`, which can use asyncio; see `Program`.
 The guide is AnyLanguage.md; `nocturne help` prints the folder of the installed guides.
 """
 
@@ -11,6 +12,7 @@ from types import ModuleType
 
 from ._context import MILLISECOND, SECOND, Context
 from ._declarations import Cost, FromScenario, Mutant, Property, Spec, Tuning
+from ._program import OperatorRequest, Program, Received, Request, address
 from ._quorums import Certificate, Tally, verify_certificate
 from ._server import serve
 from ._system import Fact, Message, Model, Node, Parameter, message, operator, timer
@@ -27,11 +29,16 @@ __all__ = [
     "Model",
     "Mutant",
     "Node",
+    "OperatorRequest",
     "Parameter",
+    "Program",
     "Property",
+    "Received",
+    "Request",
     "Spec",
     "Tally",
     "Tuning",
+    "address",
     "message",
     "operator",
     "sandbox",

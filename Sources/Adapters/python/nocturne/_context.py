@@ -250,7 +250,7 @@ class Context:
         # In a later step, the records would be state that the description lacks.
         if self._input is not self._start:
             raise RuntimeError("only on_start can read a store")
-        return [entry["record"] for entry in self._start["durable"] if entry["store"] == store]
+        return self._records(store)
 
     def emit(self, fact: str, *values: int | str) -> None:
         """Emits a fact, with one integer, boolean or string for each of its fields."""
@@ -314,6 +314,9 @@ class Context:
         """Whether replica `by` has signed this value with this tag."""
         self._charge("verify")
         return type(by) is int and signature == _signature(by, tag, value)
+
+    def _records(self, store: str) -> list[Any]:
+        return [entry["record"] for entry in self._start["durable"] if entry["store"] == store]
 
     def _mount(self, backend: Backend) -> None:
         if self._system.has_files:

@@ -6,12 +6,15 @@ import collections
 import contextlib
 import functools
 import gc
+import os
 import sys
 import sysconfig
 from collections.abc import Iterable
 from importlib.machinery import EXTENSION_SUFFIXES
-from types import CellType, FunctionType, MemberDescriptorType, ModuleType
+from types import CellType, FrameType, FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
+
+from ._files import HOME
 
 # These modules of Python run code that the sandbox cannot see, and that can read the clock.
 _OPAQUE = ("ctypes", "sqlite3")
@@ -43,6 +46,39 @@ def is_foreign(package: str) -> bool:
         return False
     path = _file(module)
     return package in _OPAQUE or "-packages" in path or not path.startswith(_STANDARD_FOLDER)
+
+
+def is_standard(path: str) -> bool:
+    return path.startswith((_STANDARD_FOLDER, "<frozen ")) and "-packages" not in path
+
+
+def is_installed(path: object) -> bool:
+    """Whether the path is in a folder of modules, where packages keep their constant data."""
+    own = (HOME, "/tmp")  # Each node has these two.
+    folders = tuple(each + "/" for each in sys.path if os.path.isabs(each) and each not in own)
+    return isinstance(path, (str, os.PathLike)) and f"{os.fsdecode(path)}/".startswith(folders)
+
+
+def foreign_importer() -> list[str]:
+    """The innermost module whose top level is running, unless it is Python's."""
+    frame = sys._getframe()
+    while frame.f_back and frame.f_code.co_name != "<module>":
+        frame = frame.f_back
+    return [] if is_standard(frame.f_code.co_filename) else [str(frame.f_globals.get("__name__"))]
+
+
+def is_called_by_program(but_not_through: tuple[str, ...]) -> bool:
+    """False if Python makes the current call to load code, or in one of these modules."""
+    loaders = ("importlib.", "_frozen_importlib", "linecache.", "traceback.", *but_not_through)
+    frame: FrameType | None = sys._getframe()
+    while frame:
+        module = f"{frame.f_globals.get('__name__')}."
+        if module.startswith(loaders):
+            return False
+        if not module.startswith("nocturne.") and not is_standard(frame.f_code.co_filename):
+            break
+        frame = frame.f_back
+    return True
 
 
 def is_compiled(name: str, module: ModuleType) -> bool:

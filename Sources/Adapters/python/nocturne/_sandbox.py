@@ -61,6 +61,7 @@ from ._surroundings import (
     imported_inside,
     importing,
     is_importing,
+    trusted_packages,
     watch_generators,
 )
 
@@ -239,6 +240,7 @@ def install(libraries: list[str], trusted: list[str]) -> None:
         for name in libraries:
             importlib.import_module(name)
     dependencies = _Dependencies(libraries, trusted)
+    trusted_packages.update(dependencies.trusted)
     stand_ins = {module: _StandIn(module) for module in _REPLACED}
     vars(stand_ins[os])["path"] = stand_ins[os.path]
     # By identity, so that `from time import monotonic as now` is found too.

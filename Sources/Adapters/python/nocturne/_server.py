@@ -12,6 +12,7 @@ from typing import Any
 from . import _context
 from ._context import Context, to_json
 from ._declarations import Cost, Mutant, Property, Spec, Tuning, to_tla
+from ._program import Main, ProgramSystem
 from ._state import CannotDescribe, Describer
 from ._system import Fact, Message, Model, Node, Parameter, System
 
@@ -22,7 +23,7 @@ intercept: Callable[[System, dict[str, Any]], None] | None = None
 
 
 def serve(
-    node: type[Node],
+    node: type[Node] | Main,
     name: str,
     *,
     about: str = "",
@@ -35,6 +36,9 @@ def serve(
     connections: bool = False,
     clients: str | Model | None = None,
     ask_all: bool = False,
+    once: bool = False,
+    messages: Sequence[str] = (),
+    operator: Mapping[str, bool] | None = None,
     properties: Sequence[Property] = (),
     deadline: int | None = None,
     mutants: Sequence[Mutant] = (),
@@ -50,6 +54,7 @@ def serve(
     """Hosts nodes of this class until Nocturne ends. From here on, output goes to standard error.
 
     Args:
+        node: A subclass of `Node`, or an `async def main(node)`; see `Program`.
         name: What a scenario's `system:` says.
         fault_model: "byzantine" or "crash".
         assumes: The rest of the fault model, as in a scenario: `{"links": "reliable"}`.
@@ -57,13 +62,24 @@ def serve(
         connections: Makes the links between replicas connections; see `Node.on_connected`.
         clients: Adds clients and the property `Linearizable`: "register", "kv", or a `Model`.
         ask_all: Whether the clients send new requests to all replicas by default.
+        once: Whether each attempt of a client reaches one replica at most once; see `Program.fail`.
+        messages: The types that a `Program` can `send`.
+        operator: The operator's requests to a `Program`, and whether each is about one replica.
         deadline: The default of `liveness.within`, in microseconds. A property must use `within`.
         implements: The scenario's fields that the nodes obey: "leaders", "topology", "payload",
             "spares".
         counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
         phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """
-    system = System(node, facts, stores, clients)
+    if isinstance(node, type) or not callable(node):
+        system = System(node, facts, stores, clients)
+        if once or messages or operator:
+            raise TypeError("once, messages and operator are only for an `async def main(node)`")
+    elif connections or spec or intercept:
+        raise TypeError("connections, spec and nocturne.testing need a subclass of Node")
+    else:
+        system = ProgramSystem(node, facts, stores, clients, messages, operator or {})
+    node = system.node
     system.has_files = files
     for hook in ("on_connected", "on_disconnected"):
         if not connections and getattr(node, hook) is not getattr(Node, hook):
@@ -85,6 +101,7 @@ def serve(
         "mutants": [each._asdict() for each in mutants],
         "costs": [each._asdict() for each in costs],
         "files": files,
+        "program": isinstance(system, ProgramSystem) and "forked",
         "resigns": node.resign is not Node.resign,
         "connections": connections,
         "operator": system.operator,
@@ -102,6 +119,10 @@ def serve(
         if clients is None:
             raise ValueError("ask_all needs clients")
         declared["clients"]["askAll"] = True
+    if once:
+        if clients is None:
+            raise ValueError("once needs clients")
+        declared["clients"]["once"] = True
     if intercept:
         intercept(system, declared)
     else:
@@ -129,9 +150,15 @@ def _host(system: System, hello: str) -> None:
     sys.breakpointhook = lambda *values, **options: None
     if folder := os.getenv("NOCTURNE_RECORD"):
         read = _recording(read, os.path.join(folder, str(os.getpid())))
+    if isinstance(system, ProgramSystem):
+        from ._forks import Relay  # It imports asyncio, which is slow.
+
+        server: Server = Relay(system, read, write)
+    else:
+        server = Server(system, read, write)
     try:
         write(hello)
-        Server(system, read, write).run()
+        server.run()
     except (BrokenPipeError, KeyboardInterrupt):
         pass  # Nocturne has ended, and says why.
 

@@ -22,7 +22,7 @@ from typing import Any, cast
 from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
 from ._files import Files
-from ._holders import replace_everywhere
+from ._holders import foreign_importer, is_called_by_program, is_installed, replace_everywhere
 
 # `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
 _EPOCH = 10**9 * SECOND
@@ -44,6 +44,11 @@ _states: list[Any] = []
 # The imports of libraries that are in progress, and the modules that they have loaded.
 _imports: list[_Import] = []
 imported_inside: set[str] = set()
+# The modules whose top levels have drawn random numbers, and the packages in any `trusted`.
+early_draws: set[str] = set()
+trusted_packages: set[str] = set()
+# Whether this process is one node. Then all its code counts as a library.
+is_program = False
 
 
 def _state_of(generator: random.Random) -> object:
@@ -71,6 +76,12 @@ class Surroundings:
         self.readings += 1
         self.elapsed += 1 if self.readings <= _QUICK_READINGS else 1_000
         return self.elapsed
+
+    def sleep(self, duration: int) -> None:
+        self.elapsed += duration
+
+    def refuse(self, error: Exception) -> None:
+        self.refusal = error
 
     def end_step(self, ctx: Context) -> None:
         # The library may have caught it, and a run must not pass without that call's effect.
@@ -144,11 +155,14 @@ def is_importing() -> bool:
 def importing() -> Iterator[None]:
     state, loaded = random.getstate(), set(sys.modules)
     random.seed(0)
+    seeded = random.getstate()
     _imports.append(_Import())
     try:
         yield
     finally:
         _imports.pop()
+        if random.getstate() != seeded:
+            early_draws.add("a package that `sandbox` names")
         random.setstate(state)
         imported_inside.update(sys.modules.keys() - loaded)
 
@@ -170,11 +184,15 @@ def _monotonic_clock() -> int:
 def _sleep(seconds: float) -> None:
     if seconds < 0:
         raise ValueError("sleep length must be non-negative")
-    (_imports[-1] if _imports else _surroundings()).elapsed += round(seconds * SECOND)
+    if _imports:
+        _imports[-1].elapsed += round(seconds * SECOND)
+    else:
+        _surroundings().sleep(round(seconds * SECOND))
 
 
 def _generator() -> random.Random:
     if _imports:
+        early_draws.update(foreign_importer())
         return _imports[-1].random
     own = _surroundings()
     if own.random is None:
@@ -197,7 +215,7 @@ def _drawing(name: str) -> Callable[..., Any]:
 def _refuse(reason: str) -> None:
     error = NotImplementedError(reason)
     if _context.current:
-        _surroundings().refusal = error
+        _surroundings().refuse(error)
     raise error
 
 
@@ -210,6 +228,8 @@ def _is_in_library(but_not_through: tuple[str, ...] = ("logging.", "pdb.")) -> b
 
     By default, log lines do not count: turning the log on must not change a run.
     """
+    if is_program:
+        return is_called_by_program(but_not_through)
     frame: FrameType | None = sys._getframe() if _context.current else None
     while frame:
         module = str(frame.f_globals.get("__name__")) + "."
@@ -227,10 +247,17 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
         return
     # A traceback reads source files.
     is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
+    if (
+        is_program
+        and (is_reading or event in ("os.listdir", "os.scandir"))
+        and is_installed(values[0])
+    ):
+        return
     if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(_TOOLS):
         path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
         way = "turn off what calls it, or pass the package that does so to `sandbox`"
-        _refusal(f"way to simulate this {event}{path}", way)()
+        name = f"way to simulate this {event}{path}"
+        (_refusal(name) if is_program else _refusal(name, way))()
 
 
 class _Diverted:

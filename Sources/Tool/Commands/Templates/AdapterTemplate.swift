@@ -33,7 +33,8 @@ extension Template {
     let start = #"""
       command -v go >/dev/null ||
         fail "go was not found; on Debian: sudo apt-get install golang-go; elsewhere see https://go.dev/doc/install"
-      (cd "$here" && go build -buildvcs=false -o .build/node .) >&2 || fail "the node could not be built"
+      (cd "$here" && go run nocturne/build -or-plain -buildvcs=false -o .build/node .) >&2 ||
+        fail "the node could not be built"
       exec "$program" --node "$quoted/.build/node" "$@"
       """#
     let settings = shipped("\(source)/go.mod").split(separator: "\n")
@@ -51,7 +52,9 @@ extension Template {
 
       """
     let node = shipped("\(source)/examples/signedvote/main.go")
-    let adapter = copies(of: source, to: "adapter")
+    let adapter = ["", "/build", "/build/overlay"].flatMap {
+      copies(of: source + $0, to: "adapter" + $0)
+    }
     let rest = commonFiles(program: program, node: "main.go", start: start, ignoring: ".build/")
     return Template(files: [("main.go", node), ("go.mod", manifest)] + rest + adapter)
   }

@@ -34,24 +34,16 @@ package struct NodeCommand: Sendable {
     )
     if quote != nil || self.words.first?.isEmpty != false { return nil }
   }
-}
 
-/// A child process that has sent its hello.
-///
-/// It is `Sendable` because only one conversation at a time uses it.
-final class Child: @unchecked Sendable {
-  let hello: [UInt8]
-  /// The instances for the `drop` field of the next input.
-  var droppedInstances: [Int] = []
-  let process: LineProcess
-  private let timeoutMilliseconds: UInt64
-
-  init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
-    timeoutMilliseconds = command.timeoutMilliseconds
+  /// Starts a process, and reads its first line.
+  func start(_ environment: [String: String]) throws(ChildFailure) -> (
+    process: LineProcess, hello: [UInt8]
+  ) {
+    let process: LineProcess
     do {
       // Without a fixed seed, Python iterates over sets in another order in each process.
       process = try LineProcess(
-        command.words, defaults: environment.merging(["PYTHONHASHSEED": "0"]) { set, _ in set })
+        words, defaults: environment.merging(["PYTHONHASHSEED": "0"]) { set, _ in set })
     } catch {
       throw ChildFailure(
         .invalid, "the child cannot start: '\(error.path)': \(error.reason)",
@@ -59,8 +51,9 @@ final class Child: @unchecked Sendable {
           "hint: name a program on the PATH or by its path, as in 'python3 node.py' or './node'"
         ])
     }
-    do { hello = try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000) } catch
-    {
+    do {
+      return (process, try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000))
+    } catch {
       var failure = process.describe(error)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }
@@ -70,9 +63,40 @@ final class Child: @unchecked Sendable {
       throw failure
     }
   }
+}
+
+/// A child process that has sent its hello.
+///
+/// It is `Sendable` because only one conversation at a time uses it.
+final class Child: @unchecked Sendable {
+  let hello: [UInt8]
+  /// The instances for the `drop` field of the next input.
+  private var droppedInstances: [Int] = []
+  private let firstProcess: LineProcess
+  /// Nil if the first process hosts the nodes.
+  private let nodes: NodeProcesses?
+  let isProgram: Bool
+  private let timeoutMilliseconds: UInt64
+
+  init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
+    timeoutMilliseconds = command.timeoutMilliseconds
+    (firstProcess, hello) = try command.start(environment)
+    let program = (try? JSON(parsing: hello))?["program"]
+    isProgram = program != nil
+    nodes = program?.isString("spawned") == true ? NodeProcesses(command) : nil
+  }
+
+  /// The process that has got the latest input.
+  var process: LineProcess { nodes?.current ?? firstProcess }
+
+  /// Frees instances that will get no more inputs.
+  func drop(_ instances: [Int]) {
+    if let nodes { nodes.end(instances) } else { droppedInstances += instances }
+  }
 
   /// Sends one JSON object, and returns the child's next line.
   func exchange(_ input: [UInt8], shouldStop: () -> Bool) throws(ChildFailure) -> [UInt8] {
+    try nodes?.select(for: input)
     var line = input
     if let first = droppedInstances.first {
       line.removeLast()
@@ -86,7 +110,12 @@ final class Child: @unchecked Sendable {
       return try process.exchange(
         line, timeoutMicroseconds: timeoutMilliseconds * 1_000, shouldStop: shouldStop)
     } catch {
+      if let reply = nodes?.reply(after: error) { return reply }
+      if isProgram, case .timedOut = error { process.quit() }
       var failure = process.describe(error)
+      if failure.kind == .timedOut, isProgram {
+        failure.details[0] = "hint: time stands still until the program waits; look for a busy loop"
+      }
       failure.details.insert("input: " + excerpt(input), at: 0)
       throw failure
     }

@@ -74,7 +74,8 @@ final class Conversation {
   /// Describes an exit or a hang in the latest step; nil after any other failure.
   var abortText: String? {
     guard let failure, failure.isAbort else { return nil }
-    let cause = failure.kind == .exited ? failure.summary : "the child did not answer in time"
+    let hang = child?.isProgram == true ? "is in a busy loop" : "did not answer in time"
+    let cause = failure.kind == .exited ? failure.summary : "the child \(hang)"
     return "\(cause) (\(lastInputKind))"
   }
 
@@ -101,7 +102,7 @@ final class Conversation {
   }
 
   func drop(_ instance: Int) {
-    if liveInstances.remove(instance) != nil { child?.droppedInstances.append(instance) }
+    if liveInstances.remove(instance) != nil { child?.drop([instance]) }
   }
 
   /// Drops all instances, and returns the child if it can serve another conversation.
@@ -124,11 +125,12 @@ final class Conversation {
   /// Sends an input, answers the child's questions, and returns its reply; nil after a failure.
   ///
   /// - Parameter fields: The input's JSON fields after `seq` and `id`, each with a comma before it.
+  /// - Parameter isCounted: If false, the input leaves no trace in the `seq` of later ones.
   func call(
-    _ instance: Int?, _ fields: [UInt8], describes: Bool = false,
+    _ instance: Int?, _ fields: [UInt8], describes: Bool = false, isCounted: Bool = true,
     answer: Question.Responder = { question throws(WireError) in throw question.refusal }
   ) -> Reply? {
-    sequenceNumber += 1
+    if isCounted { sequenceNumber += 1 }
     lastInput = []
     lastInput.reserveCapacity(fields.count + 48)
     lastInput.add("{\"seq\":", sequenceNumber)
@@ -146,11 +148,15 @@ final class Conversation {
           "a reply",
           [
             "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
-            "undescribed", "abstraction", "file", "after",
+            "undescribed", "abstraction", "file", "after", "refused",
           ])
         guard field[0]?.number == sequenceNumber else {
           throw (field[0] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
+        }
+        if let refusal = try field[12]?.string("\"refused\"") {
+          fail(ChildFailure(.invalid, "the child uses what Nocturne cannot simulate: \(refusal)"))
+          return nil
         }
         guard let question = try Question(choose: field[3], file: field[10], after: field[11])
         else {
@@ -237,7 +243,7 @@ final class Conversation {
         return error.kind == .timedOut && shouldStop() ? nil : (index, error)
       }
     }
-    other.droppedInstances += stride(from: 1, through: tapedInstanceCount, by: 1)
+    other.drop(Array(stride(from: 1, through: tapedInstanceCount, by: 1)))
     return nil
   }
 }

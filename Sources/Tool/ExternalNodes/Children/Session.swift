@@ -37,6 +37,13 @@ final class Session: @unchecked Sendable {
   private let conversation: Conversation
   private let isSearch: Bool
   private let byzantine: NodeSet
+  /// The seed of a run; nil in a search.
+  private let seed: UInt64?
+  private let hasReliableLinks: Bool
+  /// The running instance of each correct program.
+  private var instances: [NodeID: Int] = [:]
+  /// The requests that have reached a replica, if the clients send each only once.
+  private var deliveredRequests: Set<Payload> = []
   /// The steps of the explored nodes.
   private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
@@ -64,10 +71,13 @@ final class Session: @unchecked Sendable {
   /// - Parameter fieldConstraints: Those of the hello's properties.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, adversary: NodeSet = [],
-    describes: Bool = false, fieldConstraints: [FieldConstraint] = [],
+    seed: UInt64? = nil, describes: Bool = false, fieldConstraints: [FieldConstraint] = [],
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
-    (self.conversation, self.describes, self.onFailure) = (conversation, describes, onFailure)
+    (self.conversation, self.seed, self.onFailure) = (conversation, seed, onFailure)
+    // A program must get the same lines whether or not somebody watches.
+    self.describes = describes && !Hello.current.isProgram
+    hasReliableLinks = scenario.faultModel.links == .reliable
     (hello, byzantine) = (Hello.current, scenario.faultPlan.byzantine.union(adversary))
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
@@ -102,6 +112,26 @@ final class Session: @unchecked Sendable {
     configuration = fields + ",\"parameters\":{\(values.joined(separator: ","))}".utf8
   }
 
+  /// The seed for a node that starts now; nil if it gets none.
+  func drawSeed(_ context: inout Context<External>) -> UInt64? {
+    guard let seed, hello.isProgram || hello.isSeeded else { return nil }
+    // The choice makes twins differ. Other nodes must make the same choices as in a search.
+    let choice = hello.isProgram ? UInt64(context.choose(1 << 30)) : 0
+    let parts = [UInt64(context.me.index), context.unreadClock.microseconds, choice]
+    return 1 + Fingerprint.hash64(parts.canonicalBytes, seed: seed) >> 12
+  }
+
+  func makeStreams(for node: NodeID, seed: UInt64) -> Streams {
+    Streams(
+      seed: seed, canTimeOut: !hasReliableLinks, resetsUnknownStreams: !byzantine.contains(node))
+  }
+
+  /// Returns false for the network's duplicate of a request that is sent only once.
+  func admits(request: Payload) -> Bool {
+    hello.clients?.sendsOnce != true
+      || withConversation { deliveredRequests.insert(request).inserted }
+  }
+
   /// Sends one input to a node, and updates its `handle`. `body` reads the reply.
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
@@ -129,6 +159,12 @@ final class Session: @unchecked Sendable {
         reply = next?.reply
       } else {
         let instance = handle.index ?? conversation.makeInstance()
+        var fields = fields
+        if hello.isProgram, handle.index == nil, !byzantine.contains(node),
+          let crashed = instances.updateValue(instance, forKey: node)
+        {
+          fields.add(",\"replaces\":", crashed)
+        }
         reply = conversation.call(instance, fields, describes: describes, answer: answer)
         let hash = Fingerprint.hash64(reply?.effectBytes ?? [], seed: handle.key.low)
         handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
@@ -194,7 +230,7 @@ final class Session: @unchecked Sendable {
         if let history = handle?.index, handle?.isExplored == true {
           tree.ask(at: history, fields)
         } else {
-          conversation.call(handle?.index, fields)
+          conversation.call(handle?.index, fields, isCounted: !hello.isProgram)
         }
       guard let reply else { return nil }
       do throws(WireError) {

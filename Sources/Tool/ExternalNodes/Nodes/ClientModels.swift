@@ -8,6 +8,7 @@ extension Property<External.Fact> {
         switch $0 {
         case .invoked(let request, let operation): .invoke(id: request, operation)
         case .answered(let request, _, let result): .complete(id: request, result)
+        case .failed(let attempt): .fail(id: attempt)
         default: nil
         }
       }
@@ -17,6 +18,7 @@ extension Property<External.Fact> {
       case .invoked(let request, let operation): .invoke(id: request, .init(operation))
       case .answered(let request, let operation, let result):
         .complete(id: request, .init(result.json, of: KeyValueModel.Operation(operation).action))
+      case .failed(let attempt): .fail(id: attempt)
       default: nil
       }
     }

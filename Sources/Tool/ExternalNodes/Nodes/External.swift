@@ -91,6 +91,8 @@ enum External: ClientSystem {
     case invoked(request: UInt64, operation: Payload)
     case answered(request: UInt64, operation: Payload, result: Payload)
     case abandoned(request: UInt64)
+    /// An attempt has had no effect. Formulas do not see this.
+    case failed(attempt: UInt64)
 
     static let ownNames = ["panicked", "invoked", "answered", "abandoned"]
     static var labels: [String] { Hello.current.facts.map(\.name) + ownNames }
@@ -99,7 +101,7 @@ enum External: ClientSystem {
       switch self {
       case .declared(let label, _): label
       case .panicked: UInt8(Hello.current.facts.count)
-      case .invoked: UInt8(Hello.current.facts.count + 1)
+      case .invoked, .failed: UInt8(Hello.current.facts.count + 1)
       case .answered: UInt8(Hello.current.facts.count + 2)
       case .abandoned: UInt8(Hello.current.facts.count + 3)
       }
@@ -111,6 +113,7 @@ enum External: ClientSystem {
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
       case .panicked(let text, _): return "panicked(\(text))"
+      case .failed(let attempt): return "failed(request: \(attempt))"
       case .abandoned(let request): return "abandoned(request: \(request))"
       case .invoked(let request, let value), .answered(let request, _, let value):
         return "\(labelText)(request: \(request), \(value.fieldsText))"
@@ -165,11 +168,12 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     return Self(label: UInt8(Hello.current.messages.count), body: Payload(trusting: body + [0x5D]))
   }
 
-  /// A reply to a client. Its body lists the request's number and the result.
-  static func reply(to number: UInt64, _ result: Payload) -> Self {
+  /// A reply to a client. Its body lists the request's number, the result and any bad outcome.
+  static func reply(to number: UInt64, _ result: Payload, outcome: Payload? = nil) -> Self {
     var body: [UInt8] = []
     body.add("[", number)
     body.add(",", result)
+    if let outcome { body.add(",", outcome) }
     return Self(
       label: UInt8(Hello.current.messages.count + 1), body: Payload(trusting: body + [0x5D]))
   }
@@ -181,7 +185,9 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
 
   var traceDescription: String? {
     guard isRequest || isReply else { return isOwn ? body.fieldsText : "" }
-    return body.json.parts.suffix(2).map { Payload($0).fieldsText }.joined(separator: ": ")
+    let parts = body.json.parts.dropFirst(isRequest ? 1 : 0)
+    return (parts.prefix(1) + parts.dropFirst().suffix(1)).map { Payload($0).fieldsText }.joined(
+      separator: ": ")
   }
 
   func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
@@ -236,12 +242,13 @@ struct ExternalProjection: FactProjection {
   mutating func project(
     _ fact: External.Fact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
+    if case .failed = fact { return }
     let values: [FactDatum] =
       switch fact {
       case .declared(_, let values): values
-      case .panicked: []
+      case .panicked, .failed: []
       case .invoked(let request, _), .answered(let request, _, _), .abandoned(let request):
-        [.number(request)]
+        [.number(request % AttemptingClient.stride)]
       }
     if change == .unlatch {
       base.revoke(Int(fact.label), values)

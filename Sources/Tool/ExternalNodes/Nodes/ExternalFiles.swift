@@ -21,8 +21,12 @@ struct ExternalFiles {
   /// Nil if the system has no files.
   var volume: Volume?
   private(set) var changes: [Change] = []
+  /// For a program, whether earlier changes are still being written. Else nil.
+  private let isWriting: Bool?
 
-  init(_ volume: consuming Volume?) { self.volume = volume }
+  init(_ volume: consuming Volume?, isWriting: Bool? = nil) {
+    (self.volume, self.isWriting) = (volume, isWriting)
+  }
 
   /// Performs a call, and returns the line that answers it.
   mutating func answer(_ json: JSON, after: Int, _ context: inout Context<External>)
@@ -44,7 +48,8 @@ struct ExternalFiles {
     let new = files.takeChanges()
     volume = files
     changes += new.map { ($0, after) }
-    line.add(",\"tickets\":", new.count)
+    line.add(",\"tickets\":", isWriting == nil ? new.count : 0)
+    if let isWriting, isWriting || !changes.isEmpty { line.add(",\"waits\":true") }
     line.add("}")
     return line
   }

@@ -5,6 +5,7 @@ import NocturneKit
 enum ExternalNode: Forging {
   case replica(ExternalReplica)
   case client(Client<ExternalWorkload>)
+  case attemptingClient(AttemptingClient)
 
   typealias S = External
 
@@ -17,11 +18,18 @@ enum ExternalNode: Forging {
       // After a failure of the child, a client would retry for ever.
       if !client.workload.session.hasFailed { client.step(input, &context) }
       self = .client(client)
+    case .attemptingClient(var node):
+      if !node.client.workload.session.hasFailed { node.step(input, &context) }
+      self = .attemptingClient(node)
     }
   }
 
   var factsWhenStopped: [External.Fact] {
-    if case .client(let client) = self { client.factsWhenStopped } else { [] }
+    switch self {
+    case .replica: []
+    case .client(let client): client.factsWhenStopped
+    case .attemptingClient(let node): node.client.factsWhenStopped
+    }
   }
 
   private var replica: ExternalReplica? {

@@ -15,6 +15,8 @@ struct ExternalReplica: Node {
   private(set) var abstraction: Payload?
   private var barrier = WriteBarrier<External>()
   private var volume: Volume?
+  /// Nil unless the node is a program that has started.
+  private var system: OperatingSystem?
 
   init(_ session: Session) { (self.session, volume) = (session, session.volume) }
 
@@ -27,26 +29,40 @@ struct ExternalReplica: Node {
     if hasPanicked || barrier.beginStep(input, retryTimer: .retryWrite, &context) { return }
     // A Byzantine wrapper may have withheld the start.
     let hasStarted = if case .start = input { true } else { handle.index != nil }
-    guard hasStarted, var fields = fields(of: input, at: context.me) else {
+    guard hasStarted, var fields = prepare(input, &context) else {
       return barrier.endStep(&context)
-    }
-    if case .start(let durable) = input {
-      volume?.mount(durable.compactMap(S.change), &context)
-      volume?.writeChanges(through: &barrier, &context)
     }
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
-    var files = ExternalFiles(volume.take())
+    var files = ExternalFiles(volume.take(), isWriting: system?.isWriting)
     var (moved, next) = (handle, self)
     next.state = nil
-    // The barrier's list would otherwise be copied at each change.
-    barrier = WriteBarrier()
+    // Their lists would otherwise be copied at each change.
+    (barrier, system) = (WriteBarrier(), nil)
     session.step(&moved, fields, &context, files: &files, chooses: chooses) {
       reply, changes, context throws(WireError) in
       try next.take(reply, changes, &context)
     }
     (next.handle, next.volume) = (moved, files.volume)
     self = next
+  }
+
+  /// Does Nocturne's part for an input. Returns the fields of the child's line, if it gets one.
+  private mutating func prepare(_ input: Input<S>, _ context: inout Context<S>) -> [UInt8]? {
+    if case .replaced(let fields) = system?.handle(input, &context) { return fields }
+    guard var fields = fields(of: input, at: context.me) else { return nil }
+    guard case .start(let durable) = input else { return fields }
+    volume?.mount(durable.compactMap(S.change), &context)
+    let seed = session.drawSeed(&context)
+    if let seed { fields.add(",\"seed\":", seed) }
+    if let seed, session.hello.isProgram {
+      system = OperatingSystem(streams: session.makeStreams(for: context.me, seed: seed))
+      let changes = volume?.takeChanges() ?? []
+      system?.write(changes, &context)
+    } else {
+      volume?.writeChanges(through: &barrier, &context)
+    }
+    return fields
   }
 
   private mutating func take(
@@ -62,7 +78,13 @@ struct ExternalReplica: Node {
       (hasPanicked, barrier) = (true, WriteBarrier())
       return context.observe(.panicked(text, endsRun: false))
     }
-    try session.reader.perform(reply.require(reply.effects, "do"), changes, &barrier, &context)
+    let effects = try reply.require(reply.effects, "do")
+    if var own = system.take() {
+      defer { system = own }
+      try session.reader.perform(effects, &own.streams, &context)
+      return own.write(changes.map(\.change), &context)
+    }
+    try session.reader.perform(effects, changes, &barrier, &context)
     guard session.abstracts else { return }
     let json = try reply.require(reply.abstraction, "abstraction")
     if abstraction?.bytes[...] == json.bytes { return }
@@ -105,7 +127,9 @@ struct ExternalReplica: Node {
       line.add(",\"from\":", peer.index)
     case .received(let message, _):
       let parts = message.body.json.parts.map(Payload.init)
-      guard message.isRequest, parts.count == 3 else { return nil }
+      guard message.isRequest, parts.count == 3, session.admits(request: parts[1]) else {
+        return nil
+      }
       line.add(",\"in\":\"request\",\"client\":", parts[0])
       line.add(",\"request\":", parts[1])
       line.add(",\"operation\":", parts[2])
@@ -156,6 +180,7 @@ struct ExternalReplica: Node {
   }
 
   private func askForMessages(_ fields: [UInt8], _ context: inout Context<S>) -> [S.Message] {
+    if session.hello.isProgram { return [] }
     var node = self
     if handle.index == nil {
       // The engines also ask a node that has not started. Its start must have no effect.

@@ -16,6 +16,7 @@ struct EffectReader {
     ("work", 1...2, "time or cost, times?"), ("forge", 2...5, "type, body, round?, slot?, size?"),
     ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
     ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
+    ("stream", 2...4, "action, value…"), ("fail", 3...3, "client, request, outcome"),
   ]
   private static let names = forms.map(\.name)
 
@@ -51,10 +52,25 @@ struct EffectReader {
         try perform(name, values, effect, &context)
         continue
       }
-      let store = try store(values[0])
-      let record = External.Record(label: store.index, body: Payload(values[1]))
+      let (record, store) = try write(values)
       let isBlocking = try values.dropFirst(2).first?.flag() ?? false
       _ = isBlocking ? barrier.write(record, to: store, &context) : context.write(record, to: store)
+    }
+  }
+
+  /// Performs the effects of a program, which never wait for a write.
+  func perform(_ effects: JSON, _ streams: inout Streams, _ context: inout Context<External>)
+    throws(WireError)
+  {
+    for effect in try effects.list("\"do\"") {
+      switch try split(effect) {
+      case ("stream", let values): try streams.perform(values, replicaCount: replicaCount, &context)
+      case ("write", let values):
+        guard values.count == 2 else { throw effect.error("a program waits for a write itself") }
+        let (record, store) = try write(values)
+        _ = context.write(record, to: store)
+      case (let name, let values): try perform(name, values, effect, &context)
+      }
     }
   }
 
@@ -84,14 +100,17 @@ struct EffectReader {
       let (fact, change) = try fact(effect, values, isRetracted: name == "retract")
       context.observe(fact, change)
     case "reply":
-      guard let client = clients.first(where: { UInt64($0.index) == values[0].number }) else {
-        throw values[0].error("there is no such client")
-      }
       var reply = External.Message.reply(
         to: try values[1].integer("the request"), Payload(values[2]))
       reply.slot = try values.dropFirst(3).first?.integer("the slot") ?? 0
       reply.size = try size(values.dropFirst(4).first)
-      context.send(reply, to: client)
+      context.send(reply, to: try client(values[0]))
+    case "fail":
+      _ = try values[2].word("the outcome", among: ["failed", "unknown"])
+      let number = try values[1].integer("the request")
+      context.send(
+        .reply(to: number, .null, outcome: Payload(values[2])), to: try client(values[0]))
+    case "stream": throw effect.error("only a program has streams")
     case "work":
       let times = try values.dropFirst().first?.integer("the count", upTo: 1 << 20) ?? 1
       guard values[0].isString else {
@@ -142,6 +161,18 @@ struct EffectReader {
 
   private func replica(_ json: JSON) throws(WireError) -> NodeID {
     NodeID(Int(try json.integer("the receiver", upTo: UInt64(replicaCount - 1))))
+  }
+
+  private func client(_ json: JSON) throws(WireError) -> NodeID {
+    guard let client = clients.first(where: { UInt64($0.index) == json.number }) else {
+      throw json.error("there is no such client")
+    }
+    return client
+  }
+
+  private func write(_ values: [JSON]) throws(WireError) -> (External.Record, StoreID) {
+    let store = try store(values[0])
+    return (External.Record(label: store.index, body: Payload(values[1])), store)
   }
 
   private func store(_ json: JSON) throws(WireError) -> StoreID {

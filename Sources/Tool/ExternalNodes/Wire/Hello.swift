@@ -13,6 +13,8 @@ final class Hello: Sendable {
     let initial: Payload
     /// The default of the parameter `askAll`.
     let asksAll: Bool
+    /// Whether each attempt is a request of its own; see ``AttemptingClient``.
+    let sendsOnce: Bool
   }
 
   static let version: UInt64 = 1
@@ -39,6 +41,11 @@ final class Hello: Sendable {
   let hasFiles: Bool
   /// Whether the child takes the input `resign`.
   let resigns: Bool
+  /// Whether each node is a process that runs until it is idle. The names of the byte streams then
+  /// stand at the end of `messages` and `timers`.
+  let isProgram: Bool
+  /// Whether a run's `start` has a seed, even if the nodes are no programs.
+  let isSeeded: Bool
   let facts: [Proposition]
   let parameters: [SystemSchema.Parameter]
   let clients: Clients?
@@ -61,18 +68,7 @@ final class Hello: Sendable {
   func makeCurrent() { Self.registered.withLock { $0 = self } }
 
   init(_ line: [UInt8]) throws(WireError) {
-    let json: JSON
-    do { json = try JSON(parsing: line) } catch {
-      throw WireError(
-        message: error.message, range: error.range,
-        hint: "print nothing to standard output before the hello")
-    }
-    guard let version = json.members.first(where: { $0.key.isString("nocturne") })?.value else {
-      throw json.error("the first line must be a hello, with the field \"nocturne\"")
-    }
-    guard version.number == Self.version else {
-      throw version.error("this program speaks only version \(Self.version) of the wire protocol")
-    }
+    let json = try Self.readVersion(line)
     isApplication = json["application"] != nil
     if isApplication {
       _ = try json.fields(
@@ -83,7 +79,7 @@ final class Hello: Sendable {
       [
         "nocturne", isApplication ? "application" : "name", "about", "faultModel", "messages",
         "timers", "stores", "facts",
-        "parameters", "clients", "connections", "operator", "files", "resigns",
+        "parameters", "clients", "connections", "operator", "files", "resigns", "program", "seeded",
       ] + Declarations.fieldNames)
     name = try (field[1] ?? json).string("the system's name")
     guard !name.isEmpty,
@@ -100,14 +96,14 @@ final class Hello: Sendable {
     let added =
       (hasClients ? Self.clientMessages : [])
       + (hasConnections ? ConnectionEvent.allCases.map { "\($0)" } : [])
-    messages = try Self.readNames(field[4], taken: added)
+    isProgram = try field[14]?.word("the kind of program", among: ["spawned", "forked"]) != nil
+    isSeeded = try field[15]?.flag() ?? false
+    let (segments, resend) = isProgram ? (Segment.labels, [StreamEnd.timerName]) : ([], [])
+    messages = try Self.readNames(field[4], taken: added + segments) + segments
     messageLabels = messages + added
     let addedTimers = (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
-    timers = try Self.readNames(field[5], taken: addedTimers)
+    timers = try Self.readNames(field[5], taken: addedTimers + resend) + resend
     operatorRequests = try Self.readEach(field[11], taken: timers + addedTimers, Self.readRequest)
-    if let json = field[11], timers.count + operatorRequests.count > Self.maxNames {
-      throw json.error("there are more than \(Self.maxNames) timers and requests")
-    }
     hasFiles = try field[12]?.flag() ?? false
     resigns = try field[13]?.flag() ?? false
     stores = try Self.readNames(field[6], taken: hasFiles ? [SystemSchema.fileStore] : [])
@@ -116,7 +112,39 @@ final class Hello: Sendable {
       field[8],
       taken: (hasClients ? Self.clientParameters : []) + (hasFiles ? [SystemSchema.powerLoss] : []),
       Self.readParameter)
-    declared = try Declarations(Array(field[14...]), facts: facts, clients: clients)
+    declared = try Declarations(Array(field[16...]), facts: facts, clients: clients)
+    try checkCombinations(json)
+  }
+
+  /// Parses a hello of this version of the protocol.
+  private static func readVersion(_ line: [UInt8]) throws(WireError) -> JSON {
+    let json: JSON
+    do { json = try JSON(parsing: line) } catch {
+      throw WireError(
+        message: error.message, range: error.range,
+        hint: "print nothing to standard output before the hello")
+    }
+    guard let version = json.members.first(where: { $0.key.isString("nocturne") })?.value else {
+      throw json.error("the first line must be a hello, with the field \"nocturne\"")
+    }
+    guard version.number == Self.version else {
+      throw version.error("this program speaks only version \(Self.version) of the wire protocol")
+    }
+    return json
+  }
+
+  private func checkCombinations(_ json: JSON) throws(WireError) {
+    if messages.count > Self.maxNames || timers.count + operatorRequests.count > Self.maxNames {
+      throw json.error("there are more than \(Self.maxNames) messages, or timers and requests")
+    }
+    if clients?.sendsOnce == true, !isProgram || faultModel.isByzantine || clients?.asksAll == true
+    {
+      throw json.error("\"once\" needs a program that tolerates only crashes, without \"askAll\"")
+    }
+    if isProgram, hasConnections || resigns || declared.spec?.stateVariables.isEmpty == false {
+      throw json.error(
+        "a program cannot have \"connections\", \"resigns\", or a module's variable without a fact")
+    }
   }
 
   /// Reads a list of named declarations. `read` returns a declaration and its name.
@@ -193,8 +221,10 @@ final class Hello: Sendable {
   }
 
   private static func readClients(_ json: JSON) throws(WireError) -> Clients {
-    let field = try json.fields("\"clients\"", ["model", "operations", "initial", "askAll"])
+    let field = try json.fields(
+      "\"clients\"", ["model", "operations", "initial", "askAll", "once"])
     let asksAll = try field[3]?.flag() ?? false
+    let once = try field[4]?.flag() ?? false
     let models = Clients.Model.allCases
     let model = models[try (field[0] ?? json).word("the model", among: models.map(\.rawValue))]
     guard model == .own else {
@@ -202,13 +232,14 @@ final class Hello: Sendable {
         throw extra.error("only the model \"own\" has this field")
       }
       return Clients(
-        model: model, operations: ["read", "write", "cas"], initial: .null, asksAll: asksAll)
+        model: model, operations: ["read", "write", "cas"], initial: .null, asksAll: asksAll,
+        sendsOnce: once)
     }
     let operations = try readNames(field[1])
     guard !operations.isEmpty else { throw json.error("the model \"own\" needs \"operations\"") }
     return Clients(
       model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null,
-      asksAll: asksAll)
+      asksAll: asksAll, sendsOnce: once)
   }
 }
 

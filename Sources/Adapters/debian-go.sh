@@ -1,0 +1,66 @@
+# Shared by the examples that take Go and a library from Debian's packages.
+# The first call unpacks those into the checkout's .build/etcd. That needs no root.
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+root=$(cd "$here/../../.." && pwd)
+build=$root/.build/etcd
+
+fail() {
+  echo "error: $*" >&2
+  exit 69
+}
+
+# unpack NAME PACKAGES…: puts the files of the packages, without their dependencies, into $build/NAME.
+unpack() {
+  [ ! -d "$build/$1" ] || return 0
+  echo "unpacking ${*:2}" >&2
+  local folder package
+  folder=$(mktemp -d "$build/download.XXXXXX")
+  (cd "$folder" && apt-get "${apt[@]}" download "${@:2}" >"$build/apt.log" 2>&1) || fail "$(cat "$build/apt.log")"
+  for package in "$folder"/*.deb; do dpkg-deb --extract "$package" "$folder/files"; done
+  mv -T "$folder/files" "$build/$1"
+  rm -r "$folder"
+}
+
+# A fresh machine has no package lists, and only root can update the system's own.
+find_packages() {
+  command -v apt-get >/dev/null || fail "this example takes its library from Debian 12's packages, so it needs apt-get"
+  apt=(-q)
+  if apt-cache show golang-etcd-server-dev >/dev/null 2>&1; then return; fi
+  mkdir -p "$build/lists/partial"
+  apt+=(-o "Dir::State::Lists=$build/lists" -o "Dir::Cache=$build/lists")
+  apt-get "${apt[@]}" update >"$build/apt.log" 2>&1 || fail "$(cat "$build/apt.log")"
+}
+
+find_program() {
+  local program
+  for program in "$root/.build/release/nocturne" "$root/.build/debug/nocturne" "$(command -v nocturne)"; do
+    if [ -x "$program" ] && ! [ "$program" -ef "$0" ]; then echo "$program" && return; fi
+  done
+  fail "the program 'nocturne' is missing: run 'swift build -c release' in $root, or set NOCTURNE"
+}
+
+# use_library NAME PACKAGES…: makes Go, the adapter and these packages ready for a build.
+use_library() {
+  program=${NOCTURNE:-$(find_program)}
+  mkdir -p "$build/gopath/src"
+  PATH=$PATH:$build/bin
+  if ! command -v go >/dev/null || [ ! -d "$build/$1" ]; then
+    find_packages
+    unpack "$@"
+    if ! command -v go >/dev/null; then
+      version=$(apt-cache "${apt[@]}" depends golang-go | sed -n 's/.*Depends: golang-\(.*\)-go$/\1/p')
+      unpack compiler "golang-$version-go" "golang-$version-src"
+      ln -sfn "compiler/usr/lib/go-$version/bin" "$build/bin"
+    fi
+  fi
+  # Debian's Go libraries are made for GOPATH, and not for modules.
+  ln -sfn "$here/../go" "$build/gopath/src/nocturne"
+  export GO111MODULE=off GOFLAGS= CGO_ENABLED=0 GOPATH="$build/gopath:$build/$1/usr/share/gocode"
+}
+
+# run_with NODE ARGUMENTS…: becomes Nocturne, with this program as its nodes.
+run_with() {
+  export NOCTURNE_PROGRAM=$0
+  exec "$program" --node "'${1//\'/\'\\\'\'}'" "${@:2}"
+}

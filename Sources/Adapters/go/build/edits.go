@@ -1,0 +1,123 @@
+package main
+
+import "regexp"
+
+// An edit changes one place in Go's standard library. It keeps the numbers of all lines.
+type edit struct {
+	file string
+	// pattern must match exactly once.
+	pattern     string
+	replacement string
+}
+
+// before puts a statement at the start of a function. A method's name includes its receiver.
+func before(file, function, statement string) edit {
+	return edit{file, `(?m)^func ` + regexp.QuoteMeta(function) + `\(.*\{$`, "$0 " + statement}
+}
+
+// inProgram is like before, for a statement of the runtime that only a node's process runs.
+func inProgram(file, function, statement string) edit {
+	return before("runtime/"+file, function, "if Sim.IsProgram { "+statement+" }")
+}
+
+func systemCall(function, lastValues string) edit {
+	return before("syscall/syscall_linux.go", function,
+		"if sim.IsProgram { return simCall(trap, a1, a2, a3, "+lastValues+") }")
+}
+
+var commonEdits = []edit{
+	before("runtime/runtime1.go", "args", "simStart(c, v)"),
+	// The environment and the processor's AES instructions would change the order of maps.
+	inProgram("runtime1.go", "goenvs_unix", "envs = []string{}; return"),
+	before("runtime/alg.go", "alginit",
+		"for i := range hashkey { key := uint64(i); hashkey[i] = uintptr(simNext(&key) | 1) }; return"),
+	{"os/tempfile.go", `(return .*)\b(fastrand|runtime_rand)\(\)`, "${1}sim.RandomOr(uint64($2()))"},
+	before("hash/maphash/maphash.go", "MakeSeed", "if sim.Seed != 0 { return Seed{sim.RandomOr(0) | 1} }"),
+
+	// One thread, and no work in the background.
+	{"runtime/proc.go", `newm\(sysmon, nil, -1\)`, "if !Sim.IsProgram { $0 }"},
+	inProgram("debug.go", "GOMAXPROCS", "return 1"),
+	inProgram("proc.go", "LockOSThread", "return"),
+	inProgram("proc.go", "lockOSThread", "return"),
+	inProgram("proc.go", "unlockOSThread", "return"),
+	inProgram("sigqueue.go", "signal_recv", "block()"),
+	inProgram("sigqueue.go", "signal_enable", "return"),
+	inProgram("sigqueue.go", "signal_disable", "return"),
+	inProgram("sigqueue.go", "signalWaitUntilIdle", "return"),
+	inProgram("mgcscavenge.go", "(s *scavengerState) wake", "return"),
+	before("runtime/mgc.go", "GC", "if simDefersCollection() { return }"),
+	before("runtime/mgc.go", "gcStart", "if simDefersCollection() { return }"),
+
+	// The schedule.
+	{"runtime/proc.go", `:= beforeIdle\(`, ":= simIdle("},
+	inProgram("proc.go", "runqput", "next = false"),
+	inProgram("proc.go", "runqget", "simShuffle()"),
+	{"runtime/select.go", `\w+randn\((uint32\(norder \+ 1\))\)`, "simBelow($1, $0)"},
+	before("runtime/select.go", "selectgo", "Sim.Yield()"),
+	before("sync/mutex.go", "(m *Mutex) Lock", "sim.Yield()"),
+	before("sync/rwmutex.go", "(rw *RWMutex) Lock", "sim.Yield()"),
+	before("sync/rwmutex.go", "(rw *RWMutex) RLock", "sim.Yield()"),
+
+	// The clocks.
+	inProgram("time_nofake.go", "nanotime", "return Sim.Monotonic"),
+	{"time/time.go", `(func Now\(\) Time \{\s+sec, nsec, mono := )(\w+\(\))`, "${1}sim.Now($2)"},
+	{"time/time.go", `(var startNano int64) = .*`, "$1"},
+	before("time/time.go", "Since", "if sim.Wall != 0 { return Now().Sub(t) }"),
+	before("time/time.go", "Until", "if sim.Wall != 0 { return t.Sub(Now()) }"),
+
+	// The operating system. Only RawSyscall6 stays real, for the pipes to Nocturne.
+	systemCall("Syscall", "0, 0, 0"),
+	systemCall("Syscall6", "a4, a5, a6"),
+	systemCall("RawSyscall", "0, 0, 0"),
+	before("syscall/exec_unix.go", "forkExec",
+		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOSYS }"),
+	before("syscall/zsyscall_linux_amd64.go", "Getpid", "if sim.IsProgram { return 2 }"),
+	inProgram("netpoll_epoll.go", "netpollinit", "return"),
+	inProgram("netpoll_epoll.go", "netpollBreak", "return"),
+	inProgram("netpoll_epoll.go", "netpollopen", "if simWatch(fd, pd) { return 0 }; return 1"),
+	inProgram("netpoll_epoll.go", "netpollclose", "simWatch(fd, nil); return 0"),
+}
+
+// A release has what differs between the versions of Go.
+type release struct {
+	edits []edit
+	// runtime is further source text for that package.
+	runtime string
+}
+
+// releases has those that the tests cover.
+var releases = map[string]release{
+	"go1.19": {
+		[]edit{
+			inProgram("os_linux.go", "getproccount", "return 1"),
+			before("runtime/stubs.go", "fastrand", "if Sim.Seed != 0 { return uint32(Sim.Seed) }"),
+			before("runtime/stubs.go", "fastrand64", "if Sim.Seed != 0 { return Sim.Seed }"),
+		}, `
+		func simHeapBytes() uint64 { return gcController.heapLive }
+		func simUnblock(poll *pollDesc, mode int32) *g { return netpollunblock(poll, mode, true) }`,
+	},
+	"go1.26": {
+		[]edit{
+			inProgram("os_linux.go", "getCPUCount", "return 1"),
+			inProgram("vgetrandom_linux.go", "vgetrandomInit", "return"),
+			inProgram("rand.go", "bootstrapRand", "return 1"),
+			before("runtime/rand.go", "rand", "if Sim.Seed != 0 { return Sim.Seed }"),
+			seededSource("math/rand/rand.go"),
+			seededSource("math/rand/v2/rand.go"),
+		}, `
+		func simHeapBytes() uint64 { return gcController.heapLive.Load() }
+		func simUnblock(poll *pollDesc, mode int32) *g {
+			var change int32
+			return netpollunblock(poll, mode, true, &change)
+		}`,
+	},
+}
+
+// seededSource gives a package a sequence in place of the runtime's constant.
+func seededSource(file string) edit {
+	return edit{
+		file, `//go:linkname runtime_rand runtime.rand\nfunc runtime_rand\(\) uint64`,
+		"//go:linkname realRandom runtime.rand\nfunc realRandom() uint64; " +
+			"func runtime_rand() uint64 { return sim.RandomOr(realRandom()) }",
+	}
+}

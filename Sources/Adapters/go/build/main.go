@@ -1,0 +1,147 @@
+// Build is "go build" with a runtime that Nocturne controls:
+//
+//	go run nocturne/build -o node .
+//
+// It makes an overlay from the toolchain on the PATH, and changes none of its files.
+package main
+
+import (
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"sort"
+	"strings"
+)
+
+//go:embed overlay
+var additions embed.FS
+
+// fallback, as the first argument, lets an untested toolchain make a plain build. That is enough
+// for step functions that need no seeded maps or clock.
+const fallback = "-or-plain"
+
+func main() {
+	if err := build(os.Args[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "error:", err)
+		os.Exit(1)
+	}
+}
+
+func build(arguments []string) error {
+	var tool struct{ GOROOT, GOVERSION, GOOS, GOARCH string }
+	text, err := goCommand("env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH").Output()
+	if err != nil || json.Unmarshal(text, &tool) != nil {
+		return errors.New("'go env' has failed")
+	}
+	mayBePlain := len(arguments) > 0 && arguments[0] == fallback
+	if mayBePlain {
+		arguments = arguments[1:]
+	}
+	chosen, err := findRelease(tool.GOVERSION, tool.GOOS+"/"+tool.GOARCH)
+	if err != nil && mayBePlain {
+		fmt.Fprintf(os.Stderr, "warning: maps and clocks are not simulated, because %v\n", err)
+		return goCommand(append([]string{"build"}, arguments...)...).Run()
+	} else if err != nil {
+		return err
+	}
+	folder, err := os.MkdirTemp("", "nocturne-overlay")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(folder)
+	overlay, err := writeOverlay(filepath.Join(tool.GOROOT, "src"), folder, chosen)
+	if err != nil {
+		return err
+	}
+	// Without -trimpath, the folder's name would move the program's addresses.
+	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
+	command := goCommand(append(flags, withTag(arguments)...)...)
+	command.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if command.Run() != nil {
+		return errors.New("the build has failed; cgo is off, because C code escapes the simulation")
+	}
+	return nil
+}
+
+func goCommand(arguments ...string) *exec.Cmd {
+	command := exec.Command("go", arguments...)
+	command.Stderr = os.Stderr
+	return command
+}
+
+// withTag adds the overlay's tag to the user's own, because only the last -tags counts.
+func withTag(arguments []string) []string {
+	for i, argument := range arguments {
+		if strings.HasPrefix(argument, "-tags=") || i > 0 && arguments[i-1] == "-tags" {
+			arguments[i] += ",nocturne"
+		}
+	}
+	return arguments
+}
+
+func findRelease(version, platform string) (release, error) {
+	found, ok := releases[regexp.MustCompile(`^go1\.\d+`).FindString(version)]
+	if ok && platform == "linux/amd64" {
+		return found, nil
+	}
+	var names []string
+	for name := range releases {
+		names = append(names, name)
+	}
+	sort.Strings(names)
+	return found, fmt.Errorf("%s on %s is not tested; use one of %s on linux/amd64",
+		version, platform, strings.Join(names, ", "))
+}
+
+// changedFiles returns the texts of all edited and added files, by their paths under source.
+func changedFiles(source string, chosen release) (map[string]string, error) {
+	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
+	for _, name := range []string{"runtime", "syscall"} {
+		text, _ := additions.ReadFile("overlay/" + name + ".go")
+		files[name+"/nocturne.go"] = strings.TrimPrefix(string(text), "//go:build ignore")
+	}
+	for _, change := range append(commonEdits, chosen.edits...) {
+		if files[change.file] == "" {
+			text, err := os.ReadFile(filepath.Join(source, change.file))
+			if err != nil {
+				return nil, err
+			}
+			files[change.file] = string(text)
+		}
+		text, pattern := files[change.file], regexp.MustCompile(change.pattern)
+		if len(pattern.FindAllStringIndex(text, 2)) != 1 {
+			return nil, fmt.Errorf("%s of this Go has no single place like %s", change.file, pattern)
+		}
+		files[change.file] = pattern.ReplaceAllString(text, change.replacement)
+		if folder := path.Dir(change.file); folder != "runtime" {
+			files[folder+"/nocturne_link.go"] = "package " + path.Base(strings.TrimSuffix(folder, "/v2")) +
+				"\nimport \"runtime\"\nvar sim = &runtime.Sim\n"
+		}
+	}
+	return files, nil
+}
+
+// writeOverlay puts the changed files into a folder, and returns the path for -overlay.
+func writeOverlay(source, folder string, chosen release) (string, error) {
+	files, err := changedFiles(source, chosen)
+	if err != nil {
+		return "", err
+	}
+	replacements := map[string]string{}
+	for name, text := range files {
+		target := filepath.Join(folder, strings.ReplaceAll(name, "/", "-"))
+		replacements[filepath.Join(source, name)] = target
+		if err := os.WriteFile(target, []byte(text), 0o644); err != nil {
+			return "", err
+		}
+	}
+	text, _ := json.Marshal(map[string]any{"Replace": replacements})
+	overlay := filepath.Join(folder, "overlay.json")
+	return overlay, os.WriteFile(overlay, text, 0o644)
+}

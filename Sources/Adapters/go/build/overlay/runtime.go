@@ -1,0 +1,187 @@
+//go:build ignore
+
+package runtime
+
+// SimState is the part of the runtime that Nocturne's adapter controls.
+type SimState struct {
+	// IsProgram is true in the process of one node. It has one thread, which nothing preempts.
+	IsProgram bool
+	// Wall is the simulated time in nanoseconds. With 0, package time uses the real clocks.
+	Wall, Monotonic int64
+	HasReadClock    bool
+	// Seed decides the order of maps. It is not a sequence, because caches make maps at moments
+	// that a node's inputs do not decide. With 0, the randomness is real.
+	Seed uint64
+	// MayYield reports whether its caller's goroutine may give way to another.
+	MayYield func() bool
+
+	random, schedule uint64
+	idler            guintptr
+	nextTimer        int64
+	isCollecting     bool
+	polls            [SimMaxSockets]*pollDesc
+}
+
+// Sim is this process's state.
+var Sim SimState
+
+const (
+	// SimFirstSocket is the lowest descriptor of a simulated socket.
+	SimFirstSocket = 1 << 20
+	SimMaxSockets  = 8192
+	simEpoch       = 1_700_000_000e9
+)
+
+// simStart reads NOCTURNE_NODE: the seed, the replica and its two clocks. There is no heap yet.
+func simStart(count int32, values **byte) {
+	const prefix = "NOCTURNE_NODE="
+	Sim.SetSeed(1)
+	for i := count + 1; argv_index(values, i) != nil; i++ {
+		text := gostringnocopy(argv_index(values, i))
+		if len(text) < len(prefix) || text[:len(prefix)] != prefix {
+			continue
+		}
+		var numbers [4]uint64
+		for at, field := len(prefix), 0; at < len(text); at++ {
+			if text[at] == ' ' {
+				field++
+			} else if field < len(numbers) {
+				numbers[field] = numbers[field]*10 + uint64(text[at]-'0')
+			}
+		}
+		Sim.IsProgram = true
+		Sim.SetSeed(numbers[0])
+		Sim.SetClocks(numbers[1], numbers[2], numbers[3])
+	}
+}
+
+// SetSeed starts all sequences of random numbers anew.
+func (s *SimState) SetSeed(seed uint64) {
+	if s.Seed = 0; seed != 0 {
+		s.Seed, s.random, s.schedule = simNext(&seed)|1<<63, simNext(&seed), simNext(&seed)
+	}
+}
+
+// SetClocks takes the fields "me", "now" and "monotonic" of an input.
+func (s *SimState) SetClocks(me, now, monotonic uint64) {
+	if monotonic == 0 {
+		monotonic = now + 1e12
+	}
+	s.Wall, s.Monotonic = simEpoch+int64(now)*1000, int64(monotonic+me*1e9)*1000
+	s.HasReadClock = false
+}
+
+// Now replaces a reading of the real clocks.
+func (s *SimState) Now(seconds int64, nanoseconds int32, monotonic int64) (int64, int32, int64) {
+	if s.Wall == 0 {
+		return seconds, nanoseconds, monotonic
+	}
+	s.HasReadClock = true
+	return s.Wall / 1e9, int32(s.Wall % 1e9), s.Monotonic
+}
+
+// RandomOr returns the next random number for a package. Without a seed, it keeps the real one.
+func (s *SimState) RandomOr(real uint64) uint64 {
+	if s.Seed == 0 {
+		return real
+	}
+	return simNext(&s.random)
+}
+
+// simNext is SplitMix64 (Steele, Lea and Flood, OOPSLA 2014).
+//
+//go:nosplit
+func simNext(state *uint64) uint64 {
+	*state += 0x9e3779b97f4a7c15
+	z := (*state ^ *state>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+// simBelow makes a choice of the scheduler or of select. Without a seed, it keeps the real one.
+func simBelow(count, real uint32) uint32 {
+	if Sim.Seed == 0 || Sim.isCollecting {
+		return real
+	}
+	return uint32(simNext(&Sim.schedule) % uint64(count))
+}
+
+// simShuffle moves a random goroutine to the front of the queue.
+func simShuffle() {
+	p := getg().m.p.ptr()
+	if count := p.runqtail - p.runqhead; count > 1 {
+		size := uint32(len(p.runq))
+		first, other := p.runqhead%size, (p.runqhead+simBelow(count, 0))%size
+		p.runq[first], p.runq[other] = p.runq[other], p.runq[first]
+	}
+}
+
+// Yield sometimes lets another goroutine go first. Each lock and each select calls it.
+func (s *SimState) Yield() {
+	if s.MayYield == nil || s.isCollecting {
+		return
+	}
+	if m := getg().m; m.locks == 0 && !runqempty(m.p.ptr()) && simBelow(4, 0) == 0 && s.MayYield() {
+		goyield()
+	}
+}
+
+// RunUntilIdle returns when all other goroutines wait, with the time of the next timer or 0.
+func (s *SimState) RunUntilIdle() int64 {
+	for {
+		s.idler.set(getg())
+		gopark(nil, nil, waitReasonZero, 0, 1)
+		if simHeapBytes() < 2*gcController.heapMarked+32<<20 {
+			return s.nextTimer
+		}
+		// Here the collector preempts nobody. Its finalizers may have more work.
+		s.isCollecting = true
+		GC()
+		s.isCollecting = false
+	}
+}
+
+// simIdle is called when the scheduler has nothing to run.
+func simIdle(now, nextTimer int64) (*g, bool) {
+	if !Sim.IsProgram {
+		return beforeIdle(now, nextTimer)
+	}
+	if nextTimer != 0 && nextTimer <= Sim.Monotonic || Sim.isCollecting {
+		return nil, true
+	}
+	idler := Sim.idler.ptr()
+	if idler == nil {
+		throw("the program waits before it calls nocturne.Main")
+	}
+	Sim.idler, Sim.nextTimer = 0, nextTimer
+	return idler, false
+}
+
+func simDefersCollection() bool {
+	if !Sim.IsProgram || Sim.isCollecting {
+		return false
+	}
+	if simHeapBytes() > 2*gcController.heapMarked+2<<30 {
+		throw("the program has allocated 2 GiB without waiting, as in a busy loop")
+	}
+	return true
+}
+
+// simWatch takes the place of epoll. It refuses files, as epoll does.
+func simWatch(descriptor uintptr, poll *pollDesc) bool {
+	if descriptor >= SimFirstSocket {
+		Sim.polls[descriptor-SimFirstSocket] = poll
+	}
+	return descriptor >= SimFirstSocket
+}
+
+// Wake lets the goroutines that wait for a socket try again.
+func (s *SimState) Wake(descriptor int) {
+	if poll := s.polls[descriptor-SimFirstSocket]; poll != nil {
+		for _, mode := range "rw" {
+			if waiting := simUnblock(poll, mode); waiting != nil {
+				goready(waiting, 1)
+			}
+		}
+	}
+}

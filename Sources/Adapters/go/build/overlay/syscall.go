@@ -1,0 +1,60 @@
+//go:build ignore
+
+package syscall
+
+import "unsafe"
+
+// A SimCall is a system call of a program.
+type SimCall struct {
+	Trap   uintptr
+	Values [6]uintptr
+	// Pointers has the values that can be addresses. Unlike those, they follow a stack that moves.
+	// So they must never reach the heap.
+	Pointers [6]unsafe.Pointer
+}
+
+// SimKernel performs the calls, once the node has started.
+var SimKernel func(SimCall) (int, Errno)
+
+// SimFork is the trap that stands for the start of another process.
+const SimFork = SYS_EXECVE
+
+//go:nosplit
+func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, uintptr, Errno) {
+	call := SimCall{Trap: trap, Values: [6]uintptr{a1, a2, a3, a4, a5, a6}}
+	for i := range call.Values {
+		if call.Values[i] >= 4096 {
+			call.Pointers[i] = unsafe.Pointer(call.Values[i])
+		}
+	}
+	result, err := simPerform(call)
+	if err != 0 {
+		result = -1
+	}
+	return uintptr(result), 0, err
+}
+
+// simPerform has the calls that packages need during their initialisation.
+//
+//go:noinline
+func simPerform(call SimCall) (int, Errno) {
+	const getRandom = 318
+	switch first := call.Values[0]; {
+	case call.Trap == SYS_WRITE && (first == 1 || first == 2):
+		count, _, err := RawSyscall6(SYS_WRITE, 2, uintptr(call.Pointers[1]), call.Values[2], 0, 0, 0)
+		return int(count), err
+	case call.Trap == SYS_READ && first == 0:
+		return 0, 0
+	case call.Trap == getRandom:
+		bytes := unsafe.Slice((*byte)(call.Pointers[0]), call.Values[1])
+		for i := range bytes {
+			bytes[i] = byte(sim.RandomOr(0))
+		}
+		return len(bytes), 0
+	case SimKernel != nil:
+		return SimKernel(call)
+	case call.Trap == SYS_OPENAT && call.Values[2]&O_ACCMODE == O_RDONLY:
+		return 0, ENOENT
+	}
+	return 0, ENOSYS
+}

@@ -1,0 +1,158 @@
+//go:build nocturne
+
+package nocturne
+
+import (
+	"fmt"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+// The folder "build" adds runtime.Sim and syscall.SimKernel to the standard library.
+const hasOverlay = true
+
+// simulateRuntime sets the clocks and the randomness for one step.
+func simulateRuntime(me int, seed uint64, in *line) {
+	if seed != 0 {
+		seed++ // The packages' initialisation has used the first one.
+	}
+	runtime.Sim.SetSeed(seed)
+	runtime.Sim.SetClocks(uint64(me), in.Now, in.Monotonic)
+}
+
+func hasReadTime() bool { return runtime.Sim.HasReadClock }
+
+// A kernel performs the system calls of a program. It needs no lock, because a goroutine gives
+// way only where it blocks, or in the program's own code.
+type kernel struct {
+	ctx     *Context
+	network network
+	files   fileTable
+	// wake is the monotonic time for which wakeTimer is set, or 0.
+	wake int64
+}
+
+func (k *kernel) start(ctx *Context) {
+	k.ctx = ctx
+	k.network = network{ctx: ctx, streams: map[int]*socket{}}
+	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
+	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
+	runtime.Sim.MayYield = mayYield
+}
+
+// take reports whether the input is for the kernel.
+func (k *kernel) take(in *line) bool {
+	switch {
+	case in.In == "timer" && in.Name == wakeTimer.Name:
+		k.wake = 0
+	case in.In == "stream":
+		k.network.receiveStream(in)
+	case in.In == "message" && in.Type == datagramType:
+		k.network.receiveDatagram(in)
+	default:
+		return false
+	}
+	return true
+}
+
+func (k *kernel) runUntilIdle() {
+	next := runtime.Sim.RunUntilIdle()
+	if next == 0 && k.wake != 0 {
+		k.ctx.CancelTimer(wakeTimer)
+	} else if next != k.wake {
+		const year = 365 * 24 * time.Hour
+		delay := time.Duration(next - runtime.Sim.Monotonic)
+		if delay > year { // A timer for "never" does not fit the wire.
+			delay = year
+		}
+		k.ctx.SetTimer(wakeTimer, delay+time.Microsecond-1)
+	}
+	k.wake = next
+}
+
+// mayYield is false at the locks of the packages that this adapter calls.
+func mayYield() bool {
+	var callers [1]uintptr
+	runtime.Callers(4, callers[:]) // Callers, mayYield, Yield, and the lock or the select.
+	name := runtime.FuncForPC(callers[0] - 1).Name()
+	for _, prefix := range []string{"sync.", "internal/", "reflect.", "encoding/", "runtime."} {
+		if strings.HasPrefix(name, prefix) {
+			return false
+		}
+	}
+	return true
+}
+
+// A call may point into a stack, so it is always passed by value.
+type call syscall.SimCall
+
+func (c call) int(index int) int { return int(c.Values[index]) }
+
+// bytes returns the buffer whose length follows it.
+func (c call) bytes(index int) []byte {
+	return unsafe.Slice((*byte)(c.Pointers[index]), c.Values[index+1])
+}
+
+func (c call) string(index int) string {
+	length := 0
+	for *(*byte)(unsafe.Add(c.Pointers[index], length)) != 0 {
+		length++
+	}
+	return string(unsafe.Slice((*byte)(c.Pointers[index]), length))
+}
+
+func (k *kernel) perform(c call) (int, syscall.Errno) {
+	const copyFileRange, openProcess, accessAt2 = 326, 434, 439
+	switch c.Trap {
+	case syscall.SYS_SOCKET:
+		return k.network.open(c.int(0), c.int(1)&0xf, c.int(2))
+	case syscall.SYS_IOCTL:
+		return 0, syscall.ENOTTY
+	case syscall.SYS_SENDFILE, syscall.SYS_PIPE2, copyFileRange, openProcess, accessAt2:
+		return 0, syscall.ENOSYS // The standard library then takes an older way.
+	case syscall.SYS_FCNTL:
+		if command := c.int(1); syscall.F_GETFD <= command && command <= syscall.F_SETFL {
+			return 0, 0
+		}
+	case syscall.SYS_GETCWD:
+		return copy(c.bytes(0), "/node\x00"), 0
+	case syscall.SYS_UNAME:
+		for i, letter := range fmt.Sprint("replica", k.ctx.Me) {
+			(*syscall.Utsname)(c.Pointers[0]).Nodename[i] = int8(letter)
+		}
+		return 0, 0
+	case syscall.SimFork:
+		k.ctx.refuse("another process")
+	}
+	if index := c.int(0) - runtime.SimFirstSocket; 0 <= index && index < len(k.network.sockets) {
+		return k.network.perform(k.network.sockets[index], c)
+	}
+	return k.files.perform(c)
+}
+
+// refuseCall names a system call by the function that has made it.
+func (c *Context) refuseCall(trap uintptr) (int, syscall.Errno) {
+	callers := make([]uintptr, 32)
+	frames := runtime.CallersFrames(callers[:runtime.Callers(1, callers)])
+	for {
+		frame, more := frames.Next()
+		name := frame.Function
+		isOwn := strings.HasPrefix(name, "nocturne.") || strings.HasPrefix(name, "syscall.sim")
+		if !more || !isOwn && !strings.Contains(name, "Syscall") {
+			c.refuse("%s (system call %d)", name, trap)
+		}
+	}
+}
+
+// refuse ends the command, because its verdicts would not be those of the real program.
+func (c *Context) refuse(format string, values ...any) {
+	debug.PrintStack()
+	reply := fmt.Appendf(nil, `{"seq":%d,"refused":`, c.server.seq)
+	c.server.write(append(appendString(reply, fmt.Sprintf(format, values...)), '}'))
+	os.Exit(1)
+}

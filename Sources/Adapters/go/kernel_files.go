@@ -1,0 +1,203 @@
+//go:build nocturne
+
+package nocturne
+
+import (
+	"encoding/binary"
+	"encoding/hex"
+	"errors"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// A fileTable turns the system calls of package os into calls of Nocturne's files.
+type fileTable struct {
+	ctx  *Context
+	open map[int]*openFile
+}
+
+type openFile struct {
+	path string
+	// unlisted has the names that a folder's reader has not got yet. It is nil before the first read.
+	unlisted []string
+}
+
+func errno(err error) (number syscall.Errno) {
+	errors.As(err, &number)
+	return number
+}
+
+func (t *fileTable) do(name string, values ...any) (int, syscall.Errno) {
+	result, err := fileResult[int](t.ctx, name, values...)
+	return result, errno(err)
+}
+
+// path reads a folder's descriptor, and the name that follows it.
+func (t *fileTable) path(c call, index int) string {
+	name := c.string(index + 1)
+	if folder := t.open[c.int(index)]; folder != nil && !strings.HasPrefix(name, "/") {
+		return folder.path + "/" + name
+	}
+	return name
+}
+
+// withoutFiles lets packages look for their optional files, such as /etc/localtime.
+func (t *fileTable) withoutFiles(c call) (int, syscall.Errno) {
+	switch c.Trap {
+	case syscall.SYS_OPENAT, syscall.SYS_MKDIRAT:
+		if c.Trap == syscall.SYS_MKDIRAT || c.int(2)&(syscall.O_ACCMODE|syscall.O_CREAT) != 0 {
+			t.ctx.refuse("a real write to %s; set System.Files", c.string(1))
+		}
+	case syscall.SYS_NEWFSTATAT:
+		if c.string(1) == "." { // os.Getwd needs this.
+			*(*syscall.Stat_t)(c.Pointers[2]) = syscall.Stat_t{Mode: syscall.S_IFDIR}
+			return 0, 0
+		}
+	case syscall.SYS_READLINKAT, syscall.SYS_UNLINKAT:
+	case syscall.SYS_FSTAT, syscall.SYS_FSYNC:
+		return 0, syscall.EBADF
+	default:
+		return t.ctx.refuseCall(c.Trap)
+	}
+	return 0, syscall.ENOENT
+}
+
+func (t *fileTable) perform(c call) (int, syscall.Errno) {
+	if !t.ctx.server.system.Files {
+		return t.withoutFiles(c)
+	}
+	switch descriptor := c.int(0); c.Trap {
+	case syscall.SYS_OPENAT:
+		return t.openPath(t.path(c, 0), c.int(2))
+	case syscall.SYS_CLOSE:
+		delete(t.open, descriptor)
+		return t.do("close", descriptor)
+	case syscall.SYS_READ, syscall.SYS_PREAD64, syscall.SYS_WRITE, syscall.SYS_PWRITE64:
+		return t.transfer(c)
+	case syscall.SYS_LSEEK:
+		if t.open[descriptor] == nil || c.Values[2] > 2 {
+			return 0, syscall.EINVAL
+		}
+		t.open[descriptor].unlisted = nil
+		position, err := t.ctx.File(Descriptor(descriptor)).Seek(int64(c.int(1)), c.int(2))
+		return int(position), errno(err)
+	case syscall.SYS_FTRUNCATE:
+		return t.do("ftruncate", descriptor, c.int(1))
+	case syscall.SYS_TRUNCATE:
+		opened, err := t.do("open", c.string(0), []string{"write"})
+		if err != 0 {
+			return 0, err
+		}
+		defer t.do("close", opened)
+		return t.do("ftruncate", opened, c.int(1))
+	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
+		return t.do("fsync", descriptor)
+	case syscall.SYS_FLOCK:
+		return t.lock(descriptor, c.int(1))
+	case syscall.SYS_FSTAT:
+		return t.status("fstat", descriptor, (*syscall.Stat_t)(c.Pointers[1]))
+	case syscall.SYS_NEWFSTATAT:
+		return t.status("stat", t.path(c, 0), (*syscall.Stat_t)(c.Pointers[2]))
+	case syscall.SYS_GETDENTS64:
+		return t.list(t.open[descriptor], c.bytes(1))
+	case syscall.SYS_MKDIRAT:
+		return t.do("mkdir", t.path(c, 0))
+	case syscall.SYS_UNLINKAT:
+		if c.int(2) != 0 {
+			return t.do("rmdir", t.path(c, 0))
+		}
+		return t.do("unlink", t.path(c, 0))
+	case syscall.SYS_RENAMEAT:
+		return t.do("rename", t.path(c, 0), t.path(c, 2))
+	case syscall.SYS_LINKAT:
+		return t.do("link", t.path(c, 0), t.path(c, 2))
+	case syscall.SYS_READLINKAT:
+		return 0, syscall.EINVAL
+	case syscall.SYS_FALLOCATE:
+		return 0, syscall.ENOTSUP
+	case syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FADVISE64:
+		return 0, 0 // The files have no permissions and no times.
+	}
+	return t.ctx.refuseCall(c.Trap)
+}
+
+func (t *fileTable) openPath(path string, flags int) (int, syscall.Errno) {
+	const ignored = syscall.O_CLOEXEC | syscall.O_NONBLOCK | syscall.O_NOFOLLOW | syscall.O_DIRECT
+	words, unknown := openFlags(flags &^ ignored)
+	if unknown != 0 {
+		t.ctx.refuse("the flag %#o to open %s", unknown, path)
+	}
+	descriptor, err := t.do("open", path, words)
+	if err == 0 {
+		t.open[descriptor] = &openFile{path: path}
+	}
+	return descriptor, err
+}
+
+func (t *fileTable) transfer(c call) (int, syscall.Errno) {
+	buffer := c.bytes(1)
+	if len(buffer) > maxChunk {
+		buffer = buffer[:maxChunk]
+	}
+	values := []any{c.int(0), len(buffer)}
+	if c.Trap == syscall.SYS_PREAD64 || c.Trap == syscall.SYS_PWRITE64 {
+		values = append(values, c.int(3))
+	}
+	if c.Trap == syscall.SYS_WRITE || c.Trap == syscall.SYS_PWRITE64 {
+		values[1] = hex.EncodeToString(buffer)
+		_, err := t.do("write", values...)
+		return len(buffer), err
+	}
+	text, err := fileResult[string](t.ctx, "read", values...)
+	count, _ := hex.Decode(buffer, []byte(text))
+	return count, errno(err)
+}
+
+func (t *fileTable) lock(descriptor, how int) (int, syscall.Errno) {
+	if how&syscall.LOCK_UN != 0 {
+		return t.do("flock", descriptor)
+	}
+	kind := "shared"
+	if how&syscall.LOCK_EX != 0 {
+		kind = "exclusive"
+	}
+	for {
+		if _, err := t.do("flock", descriptor, kind); err != syscall.EAGAIN || how&syscall.LOCK_NB != 0 {
+			return 0, err
+		}
+		time.Sleep(time.Millisecond)
+	}
+}
+
+func (t *fileTable) status(name string, subject any, result *syscall.Stat_t) (int, syscall.Errno) {
+	status, err := fileResult[FileStatus](t.ctx, name, subject)
+	*result = syscall.Stat_t{
+		Ino: uint64(status.Inode), Nlink: uint64(status.Links), Size: status.Size, Blksize: 4096,
+		Mode: syscall.S_IFREG | 0o644,
+	}
+	if status.Folder {
+		result.Mode = syscall.S_IFDIR | 0o755
+	}
+	return 0, errno(err)
+}
+
+// list writes one entry of a folder, as getdents64(2) describes it. Its type stays unknown.
+func (t *fileTable) list(folder *openFile, buffer []byte) (int, syscall.Errno) {
+	if folder == nil {
+		return 0, syscall.EBADF
+	}
+	var err error
+	if folder.unlisted == nil {
+		folder.unlisted, err = t.ctx.ListDir(folder.path)
+	}
+	if len(folder.unlisted) == 0 {
+		return 0, errno(err)
+	}
+	const lengthAt, nameAt = 16, 19
+	entry := append(make([]byte, nameAt), folder.unlisted[0]+"\x00"...)
+	entry[0] = 1 // Readers skip the inode 0.
+	binary.LittleEndian.PutUint16(entry[lengthAt:], uint16(len(entry)))
+	folder.unlisted = folder.unlisted[1:]
+	return copy(buffer, entry), 0
+}

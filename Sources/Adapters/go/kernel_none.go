@@ -1,0 +1,16 @@
+//go:build !nocturne
+
+package nocturne
+
+// A plain "go build" has the real runtime. It can host step functions, and refuses a program.
+
+const hasOverlay = false
+
+func simulateRuntime(int, uint64, *line) {}
+func hasReadTime() bool                  { return false }
+
+type kernel struct{}
+
+func (kernel) start(*Context)  {}
+func (kernel) take(*line) bool { return false }
+func (kernel) runUntilIdle()   {}

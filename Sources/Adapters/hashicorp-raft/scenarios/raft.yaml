@@ -1,0 +1,17 @@
+name: raft
+about: Three replicas of hashicorp/raft serve one key, without faults. `hunt` adds the faults.
+system: hashicorp-raft
+n: 3
+duration: 3 s
+links:
+  default: {delay: {uniform: [1 ms, 20 ms]}}
+stores:
+  log: {delay: {uniform: [1 ms, 10 ms]}}
+parameters: {keys: 1, retry: 300 ms, retryLimit: 2 s}
+clients:
+  count: 3
+  mix: {read: 2, write: 1, cas: 1}
+  load: {model: closed, think: 100 ms, commands: 10}
+formulas:
+  StateMachineSafety: "forall i: G (count c: applied(index: i, command: c) <= 1)"
+  Progress: "forall r: G (invoked(request: r) -> F answered(request: r))"

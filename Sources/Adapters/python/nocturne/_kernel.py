@@ -1,0 +1,155 @@
+"""The steps of one program. A step ends where the program would wait for the operating system."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import gc
+import os
+import random
+import traceback
+from collections.abc import Callable, Iterator
+from typing import Any, NoReturn
+
+from . import _context, _surroundings
+from ._context import to_json
+from ._holders import is_standard
+from ._loop import Loop
+from ._program import DATAGRAM, WAKE, Main, Program
+from ._server import Server, _decode, _report
+from ._sockets import Network
+from ._surroundings import Surroundings, _monotonic_clock, _refuse
+
+
+class Kernel(Surroundings):
+    def __init__(self, server: Server) -> None:
+        super().__init__()
+        self.server = server
+        start = self.read()
+        self.node = node = Program(server.system, server.choose, start)
+        node._effects, node._surroundings = [], self
+        node._mount(self.call_files)
+        # Two generators, because `random.seed` must not change `os.urandom`.
+        self.random = random.Random(start["seed"])
+        random.seed(self.random.getrandbits(64))
+        self.network = Network(node)
+        self.loop = Loop(self)
+        asyncio.set_event_loop(self.loop)
+        node._loop, node._inputs, node._pending = self.loop, asyncio.Queue(), {}
+        # The monotonic time for which the timer is set.
+        self.wake: int | None = None
+        self.is_writing = False
+
+    def run(self, main: Main) -> NoReturn:
+        _context.current, _surroundings.is_program = self.node, True
+        try:
+            task = self.loop.create_task(self.watch(main))  # noqa: F841 (keeps the task alive)
+            self.loop.run_forever()
+            raise SystemExit("the program has stopped its event loop")
+        except BaseException as error:  # noqa: BLE001
+            self.panic(error)
+
+    async def watch(self, main: Main) -> None:
+        try:
+            await main(self.node)
+        except BaseException as error:  # noqa: BLE001
+            self.panic(error)
+
+    def read(self) -> dict[str, Any]:
+        if not (line := self.server.read()):
+            os._exit(0)
+        given: dict[str, Any] = _decode(line.decode())[0]
+        self.server.seq = given["seq"]
+        return given
+
+    def reply(self, field: str, value: str) -> None:
+        self.server.write(f'{{"seq":{self.server.seq},"{field}":{value}}}')
+
+    def wait(self, until: int | None = None) -> None:
+        """Ends the step, and takes one input. That runs none of the program's code."""
+        node = self.node
+        if until is None and self.wake is not None:
+            node.cancel_timer(WAKE)
+        elif until is not None and until != self.wake:
+            node.set_timer(WAKE, max(until - node.monotonic, 1))
+        self.wake = until
+        self.end_step(node)
+        with _without_finalizers():
+            self.reply("do", f"[{','.join(node._effects or ())}]")
+            node._input, node._effects, node._writes = self.read(), [], 0
+            self.take(node._input)
+
+    def take(self, given: dict[str, Any]) -> None:
+        kind = given["in"]
+        if kind == "timer":
+            self.wake = None
+        elif kind == "written":
+            self.is_writing = False
+        elif kind == "stream":
+            self.network.receive_stream(given)
+        elif kind == "message" and given["type"] == DATAGRAM:
+            self.network.receive_datagram(given["from"], given["body"])
+        else:
+            self.node._take(given)
+
+    def call_files(self, call: list[Any], after: int) -> dict[str, Any]:
+        while self.is_writing:  # A job of the executor has the disk.
+            self.wait()
+        with _without_finalizers():
+            answer = self.server.call_files(call, len(self.node._effects or ()))
+        self.is_writing = answer.get("waits", False)
+        # In other calls, a buffered file may hold a lock.
+        can_pause = call[0] == "fsync" and self.loop.can_pause_job()
+        wait: Callable[[], None] = self.loop.turn_beside_job if can_pause else self.wait
+        while self.is_writing:
+            wait()
+        return {**answer, "tickets": 0}
+
+    def count_reading(self) -> int:
+        """Always 1 µs, because one step of a program can have many honest readings."""
+        self.elapsed += 1
+        return self.elapsed
+
+    def sleep(self, duration: int) -> None:
+        if self.loop.is_in_job:
+            _refuse("a job of an executor that sleeps or waits, which needs a thread")
+        until = _monotonic_clock() + duration
+        while _monotonic_clock() < until:
+            self.wait(until)
+
+    def refuse(self, error: Exception) -> NoReturn:
+        """Ends at once, so that the program cannot catch it."""
+        frames = [each for each in traceback.extract_stack() if _is_users(each.filename)]
+        traceback.print_list(frames[1:])  # The first one calls `serve`.
+        self.reply("refused", to_json(str(error)))
+        os._exit(1)
+
+    def panic(self, error: BaseException) -> NoReturn:
+        self.reply("panic", to_json(_report(_without_plumbing(error))))
+        os._exit(1)
+
+
+@contextlib.contextmanager
+def _without_finalizers() -> Iterator[None]:
+    """A finalizer can have effects or panic, which is impossible while Nocturne has the word."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    yield
+    if was_enabled:
+        gc.enable()
+
+
+def _is_users(path: str) -> bool:
+    return not is_standard(path) and os.path.dirname(path) != os.path.dirname(__file__)
+
+
+def _without_plumbing(error: BaseException) -> BaseException:
+    """Leaves only the program's frames. A place in asyncio would be the same for many bugs."""
+    places, place = [], error.__traceback__
+    while place:
+        if _is_users(place.tb_frame.f_code.co_filename):
+            places.append(place)
+        place = place.tb_next
+    for outer in reversed(places):
+        outer.tb_next, place = place, outer
+    return error.with_traceback(place) if place else error

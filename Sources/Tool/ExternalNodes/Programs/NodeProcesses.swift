@@ -1,0 +1,63 @@
+import Host
+import NocturneKit
+import Outcomes
+
+/// The processes of a child whose nodes are programs: one for each instance. Not thread-safe.
+///
+/// It learns everything from the lines, so it can also repeat the tape of another child.
+final class NodeProcesses {
+  private let command: NodeCommand
+  private var processes: [Int: LineProcess] = [:]
+  /// The process that has got the latest input; nil if that input was not for a node.
+  private(set) var current: LineProcess?
+  private var sequenceNumber = 0
+
+  init(_ command: NodeCommand) { self.command = command }
+
+  deinit { end(Array(processes.keys)) }
+
+  func end(_ instances: [Int]) {
+    for instance in instances { processes.removeValue(forKey: instance)?.terminate() }
+    current = nil
+  }
+
+  /// Makes the addressee of a line the current process. A `start` gets a new one.
+  func select(for line: [UInt8]) throws(ChildFailure) {
+    let input = JSON(trusting: line[...])
+    let members = input.members
+    // The answer to a question goes to the process that has asked.
+    guard members.count > 2, members[0].key.isString("seq") else { return }
+    sequenceNumber = members[0].value.intValue ?? 0
+    current = nil
+    guard members[1].key.isString("id"), let instance = members[1].value.intValue else { return }
+    if members[2].value.isString("start") {
+      if let crashed = input["replaces"]?.intValue { end([crashed]) }
+      // Libraries draw random numbers and read the clock before they could read a line.
+      let values = ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
+      processes[instance] = try command.start(["NOCTURNE_NODE": values.joined(separator: " ")])
+        .process
+    }
+    current = processes[instance]
+  }
+
+  /// Returns the reply that stands for the end of the current process; nil for other failures.
+  func reply(after failure: LineProcess.Failure) -> [UInt8]? {
+    guard let current, case .ended(let code?) = failure else { return nil }
+    let lines = String(decoding: current.recentErrors, as: UTF8.self).split(separator: "\n")
+    let ending = code < 0 ? "was killed by signal \(-code)" : "exited with code \(code)"
+    let text = Self.goPanic(in: lines) ?? "the program \(ending)"
+    return Array(JSON(object: [("seq", JSON(sequenceNumber)), ("panic", JSON(text))]).bytes)
+  }
+
+  /// Reads the cause and the place from Go's last words. No adapter can catch a goroutine's panic.
+  private static func goPanic(in lines: [Substring]) -> String? {
+    let start = lines.lastIndex { $0.hasPrefix("panic: ") || $0.hasPrefix("fatal error: ") }
+    guard let start else { return nil }
+    let frame = lines[start...].first { line in
+      line.hasPrefix("\t") && line.contains(".go:")
+        && !["\truntime/", "\tinternal/", "\tsync/", "\tlog/"].contains(where: line.hasPrefix)
+    }
+    let place = frame?.firstMatch(of: /[^\/\t]+\.go:\d+/).map { " (\($0.output))" } ?? ""
+    return lines[start].trimmingPrefix("panic: ") + place
+  }
+}

@@ -1,0 +1,219 @@
+// Tiny programs whose verdicts are known. The first argument chooses one.
+package main
+
+import (
+	"bytes"
+	secure "crypto/rand"
+	"encoding/json"
+	"fmt"
+	"hash/fnv"
+	"io"
+	"math/rand"
+	"net"
+	"nocturne"
+	"os"
+	"os/exec"
+	"runtime"
+	"sync"
+	"syscall"
+	"time"
+)
+
+type node = *nocturne.Program
+
+var programs = map[string]func(node){
+	"chance":      chance,
+	"echo":        func(n node) { echo(n, io.ReadFull) },
+	"shortRead":   func(n node) { echo(n, io.Reader.Read) },
+	"datagrams":   datagrams,
+	"lostUpdate":  lostUpdate,
+	"files":       func(n node) { files(n, true) },
+	"filesNoSync": func(n node) { files(n, false) },
+	"unknown":     func(n node) { register(n, nocturne.Unknown) },
+	"failed":      func(n node) { register(n, nocturne.Failed) },
+	"panic":       func(node) { go func() { map[int]int(nil)[0]++ }() },
+	"exit":        func(node) { os.Exit(3) },
+	"busy":        spin,
+	"internet":    func(node) { net.Dial("tcp", "192.0.2.1:80") },
+	"dns":         func(node) { net.Dial("tcp", "example.org:80") },
+	"write":       func(node) { os.WriteFile("escaped", nil, 0o644) },
+	"exec": func(node) {
+		(&exec.Cmd{Path: "/bin/true", Stdin: os.Stdin, Stdout: os.Stderr, Stderr: os.Stderr}).Run()
+	},
+	"mmap": func(node) { syscall.Mmap(3, 0, 1, 0, 0) },
+}
+
+func main() {
+	name := os.Args[1]
+	system := nocturne.System{
+		Name: "probe", FaultModel: "crash", Run: programs[name],
+		Files: name == "files" || name == "filesNoSync",
+		Facts: []nocturne.Fact{{Name: "good"}, {Name: "bad"}, {Name: "saw", Fields: []string{"value"}}},
+	}
+	if name == "unknown" || name == "failed" {
+		system.Clients = &nocturne.Clients{Model: "register", Once: true}
+	}
+	nocturne.Main(system)
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func spin(node) {
+	for start := time.Now(); time.Since(start) < time.Second; {
+	}
+}
+
+// chance hashes every source of chance in Go, and makes enough garbage for some collections.
+func chance(n node) {
+	var lock sync.Mutex
+	hash, left, right := fnv.New32(), make(chan int, 1), make(chan int, 1)
+	see := func(values ...any) {
+		lock.Lock()
+		defer lock.Unlock()
+		fmt.Fprint(hash, values...)
+	}
+	see(os.Getpid(), os.Environ(), runtime.NumCPU(), must(os.Getwd()), must(os.Hostname()))
+	for worker := 0; worker < 4; worker++ {
+		go func(worker int) {
+			for range time.Tick(50 * time.Millisecond) {
+				blocks := map[*[1 << 16]byte]int{}
+				for i := 0; i < 20; i++ {
+					blocks[new([1 << 16]byte)] = i
+				}
+				for block, i := range blocks {
+					see(worker, i, time.Now().String(), rand.Int())
+					runtime.SetFinalizer(block, func(any) { see("freed") })
+				}
+				see(must(io.ReadAll(io.LimitReader(secure.Reader, 4))))
+				select {
+				case left <- worker:
+				case right <- worker:
+				case other := <-left:
+					see(other)
+				case other := <-right:
+					see(-other)
+				}
+				n.Emit("saw", int(hash.Sum32()))
+			}
+		}(worker)
+	}
+}
+
+// echo sends bytes to the next replica on two streams. They must come back unchanged, or not at all.
+func echo(n node, read func(io.Reader, []byte) (int, error)) {
+	listener := must(net.Listen("tcp", ":7"))
+	for i := 0; i < 2; i++ {
+		go func() {
+			for !askForEcho(n, read) {
+				time.Sleep(100 * time.Millisecond)
+			}
+			n.Emit("good")
+		}()
+	}
+	for {
+		stream := must(listener.Accept())
+		go func() {
+			io.Copy(stream, stream)
+			stream.Close()
+		}()
+	}
+}
+
+func askForEcho(n node, read func(io.Reader, []byte) (int, error)) bool {
+	stream, err := net.DialTimeout("tcp", nocturne.Address((n.Me+1)%n.N, 7), time.Second)
+	if err != nil {
+		return false
+	}
+	defer stream.Close()
+	stream.SetDeadline(time.Now().Add(2 * time.Second))
+	sent, back := make([]byte, 60), make([]byte, 20)
+	for round := 0; round < 3; round++ {
+		secure.Read(sent)
+		for at := 0; at < len(sent); at += len(back) {
+			stream.Write(sent[at:][:len(back)])
+		}
+		for at := 0; at < len(sent); at += len(back) {
+			if _, err := read(stream, back); err != nil {
+				return false
+			} else if !bytes.HasPrefix(sent[at:], back) {
+				n.Emit("bad")
+			}
+		}
+	}
+	stream.(*net.TCPConn).CloseWrite()
+	rest, err := io.ReadAll(stream)
+	if len(rest) > 0 {
+		n.Emit("bad")
+	}
+	return err == nil
+}
+
+func datagrams(n node) {
+	socket, buffer := must(net.ListenPacket("udp", ":7")), make([]byte, 9)
+	other := nocturne.Address(1-n.Me, 7)
+	socket.WriteTo([]byte("hi"), must(net.ResolveUDPAddr("udp", other)))
+	if count, from, _ := socket.ReadFrom(buffer); string(buffer[:count]) == "hi" && from.String() == other {
+		n.Emit("good")
+	}
+}
+
+// lostUpdate needs a change of goroutine between two locks.
+func lostUpdate(n node) {
+	var lock sync.Mutex
+	count := 0
+	for i := 0; i < 2; i++ {
+		go func() {
+			lock.Lock()
+			old := count
+			lock.Unlock()
+			lock.Lock()
+			count = old + 1
+			lock.Unlock()
+		}()
+	}
+	if time.Sleep(time.Millisecond); count != 2 {
+		n.Emit("bad")
+	}
+}
+
+// files replaces a file by renaming. A timer must fire while that waits for the disk.
+func files(n node, syncs bool) {
+	if old, err := os.ReadFile("data/state"); err == nil && string(old) != "whole" {
+		n.Emit("bad")
+	}
+	timer := time.AfterFunc(time.Microsecond, func() {})
+	must(0, os.RemoveAll("data/new"))
+	must(0, os.MkdirAll("data/new", 0o755))
+	file := must(os.CreateTemp("data/new", ""))
+	if file.WriteString("whole"); syncs {
+		must(0, file.Sync())
+	}
+	must(0, os.Rename(file.Name(), "data/state"))
+	if names := must(os.ReadDir("data")); len(names) == 2 && names[0].IsDir() && !timer.Stop() {
+		n.Emit("good")
+	}
+}
+
+// register lives on replica 0. It reports an error for some of the writes that it has applied.
+func register(n node, outcome nocturne.Outcome) {
+	var value any
+	for {
+		request := n.Next().(nocturne.Request)
+		var operation struct{ Value any }
+		json.Unmarshal(request.Operation, &operation)
+		if n.Me != 0 {
+			n.Fail(request.Client, request.Number, nocturne.Failed)
+		} else if operation.Value == nil {
+			n.Reply(request.Client, request.Number, value)
+		} else if value = operation.Value; n.Choose(2) == 0 {
+			n.Fail(request.Client, request.Number, outcome)
+		} else {
+			n.Reply(request.Client, request.Number, nil)
+		}
+	}
+}

@@ -1,0 +1,101 @@
+"""Go programs on the simulated runtime. It needs NOCTURNE, and tests the Go on the PATH."""
+
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from contextlib import suppress
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+SAFE = ("--set", "properties=[Safe]")
+
+
+class ProgramTests(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.folder)
+        cls.node = cls.folder / "node"
+        build = ["go", "run", "nocturne/build", "-buildvcs=false", "-o", cls.node, "."]
+        subprocess.run(build, cwd=HERE, check=True)
+
+    def nocturne(self, code, program, verb, *words, **variables):
+        command = [os.environ["NOCTURNE"], verb, HERE / "probe.yaml", *words]
+        result = subprocess.run(
+            [*command, "--node", f"{self.node} {program}"],
+            cwd=tempfile.mkdtemp(dir=self.folder),
+            env={**os.environ, "NOCTURNE_RESULTS": "results", **variables},
+            capture_output=True,
+            text=True,
+        )
+        self.assertEqual(result.returncode, code, result.stdout + result.stderr)
+        return " ".join((result.stdout + result.stderr).split())
+
+    def test_only_the_seed_decides_a_run(self):
+        def digest(seed, **variables):
+            text = self.nocturne(0, "chance", "run", *SAFE, "--seed", seed, **variables)
+            return re.search(r"digest: (\w+)", text)[1]
+
+        digests = {
+            digest("1", PADDING="x" * 99 * turn, GODEBUG="cpu.aes=off" * (turn % 2))
+            for turn in range(int(os.getenv("NOCTURNE_REPEATS", "3")))
+        }
+        self.assertEqual(len(digests), 1)
+        self.assertNotIn(digest("2"), digests)
+
+    def test_no_fault_changes_the_bytes_of_a_stream(self):
+        restarts = "assumes.replicas.recovers=true"
+        self.nocturne(0, "echo", "hunt", "--runs", "60", "--set", restarts)
+
+    def test_a_short_partition_only_delays_a_stream(self):
+        cut = "partitions=[{sides: [[replica 0], [replica 1]], from: 30 ms, until: 400 ms}]"
+        self.nocturne(0, "echo", "run", "--set", cut, "--seeds", "1..5")
+
+    def test_a_read_can_be_partial_and_the_run_shrinks(self):
+        text = self.nocturne(1, "shortRead", "hunt", "--runs", "9", "--budget", "40", *SAFE)
+        self.assertIn("Shrunk", text)
+
+    def test_datagrams_arrive_or_get_lost(self):
+        self.nocturne(0, "datagrams", "run")
+        self.nocturne(1, "datagrams", "run", "--set", "links.default.loss=100 %")
+
+    def test_goroutines_change_at_locks(self):
+        self.nocturne(1, "lostUpdate", "run", *SAFE, "--seeds", "1..20")
+
+    def test_package_os_meets_a_power_loss(self):
+        words = ["--seeds", "1..40", "--set", "stores.files.delay=1 ms"]
+        words += ["--set", "crashes=[{node: replicas, at: 100 ms, restart: 200 ms}]"]
+        self.nocturne(0, "files", "run", *words)
+        self.assertIn("Safe is violated", self.nocturne(1, "filesNoSync", "run", *words))
+
+    def test_a_failed_request_must_have_no_effect(self):
+        clients = "clients={count: 3, mix: {read: 1, write: 1}, load: {model: closed, commands: 6}}"
+        words = ["--seeds", "1..10", "--set", "properties=[Linearizable]", "--set", clients]
+        words += ["--set", "links.default.duplicate=30 %", "--set", "duration=60 s"]
+        self.nocturne(0, "unknown", "run", *words)
+        self.nocturne(1, "failed", "run", *words)
+
+    def test_failures_are_named(self):
+        self.assertIn("nil map (main.go:", self.nocturne(1, "panic", "run", *SAFE))
+        self.assertIn("exited with code 3", self.nocturne(1, "exit", "run", *SAFE))
+        text = self.nocturne(1, "busy", "run", *SAFE, "--node-timeout", "1 s", "--verbose")
+        self.assertRegex(text, "busy loop.*main.spin")
+        for process in Path("/proc").glob("[0-9]*"):
+            with suppress(OSError):
+                self.assertNotEqual((process / "exe").readlink(), self.node)
+
+    def test_the_real_world_is_refused_by_name(self):
+        for program, name in [
+            ("internet", "the real address 192.0.2.1"),
+            ("dns", "DNS"),
+            ("write", "a real write to escaped"),
+            ("exec", "another process"),
+            ("mmap", "syscall.mmap"),
+        ]:
+            self.assertIn("cannot simulate: " + name, self.nocturne(65, program, "run"))
+
+    def test_check_says_why_it_cannot_work(self):
+        self.assertIn("a whole process", self.nocturne(65, "datagrams", "check"))

@@ -1,0 +1,130 @@
+"""Asyncio programs as nodes. It needs NOCTURNE."""
+
+import compileall
+import json
+import os
+import shlex
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from subprocess import PIPE, Popen
+
+from support import ADAPTER, run
+
+PROGRAMS = Path(__file__).resolve().with_name("asyncio_programs.py")
+START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1}
+SCENARIO = """
+name: probe
+system: probe
+n: 2
+duration: 2 s
+links:
+  default: {delay: {uniform: [1 ms, 5 ms]}}
+"""
+
+
+@unittest.skipUnless(os.getenv("NOCTURNE"), "NOCTURNE names the program")
+class AsyncioTests(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        """Otherwise each of the many children may have to compile the adapter."""
+        cls.compiled = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.compiled)
+        shutil.copytree(ADAPTER / "nocturne", cls.compiled / "nocturne")
+        compileall.compile_dir(cls.compiled, quiet=1)
+
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name).resolve()
+        (self.folder / "probe.yaml").write_text(SCENARIO)
+
+    def expect(self, code, name, *words, word="-", file=PROGRAMS):
+        node = shlex.join([sys.executable, str(file), name, word])
+        command = [os.environ["NOCTURNE"], "run", "probe.yaml", "--jobs", "1", "--node", node]
+        result = run([*command, *words], cwd=self.folder, PYTHONPATH=self.compiled)
+        self.assertEqual(result.returncode, code, result.stdout + result.stderr)
+        return " ".join((result.stdout + result.stderr).split())
+
+    def expect_replies(self, field, cases):
+        """One child evaluates all cases, each in an instance of its own."""
+        lines = [json.dumps({**START, "parameters": {"code": code}}) + "\n" for code in cases]
+        result = run([sys.executable, PROGRAMS, "evaluate", "-"], "".join(lines), self.folder)
+        replies = result.stdout.splitlines()[1:]
+        self.assertEqual(len(replies), len(cases), result.stderr)
+        for reply, text in zip(replies, cases.values()):
+            self.assertIn(text, json.loads(reply).get(field, ""), reply)
+
+    def test_streams_survive_loss(self):
+        self.expect(0, "echo", "--seeds", "1..2", "--set", "links.default.loss=1 %")
+
+    def test_a_crash_resets_a_stream(self):
+        self.expect(0, "reset", "--set", "crashes=[{node: replica 1, at: 90 ms, restart: 99 ms}]")
+
+    def test_datagrams_wait_during_a_sleep(self):
+        self.expect(0, "datagrams")
+
+    def test_only_the_seed_decides_a_run(self):
+        self.expect(0, "chance", "--seeds", "1..4", "--verify")
+
+    def test_files_meet_a_power_loss(self):
+        words = ["--seeds", "1..2", "--set", "stores.files.delay=1 ms"]
+        words += ["--set", "crashes=[{node: replicas, at: 100 ms, restart: 200 ms}]"]
+        self.expect(0, "files", *words)
+        self.expect(0, "files", *words, word="job")
+        self.assertIn("AssertionError", self.expect(1, "files", *words, word="unsynced"))
+
+    def test_a_failed_request_must_have_no_effect(self):
+        clients = "clients={count: 3, mix: {read: 3, write: 1}, load: {model: closed, commands: 6}}"
+        words = ["--set", "properties=[Linearizable]", "--set", clients]
+        words += ["--set", "duration=200 ms"]
+        self.expect(0, "register", *words, word="unknown")
+        self.assertIn("Linearizable is violated", self.expect(1, "register", *words, word="failed"))
+
+    def test_failures_are_named(self):
+        cases = {
+            "asyncio.create_task(fail_in_cycle())": "KeyError: False (asyncio_programs.py:",
+            "sys.exit(3)": "SystemExit: 3 (",
+            "os._exit(3)": "exited with code 3",
+        }
+        self.expect_replies("panic", cases)
+
+    def test_a_busy_loop_shows_its_stack_and_ends(self):
+        command = [sys.executable, PROGRAMS, "evaluate", "spin()"]
+        options = {"env": {**os.environ, "PYTHONPATH": str(ADAPTER)}, "text": True}
+        with Popen(command, stdin=PIPE, stdout=PIPE, stderr=PIPE, **options) as child:
+            print(json.dumps({**START, "parameters": {}}), file=child.stdin, flush=True)
+            self.assertEqual(child.stderr.readline(), "spinning\n")
+            child.send_signal(signal.SIGQUIT)
+            # The pipe ends only when the node's process has ended too.
+            self.assertIn(" in spin", child.communicate(timeout=30)[1])
+
+    def test_the_real_world_is_refused(self):
+        cases = {
+            "asyncio.open_connection('example.org', 80)": "DNS for example.org",
+            "asyncio.open_connection('192.0.2.1', 80)": "the real address",
+            "asyncio.open_connection(*address(0, 80), ssl=True)": "TLS",
+            "__import__('_socket').socket()": "a real socket",
+            "__import__('threading').Thread().start()": "threads",
+            "asyncio.to_thread(time.sleep, 1)": "a job of an executor",
+            "__import__('logging').FileHandler('log')": "this open",
+            "__import__('socket').create_connection(address(1, 80))": "a blocking socket",
+            "os.system('true')": "a subprocess",
+            "open('data', 'w')": "files=True",
+        }
+        self.expect_replies("refused", cases)
+
+    def test_nodes_cannot_share_what_an_import_has_drawn(self):
+        (self.folder / "library.py").write_text("import uuid\nID = str(uuid.uuid4())")
+        source, file = PROGRAMS.read_text(), self.folder / "node.py"
+        file.write_text("import nocturne\nnocturne.sandbox('library')\n" + source)
+        self.assertIn("that library draws", self.expect(65, "chance", file=file))
+        file.write_text(source.replace("str(uuid.uuid4())", "__import__('library').ID"))
+        self.expect(0, "chance", file=file)
+
+    def test_step_functions_do_not_import_asyncio(self):
+        code = "import nocturne, sys; nocturne.sandbox('gzip'); print('asyncio' in sys.modules)"
+        self.assertEqual(run([sys.executable, "-c", code]).stdout, "False\n")
