@@ -115,8 +115,9 @@ package struct CapacitySearch {
     let short = try hold(for: .zero)
     let (measured, time) = (short.report.measured, subject.measuredTime)
     // A backlog takes several round trips, and several bursts, to show.
-    let needed =
-      max(Ticks(measured.clientLatency?.all.min ?? 0), subject.burstInterval(at: rate)) * 4
+    let needed = max(
+      max(Ticks(measured.clientLatency?.all.min ?? 0), subject.burstInterval(at: rate)) * 4,
+      LatencyTrend.shortestLoad(in: measured))
     // A slow start can hide a rising latency.
     guard short.status.isTolerable,
       needed > time || measured.isSaturated || short.held < time
@@ -125,7 +126,10 @@ package struct CapacitySearch {
     var longTime = max(time, needed) * 4
     var long = try hold(for: longTime - time)
     func keepsRising() -> Bool {
-      LatencyTrend.both(of: long.report.measured, over: longTime).contains(where: \.keepsRising)
+      let measured = long.report.measured
+      // The windows are that wide only if the answers have taken many times as long as the load.
+      return LatencyTrend.shortestLoad(in: measured) > longTime
+        || LatencyTrend.both(of: measured, over: longTime).contains(where: \.keepsRising)
     }
     // A run of only a few batches may show no trend under overload, and a false one without.
     let slowest = Ticks(long.report.measured.clientLatency?.all.max ?? 0)

@@ -15,6 +15,12 @@ struct LatencyTrend {
     [Self(ofAnswers: measured, over: time), Self(ofOpenRequests: measured)].compactMap(\.self)
   }
 
+  /// The shortest load whose open requests show a trend: one window for each quarter, and one at
+  /// each end.
+  static func shortestLoad(in measured: Measurements) -> Ticks {
+    Ticks(measured.series.widthUs) * 6
+  }
+
   /// By Little's law, the number of open requests measures the latency too.
   private init?(ofOpenRequests measured: Measurements) {
     let windows = measured.series.windows
@@ -23,7 +29,7 @@ struct LatencyTrend {
     for window in windows {
       open.append(open[open.count - 1] + Int(window.offered) - Int(window.completed))
     }
-    guard open.last == 0, let end = windows.lastIndex(where: { $0.offered > 0 }),
+    guard let end = windows.lastIndex(where: { $0.offered > 0 }),
       case let length = (end - warmup) / 4, length > 0
     else { return nil }
     let start = end - 4 * length
