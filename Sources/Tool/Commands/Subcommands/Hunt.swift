@@ -10,7 +10,7 @@ extension Subcommand {
     details: """
       Adds faults to a scenario, within its fault model: long-tailed delays, Twins, forgeries, \
       small changes to messages, crashes aimed by events, nodes that never return, \
-      and random mixes of all other faults. With a 'check:' section it also takes random walks. For each distinct failure \
+      and random mixes of all other faults. For each distinct failure \
       it saves a shrunk scenario that 'run' repeats. The exit code is 1 after any violation, \
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
       After a violation it soon ends. To try it: hunt hotstuff --set mutant=noLock.
@@ -84,7 +84,7 @@ extension Invocation {
     options.auditor = program.audit?.auditor
     options.failFast = arguments.uint64Value(.failFast)
     if let names = arguments.stringValue(.strategy)?.split(separator: ",") {
-      options.strategies.removeAll { !names.contains($0.rawValue[...]) }
+      options.strategies = HuntStrategy.allCases.filter { names.contains($0.rawValue[...]) }
     }
     if let text = arguments.stringValue(.shard) {
       let shard = try Shard(parsing: text, arguments)

@@ -29,6 +29,9 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   /// Random walks of the model checker, within the bounds under `check:`.
   case walks
 
+  /// The strategies of a hunt that names none. Walks are costly, and have found no bug first.
+  public static let standard = allCases.filter { $0 != .walks }
+
   /// The strategy's shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
   func shares(hasDraws: Bool) -> (whole: UInt64, reduced: UInt64) {
     switch self {

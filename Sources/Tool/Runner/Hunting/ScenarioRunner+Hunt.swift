@@ -12,7 +12,7 @@ public struct HuntOptions: Sendable {
   public var maxMilliseconds: UInt64?
   /// Hunts with different seeds make different runs.
   public var seed: UInt64 = 1
-  public var strategies = HuntStrategy.allCases
+  public var strategies = HuntStrategy.standard
   /// The number of threads. The result of a given number of runs does not depend on it.
   public var jobs = processorCount
   /// The hunt stops after this many failing runs, if set.
