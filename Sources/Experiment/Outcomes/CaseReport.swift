@@ -1,5 +1,5 @@
 public import Determinism
-import TemporalLogic
+public import TemporalLogic
 
 /// The outcome of one case over all seeds.
 @Canonical
@@ -76,16 +76,16 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   /// The key under `limits:` that stopped a run early; nil if no run reached a limit.
   public var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
 
+  /// The reason why an inconclusive property is so: its own, or else that of the whole case.
+  public func cause(of result: MonitorResult) -> String {
+    (result.verdict == .inconclusive ? result.obligation : nil) ?? cause
+  }
+
   /// The reason why properties are inconclusive.
   public var cause: String {
     if measured.standstill != nil { return "virtual time stood still" }
     if endings.contains(where: { $0.ending == .nodeFailure }) {
       return "a node's failure ended the run"
-    }
-    if limit == nil,
-      properties.contains(where: { $0.name == "NoPanic" && $0.result.obligation != nil })
-    {
-      return "a Byzantine node has panicked, so its attack is incomplete"
     }
     let isRefused = limit == nil && specs.contains { $0.isRefused && $0.runs == 0 }
     return isRefused ? "a mapping refuses the scenario" : "a limit came first"
@@ -93,7 +93,7 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
 
   public var requirements: [Requirement] {
     var all = properties.map {
-      Requirement($0.name, $0.result, expected: $0.expectation, reason: cause)
+      Requirement($0.name, $0.result, expected: $0.expectation, reason: cause(of: $0.result))
     }
     all += figureChecks.map { figure in
       // A run that a limit has stopped might have met the figure later.

@@ -227,4 +227,17 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
             self.write(node % (first, 950), "n: 1\nduration: 1 s", "G F blink")
             self.nocturne(0, "run", "n.yaml")
         self.write(node % (400, 1900), "n: 1\nduration: 1 s", "G F blink")
-        self.assertIn("8 times as long", self.nocturne(1, "run", "n.yaml"))
+        self.assertIn("8 times as long", self.nocturne(2, "run", "n.yaml"))
+
+    def test_a_run_that_is_only_too_short_is_undecided(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("started"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key == %d: ctx.emit("blink")
+        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
+"""
+        for beat, code in [(9, 0), (12, 2), (60, 2), (-1, 1)]:
+            self.write(node % beat, "n: 1\nduration: 1 s", "G (started -> F blink)")
+            self.nocturne(code, "run", "n.yaml")
+            self.nocturne(code, "replay", "n.yaml", "--seed", "1")

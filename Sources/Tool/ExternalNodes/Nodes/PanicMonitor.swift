@@ -72,7 +72,9 @@ extension RunRecord {
   /// its own signature, which no correct node does.
   mutating func leavePanicUndecided(_ text: String) {
     for index in properties.indices where properties[index].name == PanicMonitor.name {
-      properties[index].result = MonitorResult(.inconclusive, obligation: text)
+      properties[index].result = MonitorResult(
+        .inconclusive,
+        obligation: "a Byzantine node has panicked, so its attack is incomplete: \(text)")
     }
   }
 

@@ -59,7 +59,7 @@ struct CaseTopics {
     case .vacuous: return ["not exercised"]
     case .inconclusive, .notFound:
       if item.runs == 0 { return ["not checked"] }
-      return [item.cause + (isOne ? "" : " in \(seed)") + (obligation.map { ": \($0)" } ?? "")]
+      return [item.cause(of: property.result) + (isOne ? "" : " in \(seed)")]
     case .presumablyViolated:
       return ["open at the end\(isOne ? "" : " of \(seed)"): \(obligation ?? "an obligation")"]
     case .violated:

@@ -20,9 +20,7 @@ extension LoadedScenario {
   ) throws(RunFailure) {
     if Interrupt.isRequested { return }
     if let failure = report.mainFailure, !failure.isExpected, let seed = failure.firstSeed {
-      report.faultScope.causeOfStall = causeOfStall(
-        failure.name, in: scenarioCase, seed: seed,
-        mayBeShort: failure.verdict == .presumablyViolated)
+      report.faultScope.causeOfStall = causeOfStall(failure.name, in: scenarioCase, seed: seed)
     }
     let main = report.mainViolation?.name
     for (index, property) in report.properties.enumerated() where isLong || property.name == main {

@@ -7,11 +7,8 @@ extension LoadedScenario {
   ///
   /// It repeats the run on reliable links, and then without its dead nodes.
   ///
-  /// - Parameter mayBeShort: Whether to try a longer run first. A hunt has already done that.
   /// - Returns: Nil if the property is not about progress, or fails in those runs too.
-  func causeOfStall(
-    _ property: String, in scenarioCase: ScenarioCase, seed: UInt64, mayBeShort: Bool = false
-  ) -> String? {
+  func causeOfStall(_ property: String, in scenarioCase: ScenarioCase, seed: UInt64) -> String? {
     guard let scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario,
       scenario.schedule == nil, case let system = system(of: scenario),
       system.variant(for: scenario).demand(scenario, property).isLiveness
@@ -29,10 +26,6 @@ extension LoadedScenario {
         try? system.run(changed, request)
       }
       return [.holds, .presumablyHolds].contains(outcome??.record.properties.first?.result.verdict)
-    }
-    if mayBeShort, passes("longer", { $0.lengthen(by: $0.duration * (RunEnd.shortestStall - 1)) }) {
-      return "This run makes progress if it lasts \(RunEnd.shortestStall) times as long. "
-        + "Raise 'duration', or state a deadline, as in 'F[<=1s]'."
     }
     if scenario.faultModel.links == .fairLossy, scenario.canLoseMessages,
       passes("reliable", { $0.makeLinksReliable() })
