@@ -24,19 +24,24 @@ func main() {
 		Files:      true,
 		Facts: []nocturne.Fact{
 			{Name: "elected", Fields: []string{"replica"}, Lifetime: "pulsed"},
-			{Name: "applied", Fields: []string{"index", "command"}},
+			{Name: "applied", Fields: []string{"position", "command"}},
+			{Name: "reached", Fields: []string{"position", "replica"}},
 		},
+		Operator: []nocturne.RequestKind{{Name: "transfer", Member: true}},
 		Parameters: []nocturne.Parameter{
 			{Name: "timeout", Default: 300 * time.Millisecond, About: "of heartbeats and elections"},
 			{Name: "snapshotThreshold", Default: 8192, About: "the entries between two snapshots"},
+			{Name: "trailingLogs", Default: 10240, About: "the entries that stay after a snapshot"},
 			{Name: "localReads", Default: false, About: "a bug: the leader answers a read from its own state"},
 		},
-		Run: run,
+		// A short run reaches a snapshot only with small numbers, so a hunt tries those too.
+		Tuning: &nocturne.Tuning{Ranges: map[string][2]int{"snapshotThreshold": {1, 8}, "trailingLogs": {0, 4}}},
+		Run:    run,
 	})
 }
 
 func run(node *nocturne.Program) {
-	state := &keyValues{node: node, values: map[string]any{}}
+	state := &keyValues{node: node, Values: map[string]any{}}
 	server := startRaft(node, state)
 	go func() {
 		for isLeader := range server.LeaderCh() {
@@ -46,24 +51,35 @@ func run(node *nocturne.Program) {
 		}
 	}()
 	for {
-		go answer(node, server, state, node.Next().(nocturne.Request))
+		switch input := node.Next().(type) {
+		case nocturne.Request:
+			go answer(node, server, state, input)
+		case nocturne.OperatorRequest:
+			target := member(input.Member)
+			go server.LeadershipTransferToServer(target.ID, target.Address)
+		}
+	}
+}
+
+func member(replica int) raft.Server {
+	return raft.Server{
+		ID:      raft.ServerID(fmt.Sprint(replica)),
+		Address: raft.ServerAddress(nocturne.Address(replica, port)),
 	}
 }
 
 func startRaft(node *nocturne.Program, state raft.FSM) *raft.Raft {
 	var members raft.Configuration
 	for _, replica := range node.All() {
-		members.Servers = append(members.Servers, raft.Server{
-			ID:      raft.ServerID(fmt.Sprint(replica)),
-			Address: raft.ServerAddress(nocturne.Address(replica, port)),
-		})
+		members.Servers = append(members.Servers, member(replica))
 	}
 	config, timeout := raft.DefaultConfig(), node.Parameter("timeout").(time.Duration)
 	config.LocalID, config.LogLevel = members.Servers[node.Me].ID, "INFO"
 	config.HeartbeatTimeout, config.ElectionTimeout = timeout, timeout
 	config.LeaderLeaseTimeout, config.CommitTimeout = timeout, timeout
 	config.SnapshotThreshold = uint64(node.Parameter("snapshotThreshold").(int))
-	config.SnapshotInterval, config.TrailingLogs = time.Second, config.SnapshotThreshold
+	config.TrailingLogs = uint64(node.Parameter("trailingLogs").(int))
+	config.SnapshotInterval = timeout
 
 	transport := must(raft.NewTCPTransport(nocturne.Address(node.Me, port), nil, 3, 3*time.Second, os.Stderr))
 	snapshots := must(raft.NewFileSnapshotStore(".", 2, os.Stderr))
@@ -81,10 +97,10 @@ func answer(node *nocturne.Program, server *raft.Raft, state *keyValues, request
 		node.Reply(request.Client, request.Number, state.execute(asked))
 		return
 	}
-	switch future := server.Apply(request.Operation, time.Second); future.Error() {
+	switch future := server.Apply(request.Operation, 10*time.Second); future.Error() {
 	case nil:
 		node.Reply(request.Client, request.Number, future.Response())
-	case raft.ErrNotLeader:
+	case raft.ErrNotLeader, raft.ErrLeadershipTransferInProgress:
 		node.Fail(request.Client, request.Number, nocturne.Failed)
 	default:
 		node.Fail(request.Client, request.Number, nocturne.Unknown)

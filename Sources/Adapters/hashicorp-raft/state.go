@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"nocturne"
 	"sync"
@@ -15,15 +16,19 @@ type operation struct {
 	Value, Expected any
 }
 
-// keyValues is the replicated state machine.
+// keyValues is the replicated state machine. A snapshot has its exported fields.
 type keyValues struct {
 	node   *nocturne.Program
 	lock   sync.Mutex
-	values map[string]any
+	Values map[string]any
+	// Position is the number of commands so far.
+	Position int
 }
 
 func (s *keyValues) Apply(entry *raft.Log) any {
-	s.node.Emit("applied", entry.Index, string(entry.Data))
+	s.Position++
+	s.node.Emit("applied", s.Position, fmt.Sprintf("%d: %s", entry.Index, entry.Data))
+	s.node.Emit("reached", s.Position, s.node.Me)
 	var asked operation
 	must(0, json.Unmarshal(entry.Data, &asked))
 	return s.execute(asked)
@@ -32,30 +37,34 @@ func (s *keyValues) Apply(entry *raft.Log) any {
 func (s *keyValues) execute(asked operation) any {
 	s.lock.Lock()
 	defer s.lock.Unlock()
-	switch old := s.values[asked.Key]; asked.Op {
+	switch old := s.Values[asked.Key]; asked.Op {
 	case "read":
 		return old
 	case "cas":
 		if old == asked.Expected {
-			s.values[asked.Key] = asked.Value
+			s.Values[asked.Key] = asked.Value
 		}
 		return old == asked.Expected
 	default:
-		s.values[asked.Key] = asked.Value
+		s.Values[asked.Key] = asked.Value
 		return nil
 	}
 }
 
 func (s *keyValues) Snapshot() (raft.FSMSnapshot, error) {
-	text, err := json.Marshal(s.values)
+	text, err := json.Marshal(s)
 	return snapshot(text), err
 }
 
 func (s *keyValues) Restore(source io.ReadCloser) error {
 	s.lock.Lock()
 	defer s.lock.Unlock()
-	s.values = nil
-	return json.NewDecoder(source).Decode(&s.values)
+	s.Values = nil
+	err := json.NewDecoder(source).Decode(s)
+	for position := 1; position <= s.Position; position++ {
+		s.node.Emit("reached", position, s.node.Me)
+	}
+	return err
 }
 
 type snapshot []byte

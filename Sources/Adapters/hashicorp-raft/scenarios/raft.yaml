@@ -13,5 +13,6 @@ clients:
   mix: {read: 2, write: 1, cas: 1}
   load: {model: closed, think: 100 ms, commands: 10}
 formulas:
-  StateMachineSafety: "forall i: G (count c: applied(index: i, command: c) <= 1)"
+  StateMachineSafety: "forall p: G (count c: applied(position: p, command: c) <= 1)"
+  CatchUp: "forall p: G (applied(position: p) -> F ((count r: reached(position: p, replica: r) >= 3) | crashed))"
   Progress: "forall r: G (invoked(request: r) -> F answered(request: r))"
