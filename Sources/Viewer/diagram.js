@@ -8,6 +8,8 @@ const FAULTS = new Set([
   "heal core",
   "pause",
   "resume",
+  "pause a task",
+  "resume a task",
   "reset",
   "drop",
   "failed",

@@ -33,6 +33,7 @@ type kernel struct {
 	ctx     *Context
 	network network
 	files   fileTable
+	tasks   tasks
 	// wake is the monotonic time for which wakeTimer is set, or 0.
 	wake int64
 }
@@ -42,7 +43,8 @@ func (k *kernel) start(ctx *Context) {
 	k.network = network{ctx: ctx, streams: map[int]*socket{}}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
-	runtime.Sim.MayYield = mayYield
+	k.tasks = tasks{ctx: ctx, places: map[uintptr]place{}}
+	runtime.Sim.Interrupt = k.tasks.interrupt
 }
 
 // take reports whether the input is for the kernel.
@@ -50,6 +52,10 @@ func (k *kernel) take(in *line) bool {
 	switch {
 	case in.In == "timer" && in.Name == wakeTimer.Name:
 		k.wake = 0
+	case in.In == "pause":
+		k.tasks.pause(in.Key, int(in.Task))
+	case in.In == "resume":
+		k.tasks.resume(in.Key)
 	case in.In == "stream":
 		k.network.receiveStream(in)
 	case in.In == "message" && in.Type == datagramType:
@@ -73,19 +79,6 @@ func (k *kernel) runUntilIdle() {
 		k.ctx.SetTimer(wakeTimer, delay+time.Microsecond-1)
 	}
 	k.wake = next
-}
-
-// mayYield is false at the locks of the packages that this adapter calls.
-func mayYield() bool {
-	var callers [1]uintptr
-	runtime.Callers(4, callers[:]) // Callers, mayYield, Yield, and the lock or the select.
-	name := runtime.FuncForPC(callers[0] - 1).Name()
-	for _, prefix := range []string{"sync.", "internal/", "reflect.", "encoding/", "runtime."} {
-		if strings.HasPrefix(name, prefix) {
-			return false
-		}
-	}
-	return true
 }
 
 // A call may point into a stack, so it is always passed by value.

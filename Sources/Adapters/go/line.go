@@ -8,7 +8,7 @@ import (
 // line has the fields of all inputs. The guide "The wire protocol" defines them.
 type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number       uint64
-	Monotonic, Round, Slot, Size, Seed                   uint64
+	Monotonic, Round, Slot, Size, Seed, Task             uint64
 	Me, N, F, Quorum, From, Client, Member, Stream, Port int
 	In, Type, Name, Mutant, Bytes, End                   string
 	Body, Operation, State                               JSON

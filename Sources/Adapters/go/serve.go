@@ -91,6 +91,7 @@ func hello(system System) []byte {
 		kind = "spawned"
 		system.Messages = append([]string{datagramType}, system.Messages...)
 		system.Timers = append([]string{wakeTimer.Name}, system.Timers...)
+		system.Implements = append([]string{"tasks"}, system.Implements...)
 	}
 	return appendJSON(nil, struct {
 		Version int `json:"nocturne"`

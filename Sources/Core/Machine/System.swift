@@ -44,6 +44,8 @@ public protocol System: Sendable {
   /// Returns the timer that fires at a node when the request reaches it. Different requests need
   /// different timers, so keep the whole request in it.
   static func timer(for request: OperatorRequest) -> Timer?
+  /// Returns the timer by which a node learns that one of its tasks must wait, or may go on.
+  static func timer(pausing pause: TaskPause) -> Timer?
 }
 
 extension System {
@@ -60,6 +62,7 @@ extension System {
   public static func message(for event: ConnectionEvent) -> Message? { nil }
   public static var operatorRequests: [OperatorRequest.Kind] { [] }
   public static func timer(for request: OperatorRequest) -> Timer? { nil }
+  public static func timer(pausing pause: TaskPause) -> Timer? { nil }
 }
 
 /// A value whose cases have names for traces, reports and schedules.
@@ -150,4 +153,6 @@ public enum Metric: Equatable, Sendable {
   /// An operation that is not a request, such as a read, has begun or ended. Reports give its
   /// latency under this name. The ID is unique at the node; a repeated beginning is ignored.
   case operation(String, id: UInt32, hasEnded: Bool)
+  /// A ``TaskPause`` has stopped a task, and so counts as effective.
+  case taskPaused
 }

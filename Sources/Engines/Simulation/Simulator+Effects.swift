@@ -158,6 +158,7 @@ extension Simulator {
   func record(_ metric: Metric, _ host: Int, due: UInt64) {
     let isCorrect = hosts[host].isCorrect
     guard case .milestone(let milestone, let slot) = metric else {
+      if case .taskPaused = metric { return tally[.pause].effective += 1 }
       return meter.recordMetric(metric, host: host, isCorrect: isCorrect, due: due, now: now)
     }
     guard isCorrect else { return }

@@ -67,6 +67,8 @@ public final class Simulator {
   var partitionsWithoutDrops: [Int] = []
   /// The plan indices of the round partitions that have not yet dropped a message.
   var roundsWithoutDrops: [Int]
+  /// The plan indices of the pauses of one task that have begun and not ended.
+  var openTaskPauses: [Int] = []
   /// The progress of each of the plan's triggers.
   var triggers: [TriggerState]
   /// The fingerprint of each operator's request as a timer, and whether some node has got it.

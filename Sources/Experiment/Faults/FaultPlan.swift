@@ -111,11 +111,14 @@ public struct Pause: Equatable, Sendable {
   public var node: NodeID
   public var at: Ticks
   public var until: Ticks
+  /// If it is set, only one task waits; see `TaskPause`.
+  public var task: Int?
 
-  public init(_ node: NodeID, at time: Ticks, until end: Ticks) {
+  public init(_ node: NodeID, at time: Ticks, until end: Ticks, task: Int? = nil) {
     self.node = node
     self.at = time
     self.until = end
+    self.task = task
   }
 }
 

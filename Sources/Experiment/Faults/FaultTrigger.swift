@@ -33,6 +33,8 @@ public struct FaultTrigger: Equatable, Sendable {
   public var fault: Fault
   /// The nodes from which `isolate` separates the node; nil for all.
   public var peers: NodeSet?
+  /// The one task that `pause` stops; nil for the whole node.
+  public var task: Int?
   /// The time from the step to the fault. With 0, the step's messages have left, and its writes
   /// are not yet durable.
   public var delay = Ticks.zero

@@ -115,6 +115,7 @@ extension SystemSchema {
     if declared.settings.contains(.leaders) { implements.append(.leaders) }
     if declared.settings.contains(.topology) { implements.append(.topology) }
     if declared.settings.contains(.spares) { implements.append(.spares) }
+    if declared.settings.contains(.tasks) { implements.append(.tasks) }
     guard let deadline = declared.deadline else { return }
     implements.append(.deadline)
     progressBound = { _ in deadline }

@@ -27,6 +27,8 @@ var programs = map[string]func(node){
 	"shortRead":   func(n node) { echo(n, io.Reader.Read) },
 	"datagrams":   datagrams,
 	"lostUpdate":  lostUpdate,
+	"lease":       func(n node) { lease(n, false) },
+	"lockedLease": func(n node) { lease(n, true) },
 	"files":       func(n node) { files(n, true) },
 	"filesNoSync": func(n node) { files(n, false) },
 	"unknown":     func(n node) { register(n, nocturne.Unknown) },
@@ -178,6 +180,36 @@ func lostUpdate(n node) {
 	}
 	if time.Sleep(time.Millisecond); count != 2 {
 		n.Emit("bad")
+	}
+}
+
+// lease has a worker that may act only while a lease is valid. The lease ends and returns in turn.
+//
+// The worker tests it half a period before each change, so only a long pause of that one goroutine
+// shows the gap between the test and the action.
+func lease(n node, testsAgain bool) {
+	var lock sync.Mutex
+	isValid := true
+	go func() {
+		for range time.Tick(100 * time.Millisecond) {
+			lock.Lock()
+			isValid = !isValid
+			lock.Unlock()
+			n.Emit("good")
+		}
+	}()
+	for time.Sleep(50 * time.Millisecond); ; time.Sleep(100 * time.Millisecond) {
+		lock.Lock()
+		mayAct := isValid
+		lock.Unlock()
+		lock.Lock()
+		if testsAgain {
+			mayAct = isValid
+		}
+		if mayAct && !isValid {
+			n.Emit("bad")
+		}
+		lock.Unlock()
 	}
 }
 

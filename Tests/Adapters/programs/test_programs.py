@@ -65,6 +65,26 @@ class ProgramTests(unittest.TestCase):
     def test_goroutines_change_at_locks(self):
         self.nocturne(1, "lostUpdate", "run", *SAFE, "--seeds", "1..20")
 
+    def test_a_pause_stops_one_goroutine(self):
+        def run(code, fault, *words):
+            return self.nocturne(code, "lease", "replay", "--seed", "1", "--set", fault, *words)
+
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 130 ms%s}]"
+        run(0, pause % "")
+        run(0, pause % ", task: 1")
+        text = run(1, pause % ", task: 2", "--trace", "text")
+        self.assertRegex(text, r"pause a task.*paused: a goroutine in main.lease \(main.go:\d+\)")
+        run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 2, for: 130 ms}]")
+        run(0, pause % ", task: 2", "--set", "liveness={after: 60 ms}")
+        self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 2}]"))
+
+    def test_a_hunt_pauses_goroutines_and_keeps_only_the_pause_that_matters(self):
+        words = ["hunt", "--runs", "60", "--budget", "60", *SAFE, "--set", "n=1"]
+        self.nocturne(0, "lockedLease", *words)
+        self.nocturne(1, "lease", *words, "--fail-fast", "1", "--out", self.folder / "found")
+        (shrunk,) = self.folder.glob("found/probe/hunt/Safe-????????.yaml")
+        self.assertEqual(shrunk.read_text().count("task:"), 1)
+
     def test_package_os_meets_a_power_loss(self):
         words = ["--seeds", "1..40", "--set", "stores.files.delay=1 ms"]
         words += ["--set", "crashes=[{node: replicas, at: 100 ms, restart: 200 ms}]"]

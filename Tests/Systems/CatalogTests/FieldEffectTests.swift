@@ -22,8 +22,8 @@ struct FieldEffectTests {
   private static let heal = cut + "; liveness={after: 1 ms, within: 200 ms}"
   private static let regions = "regions={replicas: [eu-west-1, eu-west-2], clients: eu-west-1}"
 
-  /// No shipped system has these fields. The Python adapter's tests show their effect.
-  private static let ofChildren = ["spares", "operator"]
+  /// No shipped system has these fields. The adapters' tests show their effect.
+  private static let ofChildren = ["spares", "operator", "pauses.0.task", "triggers.0.task"]
 
   /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.
   private static let probes: [(context: String, values: String)] = [

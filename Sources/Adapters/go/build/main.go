@@ -64,7 +64,7 @@ func build(arguments []string) error {
 	command := goCommand(append(flags, withTag(arguments)...)...)
 	command.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if command.Run() != nil {
-		return errors.New("the build has failed; cgo is off, because C code escapes the simulation")
+		return errors.New("the build has failed (if a package needs cgo: C code cannot be simulated)")
 	}
 	return nil
 }

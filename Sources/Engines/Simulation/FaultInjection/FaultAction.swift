@@ -17,10 +17,14 @@ enum FaultAction: UInt8 {
   case reset
   /// GST ends the partitions of connections and reliable links. Traces do not show it.
   case reconnect
+  /// `slot` holds the index of the pause.
+  case pauseTask, resumeTask
 
   var traceName: String {
     switch self {
     case .start, .crash, .pause, .resume, .restart, .reset, .reconnect: "\(self)"
+    case .pauseTask: "pause a task"
+    case .resumeTask: "resume a task"
     case .beginPartition: "cut"
     case .endPartition: "heal"
     case .beginLivenessPhase: "heal core"

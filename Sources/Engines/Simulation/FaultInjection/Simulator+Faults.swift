@@ -51,7 +51,8 @@ extension Simulator {
 
   func schedulePause(_ position: Int) {
     tally[.pause].requested += 1
-    scheduleFault(.pause, position, at: plan.faults.pauses[position].at)
+    let pause = plan.faults.pauses[position]
+    scheduleFault(pause.task == nil ? .pause : .pauseTask, position, at: pause.at)
   }
 
   func schedulePartition(_ position: Int) {
@@ -60,7 +61,7 @@ extension Simulator {
   }
 
   /// Schedules a planned fault. A time in the past means now.
-  private func scheduleFault(_ action: FaultAction, _ slot: Int, at time: Ticks) {
+  func scheduleFault(_ action: FaultAction, _ slot: Int, at time: Ticks) {
     enqueueEvent(
       .fault, at: max(time.microseconds, now), slot: UInt32(slot), to: 0,
       from: UInt16(action.rawValue))
@@ -101,6 +102,8 @@ extension Simulator {
       if hosts[slot].crashes == 0 { restartNode(slot) }
     case .pause: pauseNode(plan.faults.pauses[slot])
     case .resume: resumeNode(slot)
+    case .pauseTask: pauseTask(slot)
+    case .resumeTask: resumeTask(slot)
     case .beginPartition: beginPartition(slot)
     case .endPartition: endPartition(slot)
     case .beginLivenessPhase: beginLivenessPhase()
@@ -133,7 +136,7 @@ extension Simulator {
     recorder.recordEvent(
       time: now, class: .fault, label: action.rawValue, to: UInt16(host ?? 0), from: 0, view: 0,
       length: length, slot: 0, payload: payload)
-    if action == .crash || action == .pause || action == .beginPartition {
+    if [.crash, .pause, .pauseTask, .beginPartition].contains(action) {
       meter.series[at: now].faults += 1
     }
     if isCaptured { addToTrace(fault: action, host: host, length: length, payload: payload) }

@@ -19,6 +19,9 @@ extension Simulator {
         hosts[host].pauses = 1
         resumeNode(host)
       }
+      for position in openTaskPauses where plan.faults.pauses[position].node == node {
+        resumeTask(position)
+      }
       if hosts[host].blockedBy.contains(.down), canRestart(host) {
         tally[.restart].requested += 1
         restartNode(host)
@@ -58,8 +61,8 @@ extension Simulator {
     guard isInLivenessPhase, let phase = plan.livenessPhase else { return false }
     switch action {
     case .crash: return phase.nodes.contains(plan.faults.crashes[slot].node)
-    case .pause: return phase.nodes.contains(plan.faults.pauses[slot].node)
-    case .resume, .endPartition, .restart: return true
+    case .pause, .pauseTask: return phase.nodes.contains(plan.faults.pauses[slot].node)
+    case .resume, .resumeTask, .endPartition, .restart: return true
     case .start, .beginPartition, .beginLivenessPhase, .reachDownlink, .reset, .reconnect:
       return false
     }

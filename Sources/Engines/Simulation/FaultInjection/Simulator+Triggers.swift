@@ -34,7 +34,7 @@ extension Simulator {
         plan.faults.crashes.append(Crash(node, at: start, restart: end))
         scheduleCrash(plan.faults.crashes.count - 1)
       case .pause:
-        plan.faults.pauses.append(Pause(node, at: start, until: end))
+        plan.faults.pauses.append(Pause(node, at: start, until: end, task: trigger.task))
         schedulePause(plan.faults.pauses.count - 1)
       case .isolate:
         let others = (trigger.peers ?? NodeSet(members.indices)).subtracting([node])

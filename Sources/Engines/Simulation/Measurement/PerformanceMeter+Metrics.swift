@@ -47,7 +47,7 @@ extension Metric {
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
     case .count, .gauge, .latency, .operation, .milestone: false
-    case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided: true
+    case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided, .taskPaused: true
     }
   }
 }
@@ -61,7 +61,7 @@ extension PerformanceMeter {
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, due: UInt64, now: UInt64)
   {
     switch metric {
-    case .milestone: break  // It is recorded with the step's effects.
+    case .milestone, .taskPaused: break  // They are recorded with the step's effects.
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)

@@ -25,6 +25,8 @@ protocol NodeRunner: AnyObject {
   func evaluateFormulas(_ simulator: Simulator)
   /// Sets the timers of the operator's future requests to a node that starts.
   func setOperatorTimers(of host: Int, _ simulator: Simulator)
+  /// Lets a node learn at once of the start or the end of a task's pause.
+  func setTimer(for pause: TaskPause, of host: Int, _ simulator: Simulator)
   /// Puts a host's node into its initial state.
   func resetState(of host: Int, identity: NodeID)
   func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter)

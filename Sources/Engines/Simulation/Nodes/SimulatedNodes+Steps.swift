@@ -206,6 +206,11 @@ extension SimulatedNodes {
     for (timer, delay) in planned { set(timer, at: (now + delay).microseconds, host, simulator) }
   }
 
+  @_semantics("optimize.sil.specialize.generic.never")
+  func setTimer(for pause: TaskPause, of host: Int, _ simulator: Simulator) {
+    if let timer = S.timer(pausing: pause) { set(timer, at: simulator.now, host, simulator) }
+  }
+
   /// The index of a host's pending timer with this name.
   @inline(__always)
   private func find(_ timer: S.Timer, _ host: Int, _ simulator: Simulator) -> UInt32? {

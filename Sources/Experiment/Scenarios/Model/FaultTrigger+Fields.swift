@@ -55,6 +55,8 @@ extension FaultTrigger {
     Field("from", \.peers, .nodes, ifNil: "all")
       .about(
         "The nodes from which `isolate` separates it. With `replicas`, its clients still reach it.")
+    Field("task", \.task, .integerInRange(1...1_000), ifNil: "the whole node")
+      .about("The one task that `pause` stops, as under `pauses`.")
     Field("delay", \.delay, .duration)
       .about(
         "The time from the step to the fault. With 0, its messages leave but its writes are",
@@ -69,6 +71,11 @@ extension FaultTrigger {
         hint: "write '{message: \(system.messages.first ?? "VOTE"), fault: crash, for: 50 ms}'")
     }
     if trigger.fault != .isolate { section.rejectAndHide([\.peers], "without 'fault: isolate'") }
+    if trigger.fault != .pause {
+      section.rejectAndHide([\.task], "without 'fault: pause'")
+    } else if trigger.task != nil {
+      section.checkTaskPause(\.task, of: trigger.nodes, until: trigger.duration)
+    }
     if trigger.peers?.isEmpty == true {
       section.report(.outOfRange, at: \.peers, "'from' has no node")
     }

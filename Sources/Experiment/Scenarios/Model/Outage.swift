@@ -7,6 +7,8 @@ public struct Outage: Hashable, Sendable {
   public var until: Ticks
   /// The period with which the outage repeats; `Ticks.never` for a single outage.
   public var every = Ticks.never
+  /// The one task that a pause stops; nil for the whole node.
+  public var task: Int?
 
   package init(_ nodes: NodeSet = [], from: Ticks = .zero, until: Ticks = .never) {
     (self.nodes, self.from, self.until) = (nodes, from, until)
@@ -32,7 +34,24 @@ public struct Outage: Hashable, Sendable {
     Field("node", \.nodes, .nodes, .required).about("The nodes that pause.")
     Field("at", \.from, .duration, .required).about("The start time.")
     Field("until", \.until, .durationOrNever, .required).about("The end time.")
-  } check: {
-    $1.checkInterval(\.from, \.until)
+    Field("task", \.task, .integerInRange(1...1_000), ifNil: "the whole node")
+      .about("Pauses only the goroutine that first comes to the n-th different lock or `select`.")
+  } check: { pause, section in
+    section.checkInterval(\.from, \.until)
+    if pause.task != nil { section.checkTaskPause(\.task, of: pause.nodes, until: pause.until) }
+  }
+}
+
+extension Section {
+  func checkTaskPause(_ task: KeyPath<Root, Int?>, of nodes: NodeSet, until end: Ticks) {
+    if !context.system.isUnknown, !context.system.implements.contains(.tasks) {
+      reject([task], "in \(context.system.title)", hint: "only a program in Go has such tasks")
+    } else if end == .never {
+      report(.outOfRange, at: task, "the pause of a task must end", hint: "give it an end")
+    } else if context.groups.contains(where: {
+      $0.role == .clients && $0.nodes.contains(where: nodes.contains)
+    }) {
+      report(.unknownNode, at: task, "a client has no tasks", hint: "name only replicas")
+    }
   }
 }

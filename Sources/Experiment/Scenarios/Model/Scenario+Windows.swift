@@ -33,7 +33,10 @@ extension Scenario {
           crash.until + crash.every * round)
       }
     }
-    for pause in pauses { appendWindow("pause", [pause.nodes], pause.from, pause.until) }
+    for pause in pauses {
+      let kind = pause.task == nil ? "pause" : "task pause"
+      appendWindow(kind, [pause.nodes], pause.from, pause.until)
+    }
     for group in byzantine { appendWindow("Byzantine", [group.nodes], group.from, group.until) }
     for store in stores {
       for fault in store.value.faults {

@@ -148,7 +148,7 @@ extension Scenario {
       }
     }
     plan.pauses = pauses.flatMap { outage in
-      outage.nodes.map { Pause($0, at: outage.from, until: outage.until) }
+      outage.nodes.map { Pause($0, at: outage.from, until: outage.until, task: outage.task) }
     }
     plan.stores = stores.flatMap(\.value.faults)
     plan.clocks = clocks.map(\.value)

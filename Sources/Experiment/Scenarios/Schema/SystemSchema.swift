@@ -120,6 +120,8 @@ extension SystemSchema {
     case spares
     /// `events`. The clients submit `Scenario.events`.
     case events
+    /// `task` under `pauses` and `triggers`. The system has a timer for each `TaskPause`.
+    case tasks
   }
 
   /// A role of nodes, such as replica or client.

@@ -38,13 +38,16 @@ enum External: ClientSystem {
     /// A blocking write has failed, and is tried again.
     case retryWrite
     case request(OperatorRequest)
+    case taskPause(TaskPause)
 
     static let retryWriteName = "retryWrite"
+    static let taskPauseName = "taskPause"
 
     static var labels: [String] {
       let hello = Hello.current
       return hello.timers + hello.operatorRequests.map(\.name)
         + (hello.clients == nil ? [] : ClientTimer.labels)
+        + (hello.declared.settings.contains(.tasks) ? [taskPauseName] : [])
         + (hello.storeLabels.isEmpty ? [] : [retryWriteName])
     }
 
@@ -54,6 +57,7 @@ enum External: ClientSystem {
       case .request(let request): UInt8(Hello.current.timers.count) + request.kind
       case .client(let timer):
         UInt8(Hello.current.timers.count + Hello.current.operatorRequests.count) + timer.label
+      case .taskPause: UInt8(Self.labels.firstIndex(of: Self.taskPauseName) ?? 0)
       case .retryWrite: UInt8(Self.labels.count - 1)
       }
     }
@@ -62,6 +66,7 @@ enum External: ClientSystem {
       switch self {
       case .node(_, let key): key
       case .request(let request): UInt64(request.member?.index ?? 0)
+      case .taskPause(let pause): UInt64(pause.id)
       case .client, .retryWrite: 0
       }
     }
@@ -139,6 +144,7 @@ enum External: ClientSystem {
 
   static var operatorRequests: [OperatorRequest.Kind] { Hello.current.operatorRequests }
   static func timer(for request: OperatorRequest) -> Timer? { .request(request) }
+  static func timer(pausing pause: TaskPause) -> Timer? { .taskPause(pause) }
 
   static func wrap(_ timer: ClientTimer) -> Timer { .client(timer) }
 

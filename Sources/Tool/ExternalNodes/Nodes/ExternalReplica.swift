@@ -140,6 +140,10 @@ struct ExternalReplica: Node {
       line.add(
         ",\"in\":\"operator\",\"name\":", name: hello.operatorRequests[Int(request.kind)].name)
       if let member = request.member { line.add(",\"member\":", member.index) }
+    case .timerFired(.taskPause(let pause)):
+      line.add(",\"in\":", name: pause.task == nil ? "resume" : "pause")
+      line.add(",\"key\":", pause.id)
+      if let task = pause.task { line.add(",\"task\":", task) }
     case .timerFired(.client), .timerFired(.retryWrite): return nil
     case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
     case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)

@@ -3,7 +3,7 @@ import NocturneKit
 /// The optional parts of a hello: what a Swift system would put into its schema.
 struct Declarations: Sendable {
   /// A scenario field that only the nodes can give an effect.
-  enum Setting: String, CaseIterable { case leaders, topology, payload, spares }
+  enum Setting: String, CaseIterable { case leaders, topology, payload, spares, tasks }
 
   /// A property of the system. It is compiled once the hello's facts are known.
   struct Formula {

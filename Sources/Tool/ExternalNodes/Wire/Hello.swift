@@ -101,7 +101,9 @@ final class Hello: Sendable {
     let (segments, resend) = isProgram ? (Segment.labels, [StreamEnd.timerName]) : ([], [])
     messages = try Self.readNames(field[4], taken: added + segments) + segments
     messageLabels = messages + added
-    let addedTimers = (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
+    let addedTimers =
+      (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
+      + (isProgram ? [External.Timer.taskPauseName] : [])
     timers = try Self.readNames(field[5], taken: addedTimers + resend) + resend
     operatorRequests = try Self.readEach(field[11], taken: timers + addedTimers, Self.readRequest)
     hasFiles = try field[12]?.flag() ?? false
@@ -140,6 +142,9 @@ final class Hello: Sendable {
     if clients?.sendsOnce == true, !isProgram || faultModel.isByzantine || clients?.asksAll == true
     {
       throw json.error("\"once\" needs a program that tolerates only crashes, without \"askAll\"")
+    }
+    if declared.settings.contains(.tasks), !isProgram {
+      throw json.error("only a program can implement \"tasks\"")
     }
     if isProgram, hasConnections || resigns || declared.spec?.stateVariables.isEmpty == false {
       throw json.error(

@@ -12,7 +12,7 @@ extension FaultGenerator {
   }
 
   /// Guesses one of the protocol's timeouts.
-  private mutating func drawTimeout() -> Ticks {
+  mutating func drawTimeout() -> Ticks {
     let given = scenario.parameters
     let declared = given.values.compactMap { given.duration($0.name) }
       .filter { $0 > hop && $0 < scenario.duration * 4 }

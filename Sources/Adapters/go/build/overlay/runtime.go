@@ -12,8 +12,11 @@ type SimState struct {
 	// Seed decides the order of maps. It is not a sequence, because caches make maps at moments
 	// that a node's inputs do not decide. With 0, the randomness is real.
 	Seed uint64
-	// MayYield reports whether its caller's goroutine may give way to another.
-	MayYield func() bool
+	// Interrupt is called before a lock or a select. It may block, and reports whether the
+	// goroutine may give way to another there.
+	Interrupt func() bool
+	// InterruptsAlways is false if Interrupt is needed only before the goroutine gives way.
+	InterruptsAlways bool
 
 	random, schedule uint64
 	idler            guintptr
@@ -118,10 +121,12 @@ func simShuffle() {
 
 // Yield sometimes lets another goroutine go first. Each lock and each select calls it.
 func (s *SimState) Yield() {
-	if s.MayYield == nil || s.isCollecting {
+	m := getg().m
+	if s.Interrupt == nil || s.isCollecting || m.locks != 0 {
 		return
 	}
-	if m := getg().m; m.locks == 0 && !runqempty(m.p.ptr()) && simBelow(4, 0) == 0 && s.MayYield() {
+	yields := !runqempty(m.p.ptr()) && simBelow(4, 0) == 0
+	if (yields || s.InterruptsAlways) && s.Interrupt() && yields {
 		goyield()
 	}
 }

@@ -1,0 +1,28 @@
+import Determinism
+import Faults
+import Machine
+
+// Pauses of one task. The node gets their start and their end as inputs.
+extension Simulator {
+  func pauseTask(_ position: Int) {
+    let pause = plan.faults.pauses[position]
+    tally[.pause].injected += 1
+    openTaskPauses.append(position)
+    notify(.pauseTask, of: position, task: pause.task.map(UInt32.init))
+    scheduleFault(.resumeTask, position, at: pause.until)
+  }
+
+  /// Does nothing if the liveness phase has already ended the pause.
+  func resumeTask(_ position: Int) {
+    guard let index = openTaskPauses.firstIndex(of: position) else { return }
+    openTaskPauses.remove(at: index)
+    notify(.resumeTask, of: position, task: nil)
+  }
+
+  private func notify(_ action: FaultAction, of position: Int, task: UInt32?) {
+    let host = Int(plan.faults.pauses[position].node.index)
+    recordFaultEvent(action, host: host)
+    if hosts[host].blockedBy.contains(.down) { return }
+    nodes.setTimer(for: TaskPause(id: UInt32(position), task: task), of: host, self)
+  }
+}
