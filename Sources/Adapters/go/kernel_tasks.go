@@ -21,22 +21,32 @@ type tasks struct {
 
 // A place is a lock or a select in the source text.
 type place struct {
-	name string
+	frame    runtime.Frame
+	isSelect bool
 	// isInternal is true in the packages that this adapter calls. No goroutine gives way there.
 	isInternal bool
 }
 
-// A taskPause stops the goroutine that first comes to the nth different place.
+func (p place) String() string {
+	return fmt.Sprintf("%s (%s:%d)", filepath.Base(p.frame.Function), filepath.Base(p.frame.File), p.frame.Line)
+}
+
+// A taskPause stops the goroutine that first comes to the nth different place of one kind.
+// Locks are far more frequent, so they would otherwise hide the selects.
 type taskPause struct {
-	key uint64
-	nth int
+	key      uint64
+	nth      int
+	isSelect bool
 	// passed has the places so far. It is nil once a goroutine waits.
 	passed map[uintptr]bool
 	over   chan struct{}
 }
 
-func (t *tasks) pause(key uint64, nth int) {
-	t.pauses = append(t.pauses, &taskPause{key, nth, map[uintptr]bool{}, make(chan struct{})})
+func (t *tasks) pause(key uint64, task int) {
+	t.pauses = append(t.pauses, &taskPause{
+		key: key, nth: (task + 1) / 2, isSelect: task%2 == 1,
+		passed: map[uintptr]bool{}, over: make(chan struct{}),
+	})
 	runtime.Sim.InterruptsAlways = true
 }
 
@@ -54,17 +64,16 @@ func (t *tasks) resume(key uint64) {
 
 // interrupt is runtime.Sim.Interrupt.
 func (t *tasks) interrupt() bool {
-	var callers [1]uintptr
-	// Callers, interrupt, Yield, and the lock or the select. The runtime hides the method's wrapper.
-	runtime.Callers(4, callers[:])
-	here := t.find(callers[0])
+	var callers [2]uintptr
+	runtime.Callers(3, callers[:]) // It skips itself, interrupt and Yield.
+	here := t.find(callers)
 	if here.isInternal {
 		return false
 	}
 	var stopping *taskPause
 	for _, pause := range t.pauses {
-		if pause.passed != nil {
-			if pause.passed[callers[0]] = true; len(pause.passed) >= pause.nth && stopping == nil {
+		if pause.passed != nil && pause.isSelect == here.isSelect {
+			if pause.passed[callers[1]] = true; len(pause.passed) >= pause.nth && stopping == nil {
 				stopping = pause
 			}
 		}
@@ -72,23 +81,27 @@ func (t *tasks) interrupt() bool {
 	if stopping != nil {
 		stopping.passed = nil
 		t.ctx.do("paused", stopping.key)
-		fmt.Fprintln(os.Stderr, "paused: a goroutine in", here.name)
+		fmt.Fprintln(os.Stderr, "paused: a goroutine in", here)
 		<-stopping.over
-		fmt.Fprintln(os.Stderr, "resumed: the goroutine in", here.name)
+		fmt.Fprintln(os.Stderr, "resumed: the goroutine in", here)
 	}
 	return true
 }
 
-func (t *tasks) find(address uintptr) place {
-	found, isKnown := t.places[address]
+// find takes the return addresses into the lock or the select, and into its caller.
+// It must take no lock itself, so it cannot use package fmt.
+func (t *tasks) find(callers [2]uintptr) place {
+	found, isKnown := t.places[callers[1]]
 	if isKnown {
 		return found
 	}
-	frame, _ := runtime.CallersFrames([]uintptr{address}).Next()
-	found.name = fmt.Sprintf("%s (%s:%d)", filepath.Base(frame.Function), filepath.Base(frame.File), frame.Line)
+	frames := runtime.CallersFrames([]uintptr{callers[0], callers[1]})
+	operation, _ := frames.Next()
+	found.frame, _ = frames.Next()
+	found.isSelect = operation.Function == "runtime.selectgo"
 	for _, prefix := range []string{"sync.", "internal/", "reflect.", "encoding/", "runtime."} {
-		found.isInternal = found.isInternal || strings.HasPrefix(frame.Function, prefix)
+		found.isInternal = found.isInternal || strings.HasPrefix(found.frame.Function, prefix)
 	}
-	t.places[address] = found
+	t.places[callers[1]] = found
 	return found
 }

@@ -35,7 +35,7 @@ func main() {
 			{Name: "localReads", Default: false, About: "a bug: the leader answers a read from its own state"},
 		},
 		// A short run reaches a snapshot only with small numbers, so a hunt tries those too.
-		Tuning: &nocturne.Tuning{Ranges: map[string][2]int{"snapshotThreshold": {1, 8}, "trailingLogs": {0, 4}}},
+		Tuning: &nocturne.Tuning{Ranges: map[string][2]int{"snapshotThreshold": {1, 8}, "trailingLogs": {1, 4}}},
 		Run:    run,
 	})
 }

@@ -30,6 +30,7 @@ class ProgramTests(unittest.TestCase):
             env={**os.environ, "NOCTURNE_RESULTS": "results", **variables},
             capture_output=True,
             text=True,
+            timeout=120,
         )
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
         return " ".join((result.stdout + result.stderr).split())
@@ -71,17 +72,18 @@ class ProgramTests(unittest.TestCase):
 
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 130 ms%s}]"
         run(0, pause % "")
-        run(0, pause % ", task: 1")
-        text = run(1, pause % ", task: 2", "--trace", "text")
+        run(0, pause % ", task: 2")
+        text = run(1, pause % ", task: 4", "--trace", "text")
         self.assertRegex(text, r"pause a task.*paused: a goroutine in main.lease \(main.go:\d+\)")
-        run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 2, for: 130 ms}]")
-        run(0, pause % ", task: 2", "--set", "liveness={after: 60 ms}")
-        self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 2}]"))
+        run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 4, for: 130 ms}]")
+        run(0, pause % ", task: 4", "--set", "liveness={after: 60 ms}")
+        self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
 
     def test_a_hunt_pauses_goroutines_and_keeps_only_the_pause_that_matters(self):
-        words = ["hunt", "--runs", "60", "--budget", "60", *SAFE, "--set", "n=1"]
-        self.nocturne(0, "lockedLease", *words)
-        self.nocturne(1, "lease", *words, "--fail-fast", "1", "--out", self.folder / "found")
+        words = ["hunt", "--budget", "60", *SAFE, "--set", "n=1"]
+        self.nocturne(0, "lockedLease", *words, "--runs", "100")
+        words += ["--runs", "1000", "--fail-fast", "1", "--out", self.folder / "found"]
+        self.nocturne(1, "lease", *words)
         (shrunk,) = self.folder.glob("found/probe/hunt/Safe-????????.yaml")
         self.assertEqual(shrunk.read_text().count("task:"), 1)
 

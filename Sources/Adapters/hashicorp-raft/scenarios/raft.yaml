@@ -7,11 +7,11 @@ links:
   default: {delay: {uniform: [1 ms, 20 ms]}}
 stores:
   log: {delay: {uniform: [1 ms, 10 ms]}}
-parameters: {keys: 1, retry: 300 ms, retryLimit: 2 s}
+parameters: {keys: 1, retry: 100 ms, retryLimit: 1 s}
 clients:
-  count: 3
+  count: 4
   mix: {read: 2, write: 1, cas: 1}
-  load: {model: closed, think: 100 ms, commands: 10}
+  load: {model: closed, think: 300 ms, commands: 3}
 formulas:
   StateMachineSafety: "forall p: G (count c: applied(position: p, command: c) <= 1)"
   CatchUp: "forall p: G (applied(position: p) -> F ((count r: reached(position: p, replica: r) >= 3) | crashed))"

@@ -4,7 +4,7 @@ import NocturneKit
 // quorum away for good, so the protocol goes on into later rounds.
 extension FaultGenerator {
   /// The median delay of one message.
-  private var hop: Ticks { max(scenario.linkDelay(at: .max / 2), Ticks(100)) }
+  var hop: Ticks { max(scenario.linkDelay(at: .max / 2), Ticks(100)) }
 
   /// Whether the run may get more time without moving a deadline.
   var mayLengthen: Bool {

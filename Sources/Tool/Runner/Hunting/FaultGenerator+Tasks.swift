@@ -1,7 +1,42 @@
 import NocturneKit
 
-// Pauses of one task of a program.
+// The faults for a program with many tasks. Its races mostly need a change of leader.
 extension FaultGenerator {
+  /// Separates some leaders in a row from their peers, each until the others have replaced it.
+  ///
+  /// - Returns: False if the scenario shows no leader, or allows no partition.
+  mutating func addFailovers() -> Bool {
+    guard model.allowsPartitions, !profile.leaderEvents.isEmpty else { return false }
+    let (event, timeout) = (pick(profile.leaderEvents), drawTimeout())
+    var (nth, end) = (UInt64(0), Ticks.zero)
+    for index in 0...below(3) {
+      var isolation = FaultTrigger(
+        .isolate, after: event.kind, at: scenario.serverNodes, for: timeout * pick([3, 4, 8]))
+      nth += logUniform(upTo: event.count / 2)
+      (isolation.occurrences, isolation.peers) = (nth...nth, scenario.serverNodes)
+      let span = index == 0 ? Ticks(profile.times.last ?? 0) : timeout * 4
+      isolation.delay = Ticks(random.randomBelow(span.microseconds + 1))
+      edited.triggers.append(isolation)
+      if index == 0, !schema.operatorRequests.isEmpty, chance(50) {
+        repeatOperatorRequest(from: isolation.delay, every: timeout + hop)
+      }
+      end = end + isolation.delay + isolation.duration
+    }
+    if mayLengthen { edited.lengthen(by: min(end - scenario.duration, scenario.duration)) }
+    return true
+  }
+
+  /// An operator whose request shows no effect makes it again.
+  private mutating func repeatOperatorRequest(from start: Ticks, every period: Ticks) {
+    var rule = OperatorRule()
+    rule.kind = UInt8(below(schema.operatorRequests.count))
+    rule.member = schema.operatorRequests[Int(rule.kind)].namesMember ? pick(servers) : nil
+    for turn in 1...UInt64(pick([4, 8])) {
+      rule.time = start + period * turn
+      if rule.time < min(stabilisation, scenario.duration) { edited.operatorRules.append(rule) }
+    }
+  }
+
   /// Pauses a few tasks.
   ///
   /// Most races need a task that sleeps while its node learns something new. So most of these
@@ -12,31 +47,36 @@ extension FaultGenerator {
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
       (pause.fault, pause.peers) = (.pause, nil)
-      for _ in 0...below(4) {
-        (pause.task, pause.duration) = (drawTask(), isolation.duration + drawOverlap())
+      pause.duration = isolation.duration + drawOverlap()
+      for task in drawTasks() {
+        pause.task = task
         edited.triggers.append(pause)
       }
     }
     for partition in edited.partitions where partition.until != .never && chance(70) {
       let sides = partition.sides.map(scenario.serverNodes.intersection).filter { !$0.isEmpty }
       guard let minority = sides.min(by: { $0.count < $1.count }) else { continue }
-      for _ in 0...below(4) {
-        addTaskPause(at: minority, from: partition.from, until: partition.until + drawOverlap())
-      }
+      addTaskPauses(at: minority, from: partition.from, until: partition.until + drawOverlap())
     }
-    for _ in 0..<below(4) {
-      guard let (start, end) = drawInterval() else { continue }
-      addTaskPause(at: someServers(), from: start, until: end)
+    if chance(50), let (start, end) = drawInterval() {
+      addTaskPauses(at: [pick(servers)], from: start, until: end)
     }
   }
 
-  private mutating func addTaskPause(at nodes: NodeSet, from start: Ticks, until end: Ticks) {
+  private mutating func addTaskPauses(at nodes: NodeSet, from start: Ticks, until end: Ticks) {
     var pause = Outage(nodes, from: start, until: min(end, stabilisation))
-    pause.task = drawTask()
-    if pause.from < pause.until { edited.pauses.append(pause) }
+    for task in drawTasks() where pause.from < pause.until {
+      pause.task = task
+      edited.pauses.append(pause)
+    }
   }
 
-  private mutating func drawTask() -> Int { 1 + below(pick([8, 16, 64])) }
+  /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd
+  /// numbers. They are the program's loops, and a loop that wakes late finds many cases ready.
+  private mutating func drawTasks() -> [Int] {
+    if chance(50) { return (0...below(4)).map { _ in 1 + below(pick([8, 32, 64])) } }
+    return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
+  }
 
   /// The time that a node may need to hear from its peers again.
   private mutating func drawOverlap() -> Ticks { drawTimeout() * pick([1, 2, 4]) }

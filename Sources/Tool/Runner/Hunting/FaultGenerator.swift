@@ -101,6 +101,7 @@ struct FaultGenerator {
       if chance(40) { addDelays() } else if chance(60) { addRounds() }
       addFaultsOfOtherRoles(percent: 70)
     case .leaders:
+      if schema.implements.contains(.tasks), chance(75), addFailovers() { break }
       addLeaderFaults()
       if chance(20) { blockMessageType() }
       if chance(30) { addDelays() }
