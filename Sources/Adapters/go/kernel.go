@@ -106,7 +106,16 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		return k.network.open(c.int(0), c.int(1)&0xf, c.int(2))
 	case syscall.SYS_IOCTL:
 		return 0, syscall.ENOTTY
-	case syscall.SYS_SENDFILE, syscall.SYS_PIPE2, copyFileRange, openProcess, accessAt2:
+	case syscall.SYS_OPENAT:
+		if c.string(1) == os.DevNull {
+			return nullDevice, 0
+		}
+	case syscall.SYS_PIPE2:
+		if !isCalledBy("internal/poll.") {
+			k.ctx.refuse("a pipe")
+		}
+		return 0, syscall.ENOSYS // Package net then copies without splice.
+	case syscall.SYS_SENDFILE, copyFileRange, openProcess, accessAt2:
 		return 0, syscall.ENOSYS // The standard library then takes an older way.
 	case syscall.SYS_FCNTL:
 		if command := c.int(1); syscall.F_GETFD <= command && command <= syscall.F_SETFL {
@@ -122,10 +131,29 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	case syscall.SimFork:
 		k.ctx.refuse("another process")
 	}
+	if c.int(0) == nullDevice && c.Trap == syscall.SYS_WRITE {
+		return c.int(2), 0
+	} else if c.int(0) == nullDevice {
+		return 0, 0
+	}
 	if index := c.int(0) - runtime.SimFirstSocket; 0 <= index && index < len(k.network.sockets) {
 		return k.network.perform(k.network.sockets[index], c)
 	}
 	return k.files.perform(c)
+}
+
+// nullDevice is the descriptor of every open /dev/null.
+const nullDevice = runtime.SimFirstSocket - 1
+
+func isCalledBy(prefix string) bool {
+	callers := make([]uintptr, 16)
+	frames := runtime.CallersFrames(callers[:runtime.Callers(1, callers)])
+	for {
+		frame, more := frames.Next()
+		if found := strings.HasPrefix(frame.Function, prefix); found || !more {
+			return found
+		}
+	}
 }
 
 // refuseCall names a system call by the function that has made it.

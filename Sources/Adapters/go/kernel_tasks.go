@@ -34,19 +34,16 @@ func (p place) String() string {
 // A taskPause stops the goroutine that first comes to the nth different place of one kind.
 // Locks are far more frequent, so they would otherwise hide the selects.
 type taskPause struct {
-	key      uint64
-	nth      int
-	isSelect bool
+	key uint64
+	// task is 1, 3, 5, … for the selects, and 2, 4, 6, … for the locks.
+	task int
 	// passed has the places so far. It is nil once a goroutine waits.
 	passed map[uintptr]bool
 	over   chan struct{}
 }
 
 func (t *tasks) pause(key uint64, task int) {
-	t.pauses = append(t.pauses, &taskPause{
-		key: key, nth: (task + 1) / 2, isSelect: task%2 == 1,
-		passed: map[uintptr]bool{}, over: make(chan struct{}),
-	})
+	t.pauses = append(t.pauses, &taskPause{key, task, map[uintptr]bool{}, make(chan struct{})})
 	runtime.Sim.InterruptsAlways = true
 }
 
@@ -72,15 +69,15 @@ func (t *tasks) interrupt() bool {
 	}
 	var stopping *taskPause
 	for _, pause := range t.pauses {
-		if pause.passed != nil && pause.isSelect == here.isSelect {
-			if pause.passed[callers[1]] = true; len(pause.passed) >= pause.nth && stopping == nil {
+		if pause.passed != nil && (pause.task%2 == 1) == here.isSelect {
+			if pause.passed[callers[1]] = true; 2*len(pause.passed) >= pause.task && stopping == nil {
 				stopping = pause
 			}
 		}
 	}
 	if stopping != nil {
 		stopping.passed = nil
-		t.ctx.do("paused", stopping.key)
+		t.ctx.do("paused", stopping.task)
 		fmt.Fprintln(os.Stderr, "paused: a goroutine in", here)
 		<-stopping.over
 		fmt.Fprintln(os.Stderr, "resumed: the goroutine in", here)

@@ -1,4 +1,5 @@
 import NocturneKit
+import Outcomes
 
 /// The parts of the child's system that all runs share.
 struct ExternalSystem: Sendable {
@@ -47,7 +48,9 @@ struct ExternalSystem: Sendable {
     -> RunOutcome
   {
     let entry = entry(session)
-    return try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
+    var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
+    session.pausedTasks.correct(&outcome.record.measured.listedFaults, of: scenario)
+    return outcome
   }
 }
 
@@ -77,6 +80,7 @@ extension SystemSchema {
       {
         errors.append(.init("assumes.clients", "the clients of a child process can only die"))
       }
+      errors += scenario.taskPausesThatNeverEnd
       for step in scenario.schedule?.steps ?? [] where step.fails && hello.hasFiles {
         guard case .stored(_, let store, _) = step.action,
           scenario.stores[Int(store.index)].name == SystemSchema.fileStore

@@ -63,6 +63,9 @@ class ProgramTests(unittest.TestCase):
         self.nocturne(0, "datagrams", "run")
         self.nocturne(1, "datagrams", "run", "--set", "links.default.loss=100 %")
 
+    def test_the_null_device_needs_no_files(self):
+        self.nocturne(0, "null", "run")
+
     def test_goroutines_change_at_locks(self):
         self.nocturne(1, "lostUpdate", "run", *SAFE, "--seeds", "1..20")
 
@@ -77,6 +80,9 @@ class ProgramTests(unittest.TestCase):
         self.assertRegex(text, r"pause a task.*paused: a goroutine in main.lease \(main.go:\d+\)")
         run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 4, for: 130 ms}]")
         run(0, pause % ", task: 4", "--set", "liveness={after: 60 ms}")
+        self.nocturne(2, "lease", "run", "--set", pause % ", task: 99")
+        outside = ["--set", "n=3", "--set", "liveness={after: 60 ms, core: replicas 1..2}"]
+        self.assertIn("for ever", run(65, pause % ", task: 4", *outside))
         self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
 
     def test_a_hunt_pauses_goroutines_and_keeps_only_the_pause_that_matters(self):
@@ -115,6 +121,7 @@ class ProgramTests(unittest.TestCase):
             ("dns", "DNS"),
             ("write", "a real write to escaped"),
             ("exec", "another process"),
+            ("pipe", "a pipe"),
             ("mmap", "syscall.mmap"),
         ]:
             self.assertIn("cannot simulate: " + name, self.nocturne(65, program, "run"))

@@ -116,6 +116,12 @@ async def register(node):
             node.fail(client, request, WORD)
 
 
+async def in_order(node):
+    jobs = [asyncio.sleep(0, number) for number in range(200)]
+    assert [await each for each in asyncio.as_completed(jobs)] == list(range(200))
+    node.emit("done", node.me)
+
+
 def spin():
     print("spinning")
     while True:

@@ -70,6 +70,9 @@ class AsyncioTests(unittest.TestCase):
     def test_only_the_seed_decides_a_run(self):
         self.expect(0, "chance", "--seeds", "1..4", "--verify")
 
+    def test_as_completed_starts_coroutines_in_their_order(self):
+        self.expect(0, "in_order")
+
     def test_files_meet_a_power_loss(self):
         words = ["--seeds", "1..2", "--set", "stores.files.delay=1 ms"]
         words += ["--set", "crashes=[{node: replicas, at: 100 ms, restart: 200 ms}]"]
@@ -87,6 +90,7 @@ class AsyncioTests(unittest.TestCase):
     def test_failures_are_named(self):
         cases = {
             "asyncio.create_task(fail_in_cycle())": "KeyError: False (asyncio_programs.py:",
+            "asyncio.get_running_loop().run_in_executor(None, int, 'x') and None": "ValueError",
             "sys.exit(3)": "SystemExit: 3 (",
             "os._exit(3)": "exited with code 3",
         }

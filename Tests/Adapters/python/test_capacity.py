@@ -33,6 +33,12 @@ class CapacityTests(test_verdicts.NodeTest):
     def test_quick_answers_to_the_newest_requests_hide_no_backlog(self):
         self.assertAlmostEqual(self.capacity(first=-1, overhead=0), 20, delta=1)
 
+    def test_a_short_overload_is_no_reason_to_give_up(self):
+        self.write(SERVER % {"first": -1, "overhead": 50}, FIELDS, 'clients="register"')
+        words = ["--latency", "reply.p50=1s", "--set", "duration=1 s"]
+        found = self.json(0, "capacity", "n.yaml", *words)
+        self.assertAlmostEqual(found["cases"][0]["perSecondMilli"] / 1000, 10, delta=0.5)
+
     def test_batches_that_grow_to_a_limit_are_no_backlog(self):
         # At 18/s a batch takes 10 s, and the median request waits for one and a half.
         self.assertAlmostEqual(self.capacity(first=0, overhead=1000), 18, delta=0.9)

@@ -227,7 +227,22 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
             self.write(node % (first, 950), "n: 1\nduration: 1 s", "G F blink")
             self.nocturne(0, "run", "n.yaml")
         self.write(node % (400, 1900), "n: 1\nduration: 1 s", "G F blink")
-        self.assertIn("8 times as long", self.nocturne(2, "run", "n.yaml"))
+        self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
+
+    def test_a_slow_obligation_does_not_pass_for_a_stuck_one(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("chose", key)
+        if key >= 45 and key != %d: ctx.emit("chose", 1000 + key - 45)
+        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
+"""
+        formula = "G ((chose(value: 1) -> F chose(value: 1001)) & (chose(value: 8) -> F chose(value: 1008)))"
+        self.write(node % -1, "n: 1\nduration: 1 s", formula)
+        self.nocturne(2, "run", "n.yaml")
+        self.write(node % 53, "n: 1\nduration: 1 s", formula)
+        self.assertIn("value: 1008) is awaited", self.nocturne(1, "run", "n.yaml"))
 
     def test_a_run_that_is_only_too_short_is_undecided(self):
         node = """

@@ -71,6 +71,8 @@ var commonEdits = []edit{
 	systemCall("RawSyscall", "0, 0, 0"),
 	before("syscall/exec_unix.go", "forkExec",
 		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOSYS }"),
+	// Otherwise a program that is not found would pass for the reason.
+	before("os/exec/exec.go", "(c *Cmd) Start", "if sim.IsProgram { syscall.Syscall(syscall.SimFork, 0, 0, 0) }"),
 	before("syscall/zsyscall_linux_amd64.go", "Getpid", "if sim.IsProgram { return 2 }"),
 	inProgram("netpoll_epoll.go", "netpollinit", "return"),
 	inProgram("netpoll_epoll.go", "netpollBreak", "return"),

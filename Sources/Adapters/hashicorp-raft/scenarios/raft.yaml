@@ -14,5 +14,9 @@ clients:
   load: {model: closed, think: 300 ms, commands: 3}
 formulas:
   StateMachineSafety: "forall p: G (count c: applied(position: p, command: c) <= 1)"
-  CatchUp: "forall p: G (applied(position: p) -> F ((count r: reached(position: p, replica: r) >= 3) | crashed))"
+  CatchUp: >-
+    forall p: G (applied(position: p) -> (
+      F (reached(position: p, replica: 0) | crashed(node: 0)) &
+      F (reached(position: p, replica: 1) | crashed(node: 1)) &
+      F (reached(position: p, replica: 2) | crashed(node: 2))))
   Progress: "forall r: G (invoked(request: r) -> F answered(request: r))"

@@ -92,6 +92,7 @@ def _stand_ins(has_files: bool) -> Iterator[tuple[Any, Callable[..., Any]]]:
     yield socket.getaddrinfo, getaddrinfo
     yield socket.gethostbyname, numeric_host
     yield socket.gethostname, lambda: Socket.network.host
+    yield asyncio.as_completed, _starting_in_order(asyncio.as_completed.__call__)  # type: ignore[operator]
     yield os.getpid, _REPLACED[os]["getpid"]
     for module, names in _REFUSED_CALLS.items():
         for name in filter(vars(module).get, names):
@@ -101,6 +102,13 @@ def _stand_ins(has_files: bool) -> Iterator[tuple[Any, Callable[..., Any]]]:
             real = getattr(module, name, None)
             if real and not isinstance(real, type):
                 yield real, _file_call(name, real.__call__, simulated, has_files)
+
+
+def _starting_in_order(real: Any) -> Callable[..., Any]:
+    """asyncio would put the coroutines in a set, and start them in the order of their addresses."""
+    return lambda fs, **options: real(
+        list(map(asyncio.ensure_future, dict.fromkeys(fs))), **options
+    )
 
 
 def _file_call(name: str, real: Any, simulated: Any, has_files: bool) -> Callable[..., Any]:

@@ -31,6 +31,10 @@ class Future(asyncio.Future[Any]):
     """See `Task`."""
 
 
+class Job(Future):
+    """The result of an executor's job. If nobody reads its exception, the program has failed."""
+
+
 class _Selector(selectors.SelectSelector):
     def __init__(self, kernel: Kernel) -> None:
         super().__init__()
@@ -66,7 +70,7 @@ class Loop(BaseSelectorEventLoop):
         self.set_task_factory(self._make_task)
         self._kernel, self._clock_resolution = kernel, 1e-9
         self._jobs: deque[tuple[Future, Any, tuple[Any, ...]]] = deque()
-        self._failed: list[weakref.ref[Task]] = []
+        self._failed: list[weakref.ref[asyncio.Future[Any]]] = []
         self.is_in_job = False
         # For each lock that the job has taken, whether it is still held.
         self._job_locks: list[Any] = []
@@ -91,7 +95,7 @@ class Loop(BaseSelectorEventLoop):
         task.add_done_callback(self._note_failure)
         return task
 
-    def _note_failure(self, task: Task) -> None:
+    def _note_failure(self, task: asyncio.Future[Any]) -> None:
         if task._log_traceback:
             self._failed.append(weakref.ref(task))
 
@@ -116,7 +120,8 @@ class Loop(BaseSelectorEventLoop):
             _refuse(f"a {type(executor).__name__}")
         if getattr(executor, "_initializer", None):
             _refuse("an executor with an initializer")
-        future = self.create_future()
+        future = Job(loop=self)
+        future.add_done_callback(self._note_failure)
         self._jobs.append((future, func, args))
         return future
 

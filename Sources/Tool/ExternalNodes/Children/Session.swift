@@ -40,6 +40,7 @@ final class Session: @unchecked Sendable {
   /// The seed of a run; nil in a search.
   private let seed: UInt64?
   private let hasReliableLinks: Bool
+  private let pausesTasks: Bool
   /// The running instance of each correct program.
   private var instances: [NodeID: Int] = [:]
   /// The requests that have reached a replica, if the clients send each only once.
@@ -49,6 +50,7 @@ final class Session: @unchecked Sendable {
   private var panic: (text: String, exchangesBefore: Int)?
   private var panickedNodes = NodeSet()
   private var aborted = false
+  private var tasks = PausedTasks()
   private let failed = Atomic(false)
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
@@ -64,6 +66,8 @@ final class Session: @unchecked Sendable {
     withConversation { panickedNodes.subtracting(byzantine).isEmpty }
   }
 
+  var pausedTasks: PausedTasks { withConversation { tasks } }
+
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
   var hasAborted: Bool { withConversation { aborted } }
 
@@ -78,6 +82,7 @@ final class Session: @unchecked Sendable {
     // A program must get the same lines whether or not somebody watches.
     self.describes = describes && !Hello.current.isProgram
     hasReliableLinks = scenario.faultModel.links == .reliable
+    pausesTasks = !scenario.taskPauses.isEmpty
     (hello, byzantine) = (Hello.current, scenario.faultPlan.byzantine.union(adversary))
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
@@ -182,6 +187,7 @@ final class Session: @unchecked Sendable {
       if isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText {
         notePanic(text, of: node)
       }
+      if pausesTasks { tasks.read(reply.effects, of: node) }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, files.changes, &context) } catch {
         conversation.fail(error, in: reply.line)

@@ -17,7 +17,7 @@ struct EffectReader {
     ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
     ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
     ("stream", 2...4, "action, value…"), ("fail", 3...3, "client, request, outcome"),
-    ("paused", 1...1, "key"),
+    ("paused", 1...1, "task"),
   ]
   private static let names = forms.map(\.name)
 

@@ -82,7 +82,11 @@ package struct CapacitySearch {
     guard let lowest = result.probes.first, let highest = result.probes.last else { return nil }
     let higher = highest.rate * 2 <= range.upperBound ? highest.rate * 2 : nil
     guard let low = result.highestTolerable?.rate else {
-      if lowest.rate / 2 >= range.lowerBound { return lowest.rate / 2 }
+      // Few requests say little about a percentile, but an overload is no reason to give up.
+      let isOverloaded = lowest.status == .backlog || lowest.report.measured.isSaturated
+      if lowest.rate / 2 >= max(range.lowerBound / (isOverloaded ? 10 : 1), 1) {
+        return lowest.rate / 2
+      }
       // A system that waits for full batches gets faster with more load.
       return highest.status == .slow ? higher : nil
     }
@@ -147,7 +151,10 @@ package struct CapacitySearch {
   private func measure(_ loaded: LoadedScenario, at rate: UInt64, _ seeds: SeedRange)
     throws(RunFailure) -> LoadProbe
   {
-    let (sweep, only) = (ScenarioSweep(loaded, RunOptions(jobs: jobs)), loaded.cases[0])
+    let only = loaded.cases[0]
+    var sweep = ScenarioSweep(loaded, RunOptions(jobs: jobs))
+    // Progress that comes only after the end shows too much load.
+    sweep.doubtsStalls = false
     let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
     if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
     let system = loaded.system(of: only.scenario).variant(for: only.scenario)

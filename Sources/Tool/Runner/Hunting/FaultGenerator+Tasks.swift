@@ -43,12 +43,15 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     guard mayDelay else { return }
-    for isolation in edited.triggers
+    let healed = scenario.serverNodes.intersection(edited.liveness?.chosenCore ?? NodeSet(servers))
+    // GST would end an isolation, but not a pause.
+    let triggers = scenario.gst == .never || scenario.liveness != nil ? edited.triggers : []
+    for isolation in triggers
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
-      (pause.fault, pause.peers) = (.pause, nil)
+      (pause.fault, pause.peers, pause.nodes) = (.pause, nil, healed.intersection(pause.nodes))
       pause.duration = isolation.duration + drawOverlap()
-      for task in drawTasks() {
+      for task in drawTasks() where !pause.nodes.isEmpty {
         pause.task = task
         edited.triggers.append(pause)
       }
@@ -58,7 +61,8 @@ extension FaultGenerator {
       guard let minority = sides.min(by: { $0.count < $1.count }) else { continue }
       addTaskPauses(at: minority, from: partition.from, until: partition.until + drawOverlap())
     }
-    if chance(50), let (start, end) = drawInterval() {
+    for _ in 0..<below(4) {
+      guard let (start, end) = drawInterval() else { continue }
       addTaskPauses(at: [pick(servers)], from: start, until: end)
     }
   }
@@ -74,7 +78,7 @@ extension FaultGenerator {
   /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd
   /// numbers. They are the program's loops, and a loop that wakes late finds many cases ready.
   private mutating func drawTasks() -> [Int] {
-    if chance(50) { return (0...below(4)).map { _ in 1 + below(pick([8, 32, 64])) } }
+    if chance(50) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64])) } }
     return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
   }
 

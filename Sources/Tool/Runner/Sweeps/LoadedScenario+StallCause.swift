@@ -1,8 +1,72 @@
 import Host
-import NocturneKit
-import Outcomes
+package import NocturneKit
+package import Outcomes
 
 extension LoadedScenario {
+  /// Leaves an unexpected stall undecided if a longer run gets over it. The duration is then a
+  /// limit like any other.
+  ///
+  /// - Parameter confirmed: The properties that stall in a longer run too. They are not tried
+  ///   again, because the case has failed, and a stuck node may poll for ever.
+  package func doubtStalls(
+    in record: inout RunRecord, of scenarioCase: ScenarioCase, confirmed: inout Set<String>
+  ) {
+    let scenario = scenarioCase.scenario
+    guard record.ending == .duration, scenario.schedule == nil else { return }
+    for (index, property) in record.properties.enumerated()
+    where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name)
+      && !scenario.allows(.presumablyViolated, for: property.name)
+    {
+      var later: PropertyRunResult?
+      let times = [2, RunEnd.shortestStall].first { times in
+        let run = repeatRun(scenarioCase, record.seed, property.name, "\(times) times as long") {
+          $0 = $0.lasting(until: $0.duration * times)
+        }
+        later = run?.properties.first { $0.name == property.name }
+        // A system that never rests has new obligations by then. For `F G p`, that is flapping.
+        let awaitsOnlyNew =
+          run?.ending == .duration && later?.result.pendingSince ?? 0 > record.virtualUs
+          && !system(of: scenario).variant(for: scenario).demand(scenario, property.name).mustSettle
+        return awaitsOnlyNew || [.holds, .presumablyHolds].contains(later?.result.verdict)
+      }
+      if let times {
+        record.properties[index].result = MonitorResult(
+          .inconclusive,
+          obligation: "the run is too short: what \(property.name) awaits comes within \(times) "
+            + "times the duration; raise 'duration', or state a deadline, as in 'F[<=1s]'")
+        continue
+      }
+      confirmed.insert(property.name)
+      // The oldest obligation may only have been slow.
+      if let stuck = later?.result, let since = stuck.pendingSince, since <= record.virtualUs,
+        since != property.result.pendingSince, stuck.verdict == .presumablyViolated
+      {
+        record.properties[index].result = stuck
+      }
+    }
+  }
+
+  /// Repeats a seed with a change, for at most 500,000 events. Returns nil if that fails.
+  private func repeatRun(
+    _ scenarioCase: ScenarioCase, _ seed: UInt64, _ property: String, _ form: String,
+    _ edit: (inout Scenario) -> Void
+  ) -> RunRecord? {
+    guard var changed = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
+      return nil
+    }
+    edit(&changed)
+    changed.check = nil
+    var request = RunRequest(seed: seed, crypto: cryptoMode(of: changed))
+    (request.property, request.maxEvents) = (property, 500_000)
+    guard !Interrupt.isRequested, let changed = try? changed.validated() else { return nil }
+    let outcome = Traps.runUnlessKnownToTrap(
+      "\(replayCommand(scenarioCase, seed: seed))  # \(form)"
+    ) {
+      try? system(of: changed).run(changed, request)
+    }
+    return outcome??.record
+  }
+
   /// Names the assumption that a stall may lack, and the line that states it.
   ///
   /// It repeats the run on reliable links, and then without its dead nodes.
@@ -10,22 +74,12 @@ extension LoadedScenario {
   /// - Returns: Nil if the property is not about progress, or fails in those runs too.
   func causeOfStall(_ property: String, in scenarioCase: ScenarioCase, seed: UInt64) -> String? {
     guard let scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario,
-      scenario.schedule == nil, case let system = system(of: scenario),
-      system.variant(for: scenario).demand(scenario, property).isLiveness
+      scenario.schedule == nil,
+      system(of: scenario).variant(for: scenario).demand(scenario, property).isLiveness
     else { return nil }
     func passes(_ form: String, _ edit: (inout Scenario) -> Void) -> Bool {
-      var changed = scenario
-      edit(&changed)
-      changed.check = nil
-      var request = RunRequest(seed: seed, crypto: cryptoMode(of: scenario))
-      (request.property, request.maxEvents) = (property, 500_000)
-      guard !Interrupt.isRequested, let changed = try? changed.validated() else { return false }
-      let outcome = Traps.runUnlessKnownToTrap(
-        "\(replayCommand(scenarioCase, seed: seed))  # \(form)"
-      ) {
-        try? system.run(changed, request)
-      }
-      return [.holds, .presumablyHolds].contains(outcome??.record.properties.first?.result.verdict)
+      let run = repeatRun(scenarioCase, seed, property, form, edit)
+      return [.holds, .presumablyHolds].contains(run?.properties.first?.result.verdict)
     }
     if scenario.faultModel.links == .fairLossy, scenario.canLoseMessages,
       passes("reliable", { $0.makeLinksReliable() })

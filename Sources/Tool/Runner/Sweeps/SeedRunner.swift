@@ -49,9 +49,6 @@ package struct SeedRunner: Sendable {
       case .child(let failure): throw .trap(failure)
       }
     }
-    if request.property == nil, request.until == nil {
-      doubtStalls(in: &outcome.record, of: drawn.scenario, request)
-    }
     outcome.record.drawn = drawn.drawn.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isDeadlineComputed {
       outcome.record.computed = [
@@ -59,33 +56,6 @@ package struct SeedRunner: Sendable {
       ]
     }
     return outcome
-  }
-
-  /// Leaves an unexpected stall undecided if a longer run gets over it. The duration is then a
-  /// limit like any other.
-  private func doubtStalls(in record: inout RunRecord, of scenario: Scenario, _ first: RunRequest) {
-    let stalled = record.properties.indices.filter {
-      record.properties[$0].result.verdict == .presumablyViolated
-        && !scenario.allows(.presumablyViolated, for: record.properties[$0].name)
-    }
-    guard !stalled.isEmpty, record.ending == .duration, scenario.schedule == nil,
-      first.schedule == nil, !Interrupt.isRequested
-    else { return }
-    var (longer, request) = (scenario, RunRequest(seed: first.seed, crypto: first.crypto))
-    longer.lengthen(by: scenario.duration * (RunEnd.shortestStall - 1))
-    longer.check = nil
-    // A child's steps are slow, and a stuck node may poll for ever.
-    if system.host != nil { request.maxEvents = max(record.events * 2, 100_000) }
-    guard let longer = try? longer.validated(), let later = try? system.run(longer, request).record
-    else { return }
-    for index in stalled {
-      let result = later.properties.first { $0.name == record.properties[index].name }?.result
-      guard [.holds, .presumablyHolds].contains(result?.verdict) else { continue }
-      record.properties[index].result = MonitorResult(
-        .inconclusive,
-        obligation: "the run is too short: it makes progress if it lasts \(RunEnd.shortestStall) "
-          + "times as long; raise 'duration', or state a deadline, as in 'F[<=1s]'")
-    }
   }
 }
 
