@@ -43,6 +43,7 @@ jobs:
           - adapters
           - versions
           - instructions
+          - reference
           - specs
           - fuzz --seconds 120
           - all-faults --seconds 200

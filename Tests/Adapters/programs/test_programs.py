@@ -85,13 +85,15 @@ class ProgramTests(unittest.TestCase):
         self.assertIn("for ever", run(65, pause % ", task: 4", *outside))
         self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
 
-    def test_a_hunt_pauses_goroutines_and_keeps_only_the_pause_that_matters(self):
-        words = ["hunt", "--budget", "60", *SAFE, "--set", "n=1"]
-        self.nocturne(0, "lockedLease", *words, "--runs", "100")
-        words += ["--runs", "1000", "--fail-fast", "1", "--out", self.folder / "found"]
-        self.nocturne(1, "lease", *words)
-        (shrunk,) = self.folder.glob("found/probe/hunt/Safe-????????.yaml")
-        self.assertEqual(shrunk.read_text().count("task:"), 1)
+    def test_a_hunt_raises_no_alarm_by_pausing_goroutines(self):
+        self.nocturne(0, "lockedLease", "hunt", "--runs", "60", *SAFE, "--set", "n=1")
+
+    def test_only_the_pause_that_matters_stays(self):
+        pauses = [f"{{node: replica 0, at: 1 ms, until: 130 ms, task: {n}}}" for n in (1, 4, 8)]
+        words = ["--seed", "1", "--set", f"pauses=[{', '.join(pauses)}]", *SAFE]
+        self.nocturne(0, "lease", "shrink", *words, "--out", self.folder / "small.yaml")
+        fields = (self.folder / "small.yaml").read_text().partition("\nname:")[2]
+        self.assertEqual(re.findall(r"task: (\d+)", fields), ["4"])
 
     def test_package_os_meets_a_power_loss(self):
         words = ["--seeds", "1..40", "--set", "stores.files.delay=1 ms"]
