@@ -234,25 +234,26 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
     def on_start(self, ctx): self.on_beat(ctx, 0)
     @timer("beat")
     def on_beat(self, ctx, key):
-        ctx.emit("chose", key)
-        if key >= 45 and key != %d: ctx.emit("chose", 1000 + key - 45)
+        ctx.emit("asked", key)
+        if key >= 45 and key - 45 != %d: ctx.emit("done", key - 45)
         ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
+serve(N, "n", facts=[Fact("asked", "job"), Fact("done", "job")]); raise SystemExit
 """
-        formula = "G ((chose(value: 1) -> F chose(value: 1001)) & (chose(value: 8) -> F chose(value: 1008)))"
+        formula = "forall j: G (asked(job: j) -> F done(job: j))"
         self.write(node % -1, "n: 1\nduration: 1 s", formula)
         self.nocturne(2, "run", "n.yaml")
-        self.write(node % 53, "n: 1\nduration: 1 s", formula)
-        self.assertIn("value: 1008) is awaited", self.nocturne(1, "run", "n.yaml"))
+        self.write(node % 8, "n: 1\nduration: 1 s", formula)
+        self.assertIn("done(job: 8) is awaited", self.nocturne(1, "run", "n.yaml"))
 
     def test_a_run_that_is_only_too_short_is_undecided(self):
         node = """
-    def on_start(self, ctx): ctx.emit("started"); self.on_beat(ctx, 0)
+    def on_start(self, ctx): ctx.emit("chose", 0); self.on_beat(ctx, 0)
     @timer("beat")
     def on_beat(self, ctx, key):
-        if key == %d: ctx.emit("blink")
+        if key == %d: ctx.emit("good")
         ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
 """
         for beat, code in [(9, 0), (12, 2), (60, 2), (-1, 1)]:
-            self.write(node % beat, "n: 1\nduration: 1 s", "G (started -> F blink)")
+            self.write(node % beat, "n: 1\nduration: 1 s", "G (chose -> F good)")
             self.nocturne(code, "run", "n.yaml")
             self.nocturne(code, "replay", "n.yaml", "--seed", "1")
