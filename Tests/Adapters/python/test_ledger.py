@@ -158,7 +158,8 @@ class LedgerTests(test_end_to_end.ProgramTest):
         # L1 excuses a client that crashed. It does not excuse a run that ends without progress.
         for code, fields in (
             (2, "crashes: [{node: client 0, at: 1500 ms, restart: 3 s}]"),
-            (1, "links: {default: {delay: 3 s}}"),
+            (2, "links: {default: {delay: 3 s}}"),
+            (1, "links: {default: {loss: 100 %}}"),
         ):
             self.write("pass", fields=fields)
             self.assertIn("have no outcome", " ".join(self.nocturne(code, "run", "a.yaml").split()))
