@@ -2,7 +2,7 @@ import NocturneKit
 
 /// The work that goes on beside a program: its byte streams, and the writes of its files.
 struct OperatingSystem {
-  /// What becomes of an input.
+  /// The handling of an input.
   enum Handling {
     case passedOn
     /// The program gets an input with these fields instead, or none.
