@@ -77,7 +77,7 @@ extension Simulator {
   }
 
   /// The verdicts of all properties and modules, if the run ends now.
-  private func verdicts(at time: UInt64, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
+  func verdicts(at time: UInt64, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
     let end = RunPosition(step: recorder.events, microseconds: time, node: 0)
     return nodes.verdicts(end: end, ending, names: (0..<hostCount).map { name(ofHost: $0) })
   }
@@ -100,84 +100,6 @@ extension Simulator {
     var record = finish(run())
     if record.ending == .duration { extendRun(of: &record) }
     return record
-  }
-
-  /// Extends the run, unmeasured, to at most twice its duration, because a system that never rests
-  /// always leaves work unfinished. A violation in the extension counts like any other.
-  private func extendRun(of record: inout RunRecord) {
-    let (end, events) = (Ticks(now), recorder.events)
-    (recorder.isOn, plan.progress) = (false, nil)
-    if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
-    extendRunForLiveness(of: &record, end: end)
-    extendRunForPersistence(of: &record, end: end)
-    guard recorder.events > events else { return }
-    for (index, later) in verdicts(at: now, .duration).enumerated()
-    where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
-    {
-      record.properties[index] = later
-    }
-    record.specs = nodes.specResults
-    if exceededLimit == .nodeFailure { record.ending = .nodeFailure }
-  }
-
-  /// If all obligations from before `end` are met later, a liveness property is reported as pending
-  /// instead of violated.
-  private func extendRunForLiveness(of record: inout RunRecord, end: Ticks) {
-    // Without such load, only an obligation from the second half of the run counts as recent.
-    // But `G F p` is open at almost every moment, so the age at the end of a run is chance.
-    let oldest = plan.isLoadEndless ? 0 : end.microseconds / 2 + 1
-    for shift in (0...6).reversed() {
-      let open = record.properties.indices.filter { index in
-        guard let since = record.properties[index].result.pendingSince else { return false }
-        return record.properties[index].result.repetition == nil
-          && (since >= oldest || nodes.isEndless(property: index))
-      }
-      if open.isEmpty { return }
-      plan.duration = end + Ticks(end.microseconds >> shift)
-      let ending = run()
-      if ending.reachedLimit { return }
-      let later = verdicts(at: now, ending)
-      for index in open {
-        let result = later[index].result
-        if ending == .quiet, result.verdict == .presumablyViolated {
-          record.properties[index].result = result
-        } else if result.verdict == .holds || result.pendingSince ?? 0 > end.microseconds {
-          record.properties[index].result = MonitorResult(.presumablyHolds)
-        }
-      }
-    }
-  }
-
-  /// A formula like `F G p` is checked on a run of twice the length.
-  private func extendRunForPersistence(of record: inout RunRecord, end: Ticks) {
-    let open = record.properties.indices.filter { record.properties[$0].result.repetition != nil }
-    if open.isEmpty { return }
-    plan.duration = end + end
-    let ending = run()
-    if ending.reachedLimit { return }
-    let later = verdicts(at: now, ending).map(\.result)
-    for index in open where later[index].repetition != nil {
-      let before = record.properties[index].result
-      let fails =
-        ending == .duration
-        ? later[index].repetition == .fails : later[index].verdict == .presumablyViolated
-      if fails, before.verdict != .presumablyViolated {
-        record.properties[index].result = later[index]
-      } else if !fails, before.verdict == .presumablyViolated {
-        record.properties[index].result = MonitorResult(
-          before.pendingSince == nil ? .holds : .presumablyHolds)
-      }
-    }
-  }
-
-  /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
-  private func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
-    let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
-    for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
-      plan.duration = end + Ticks(longest.microseconds >> shift)
-      if run().reachedLimit { return }
-      meter.writeLatencyHistograms(of: &record.measured, for: system)
-    }
   }
 
   private func addFinalStatesToDigest() {

@@ -4,8 +4,8 @@ import TemporalLogic
 package struct ProgressDemand: Equatable, Sendable {
   /// Whether it can have an open obligation at the end of a run.
   package var isLiveness = false
-  /// Whether something must eventually stay true, as in `F G p`.
-  package var mustSettle = false
+  /// Whether no single event meets it, as in `G F p` and `F G p`.
+  package var isEndless = false
   /// Whether it has a time bound that no liveness phase changes, as in `F[<=1s] p`.
   package var hasOwnDeadline = false
   /// Whether it names `healed`, so that only a liveness phase exercises all of it.
@@ -18,7 +18,7 @@ package struct ProgressDemand: Equatable, Sendable {
 extension ProgressDemand {
   init<Fact>(_ formula: FormulaProperty<Fact>?) {
     guard let formula else { return }
-    (isLiveness, mustSettle) = (formula.isLiveness, formula.isPersistence)
+    (isLiveness, isEndless) = (formula.isLiveness, formula.isEndless)
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")
   }

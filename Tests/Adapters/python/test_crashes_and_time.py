@@ -217,6 +217,22 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                 self.write(node % condition, "n: 1\nduration: 200 ms", formula)
                 self.nocturne(code, "run", "n.yaml")
 
+    def test_one_pulse_after_the_end_does_not_recur(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key == %d: ctx.emit("blink")
+        ctx.emit("leads") if 0 <= key - %d < 4 else ctx.retract("leads")
+        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
+"""
+        for formula in ("G F blink", "G F leads", "G F good -> G F blink"):
+            for beat in (11, 16, 25, 39):
+                with self.subTest(formula=formula, beat=beat):
+                    self.write(node % (beat, beat), "n: 1\nduration: 1 s", formula)
+                    self.nocturne(1, "run", "n.yaml")
+                    self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
     def test_a_rare_pulse_recurs_wherever_the_run_ends(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("beat", %d * MILLISECOND)

@@ -20,7 +20,7 @@ struct ProgressRuleTests {
   @Test("The decision follows from the formula, its verdict and the end of the run")
   func table() {
     let eventually = ProgressDemand(isLiveness: true)
-    let forEver = ProgressDemand(isLiveness: true, mustSettle: true)
+    let forEver = ProgressDemand(isLiveness: true, isEndless: true)
     let timed = ProgressDemand(isLiveness: true, hasOwnDeadline: true)
     let afterHealing = ProgressDemand(isLiveness: true, awaitsHealing: true)
     let (old, recent) = (Self.pending(since: 10), Self.pending(since: 90))

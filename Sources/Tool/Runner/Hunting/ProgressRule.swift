@@ -41,8 +41,9 @@ extension ProgressDemand {
       let time = result.violation?.microseconds ?? 0
       if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }
     case .presumablyViolated:
-      // A system that never rests always has a recent obligation. For `F G p`, that is flapping.
-      if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !mustSettle { return .met }
+      // A system that never rests always has a recent obligation. An endless formula also has one
+      // if p flaps in `F G p`, or came only once in `G F p`. The simulator tells those apart.
+      if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }

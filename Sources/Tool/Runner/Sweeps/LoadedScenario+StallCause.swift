@@ -17,16 +17,17 @@ extension LoadedScenario {
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name)
       && !scenario.allows(.presumablyViolated, for: property.name)
     {
-      var later: PropertyRunResult?
+      var (later, isCut): (PropertyRunResult?, Bool) = (nil, false)
       let times = [2, RunEnd.shortestStall].first { times in
         let run = repeatRun(scenarioCase, record.seed, property.name, "\(times) times as long") {
           $0 = $0.lasting(until: $0.duration * times)
         }
-        later = run?.properties.first { $0.name == property.name }
-        // A system that never rests has new obligations by then. For `F G p`, that is flapping.
+        isCut = run?.ending == .eventLimit
+        if !isCut { later = run?.properties.first { $0.name == property.name } }
+        // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
         let awaitsOnlyNew =
           run?.ending == .duration && later?.result.pendingSince ?? 0 > record.virtualUs
-          && !system(of: scenario).variant(for: scenario).demand(scenario, property.name).mustSettle
+          && !system(of: scenario).variant(for: scenario).demand(scenario, property.name).isEndless
         return awaitsOnlyNew || [.holds, .presumablyHolds].contains(later?.result.verdict)
       }
       if let times {
@@ -42,6 +43,11 @@ extension LoadedScenario {
         since != property.result.pendingSince, stuck.verdict == .presumablyViolated
       {
         record.properties[index].result = stuck
+      }
+      if isCut {
+        record.properties[index].result.obligation?.append(
+          "; a longer run stopped at 500,000 events, so raise 'duration' if the system is only slow"
+        )
       }
     }
   }
