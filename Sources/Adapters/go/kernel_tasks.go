@@ -15,15 +15,15 @@ type tasks struct {
 	ctx *Context
 	// pauses has those that have not ended, oldest first.
 	pauses []*taskPause
-	// places has the locks and selects that have run so far.
+	// places has those that have run so far.
 	places map[uintptr]place
 }
 
-// A place is a lock or a select in the source text.
+// A place is a lock, a select or another operation at which a goroutine can give way.
 type place struct {
 	frame    runtime.Frame
 	isSelect bool
-	// isInternal is true in the packages that this adapter calls. No goroutine gives way there.
+	// isInternal is true in this adapter and the packages that it calls. No goroutine gives way there.
 	isInternal bool
 }
 
@@ -60,12 +60,12 @@ func (t *tasks) resume(key uint64) {
 }
 
 // interrupt is runtime.Sim.Interrupt.
-func (t *tasks) interrupt() bool {
+func (t *tasks) interrupt(canPause bool) bool {
 	var callers [2]uintptr
 	runtime.Callers(3, callers[:]) // It skips itself, interrupt and Yield.
 	here := t.find(callers)
-	if here.isInternal {
-		return false
+	if here.isInternal || !canPause {
+		return !here.isInternal
 	}
 	var stopping *taskPause
 	for _, pause := range t.pauses {
@@ -85,7 +85,11 @@ func (t *tasks) interrupt() bool {
 	return true
 }
 
-// find takes the return addresses into the lock or the select, and into its caller.
+var internalPackages = []string{
+	"nocturne.", "runtime.", "sync.", "sync/", "internal/", "reflect.", "encoding/", "os.", "syscall.",
+}
+
+// find takes the return addresses into the operation, and into its caller.
 // It must take no lock itself, so it cannot use package fmt.
 func (t *tasks) find(callers [2]uintptr) place {
 	found, isKnown := t.places[callers[1]]
@@ -96,7 +100,7 @@ func (t *tasks) find(callers [2]uintptr) place {
 	operation, _ := frames.Next()
 	found.frame, _ = frames.Next()
 	found.isSelect = operation.Function == "runtime.selectgo"
-	for _, prefix := range []string{"sync.", "internal/", "reflect.", "encoding/", "runtime."} {
+	for _, prefix := range internalPackages {
 		found.isInternal = found.isInternal || strings.HasPrefix(found.frame.Function, prefix)
 	}
 	t.places[callers[1]] = found

@@ -15,6 +15,7 @@ import (
 	"os/exec"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 )
@@ -169,21 +170,44 @@ func datagrams(n node) {
 	}
 }
 
-// lostUpdate needs a change of goroutine between two locks.
+// counters has ways to share a number. Each returns functions that read and write it safely.
+var counters = map[string]func() (func() int64, func(int64)){
+	"lock": func() (func() int64, func(int64)) {
+		var lock sync.Mutex
+		var count int64
+		return func() int64 { lock.Lock(); defer lock.Unlock(); return count },
+			func(value int64) { lock.Lock(); count = value; lock.Unlock() }
+	},
+	"channel": func() (func() int64, func(int64)) {
+		box := make(chan int64, 1)
+		box <- 0
+		return func() int64 { value := <-box; box <- value; return value },
+			func(value int64) { <-box; box <- value }
+	},
+	"atomicType": func() (func() int64, func(int64)) {
+		var count atomic.Int64
+		return func() int64 { return count.Load() }, func(value int64) { count.Store(value) }
+	},
+	"atomicFunction": func() (func() int64, func(int64)) {
+		var count int64
+		return func() int64 { return atomic.LoadInt64(&count) },
+			func(value int64) { atomic.StoreInt64(&count, value) }
+	},
+	"map": func() (func() int64, func(int64)) {
+		var counts sync.Map
+		counts.Store(0, int64(0))
+		return func() int64 { value, _ := counts.Load(0); return value.(int64) },
+			func(value int64) { counts.Store(0, value) }
+	},
+}
+
+// lostUpdate needs a change of goroutine between a read and a write.
 func lostUpdate(n node) {
-	var lock sync.Mutex
-	count := 0
+	read, write := counters[os.Args[2]]()
 	for i := 0; i < 2; i++ {
-		go func() {
-			lock.Lock()
-			old := count
-			lock.Unlock()
-			lock.Lock()
-			count = old + 1
-			lock.Unlock()
-		}()
+		go func() { write(read() + 1) }()
 	}
-	if time.Sleep(time.Millisecond); count != 2 {
+	if time.Sleep(time.Millisecond); read() != 2 {
 		n.Emit("bad")
 	}
 }

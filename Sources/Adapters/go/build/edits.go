@@ -2,13 +2,16 @@ package main
 
 import "regexp"
 
-// An edit changes one place in Go's standard library. It keeps the numbers of all lines.
+// An edit changes Go's standard library. It keeps the numbers of all lines.
 type edit struct {
 	file string
-	// pattern must match exactly once.
+	// pattern must match exactly once, unless it begins with everywhere.
 	pattern     string
 	replacement string
 }
+
+// everywhere is an empty group that marks a pattern.
+const everywhere = `(?:)`
 
 // before puts a statement at the start of a function. A method's name includes its receiver.
 func before(file, function, statement string) edit {
@@ -25,7 +28,30 @@ func systemCall(function, lastValues string) edit {
 		"if sim.IsProgram { return simCall(trap, a1, a2, a3, "+lastValues+") }")
 }
 
-var commonEdits = []edit{
+// givingWay lets another goroutine go first, before each function whose name matches.
+func givingWay(file, functions, state string) edit {
+	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield(false);"}
+}
+
+const atomicIntegers = `(?:Int|Uint)\d\d`
+
+// atomicFunctions does the same for functions like atomic.LoadInt32. The compiler replaces a call
+// of those by an instruction, so they become variables.
+func atomicFunctions(file string) (edits []edit) {
+	for _, operation := range [][2]string{
+		{"Load", "return real$1(addr)"}, {"Store", "real$1(addr, val)"},
+		{"Add", "return real$1(addr, delta)"}, {"Swap", "return real$1(addr, new)"},
+		{"CompareAndSwap", "return real$1(addr, old, new)"},
+	} {
+		edits = append(edits, edit{
+			"sync/atomic/" + file, everywhere + `(?m)^func (` + operation[0] + atomicIntegers + `)(\(.*)$`,
+			"func real$1$2; var $1 = func$2 { sim.Yield(false); " + operation[1] + " }",
+		})
+	}
+	return edits
+}
+
+var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("runtime/runtime1.go", "args", "simStart(c, v)"),
 	// The environment and the processor's AES instructions would change the order of maps.
 	inProgram("runtime1.go", "goenvs_unix", "envs = []string{}; return"),
@@ -53,10 +79,15 @@ var commonEdits = []edit{
 	inProgram("proc.go", "runqput", "next = false"),
 	inProgram("proc.go", "runqget", "simShuffle()"),
 	{"runtime/select.go", `\w+randn\((uint32\(norder \+ 1\))\)`, "simBelow($1, $0)"},
-	before("runtime/select.go", "selectgo", "Sim.Yield()"),
-	before("sync/mutex.go", "(m *Mutex) Lock", "sim.Yield()"),
-	before("sync/rwmutex.go", "(rw *RWMutex) Lock", "sim.Yield()"),
-	before("sync/rwmutex.go", "(rw *RWMutex) RLock", "sim.Yield()"),
+	before("runtime/select.go", "selectgo", "Sim.Yield(true)"),
+	before("sync/mutex.go", "(m *Mutex) Lock", "sim.Yield(true)"),
+	before("sync/rwmutex.go", "(rw *RWMutex) Lock", "sim.Yield(true)"),
+	before("sync/rwmutex.go", "(rw *RWMutex) RLock", "sim.Yield(true)"),
+	givingWay("runtime/chan.go", `(?:chansend1|chanrecv[12]|selectnb(?:send|recv)|closechan)`, "Sim"),
+	givingWay("sync/map.go", `\(m \*Map\) [A-Z]\w+`, "sim"),
+	givingWay("sync/atomic/type.go", `\(x \*[^)]+\) [A-Z]\w+`, "sim"),
+	givingWay("sync/atomic/value.go", `\(v \*Value\) \w+`, "sim"),
+	{"sync/atomic/asm.s", everywhere + `TEXT ·((?:Load|Store|Add|Swap|CompareAndSwap)` + atomicIntegers + `)`, "TEXT ·real$1"},
 
 	// The clocks.
 	inProgram("time_nofake.go", "nanotime", "return Sim.Monotonic"),
@@ -78,7 +109,7 @@ var commonEdits = []edit{
 	inProgram("netpoll_epoll.go", "netpollBreak", "return"),
 	inProgram("netpoll_epoll.go", "netpollopen", "if simWatch(fd, pd) { return 0 }; return 1"),
 	inProgram("netpoll_epoll.go", "netpollclose", "simWatch(fd, nil); return 0"),
-}
+}...)
 
 // A release has what differs between the versions of Go.
 type release struct {
@@ -99,14 +130,14 @@ var releases = map[string]release{
 		func simUnblock(poll *pollDesc, mode int32) *g { return netpollunblock(poll, mode, true) }`,
 	},
 	"go1.26": {
-		[]edit{
+		append(atomicFunctions("doc_64.go"),
 			inProgram("os_linux.go", "getCPUCount", "return 1"),
 			inProgram("vgetrandom_linux.go", "vgetrandomInit", "return"),
 			inProgram("rand.go", "bootstrapRand", "return 1"),
 			before("runtime/rand.go", "rand", "if Sim.Seed != 0 { return Sim.Seed }"),
 			seededSource("math/rand/rand.go"),
 			seededSource("math/rand/v2/rand.go"),
-		}, `
+		), `
 		func simHeapBytes() uint64 { return gcController.heapLive.Load() }
 		func simUnblock(poll *pollDesc, mode int32) *g {
 			var change int32

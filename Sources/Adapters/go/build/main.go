@@ -115,7 +115,8 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 			files[change.file] = string(text)
 		}
 		text, pattern := files[change.file], regexp.MustCompile(change.pattern)
-		if len(pattern.FindAllStringIndex(text, 2)) != 1 {
+		count := len(pattern.FindAllStringIndex(text, 2))
+		if count == 0 || count > 1 && !strings.HasPrefix(change.pattern, everywhere) {
 			return nil, fmt.Errorf("%s of this Go has no single place like %s", change.file, pattern)
 		}
 		files[change.file] = pattern.ReplaceAllString(text, change.replacement)

@@ -12,9 +12,9 @@ type SimState struct {
 	// Seed decides the order of maps. It is not a sequence, because caches make maps at moments
 	// that a node's inputs do not decide. With 0, the randomness is real.
 	Seed uint64
-	// Interrupt is called before a lock or a select. It may block, and reports whether the
-	// goroutine may give way to another there.
-	Interrupt func() bool
+	// Interrupt is called by Yield. It reports whether the goroutine may give way to another there.
+	// It may block if canPause is true.
+	Interrupt func(canPause bool) bool
 	// InterruptsAlways is false if Interrupt is needed only before the goroutine gives way.
 	InterruptsAlways bool
 
@@ -119,14 +119,16 @@ func simShuffle() {
 	}
 }
 
-// Yield sometimes lets another goroutine go first. Each lock and each select calls it.
-func (s *SimState) Yield() {
+// Yield sometimes lets another goroutine go first. Locks, selects, channels and atomic operations
+// call it. Only at the first two can a fault pause the goroutine.
+func (s *SimState) Yield(canPause bool) {
 	m := getg().m
-	if s.Interrupt == nil || s.isCollecting || m.locks != 0 {
+	// A timer sends to its channel from the scheduler's own stack.
+	if s.Interrupt == nil || s.isCollecting || m.locks != 0 || getg() != m.curg {
 		return
 	}
 	yields := !runqempty(m.p.ptr()) && simBelow(4, 0) == 0
-	if (yields || s.InterruptsAlways) && s.Interrupt() && yields {
+	if (yields || canPause && s.InterruptsAlways) && s.Interrupt(canPause) && yields {
 		goyield()
 	}
 }
