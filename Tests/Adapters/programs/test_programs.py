@@ -66,8 +66,10 @@ class ProgramTests(unittest.TestCase):
     def test_the_null_device_needs_no_files(self):
         self.nocturne(0, "null", "run")
 
-    def test_goroutines_change_at_locks(self):
-        self.nocturne(1, "lostUpdate", "run", *SAFE, "--seeds", "1..20")
+    def test_goroutines_change_wherever_they_synchronise(self):
+        for way in ("lock", "channel", "atomicType", "atomicFunction", "map"):
+            with self.subTest(way):
+                self.nocturne(1, f"lostUpdate {way}", "run", *SAFE, "--seeds", "1..20")
 
     def test_a_pause_stops_one_goroutine(self):
         def run(code, fault, *words):
@@ -82,7 +84,8 @@ class ProgramTests(unittest.TestCase):
         run(0, pause % ", task: 4", "--set", "liveness={after: 60 ms}")
         self.nocturne(2, "lease", "run", "--set", pause % ", task: 99")
         outside = ["--set", "n=3", "--set", "liveness={after: 60 ms, core: replicas 1..2}"]
-        self.assertIn("for ever", run(65, pause % ", task: 4", *outside))
+        text = run(1, pause % ", task: 4", *outside, "--trace", "text")
+        self.assertIn("resume a task", text)
         self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
 
     def test_a_hunt_raises_no_alarm_by_pausing_goroutines(self):

@@ -56,14 +56,16 @@ extension Simulator {
   }
 
   /// Whether the liveness phase cancels a planned action. Nodes that must make progress get no new
-  /// faults, and all other faults become permanent.
+  /// faults, and all other faults become permanent. But the pause of a task ends as planned: its
+  /// node would otherwise be neither correct nor dead.
   func isCancelledByLivenessPhase(_ action: FaultAction, _ slot: Int) -> Bool {
     guard isInLivenessPhase, let phase = plan.livenessPhase else { return false }
     switch action {
     case .crash: return phase.nodes.contains(plan.faults.crashes[slot].node)
     case .pause, .pauseTask: return phase.nodes.contains(plan.faults.pauses[slot].node)
-    case .resume, .resumeTask, .endPartition, .restart: return true
-    case .start, .beginPartition, .beginLivenessPhase, .reachDownlink, .reset, .reconnect:
+    case .resume, .endPartition, .restart: return true
+    case .start, .beginPartition, .beginLivenessPhase, .reachDownlink, .reset, .reconnect,
+      .resumeTask:
       return false
     }
   }

@@ -35,7 +35,8 @@ public struct Outage: Hashable, Sendable {
     Field("at", \.from, .duration, .required).about("The start time.")
     Field("until", \.until, .durationOrNever, .required).about("The end time.")
     Field("task", \.task, .integerInRange(1...1_000), ifNil: "the whole node")
-      .about("Pauses only the goroutine that first comes to the n-th different lock or `select`.")
+      .about(
+        "Pauses one goroutine: 1, 3, 5 at the first, second, third `select`; 2, 4, 6 at a lock.")
   } check: { pause, section in
     section.checkInterval(\.from, \.until)
     if pause.task != nil { section.checkTaskPause(\.task, of: pause.nodes, until: pause.until) }
