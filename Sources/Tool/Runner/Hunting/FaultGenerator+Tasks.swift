@@ -14,7 +14,8 @@ extension FaultGenerator {
         .isolate, after: event.kind, at: scenario.serverNodes, for: timeout * pick([3, 4, 8]))
       nth += logUniform(upTo: event.count / 2)
       (isolation.occurrences, isolation.peers) = (nth...nth, scenario.serverNodes)
-      let span = index == 0 ? Ticks(profile.times.last ?? 0) : timeout * 4
+      // A leader without requests has little to lose.
+      let span = index == 0 ? profile.endOfLoad ?? Ticks(profile.times.last ?? 0) : timeout * 4
       isolation.delay = Ticks(random.randomBelow(span.microseconds + 1))
       edited.triggers.append(isolation)
       if index == 0, !schema.operatorRequests.isEmpty, chance(50) {
@@ -43,13 +44,13 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     guard mayDelay else { return }
-    let healed = scenario.serverNodes.intersection(edited.liveness?.chosenCore ?? NodeSet(servers))
     // GST would end an isolation, but not a pause.
     let triggers = scenario.gst == .never || scenario.liveness != nil ? edited.triggers : []
     for isolation in triggers
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
-      (pause.fault, pause.peers, pause.nodes) = (.pause, nil, healed.intersection(pause.nodes))
+      (pause.fault, pause.peers) = (.pause, nil)
+      pause.nodes = scenario.serverNodes.intersection(pause.nodes)
       pause.duration = isolation.duration + drawOverlap()
       for task in drawTasks() where !pause.nodes.isEmpty {
         pause.task = task
@@ -78,7 +79,7 @@ extension FaultGenerator {
   /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd
   /// numbers. They are the program's loops, and a loop that wakes late finds many cases ready.
   private mutating func drawTasks() -> [Int] {
-    if chance(50) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64])) } }
+    if chance(35) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64])) } }
     return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
   }
 

@@ -73,7 +73,9 @@ struct FaultGenerator {
     if faultsMustEnd, chance([.operation, .triggers].contains(strategy) ? 50 : 20) {
       addQuickRestarts()
     }
-    if faultsMustEnd, schema.implements.contains(.tasks), chance(50) { addTaskPauses() }
+    if faultsMustEnd, schema.implements.contains(.tasks), chance(strategy == .leaders ? 75 : 50) {
+      addTaskPauses()
+    }
     if chance(20) { spreadLoad() }
     if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }

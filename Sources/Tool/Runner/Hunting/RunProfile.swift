@@ -9,6 +9,8 @@ struct RunProfile: Sendable {
   private(set) var eventCount: UInt64 = 0
   /// The times of the first events, in microseconds. Never empty.
   private(set) var times: [UInt64] = [0]
+  /// The last of `times` at which a client's message arrived; nil without clients.
+  private(set) var endOfLoad: Ticks?
   /// The phases of a round: the message types between servers, in the order of first arrival.
   private(set) var messageTypes: [UInt8] = []
   private(set) var rounds: ClosedRange<UInt64> = 0...0
@@ -31,6 +33,10 @@ struct RunProfile: Sendable {
     let end = (scenario.liveness?.after ?? scenario.duration).microseconds
     times += trace.map(\.microseconds).filter { $0 < end }
     let servers = Set(scenario.serverNodes.map(scenario.name))
+    let clients = Set(
+      scenario.groups.filter { $0.role == .clients }.flatMap(\.nodes).map(scenario.name))
+    endOfLoad = trace.last { $0.microseconds < end && clients.contains($0.from ?? "") }
+      .map { Ticks($0.microseconds) }
     let exchanged = trace.filter {
       servers.contains($0.node) && servers.contains($0.from ?? "")
         && schema.messages.contains($0.label)
