@@ -62,7 +62,7 @@ extension Simulator {
       result.pendingSince != nil
     }
     let start = Ticks(now)
-    let cut = extendRun(from: start, atMost: end, deciding: properties) { index, result, isAtRest in
+    extendRun(from: start, atMost: end, deciding: properties) { index, result, isAtRest in
       if isAtRest, result.verdict == .presumablyViolated {
         record.properties[index].result = result
       } else if result.hasMetObligations(upTo: start) {
@@ -72,30 +72,23 @@ extension Simulator {
       }
       return true
     }
-    for index in cut {
-      record.properties[index].result = MonitorResult(
-        .inconclusive, obligation: "a limit ended the run before it showed a second occurrence")
-    }
   }
 
   /// Extends the run in doubling steps, until all `properties` are decided or a limit is reached.
   ///
   /// - Parameter decide: Gets an undecided property after each step. Returns true to decide it.
-  /// - Returns: The properties that a limit has left undecided.
-  @discardableResult
   private func extendRun(
     from start: Ticks, atMost length: Ticks, deciding properties: [Int],
     by decide: (_ property: Int, MonitorResult, _ isAtRest: Bool) -> Bool
-  ) -> [Int] {
+  ) {
     var open = properties
     for shift in (0...6).reversed() where !open.isEmpty {
       plan.duration = start + Ticks(length.microseconds >> shift)
       let ending = run()
-      if ending.reachedLimit { return open }
+      if ending.reachedLimit { return }
       let later = verdicts(at: now, ending)
       open = open.filter { !decide($0, later[$0].result, ending == .quiet) }
     }
-    return []
   }
 
   /// A formula like `F G p` is checked on a run of twice the length. If only that one satisfies it,

@@ -233,6 +233,70 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                     self.nocturne(1, "run", "n.yaml")
                     self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    def test_repeated_crashes_go_on_in_the_extension(self):
+        node = """
+    def on_start(self, ctx): ctx.set_timer("beat", 400 * MILLISECOND)
+    @timer("beat")
+    def on_beat(self, ctx, key): ctx.emit("blink"); ctx.set_timer("beat", 10 * MILLISECOND)
+"""
+        crashes = "crashes: [{node: replica 0, at: 100 ms, restart: 150 ms, every: 300 ms}]"
+        for formula in ("G F blink", "F G !crashed(node: 0)"):
+            self.write(node, f"n: 1\nduration: 1200 ms\n{crashes}", formula)
+            self.nocturne(1, "run", "n.yaml")
+
+    def test_an_endless_load_goes_on_when_a_hunt_continues_a_run(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("leads")
+    def on_request(self, ctx, client, request, operation):
+        ctx.retract("leads"); ctx.set_timer("back", 5 * MILLISECOND); ctx.reply(client, request, 0)
+    @timer("back")
+    def on_back(self, ctx, key): ctx.emit("leads")
+class Zero(Model):
+    operations, initial = ("get",), 0
+    def generate(self, client, number): return number
+    def apply(self, state, operation): return state, 0
+facts = [Fact("leads", lifetime="revocable")]
+serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExit
+"""
+        clients = "clients: {count: 1, load: {model: open, pattern: constant, rate: 4/s}}"
+        self.write(node, f"n: 1\nduration: 1 s\n{clients}", "F G leads")
+        self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1", "--strategy", "seeds")
+
+    def test_a_long_stall_shrinks_to_a_short_run_that_is_still_stuck(self):
+        node = """
+    def on_start(self, ctx):
+        self.began = ctx.now
+        ctx.set_timer("beat", MILLISECOND)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if self.began == 0 and ctx.now > 50 * MILLISECOND: return ctx.emit("good")
+        ctx.set_timer("beat", MILLISECOND)
+"""
+        # Without the crash, the pause only delays the node beyond the end of the short run.
+        faults = """
+            n: 1
+            duration: 13 s
+            crashes: [{node: replica 0, at: 10 ms, restart: 20 ms}]
+            pauses: [{node: replica 0, at: 30 ms, until: 1 s}]
+        """
+        self.write(node, faults, "F good")
+        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml", "--budget", "60")
+        text = (self.folder / "small.yaml").read_text()
+        self.assertIn("duration: 812.5 ms", text)
+        self.assertIn("crashes:", text)
+
+    def test_a_limit_in_the_extension_leaves_the_run_undecided(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key % 8 == 0: ctx.emit("blink")
+        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
+"""
+        for limit in (22, 30):
+            self.write(node, f"n: 1\nduration: 1 s\nlimits: {{events: {limit}}}", "G F blink")
+            self.assertIn("'limits.events'", self.nocturne(2, "run", "n.yaml"))
+
     def test_a_rare_pulse_recurs_wherever_the_run_ends(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("beat", %d * MILLISECOND)

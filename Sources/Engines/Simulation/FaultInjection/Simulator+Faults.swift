@@ -188,7 +188,13 @@ extension Simulator {
       scheduleFault(.restart, Int(crash.node.index), at: time)
     }
     let next = Ticks(now) + crash.every
-    if isPeriodic, next <= plan.duration { scheduleCrash(position, at: next) }
+    guard isPeriodic else { return }
+    // The crashes go on if the run is extended, but the report counts only those of its duration.
+    if next <= plan.duration {
+      scheduleCrash(position, at: next)
+    } else {
+      scheduleFault(.crash, position, at: next)
+    }
   }
 
   /// Crashes a node. Only its durable records survive.

@@ -55,6 +55,8 @@ public struct ShrinkReport: Sendable {
   public var isIncomplete: Bool
   /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
   public var stoppedBeforeScripting = false
+  /// Whether the run is that of a program, and has too many steps for a readable schedule.
+  public var isTooLongForSchedule = false
   /// For a pending property: the most events for which a run was continued to see if it recovers.
   public var stallTestEvents: UInt64?
   /// The violation in the shrunk run, in words.
@@ -99,7 +101,9 @@ public struct ShrinkReport: Sendable {
       zip(before.counts, after.counts),
       [.left("", \.0.name), .count("before", \.0.value), .count("after", \.1.value)])
     [faultScope].rows
-    if !isScripted {
+    if isTooLongForSchedule {
+      Block.paragraph("the run has too many steps for a schedule, so it is still a timed scenario")
+    } else if !isScripted {
       Block.paragraph(
         stoppedBeforeScripting
           ? "stopped before the run could become a schedule, so it is still a timed scenario"

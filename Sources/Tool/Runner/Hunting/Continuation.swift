@@ -18,6 +18,9 @@ struct Continuation {
   let demands: [String: ProgressDemand]
   let simulate: (Scenario) -> Run
 
+  /// With more events, a shorter run stands for a child's stall.
+  private static let costlyStall: UInt64 = 50_000
+
   /// Runs a scenario, and continues it until every property is met or has failed.
   func run(_ scenario: Scenario) -> Run {
     var run = simulate(scenario)
@@ -55,6 +58,7 @@ struct Continuation {
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
     var (run, end) = (first, RunEnd(awaitsPhase: healing != nil))
     end.isAtRest = healing == nil && first.record?.ending == .quiet
+    var shortestStall: Run?
     for length in RunEnd.lengths {
       if !names(.failed, in: run, at: end).isEmpty { break }
       if (names(.open, in: run, at: end) + names(.stalled, in: run, at: end)).isEmpty { break }
@@ -69,6 +73,7 @@ struct Continuation {
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
       run = later
+      if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
         isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra)
@@ -79,6 +84,13 @@ struct Continuation {
     var failed = names(.failed, in: run, at: end)
     if failed.isEmpty { failed = names(.stalled, in: run, at: end) }
     if failed.isEmpty { run.undecided = names(.open, in: run, at: end) }
+    // The stall is certain now. It is repeated many times, and a child's steps are slow.
+    if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
+      run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
+      Set(failed).isSubset(of: shorter.pending.map(\.property))
+    {
+      run = shorter
+    }
     run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
     (run.pending, run.isContinued) = ([], first.isContinued || !first.pending.isEmpty)
     return run
@@ -99,7 +111,10 @@ struct Continuation {
     throws(InvalidScenario) -> (Scenario, deadline: Ticks?)
   {
     var longer = scenario
-    longer.lengthen(by: extra + ((healing ?? .zero) - scenario.duration))
+    // A formula like `G F p` is about the system under its load. Others get the time to catch up.
+    longer.lengthen(
+      by: extra + ((healing ?? .zero) - scenario.duration),
+      keepsEndlessLoad: scenario.properties.contains { demands[$0]?.isEndless == true })
     longer.limits.events = min(written.limits.events, max(scenario.limits.events * 10, 500_000))
     let declared = (scenario.liveness == nil ? written : scenario).declaredDeadline(schema)
     guard let healing else { return (try longer.validated(), declared) }
@@ -145,23 +160,34 @@ extension Scenario {
   }
 
   /// Adds time at the end, without more load from the open loops.
-  mutating func lengthen(by extra: Ticks) {
+  ///
+  /// - Parameter keepsEndlessLoad: Whether a load that has no end of its own goes on.
+  mutating func lengthen(by extra: Ticks, keepsEndlessLoad: Bool = false) {
     duration = duration + extra
     for (group, path) in zip(clientGroups, clientGroupPaths)
     where group.count > 0 && group.load.model == .open {
+      if keepsEndlessLoad, group.load.drainTime == nil, group.load.commands == nil { continue }
       self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
     }
+  }
+
+  /// Removes time at the end. Returns nil if that would also remove load from an open loop.
+  func shortened(to end: Ticks) -> Scenario? {
+    var shorter = self
+    shorter.duration = end
+    for (group, path) in zip(clientGroups, clientGroupPaths)
+    where group.count > 0 && group.load.model == .open {
+      guard let drainTime = group.load.drainTime, drainTime >= duration - end else { return nil }
+      shorter[keyPath: path].load.drainTime = drainTime - (duration - end)
+    }
+    return shorter
   }
 
   /// Returns the scenario whose duration includes this time of the simulator's own extension.
   func lasting(until time: Ticks) -> Scenario {
     guard time > duration else { return self }
     var longer = self
-    longer.lengthen(by: time - duration + Ticks(1))
-    for path in clientGroupPaths
-    where self[keyPath: path].load.drainTime == nil && self[keyPath: path].load.commands == nil {
-      longer[keyPath: path].load.drainTime = nil
-    }
+    longer.lengthen(by: time - duration + Ticks(1), keepsEndlessLoad: true)
     return (try? longer.validated()) ?? self
   }
 

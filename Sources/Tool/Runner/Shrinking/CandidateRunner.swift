@@ -33,6 +33,8 @@ struct CandidateRunner {
   var cutsKnownHangsShort = true
   /// Whether the original run is still pending if it goes on for much longer.
   var isStuck = false
+  /// The duration of the original stall, if candidates are shorter. They must stall as long.
+  var stallDuration: Ticks?
   /// Whether shrinking must end now.
   var isStopped: () -> Bool = { Interrupt.isRequested }
 
@@ -107,7 +109,9 @@ struct CandidateRunner {
     {
       return nil
     }
-    if verdict == .presumablyViolated, count == 1 || isStuck {
+    if let stallDuration, scenario.duration < stallDuration {
+      guard stalls(scenario, request, until: stallDuration) else { return nil }
+    } else if verdict == .presumablyViolated, count == 1 || isStuck {
       let isShort = outcome.record.events < Self.maxLengthenedEvents
       let recovers = isShort && recoversLater(scenario, request)
       if count == 1 { isStuck = !recovers } else if recovers { return nil }
@@ -151,13 +155,23 @@ struct CandidateRunner {
 
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
   private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
+    let extra = scenario.timeScale() * RunEnd.certainStall
+    return laterVerdict(scenario, request, after: extra, atMost: Self.maxLengthenedEvents) == .holds
+  }
+
+  private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {
+    laterVerdict(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)
+      == verdict
+  }
+
+  private func laterVerdict(
+    _ scenario: Scenario, _ request: RunRequest, after extra: Ticks, atMost maxEvents: UInt64
+  ) -> Verdict? {
     var (longer, request) = (scenario, request)
-    longer.lengthen(by: scenario.timeScale() * RunEnd.certainStall)
-    (request.captured, request.isJournalled, request.maxEvents) = (
-      0..<0, false, Self.maxLengthenedEvents
-    )
+    longer.lengthen(by: extra)
+    (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, maxEvents)
     let outcome = (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }
-    return outcome?.record.properties.first?.result.verdict == .holds
+    return outcome?.record.properties.first?.result.verdict
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.

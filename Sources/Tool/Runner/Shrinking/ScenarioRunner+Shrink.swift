@@ -76,9 +76,12 @@ extension ScenarioRunner {
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
     if runner.verdict == .presumablyViolated {
-      summary.stallTestEvents = CandidateRunner.maxLengthenedEvents
+      let isCut = shrinker.best.scenario.duration < first.scenario.duration
+      summary.stallTestEvents =
+        isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
+    summary.isTooLongForSchedule = shrinker.isTooLongForSchedule
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events)
     summary.faultScope = shrinker.best.scenario.faultScope

@@ -23,6 +23,7 @@ struct Shrinker {
   /// Whether the failure is a lack of progress: a pending property, or a missed deadline. Any
   /// protocol fails like that if its messages do not arrive.
   private let lacksProgress: Bool
+  private let isProgram: Bool
 
   var candidates: Int { runner.count }
 
@@ -59,6 +60,7 @@ struct Shrinker {
       runner.verdict == .presumablyViolated
       || scenario.schedule == nil
         && system?.demand(scenario, runner.property).isLiveness == true
+    isProgram = system?.schema.implements.contains(.tasks) == true
     networks = ReliableLinks.candidates(for: scenario)
     self.runner = runner
     self.runner.bound(by: run)
@@ -149,6 +151,7 @@ struct Shrinker {
 
   private mutating func runAllPasses() {
     acceptedScenarios = []
+    shortenStall()
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
@@ -158,6 +161,24 @@ struct Shrinker {
       return
     }
     shrinkSchedule()
+  }
+
+  /// Cuts a long stall, so that a candidate without the stall costs only a short run.
+  private mutating func shortenStall() {
+    let long = best.scenario
+    // The short run must give most correct candidates the time to recover.
+    let end = max(Ticks(long.duration.microseconds / 16), (long.liveness?.after ?? .zero) * 2)
+    guard runner.isStuck, best.steps == nil, best.outcome.record.events >= Self.longStall,
+      end * 2 <= long.duration, let short = long.shortened(to: end)
+    else { return }
+    runner.stallDuration = long.duration
+    guard tryCandidate(short, nil) else { return }
+    // A run that stalls for the short time is nearly always stuck, so one long run may do for all.
+    var hasty = self
+    (hasty.runner.stallDuration, hasty.runner.isStuck, hasty.onSmaller) = (nil, false, { _ in })
+    hasty.shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
+    runner.count = hasty.runner.count
+    _ = accept(runner.reproduceFailure(hasty.best.scenario, nil))
   }
 
   /// Starts again with the schedule of the original run. In a simpler scenario the violation may
@@ -278,10 +299,14 @@ struct Shrinker {
     return (!isHigher || runner.isNoLonger(run, than: best)) && accept(run)
   }
 
+  /// A step of a program is a timer or a piece of a stream, and later steps depend on nearly all
+  /// earlier ones. A few faults then say more than a long schedule.
+  var isTooLongForSchedule: Bool { isProgram && best.steps == nil && best.size.steps > 300 }
+
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
     // A schedule cannot keep to a link rule with times, or to synchrony.
-    if best.scenario.faultModel.timing == .synchronous
+    if isTooLongForSchedule || best.scenario.faultModel.timing == .synchronous
       || best.scenario.links.contains(where: \.isTimed)
     {
       return false
@@ -294,7 +319,7 @@ struct Shrinker {
 
   /// If the simplest timed run gives no schedule that fails within the limits, an earlier one may.
   private mutating func tryConvertEarlierRun() -> Bool {
-    guard lacksProgress, best.scenario.liveness != nil else { return false }
+    guard lacksProgress, best.scenario.liveness != nil, !isTooLongForSchedule else { return false }
     let (simplest, links) = (best, runner.links)
     for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
       runner.links = nil
@@ -333,6 +358,8 @@ struct Shrinker {
     return scenarios.contains { tryCandidate($0, steps) }
   }
 
+  /// A stall with this many events is cut short.
+  private static let longStall: UInt64 = 10_000
   /// Above this number of steps, the causal history is tried before the whole run.
   private static let longRun = 2_000
   /// Longer schedules are not tried.

@@ -3,6 +3,9 @@ package import NocturneKit
 package import Outcomes
 
 extension LoadedScenario {
+  /// A stuck node may poll for ever, so a repeated run needs a limit.
+  private static let maxRepeatedEvents: UInt64 = 500_000
+
   /// Leaves an unexpected stall undecided if a longer run gets over it. The duration is then a
   /// limit like any other.
   ///
@@ -13,14 +16,18 @@ extension LoadedScenario {
   ) {
     let scenario = scenarioCase.scenario
     guard record.ending == .duration, scenario.schedule == nil else { return }
+    // The scenario's own limit may be what has cut the simulator's extension short.
+    let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name)
       && !scenario.allows(.presumablyViolated, for: property.name)
     {
       var (later, isCut): (PropertyRunResult?, Bool) = (nil, false)
       let times = [2, RunEnd.shortestStall].first { times in
-        let run = repeatRun(scenarioCase, record.seed, property.name, "\(times) times as long") {
+        let form = "\(times) times as long"
+        let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
           $0 = $0.lasting(until: $0.duration * times)
+          $0.limits.events = maxEvents
         }
         isCut = run?.ending == .eventLimit
         if !isCut { later = run?.properties.first { $0.name == property.name } }
@@ -31,10 +38,11 @@ extension LoadedScenario {
         return awaitsOnlyNew || [.holds, .presumablyHolds].contains(later?.result.verdict)
       }
       if let times {
+        let fields = scenario.limits.events < record.events * 5 ? "'limits.events' and " : ""
         record.properties[index].result = MonitorResult(
           .inconclusive,
           obligation: "the run is too short: what \(property.name) awaits comes within \(times) "
-            + "times the duration; raise 'duration', or state a deadline, as in 'F[<=1s]'")
+            + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'")
         continue
       }
       confirmed.insert(property.name)
@@ -46,16 +54,17 @@ extension LoadedScenario {
       }
       if isCut {
         record.properties[index].result.obligation?.append(
-          "; a longer run stopped at 500,000 events, so raise 'duration' if the system is only slow"
+          "; a longer run stopped at \(maxEvents) events, so raise 'duration' if the system "
+            + "is only slow"
         )
       }
     }
   }
 
-  /// Repeats a seed with a change, for at most 500,000 events. Returns nil if that fails.
+  /// Repeats a seed with a change. Returns nil if that fails.
   private func repeatRun(
     _ scenarioCase: ScenarioCase, _ seed: UInt64, _ property: String, _ form: String,
-    _ edit: (inout Scenario) -> Void
+    atMost maxEvents: UInt64 = maxRepeatedEvents, _ edit: (inout Scenario) -> Void
   ) -> RunRecord? {
     guard var changed = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
       return nil
@@ -63,7 +72,7 @@ extension LoadedScenario {
     edit(&changed)
     changed.check = nil
     var request = RunRequest(seed: seed, crypto: cryptoMode(of: changed))
-    (request.property, request.maxEvents) = (property, 500_000)
+    (request.property, request.maxEvents) = (property, maxEvents)
     guard !Interrupt.isRequested, let changed = try? changed.validated() else { return nil }
     let outcome = Traps.runUnlessKnownToTrap(
       "\(replayCommand(scenarioCase, seed: seed))  # \(form)"
