@@ -43,7 +43,7 @@ func (k *kernel) start(ctx *Context) {
 	k.network = network{ctx: ctx, streams: map[int]*socket{}}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
-	k.tasks = tasks{ctx: ctx, places: map[uintptr]place{}}
+	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}}
 	runtime.Sim.Interrupt = k.tasks.interrupt
 }
 

@@ -16,7 +16,7 @@ type tasks struct {
 	// pauses has those that have not ended, oldest first.
 	pauses []*taskPause
 	// places has those that have run so far.
-	places map[uintptr]place
+	places map[[2]uintptr]*place
 }
 
 // A place is a lock, a select or another operation at which a goroutine can give way.
@@ -60,17 +60,19 @@ func (t *tasks) resume(key uint64) {
 }
 
 // interrupt is runtime.Sim.Interrupt.
-func (t *tasks) interrupt(canPause bool) bool {
-	var callers [2]uintptr
-	runtime.Callers(3, callers[:]) // It skips itself, interrupt and Yield.
-	here := t.find(callers)
+func (t *tasks) interrupt(canPause bool, returns [2]uintptr) bool {
+	here, isKnown := t.places[returns]
+	if !isKnown {
+		here = findPlace()
+		t.places[returns] = here
+	}
 	if here.isInternal || !canPause {
 		return !here.isInternal
 	}
 	var stopping *taskPause
 	for _, pause := range t.pauses {
 		if pause.passed != nil && (pause.task%2 == 1) == here.isSelect {
-			if pause.passed[callers[1]] = true; 2*len(pause.passed) >= pause.task && stopping == nil {
+			if pause.passed[here.frame.PC] = true; 2*len(pause.passed) >= pause.task && stopping == nil {
 				stopping = pause
 			}
 		}
@@ -89,20 +91,16 @@ var internalPackages = []string{
 	"nocturne.", "runtime.", "sync.", "sync/", "internal/", "reflect.", "encoding/", "os.", "syscall.",
 }
 
-// find takes the return addresses into the operation, and into its caller.
-// It must take no lock itself, so it cannot use package fmt.
-func (t *tasks) find(callers [2]uintptr) place {
-	found, isKnown := t.places[callers[1]]
-	if isKnown {
-		return found
-	}
-	frames := runtime.CallersFrames([]uintptr{callers[0], callers[1]})
+// findPlace returns the place that has called Yield. It must take no lock, so it cannot use fmt.
+func findPlace() *place {
+	callers := make([]uintptr, 2)
+	runtime.Callers(4, callers) // It skips itself, findPlace, interrupt and Yield.
+	frames := runtime.CallersFrames(callers)
 	operation, _ := frames.Next()
+	found := &place{isSelect: operation.Function == "runtime.selectgo"}
 	found.frame, _ = frames.Next()
-	found.isSelect = operation.Function == "runtime.selectgo"
 	for _, prefix := range internalPackages {
 		found.isInternal = found.isInternal || strings.HasPrefix(found.frame.Function, prefix)
 	}
-	t.places[callers[1]] = found
 	return found
 }

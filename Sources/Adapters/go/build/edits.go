@@ -35,8 +35,8 @@ func givingWay(file, functions, state string) edit {
 
 const atomicIntegers = `(?:Int|Uint)\d\d`
 
-// atomicFunctions does the same for functions like atomic.LoadInt32. The compiler replaces a call
-// of those by an instruction, so they become variables.
+// atomicFunctions does the same for functions like atomic.LoadInt32. They are written in assembly,
+// so the originals get another name.
 func atomicFunctions(file string) (edits []edit) {
 	for _, operation := range [][2]string{
 		{"Load", "return real$1(addr)"}, {"Store", "real$1(addr, val)"},

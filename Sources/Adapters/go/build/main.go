@@ -22,6 +22,13 @@ import (
 //go:embed overlay
 var additions embed.FS
 
+// framePointer is the body of simFrame, in overlay/runtime.go.
+const framePointer = `#include "textflag.h"
+TEXT ·simFrame<ABIInternal>(SB), NOSPLIT|NOFRAME, $0
+	MOVQ BP, AX
+	RET
+`
+
 // fallback, as the first argument, lets an untested toolchain make a plain build. That is enough
 // for step functions that need no seeded maps or clock.
 const fallback = "-or-plain"
@@ -61,6 +68,8 @@ func build(arguments []string) error {
 	}
 	// Without -trimpath, the folder's name would move the program's addresses.
 	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
+	// Outside the standard library, an atomic operation must stay a call.
+	flags = append(flags, "-gcflags=all=-d=ssa/intrinsics/off", "-gcflags=std=")
 	command := goCommand(append(flags, withTag(arguments)...)...)
 	command.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if command.Run() != nil {
@@ -102,6 +111,7 @@ func findRelease(version, platform string) (release, error) {
 // changedFiles returns the texts of all edited and added files, by their paths under source.
 func changedFiles(source string, chosen release) (map[string]string, error) {
 	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
+	files["runtime/nocturne.s"] = framePointer
 	for _, name := range []string{"runtime", "syscall"} {
 		text, _ := additions.ReadFile("overlay/" + name + ".go")
 		files[name+"/nocturne.go"] = strings.TrimPrefix(string(text), "//go:build ignore")

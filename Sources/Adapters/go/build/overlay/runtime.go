@@ -13,9 +13,9 @@ type SimState struct {
 	// that a node's inputs do not decide. With 0, the randomness is real.
 	Seed uint64
 	// Interrupt is called by Yield. It reports whether the goroutine may give way to another there.
-	// It may block if canPause is true.
-	Interrupt func(canPause bool) bool
-	// InterruptsAlways is false if Interrupt is needed only before the goroutine gives way.
+	// It may block if canPause is true. The return addresses identify the place.
+	Interrupt func(canPause bool, returns [2]uintptr) bool
+	// InterruptsAlways is false if Interrupt is needed only while other goroutines are ready.
 	InterruptsAlways bool
 
 	random, schedule uint64
@@ -127,11 +127,27 @@ func (s *SimState) Yield(canPause bool) {
 	if s.Interrupt == nil || s.isCollecting || m.locks != 0 || getg() != m.curg {
 		return
 	}
-	yields := !runqempty(m.p.ptr()) && simBelow(4, 0) == 0
-	if (yields || canPause && s.InterruptsAlways) && s.Interrupt(canPause) && yields {
+	// The place is tested before the draw. The number of operations inside the standard library
+	// depends on addresses, so an unrelated change to the program would change its schedule.
+	mayGiveWay := !runqempty(m.p.ptr())
+	if !mayGiveWay && !(canPause && s.InterruptsAlways) {
+		return
+	}
+	frame := simFrame()
+	returns := [2]uintptr{frame.returnAddress, frame.caller.returnAddress}
+	if s.Interrupt(canPause, returns) && mayGiveWay && simBelow(4, 0) == 0 {
 		goyield()
 	}
 }
+
+// A simStackFrame is what a frame pointer points to. Reading it is far faster than a traceback.
+type simStackFrame struct {
+	caller        *simStackFrame
+	returnAddress uintptr
+}
+
+// simFrame returns its caller's frame pointer.
+func simFrame() *simStackFrame
 
 // RunUntilIdle returns when all other goroutines wait, with the time of the next timer or 0.
 func (s *SimState) RunUntilIdle() int64 {
