@@ -44,7 +44,7 @@ func (k *kernel) start(ctx *Context) {
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}}
-	runtime.Sim.Interrupt = k.tasks.interrupt
+	runtime.Sim.Interrupt, runtime.Sim.OnSpinning = k.tasks.interrupt, k.tasks.resumeAll
 }
 
 // take reports whether the input is for the kernel.

@@ -59,6 +59,14 @@ func (t *tasks) resume(key uint64) {
 	runtime.Sim.InterruptsAlways = len(t.pauses) > 0
 }
 
+// resumeAll ends the pauses early. Time cannot pass while a goroutine spins, and it may be waiting
+// for a paused one.
+func (t *tasks) resumeAll() {
+	for len(t.pauses) > 0 {
+		t.resume(t.pauses[0].key)
+	}
+}
+
 // interrupt is runtime.Sim.Interrupt.
 func (t *tasks) interrupt(canPause bool, returns [2]uintptr) bool {
 	here, isKnown := t.places[returns]

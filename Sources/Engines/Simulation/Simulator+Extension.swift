@@ -98,7 +98,13 @@ extension Simulator {
     for times: UInt64 in [2, 4] where !open.isEmpty {
       plan.duration = end * times
       let ending = run()
-      if ending.reachedLimit { return }
+      if ending.reachedLimit {
+        for index in open where record.properties[index].result.verdict == .holds {
+          record.properties[index].result = MonitorResult(
+            .inconclusive, obligation: "a limit ended the extension in which it must stay true")
+        }
+        return
+      }
       let later = verdicts(at: now, ending).map(\.result)
       var doubtful: [Int] = []
       for index in open where later[index].repetition != nil {

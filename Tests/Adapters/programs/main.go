@@ -18,15 +18,22 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+	"unsafe"
 )
 
 type node = *nocturne.Program
 
 var programs = map[string]func(node){
-	"chance":      chance,
-	"echo":        func(n node) { echo(n, io.ReadFull) },
-	"shortRead":   func(n node) { echo(n, io.Reader.Read) },
-	"datagrams":   datagrams,
+	"chance":     chance,
+	"echo":       func(n node) { echo(n, io.ReadFull) },
+	"shortRead":  func(n node) { echo(n, io.Reader.Read) },
+	"datagrams":  datagrams,
+	"spinLock":   spinLock,
+	"lostWakeUp": lostWakeUp,
+	"finalizer": func(n node) {
+		runtime.SetFinalizer(new([64]byte), func(*[64]byte) { n.Emit("good") })
+		runtime.GC()
+	},
 	"lostUpdate":  lostUpdate,
 	"lease":       func(n node) { lease(n, false) },
 	"lockedLease": func(n node) { lease(n, true) },
@@ -193,6 +200,11 @@ var counters = map[string]func() (func() int64, func(int64)){
 		return func() int64 { return atomic.LoadInt64(&count) },
 			func(value int64) { atomic.StoreInt64(&count, value) }
 	},
+	"atomicPointer": func() (func() int64, func(int64)) {
+		count := unsafe.Pointer(new(int64))
+		return func() int64 { return *(*int64)(atomic.LoadPointer(&count)) },
+			func(value int64) { atomic.StorePointer(&count, unsafe.Pointer(&value)) }
+	},
 	"map": func() (func() int64, func(int64)) {
 		var counts sync.Map
 		counts.Store(0, int64(0))
@@ -208,6 +220,42 @@ func lostUpdate(n node) {
 		go func() { write(read() + 1) }()
 	}
 	if time.Sleep(time.Millisecond); read() != 2 {
+		n.Emit("bad")
+	}
+}
+
+// spinLock is correct: each goroutine spins only until the other one goes on.
+func spinLock(n node) {
+	var outer, inner sync.Mutex
+	var done sync.WaitGroup
+	time.Sleep(10 * time.Millisecond)
+	for i := 0; i < 2; i++ {
+		done.Add(1)
+		go func() {
+			for !outer.TryLock() {
+			}
+			inner.Lock()
+			inner.Unlock()
+			outer.Unlock()
+			done.Done()
+		}()
+	}
+	done.Wait()
+	n.Emit("good")
+}
+
+// lostWakeUp signals without the lock, so the signal can come between the test and the wait.
+func lostWakeUp(n node) {
+	var isReady, isDone atomic.Bool
+	ready := sync.NewCond(&sync.Mutex{})
+	go func() {
+		for ready.L.Lock(); !isReady.Load(); {
+			ready.Wait()
+		}
+		isDone.Store(true)
+	}()
+	go func() { isReady.Store(true); ready.Broadcast() }()
+	if time.Sleep(time.Millisecond); !isDone.Load() {
 		n.Emit("bad")
 	}
 }

@@ -67,9 +67,20 @@ class ProgramTests(unittest.TestCase):
         self.nocturne(0, "null", "run")
 
     def test_goroutines_change_wherever_they_synchronise(self):
-        for way in ("lock", "channel", "atomicType", "atomicFunction", "map"):
+        for way in ("lock", "channel", "atomicType", "atomicFunction", "atomicPointer", "map"):
             with self.subTest(way):
                 self.nocturne(1, f"lostUpdate {way}", "run", *SAFE, "--seeds", "1..20")
+
+    def test_a_signal_can_come_before_its_wait(self):
+        self.nocturne(1, "lostWakeUp", "run", *SAFE, "--seeds", "1..60")
+
+    def test_a_short_spin_is_no_busy_loop(self):
+        self.nocturne(0, "spinLock", "run", "--seeds", "1..10")
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"
+        self.nocturne(0, "spinLock", "run", "--set", pause)
+
+    def test_a_requested_collection_runs_the_finalizers(self):
+        self.nocturne(0, "finalizer", "run")
 
     def test_a_pause_stops_one_goroutine(self):
         def run(code, fault, *words):
@@ -84,8 +95,7 @@ class ProgramTests(unittest.TestCase):
         run(0, pause % ", task: 4", "--set", "liveness={after: 60 ms}")
         self.nocturne(2, "lease", "run", "--set", pause % ", task: 99")
         outside = ["--set", "n=3", "--set", "liveness={after: 60 ms, core: replicas 1..2}"]
-        text = run(1, pause % ", task: 4", *outside, "--trace", "text")
-        self.assertIn("resume a task", text)
+        self.assertIn("outside its core", run(65, pause % ", task: 4", *outside))
         self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
 
     def test_a_hunt_raises_no_alarm_by_pausing_goroutines(self):

@@ -227,7 +227,7 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
         ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
 """
         for formula in ("G F blink", "G F leads", "G F good -> G F blink"):
-            for beat in (11, 16, 25, 39):
+            for beat in (11, 27, 39):
                 with self.subTest(formula=formula, beat=beat):
                     self.write(node % (beat, beat), "n: 1\nduration: 1 s", formula)
                     self.nocturne(1, "run", "n.yaml")
@@ -261,6 +261,8 @@ serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExi
         clients = "clients: {count: 1, load: {model: open, pattern: constant, rate: 4/s}}"
         self.write(node, f"n: 1\nduration: 1 s\n{clients}", "F G leads")
         self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1", "--strategy", "seeds")
+        self.write(node, f"n: 1\nduration: 1 s\n{clients}", "G F !leads")
+        self.nocturne(0, "hunt", "n.yaml", "--runs", "12", "--strategy", "delays,leaders")
 
     def test_a_long_stall_shrinks_to_a_short_run_that_is_still_stuck(self):
         node = """
@@ -293,9 +295,12 @@ serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExi
         if key % 8 == 0: ctx.emit("blink")
         ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
 """
-        for limit in (22, 30):
-            self.write(node, f"n: 1\nduration: 1 s\nlimits: {{events: {limit}}}", "G F blink")
-            self.assertIn("'limits.events'", self.nocturne(2, "run", "n.yaml"))
+        for limit in ("events: 22", "events: 30", "virtualTime: 1100 ms"):
+            fields = f"n: 1\nduration: 1 s\nlimits: {{{limit}}}"
+            self.write(node, fields, "G F blink")
+            self.assertIn("'limits'", self.nocturne(2, "run", "n.yaml"))
+            self.write(node, fields, "F G !bad")
+            self.nocturne(2, "run", "n.yaml")
 
     def test_a_rare_pulse_recurs_wherever_the_run_ends(self):
         node = """

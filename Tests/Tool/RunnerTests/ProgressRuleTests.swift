@@ -57,4 +57,13 @@ struct ProgressRuleTests {
       #expect(demand.decide(result, at: end) == expected, "row \(number + 1)")
     }
   }
+
+  @Test("A recurrence that was pending must hold at the end of two runs")
+  func recurrence() {
+    let recurs = ProgressDemand(isLiveness: true, isEndless: true)
+    let holds = MonitorResult(.holds)
+    #expect(recurs.decide(holds, at: RunEnd(length: 2), wasPending: true) == .open)
+    #expect(recurs.decide(holds, at: RunEnd(length: 8)) == .met)
+    #expect(recurs.decide(holds, at: RunEnd(length: 2, isAtRest: true), wasPending: true) == .met)
+  }
 }

@@ -33,19 +33,23 @@ func givingWay(file, functions, state string) edit {
 	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield(false);"}
 }
 
-const atomicIntegers = `(?:Int|Uint)\d\d`
+// atomicNames matches the functions that atomicFunctions changes. The runtime calls some others.
+const atomicNames = `Load\w+|(?:Store|Add|Swap|CompareAndSwap)(?:Int|Uint)\d\d`
 
 // atomicFunctions does the same for functions like atomic.LoadInt32. They are written in assembly,
-// so the originals get another name.
+// so the originals get another name. A load gives way afterwards, whatever operation follows it.
 func atomicFunctions(file string) (edits []edit) {
-	for _, operation := range [][2]string{
-		{"Load", "return real$1(addr)"}, {"Store", "real$1(addr, val)"},
-		{"Add", "return real$1(addr, delta)"}, {"Swap", "return real$1(addr, new)"},
-		{"CompareAndSwap", "return real$1(addr, old, new)"},
+	const integer, yield = `(?:Int|Uint)\d\d`, "sim.Yield(false); "
+	for _, function := range [][2]string{
+		{`Load\w+`, "val = real$1(addr); " + yield + "return"},
+		{"Store" + integer, yield + "real$1(addr, val)"},
+		{"Add" + integer, yield + "return real$1(addr, delta)"},
+		{"Swap" + integer, yield + "return real$1(addr, new)"},
+		{"CompareAndSwap" + integer, yield + "return real$1(addr, old, new)"},
 	} {
 		edits = append(edits, edit{
-			"sync/atomic/" + file, everywhere + `(?m)^func (` + operation[0] + atomicIntegers + `)(\(.*)$`,
-			"func real$1$2; var $1 = func$2 { sim.Yield(false); " + operation[1] + " }",
+			"sync/atomic/" + file, everywhere + `(?m)^func (` + function[0] + `)(\(.*)$`,
+			"func real$1$2; var $1 = func$2 { " + function[1] + " }",
 		})
 	}
 	return edits
@@ -71,7 +75,7 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	inProgram("sigqueue.go", "signal_disable", "return"),
 	inProgram("sigqueue.go", "signalWaitUntilIdle", "return"),
 	inProgram("mgcscavenge.go", "(s *scavengerState) wake", "return"),
-	before("runtime/mgc.go", "GC", "if simDefersCollection() { return }"),
+	before("runtime/mgc.go", "GC", "if simDefersCollection() { Sim.wantsCollection = true; return }"),
 	before("runtime/mgc.go", "gcStart", "if simDefersCollection() { return }"),
 
 	// The schedule.
@@ -84,10 +88,16 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("sync/rwmutex.go", "(rw *RWMutex) Lock", "sim.Yield(true)"),
 	before("sync/rwmutex.go", "(rw *RWMutex) RLock", "sim.Yield(true)"),
 	givingWay("runtime/chan.go", `(?:chansend1|chanrecv[12]|selectnb(?:send|recv)|closechan)`, "Sim"),
+	givingWay("runtime/proc.go", "Gosched", "Sim"),
+	givingWay("sync/mutex.go", `\(m \*Mutex\) TryLock`, "sim"),
+	givingWay("sync/rwmutex.go", `\(rw \*RWMutex\) TryR?Lock`, "sim"),
+	givingWay("sync/cond.go", `\(c \*Cond\) [A-Z]\w+`, "sim"),
+	givingWay("sync/waitgroup.go", `\(wg \*WaitGroup\) [A-Z]\w+`, "sim"),
+	givingWay("sync/once.go", `\(o \*Once\) Do`, "sim"),
 	givingWay("sync/map.go", `\(m \*Map\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/type.go", `\(x \*[^)]+\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/value.go", `\(v \*Value\) \w+`, "sim"),
-	{"sync/atomic/asm.s", everywhere + `TEXT ·((?:Load|Store|Add|Swap|CompareAndSwap)` + atomicIntegers + `)`, "TEXT ·real$1"},
+	{"sync/atomic/asm.s", everywhere + `TEXT ·(` + atomicNames + `)`, "TEXT ·real$1"},
 
 	// The clocks.
 	inProgram("time_nofake.go", "nanotime", "return Sim.Monotonic"),

@@ -68,9 +68,8 @@ func build(arguments []string) error {
 	}
 	// Without -trimpath, the folder's name would move the program's addresses.
 	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
-	// Outside the standard library, an atomic operation must stay a call.
-	flags = append(flags, "-gcflags=all=-d=ssa/intrinsics/off", "-gcflags=std=")
-	command := goCommand(append(flags, withTag(arguments)...)...)
+	flags = append(flags, "-gcflags=all="+noIntrinsics, "-gcflags=std=")
+	command := goCommand(append(flags, withOwnFlags(arguments)...)...)
 	command.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if command.Run() != nil {
 		return errors.New("the build has failed (if a package needs cgo: C code cannot be simulated)")
@@ -84,11 +83,16 @@ func goCommand(arguments ...string) *exec.Cmd {
 	return command
 }
 
-// withTag adds the overlay's tag to the user's own, because only the last -tags counts.
-func withTag(arguments []string) []string {
+// noIntrinsics keeps an atomic operation a call. The standard library does not need that.
+const noIntrinsics = "-d=ssa/intrinsics/off"
+
+// withOwnFlags adds the overlay's flags to the user's own, because only the last of a kind counts.
+func withOwnFlags(arguments []string) []string {
 	for i, argument := range arguments {
-		if strings.HasPrefix(argument, "-tags=") || i > 0 && arguments[i-1] == "-tags" {
-			arguments[i] += ",nocturne"
+		for flag, addition := range map[string]string{"-tags": ",nocturne", "-gcflags": " " + noIntrinsics} {
+			if strings.HasPrefix(argument, flag+"=") || i > 0 && arguments[i-1] == flag {
+				arguments[i] += addition
+			}
 		}
 	}
 	return arguments

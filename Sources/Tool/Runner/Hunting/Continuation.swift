@@ -18,7 +18,7 @@ struct Continuation {
   let demands: [String: ProgressDemand]
   let simulate: (Scenario) -> Run
 
-  /// With more events, a shorter run stands for a child's stall.
+  /// If the stall of a child has more events, the hunt reports a shorter run with the same stall.
   private static let costlyStall: UInt64 = 50_000
 
   /// Runs a scenario, and continues it until every property is met or has failed.
@@ -72,11 +72,13 @@ struct Continuation {
       let later = simulate(longer)
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
+      let pendingBefore = run.pending.map(\.property)
       run = later
       if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
-        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra)
+        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
+        pendingBefore: pendingBefore)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
       }
@@ -84,10 +86,11 @@ struct Continuation {
     var failed = names(.failed, in: run, at: end)
     if failed.isEmpty { failed = names(.stalled, in: run, at: end) }
     if failed.isEmpty { run.undecided = names(.open, in: run, at: end) }
-    // The stall is certain now. It is repeated many times, and a child's steps are slow.
+    // Shrinking and the report repeat this run often, and the steps of a child are slow.
     if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
       run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
-      Set(failed).isSubset(of: shorter.pending.map(\.property))
+      Set(failed).isSubset(of: shorter.pending.map(\.property)),
+      failed.allSatisfy({ shorter.stallStart(of: $0) == run.stallStart(of: $0) })
     {
       run = shorter
     }
@@ -99,7 +102,8 @@ struct Continuation {
   /// Returns the properties of a run that have this decision.
   private func names(_ decision: ProgressDemand.Decision, in run: Run, at end: RunEnd) -> [String] {
     (run.record?.properties ?? []).filter {
-      demands[$0.name, default: .none].decide($0.result, at: end) == decision
+      demands[$0.name, default: .none]
+        .decide($0.result, at: end, wasPending: end.pendingBefore.contains($0.name)) == decision
     }.map(\.name)
   }
 
@@ -111,10 +115,8 @@ struct Continuation {
     throws(InvalidScenario) -> (Scenario, deadline: Ticks?)
   {
     var longer = scenario
-    // A formula like `G F p` is about the system under its load. Others get the time to catch up.
-    longer.lengthen(
-      by: extra + ((healing ?? .zero) - scenario.duration),
-      keepsEndlessLoad: scenario.properties.contains { demands[$0]?.isEndless == true })
+    longer.lengthen(by: extra + ((healing ?? .zero) - scenario.duration))
+    if scenario.needsItsLoad(demands) { longer.keepEndlessLoads(of: scenario) }
     longer.limits.events = min(written.limits.events, max(scenario.limits.events * 10, 500_000))
     let declared = (scenario.liveness == nil ? written : scenario).declaredDeadline(schema)
     guard let healing else { return (try longer.validated(), declared) }
@@ -150,6 +152,12 @@ struct Continuation {
   }
 }
 
+extension HuntedRun {
+  fileprivate func stallStart(of property: String) -> UInt64? {
+    record?.properties.first { $0.name == property }?.result.pendingSince
+  }
+}
+
 extension Scenario {
   /// GST, or the last fault of a node if that is later; nil if that time is not within the run.
   fileprivate var gstAfterFaults: Ticks? {
@@ -160,15 +168,25 @@ extension Scenario {
   }
 
   /// Adds time at the end, without more load from the open loops.
-  ///
-  /// - Parameter keepsEndlessLoad: Whether a load that has no end of its own goes on.
-  mutating func lengthen(by extra: Ticks, keepsEndlessLoad: Bool = false) {
+  mutating func lengthen(by extra: Ticks) {
     duration = duration + extra
     for (group, path) in zip(clientGroups, clientGroupPaths)
     where group.count > 0 && group.load.model == .open {
-      if keepsEndlessLoad, group.load.drainTime == nil, group.load.commands == nil { continue }
       self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
     }
+  }
+
+  /// Lets those loads go on again that had no end before ``lengthen(by:)``.
+  mutating func keepEndlessLoads(of original: Scenario) {
+    for (group, path) in zip(original.clientGroups, original.clientGroupPaths)
+    where group.load.drainTime == nil && group.load.commands == nil {
+      self[keyPath: path].load.drainTime = nil
+    }
+  }
+
+  /// Whether it checks a formula like `G F p`, which may hold only as long as requests come.
+  func needsItsLoad(_ demands: [String: ProgressDemand]) -> Bool {
+    properties.contains { demands[$0]?.isEndless == true }
   }
 
   /// Removes time at the end. Returns nil if that would also remove load from an open loop.
@@ -187,7 +205,8 @@ extension Scenario {
   func lasting(until time: Ticks) -> Scenario {
     guard time > duration else { return self }
     var longer = self
-    longer.lengthen(by: time - duration + Ticks(1), keepsEndlessLoad: true)
+    longer.lengthen(by: time - duration + Ticks(1))
+    longer.keepEndlessLoads(of: self)
     return (try? longer.validated()) ?? self
   }
 

@@ -44,13 +44,13 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     guard mayDelay else { return }
+    let healed = scenario.serverNodes.intersection(edited.liveness?.chosenCore ?? NodeSet(servers))
     // GST would end an isolation, but not a pause.
     let triggers = scenario.gst == .never || scenario.liveness != nil ? edited.triggers : []
     for isolation in triggers
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
-      (pause.fault, pause.peers) = (.pause, nil)
-      pause.nodes = scenario.serverNodes.intersection(pause.nodes)
+      (pause.fault, pause.peers, pause.nodes) = (.pause, nil, healed.intersection(pause.nodes))
       pause.duration = isolation.duration + drawOverlap()
       for task in drawTasks() where !pause.nodes.isEmpty {
         pause.task = task

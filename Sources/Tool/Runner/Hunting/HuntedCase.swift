@@ -237,6 +237,7 @@ struct HuntedCase: Sendable {
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.demandsProgress = !arm.isReduced
     generator.addFaults(of: arm.strategy)
+    if drawn.needsItsLoad(demands) { generator.edited.keepEndlessLoads(of: drawn) }
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     if !keepsParameters { generator.varyParameters(&stream) }
     return (try generator.edited.validated(), generator.faultsMustEnd)

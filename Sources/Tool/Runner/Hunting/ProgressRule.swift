@@ -22,6 +22,8 @@ struct RunEnd {
   var isBeforeDeadline = false
   /// The deadline of an added phase, in microseconds. It may grow with the run.
   var provisionalDeadline = UInt64.max
+  /// The properties that the previous, shorter run has left pending.
+  var pendingBefore: [String] = []
 }
 
 extension ProgressDemand {
@@ -35,8 +37,13 @@ extension ProgressDemand {
   }
 
   /// Decides what a hunt does about one property. It is the only place that does.
-  func decide(_ result: MonitorResult, at end: RunEnd) -> Decision {
+  ///
+  /// - Parameter wasPending: Whether the previous, shorter run has left the property pending.
+  func decide(_ result: MonitorResult, at end: RunEnd, wasPending: Bool = false) -> Decision {
     switch result.verdict {
+    // The run may have ended during the only time at which the p of `G F p` is true.
+    case .holds where isEndless && wasPending && result.repetition == nil && !end.isAtRest:
+      return .open
     case .violated:
       let time = result.violation?.microseconds ?? 0
       if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }

@@ -111,7 +111,8 @@ struct CandidateRunner {
     }
     if let stallDuration, scenario.duration < stallDuration {
       guard stalls(scenario, request, until: stallDuration) else { return nil }
-    } else if verdict == .presumablyViolated, count == 1 || isStuck {
+    }
+    if verdict == .presumablyViolated, count == 1 || isStuck {
       let isShort = outcome.record.events < Self.maxLengthenedEvents
       let recovers = isShort && recoversLater(scenario, request)
       if count == 1 { isStuck = !recovers } else if recovers { return nil }

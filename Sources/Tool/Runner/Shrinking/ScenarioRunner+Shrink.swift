@@ -81,7 +81,7 @@ extension ScenarioRunner {
         isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
-    summary.isTooLongForSchedule = shrinker.isTooLongForSchedule
+    summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events)
     summary.faultScope = shrinker.best.scenario.faultScope

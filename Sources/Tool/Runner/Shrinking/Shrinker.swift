@@ -43,6 +43,9 @@ struct Shrinker {
   /// Whether every attempt to convert the run into a schedule has failed.
   private(set) var hasTriedSchedule = false
 
+  /// Whether the run of a program was too long for a schedule.
+  private(set) var hasSkippedSchedule = false
+
   private var maxFaults = UInt64.max
   /// The scenarios of the timed runs that were `best`, oldest first.
   private var acceptedScenarios: [Scenario] = []
@@ -155,7 +158,7 @@ struct Shrinker {
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
-      hasTriedSchedule = runner.canContinue
+      (hasTriedSchedule, hasSkippedSchedule) = (runner.canContinue, isTooLongForSchedule)
       shrinkScenario(until: runner.budget)
       isFinished = runner.canContinue
       return
@@ -169,16 +172,18 @@ struct Shrinker {
     // The short run must give most correct candidates the time to recover.
     let end = max(Ticks(long.duration.microseconds / 16), (long.liveness?.after ?? .zero) * 2)
     guard runner.isStuck, best.steps == nil, best.outcome.record.events >= Self.longStall,
-      end * 2 <= long.duration, let short = long.shortened(to: end)
+      end * 2 <= long.duration, runner.stallDuration ?? .zero <= long.duration,
+      let short = long.shortened(to: end)
     else { return }
-    runner.stallDuration = long.duration
-    guard tryCandidate(short, nil) else { return }
     // A run that stalls for the short time is nearly always stuck, so one long run may do for all.
     var hasty = self
     (hasty.runner.stallDuration, hasty.runner.isStuck, hasty.onSmaller) = (nil, false, { _ in })
+    guard hasty.tryCandidate(short, nil), !hasty.runner.needsNoFault(hasty.best) else { return }
+    runner.stallDuration = long.duration
+    let cut = hasty.best
     hasty.shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     runner.count = hasty.runner.count
-    _ = accept(runner.reproduceFailure(hasty.best.scenario, nil))
+    if !accept(runner.reproduceFailure(hasty.best.scenario, nil)) { _ = accept(cut) }
   }
 
   /// Starts again with the schedule of the original run. In a simpler scenario the violation may
@@ -301,7 +306,7 @@ struct Shrinker {
 
   /// A step of a program is a timer or a piece of a stream, and later steps depend on nearly all
   /// earlier ones. A few faults then say more than a long schedule.
-  var isTooLongForSchedule: Bool { isProgram && best.steps == nil && best.size.steps > 300 }
+  private var isTooLongForSchedule: Bool { isProgram && best.steps == nil && best.size.steps > 300 }
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {

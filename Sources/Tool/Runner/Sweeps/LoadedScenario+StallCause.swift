@@ -16,21 +16,22 @@ extension LoadedScenario {
   ) {
     let scenario = scenarioCase.scenario
     guard record.ending == .duration, scenario.schedule == nil else { return }
-    // The scenario's own limit may be what has cut the simulator's extension short.
+    // The scenario's own limits may have cut the simulator's extension short.
     let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name)
       && !scenario.allows(.presumablyViolated, for: property.name)
     {
-      var (later, isCut): (PropertyRunResult?, Bool) = (nil, false)
+      var later: PropertyRunResult?
+      var ending: RunRecord.EndReason?
       let times = [2, RunEnd.shortestStall].first { times in
         let form = "\(times) times as long"
         let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
           $0 = $0.lasting(until: $0.duration * times)
-          $0.limits.events = maxEvents
+          ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
         }
-        isCut = run?.ending == .eventLimit
-        if !isCut { later = run?.properties.first { $0.name == property.name } }
+        ending = run?.ending
+        if ending?.limit == nil { later = run?.properties.first { $0.name == property.name } }
         // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
         let awaitsOnlyNew =
           run?.ending == .duration && later?.result.pendingSince ?? 0 > record.virtualUs
@@ -38,11 +39,19 @@ extension LoadedScenario {
         return awaitsOnlyNew || [.holds, .presumablyHolds].contains(later?.result.verdict)
       }
       if let times {
-        let fields = scenario.limits.events < record.events * 5 ? "'limits.events' and " : ""
+        let isLimited =
+          scenario.limits.events < record.events * 5
+          || scenario.limits.virtualTime < scenario.duration * 5
+        let fields = isLimited ? "'limits' and " : ""
         record.properties[index].result = MonitorResult(
           .inconclusive,
           obligation: "the run is too short: what \(property.name) awaits comes within \(times) "
             + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'")
+        continue
+      }
+      if later == nil, ending == .memoryLimit {
+        record.properties[index].result = MonitorResult(
+          .inconclusive, obligation: "'limits.memory' ends the longer run that would decide")
         continue
       }
       confirmed.insert(property.name)
@@ -52,7 +61,7 @@ extension LoadedScenario {
       {
         record.properties[index].result = stuck
       }
-      if isCut {
+      if ending == .eventLimit {
         record.properties[index].result.obligation?.append(
           "; a longer run stopped at \(maxEvents) events, so raise 'duration' if the system "
             + "is only slow"

@@ -17,7 +17,12 @@ type SimState struct {
 	Interrupt func(canPause bool, returns [2]uintptr) bool
 	// InterruptsAlways is false if Interrupt is needed only while other goroutines are ready.
 	InterruptsAlways bool
+	// OnSpinning is called if InterruptsAlways is true, and goroutines run on without waiting.
+	OnSpinning func()
 
+	// yields counts the calls of Yield in this step.
+	yields           int
+	wantsCollection  bool
 	random, schedule uint64
 	idler            guintptr
 	nextTimer        int64
@@ -127,6 +132,9 @@ func (s *SimState) Yield(canPause bool) {
 	if s.Interrupt == nil || s.isCollecting || m.locks != 0 || getg() != m.curg {
 		return
 	}
+	if s.yields++; s.yields%(1<<20) == 0 && s.InterruptsAlways {
+		s.OnSpinning()
+	}
 	// The place is tested before the draw. The number of operations inside the standard library
 	// depends on addresses, so an unrelated change to the program would change its schedule.
 	mayGiveWay := !runqempty(m.p.ptr())
@@ -151,14 +159,14 @@ func simFrame() *simStackFrame
 
 // RunUntilIdle returns when all other goroutines wait, with the time of the next timer or 0.
 func (s *SimState) RunUntilIdle() int64 {
-	for {
+	for s.yields = 0; ; {
 		s.idler.set(getg())
 		gopark(nil, nil, waitReasonZero, 0, 1)
-		if simHeapBytes() < 2*gcController.heapMarked+32<<20 {
+		if !s.wantsCollection && simHeapBytes() < 2*gcController.heapMarked+32<<20 {
 			return s.nextTimer
 		}
 		// Here the collector preempts nobody. Its finalizers may have more work.
-		s.isCollecting = true
+		s.isCollecting, s.wantsCollection = true, false
 		GC()
 		s.isCollecting = false
 	}
