@@ -29,6 +29,7 @@ var programs = map[string]func(node){
 	"shortRead":  func(n node) { echo(n, io.Reader.Read) },
 	"datagrams":  datagrams,
 	"spinLock":   spinLock,
+	"busyLock":   busyLock,
 	"lostWakeUp": lostWakeUp,
 	"finalizer": func(n node) {
 		runtime.SetFinalizer(new([64]byte), func(*[64]byte) { n.Emit("good") })
@@ -242,6 +243,20 @@ func spinLock(n node) {
 	}
 	done.Wait()
 	n.Emit("good")
+}
+
+// busyLock assumes that nobody else holds the lock.
+func busyLock(n node) {
+	var lock sync.Mutex
+	for i := 0; i < 2; i++ {
+		go func() {
+			if !lock.TryLock() {
+				n.Emit("bad")
+				return
+			}
+			lock.Unlock()
+		}()
+	}
 }
 
 // lostWakeUp signals without the lock, so the signal can come between the test and the wait.

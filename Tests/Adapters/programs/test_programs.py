@@ -74,6 +74,9 @@ class ProgramTests(unittest.TestCase):
     def test_a_signal_can_come_before_its_wait(self):
         self.nocturne(1, "lostWakeUp", "run", *SAFE, "--seeds", "1..60")
 
+    def test_a_goroutine_can_give_way_while_it_holds_a_lock(self):
+        self.nocturne(1, "busyLock", "run", *SAFE, "--seeds", "1..30")
+
     def test_a_short_spin_is_no_busy_loop(self):
         self.nocturne(0, "spinLock", "run", "--seeds", "1..10")
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"

@@ -36,7 +36,7 @@ package struct NodeCommand: Sendable {
   }
 
   /// Starts a process, and reads its first line.
-  func start(_ environment: [String: String]) throws(ChildFailure) -> (
+  func start(_ environment: [String: String], mayRepeat: Bool = true) throws(ChildFailure) -> (
     process: LineProcess, hello: [UInt8]
   ) {
     let process: LineProcess
@@ -54,6 +54,10 @@ package struct NodeCommand: Sendable {
     do {
       return (process, try process.exchange([], timeoutMicroseconds: timeoutMilliseconds * 1_000))
     } catch {
+      // Ctrl-C also hits a child that has not yet left our process group. That is not its fault.
+      if case .ended(let code?) = error, code < 0, mayRepeat, Interrupt.isRequested {
+        return try start(environment, mayRepeat: false)
+      }
       var failure = process.describe(error)
       failure.summary += ", before its hello"
       if failure.kind == .exited { failure.kind = .invalid }

@@ -49,7 +49,7 @@ extension ProgressDemand {
       if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }
     case .presumablyViolated:
       // A system that never rests always has a recent obligation. An endless formula also has one
-      // if p flaps in `F G p`, or came only once in `G F p`. The simulator tells those apart.
+      // if p flaps in `F G p`, or came only once in `G F p`. The simulator decides those.
       if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
