@@ -11,9 +11,14 @@ extension Simulator {
     let (end, events) = (Ticks(now), recorder.events)
     (recorder.isOn, plan.progress) = (false, nil)
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
+    let held = record.properties.indices.filter { index in
+      let result = record.properties[index].result
+      return [.holds, .presumablyHolds].contains(result.verdict) && result.repetition == nil
+        && nodes.isEndless(property: index)
+    }
     let metOnce = extendRunForLiveness(of: &record, end: end)
     extendRunForPersistence(of: &record, end: end)
-    extendRunForRecurrence(of: &record, properties: metOnce, end: end)
+    extendRunForRecurrence(of: &record, held: held, metOnce: metOnce, end: end)
     guard recorder.events > events else { return }
     for (index, later) in verdicts(at: now, .duration).enumerated()
     where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
@@ -53,42 +58,59 @@ extension Simulator {
     return metOnce
   }
 
-  /// A formula like `G F p` must also meet its next obligation, if it gets one.
-  private func extendRunForRecurrence(of record: inout RunRecord, properties: [Int], end: Ticks) {
+  /// A formula like `G F p` must also meet its next obligation, if it gets one. The run may have
+  /// ended during the only time at which p is true.
+  ///
+  /// - Parameters:
+  ///   - held: The properties of this kind that had no open obligation at the end.
+  ///   - metOnce: Those that had one, and have met it since.
+  private func extendRunForRecurrence(
+    of record: inout RunRecord, held: [Int], metOnce: [Int], end: Ticks
+  ) {
+    var passing = record.properties.map(\.result)
+    let properties = metOnce + held
     if properties.isEmpty { return }
+    for index in metOnce { passing[index] = MonitorResult(.presumablyHolds) }
+    for index in held {
+      record.properties[index].result = MonitorResult(
+        .inconclusive, obligation: "a limit ended the extension in which it must recur")
+    }
     let current = verdicts(at: now, .duration)
     let satisfied = properties.filter { current[$0].result.pendingSince == nil }
-    extendRun(from: Ticks(now), atMost: end, deciding: satisfied) { _, result, _ in
+    let isWhole = extendRun(from: Ticks(now), atMost: end, deciding: satisfied) { _, result, _ in
       result.pendingSince != nil
     }
+    guard isWhole else { return }
     let start = Ticks(now)
     extendRun(from: start, atMost: end, deciding: properties) { index, result, isAtRest in
-      if isAtRest, result.verdict == .presumablyViolated {
-        record.properties[index].result = result
-      } else if result.hasMetObligations(upTo: start) {
-        record.properties[index].result = MonitorResult(.presumablyHolds)
-      } else {
-        return false
+      let isStuck = isAtRest && result.verdict == .presumablyViolated
+      if !isStuck, result.hasMetObligations(upTo: start) {
+        record.properties[index].result = passing[index]
+        return true
       }
-      return true
+      if isStuck || held.contains(index) { record.properties[index].result = result }
+      return isStuck
     }
   }
 
   /// Extends the run in doubling steps, until all `properties` are decided or a limit is reached.
   ///
   /// - Parameter decide: Gets an undecided property after each step. Returns true to decide it.
+  /// - Returns: False if a limit has ended the extension.
+  @discardableResult
   private func extendRun(
     from start: Ticks, atMost length: Ticks, deciding properties: [Int],
     by decide: (_ property: Int, MonitorResult, _ isAtRest: Bool) -> Bool
-  ) {
+  ) -> Bool {
     var open = properties
     for shift in (0...6).reversed() where !open.isEmpty {
       plan.duration = start + Ticks(length.microseconds >> shift)
       let ending = run()
-      if ending.reachedLimit { return }
+      if ending.reachedLimit { return false }
       let later = verdicts(at: now, ending)
       open = open.filter { !decide($0, later[$0].result, ending == .quiet) }
     }
+    return true
   }
 
   /// A formula like `F G p` is checked on a run of twice the length. If only that one satisfies it,

@@ -233,6 +233,28 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                     self.nocturne(1, "run", "n.yaml")
                     self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    def test_a_fact_that_is_true_at_the_end_must_recur(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("leads") if %s else ctx.retract("leads")
+        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
+"""
+        for condition, code in [
+            ("18 <= key < 22", 1),
+            ("key < 38", 1),
+            ("key % 10 in (9, 0, 1)", 0),
+            ("key > 17", 0),
+        ]:
+            with self.subTest(condition=condition):
+                self.write(node % condition, "n: 1\nduration: 1 s", "G F leads")
+                self.nocturne(code, "run", "n.yaml")
+                self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+        self.write(node % "key < 30", "n: 1\nduration: 1 s\nlimits: {events: 25}", "G F leads")
+        self.nocturne(2, "run", "n.yaml")
+        self.nocturne(2, "hunt", "n.yaml", "--runs", "1")
+
     def test_repeated_crashes_go_on_in_the_extension(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("beat", 400 * MILLISECOND)

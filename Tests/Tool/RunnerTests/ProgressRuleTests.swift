@@ -39,6 +39,7 @@ struct ProgressRuleTests {
       (eventually, recent, RunEnd(length: 2, middle: 50, isAtRest: true), .failed),
       (forEver, recent, RunEnd(length: 2, middle: 50), .open),
       (forEver, recent, RunEnd(length: 32, middle: 50), .failed),
+      (forEver, MonitorResult(.inconclusive), RunEnd(), .open),
       (timed, old, RunEnd(length: 4_096, middle: 50, isAtRest: true), .open),
       (timed, late, RunEnd(length: 2, provisionalDeadline: 50), .failed),
       (afterHealing, MonitorResult(.vacuous), RunEnd(awaitsPhase: true), .open),
@@ -56,14 +57,5 @@ struct ProgressRuleTests {
     for (number, (demand, result, end, expected)) in rows.enumerated() {
       #expect(demand.decide(result, at: end) == expected, "row \(number + 1)")
     }
-  }
-
-  @Test("A recurrence that was pending must hold at the end of two runs")
-  func recurrence() {
-    let recurs = ProgressDemand(isLiveness: true, isEndless: true)
-    let holds = MonitorResult(.holds)
-    #expect(recurs.decide(holds, at: RunEnd(length: 2), wasPending: true) == .open)
-    #expect(recurs.decide(holds, at: RunEnd(length: 8)) == .met)
-    #expect(recurs.decide(holds, at: RunEnd(length: 2, isAtRest: true), wasPending: true) == .met)
   }
 }

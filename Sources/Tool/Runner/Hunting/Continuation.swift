@@ -72,13 +72,11 @@ struct Continuation {
       let later = simulate(longer)
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
-      let pendingBefore = run.pending.map(\.property)
       run = later
       if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
-        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
-        pendingBefore: pendingBefore)
+        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
       }
@@ -102,8 +100,7 @@ struct Continuation {
   /// Returns the properties of a run that have this decision.
   private func names(_ decision: ProgressDemand.Decision, in run: Run, at end: RunEnd) -> [String] {
     (run.record?.properties ?? []).filter {
-      demands[$0.name, default: .none]
-        .decide($0.result, at: end, wasPending: end.pendingBefore.contains($0.name)) == decision
+      demands[$0.name, default: .none].decide($0.result, at: end) == decision
     }.map(\.name)
   }
 

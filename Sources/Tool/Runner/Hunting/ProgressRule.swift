@@ -22,8 +22,6 @@ struct RunEnd {
   var isBeforeDeadline = false
   /// The deadline of an added phase, in microseconds. It may grow with the run.
   var provisionalDeadline = UInt64.max
-  /// The properties that the previous, shorter run has left pending.
-  var pendingBefore: [String] = []
 }
 
 extension ProgressDemand {
@@ -37,13 +35,10 @@ extension ProgressDemand {
   }
 
   /// Decides what a hunt does about one property. It is the only place that does.
-  ///
-  /// - Parameter wasPending: Whether the previous, shorter run has left the property pending.
-  func decide(_ result: MonitorResult, at end: RunEnd, wasPending: Bool = false) -> Decision {
+  func decide(_ result: MonitorResult, at end: RunEnd) -> Decision {
     switch result.verdict {
-    // The run may have ended during the only time at which the p of `G F p` is true.
-    case .holds where isEndless && wasPending && result.repetition == nil && !end.isAtRest:
-      return .open
+    // A limit has cut the simulator's extension. A continuation has higher limits.
+    case .inconclusive where isEndless: return .open
     case .violated:
       let time = result.violation?.microseconds ?? 0
       if !isLiveness || hasOwnDeadline || time < end.provisionalDeadline { return .failed }
