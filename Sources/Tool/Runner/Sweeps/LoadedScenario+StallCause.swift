@@ -101,19 +101,21 @@ extension LoadedScenario {
       scenario.schedule == nil,
       system(of: scenario).variant(for: scenario).demand(scenario, property).isLiveness
     else { return nil }
-    func passes(_ form: String, _ edit: (inout Scenario) -> Void) -> Bool {
+    func passingRun(_ form: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
       let run = repeatRun(scenarioCase, seed, property, form, edit)
-      return [.holds, .presumablyHolds].contains(run?.properties.first?.result.verdict)
+      return [.holds, .presumablyHolds].contains(run?.properties.first?.result.verdict) ? run : nil
     }
+    // A byte stream resends by itself, so reliable links would only change its timing.
     if scenario.faultModel.links == .fairLossy, scenario.canLoseMessages,
-      passes("reliable", { $0.makeLinksReliable() })
+      let run = passingRun("reliable", { $0.makeLinksReliable() }),
+      !run.messages.byType.contains(where: { $0.label == "TCP_DATA" })
     {
       return "On reliable links this run makes progress, so the stall needs a lost message. "
         + FaultScope.reliableLinksHint
     }
     let dead = NodeSet(scenario.crashes.filter { $0.until == .never }.flatMap(\.nodes))
     guard let group = scenario.groups.first(where: { dead.contains(where: $0.nodes.contains) }),
-      passes("alive", { $0.removeDeaths() })
+      passingRun("alive", { $0.removeDeaths() }) != nil
     else { return nil }
     let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")
     let excuse = group.role == .clients ? "abandoned(request: r)" : "crashed(node: r)"
