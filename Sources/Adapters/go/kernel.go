@@ -44,7 +44,15 @@ func (k *kernel) start(ctx *Context) {
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}}
-	runtime.Sim.Interrupt, runtime.Sim.OnSpinning = k.tasks.interrupt, k.tasks.resumeAll
+	runtime.Sim.Interrupt = k.tasks.interrupt
+}
+
+// changePauses reports whether the input has only begun or ended a pause, and woken nobody.
+func (k *kernel) changePauses(in *line) bool {
+	if in.In == "pause" {
+		k.tasks.pause(in.Key, int(in.Task))
+	}
+	return in.In == "pause" || in.In == "resume" && !k.tasks.resume(in.Key)
 }
 
 // take reports whether the input is for the kernel.
@@ -52,10 +60,7 @@ func (k *kernel) take(in *line) bool {
 	switch {
 	case in.In == "timer" && in.Name == wakeTimer.Name:
 		k.wake = 0
-	case in.In == "pause":
-		k.tasks.pause(in.Key, int(in.Task))
 	case in.In == "resume":
-		k.tasks.resume(in.Key)
 	case in.In == "stream":
 		k.network.receiveStream(in)
 	case in.In == "message" && in.Type == datagramType:
@@ -66,7 +71,13 @@ func (k *kernel) take(in *line) bool {
 	return true
 }
 
+func (k *kernel) wakeSoon() {
+	k.wake = runtime.Sim.Monotonic + int64(time.Microsecond)
+	k.ctx.SetTimer(wakeTimer, time.Microsecond)
+}
+
 func (k *kernel) runUntilIdle() {
+	k.tasks.operations = 0
 	next := runtime.Sim.RunUntilIdle()
 	if next == 0 && k.wake != 0 {
 		k.ctx.CancelTimer(wakeTimer)

@@ -11,6 +11,8 @@ func hasReadTime() bool                  { return false }
 
 type kernel struct{}
 
-func (kernel) start(*Context)  {}
-func (kernel) take(*line) bool { return false }
-func (kernel) runUntilIdle()   {}
+func (kernel) start(*Context)          {}
+func (kernel) take(*line) bool         { return false }
+func (kernel) changePauses(*line) bool { return false }
+func (kernel) wakeSoon()               {}
+func (kernel) runUntilIdle()           {}

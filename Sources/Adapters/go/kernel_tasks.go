@@ -17,7 +17,12 @@ type tasks struct {
 	pauses []*taskPause
 	// places has those that have run so far.
 	places map[[2]uintptr]*place
+	// operations counts those of this step, while a goroutine is paused.
+	operations int
 }
+
+// spinning is the number of operations in one step from which goroutines seem to wait in a loop.
+const spinning = 1 << 17
 
 // A place is a lock, a select or another operation at which a goroutine can give way.
 type place struct {
@@ -32,10 +37,10 @@ func (p place) String() string {
 }
 
 // A taskPause stops the goroutine that first comes to the nth different place of one kind.
-// Locks are far more frequent, so they would otherwise hide the selects.
+// The other operations are far more frequent, so they would otherwise hide the selects.
 type taskPause struct {
 	key uint64
-	// task is 1, 3, 5, … for the selects, and 2, 4, 6, … for the locks.
+	// task is 1, 3, 5, … for the selects, and 2, 4, 6, … for the other operations.
 	task int
 	// passed has the places so far. It is nil once a goroutine waits.
 	passed map[uintptr]bool
@@ -47,39 +52,35 @@ func (t *tasks) pause(key uint64, task int) {
 	runtime.Sim.InterruptsAlways = true
 }
 
-// resume ignores a pause that began before this process.
-func (t *tasks) resume(key uint64) {
+// resume reports whether a goroutine has been waiting. It ignores an unknown pause.
+func (t *tasks) resume(key uint64) (hasWaited bool) {
 	for index, pause := range t.pauses {
 		if pause.key == key {
 			close(pause.over)
+			hasWaited = pause.passed == nil
 			t.pauses = append(t.pauses[:index], t.pauses[index+1:]...)
 			break
 		}
 	}
 	runtime.Sim.InterruptsAlways = len(t.pauses) > 0
-}
-
-// resumeAll ends the pauses early. Time cannot pass while a goroutine spins, and it may be waiting
-// for a paused one.
-func (t *tasks) resumeAll() {
-	for len(t.pauses) > 0 {
-		t.resume(t.pauses[0].key)
-	}
+	return hasWaited
 }
 
 // interrupt is runtime.Sim.Interrupt.
-func (t *tasks) interrupt(canPause bool, returns [2]uintptr) bool {
+func (t *tasks) interrupt(returns [2]uintptr) bool {
 	here, isKnown := t.places[returns]
 	if !isKnown {
 		here = findPlace()
 		t.places[returns] = here
 	}
-	if here.isInternal || !canPause {
-		return !here.isInternal
+	if here.isInternal {
+		return false
 	}
-	var stopping *taskPause
+	var stopping, holding *taskPause
 	for _, pause := range t.pauses {
-		if pause.passed != nil && (pause.task%2 == 1) == here.isSelect {
+		if pause.passed == nil {
+			holding = pause
+		} else if (pause.task%2 == 1) == here.isSelect {
 			if pause.passed[here.frame.PC] = true; 2*len(pause.passed) >= pause.task && stopping == nil {
 				stopping = pause
 			}
@@ -88,11 +89,20 @@ func (t *tasks) interrupt(canPause bool, returns [2]uintptr) bool {
 	if stopping != nil {
 		stopping.passed = nil
 		t.ctx.do("paused", stopping.task)
-		fmt.Fprintln(os.Stderr, "paused: a goroutine in", here)
-		<-stopping.over
-		fmt.Fprintln(os.Stderr, "resumed: the goroutine in", here)
+		stopping.wait("goroutine", here)
+	} else if holding != nil {
+		// Time cannot pass while a goroutine spins, and it may be waiting for the paused one.
+		if t.operations++; t.operations > spinning {
+			holding.wait("spinning goroutine", here)
+		}
 	}
 	return true
+}
+
+func (p *taskPause) wait(who string, here *place) {
+	fmt.Fprintln(os.Stderr, "paused: a", who, "in", here)
+	<-p.over
+	fmt.Fprintln(os.Stderr, "resumed: the", who, "in", here)
 }
 
 var internalPackages = []string{

@@ -15,7 +15,7 @@ type line struct {
 	Clients                                              *int
 	Leaders                                              [][3]uint64
 	Neighbours, Spares                                   []int
-	Describe, Abstract                                   bool
+	Describe, Abstract, Pauses                           bool
 	Drop                                                 []uint64
 	Parameters                                           map[string]JSON
 	Durable                                              []Record

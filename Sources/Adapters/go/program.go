@@ -22,6 +22,7 @@ type Program struct {
 	// disk is full during a file call, and written ends that call's wait.
 	disk, written chan struct{}
 	kernel        kernel
+	hasBegun      bool
 }
 
 // datagramType is the message that carries UDP.
@@ -59,15 +60,33 @@ func (p *Program) awaitWrite() {
 }
 
 // stepProgram hands an input to the program, and lets that run until all its goroutines wait.
-func (s *server) stepProgram(ctx *Context, in *line) {
-	switch p := s.program; {
-	case in.In == "start":
+// It reports whether the program has run.
+func (s *server) stepProgram(ctx *Context, in *line) bool {
+	if in.In == "start" {
 		s.program = &Program{
 			Context: ctx, Durable: in.Durable, arrived: make(chan struct{}),
 			writes: map[uint64]chan error{}, disk: make(chan struct{}, 1),
 		}
 		s.program.kernel.start(ctx)
-		go s.system.Run(s.program)
+	}
+	p := s.program
+	if in.Pauses {
+		// The pauses from this moment come next. They must also be able to stop the start.
+		p.kernel.wakeSoon()
+		return false
+	} else if p.kernel.changePauses(in) {
+		return false
+	}
+	if !p.hasBegun {
+		p.hasBegun = true
+		go s.system.Run(p)
+		// A packet that comes this early must find the sockets that the start opens.
+		if in.In == "stream" || in.In == "message" {
+			p.kernel.runUntilIdle()
+		}
+	}
+	switch {
+	case in.In == "start":
 	case p.kernel.take(in):
 	case in.In == "written":
 		if p.written != nil {
@@ -85,5 +104,6 @@ func (s *server) stepProgram(ctx *Context, in *line) {
 		close(p.arrived)
 		p.arrived = make(chan struct{})
 	}
-	s.program.kernel.runUntilIdle()
+	p.kernel.runUntilIdle()
+	return true
 }

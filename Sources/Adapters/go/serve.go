@@ -210,12 +210,15 @@ func (s *server) step(in *line) Node {
 	ctx.now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
 	ctx.monotonic = time.Duration(in.Monotonic) * time.Microsecond
 	simulateRuntime(ctx.Me, it.seed, in)
+	if s.system.Run != nil {
+		// A pause without effect must not change the later choices, or shrinking could not remove it.
+		if s.stepProgram(ctx, in) && it.seed != 0 {
+			it.seed++
+		}
+		return nil
+	}
 	if it.seed != 0 && in.In != "forge" && in.In != "resign" {
 		it.seed++
-	}
-	if s.system.Run != nil {
-		s.stepProgram(ctx, in)
-		return nil
 	}
 	switch in.In {
 	case "start":

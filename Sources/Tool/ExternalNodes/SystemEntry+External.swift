@@ -80,7 +80,6 @@ extension SystemSchema {
       {
         errors.append(.init("assumes.clients", "the clients of a child process can only die"))
       }
-      errors += scenario.taskPausesInLivenessPhase
       for step in scenario.schedule?.steps ?? [] where step.fails && hello.hasFiles {
         guard case .stored(_, let store, _) = step.action,
           scenario.stores[Int(store.index)].name == SystemSchema.fileStore

@@ -36,6 +36,8 @@ var programs = map[string]func(node){
 		runtime.GC()
 	},
 	"lostUpdate":  lostUpdate,
+	"oversleep":   oversleep,
+	"earlyTimer":  earlyTimer,
 	"lease":       func(n node) { lease(n, false) },
 	"lockedLease": func(n node) { lease(n, true) },
 	"files":       func(n node) { files(n, true) },
@@ -223,6 +225,26 @@ func lostUpdate(n node) {
 	if time.Sleep(time.Millisecond); read() != 2 {
 		n.Emit("bad")
 	}
+}
+
+// oversleep takes a sleep for a proof that another goroutine has done its work.
+func oversleep(n node) {
+	read, write := counters[os.Args[2]]()
+	go write(1)
+	if time.Sleep(20 * time.Millisecond); read() != 1 {
+		n.Emit("bad")
+	}
+}
+
+// earlyTimer assumes that a timer cannot fire before the next statement.
+func earlyTimer(n node) {
+	var isReady atomic.Bool
+	time.AfterFunc(must(time.ParseDuration(os.Args[2])), func() {
+		if !isReady.Load() {
+			n.Emit("bad")
+		}
+	})
+	isReady.Store(true)
 }
 
 // spinLock is correct: each goroutine spins only until the other one goes on.

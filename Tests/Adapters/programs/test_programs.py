@@ -11,6 +11,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SAFE = ("--set", "properties=[Safe]")
+QUICK_HUNT = (*SAFE, "--runs", "200", "--fail-fast", "1", "--budget", "10")
 
 
 class ProgramTests(unittest.TestCase):
@@ -79,8 +80,36 @@ class ProgramTests(unittest.TestCase):
 
     def test_a_short_spin_is_no_busy_loop(self):
         self.nocturne(0, "spinLock", "run", "--seeds", "1..10")
-        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"
-        self.nocturne(0, "spinLock", "run", "--set", pause)
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 8}]"
+        words = ["--seed", "1", "--set", pause, "--set", "n=1", "--trace", "text"]
+        self.assertIn("a spinning goroutine", self.nocturne(0, "spinLock", "replay", *words))
+        self.nocturne(1, "spinLock", "replay", *words, "--set", "formulas.Live='F[<=90ms] good'")
+        self.nocturne(0, "spinLock", "hunt", "--runs", "60")
+
+    def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
+        for way in ("channel", "atomicType", "atomicFunction", "map"):
+            with self.subTest(way):
+                self.nocturne(1, f"oversleep {way}", "hunt", *QUICK_HUNT)
+
+    def test_a_timer_can_fire_before_the_next_operation(self):
+        self.nocturne(1, "earlyTimer 0s", "run", *SAFE, "--seeds", "1..30")
+        self.nocturne(1, "earlyTimer 1ms", "hunt", *QUICK_HUNT)
+
+    def test_a_pause_outlasts_a_restart(self):
+        words = [*SAFE, "--set", "assumes.replicas.recovers=true"]
+        words += ["--set", "crashes=[{node: replica 0, at: 50 ms, restart: 70 ms}]"]
+        pause = "pauses=[{node: replica 0, at: 60 ms, until: 200 ms, task: 2}]"
+        self.nocturne(1, "oversleep atomicType", "run", *words, "--set", pause)
+
+    def test_a_pause_without_effect_changes_no_choice(self):
+        def seen(*tasks):
+            pauses = ", ".join(f"{{node: all, at: 1 ms, until: 70 ms, task: {n}}}" for n in tasks)
+            words = ["--seed", "1", "--set", f"pauses=[{pauses}]", "--trace", "text"]
+            words += ["--set", "requireCoverage=false", "--set", "duration=300 ms"]
+            return re.findall(r"saw\(.*?\)", self.nocturne(0, "chance", "replay", *SAFE, *words))
+
+        self.assertTrue(seen(998))
+        self.assertEqual(seen(998), seen(998, 999))
 
     def test_a_requested_collection_runs_the_finalizers(self):
         self.nocturne(0, "finalizer", "run")
@@ -92,24 +121,24 @@ class ProgramTests(unittest.TestCase):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 130 ms%s}]"
         run(0, pause % "")
         run(0, pause % ", task: 2")
-        text = run(1, pause % ", task: 4", "--trace", "text")
+        text = run(1, pause % ", task: 6", "--trace", "text")
         self.assertRegex(text, r"pause a task.*paused: a goroutine in main.lease \(main.go:\d+\)")
-        run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 4, for: 130 ms}]")
-        run(0, pause % ", task: 4", "--set", "liveness={after: 60 ms}")
+        run(1, "triggers=[{fact: good, nth: 3, fault: pause, task: 6, for: 130 ms}]")
+        run(0, pause % ", task: 6", "--set", "liveness={after: 60 ms}")
         self.nocturne(2, "lease", "run", "--set", pause % ", task: 99")
         outside = ["--set", "n=3", "--set", "liveness={after: 60 ms, core: replicas 1..2}"]
-        self.assertIn("outside its core", run(65, pause % ", task: 4", *outside))
-        self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 4}]"))
+        run(0, pause % ", task: 6", *outside)
+        self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 6}]"))
 
     def test_a_hunt_raises_no_alarm_by_pausing_goroutines(self):
         self.nocturne(0, "lockedLease", "hunt", "--runs", "60", *SAFE, "--set", "n=1")
 
     def test_only_the_pause_that_matters_stays(self):
-        pauses = [f"{{node: replica 0, at: 1 ms, until: 130 ms, task: {n}}}" for n in (1, 4, 8)]
+        pauses = [f"{{node: replica 0, at: 1 ms, until: 130 ms, task: {n}}}" for n in (1, 6, 12)]
         words = ["--seed", "1", "--set", f"pauses=[{', '.join(pauses)}]", *SAFE]
         self.nocturne(0, "lease", "shrink", *words, "--out", self.folder / "small.yaml")
         fields = (self.folder / "small.yaml").read_text().partition("\nname:")[2]
-        self.assertEqual(re.findall(r"task: (\d+)", fields), ["4"])
+        self.assertEqual(re.findall(r"task: (\d+)", fields), ["6"])
 
     def test_package_os_meets_a_power_loss(self):
         words = ["--seeds", "1..40", "--set", "stores.files.delay=1 ms"]

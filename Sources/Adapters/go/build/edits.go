@@ -30,7 +30,7 @@ func systemCall(function, lastValues string) edit {
 
 // givingWay lets another goroutine go first, before each function whose name matches.
 func givingWay(file, functions, state string) edit {
-	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield(false);"}
+	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield();"}
 }
 
 // atomicNames matches the functions that atomicFunctions changes. The runtime calls some others.
@@ -39,7 +39,7 @@ const atomicNames = `Load\w+|(?:Store|Add|Swap|CompareAndSwap)(?:Int|Uint)\d\d`
 // atomicFunctions does the same for functions like atomic.LoadInt32. They are written in assembly,
 // so the originals get another name. A load gives way afterwards, whatever operation follows it.
 func atomicFunctions(file string) (edits []edit) {
-	const integer, yield = `(?:Int|Uint)\d\d`, "sim.Yield(false); "
+	const integer, yield = `(?:Int|Uint)\d\d`, "sim.Yield(); "
 	for _, function := range [][2]string{
 		{`Load\w+`, "val = real$1(addr); " + yield + "return"},
 		{"Store" + integer, yield + "real$1(addr, val)"},
@@ -83,14 +83,11 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	inProgram("proc.go", "runqput", "next = false"),
 	inProgram("proc.go", "runqget", "simShuffle()"),
 	{"runtime/select.go", `\w+randn\((uint32\(norder \+ 1\))\)`, "simBelow($1, $0)"},
-	before("runtime/select.go", "selectgo", "Sim.Yield(true)"),
-	before("sync/mutex.go", "(m *Mutex) Lock", "sim.Yield(true)"),
-	before("sync/rwmutex.go", "(rw *RWMutex) Lock", "sim.Yield(true)"),
-	before("sync/rwmutex.go", "(rw *RWMutex) RLock", "sim.Yield(true)"),
+	givingWay("runtime/select.go", "selectgo", "Sim"),
 	givingWay("runtime/chan.go", `(?:chansend1|chanrecv[12]|selectnb(?:send|recv)|closechan)`, "Sim"),
 	givingWay("runtime/proc.go", "Gosched", "Sim"),
-	givingWay("sync/mutex.go", `\(m \*Mutex\) (?:TryLock|Unlock)`, "sim"),
-	givingWay("sync/rwmutex.go", `\(rw \*RWMutex\) (?:TryR?Lock|R?Unlock)`, "sim"),
+	givingWay("sync/mutex.go", `\(m \*Mutex\) (?:TryLock|Lock|Unlock)`, "sim"),
+	givingWay("sync/rwmutex.go", `\(rw \*RWMutex\) (?:(?:Try)?R?Lock|R?Unlock)`, "sim"),
 	givingWay("sync/cond.go", `\(c \*Cond\) [A-Z]\w+`, "sim"),
 	givingWay("sync/waitgroup.go", `\(wg \*WaitGroup\) [A-Z]\w+`, "sim"),
 	givingWay("sync/once.go", `\(o \*Once\) Do`, "sim"),
@@ -137,6 +134,7 @@ var releases = map[string]release{
 			before("runtime/stubs.go", "fastrand64", "if Sim.Seed != 0 { return Sim.Seed }"),
 		}, `
 		func simHeapBytes() uint64 { return gcController.heapLive }
+		func simNextTimer(p *p) int64 { return nobarrierWakeTime(p) }
 		func simUnblock(poll *pollDesc, mode int32) *g { return netpollunblock(poll, mode, true) }`,
 	},
 	"go1.26": {
@@ -149,6 +147,7 @@ var releases = map[string]release{
 			seededSource("math/rand/v2/rand.go"),
 		), `
 		func simHeapBytes() uint64 { return gcController.heapLive.Load() }
+		func simNextTimer(p *p) int64 { return p.timers.wakeTime() }
 		func simUnblock(poll *pollDesc, mode int32) *g {
 			var change int32
 			return netpollunblock(poll, mode, true, &change)

@@ -157,6 +157,7 @@ extension Simulator {
         time: now, order: EventClass.fault.tieBreakKey(lastSequenceNumber), slot: 0,
         to: UInt16(host), from: 0))
     if !plan.operatorRequests.isEmpty { nodes.setOperatorTimers(of: host, self) }
+    renewTaskPauses(of: host)
   }
 
   /// Records that a node gets `start`, with the records that its stores have kept.

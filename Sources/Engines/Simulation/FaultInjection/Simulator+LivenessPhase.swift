@@ -13,14 +13,12 @@ extension Simulator {
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)
     releaseHeldMessages()
+    openTaskPauses.forEach(resumeTask)
     for node in phase.nodes {
       let host = Int(node.index)
       if hosts[host].pauses > 0 {
         hosts[host].pauses = 1
         resumeNode(host)
-      }
-      for position in openTaskPauses where plan.faults.pauses[position].node == node {
-        resumeTask(position)
       }
       if hosts[host].blockedBy.contains(.down), canRestart(host) {
         tally[.restart].requested += 1
@@ -56,14 +54,14 @@ extension Simulator {
   }
 
   /// Whether the liveness phase cancels a planned action. Nodes that must make progress get no new
-  /// faults, and all other faults become permanent. But the pause of a task ends as planned: its
-  /// node would otherwise be neither correct nor dead.
+  /// faults, and all other faults become permanent. But no task stays paused: its node would be
+  /// neither correct nor dead.
   func isCancelledByLivenessPhase(_ action: FaultAction, _ slot: Int) -> Bool {
     guard isInLivenessPhase, let phase = plan.livenessPhase else { return false }
     switch action {
     case .crash: return phase.nodes.contains(plan.faults.crashes[slot].node)
-    case .pause, .pauseTask: return phase.nodes.contains(plan.faults.pauses[slot].node)
-    case .resume, .endPartition, .restart: return true
+    case .pause: return phase.nodes.contains(plan.faults.pauses[slot].node)
+    case .resume, .pauseTask, .endPartition, .restart: return true
     case .start, .beginPartition, .beginLivenessPhase, .reachDownlink, .reset, .reconnect,
       .resumeTask:
       return false

@@ -19,6 +19,14 @@ extension Simulator {
     notify(.resumeTask, of: position, task: nil)
   }
 
+  /// A pause outlasts a restart, so that it can also stop a task of the recovery.
+  func renewTaskPauses(of host: Int) {
+    for position in openTaskPauses where plan.faults.pauses[position].node.index == host {
+      let task = plan.faults.pauses[position].task.map(UInt32.init)
+      nodes.setTimer(for: TaskPause(id: UInt32(position), task: task), of: host, self)
+    }
+  }
+
   private func notify(_ action: FaultAction, of position: Int, task: UInt32?) {
     let host = Int(plan.faults.pauses[position].node.index)
     recordFaultEvent(action, host: host)

@@ -36,7 +36,7 @@ public struct Outage: Hashable, Sendable {
     Field("until", \.until, .durationOrNever, .required).about("The end time.")
     Field("task", \.task, .integerInRange(1...1_000), ifNil: "the whole node")
       .about(
-        "Pauses one goroutine: 1, 3, 5 at the first, second, third `select`; 2, 4, 6 at a lock.")
+        "Pauses one goroutine: 1, 3, 5 at the first, second, third `select`; 2, 4, 6 elsewhere.")
   } check: { pause, section in
     section.checkInterval(\.from, \.until)
     if pause.task != nil { section.checkTaskPause(\.task, of: pause.nodes, until: pause.until) }

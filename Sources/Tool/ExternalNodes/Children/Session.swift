@@ -100,6 +100,7 @@ final class Session: @unchecked Sendable {
     }
     if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
     if !scenario.spares.isEmpty { fields += ",\"spares\":\(scenario.spares.map(\.index))".utf8 }
+    if scenario.pauses.contains(where: { $0.task != nil }) { fields.add(",\"pauses\":true") }
     fields.add(",\"n\":", scenario.cluster.replicas)
     fields.add(",\"f\":", scenario.cluster.faults)
     fields.add(",\"quorum\":", scenario.cluster.quorum)

@@ -25,27 +25,13 @@ struct PausedTasks {
 }
 
 extension Scenario {
-  /// The items of `pauses` and `triggers` that pause one task. A trigger's end is not known.
-  var taskPauses: [(path: String, nodes: NodeSet, task: Int, end: Ticks)] {
+  /// The items of `pauses` and `triggers` that pause one task.
+  var taskPauses: [(path: String, nodes: NodeSet, task: Int)] {
     pauses.enumerated().compactMap { index, pause in
-      pause.task.map { ("pauses.\(index)", pause.nodes, $0, pause.until) }
+      pause.task.map { ("pauses.\(index)", pause.nodes, $0) }
     }
       + triggers.enumerated().compactMap { index, trigger in
-        trigger.task.map { ("triggers.\(index)", trigger.nodes, $0, .never) }
+        trigger.task.map { ("triggers.\(index)", trigger.nodes, $0) }
       }
-  }
-
-  /// A liveness phase ends no fault outside its core. A node with one paused task would be neither
-  /// correct nor dead, and could keep a correct system from its deadline.
-  var taskPausesInLivenessPhase: [SystemSchema.ValidationError] {
-    guard let phase = liveness else { return [] }
-    let excused = phase.core.union(byzantineNodes).union(nodesStoppedForGood)
-    return taskPauses.filter {
-      $0.end >= phase.after ?? .zero && !$0.nodes.subtracting(excused).isEmpty
-    }.map {
-      .init(
-        $0.path, "the liveness phase would not end this pause of a task outside its core",
-        hint: "write 'core: replicas' under 'liveness'")
-    }
   }
 }

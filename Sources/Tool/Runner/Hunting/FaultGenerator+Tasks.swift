@@ -44,13 +44,13 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     guard mayDelay else { return }
-    let healed = scenario.serverNodes.intersection(edited.liveness?.chosenCore ?? NodeSet(servers))
     // GST would end an isolation, but not a pause.
     let triggers = scenario.gst == .never || scenario.liveness != nil ? edited.triggers : []
     for isolation in triggers
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
-      (pause.fault, pause.peers, pause.nodes) = (.pause, nil, healed.intersection(pause.nodes))
+      (pause.fault, pause.peers) = (.pause, nil)
+      pause.nodes = scenario.serverNodes.intersection(pause.nodes)
       pause.duration = isolation.duration + drawOverlap()
       for task in drawTasks() where !pause.nodes.isEmpty {
         pause.task = task
@@ -60,17 +60,30 @@ extension FaultGenerator {
     for partition in edited.partitions where partition.until != .never && chance(70) {
       let sides = partition.sides.map(scenario.serverNodes.intersection).filter { !$0.isEmpty }
       guard let minority = sides.min(by: { $0.count < $1.count }) else { continue }
-      addTaskPauses(at: minority, from: partition.from, until: partition.until + drawOverlap())
+      addPauses(
+        of: drawTasks(), at: minority, from: partition.from, until: partition.until + drawOverlap())
     }
     for _ in 0..<below(4) {
-      guard let (start, end) = drawInterval() else { continue }
-      addTaskPauses(at: [pick(servers)], from: start, until: end)
+      let start = chance(15) ? .zero : drawTime()
+      let end = chance(30) ? start + drawDuration() : drawEnd(from: start)
+      let tasks = chance(60) ? drawTasks() : drawEarlyOperations()
+      addPauses(of: tasks, at: [pick(servers)], from: start, until: end)
     }
   }
 
-  private mutating func addTaskPauses(at nodes: NodeSet, from start: Ticks, until end: Ticks) {
+  /// The end of a pause that outlasts some later events. The task must first come to its place,
+  /// and then something must overtake it.
+  private mutating func drawEnd(from start: Ticks) -> Ticks {
+    let later = Set(profile.times).filter { $0 > start.microseconds }.sorted()
+    let index = Int(logUniform(upTo: UInt64(later.count)))
+    return (index < later.count ? Ticks(later[index]) : start + drawOverlap()) + drawDuration()
+  }
+
+  private mutating func addPauses(
+    of tasks: [Int], at nodes: NodeSet, from start: Ticks, until end: Ticks
+  ) {
     var pause = Outage(nodes, from: start, until: min(end, stabilisation))
-    for task in drawTasks() where pause.from < pause.until {
+    for task in tasks where pause.from < pause.until {
       pause.task = task
       edited.pauses.append(pause)
     }
@@ -79,8 +92,13 @@ extension FaultGenerator {
   /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd
   /// numbers. They are the program's loops, and a loop that wakes late finds many cases ready.
   private mutating func drawTasks() -> [Int] {
-    if chance(35) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64])) } }
+    if chance(35) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64, 256])) } }
     return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
+  }
+
+  /// A few tasks at the next operations other than a `select`. Those have the even numbers.
+  private mutating func drawEarlyOperations() -> [Int] {
+    Set((0...below(3)).map { _ in 2 * Int(logUniform(upTo: pick([4, 32]))) }).sorted()
   }
 
   /// The time that a node may need to hear from its peers again.

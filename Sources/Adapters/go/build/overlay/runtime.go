@@ -13,15 +13,11 @@ type SimState struct {
 	// that a node's inputs do not decide. With 0, the randomness is real.
 	Seed uint64
 	// Interrupt is called by Yield. It reports whether the goroutine may give way to another there.
-	// It may block if canPause is true. The return addresses identify the place.
-	Interrupt func(canPause bool, returns [2]uintptr) bool
+	// It may block. The return addresses identify the place.
+	Interrupt func(returns [2]uintptr) bool
 	// InterruptsAlways is false if Interrupt is needed only while other goroutines are ready.
 	InterruptsAlways bool
-	// OnSpinning is called if InterruptsAlways is true, and goroutines run on without waiting.
-	OnSpinning func()
 
-	// yields counts the calls of Yield in this step.
-	yields           int
 	wantsCollection  bool
 	random, schedule uint64
 	idler            guintptr
@@ -125,25 +121,23 @@ func simShuffle() {
 }
 
 // Yield sometimes lets another goroutine go first. Locks, selects, channels and atomic operations
-// call it. Only at the first two can a fault pause the goroutine.
-func (s *SimState) Yield(canPause bool) {
+// call it.
+func (s *SimState) Yield() {
 	m := getg().m
 	// A timer sends to its channel from the scheduler's own stack.
 	if s.Interrupt == nil || s.isCollecting || m.locks != 0 || getg() != m.curg {
 		return
 	}
-	if s.yields++; s.yields%(1<<20) == 0 && s.InterruptsAlways {
-		s.OnSpinning()
-	}
 	// The place is tested before the draw. The number of operations inside the standard library
 	// depends on addresses, so an unrelated change to the program would change its schedule.
-	mayGiveWay := !runqempty(m.p.ptr())
-	if !mayGiveWay && !(canPause && s.InterruptsAlways) {
+	timer := simNextTimer(m.p.ptr())
+	mayGiveWay := !runqempty(m.p.ptr()) || timer != 0 && timer <= s.Monotonic
+	if !mayGiveWay && !s.InterruptsAlways {
 		return
 	}
 	frame := simFrame()
 	returns := [2]uintptr{frame.returnAddress, frame.caller.returnAddress}
-	if s.Interrupt(canPause, returns) && mayGiveWay && simBelow(4, 0) == 0 {
+	if s.Interrupt(returns) && mayGiveWay && simBelow(4, 0) == 0 {
 		goyield()
 	}
 }
@@ -159,7 +153,7 @@ func simFrame() *simStackFrame
 
 // RunUntilIdle returns when all other goroutines wait, with the time of the next timer or 0.
 func (s *SimState) RunUntilIdle() int64 {
-	for s.yields = 0; ; {
+	for {
 		s.idler.set(getg())
 		gopark(nil, nil, waitReasonZero, 0, 1)
 		if !s.wantsCollection && simHeapBytes() < 2*gcController.heapMarked+32<<20 {
