@@ -43,7 +43,7 @@ func (k *kernel) start(ctx *Context) {
 	k.network = network{ctx: ctx, streams: map[int]*socket{}}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
-	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}}
+	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}
 	runtime.Sim.Interrupt = k.tasks.interrupt
 }
 
@@ -77,7 +77,9 @@ func (k *kernel) wakeSoon() {
 }
 
 func (k *kernel) runUntilIdle() {
-	k.tasks.operations = 0
+	if len(k.tasks.visits) > 0 {
+		k.tasks.visits = map[*place]int{}
+	}
 	next := runtime.Sim.RunUntilIdle()
 	if next == 0 && k.wake != 0 {
 		k.ctx.CancelTimer(wakeTimer)

@@ -4,7 +4,6 @@ package nocturne
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -17,17 +16,16 @@ type tasks struct {
 	pauses []*taskPause
 	// places has those that have run so far.
 	places map[[2]uintptr]*place
-	// operations counts those of this step, while a goroutine is paused.
-	operations int
+	// visits counts those of each place in this step, while a goroutine is paused.
+	visits map[*place]int
 }
-
-// spinning is the number of operations in one step from which goroutines seem to wait in a loop.
-const spinning = 1 << 17
 
 // A place is a lock, a select or another operation at which a goroutine can give way.
 type place struct {
 	frame    runtime.Frame
 	isSelect bool
+	// patience is the number of visits in one step from which a goroutine seems to spin here.
+	patience int
 	// isInternal is true in this adapter and the packages that it calls. No goroutine gives way there.
 	isInternal bool
 }
@@ -36,19 +34,32 @@ func (p place) String() string {
 	return fmt.Sprintf("%s (%s:%d)", filepath.Base(p.frame.Function), filepath.Base(p.frame.File), p.frame.Line)
 }
 
-// A taskPause stops the goroutine that first comes to the nth different place of one kind.
-// The other operations are far more frequent, so they would otherwise hide the selects.
+// A taskPause stops the goroutine that comes to the nth operation of one kind. A select counts
+// once, and another place four times: a loop would otherwise hide all later places.
 type taskPause struct {
 	key uint64
 	// task is 1, 3, 5, … for the selects, and 2, 4, 6, … for the other operations.
 	task int
-	// passed has the places so far. It is nil once a goroutine waits.
-	passed map[uintptr]bool
+	// passed counts the visits of each place so far. It is nil once a goroutine waits.
+	passed map[uintptr]int
+	count  int
 	over   chan struct{}
 }
 
+// isReachedAt counts a visit, and reports whether the goroutine must wait.
+func (p *taskPause) isReachedAt(here *place) bool {
+	if (p.task%2 == 1) != here.isSelect {
+		return false
+	}
+	if visits := p.passed[here.frame.PC]; visits == 0 || visits < 4 && !here.isSelect {
+		p.passed[here.frame.PC]++
+		p.count++
+	}
+	return 2*p.count >= p.task
+}
+
 func (t *tasks) pause(key uint64, task int) {
-	t.pauses = append(t.pauses, &taskPause{key, task, map[uintptr]bool{}, make(chan struct{})})
+	t.pauses = append(t.pauses, &taskPause{key, task, map[uintptr]int{}, 0, make(chan struct{})})
 	runtime.Sim.InterruptsAlways = true
 }
 
@@ -80,10 +91,8 @@ func (t *tasks) interrupt(returns [2]uintptr) bool {
 	for _, pause := range t.pauses {
 		if pause.passed == nil {
 			holding = pause
-		} else if (pause.task%2 == 1) == here.isSelect {
-			if pause.passed[here.frame.PC] = true; 2*len(pause.passed) >= pause.task && stopping == nil {
-				stopping = pause
-			}
+		} else if pause.isReachedAt(here) && stopping == nil {
+			stopping = pause
 		}
 	}
 	if stopping != nil {
@@ -92,17 +101,18 @@ func (t *tasks) interrupt(returns [2]uintptr) bool {
 		stopping.wait("goroutine", here)
 	} else if holding != nil {
 		// Time cannot pass while a goroutine spins, and it may be waiting for the paused one.
-		if t.operations++; t.operations > spinning {
+		if t.visits[here]++; t.visits[here] > here.patience {
 			holding.wait("spinning goroutine", here)
 		}
 	}
 	return true
 }
 
+// wait uses println, because the program may have redirected os.Stderr.
 func (p *taskPause) wait(who string, here *place) {
-	fmt.Fprintln(os.Stderr, "paused: a", who, "in", here)
+	println("paused: a", who, "in", here.String())
 	<-p.over
-	fmt.Fprintln(os.Stderr, "resumed: the", who, "in", here)
+	println("resumed: the", who, "in", here.String())
 }
 
 var internalPackages = []string{
@@ -115,8 +125,14 @@ func findPlace() *place {
 	runtime.Callers(4, callers) // It skips itself, findPlace, interrupt and Yield.
 	frames := runtime.CallersFrames(callers)
 	operation, _ := frames.Next()
-	found := &place{isSelect: operation.Function == "runtime.selectgo"}
-	found.frame, _ = frames.Next()
+	found := &place{isSelect: operation.Function == "runtime.selectgo", patience: 256}
+	if operation.Function == "runtime.Gosched" {
+		found.patience = 16
+	}
+	if found.frame, _ = frames.Next(); found.frame.Function == "runtime.goexit" {
+		found.frame = operation // It is the whole goroutine, as in "go close(done)".
+		return found
+	}
 	for _, prefix := range internalPackages {
 		found.isInternal = found.isInternal || strings.HasPrefix(found.frame.Function, prefix)
 	}

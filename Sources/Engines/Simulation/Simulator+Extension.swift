@@ -13,8 +13,8 @@ extension Simulator {
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     let held = record.properties.indices.filter { index in
       let result = record.properties[index].result
-      return [.holds, .presumablyHolds].contains(result.verdict) && result.repetition == nil
-        && nodes.isEndless(property: index)
+      return [.holds, .presumablyHolds, .vacuous].contains(result.verdict)
+        && result.repetition == nil && nodes.isEndless(property: index)
     }
     let metOnce = extendRunForLiveness(of: &record, end: end)
     extendRunForPersistence(of: &record, end: end)
@@ -82,14 +82,17 @@ extension Simulator {
     }
     guard isWhole else { return }
     let start = Ticks(now)
-    extendRun(from: start, atMost: end, deciding: properties) { index, result, isAtRest in
+    var unmet: [MonitorResult?] = passing.map { _ in nil }
+    let hasEnded = extendRun(from: start, atMost: end, deciding: properties) {
+      index, result, isAtRest in
       let isStuck = isAtRest && result.verdict == .presumablyViolated
-      if !isStuck, result.hasMetObligations(upTo: start) {
-        record.properties[index].result = passing[index]
-        return true
-      }
-      if isStuck || held.contains(index) { record.properties[index].result = result }
-      return isStuck
+      let isDecided = isStuck || result.hasMetObligations(upTo: start)
+      if isDecided { record.properties[index].result = isStuck ? result : passing[index] }
+      unmet[index] = isDecided ? nil : result
+      return isDecided
+    }
+    for index in properties where hasEnded {
+      if let result = unmet[index] { record.properties[index].result = result }
     }
   }
 

@@ -94,10 +94,8 @@ extension Simulator {
   ///
   /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
   public func runToCompletion() throws(ScheduleError) -> RunRecord {
-    if let schedule = plan.schedule {
-      return finish(try run(schedule))
-    }
-    var record = finish(run())
+    let ending = if let schedule = plan.schedule { try run(schedule) } else { run() }
+    var record = finish(ending)
     if record.ending == .duration { extendRun(of: &record) }
     return record
   }

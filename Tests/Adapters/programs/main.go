@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"math/big"
 	"math/rand"
 	"net"
 	"nocturne"
@@ -35,23 +36,29 @@ var programs = map[string]func(node){
 		runtime.SetFinalizer(new([64]byte), func(*[64]byte) { n.Emit("good") })
 		runtime.GC()
 	},
-	"lostUpdate":  lostUpdate,
-	"oversleep":   oversleep,
-	"earlyTimer":  earlyTimer,
-	"lease":       func(n node) { lease(n, false) },
-	"lockedLease": func(n node) { lease(n, true) },
-	"files":       func(n node) { files(n, true) },
-	"filesNoSync": func(n node) { files(n, false) },
-	"unknown":     func(n node) { register(n, nocturne.Unknown) },
-	"failed":      func(n node) { register(n, nocturne.Failed) },
-	"panic":       func(node) { go func() { map[int]int(nil)[0]++ }() },
-	"exit":        func(node) { os.Exit(3) },
-	"busy":        spin,
-	"internet":    func(node) { net.Dial("tcp", "192.0.2.1:80") },
-	"dns":         func(node) { net.Dial("tcp", "example.org:80") },
-	"write":       func(node) { os.WriteFile("escaped", nil, 0o644) },
-	"exec":        func(node) { exec.Command("true").Run() },
-	"pipe":        func(node) { os.Pipe() },
+	"lostUpdate":   lostUpdate,
+	"oversleep":    oversleep,
+	"lateClose":    lateClose,
+	"lateFile":     lateFile,
+	"secondVisit":  secondVisit,
+	"slowRecovery": slowRecovery,
+	"heavySpin":    heavySpin,
+	"dice":         dice,
+	"earlyTimer":   earlyTimer,
+	"lease":        func(n node) { lease(n, false) },
+	"lockedLease":  func(n node) { lease(n, true) },
+	"files":        func(n node) { files(n, true) },
+	"filesNoSync":  func(n node) { files(n, false) },
+	"unknown":      func(n node) { register(n, nocturne.Unknown) },
+	"failed":       func(n node) { register(n, nocturne.Failed) },
+	"panic":        func(node) { go func() { map[int]int(nil)[0]++ }() },
+	"exit":         func(node) { os.Exit(3) },
+	"busy":         spin,
+	"internet":     func(node) { net.Dial("tcp", "192.0.2.1:80") },
+	"dns":          func(node) { net.Dial("tcp", "example.org:80") },
+	"write":        func(node) { os.WriteFile("escaped", nil, 0o644) },
+	"exec":         func(node) { exec.Command("true").Run() },
+	"pipe":         func(node) { os.Pipe() },
 	"null": func(n node) {
 		must(0, os.WriteFile(os.DevNull, []byte("lost"), 0))
 		if len(must(os.ReadFile(os.DevNull))) == 0 {
@@ -65,7 +72,7 @@ func main() {
 	name := os.Args[1]
 	system := nocturne.System{
 		Name: "probe", FaultModel: "crash", Run: programs[name],
-		Files: name == "files" || name == "filesNoSync",
+		Files: name == "files" || name == "filesNoSync" || name == "lateFile",
 		Facts: []nocturne.Fact{{Name: "good"}, {Name: "bad"}, {Name: "saw", Fields: []string{"value"}}},
 	}
 	if name == "unknown" || name == "failed" {
@@ -119,6 +126,17 @@ func chance(n node) {
 				n.Emit("saw", int(hash.Sum32()))
 			}
 		}(worker)
+	}
+}
+
+// dice shows the random numbers and the order of two goroutines.
+func dice(n node) {
+	for i := 0; i < 2; i++ {
+		go func(i int) {
+			for range time.Tick(50 * time.Millisecond) {
+				n.Emit("saw", 2*int(must(secure.Int(secure.Reader, big.NewInt(1000))).Int64())+i)
+			}
+		}(i)
 	}
 }
 
@@ -231,9 +249,57 @@ func lostUpdate(n node) {
 func oversleep(n node) {
 	read, write := counters[os.Args[2]]()
 	go write(1)
-	if time.Sleep(20 * time.Millisecond); read() != 1 {
+	afterSleep(n, func() bool { return read() == 1 })
+}
+
+// afterSleep is the end of such a program.
+func afterSleep(n node, isDone func() bool) {
+	if time.Sleep(20 * time.Millisecond); !isDone() {
 		n.Emit("bad")
 	}
+	n.Emit("good")
+}
+
+func lateClose(n node) {
+	done := make(chan bool, 1)
+	go close(done)
+	afterSleep(n, func() bool {
+		select {
+		case <-done:
+			return true
+		default:
+			return false
+		}
+	})
+}
+
+func lateFile(n node) {
+	go func() { os.Mkdir("data", 0o755) }()
+	afterSleep(n, func() bool { _, err := os.Stat("data"); return err == nil })
+}
+
+func secondVisit(n node) {
+	read, write := counters["atomicType"]()
+	write(1)
+	go write(2)
+	afterSleep(n, func() bool { return read() == 2 })
+}
+
+func slowRecovery(n node) {
+	if n.Now() > time.Microsecond {
+		secondVisit(n)
+	}
+	time.Sleep(20 * time.Millisecond)
+}
+
+// heavySpin is correct, but each round of its loop allocates.
+func heavySpin(n node) {
+	var isDone atomic.Bool
+	go func() { isDone.Store(true) }()
+	for size := 1 << 20; !isDone.Load(); runtime.Gosched() {
+		runtime.KeepAlive(make([]byte, size))
+	}
+	n.Emit("good")
 }
 
 // earlyTimer assumes that a timer cannot fire before the next statement.

@@ -11,7 +11,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SAFE = ("--set", "properties=[Safe]")
-QUICK_HUNT = (*SAFE, "--runs", "200", "--fail-fast", "1", "--budget", "10")
+QUICK_HUNT = (*SAFE, "--runs", "400", "--fail-fast", "1", "--budget", "10")
 
 
 class ProgramTests(unittest.TestCase):
@@ -80,16 +80,20 @@ class ProgramTests(unittest.TestCase):
 
     def test_a_short_spin_is_no_busy_loop(self):
         self.nocturne(0, "spinLock", "run", "--seeds", "1..10")
-        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 8}]"
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 10}]"
         words = ["--seed", "1", "--set", pause, "--set", "n=1", "--trace", "text"]
         self.assertIn("a spinning goroutine", self.nocturne(0, "spinLock", "replay", *words))
         self.nocturne(1, "spinLock", "replay", *words, "--set", "formulas.Live='F[<=90ms] good'")
         self.nocturne(0, "spinLock", "hunt", "--runs", "60")
+        self.nocturne(0, "heavySpin", "hunt", "--runs", "60")
 
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
-        for way in ("channel", "atomicType", "atomicFunction", "map"):
-            with self.subTest(way):
-                self.nocturne(1, f"oversleep {way}", "hunt", *QUICK_HUNT)
+        programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]
+        for program in [*programs, "lateClose", "lateFile", "secondVisit"]:
+            with self.subTest(program):
+                self.nocturne(1, program, "hunt", *QUICK_HUNT)
+        restarts = ["--set", "assumes.replicas.recovers=true"]
+        self.nocturne(1, "slowRecovery", "hunt", *QUICK_HUNT, *restarts)
 
     def test_a_timer_can_fire_before_the_next_operation(self):
         self.nocturne(1, "earlyTimer 0s", "run", *SAFE, "--seeds", "1..30")
@@ -100,16 +104,18 @@ class ProgramTests(unittest.TestCase):
         words += ["--set", "crashes=[{node: replica 0, at: 50 ms, restart: 70 ms}]"]
         pause = "pauses=[{node: replica 0, at: 60 ms, until: 200 ms, task: 2}]"
         self.nocturne(1, "oversleep atomicType", "run", *words, "--set", pause)
+        pause = "triggers=[{fact: good, nodes: replica 0, fault: pause, task: 2, for: 200 ms}]"
+        self.nocturne(1, "oversleep atomicType", "run", *words, "--set", pause)
 
     def test_a_pause_without_effect_changes_no_choice(self):
         def seen(*tasks):
             pauses = ", ".join(f"{{node: all, at: 1 ms, until: 70 ms, task: {n}}}" for n in tasks)
             words = ["--seed", "1", "--set", f"pauses=[{pauses}]", "--trace", "text"]
             words += ["--set", "requireCoverage=false", "--set", "duration=300 ms"]
-            return re.findall(r"saw\(.*?\)", self.nocturne(0, "chance", "replay", *SAFE, *words))
+            return re.findall(r"saw\(.*?\)", self.nocturne(0, "dice", "replay", *SAFE, *words))
 
-        self.assertTrue(seen(998))
-        self.assertEqual(seen(998), seen(998, 999))
+        self.assertTrue(seen())
+        self.assertEqual(seen(), seen(998, 999))
 
     def test_a_requested_collection_runs_the_finalizers(self):
         self.nocturne(0, "finalizer", "run")

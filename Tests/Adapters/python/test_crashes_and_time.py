@@ -251,6 +251,16 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                 self.write(node % condition, "n: 1\nduration: 1 s", "G F leads")
                 self.nocturne(code, "run", "n.yaml")
                 self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+                schedule = "schedule: [{then: run}]"
+                self.write(node % condition, f"n: 1\nduration: 1 s\n{schedule}", "G F leads")
+                self.nocturne(code, "run", "n.yaml")
+        self.write(node % "key > 20", "n: 1\nduration: 1 s", "G F !leads")
+        self.nocturne(1, "run", "n.yaml")
+        late = RESTART + "crashes: [{node: replica 0, at: 500 ms, restart: 20 s}]"
+        self.write(node % True, f"n: 2\nduration: 1 s\n{late}", "G F !crashed(node: 0)")
+        self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
+        self.write(node % "1 / (30 - key)", "n: 1\nduration: 1 s", "G F leads")
+        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml", "--budget", "9")
         self.write(node % "key < 30", "n: 1\nduration: 1 s\nlimits: {events: 25}", "G F leads")
         self.nocturne(2, "run", "n.yaml")
         self.nocturne(2, "hunt", "n.yaml", "--runs", "1")

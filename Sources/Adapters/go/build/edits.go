@@ -33,6 +33,13 @@ func givingWay(file, functions, state string) edit {
 	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield();"}
 }
 
+// givingWayAtFile leaves out the standard streams, so that a new print keeps the schedule.
+func givingWayAtFile(file, methods string) edit {
+	change := givingWay(file, `\(f \*File\) (?:`+methods+")", "sim")
+	change.replacement = "$0 if f != nil && f.file != nil && f.pfd.Sysfd > 2 { sim.Yield() };"
+	return change
+}
+
 // atomicNames matches the functions that atomicFunctions changes. The runtime calls some others.
 const atomicNames = `Load\w+|(?:Store|Add|Swap|CompareAndSwap)(?:Int|Uint)\d\d`
 
@@ -94,6 +101,17 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	givingWay("sync/map.go", `\(m \*Map\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/type.go", `\(x \*[^)]+\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/value.go", `\(v \*Value\) \w+`, "sim"),
+	givingWay("net/net.go", `\(c \*conn\) (?:Read|Write|Close|Set\w*Deadline)`, "sim"),
+	givingWay("net/udpsock.go", `(?:\(c \*UDPConn\) (?:Read|Write)\w+|DialUDP|ListenUDP)`, "sim"),
+	givingWay("net/tcpsock.go", `(?:\(\w \*TCP\w+\) (?:Accept|Close)\w*|DialTCP|ListenTCP)`, "sim"),
+	givingWay("net/dial.go", `(?:\(d \*Dialer\) DialContext|\(lc \*ListenConfig\) Listen\w*)`, "sim"),
+	givingWay("os/file.go", `(?:Mkdir|Open\w*|Create|Rename|ReadFile|WriteFile)`, "sim"),
+	givingWay("os/file_unix.go", `(?:Truncate|Remove|Link)`, "sim"),
+	givingWay("os/path.go", `\w+All`, "sim"),
+	givingWay("os/stat.go", `(?:Stat|Lstat)`, "sim"),
+	givingWay("os/dir.go", "ReadDir", "sim"),
+	givingWayAtFile("os/file.go", `(?:Read|Write)\w*|Seek`),
+	givingWayAtFile("os/file_posix.go", "Close|Sync|Truncate"),
 	{"sync/atomic/asm.s", everywhere + `TEXT ·(` + atomicNames + `)`, "TEXT ·real$1"},
 
 	// The clocks.

@@ -12,7 +12,7 @@ extension Scenario {
       // of other nodes become permanent.
       if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
         let touched = sides.count { !$0.intersection(phase.core.union(clientNodes)).isEmpty }
-        until = touched >= min(sides.count, 2) ? start : .never
+        until = touched >= min(sides.count, 2) || kind == "task pause" ? start : .never
       }
       if kind == "partition" || kind == "hold" { until = min(until, gst) }
       if until >= duration { until = .never }

@@ -26,6 +26,8 @@ final class Session: @unchecked Sendable {
   let configuration: [UInt8]
   /// The neighbours of each replica; empty if the child does not use the topology.
   let neighbours: [[NodeID]]
+  /// The nodes that can start during the pause of one of their tasks.
+  let pausedAtStart: NodeSet
   /// Whether each reply must have the node's part of the variables of the TLA+ module.
   let abstracts: Bool
   /// The files of a node before its start; nil if the system has none.
@@ -82,7 +84,7 @@ final class Session: @unchecked Sendable {
     // A program must get the same lines whether or not somebody watches.
     self.describes = describes && !Hello.current.isProgram
     hasReliableLinks = scenario.faultModel.links == .reliable
-    pausesTasks = !scenario.taskPauses.isEmpty
+    (pausesTasks, pausedAtStart) = (!scenario.taskPauses.isEmpty, scenario.nodesPausedAtStart)
     (hello, byzantine) = (Hello.current, scenario.faultPlan.byzantine.union(adversary))
     (self.isSearch, tree) = (isSearch, InputTree(conversation))
     reader = EffectReader(
@@ -100,7 +102,6 @@ final class Session: @unchecked Sendable {
     }
     if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
     if !scenario.spares.isEmpty { fields += ",\"spares\":\(scenario.spares.map(\.index))".utf8 }
-    if scenario.pauses.contains(where: { $0.task != nil }) { fields.add(",\"pauses\":true") }
     fields.add(",\"n\":", scenario.cluster.replicas)
     fields.add(",\"f\":", scenario.cluster.faults)
     fields.add(",\"quorum\":", scenario.cluster.quorum)

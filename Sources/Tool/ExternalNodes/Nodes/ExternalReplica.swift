@@ -107,6 +107,7 @@ struct ExternalReplica: Node {
     case .start(let durable):
       line.add(",\"in\":\"start\",\"me\":", me.index)
       line += session.configuration
+      if session.pausedAtStart.contains(me) { line.add(",\"pauses\":true") }
       if !session.neighbours.isEmpty {
         line += ",\"neighbours\":\(session.neighbours[Int(me.index)].map(\.index))".utf8
       }

@@ -63,20 +63,44 @@ extension FaultGenerator {
       addPauses(
         of: drawTasks(), at: minority, from: partition.from, until: partition.until + drawOverlap())
     }
-    for _ in 0..<below(4) {
-      let start = chance(15) ? .zero : drawTime()
-      let end = chance(30) ? start + drawDuration() : drawEnd(from: start)
-      let tasks = chance(60) ? drawTasks() : drawEarlyOperations()
-      addPauses(of: tasks, at: [pick(servers)], from: start, until: end)
+    for _ in 0..<below(4) { addPausesAtAnyTime(of: drawTasks()) }
+  }
+
+  /// Adds only pauses of tasks, because any other fault could hide a race inside one node.
+  mutating func addRaces() {
+    for _ in 0...below(3) {
+      let tasks = chance(75) ? drawOperations() : drawTasks()
+      let node: NodeSet = [pick(servers)]
+      let (crash, downtime) = (drawTime(), drawDuration())
+      guard chance(25), scenario.outages(of: node).contains(.crash),
+        crash + downtime < stabilisation
+      else {
+        addPausesAtAnyTime(of: tasks)
+        continue
+      }
+      // A recovery takes about as long as the start.
+      let restart = crash + downtime
+      edited.crashes.append(Outage(node, from: crash, until: restart))
+      addPauses(of: tasks, at: node, from: restart, until: restart + drawEnd(from: .zero))
     }
+  }
+
+  private mutating func addPausesAtAnyTime(of tasks: [Int]) {
+    let start = chance(15) ? .zero : drawTime()
+    let end = chance(30) ? start + drawDuration() : drawEnd(from: start)
+    addPauses(of: tasks, at: [pick(servers)], from: start, until: end)
   }
 
   /// The end of a pause that outlasts some later events. The task must first come to its place,
   /// and then something must overtake it.
   private mutating func drawEnd(from start: Ticks) -> Ticks {
     let later = Set(profile.times).filter { $0 > start.microseconds }.sorted()
-    let index = Int(logUniform(upTo: UInt64(later.count)))
-    return (index < later.count ? Ticks(later[index]) : start + drawOverlap()) + drawDuration()
+    // After other faults, a node may wait for times that the profile does not show.
+    if later.isEmpty || chance(15) {
+      return start + Ticks(scenario.duration.microseconds / 4 / logUniform(upTo: 32) + 1)
+    }
+    let index = Int(logUniform(upTo: UInt64(later.count))) - below(2)
+    return Ticks(later[min(index, later.count - 1)]) + drawDuration()
   }
 
   private mutating func addPauses(
@@ -96,9 +120,9 @@ extension FaultGenerator {
     return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
   }
 
-  /// A few tasks at the next operations other than a `select`. Those have the even numbers.
-  private mutating func drawEarlyOperations() -> [Int] {
-    Set((0...below(3)).map { _ in 2 * Int(logUniform(upTo: pick([4, 32]))) }).sorted()
+  /// A few tasks at operations other than a `select`. Those have the even numbers.
+  private mutating func drawOperations() -> [Int] {
+    Set((0...below(3)).map { _ in 2 * Int(logUniform(upTo: pick([4, 32, 255]))) }).sorted()
   }
 
   /// The time that a node may need to hear from its peers again.

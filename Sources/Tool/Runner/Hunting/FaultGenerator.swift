@@ -67,6 +67,9 @@ struct FaultGenerator {
       edited.liveness?.chosenCore = scenario.serverNodes.subtracting(scenario.nodesStoppedForGood)
         .union(phase.core)
     }
+    if strategy == .swarm, schema.implements.contains(.tasks), mayDelay, chance(65) {
+      return addRaces()
+    }
     addMainFaults(of: strategy)
     if strategy == .calm { return }
     if faultsMustEnd, chance(8) { addStoreFault() }

@@ -33,15 +33,15 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   public static let standard = allCases.filter { $0 != .walks }
 
   /// The strategy's shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
-  func shares(hasDraws: Bool, hasTasks: Bool) -> (whole: UInt64, reduced: UInt64) {
+  func shares(hasDraws: Bool, hasTasks: Bool, hasLeader: Bool) -> (whole: UInt64, reduced: UInt64) {
     switch self {
     // A scenario with `draw:` holds its author's knowledge of the system.
     case .seeds: (hasDraws ? 16 : 1, 0)
     case .calm, .walks: (2, 0)
     case .operation: (3, 1)
     case .deaths: (5, 0)
-    case .swarm: (3, 1)
-    case .leaders where hasTasks: (12, 8)
+    case .swarm: hasTasks ? (6, 6) : (3, 1)
+    case .leaders where hasTasks && hasLeader: (12, 8)
     case .triggers, .leaders, .forgeries: (2, 2)
     case .delays, .twins, .mutations: (2, 4)
     }

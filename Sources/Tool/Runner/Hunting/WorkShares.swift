@@ -33,7 +33,8 @@ struct WorkShares: Sendable {
       let kinds = strategies.flatMap { strategy in
         let shares = strategy.shares(
           hasDraws: hunted.scenarioCase.hasDraws,
-          hasTasks: hunted.schema.implements.contains(.tasks))
+          hasTasks: hunted.schema.implements.contains(.tasks),
+          hasLeader: !hunted.profile.leaderEvents.isEmpty)
         return [(strategy, false, shares.whole), (strategy, true, hasSafety ? shares.reduced : 0)]
       }
       let total = kinds.reduce(0) { $0 + $1.2 }

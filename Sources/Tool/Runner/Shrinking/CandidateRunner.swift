@@ -57,7 +57,9 @@ struct CandidateRunner {
   }
 
   /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
-  mutating func reproduceFailure(_ scenarioCase: ScenarioCase) -> FailingRun? {
+  ///
+  /// - Parameter times: A factor for the duration.
+  mutating func reproduceFailure(_ scenarioCase: ScenarioCase, times: UInt64 = 1) -> FailingRun? {
     guard var scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
       return nil
     }
@@ -65,7 +67,7 @@ struct CandidateRunner {
     scenario.removeExpectationsAndDraws()
     scenario.removeCheck(keepsAdversary: scenario.schedule?.injectsMessages == true)
     if let crypto { scenario.chosenCrypto = crypto }
-    return reproduceFailure(edited: scenario, nil)
+    return reproduceFailure(edited: scenario.lasting(until: scenario.duration * times), nil)
   }
 
   /// Validates a candidate as its saved file would be validated, and runs it.

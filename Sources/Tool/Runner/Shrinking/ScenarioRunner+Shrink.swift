@@ -98,7 +98,9 @@ extension ScenarioRunner {
     _ scenarioCase: ScenarioCase, of input: LoadedScenario, seed: UInt64, _ options: ShrinkOptions
   ) throws(RunFailure) -> (FailingRun, CandidateRunner) {
     var candidates: UInt64 = 0
-    func attempt(_ property: String, _ verdict: Verdict) -> (FailingRun, CandidateRunner)? {
+    func attempt(_ property: String, _ verdict: Verdict, times: UInt64 = 1)
+      -> (FailingRun, CandidateRunner)?
+    {
       var runner = CandidateRunner(
         systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
         budget: options.budget
@@ -109,7 +111,7 @@ extension ScenarioRunner {
       runner.isStopped = { [host = input.host] in
         options.isStopped() || host?.failure?.isHangOrNondeterminism == true
       }
-      let run = runner.reproduceFailure(scenarioCase)
+      let run = runner.reproduceFailure(scenarioCase, times: times)
       return run.map { ($0, runner) }
     }
     // With a named property, the run can stop at the violation. The whole run may be far longer.
@@ -117,6 +119,8 @@ extension ScenarioRunner {
     let (property, verdict) = try input.chooseViolation(
       of: scenarioCase, seed: seed, named: options.property)
     if let found = attempt(property, verdict) { return found }
+    // Another property may have extended the run in which this one was violated.
+    if verdict == .violated, let found = attempt(property, verdict, times: 8) { return found }
     throw input.nothingToShrinkError("seed \(seed) violates \(property) too late for shrinking")
   }
 }

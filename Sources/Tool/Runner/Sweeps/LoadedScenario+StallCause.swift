@@ -15,7 +15,9 @@ extension LoadedScenario {
     in record: inout RunRecord, of scenarioCase: ScenarioCase, confirmed: inout Set<String>
   ) {
     let scenario = scenarioCase.scenario
-    guard record.ending == .duration, scenario.schedule == nil else { return }
+    guard record.ending == .duration else { return }
+    // A fault that ends after the duration must get its time too.
+    let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
     // The scenario's own limits may have cut the simulator's extension short.
     let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
@@ -24,7 +26,7 @@ extension LoadedScenario {
     {
       var later: PropertyRunResult?
       var ending: RunRecord.EndReason?
-      let times = [2, RunEnd.shortestStall].first { times in
+      let times = [2 * scale, RunEnd.shortestStall * scale].first { times in
         let form = "\(times) times as long"
         let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
           $0 = $0.lasting(until: $0.duration * times)
@@ -36,7 +38,7 @@ extension LoadedScenario {
         let awaitsOnlyNew =
           run?.ending == .duration && later?.result.pendingSince ?? 0 > record.virtualUs
           && !system(of: scenario).variant(for: scenario).demand(scenario, property.name).isEndless
-        return awaitsOnlyNew || [.holds, .presumablyHolds].contains(later?.result.verdict)
+        return awaitsOnlyNew || run?.hasMadeProgress(later) == true
       }
       if let times {
         let isLimited =
@@ -103,7 +105,7 @@ extension LoadedScenario {
     else { return nil }
     func passingRun(_ form: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
       let run = repeatRun(scenarioCase, seed, property, form, edit)
-      return [.holds, .presumablyHolds].contains(run?.properties.first?.result.verdict) ? run : nil
+      return run?.hasMadeProgress(run?.properties.first) == true ? run : nil
     }
     // A byte stream resends by itself, so reliable links would only change its timing.
     if scenario.faultModel.links == .fairLossy, scenario.canLoseMessages,
@@ -131,12 +133,27 @@ extension LoadedScenario {
   }
 }
 
+extension RunRecord {
+  /// After the whole duration, `inconclusive` means that a limit has cut only the extension.
+  fileprivate func hasMadeProgress(_ property: PropertyRunResult?) -> Bool {
+    let verdict = property?.result.verdict
+    return [.holds, .presumablyHolds].contains(verdict)
+      || verdict == .inconclusive && ending == .duration
+  }
+}
+
 extension FaultScope {
   static let reliableLinksHint =
     "If the protocol need not resend, write 'assumes: {links: reliable}'."
 }
 
 extension Scenario {
+  /// The last planned end of a crash, a pause or a partition.
+  fileprivate var endOfOutages: Ticks {
+    let ends = (crashes + pauses).map(\.until) + partitions.map(\.until)
+    return ends.filter { $0 != .never }.max() ?? .zero
+  }
+
   fileprivate var canLoseMessages: Bool {
     hasLossyLinks || !partitions.isEmpty || !faultPlan.rounds.isEmpty
       || triggers.contains { $0.fault == .isolate }

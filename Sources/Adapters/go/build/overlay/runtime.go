@@ -120,8 +120,8 @@ func simShuffle() {
 	}
 }
 
-// Yield sometimes lets another goroutine go first. Locks, selects, channels and atomic operations
-// call it.
+// Yield sometimes lets another goroutine go first. Selects and the operations of channels, sync,
+// sync/atomic, net and os call it.
 func (s *SimState) Yield() {
 	m := getg().m
 	// A timer sends to its channel from the scheduler's own stack.
