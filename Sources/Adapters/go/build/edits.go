@@ -116,7 +116,7 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 
 	// The clocks.
 	inProgram("time_nofake.go", "nanotime", "return Sim.Monotonic"),
-	{"time/time.go", `(func Now\(\) Time \{\s+sec, nsec, mono := )(\w+\(\))`, "${1}sim.Now($2)"},
+	{"time/time.go", `(func Now\(\) Time \{\s+sec, nsec, mono := )(\w+)\(\)`, "${1}sim.Now($2)"},
 	{"time/time.go", `(var startNano int64) = .*`, "$1"},
 	before("time/time.go", "Since", "if sim.Wall != 0 { return Now().Sub(t) }"),
 	before("time/time.go", "Until", "if sim.Wall != 0 { return t.Sub(Now()) }"),

@@ -75,10 +75,10 @@ func (s *SimState) SetClocks(me, now, monotonic uint64) {
 	s.HasReadClock = false
 }
 
-// Now replaces a reading of the real clocks.
-func (s *SimState) Now(seconds int64, nanoseconds int32, monotonic int64) (int64, int32, int64) {
+// Now replaces a reading of the real clocks. A signal during a real one would get no stack.
+func (s *SimState) Now(real func() (int64, int32, int64)) (int64, int32, int64) {
 	if s.Wall == 0 {
-		return seconds, nanoseconds, monotonic
+		return real()
 	}
 	s.HasReadClock = true
 	return s.Wall / 1e9, int32(s.Wall % 1e9), s.Monotonic
