@@ -27,7 +27,10 @@ rounds:
 # Few seeds give the order of messages that the attack needs.
 seeds: 531
 crypto: ideal
-properties: [Termination]
+# The mutant gets free by chance, after 23 s. So only a deadline shows it.
+formulas:
+  InTime: "forall h: G (started(height: h) -> F[<=10s] (decided(height: h) | !started(height: h)))"
+properties: [InTime]
 cases:
-  - {name: correct, expect: {Termination: holds}}
-  - {name: wishesOnlyWhenIdle, set: {mutant: wishesOnlyWhenIdle}, expect: {Termination: presumably-violated}}
+  - {name: correct, expect: {InTime: holds}}
+  - {name: wishesOnlyWhenIdle, set: {mutant: wishesOnlyWhenIdle}, expect: {InTime: violated}}

@@ -32,7 +32,9 @@ struct CandidateRunner {
   /// See ``RunRequest/cutsKnownHangsShort``.
   var cutsKnownHangsShort = true
   /// Whether the original run is still pending if it goes on for much longer.
-  var isStuck = false
+  var isStuck: Bool { stallLength == RunEnd.certainStall }
+  /// How long a candidate must stay pending, as a multiple of its time scale; nil for no test.
+  var stallLength: UInt64?
   /// The duration of the original stall, if candidates are shorter. They must stall as long.
   var stallDuration: Ticks?
   /// Whether shrinking must end now.
@@ -114,10 +116,15 @@ struct CandidateRunner {
     if let stallDuration, scenario.duration < stallDuration {
       guard stalls(scenario, request, until: stallDuration) else { return nil }
     }
-    if verdict == .presumablyViolated, count == 1 || isStuck {
+    if verdict == .presumablyViolated, let length = count == 1 ? RunEnd.certainStall : stallLength {
       let isShort = outcome.record.events < Self.maxLengthenedEvents
-      let recovers = isShort && recoversLater(scenario, request)
-      if count == 1 { isStuck = !recovers } else if recovers { return nil }
+      let recovers = isShort && self.recovers(scenario, request, within: length)
+      if count == 1 {
+        // `run` calls a shorter stall undecided.
+        stallLength = recovers ? RunEnd.shortestStall - 1 : length
+      } else if recovers {
+        return nil
+      }
     }
     var run = FailingRun(
       scenario: scenario, seed: seed, steps: steps, outcome: outcome,
@@ -157,9 +164,11 @@ struct CandidateRunner {
   }
 
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
-  private func recoversLater(_ scenario: Scenario, _ request: RunRequest) -> Bool {
-    let extra = scenario.timeScale() * RunEnd.certainStall
-    return laterVerdict(scenario, request, after: extra, atMost: Self.maxLengthenedEvents) == .holds
+  private func recovers(_ scenario: Scenario, _ request: RunRequest, within length: UInt64) -> Bool
+  {
+    let extra = scenario.timeScale() * length
+    let verdict = laterVerdict(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
+    return verdict == .holds || verdict == .presumablyHolds
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {

@@ -150,7 +150,9 @@ extension LoadedScenario {
   ) throws(RunFailure) -> (property: String, verdict: Verdict) {
     var aggregator = CaseAggregator(
       scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: false)
-    aggregator.addRun(try run(scenarioCase, seed: seed).record)
+    var (record, stalls) = (try run(scenarioCase, seed: seed).record, Set<String>())
+    doubtStalls(in: &record, of: scenarioCase, confirmed: &stalls)
+    aggregator.addRun(record)
     let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }
     // A mismatch goes first, because it is the cause of any later violation.

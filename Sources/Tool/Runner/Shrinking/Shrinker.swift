@@ -177,7 +177,7 @@ struct Shrinker {
     else { return }
     // A run that stalls for the short time is nearly always stuck, so one long run may do for all.
     var hasty = self
-    (hasty.runner.stallDuration, hasty.runner.isStuck, hasty.onSmaller) = (nil, false, { _ in })
+    (hasty.runner.stallDuration, hasty.runner.stallLength, hasty.onSmaller) = (nil, nil, { _ in })
     guard hasty.tryCandidate(short, nil), !hasty.runner.needsNoFault(hasty.best) else { return }
     runner.stallDuration = long.duration
     let cut = hasty.best

@@ -6,7 +6,7 @@ extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
   private static let maxRepeatedEvents: UInt64 = 500_000
 
-  /// Leaves an unexpected stall undecided if a longer run gets over it. The duration is then a
+  /// Leaves a stall undecided if a longer run gets over it. The duration is then a
   /// limit like any other.
   ///
   /// - Parameter confirmed: The properties that stall in a longer run too. They are not tried
@@ -21,9 +21,7 @@ extension LoadedScenario {
     // The scenario's own limits may have cut the simulator's extension short.
     let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
-    where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name)
-      && !scenario.allows(.presumablyViolated, for: property.name)
-    {
+    where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name) {
       var later: PropertyRunResult?
       var ending: RunRecord.EndReason?
       let times = [2 * scale, RunEnd.shortestStall * scale].first { times in
