@@ -259,7 +259,7 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
         late = RESTART + "crashes: [{node: replica 0, at: 500 ms, restart: 20 s}]"
         self.write(node % True, f"n: 2\nduration: 1 s\n{late}", "G F !crashed(node: 0)")
         self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
-        self.assertIn("nothing-fails", self.nocturne(1, "shrink", "n.yaml"))
+        self.assertIn("too short", self.nocturne(1, "shrink", "n.yaml"))
         expected = "expect={P: presumably-violated}"
         self.nocturne(2, "run", "n.yaml", "--set", expected)
         self.write(node % "1 / (30 - key)", "n: 1\nduration: 1 s", "G F leads")

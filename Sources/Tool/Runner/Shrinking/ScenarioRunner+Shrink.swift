@@ -167,13 +167,14 @@ extension LoadedScenario {
       ?? open.first { !$0.isExpected } ?? open.first
     if let chosen { return (chosen.name, chosen.verdict) }
     throw nothingToShrinkError(
-      "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"))
+      "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"),
+      hint: record.properties.first { $0.result.verdict == .inconclusive }?.result.obligation)
   }
 
-  fileprivate func nothingToShrinkError(_ message: String) -> RunFailure {
+  fileprivate func nothingToShrinkError(_ message: String, hint: String? = nil) -> RunFailure {
     .nothingToShrink(
       CommandLineText(["shrink", reference]).diagnostic(
         RunDiagnostic.nothingFails, at: 1, message,
-        hint: "'nocturne run' with --seeds finds failing seeds"))
+        hint: hint ?? "'nocturne run' with --seeds finds failing seeds"))
   }
 }
