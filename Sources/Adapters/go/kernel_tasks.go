@@ -24,8 +24,8 @@ type tasks struct {
 type place struct {
 	frame    runtime.Frame
 	isSelect bool
-	// patience is the number of visits in one step from which a goroutine seems to spin here.
-	patience int
+	// spinLimit is the number of visits in one step from which a goroutine seems to spin here.
+	spinLimit int
 	// isInternal is true in this adapter and the packages that it calls. No goroutine gives way there.
 	isInternal bool
 }
@@ -101,7 +101,7 @@ func (t *tasks) interrupt(returns [2]uintptr) bool {
 		stopping.wait("goroutine", here)
 	} else if holding != nil {
 		// Time cannot pass while a goroutine spins, and it may be waiting for the paused one.
-		if t.visits[here]++; t.visits[here] > here.patience {
+		if t.visits[here]++; t.visits[here] > here.spinLimit {
 			holding.wait("spinning goroutine", here)
 		}
 	}
@@ -125,9 +125,9 @@ func findPlace() *place {
 	runtime.Callers(4, callers) // It skips itself, findPlace, interrupt and Yield.
 	frames := runtime.CallersFrames(callers)
 	operation, _ := frames.Next()
-	found := &place{isSelect: operation.Function == "runtime.selectgo", patience: 256}
+	found := &place{isSelect: operation.Function == "runtime.selectgo", spinLimit: 256}
 	if operation.Function == "runtime.Gosched" {
-		found.patience = 16
+		found.spinLimit = 16
 	}
 	if found.frame, _ = frames.Next(); found.frame.Function == "runtime.goexit" {
 		found.frame = operation // It is the whole goroutine, as in "go close(done)".
