@@ -171,7 +171,11 @@ struct ScenarioChecker<N: Node> {
     plan.savesCheckpoints = request.options.checkpoints != nil
     let temporal = (plan.isFair && plan.awaited == nil ? plan.checked : []).compactMap {
       property in
-      property.formula.map(\.instanceFormula).map { TemporalProperty(property.name, $0, in: $1) }
+      property.formula.map {
+        let (formula, store) = $0.instanceFormula
+        return TemporalProperty(
+          property.name, formula, in: store, standingLetters: $0.standingLetters)
+      }
     }
     let check = request.options.usesSymmetry ? settings : settings.withoutSymmetry
     var system = try SearchSetup.makeTransitionSystem(blueprint, scenario, check, plan, spec: spec)

@@ -110,9 +110,6 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   /// Whether the formula demands that something eventually stays true, as `F G p` does.
   public var isPersistence: Bool { text.store.isPersistence(text.formula) }
 
-  /// Whether the formula never stops to demand something, as `G F p` and `F G p` do.
-  public var isEndless: Bool { !text.store.hasFiniteWitnesses(text.formula) }
-
   /// Whether the monitor can find any violation after finitely many steps.
   public var hasSafetyPart: Bool {
     guard let table = text.table else { return false }

@@ -233,6 +233,29 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                     self.nocturne(1, "run", "n.yaml")
                     self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    def test_a_lasting_premise_demands_its_goal_again(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("leads") if %s else ctx.retract("leads")
+        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
+"""
+        fields = "n: 1\nduration: 1 s\ncheck: {timers: 3}"
+        for formula, condition, code in [
+            ("G (good -> F leads)", "key <= 20", 1),
+            ("G (!leads -> F leads)", "0 < key <= 20", 1),
+            ("G (good -> F !leads)", "key > 20", 1),
+            ("G (good -> F leads)", "key % 10 < 5", 0),
+        ]:
+            with self.subTest(formula=formula, condition=condition):
+                self.write(node % condition, fields, formula)
+                self.nocturne(code, "run", "n.yaml")
+                self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+                self.nocturne(2, "check", "n.yaml")
+        self.write(node % True, fields, "G (leads -> F (good | crashed))")
+        self.nocturne(0, "check", "n.yaml")
+
     def test_a_fact_that_is_true_at_the_end_must_recur(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

@@ -47,14 +47,24 @@ extension ClusterSystem {
         if !distinct.contains(instance) { distinct.append(instance) }
       }
     }
-    let cut = store.makeAtom("\u{1}cut")
-    graph.propositions.append("\u{1}cut")
-    let isCut = store.make(.always, store.make(.eventually, cut))
-    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited. `F G p` and `G F p`
-    // are never settled.
+    func recurs(_ name: String) -> FormulaID {
+      graph.propositions.append(name)
+      let atom = store.makeAtom(name)
+      return store.make(.always, store.make(.eventually, atom))
+    }
+    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited, unless p can await it
+    // again. `F G p` and `G F p` are never settled.
+    let (standing, isFinite) = (property.standingLetters, store.hasFiniteWitnesses(formula))
+    var isStanding: FormulaID?
+    if isFinite, standing.contains(true) {
+      let bit = UInt64(1) << graph.propositions.count
+      instances = instances.map { $0.map { standing[Int($0) % standing.count] ? $0 | bit : $0 } }
+      isStanding = recurs("\u{1}standing")
+    }
+    let isCut = recurs("\u{1}cut")
+    let isOpen = isStanding.map { store.make(.and, $0, isCut) } ?? isCut
     let settled =
-      store.hasFiniteWitnesses(formula)
-      ? formula : store.make(.and, formula, store.make(.not, isCut))
+      isFinite && isStanding == nil ? formula : store.make(.and, formula, store.make(.not, isOpen))
     let excused = store.make(.or, formula, isCut)
     var result = PropertyResult(property.name, coverage: .complete)
     let checkers = try [settled, excused].map { formula throws(ExplorationError) in

@@ -10,8 +10,13 @@ public struct TemporalProperty: Sendable {
   public let formula: FormulaID
   /// The store that owns `formula`.
   public let store: FormulaStore
+  /// Those of `FormulaProperty.standingLetters`; empty if the atoms have no lifetimes.
+  public let standingLetters: [Bool]
 
-  public init(_ name: String, _ formula: FormulaID, in store: FormulaStore) {
+  public init(
+    _ name: String, _ formula: FormulaID, in store: FormulaStore, standingLetters: [Bool] = []
+  ) {
     (self.name, self.formula, self.store) = (name, formula, store)
+    self.standingLetters = standingLetters
   }
 }

@@ -101,14 +101,9 @@ struct AwaitedPulse {
 
     /// The facts of an atom that further facts cannot make false. Empty for other formulas.
     private func requiredFacts(_ formula: FormulaID) -> [Proposition] {
-      guard let atom = property.store.atomIndex(formula).map({ property.atoms[$0] }) else {
-        return []
-      }
-      switch atom {
-      case .pattern, .comparison(_, .atLeast, _), .comparison(_, .greater, _): break
-      case .exists(let query): for case .absent in query.literals { return [] }
-      case .comparison, .increasing: return []
-      }
+      guard let atom = property.store.atomIndex(formula).map({ property.atoms[$0] }),
+        atom.isMonotone
+      else { return [] }
       return atom.allPatterns.map { schema.propositions[$0.proposition] }
     }
   }

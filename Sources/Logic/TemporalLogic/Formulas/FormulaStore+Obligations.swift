@@ -57,6 +57,7 @@ extension FormulaProperty {
 /// The obligations of a property, shared by its copies so that no run compiles them again.
 final class ObligationCache: Sendable {
   let parts = Mutex<[ParsedProperty]?>(nil)
+  let standingLetters = Mutex<[Bool]?>(nil)
 }
 
 extension ParsedProperty {

@@ -95,6 +95,30 @@ enum StatePredicate: Equatable, Sendable {
     }
   }
 
+  /// Whether further facts cannot make it false. Decided by its syntax.
+  var isMonotone: Bool {
+    switch self {
+    case .pattern: return true
+    case .increasing: return false
+    case .exists(let query):
+      return query.literals.allSatisfy { literal in
+        switch literal {
+        case .pattern: true
+        case .absent: false
+        case .comparison(let left, let op, let right): Self.comparison(left, op, right).isMonotone
+        }
+      }
+    case .comparison(let left, let op, let right):
+      let sign: Int64 = op == .atLeast || op == .greater ? 1 : op == .atMost || op == .less ? -1 : 0
+      return [(left, sign), (right, -sign)].allSatisfy { side, sign in
+        side.parts.allSatisfy { term in
+          guard case .aggregate(let function, let query) = term.part else { return true }
+          return function != .min && term.factor.signum() == sign && Self.exists(query).isMonotone
+        }
+      }
+    }
+  }
+
   var isFalseWithoutFacts: Bool {
     switch self {
     case .pattern, .exists: true
