@@ -102,6 +102,7 @@ func (t *tasks) interrupt(returns [2]uintptr) bool {
 	} else if holding != nil {
 		// Time cannot pass while a goroutine spins, and it may be waiting for the paused one.
 		if t.visits[here]++; t.visits[here] > here.spinLimit {
+			t.ctx.do("spinning", here.String())
 			holding.wait("spinning goroutine", here)
 		}
 	}

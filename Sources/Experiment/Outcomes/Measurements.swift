@@ -20,6 +20,8 @@ public struct Measurements: Canonical {
   public var unreachedEvents: UInt64 = 0
   /// The nodes whose facts were not checked, only because they have a faulty store.
   public var ignoredNodes: [String] = []
+  /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
+  public var spinPlaces: [String] = []
   /// A description of the loop in zero time that has ended a run.
   public var standstill: String?
   public var messages = MessageStatistics()
@@ -96,6 +98,7 @@ public struct Measurements: Canonical {
     ListedFault.merge(other.listedFaults, into: &listedFaults)
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()
+    spinPlaces = Set(spinPlaces + other.spinPlaces).sorted()
     standstill = [standstill, other.standstill].compactMap(\.self).min()
     messages.sent &+= other.messages.sent
     messages.delivered &+= other.messages.delivered

@@ -180,7 +180,15 @@ package final class ExternalProgram: NodeHost {
     outcome.panic = PanicMonitor.signature(of: text)
     outcome.hasOnlyByzantinePanics = session.hasOnlyByzantinePanics
     if outcome.hasOnlyByzantinePanics, scenario.makesUpMessages {
-      outcome.record.leavePanicUndecided(text)
+      // The honest code inside an attacker has perhaps met a forgery with its own signature.
+      outcome.record.leavePanicUndecided(
+        "a Byzantine node has panicked, so its attack is incomplete: \(text)")
+      return outcome
+    }
+    if session.hasBusyWait {
+      outcome.record.leavePanicUndecided(
+        "a program is in a busy loop, but perhaps only because it waits for its paused task; let "
+          + "the loop sleep or block, or write 'assumes: {timing: synchronous}' and no 'task'")
       return outcome
     }
     outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {

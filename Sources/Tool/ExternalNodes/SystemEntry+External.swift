@@ -49,7 +49,7 @@ struct ExternalSystem: Sendable {
   {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
-    session.pausedTasks.correct(&outcome.record.measured.listedFaults, of: scenario)
+    session.pausedTasks.complete(&outcome.record.measured, of: scenario)
     return outcome
   }
 }

@@ -41,6 +41,7 @@ var programs = map[string]func(node){
 	"secondVisit":  secondVisit,
 	"slowRecovery": slowRecovery,
 	"heavySpin":    heavySpin,
+	"busyWait":     busyWait,
 	"dice":         dice,
 	"earlyTimer":   earlyTimer,
 	"lease":        func(n node) { lease(n, false) },

@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"runtime"
+	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -109,6 +110,18 @@ func heavySpin(n node) {
 	go func() { isDone.Store(true) }()
 	for size := 1 << 20; !isDone.Load(); runtime.Gosched() {
 		runtime.KeepAlive(make([]byte, size))
+	}
+	n.Emit("good")
+}
+
+// busyWait ends if the other goroutine is only late. Its loop has no place at which it could wait.
+func busyWait(n node) {
+	var isDone bool
+	var lock sync.Mutex
+	read := func() bool { runtime.KeepAlive(make([]byte, must(strconv.Atoi(os.Args[2])))); return isDone }
+	time.AfterFunc(5*time.Millisecond, func() { lock.Lock(); isDone = true })
+	time.Sleep(10 * time.Millisecond)
+	for time.Sleep(10 * time.Millisecond); !read(); {
 	}
 	n.Emit("good")
 }

@@ -85,7 +85,24 @@ class ProgramTests(unittest.TestCase):
         self.assertIn("a spinning goroutine", self.nocturne(0, "spinLock", "replay", *words))
         self.nocturne(1, "spinLock", "replay", *words, "--set", "formulas.Live='F[<=90ms] good'")
         self.nocturne(0, "spinLock", "hunt", "--runs", "60")
-        self.nocturne(0, "heavySpin", "hunt", "--runs", "60")
+
+    def test_a_report_shows_the_limits_of_a_pause(self):
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 10}]"
+        note = "can hide a race: main.spinLock"
+        self.assertIn(note, self.nocturne(0, "spinLock", "run", "--seed", "1", "--set", pause))
+        text = self.nocturne(0, "heavySpin", "hunt", "--runs", "60")
+        self.assertIn("can hide a race: main.heavySpin", text)
+        self.assertIn("tried to pause a task", text)
+
+    def test_a_busy_wait_for_a_paused_goroutine_is_undecided(self):
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"
+        for program in ("busyWait 0", "busyWait 16777216"):
+            with self.subTest(program):
+                words = ["--seed", "1", "--node-timeout", "3 s"]
+                self.nocturne(0, program, "run", *words)
+                text = self.nocturne(2, program, "run", *words, "--set", pause)
+                self.assertIn("waits for its paused task", text)
+        self.nocturne(2, "busyWait 0", "hunt", "--runs", "60", "--node-timeout", "1 s")
 
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
         programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]

@@ -5,6 +5,16 @@ import TemporalLogic
 
 // The things that a scenario asks for, besides its expectations.
 extension Scenario {
+  /// The items of `pauses` and `triggers` that pause one task.
+  package var taskPauses: [(path: String, nodes: NodeSet, task: Int)] {
+    pauses.enumerated().compactMap { index, pause in
+      pause.task.map { ("pauses.\(index)", pause.nodes, $0) }
+    }
+      + triggers.enumerated().compactMap { index, trigger in
+        trigger.task.map { ("triggers.\(index)", trigger.nodes, $0) }
+      }
+  }
+
   /// The properties that some run must exercise: those that the file defines or lists.
   public var namedProperties: [String] {
     guard requiresCoverage else { return [] }

@@ -53,6 +53,7 @@ final class Session: @unchecked Sendable {
   private var panickedNodes = NodeSet()
   private var aborted = false
   private var tasks = PausedTasks()
+  private var isBusyWait = false
   private let failed = Atomic(false)
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
@@ -69,6 +70,9 @@ final class Session: @unchecked Sendable {
   }
 
   var pausedTasks: PausedTasks { withConversation { tasks } }
+
+  /// Whether the first panic is a busy loop during the pause of one of the node's tasks.
+  var hasBusyWait: Bool { withConversation { isBusyWait } }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
   var hasAborted: Bool { withConversation { aborted } }
@@ -139,6 +143,11 @@ final class Session: @unchecked Sendable {
       || withConversation { deliveredRequests.insert(request).inserted }
   }
 
+  /// Notes the start or the end of a pause, before the node gets it.
+  func note(_ pause: TaskPause, at handle: StateHandle) {
+    if let instance = handle.index { withConversation { tasks.note(pause, of: instance) } }
+  }
+
   /// Sends one input to a node, and updates its `handle`. `body` reads the reply.
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
@@ -178,8 +187,11 @@ final class Session: @unchecked Sendable {
       }
       defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
       guard let reply else {
-        if !hadFailed, !isExplored { reportAbort(&context) }
+        if !hadFailed, !isExplored { reportAbort(of: handle, &context) }
         return
+      }
+      if pausesTasks, let text = reply.panicText, tasks.mayExplain(text, of: handle.index) {
+        return endRun(after: text, of: handle, &context)
       }
       if isSearch, let reason = reply.undescribed {
         return conversation.fail(ChildFailure(.undescribed, "the child \(reason.message)"))
@@ -219,9 +231,16 @@ final class Session: @unchecked Sendable {
   }
 
   /// Turns an exit or a hang in the latest step into a panic that ends the run.
-  private func reportAbort(_ context: inout Context<External>) {
+  private func reportAbort(of handle: StateHandle, _ context: inout Context<External>) {
     guard let text = conversation.abortText else { return }
     aborted = true
+    endRun(after: text, of: handle, &context)
+  }
+
+  private func endRun(
+    after text: String, of handle: StateHandle, _ context: inout Context<External>
+  ) {
+    isBusyWait = panic == nil && tasks.mayExplain(text, of: handle.index)
     notePanic(text, of: context.me)
     context.observe(.panicked(text, endsRun: true))
   }

@@ -142,6 +142,7 @@ struct ExternalReplica: Node {
         ",\"in\":\"operator\",\"name\":", name: hello.operatorRequests[Int(request.kind)].name)
       if let member = request.member { line.add(",\"member\":", member.index) }
     case .timerFired(.taskPause(let pause)):
+      session.note(pause, at: handle)
       line.add(",\"in\":", name: pause.task == nil ? "resume" : "pause")
       line.add(",\"key\":", pause.id)
       if let task = pause.task { line.add(",\"task\":", task) }

@@ -68,13 +68,10 @@ extension RunRecord {
       .violated, violation: PanicMonitor.violation(text, of: node, at: moment))
   }
 
-  /// Leaves `NoPanic` undecided. The honest code inside an attacker has perhaps met a forgery with
-  /// its own signature, which no correct node does.
-  mutating func leavePanicUndecided(_ text: String) {
+  /// Leaves `NoPanic` undecided, because a fault may have caused a panic that shows no bug.
+  mutating func leavePanicUndecided(_ reason: String) {
     for index in properties.indices where properties[index].name == PanicMonitor.name {
-      properties[index].result = MonitorResult(
-        .inconclusive,
-        obligation: "a Byzantine node has panicked, so its attack is incomplete: \(text)")
+      properties[index].result = MonitorResult(.inconclusive, obligation: reason)
     }
   }
 

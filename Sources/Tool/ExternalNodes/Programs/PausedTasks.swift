@@ -4,37 +4,48 @@ import Outcomes
 /// The tasks that have really waited in a run. A pause stops none if no task comes to its place.
 struct PausedTasks {
   private var tasks: [(node: NodeID, task: Int)] = []
+  private var spinPlaces: Set<String> = []
+  /// The pauses that have not ended, by the instance of their node.
+  private var open: [Int: Set<UInt32>] = [:]
 
-  /// Notes the effects `paused` of a reply.
-  mutating func read(_ effects: JSON?, of node: NodeID) {
-    for values in (effects?.parts ?? []).lazy.map(\.parts)
-    where values.count == 2 && values[0].isString("paused") {
-      tasks.append((node, values[1].intValue ?? 0))
+  mutating func note(_ pause: TaskPause, of instance: Int) {
+    if pause.task == nil {
+      open[instance]?.remove(pause.id)
+    } else {
+      open[instance, default: []].insert(pause.id)
     }
   }
 
-  /// Marks the listed pauses that have stopped no task, so that they do not count as checked.
-  func correct(_ listed: inout [ListedFault], of scenario: Scenario) {
+  /// Whether a failure is a busy loop that may only wait for a paused task.
+  func mayExplain(_ failure: String, of instance: Int?) -> Bool {
+    failure.contains("busy loop") && instance.flatMap { open[$0] }?.isEmpty == false
+  }
+
+  /// Notes the effects `paused` and `spinning` of a reply.
+  mutating func read(_ effects: JSON?, of node: NodeID) {
+    for values in (effects?.parts ?? []).lazy.map(\.parts) where values.count == 2 {
+      if values[0].isString("paused") { tasks.append((node, values[1].intValue ?? 0)) }
+      if values[0].isString("spinning"), let place = try? values[1].string("") {
+        spinPlaces.insert(place)
+      }
+    }
+  }
+
+  /// Adds the spins. Marks the listed pauses that have stopped no task, so that they do not count as
+  /// checked.
+  func complete(_ measured: inout Measurements, of scenario: Scenario) {
+    measured.spinPlaces = spinPlaces.sorted()
     for pause in scenario.taskPauses
     where !tasks.contains(where: { pause.nodes.contains($0.node) && $0.task == pause.task }) {
-      guard let index = listed.firstIndex(where: { $0.path == pause.path }) else { continue }
-      let old = listed[index]
-      listed[index] = ListedFault(old.name, kind: old.kind, path: old.path, isInjected: false)
+      measured.listedFaults = measured.listedFaults.map {
+        $0.path == pause.path
+          ? ListedFault($0.name, kind: $0.kind, path: $0.path, isInjected: false) : $0
+      }
     }
   }
 }
 
 extension Scenario {
-  /// The items of `pauses` and `triggers` that pause one task.
-  var taskPauses: [(path: String, nodes: NodeSet, task: Int)] {
-    pauses.enumerated().compactMap { index, pause in
-      pause.task.map { ("pauses.\(index)", pause.nodes, $0) }
-    }
-      + triggers.enumerated().compactMap { index, trigger in
-        trigger.task.map { ("triggers.\(index)", trigger.nodes, $0) }
-      }
-  }
-
   /// The nodes that can start or restart during the pause of a task. A trigger's time is not known.
   var nodesPausedAtStart: NodeSet {
     let triggered = NodeSet(triggers.filter { $0.fault == .crash }.flatMap(\.nodes))

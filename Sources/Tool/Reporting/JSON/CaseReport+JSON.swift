@@ -26,6 +26,7 @@ extension CaseReport: JSONRecord {
       "modes": measured.modes.unlessNil, "history": measured.history.unlessNil,
       "paper": paper.unlessEmpty, "spec": specs.summaryJSON,
       "ignoredNodes": measured.ignoredNodes.unlessEmpty,
+      "spinPlaces": measured.spinPlaces.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
     ]
   }

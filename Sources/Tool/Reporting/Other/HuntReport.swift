@@ -171,6 +171,10 @@ public struct HuntReport: HasRequirements, Sendable {
   public var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
   public var ignoredFacts: String?
+  /// The runs in which a single task, such as a goroutine, was to be paused.
+  public var taskPauseRuns: UInt64 = 0
+  /// The places at which a task seemed to spin, and had to wait for a paused one.
+  public var spinPlaces: Set<String> = []
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?
 
@@ -211,6 +215,8 @@ public struct HuntReport: HasRequirements, Sendable {
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
       "faultModel": faultScopes.first, "reducedRuns": reduced.runs, "auditedRuns": auditedRuns,
+      "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
+      "spinPlaces": spinPlaces.sorted().unlessEmpty,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
@@ -295,6 +301,13 @@ public struct HuntReport: HasRequirements, Sendable {
         reduced.changes.isEmpty ? "" : ", with " + reduced.changes.joined(separator: ", ")
       Block.paragraph("\(reduced.runs, of: "run") checked only safety\(changes).")
     }
+    if taskPauseRuns > 0 {
+      Block.paragraph(
+        "\(taskPauseRuns, of: "run") tried to pause a task. A pause begins at a drawn time, and stops "
+          + "one of the next 255 operations or 128 selects. It counts only the first 4 visits of an "
+          + "operation's place, and the first of a select.")
+    }
+    Block.row("held back", describeSpins(at: Array(spinPlaces)))
     if auditedRuns > 0 {
       Block.paragraph("The files of \(auditedRuns, of: "run") passed the audit.")
     }

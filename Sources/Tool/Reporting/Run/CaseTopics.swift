@@ -18,6 +18,9 @@ struct CaseTopics {
     if !isOnlyCase { item.headlines.blocks(atMost: FullReport.maxListLength) }
     Block.section("Properties: " + item.verdictCountsText, isOpen: !item.notable.isEmpty) {
       if let text = item.measured.ignoredFactsText { Block.paragraph("Note: \(text).") }
+      if !item.measured.spinPlaces.isEmpty {
+        Block.paragraph("Note: \(describeSpins(at: item.measured.spinPlaces)).")
+      }
       item.properties.map(describe)
     }
     Block.gap

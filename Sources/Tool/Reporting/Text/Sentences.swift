@@ -137,6 +137,16 @@ extension Measurements {
   }
 }
 
+/// Says where a limit has made further tasks wait during a pause; empty if it has not.
+func describeSpins(at places: [String]) -> String {
+  let places = Set(places).sorted()
+  let more = places.count > 3 ? " and \(places.count - 3) more" : ""
+  return places.isEmpty
+    ? ""
+    : "a task that seemed to spin had to wait for the paused one, which can hide a race: "
+      + places.prefix(3).joined(separator: ", ") + more
+}
+
 extension LatencyRecord {
   /// `≥ ` if unfinished requests make the latencies lower bounds; otherwise empty.
   var lowerBoundPrefix: String { unfinished.isEmpty ? "" : "≥ " }

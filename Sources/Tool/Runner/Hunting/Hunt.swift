@@ -18,8 +18,8 @@ struct Hunt {
   /// By case: the simulated runs, and the faults that the scenario lists.
   private var listed: [String: (runs: UInt64, faults: [ListedFault])] = [:]
   private var standstill: String?
-  /// The first panic of an attacker that has left more unchecked than an added attack.
-  private var cutAttack: Requirement?
+  /// The first failure of a node that is no violation, but has left something unchecked.
+  private var cutRun: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -108,7 +108,7 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let cut = cutAttack.map { [$0] } ?? []
+    let cut = cutRun.map { [$0] } ?? []
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -188,7 +188,8 @@ struct Hunt {
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
-    cutAttack = cutAttack ?? run.gapAfterByzantinePanic
+    cutRun = cutRun ?? run.gapAfterByzantinePanic ?? run.gapAfterBusyWait
+    if run.scenario?.taskPauses.isEmpty == false { report.taskPauseRuns += 1 }
     if run.isReduced { report.reduced.runs += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     if run.isContinued { report.continued.runs += 1 }
@@ -209,6 +210,7 @@ struct Hunt {
     listed[hunted.scenarioCase.name] = known
     standstill = standstill ?? record.standstill
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
+    report.spinPlaces.formUnion(record.spinPlaces)
     report.coverage.isMeasured = true
     let decided = record.properties.filter {
       ![.vacuous, .inconclusive].contains($0.result.verdict)

@@ -40,6 +40,15 @@ struct HuntedRun: Sendable {
       "the attack", uncheckedBecause: "a Byzantine node has ended \(loss): \(byzantinePanic)")
   }
 
+  /// Nil unless the run has ended in a busy loop that may only have waited for a paused task.
+  var gapAfterBusyWait: Requirement? {
+    guard let record, record.ending == .nodeFailure,
+      let result = record.properties.first(where: { $0.name == "NoPanic" })?.result,
+      result.verdict == .inconclusive, let reason = result.obligation
+    else { return nil }
+    return Requirement("NoPanic", uncheckedBecause: reason)
+  }
+
   /// The honest code inside an attacker meets forgeries with its own signature. No correct node
   /// does, so a panic there shows no bug.
   mutating func excuseByzantinePanic(in outcome: RunOutcome) {
