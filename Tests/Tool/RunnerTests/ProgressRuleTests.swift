@@ -58,4 +58,17 @@ struct ProgressRuleTests {
       #expect(demand.decide(result, at: end) == expected, "row \(number + 1)")
     }
   }
+
+  @Test("A stall needs the same oldest obligation in two continuations")
+  func queue() {
+    let rows: [(earlier: UInt64, since: UInt64, length: UInt64, ProgressDemand.Decision)] = [
+      (10, 10, 8, .stalled), (10, 10, 32, .failed), (30, 30, 32, .failed), (10, 30, 8, .open),
+      (5, 10, 32, .open), (10, 30, 32, .met),
+    ]
+    for (earlier, since, length, expected) in rows {
+      let end = RunEnd(length: length, middle: 50, start: 20)
+      let demand = ProgressDemand(isLiveness: true)
+      #expect(demand.decide(Self.pending(since: since), at: end, after: earlier) == expected)
+    }
+  }
 }

@@ -59,9 +59,16 @@ struct Continuation {
     var (run, end) = (first, RunEnd(awaitsPhase: healing != nil))
     end.isAtRest = healing == nil && first.record?.ending == .quiet
     var shortestStall: Run?
+    var previous: Run?
+    func names(_ decision: ProgressDemand.Decision) -> [String] {
+      (run.record?.properties ?? []).filter {
+        let (demand, earlier) = (demands[$0.name] ?? .none, previous?.stallStart(of: $0.name))
+        return demand.decide($0.result, at: end, after: earlier) == decision
+      }.map(\.name)
+    }
     for length in RunEnd.lengths {
-      if !names(.failed, in: run, at: end).isEmpty { break }
-      if (names(.open, in: run, at: end) + names(.stalled, in: run, at: end)).isEmpty { break }
+      if !names(.failed).isEmpty { break }
+      if (names(.open) + names(.stalled)).isEmpty { break }
       let extra = scale * length
       guard extra.microseconds < Sampler.maxDuration / 2 else { break }
       guard let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing) else {
@@ -72,18 +79,19 @@ struct Continuation {
       let later = simulate(longer)
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
-      run = later
+      (previous, run) = (end.length > 0 ? run : nil, later)
       if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
-        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra)
+        isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
+        start: max(scenario.duration, endOfFaults).microseconds)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
       }
     }
-    var failed = names(.failed, in: run, at: end)
-    if failed.isEmpty { failed = names(.stalled, in: run, at: end) }
-    if failed.isEmpty { run.undecided = names(.open, in: run, at: end) }
+    var failed = names(.failed)
+    if failed.isEmpty { failed = names(.stalled) }
+    if failed.isEmpty { run.undecided = names(.open) }
     // Shrinking and the report repeat this run often, and the steps of a child are slow.
     if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
       run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
@@ -95,13 +103,6 @@ struct Continuation {
     run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
     (run.pending, run.isContinued) = ([], first.isContinued || !first.pending.isEmpty)
     return run
-  }
-
-  /// Returns the properties of a run that have this decision.
-  private func names(_ decision: ProgressDemand.Decision, in run: Run, at end: RunEnd) -> [String] {
-    (run.record?.properties ?? []).filter {
-      demands[$0.name, default: .none].decide($0.result, at: end) == decision
-    }.map(\.name)
   }
 
   /// Returns the scenario with more time at its end, and the deadline that was declared for it.

@@ -22,6 +22,8 @@ struct RunEnd {
   var isBeforeDeadline = false
   /// The deadline of an added phase, in microseconds. It may grow with the run.
   var provisionalDeadline = UInt64.max
+  /// The end of the run itself and of its faults, in microseconds.
+  var start: UInt64 = 0
 }
 
 extension ProgressDemand {
@@ -35,7 +37,9 @@ extension ProgressDemand {
   }
 
   /// Decides what a hunt does about one property. It is the only place that does.
-  func decide(_ result: MonitorResult, at end: RunEnd) -> Decision {
+  ///
+  /// - Parameter earlier: The `pendingSince` at the end of the previous continuation.
+  func decide(_ result: MonitorResult, at end: RunEnd, after earlier: UInt64? = nil) -> Decision {
     switch result.verdict {
     // A limit has cut the simulator's extension. A continuation has higher limits.
     case .inconclusive where isEndless: return .open
@@ -47,6 +51,12 @@ extension ProgressDemand {
       // if p flaps in `F G p`, or came only once in `G F p`. The simulator decides those.
       if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
+      // A queue that grows is no stall: the obligation that was the oldest has been met.
+      if let since = result.pendingSince, since > earlier ?? .max, !end.isAtRest,
+        result.repetition == nil
+      {
+        return since > end.start && end.length >= RunEnd.certainStall ? .met : .open
+      }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }
     if end.isBeforeDeadline { return .open }

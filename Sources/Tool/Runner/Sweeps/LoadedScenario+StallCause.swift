@@ -24,6 +24,9 @@ extension LoadedScenario {
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name) {
       var later: PropertyRunResult?
       var ending: RunRecord.EndReason?
+      let isEndless = system(of: scenario).variant(for: scenario).demand(scenario, property.name)
+        .isEndless
+      var blamed = max(record.virtualUs, property.result.pendingSince ?? 0)
       let times = [2 * scale, RunEnd.shortestStall * scale].first { times in
         let form = "\(times) times as long"
         let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
@@ -33,9 +36,12 @@ extension LoadedScenario {
         ending = run?.ending
         if ending?.limit == nil { later = run?.properties.first { $0.name == property.name } }
         // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
+        // In `G F p`, one more p makes the obligation new, so the longest run must have a newer one still.
+        let since = later?.result.pendingSince ?? 0
         let awaitsOnlyNew =
-          run?.ending == .duration && later?.result.pendingSince ?? 0 > record.virtualUs
-          && !system(of: scenario).variant(for: scenario).demand(scenario, property.name).isEndless
+          run?.ending == .duration && since > blamed && later?.result.repetition == nil
+          && (!isEndless || times > 2 * scale)
+        blamed = max(blamed, since)
         return awaitsOnlyNew || run?.hasMadeProgress(later) == true
       }
       if let times {
