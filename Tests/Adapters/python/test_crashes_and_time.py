@@ -233,64 +233,6 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                     self.nocturne(1, "run", "n.yaml")
                     self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
-    def test_a_lasting_premise_demands_its_goal_again(self):
-        node = """
-    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        ctx.emit("leads") if %s else ctx.retract("leads")
-        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
-"""
-        fields = "n: 1\nduration: 1 s\ncheck: {timers: 3}"
-        for formula, condition, code in [
-            ("G (good -> F leads)", "key <= 20", 1),
-            ("G (!leads -> F leads)", "0 < key <= 20", 1),
-            ("G (good -> F !leads)", "key > 20", 1),
-            ("G (good -> F leads)", "key % 10 < 5", 0),
-        ]:
-            with self.subTest(formula=formula, condition=condition):
-                self.write(node % condition, fields, formula)
-                self.nocturne(code, "run", "n.yaml")
-                self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
-                self.nocturne(2, "check", "n.yaml")
-        self.write(node % True, fields, "G (leads -> F (good | crashed))")
-        self.nocturne(0, "check", "n.yaml")
-
-    def test_a_fact_that_is_true_at_the_end_must_recur(self):
-        node = """
-    def on_start(self, ctx): self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        ctx.emit("leads") if %s else ctx.retract("leads")
-        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
-"""
-        for condition, code in [
-            ("18 <= key < 22", 1),
-            ("key < 38", 1),
-            ("key % 10 in (9, 0, 1)", 0),
-            ("key > 17", 0),
-        ]:
-            with self.subTest(condition=condition):
-                self.write(node % condition, "n: 1\nduration: 1 s", "G F leads")
-                self.nocturne(code, "run", "n.yaml")
-                self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
-                schedule = "schedule: [{then: run}]"
-                self.write(node % condition, f"n: 1\nduration: 1 s\n{schedule}", "G F leads")
-                self.nocturne(code, "run", "n.yaml")
-        self.write(node % "key > 20", "n: 1\nduration: 1 s", "G F !leads")
-        self.nocturne(1, "run", "n.yaml")
-        late = RESTART + "crashes: [{node: replica 0, at: 500 ms, restart: 20 s}]"
-        self.write(node % True, f"n: 2\nduration: 1 s\n{late}", "G F !crashed(node: 0)")
-        self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
-        self.assertIn("too short", self.nocturne(1, "shrink", "n.yaml"))
-        expected = "expect={P: presumably-violated}"
-        self.nocturne(2, "run", "n.yaml", "--set", expected)
-        self.write(node % "1 / (30 - key)", "n: 1\nduration: 1 s", "G F leads")
-        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml", "--budget", "9")
-        self.write(node % "key < 30", "n: 1\nduration: 1 s\nlimits: {events: 25}", "G F leads")
-        self.nocturne(2, "run", "n.yaml")
-        self.nocturne(2, "hunt", "n.yaml", "--runs", "1")
-
     def test_repeated_crashes_go_on_in_the_extension(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("beat", 400 * MILLISECOND)

@@ -141,6 +141,8 @@ struct ParametricMonitorTests {
     arguments: [
       ("forall x, y: G (q(x) -> F r(y))", "unbound-formula", 1),
       ("forall x: G (q(x) -> X u(x))", "stutter-sensitive", 1),
+      ("forall x: G (u(x) -> X F u(x))", "stutter-sensitive", 1),
+      ("G (!v & Y !v -> F v)", "stutter-sensitive", 1),
       ("forall x, y: G (p(x, y) -> !Y (exists z: v(x, z)))", "stutter-sensitive", 1),
       ("forall x: G (p(x, y) -> q(x))", "bad-property", 19),
       ("forall x: G (s(x) -> q(x))", "unknown-proposition", 14),

@@ -18,7 +18,7 @@ struct StandingDemandTests {
       ("G (go -> F q)", false), ("G (v -> F q)", false), ("G (u -> F v)", false),
       ("G (u(x: 1) -> F u(x: 2))", false), ("G (go -> F O u)", false), ("G (v -> F !v)", false),
       ("F q & G (v -> F !v)", false), ("F v", false), ("G (go -> v)", false),
-      ("G (go -> F[<=1s] v)", false),
+      ("G (go -> F[<=1s] v)", false), ("G (v -> X (v | q))", false),
     ])
   func isEndless(text: String, isEndless: Bool) throws {
     let file = PropertyFile<ToyProjection>(SourceText(name: "p", text: "property P = \(text)\n"))

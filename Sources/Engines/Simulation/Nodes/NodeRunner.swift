@@ -61,7 +61,7 @@ protocol NodeRunner: AnyObject {
   /// The verdicts of all properties and modules, if the run ends now.
   func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
     -> [PropertyRunResult]
-  /// Whether the property at this index of the verdicts is like `G F p`.
+  /// Whether the property at this index of the verdicts is like `G F p`, with the current facts.
   func isEndless(property index: Int) -> Bool
   var specResults: [SpecResult] { get }
 

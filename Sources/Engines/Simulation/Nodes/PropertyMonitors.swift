@@ -113,6 +113,22 @@ struct PropertyMonitors<Fact: Sendable> {
     }
   }
 
+  /// Whether a property is like `G F p`, by its form or by the facts that are true now.
+  func isEndless(_ property: Int) -> Bool {
+    guard let number = formulaProperties.firstIndex(of: property), let formulas else {
+      return false
+    }
+    let parts = obligationNumbers(of: property)
+    return properties[property].formula?.hasFiniteWitnesses == false
+      || (parts.isEmpty ? [number] : parts).contains(where: formulas.hasStandingDemand)
+  }
+
+  /// The positions of a property's obligations in `formulas`.
+  private func obligationNumbers(of property: Int) -> [Int] {
+    obligationProperties.indices.filter { obligationProperties[$0] == property }
+      .map { formulaProperties.count + $0 }
+  }
+
   private func finalVerdict(_ property: Int, _ end: RunPosition, _ ending: RunRecord.EndReason)
     -> MonitorResult
   {
@@ -133,8 +149,7 @@ struct PropertyMonitors<Fact: Sendable> {
       if result.repetition == .fails, since > end.microseconds / 2 {
         result.obligation?.append("; it does not settle")
       }
-      let parts = obligationProperties.indices.filter { obligationProperties[$0] == property }
-        .map { formulas.finalResult(formulaProperties.count + $0, end: end) }
+      let parts = obligationNumbers(of: property).map { formulas.finalResult($0, end: end) }
       let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
       let oldest = open.map { $0.pendingSince ?? 0 }.min() ?? since
       result.pendingSince = max(since, oldest)

@@ -163,12 +163,7 @@ extension SimulatedNodes: NodeRunner {
     return results + specs.verdicts(ending)
   }
 
-  func isEndless(property index: Int) -> Bool {
-    guard index < monitors.properties.count,
-      case .formula(let formula) = monitors.properties[index].implementation
-    else { return false }
-    return formula.isEndless
-  }
+  func isEndless(property index: Int) -> Bool { monitors.isEndless(index) }
 
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }

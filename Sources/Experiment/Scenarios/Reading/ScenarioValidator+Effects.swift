@@ -66,7 +66,8 @@ extension ScenarioValidator {
     guard let late = times.firstIndex(where: { $0 > scenario.duration }) else { return }
     reportIneffectiveField(
       path + ["\(late)"], "\(subject) begins after the end of the run",
-      hint: "'duration' is \(durationText(scenario.duration)); only an extension can reach it")
+      hint:
+        "'duration' is \(durationText(scenario.duration)); a run goes on only to decide liveness")
   }
 
   /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.

@@ -1,38 +1,44 @@
 import Synchronization
 
 extension FormulaProperty {
-  /// Whether the formula never stops to demand something, as `G F p` and `F G p` do.
+  /// Whether the formula may never stop to demand something, as `G F p` and `F G p` do.
   ///
-  /// So does `G (p -> F q)` if p can stay true while q ends. That depends on the facts' lifetimes.
+  /// So may `G (p -> F q)`, if q can become false again while p stays true.
   public var isEndless: Bool {
-    !text.store.hasFiniteWitnesses(text.formula) || standingLetters.contains(true)
+    !hasFiniteWitnesses || parts.contains { $0.text.standingLetters(schema) != nil }
   }
+
+  /// Whether a finite part of a run can fulfil each eventuality. Decided by the formula's syntax.
+  public var hasFiniteWitnesses: Bool { text.store.hasFiniteWitnesses(text.formula) }
 
   /// For each letter of the formula's atoms, whether its facts can demand again what they have got.
   /// In `G (up -> F leads)`, that is the letter with both facts, if `leads` is revocable.
   ///
-  /// It is empty for a formula with a time bound, which fails in a finite time as safety does.
+  /// It is for a search, which tries each restart itself. So a crash counts as latched.
   public var standingLetters: [Bool] {
-    text.obligationCache.standingLetters.withLock { stored in
-      if stored == nil { stored = findStandingLetters() }
-      return stored ?? []
-    }
-  }
-
-  private func findStandingLetters() -> [Bool] {
-    guard !hasTimeBound, !isSafety, let table = text.table else { return [] }
-    let parts = (obligations.isEmpty ? [self] : obligations).compactMap {
-      StandingDemand($0.text, schema)
-    }
+    guard let table = text.table else { return [] }
     var found = table.letters.map { _ in false }
     for part in parts {
-      let (letters, bits) = (part.letters, part.table.atoms.compactMap(table.atoms.firstIndex))
-      for letter in found.indices {
-        let own = bits.reversed().reduce(0) { $0 << 1 | letter >> $1 & 1 }
-        found[letter] = found[letter] || letters.contains(UInt64(own))
+      guard let demand = StandingDemand(part.text, schema, latching: "crashed") else { continue }
+      let (letters, bits) = (demand.letters, demand.table.atoms.compactMap(table.atoms.firstIndex))
+      for letter in found.indices
+      where letters[bits.reversed().reduce(0) { $0 << 1 | letter >> $1 & 1 }] {
+        found[letter] = true
       }
     }
     return found
+  }
+
+  private var parts: [Self] { obligations.isEmpty ? [self] : obligations }
+}
+
+extension ParsedProperty {
+  /// The result of ``StandingDemand/letters``; nil if no letter has a standing demand.
+  func standingLetters(_ schema: FactSchema) -> [Bool]? {
+    obligationCache.standingLetters.withLock { stored in
+      if stored == nil { stored = StandingDemand(self, schema)?.letters ?? [] }
+      return stored?.contains(true) == true ? stored : nil
+    }
   }
 }
 
@@ -45,46 +51,55 @@ private struct StandingDemand {
   /// Whether only a fact can make an atom true.
   private var isMonotone = true
 
-  init?(_ property: ParsedProperty, _ schema: FactSchema) {
-    guard let table = property.table else { return nil }
+  /// Returns nil for safety and for a time bound. Both fail in a finite time.
+  init?(_ property: ParsedProperty, _ schema: FactSchema, latching lasting: String? = nil) {
+    guard property.bound == nil, !property.store.isSafety(property.formula),
+      let table = property.table
+    else { return nil }
     self.table = table
     for (name, atom) in zip(property.store.atoms, property.atoms) {
       guard let bit = table.atoms.firstIndex(of: name) else { continue }
-      let lifetimes = atom.allPatterns.map { schema.propositions[$0.proposition].lifetime }
+      let facts = atom.allPatterns.map { schema.propositions[$0.proposition] }
       if !atom.isMonotone {
         isMonotone = false
-      } else if lifetimes.allSatisfy({ $0 == .latched }) {
+      } else if facts.allSatisfy({ $0.lifetime == .latched || $0.name == lasting }) {
         latched |= 1 << bit
-      } else if lifetimes.contains(.pulsed) {
+      } else if facts.contains(where: { $0.lifetime == .pulsed }) {
         pulsed |= 1 << bit
       }
     }
   }
 
-  /// The letters after which an obligation can open without a pulse or a new latched fact, and can
-  /// then be met again.
-  var letters: Set<UInt64> {
+  /// For each letter, whether an obligation can open after it, and can then be met again.
+  ///
+  /// A pulse or a new latched fact would be a new request, so neither counts. One step is enough,
+  /// because a formula that awaits something has no `X` or `Y`.
+  var letters: [Bool] {
     let states = (0..<table.stateCount).map { UInt16($0) }
-    // If no fact is true or remembered, the one that opens an obligation is a new request.
-    let idle = isMonotone ? table.successor(table.initial, 0) : nil
-    var found: Set<UInt64> = []
+    var found = table.letters.map { _ in false }
     for fixed in table.letters where fixed & ~latched == 0 {
       let letters = table.letters.filter { $0 & latched == fixed }
-      let open = states.map { state in
+      let isOpen = states.map { state in
         table.verdict(state) == .presumablyFalse
           && letters.contains { table.verdict(table.successor(state, $0)) == .presumablyTrue }
       }
-      let reopens = states.map { state in
-        table.verdict(state) == .presumablyTrue
-          && letters.contains { $0 & pulsed == 0 && open[Int(table.successor(state, $0))] }
-      }
-      for letter in letters {
-        let next = states.lazy.map { table.successor($0, letter) }
-        if next.contains(where: { reopens[Int($0)] && (letter != 0 || $0 != idle) }) {
-          found.insert(letter)
+      for state in states where table.verdict(state) == .presumablyTrue {
+        let opening = letters.filter { $0 & pulsed == 0 && isOpen[Int(table.successor(state, $0))] }
+        for letter in letters where !opening.isEmpty && table.successor(state, letter) == state {
+          if opening.contains(where: { isStanding(letter, before: $0, in: state) }) {
+            found[Int(letter)] = true
+          }
         }
       }
     }
     return found
+  }
+
+  /// Whether facts only end, or begin beside one that is true or remembered. Other facts are new
+  /// requests, as `down` is in `G (down -> F !down)`.
+  private func isStanding(_ letter: UInt64, before next: UInt64, in state: UInt16) -> Bool {
+    let lasting = letter & ~pulsed
+    let isIdle = lasting == 0 && state == table.successor(table.initial, 0)
+    return !isMonotone || next & ~lasting == 0 || lasting & ~next == 0 && !isIdle
   }
 }

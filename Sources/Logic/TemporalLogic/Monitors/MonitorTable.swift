@@ -13,7 +13,7 @@ public struct MonitorTable: Sendable {
   @usableFromInline
   let next: [UInt16]
   @usableFromInline
-  let verdicts: [RunVerdict]
+  private(set) var verdicts: [RunVerdict]
 
   public var stateCount: Int { verdicts.count }
   var letters: Range<UInt64> { 0..<1 << UInt64(atoms.count) }
@@ -28,6 +28,11 @@ public struct MonitorTable: Sendable {
 
   @inlinable
   public func verdict(_ state: UInt16) -> RunVerdict { verdicts[Int(state)] }
+
+  /// Lets the formula hold in each state that does not violate it.
+  mutating func dropObligations() {
+    verdicts = verdicts.map { $0 == .presumablyFalse ? .presumablyTrue : $0 }
+  }
 
   /// The maximum size of the transition table.
   public static var maxEntries: Int { 1 << 18 }

@@ -7,7 +7,9 @@ struct CompiledFormula: Sendable {
 
   /// Returns nil if the formula is too large to monitor.
   init?(_ formula: FormulaID, in store: FormulaStore) {
-    guard let table = MonitorTable(formula, in: store) else { return nil }
+    guard var table = MonitorTable(formula, in: store) else { return nil }
+    // A run's last state lasts, so an `X` at its end awaits nothing.
+    if store.isSafety(formula) { table.dropObligations() }
     self.table = table
     isStutterSensitive =
       store.mayBeStutterSensitive(formula)

@@ -149,6 +149,10 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     monitors[property].finalResult(base, at: moment)
   }
 
+  public func hasStandingDemand(_ property: Int) -> Bool {
+    monitors[property].standingBindings?.isEmpty == false
+  }
+
   public var memory: MonitorMemoryUsage {
     monitors.map(\.memory).reduce(into: base.memory + projection.memory) { $0 = $0 + $1 }
   }
@@ -178,6 +182,9 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   mutating func popUnreportedViolation() -> (property: Int, violation: Violation)?
   /// The result at the end of the run, for a property with no reported violation.
   func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult
+  /// Whether the facts that have last met an obligation can demand the same again, as `up` can in
+  /// `G (up -> F leads)`.
+  func hasStandingDemand(_ property: Int) -> Bool
   var memory: MonitorMemoryUsage { get }
 
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.

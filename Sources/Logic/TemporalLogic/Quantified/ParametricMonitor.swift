@@ -20,9 +20,13 @@ struct ParametricMonitor: Sendable {
   private(set) var deadlineClockStart: UInt64?
   /// Nil unless a simulation checks a formula like `F G p`.
   var history: LetterHistory?
+  /// The hashes of the bindings whose facts can demand again what they have got. Nil in a search,
+  /// and if no facts can.
+  var standingBindings: Set<UInt64>?
 
   init(_ plan: PropertyPlan) {
     if plan.property.store.isPersistence(plan.property.formula) { history = LetterHistory() }
+    if plan.standingLetters != nil { standingBindings = [] }
     (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
     if plan.after == nil { deadlineClockStart = 0 }
@@ -157,8 +161,10 @@ struct ParametricMonitor: Sendable {
 
   /// Removes the instance of a binding that no later fact will mention.
   private mutating func removeInstance(_ bindings: VariableBindings) {
-    let offset = instances.indexOfInstance(valuesOfForallVariables(bindings))
+    let values = valuesOfForallVariables(bindings)
+    let offset = instances.indexOfInstance(values)
     if offset >= 0 { instances.remove(offset) }
+    standingBindings?.remove(values.hash)
   }
 
   func makeBindings(_ values: FactValues) -> VariableBindings {
@@ -184,7 +190,7 @@ struct ParametricMonitor: Sendable {
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
     var (evaluated, isSettled) = (0, false)
-    while evaluated < plan.atoms.count, !isSettled || history != nil {
+    while evaluated < plan.atoms.count, !isSettled || history != nil || standingBindings != nil {
       if base.holds(plan.atoms[evaluated], bindings, sequences) { letter |= 1 << UInt64(evaluated) }
       evaluated += 1
       isSettled =
@@ -205,6 +211,13 @@ struct ParametricMonitor: Sendable {
       isExercised = plan.after == nil || deadlineClockStart != nil
     }
     let verdict = plan.table.verdict(after)
+    if standingBindings != nil, verdict != .presumablyFalse {
+      if plan.standingLetters?[Int(letter)] == true, verdict == .presumablyTrue {
+        standingBindings?.insert(values.hash)
+      } else {
+        standingBindings?.remove(values.hash)
+      }
+    }
     if verdict == .false {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       violation = formatter.makeSafetyViolation(bindings, letter, at: moment)

@@ -57,6 +57,12 @@ struct PropertyPlanner {
         .stutterSensitive, "the formula counts steps, but unrelated nodes also take steps",
         "remove X and Y, and express order with U, F, O or S")
     }
+    // The monitor could not see when an obligation is met, because the next one overlaps it.
+    if text.store.mayBeStutterSensitive(text.formula), !text.store.isSafety(text.formula) {
+      throw makeError(
+        .stutterSensitive, "a formula that awaits something cannot have X or Y",
+        "express order with U, F, O or S; for a p after each p, write 'F p -> G F p'")
+    }
     if let bound = text.bound, !text.store.supportsTimeBound(text.formula, by: bound.op) {
       throw makeError(
         .badProperty, "a time bound is not supported in a formula of this shape",
@@ -113,7 +119,8 @@ struct PropertyPlanner {
       shortCircuit: isBoundedAlways ? nil : ShortCircuitTable(table, premise: premise),
       sequences: sequences, span: text.bound?.span,
       boundedAlways: isBoundedAlways ? text.store.goalTruthTable(of: text.formula, table) : nil,
-      after: after, propositions: propositions)
+      after: after, propositions: propositions,
+      standingLetters: text.standingLetters(tableLayout.schema))
   }
 
   private var unboundVariablesHint: String {
