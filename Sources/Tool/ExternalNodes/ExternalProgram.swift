@@ -150,7 +150,7 @@ package final class ExternalProgram: NodeHost {
       checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
-    conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.lastInputKind)
+    conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.kindOfHang)
     }
     let result = conversation.sharingProcessor {
       Result { () throws(RunError) in try declared.run(scenario, request, in: session) }
@@ -159,7 +159,7 @@ package final class ExternalProgram: NodeHost {
       $0.result.verdict == .violated
     }
     if session.hasAborted {
-      let kind = conversation.lastInputKind
+      let kind = conversation.kindOfHang
       if conversation.failure?.kind == .timedOut { state.withLock { _ = $0.hangs.insert(kind) } }
     } else if let (index, failure) = finish(
       conversation, hasViolation: hasViolation == true, isHunted: request.cutsKnownHangsShort)
@@ -185,10 +185,11 @@ package final class ExternalProgram: NodeHost {
         "a Byzantine node has panicked, so its attack is incomplete: \(text)")
       return outcome
     }
-    if session.hasBusyWait {
+    if let node = session.busyWaitingNode {
+      let place = NodeProcesses.placeOfBusyLoop(text, conversation.failure?.details ?? [])
       outcome.record.leavePanicUndecided(
-        "a program is in a busy loop, but perhaps only because it waits for its paused task; let "
-          + "the loop sleep or block, or write 'assumes: {timing: synchronous}' and no 'task'")
+        "\(scenario.name(of: node)) is in a busy loop\(place), which may only wait for its paused task"
+      )
       return outcome
     }
     outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {

@@ -50,6 +50,9 @@ struct ExternalSystem: Sendable {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
     session.pausedTasks.complete(&outcome.record.measured, of: scenario)
+    if let reason = session.pausedTasks.hiddenLoop, session.firstPanic == nil {
+      outcome.record.leavePanicUndecided(reason)
+    }
     return outcome
   }
 }

@@ -101,8 +101,14 @@ class ProgramTests(unittest.TestCase):
                 words = ["--seed", "1", "--node-timeout", "3 s"]
                 self.nocturne(0, program, "run", *words)
                 text = self.nocturne(2, program, "run", *words, "--set", pause)
-                self.assertIn("waits for its paused task", text)
-        self.nocturne(2, "busyWait 0", "hunt", "--runs", "60", "--node-timeout", "1 s")
+                self.assertRegex(text, r"replica 0 is in a busy loop \(\w+.go:\d+\)")
+        text = self.nocturne(2, "busyWait 0", "hunt", "--runs", "60", "--node-timeout", "1 s")
+        self.assertIn("replay: nocturne run", text)
+
+    def test_a_pause_that_outlasts_the_run_hides_no_busy_loop(self):
+        pause = "pauses=[{node: replica 0, at: 1 ms, until: 900 s, task: 10}]"
+        text = self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", "--set", pause)
+        self.assertIn("still waits for a paused one", text)
 
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
         programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]

@@ -40,6 +40,13 @@ final class Conversation {
   /// Once this is true, a slow step counts as timed out.
   var shouldStop: () -> Bool = { false }
 
+  /// Whether the addressee of the latest input has a paused task.
+  var isInPause = false
+
+  /// The steps that are likely to hang if the latest one has. A hang in a pause says nothing about
+  /// the others.
+  var kindOfHang: String { lastInputKind + (isInPause ? " in a pause" : "") }
+
   /// Starts the successor of a child that has aborted. Without it, an abort ends the conversation.
   var startChild: (() -> Child?)?
 

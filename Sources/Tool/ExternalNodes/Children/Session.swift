@@ -53,7 +53,7 @@ final class Session: @unchecked Sendable {
   private var panickedNodes = NodeSet()
   private var aborted = false
   private var tasks = PausedTasks()
-  private var isBusyWait = false
+  private var busyNode: NodeID?
   private let failed = Atomic(false)
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
@@ -71,8 +71,8 @@ final class Session: @unchecked Sendable {
 
   var pausedTasks: PausedTasks { withConversation { tasks } }
 
-  /// Whether the first panic is a busy loop during the pause of one of the node's tasks.
-  var hasBusyWait: Bool { withConversation { isBusyWait } }
+  /// The node of the first panic, if that is a busy loop during the pause of one of its tasks.
+  var busyWaitingNode: NodeID? { withConversation { busyNode } }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
   var hasAborted: Bool { withConversation { aborted } }
@@ -181,17 +181,19 @@ final class Session: @unchecked Sendable {
         {
           fields.add(",\"replaces\":", crashed)
         }
+        if pausesTasks { conversation.isInPause = tasks.isPausing(instance) }
         reply = conversation.call(instance, fields, describes: describes, answer: answer)
         let hash = Fingerprint.hash64(reply?.effectBytes ?? [], seed: handle.key.low)
         handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
       }
       defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
       guard let reply else {
-        if !hadFailed, !isExplored { reportAbort(of: handle, &context) }
+        if !hadFailed, !isExplored { reportAbort(&context) }
         return
       }
-      if pausesTasks, let text = reply.panicText, tasks.mayExplain(text, of: handle.index) {
-        return endRun(after: text, of: handle, &context)
+      if conversation.isInPause, let text = reply.panicText, text.hasPrefix(NodeProcesses.outOfHeap)
+      {
+        return endRun(after: text, isBusyLoop: true, &context)
       }
       if isSearch, let reason = reply.undescribed {
         return conversation.fail(ChildFailure(.undescribed, "the child \(reason.message)"))
@@ -201,7 +203,7 @@ final class Session: @unchecked Sendable {
       if isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText {
         notePanic(text, of: node)
       }
-      if pausesTasks { tasks.read(reply.effects, of: node) }
+      if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
       for line in conversation.log { context.log(line) }
       do throws(WireError) { try body(reply, files.changes, &context) } catch {
         conversation.fail(error, in: reply.line)
@@ -231,16 +233,16 @@ final class Session: @unchecked Sendable {
   }
 
   /// Turns an exit or a hang in the latest step into a panic that ends the run.
-  private func reportAbort(of handle: StateHandle, _ context: inout Context<External>) {
+  private func reportAbort(_ context: inout Context<External>) {
     guard let text = conversation.abortText else { return }
     aborted = true
-    endRun(after: text, of: handle, &context)
+    endRun(after: text, isBusyLoop: conversation.failure?.kind == .timedOut, &context)
   }
 
   private func endRun(
-    after text: String, of handle: StateHandle, _ context: inout Context<External>
+    after text: String, isBusyLoop: Bool, _ context: inout Context<External>
   ) {
-    isBusyWait = panic == nil && tasks.mayExplain(text, of: handle.index)
+    if panic == nil, isBusyLoop, conversation.isInPause { busyNode = context.me }
     notePanic(text, of: context.me)
     context.observe(.panicked(text, endsRun: true))
   }

@@ -53,11 +53,26 @@ final class NodeProcesses {
   private static func goPanic(in lines: [Substring]) -> String? {
     let start = lines.lastIndex { $0.hasPrefix("panic: ") || $0.hasPrefix("fatal error: ") }
     guard let start else { return nil }
-    let frame = lines[start...].first { line in
-      line.hasPrefix("\t") && line.contains(".go:")
-        && !["\truntime/", "\tinternal/", "\tsync/", "\tlog/"].contains(where: line.hasPrefix)
+    return lines[start].trimmingPrefix("panic: ") + place(inStack: lines[start...])
+  }
+
+  /// The start of the panic with which the Go adapter ends a busy loop that allocates.
+  static let outOfHeap = "fatal error: the program has allocated 2 GiB"
+
+  /// Returns ` (main.go:7)` from the text of such a panic or the details of a hang; or else nothing.
+  static func placeOfBusyLoop(_ panic: String, _ details: [String]) -> String {
+    if let place = panic.firstMatch(of: /\s\([^()]+\.go:\d+\)$/) { return String(place.output) }
+    let lines = details.flatMap { $0.split(separator: "\n") }
+    return place(inStack: lines.drop { !$0.contains("[running") && !$0.contains("[runnable") })
+  }
+
+  /// The first place in a Go stack that is not in the runtime or the adapter, in brackets.
+  private static func place(inStack lines: ArraySlice<Substring>) -> String {
+    let internals = ["runtime/", "internal/", "sync/", "log/", "nocturne@"]
+    let frame = lines.first { line in
+      line.first?.isWhitespace == true && line.contains(/\.go:\d/)
+        && !internals.contains(where: line.drop(while: \.isWhitespace).hasPrefix)
     }
-    let place = frame?.firstMatch(of: /[^\/\t]+\.go:\d+/).map { " (\($0.output))" } ?? ""
-    return lines[start].trimmingPrefix("panic: ") + place
+    return frame?.firstMatch(of: /[^\/\s]+\.go:\d+/).map { " (\($0.output))" } ?? ""
   }
 }

@@ -7,26 +7,37 @@ struct PausedTasks {
   private var spinPlaces: Set<String> = []
   /// The pauses that have not ended, by the instance of their node.
   private var open: [Int: Set<UInt32>] = [:]
+  /// The tasks that seemed to spin and still wait.
+  private var spinners: [(node: NodeID, instance: Int?, place: String)] = []
+
+  /// Says why a busy loop may be hidden; nil if no task is still held back.
+  var hiddenLoop: String? {
+    spinners.first.map {
+      "a task that seems to spin in \($0.place) still waits for a paused one; end the pause before "
+        + "the run ends"
+    }
+  }
 
   mutating func note(_ pause: TaskPause, of instance: Int) {
     if pause.task == nil {
       open[instance]?.remove(pause.id)
+      if !isPausing(instance) { spinners.removeAll { $0.instance == instance } }
     } else {
       open[instance, default: []].insert(pause.id)
     }
   }
 
-  /// Whether a failure is a busy loop that may only wait for a paused task.
-  func mayExplain(_ failure: String, of instance: Int?) -> Bool {
-    failure.contains("busy loop") && instance.flatMap { open[$0] }?.isEmpty == false
-  }
+  func isPausing(_ instance: Int?) -> Bool { instance.flatMap { open[$0] }?.isEmpty == false }
 
   /// Notes the effects `paused` and `spinning` of a reply.
-  mutating func read(_ effects: JSON?, of node: NodeID) {
+  mutating func read(_ effects: JSON?, of node: NodeID, instance: Int?) {
+    // A restart has ended the tasks of the old instance.
+    spinners.removeAll { $0.node == node && $0.instance != instance }
     for values in (effects?.parts ?? []).lazy.map(\.parts) where values.count == 2 {
       if values[0].isString("paused") { tasks.append((node, values[1].intValue ?? 0)) }
       if values[0].isString("spinning"), let place = try? values[1].string("") {
         spinPlaces.insert(place)
+        spinners.append((node, instance, place))
       }
     }
   }

@@ -171,7 +171,7 @@ public struct HuntReport: HasRequirements, Sendable {
   public var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
   public var ignoredFacts: String?
-  /// The runs in which a single task, such as a goroutine, was to be paused.
+  /// The runs to which the hunt has added the pause of a single task, such as a goroutine.
   public var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   public var spinPlaces: Set<String> = []
@@ -303,9 +303,9 @@ public struct HuntReport: HasRequirements, Sendable {
     }
     if taskPauseRuns > 0 {
       Block.paragraph(
-        "\(taskPauseRuns, of: "run") tried to pause a task. A pause begins at a drawn time, and stops "
-          + "one of the next 255 operations or 128 selects. It counts only the first 4 visits of an "
-          + "operation's place, and the first of a select.")
+        "\(taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. From a drawn time "
+          + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
+          + "it can choose only the first 4 rounds of an operation, and the first of a select.")
     }
     Block.row("held back", describeSpins(at: Array(spinPlaces)))
     if auditedRuns > 0 {

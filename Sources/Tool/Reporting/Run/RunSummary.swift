@@ -193,7 +193,7 @@ public struct RunSummary: Sendable {
     if cases.count > 1 { Block.gap }
     cases.map(\.faultScope).rows
     Block.row("ignored", cases.lazy.compactMap(\.measured.ignoredFactsText).first ?? "").brief
-    Block.row("held back", describeSpins(at: cases.flatMap(\.measured.spinPlaces)))
+    Block.row("held back", describeSpins(at: cases.flatMap(\.measured.spinPlaces))).brief
     SpecResult.totals(of: cases.map(\.specs)).coverageRows
     Block.row("signatures", report.signaturesText)
     if !canaries.isEmpty {

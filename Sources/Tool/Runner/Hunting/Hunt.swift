@@ -18,8 +18,9 @@ struct Hunt {
   /// By case: the simulated runs, and the faults that the scenario lists.
   private var listed: [String: (runs: UInt64, faults: [ListedFault])] = [:]
   private var standstill: String?
-  /// The first failure of a node that is no violation, but has left something unchecked.
-  private var cutRun: Requirement?
+  /// The first panic of an attacker that has left more unchecked than an added attack.
+  private var cutAttack: Requirement?
+  private var hasBusyWait = false
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -108,7 +109,8 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let cut = cutRun.map { [$0] } ?? []
+    let busy = Requirement("NoPanic", uncheckedBecause: "a program was in a busy loop in a pause")
+    let cut = [cutAttack, hasBusyWait ? busy : nil].compactMap(\.self)
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -188,8 +190,11 @@ struct Hunt {
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
-    cutRun = cutRun ?? run.gapAfterByzantinePanic ?? run.gapAfterBusyWait
-    if run.scenario?.taskPauses.isEmpty == false { report.taskPauseRuns += 1 }
+    cutAttack = cutAttack ?? run.gapAfterByzantinePanic
+    if run.busyWait != nil { hasBusyWait = true }
+    if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
+      report.taskPauseRuns += 1
+    }
     if run.isReduced { report.reduced.runs += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     if run.isContinued { report.continued.runs += 1 }

@@ -55,6 +55,14 @@ final class HuntSimulator {
     run.record = try? result.get().record
     run.record?.properties.removeAll { leftOut.contains($0.name) }
     if case .success(let outcome) = result { run.excuseByzantinePanic(in: outcome) }
+    if let reason = run.busyWait {
+      var doubt = HuntReport.Violation(
+        property: "NoPanic", verdict: .inconclusive,
+        explanation: reason + ". If it does, let the loop sleep or block.",
+        scenario: yaml(of: scenario, request))
+      doubt.signature = "a busy loop in a pause"
+      run.violations.append(doubt)
+    }
     work += run.record?.work ?? 0
     for property in run.record?.properties ?? [] {
       let result = property.result

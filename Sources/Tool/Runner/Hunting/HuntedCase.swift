@@ -89,6 +89,9 @@ struct HuntedCase: Sendable {
       }
     }
     skipped += untriedChanges
+    if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
+      skipped.append(Named("pauses of single tasks", "the timing is synchronous"))
+    }
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
     }

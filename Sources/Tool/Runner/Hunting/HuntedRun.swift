@@ -40,13 +40,12 @@ struct HuntedRun: Sendable {
       "the attack", uncheckedBecause: "a Byzantine node has ended \(loss): \(byzantinePanic)")
   }
 
-  /// Nil unless the run has ended in a busy loop that may only have waited for a paused task.
-  var gapAfterBusyWait: Requirement? {
+  /// Describes the busy loop that has ended the run, if that may only wait for a paused task.
+  var busyWait: String? {
     guard let record, record.ending == .nodeFailure,
-      let result = record.properties.first(where: { $0.name == "NoPanic" })?.result,
-      result.verdict == .inconclusive, let reason = result.obligation
+      let result = record.properties.first(where: { $0.name == "NoPanic" })?.result
     else { return nil }
-    return Requirement("NoPanic", uncheckedBecause: reason)
+    return result.verdict == .inconclusive ? result.obligation : nil
   }
 
   /// The honest code inside an attacker meets forgeries with its own signature. No correct node
