@@ -58,8 +58,8 @@ extension Simulator {
     return metOnce
   }
 
-  /// A formula like `G F p` must also meet its next obligation, if it gets one. The run may have
-  /// ended during the only time at which p is true.
+  /// A formula like `G F p` must also meet the obligations that are open one duration later. The run
+  /// may have ended during the only time at which p is true.
   ///
   /// - Parameters:
   ///   - held: The properties of this kind that had no open obligation at the end.
@@ -71,16 +71,13 @@ extension Simulator {
     let properties = metOnce + held
     if properties.isEmpty { return }
     for index in metOnce { passing[index] = MonitorResult(.presumablyHolds) }
-    for index in held {
+    for index in properties {
       record.properties[index].result = MonitorResult(
         .inconclusive, obligation: "a limit ended the extension in which it must recur")
     }
-    let current = verdicts(at: now, .duration)
-    let satisfied = properties.filter { current[$0].result.pendingSince == nil }
-    let isWhole = extendRun(from: Ticks(now), atMost: end, deciding: satisfied) { _, result, _ in
-      result.pendingSince != nil
-    }
-    guard isWhole else { return }
+    // The first new obligation is not enough: another part or binding may get one later.
+    plan.duration = Ticks(now) + end
+    if run().reachedLimit { return }
     let start = Ticks(now)
     var unmet: [MonitorResult?] = passing.map { _ in nil }
     let hasEnded = extendRun(from: start, atMost: end, deciding: properties) {
