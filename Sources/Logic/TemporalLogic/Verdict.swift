@@ -29,6 +29,8 @@ public struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   public var pendingSince: UInt64?
+  /// A hash of the variables of `obligation`. It distinguishes obligations of the same age.
+  public var pendingBinding: UInt64 = 0
   /// Nil unless the formula is like `F G p`.
   public var repetition: Repetition?
 
@@ -44,6 +46,14 @@ public struct MonitorResult: Canonical {
     self.verdict = verdict
     self.violation = violation
     self.obligation = obligation
+  }
+
+  /// Whether the oldest obligation of a shorter run has been met, and another one is now the oldest.
+  public func hasMovedOn(from earlier: Self?) -> Bool {
+    guard let earlier, let before = earlier.pendingSince, let pendingSince, repetition == nil
+    else { return false }
+    return pendingSince > before
+      || pendingSince == before && pendingBinding != earlier.pendingBinding
   }
 }
 

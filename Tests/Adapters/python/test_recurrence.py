@@ -46,6 +46,34 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.write(node % lost, "n: 1\nduration: 1 s", formula)
             self.nocturne(code, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    def test_a_burst_that_drains_slowly_is_no_stall(self):
+        node = """
+    def on_start(self, ctx):
+        for job in range(60): ctx.emit("asked", job)
+        ctx.set_timer("serve", SECOND, 0)
+    @timer("serve")
+    def on_serve(self, ctx, key):
+        if key != %d: ctx.emit("served", key)
+        ctx.set_timer("serve", SECOND, key + 1)
+"""
+        formula = "forall k: G (asked(k) -> F served(k))"
+        for lost, run, hunt in [(-1, 2, 0), (5, 1, 1), (50, 2, 1)]:
+            self.write(node % lost, "n: 1\nduration: 1 s", formula)
+            self.nocturne(run, "run", "n.yaml")
+            self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
+    def test_one_goal_that_recurs_does_not_stand_for_another(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("blink")
+        ctx.emit("leads") if key == 22 else ctx.retract("leads")
+        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
+"""
+        self.write(node, "n: 1\nduration: 1 s", "G F leads & G F blink")
+        self.nocturne(1, "run", "n.yaml")
+
     def test_a_fact_that_is_true_at_the_end_must_recur(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

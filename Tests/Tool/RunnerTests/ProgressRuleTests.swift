@@ -68,7 +68,8 @@ struct ProgressRuleTests {
     for (earlier, since, length, expected) in rows {
       let end = RunEnd(length: length, middle: 50, start: 20)
       let demand = ProgressDemand(isLiveness: true)
-      #expect(demand.decide(Self.pending(since: since), at: end, after: earlier) == expected)
+      let (before, now) = (Self.pending(since: earlier), Self.pending(since: since))
+      #expect(demand.decide(now, at: end, after: before) == expected)
     }
   }
 }

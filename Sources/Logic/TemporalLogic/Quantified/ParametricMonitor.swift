@@ -329,7 +329,7 @@ struct ParametricMonitor: Sendable {
         .presumablyViolated,
         obligation: formatter.describePendingEventuality(
           makeBindings(oldest.values), since: since, at: moment))
-      result.pendingSince = since.microseconds
+      (result.pendingSince, result.pendingBinding) = (since.microseconds, oldest.values.hash)
     }
     result.repetition = history?.repetition(end: moment.microseconds, plan)
     return result

@@ -62,7 +62,7 @@ struct Continuation {
     var previous: Run?
     func names(_ decision: ProgressDemand.Decision) -> [String] {
       (run.record?.properties ?? []).filter {
-        let (demand, earlier) = (demands[$0.name] ?? .none, previous?.stallStart(of: $0.name))
+        let (demand, earlier) = (demands[$0.name] ?? .none, previous?.result(of: $0.name))
         return demand.decide($0.result, at: end, after: earlier) == decision
       }.map(\.name)
     }
@@ -96,7 +96,8 @@ struct Continuation {
     if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
       run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
       Set(failed).isSubset(of: shorter.pending.map(\.property)),
-      failed.allSatisfy({ shorter.stallStart(of: $0) == run.stallStart(of: $0) })
+      failed.allSatisfy({ shorter.result(of: $0)?.pendingSince == run.result(of: $0)?.pendingSince }
+      )
     {
       run = shorter
     }
@@ -151,8 +152,8 @@ struct Continuation {
 }
 
 extension HuntedRun {
-  fileprivate func stallStart(of property: String) -> UInt64? {
-    record?.properties.first { $0.name == property }?.result.pendingSince
+  fileprivate func result(of property: String) -> MonitorResult? {
+    record?.properties.first { $0.name == property }?.result
   }
 }
 

@@ -38,8 +38,10 @@ extension ProgressDemand {
 
   /// Decides what a hunt does about one property. It is the only place that does.
   ///
-  /// - Parameter earlier: The `pendingSince` at the end of the previous continuation.
-  func decide(_ result: MonitorResult, at end: RunEnd, after earlier: UInt64? = nil) -> Decision {
+  /// - Parameter earlier: The result at the end of the previous continuation.
+  func decide(_ result: MonitorResult, at end: RunEnd, after earlier: MonitorResult? = nil)
+    -> Decision
+  {
     switch result.verdict {
     // A limit has cut the simulator's extension. A continuation has higher limits.
     case .inconclusive where isEndless: return .open
@@ -52,10 +54,9 @@ extension ProgressDemand {
       if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
       // A queue that grows is no stall: the obligation that was the oldest has been met.
-      if let since = result.pendingSince, since > earlier ?? .max, !end.isAtRest,
-        result.repetition == nil
-      {
-        return since > end.start && end.length >= RunEnd.certainStall ? .met : .open
+      if result.hasMovedOn(from: earlier), !end.isAtRest {
+        let hasServedRun = result.pendingSince ?? 0 > end.start
+        return hasServedRun && end.length >= RunEnd.certainStall ? .met : .open
       }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }

@@ -26,23 +26,25 @@ extension LoadedScenario {
       var ending: RunRecord.EndReason?
       let isEndless = system(of: scenario).variant(for: scenario).demand(scenario, property.name)
         .isEndless
-      var blamed = max(record.virtualUs, property.result.pendingSince ?? 0)
-      let times = [2 * scale, RunEnd.shortestStall * scale].first { times in
+      // Whether the longest run so far has met the oldest obligation of the one before it.
+      var isMoving = false
+      let times = [2, RunEnd.shortestStall, RunEnd.certainStall].map { $0 * scale }.first { times in
+        guard times <= RunEnd.shortestStall * scale || isMoving && ending?.limit == nil else {
+          return false
+        }
         let form = "\(times) times as long"
         let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
           $0 = $0.lasting(until: $0.duration * times)
           ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
         }
         ending = run?.ending
-        if ending?.limit == nil { later = run?.properties.first { $0.name == property.name } }
+        guard let run, run.ending.limit == nil else { return false }
+        let earlier = later?.result ?? property.result
+        later = run.properties.first { $0.name == property.name }
+        isMoving = run.ending == .duration && later?.result.hasMovedOn(from: earlier) == true
         // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
-        // In `G F p`, one more p makes the obligation new, so the longest run must have a newer one still.
-        let since = later?.result.pendingSince ?? 0
-        let awaitsOnlyNew =
-          run?.ending == .duration && since > blamed && later?.result.repetition == nil
-          && (!isEndless || times > 2 * scale)
-        blamed = max(blamed, since)
-        return awaitsOnlyNew || run?.hasMadeProgress(later) == true
+        let awaitsOnlyNew = isMoving && later?.result.pendingSince ?? 0 > record.virtualUs
+        return awaitsOnlyNew && !isEndless || run.hasMadeProgress(later)
       }
       if let times {
         let isLimited =
@@ -55,6 +57,13 @@ extension LoadedScenario {
             + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'")
         continue
       }
+      if isMoving {
+        record.properties[index].result = MonitorResult(
+          .inconclusive,
+          obligation: "the run is too short: a longer one meets the oldest obligations of "
+            + "\(property.name), but not yet all; raise 'duration', or state a deadline")
+        continue
+      }
       if later == nil, ending == .memoryLimit {
         record.properties[index].result = MonitorResult(
           .inconclusive, obligation: "'limits.memory' ends the longer run that would decide")
@@ -63,7 +72,8 @@ extension LoadedScenario {
       confirmed.insert(property.name)
       // The oldest obligation may only have been slow.
       if let stuck = later?.result, let since = stuck.pendingSince, since <= record.virtualUs,
-        since != property.result.pendingSince, stuck.verdict == .presumablyViolated
+        since != property.result.pendingSince || stuck.hasMovedOn(from: property.result),
+        stuck.verdict == .presumablyViolated
       {
         record.properties[index].result = stuck
       }
