@@ -158,7 +158,10 @@ extension Simulator {
   func record(_ metric: Metric, _ host: Int, due: UInt64) {
     let isCorrect = hosts[host].isCorrect
     guard case .milestone(let milestone, let slot) = metric else {
-      if case .taskPaused = metric { return tally[.pause].effective += 1 }
+      if case .taskPaused = metric {
+        // One pause can stop a task again after a restart.
+        return tally[.pause].effective = min(tally[.pause].effective + 1, tally[.pause].injected)
+      }
       return meter.recordMetric(metric, host: host, isCorrect: isCorrect, due: due, now: now)
     }
     guard isCorrect else { return }

@@ -108,7 +108,11 @@ class ProgramTests(unittest.TestCase):
     def test_a_pause_that_outlasts_the_run_hides_no_busy_loop(self):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 900 s, task: 10}]"
         text = self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", "--set", pause)
-        self.assertIn("still waits for a paused one", text)
+        self.assertIn("held back to the end", text)
+        crash = "crashes=[{node: replica 0, at: 50 ms, restart: 60 ms}]"
+        words = ["--set", pause.replace("900 s", "55 ms"), "--set", crash]
+        words += ["--set", "assumes.replicas.recovers=true"]
+        self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", *words)
 
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
         programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]

@@ -7,14 +7,14 @@ struct PausedTasks {
   private var spinPlaces: Set<String> = []
   /// The pauses that have not ended, by the instance of their node.
   private var open: [Int: Set<UInt32>] = [:]
-  /// The tasks that seemed to spin and still wait.
-  private var spinners: [(node: NodeID, instance: Int?, place: String)] = []
+  /// The tasks that seemed to spin, and have waited until the end of the run or of their process.
+  private var spinners: [(instance: Int?, place: String)] = []
 
-  /// Says why a busy loop may be hidden; nil if no task is still held back.
+  /// Says why a busy loop may be hidden; nil if every task that was held back has gone on.
   var hiddenLoop: String? {
     spinners.first.map {
-      "a task that seems to spin in \($0.place) still waits for a paused one; end the pause before "
-        + "the run ends"
+      "a task that seems to spin in \($0.place) was held back to the end; end the pause before "
+        + "the run ends or the node crashes"
     }
   }
 
@@ -31,13 +31,11 @@ struct PausedTasks {
 
   /// Notes the effects `paused` and `spinning` of a reply.
   mutating func read(_ effects: JSON?, of node: NodeID, instance: Int?) {
-    // A restart has ended the tasks of the old instance.
-    spinners.removeAll { $0.node == node && $0.instance != instance }
     for values in (effects?.parts ?? []).lazy.map(\.parts) where values.count == 2 {
       if values[0].isString("paused") { tasks.append((node, values[1].intValue ?? 0)) }
       if values[0].isString("spinning"), let place = try? values[1].string("") {
         spinPlaces.insert(place)
-        spinners.append((node, instance, place))
+        spinners.append((instance, place))
       }
     }
   }

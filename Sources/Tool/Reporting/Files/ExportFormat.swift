@@ -57,17 +57,21 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    return junitSuite("\(report.scenario).\(item.name)", tests)
+    let spins = describeSpins(at: item.measured.spinPlaces)
+    return junitSuite("\(report.scenario).\(item.name)", tests, note: spins)
   }
 
-  private static func junitSuite(_ name: String, _ tests: [(name: String, failure: String?)])
+  private static func junitSuite(
+    _ name: String, _ tests: [(name: String, failure: String?)], note: String = ""
+  )
     -> Markup
   {
+    let output: Markup = note.isEmpty ? "" : "<system-out>\(note)</system-out>\n"
     let cases = tests.map { test -> Markup in
       "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"
     }
     return
-      "<testsuite name='\(name)' tests='\(tests.count)' failures='\(tests.count { $0.failure != nil })' errors='0'>\n\(cases)</testsuite>\n"
+      "<testsuite name='\(name)' tests='\(tests.count)' failures='\(tests.count { $0.failure != nil })' errors='0'>\n\(cases)\(output)</testsuite>\n"
   }
 }
 

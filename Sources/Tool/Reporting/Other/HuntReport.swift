@@ -260,6 +260,17 @@ public struct HuntReport: HasRequirements, Sendable {
     }
     Block.paragraph(ignoredFacts ?? "")
     if violations.isEmpty { unreached }
+    if outcome != .unmet { limitsOfPauses }
+  }
+
+  @Blocks private var limitsOfPauses: [Block] {
+    if taskPauseRuns > 0 {
+      Block.paragraph(
+        "\(taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. From a drawn time "
+          + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
+          + "it can choose only the first 4 rounds of an operation, and the first of a select.")
+    }
+    Block.row("held back", describeSpins(at: Array(spinPlaces)))
   }
 
   @Blocks private func describe(_ violation: Violation) -> [Block] {
@@ -301,13 +312,6 @@ public struct HuntReport: HasRequirements, Sendable {
         reduced.changes.isEmpty ? "" : ", with " + reduced.changes.joined(separator: ", ")
       Block.paragraph("\(reduced.runs, of: "run") checked only safety\(changes).")
     }
-    if taskPauseRuns > 0 {
-      Block.paragraph(
-        "\(taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. From a drawn time "
-          + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
-          + "it can choose only the first 4 rounds of an operation, and the first of a select.")
-    }
-    Block.row("held back", describeSpins(at: Array(spinPlaces)))
     if auditedRuns > 0 {
       Block.paragraph("The files of \(auditedRuns, of: "run") passed the audit.")
     }

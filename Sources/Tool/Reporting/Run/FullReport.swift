@@ -36,7 +36,9 @@ public struct FullReport {
   var markdown: String {
     let headlines = report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
     let title = Block.title("\(report.scenario): \(report.conclusion)")
-    return ([title] + headlines + [report.cases.overview()] + paperFigures).markdown
+    let spins = describeSpins(at: report.cases.flatMap(\.measured.spinPlaces))
+    let overview = [report.cases.overview()] + (spins.isEmpty ? [] : [.row("held back", spins)])
+    return ([title] + headlines + overview + paperFigures).markdown
   }
 
   @Blocks private var byCase: [Block] {
