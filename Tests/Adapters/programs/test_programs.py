@@ -109,6 +109,7 @@ class ProgramTests(unittest.TestCase):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 900 s, task: 10}]"
         text = self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", "--set", pause)
         self.assertIn("held back to the end", text)
+        self.nocturne(2, "spinLock", "hunt", *SAFE, "--runs", "1", "--set", pause)
         crash = "crashes=[{node: replica 0, at: 50 ms, restart: 60 ms}]"
         words = ["--set", pause.replace("900 s", "55 ms"), "--set", crash]
         words += ["--set", "assumes.replicas.recovers=true"]

@@ -20,7 +20,8 @@ struct Hunt {
   private var standstill: String?
   /// The first panic of an attacker that has left more unchecked than an added attack.
   private var cutAttack: Requirement?
-  private var hasBusyWait = false
+  /// The first pause that has left a busy loop undecided.
+  private var cutLoop: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -109,8 +110,7 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let busy = Requirement("NoPanic", uncheckedBecause: "a program was in a busy loop in a pause")
-    let cut = [cutAttack, hasBusyWait ? busy : nil].compactMap(\.self)
+    let cut = [cutAttack, cutLoop].compactMap(\.self)
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -191,7 +191,7 @@ struct Hunt {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     cutAttack = cutAttack ?? run.gapAfterByzantinePanic
-    if run.busyWait != nil { hasBusyWait = true }
+    cutLoop = cutLoop ?? run.gapAfterPause
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
       report.taskPauseRuns += 1
     }

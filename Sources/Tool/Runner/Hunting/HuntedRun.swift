@@ -41,11 +41,19 @@ struct HuntedRun: Sendable {
   }
 
   /// Describes the busy loop that has ended the run, if that may only wait for a paused task.
-  var busyWait: String? {
-    guard let record, record.ending == .nodeFailure,
-      let result = record.properties.first(where: { $0.name == "NoPanic" })?.result
-    else { return nil }
-    return result.verdict == .inconclusive ? result.obligation : nil
+  var busyWait: String? { record?.ending == .nodeFailure ? doubtAboutPanic : nil }
+
+  /// Nil if only a pause that the hunt has added holds a task back to the end. Other runs lack it.
+  var gapAfterPause: Requirement? {
+    let reason =
+      busyWait.map { _ in "a program was in a busy loop in a pause" }
+      ?? (strategy == .seeds && record?.spinPlaces.isEmpty == false ? doubtAboutPanic : nil)
+    return reason.map { Requirement("NoPanic", uncheckedBecause: $0) }
+  }
+
+  private var doubtAboutPanic: String? {
+    let result = record?.properties.first { $0.name == "NoPanic" }?.result
+    return result?.verdict == .inconclusive ? result?.obligation : nil
   }
 
   /// The honest code inside an attacker meets forgeries with its own signature. No correct node
