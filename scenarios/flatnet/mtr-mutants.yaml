@@ -189,6 +189,9 @@ cases:
       bandwidth.slow: {nodes: node 7, in: 1 Mbit/s}
       parameters: {origins: node 0, targets: node 7, intents: 80, every: 125 ms, payload: 1000 B}
       partitions: [{from: 1 s, until: 7 s, sides: [node 7, nodes 0..6]}]
+      # The system is only slow, so it needs a deadline. A shorter Δ would empty the link's queue.
+      liveness: {core: nodes, after: 7 s, within: 7 s}
+      delta: 10 min
       duration: 15 s
-      properties: [M4]
-    expect: {M4: presumably-violated}
+      properties: [M4t]
+    expect: {M4t: violated}

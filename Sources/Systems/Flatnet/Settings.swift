@@ -60,7 +60,8 @@ enum FlatnetMutant: UInt8, SystemMutant {
     switch self {
     case .skipCertificate: "M1"
     case .neverPulls: "M3"
-    case .keepsAddressSecret, .trustsClock, .pullsFromAll: "M4"
+    case .keepsAddressSecret, .trustsClock: "M4"
+    case .pullsFromAll: "M4t"
     case .forgetsFired: "M5"
     case .hidesProof: "M8"
     case .skipCutValidation: "M9"
