@@ -73,9 +73,10 @@ struct CheckOmissionTests {
 
   @Test("The last line names the page with the counterexample")
   func page() throws {
-    let answer = try check("cases: [{name: a, set: {clients.load.commands: 1}}, {name: b}]")
+    // The other tests write to the same folder of results, so this case has its own name.
+    let answer = try check("cases: [{name: a, set: {clients.load.commands: 1}}, {name: z}]")
     let path = try #require(answer.output.firstMatch(of: /--verbose, or (.*)\n$/)).1
-    #expect(try path.hasSuffix("/b/check/report.html") && fileText(String(path)).contains("<svg"))
+    #expect(try path.hasSuffix("/z/check/report.html") && fileText(String(path)).contains("<svg"))
   }
 
   @Test("A benchmark reports a peer that fails", arguments: [nil, "/usr/bin"])
