@@ -58,8 +58,8 @@ extension Simulator {
     return metOnce
   }
 
-  /// A formula like `G F p` must also meet the obligations that are open one duration later. The run
-  /// may have ended during the only time at which p is true.
+  /// A formula like `G F p` must also meet the obligations that are open one duration later. The
+  /// run may have ended during the only time at which p is true.
   ///
   /// - Parameters:
   ///   - held: The properties of this kind that had no open obligation at the end.

@@ -98,7 +98,7 @@ public struct Measurements: Canonical {
     ListedFault.merge(other.listedFaults, into: &listedFaults)
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()
-    spinPlaces = Set(spinPlaces + other.spinPlaces).sorted()
+    spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
     standstill = [standstill, other.standstill].compactMap(\.self).min()
     messages.sent &+= other.messages.sent
     messages.delivered &+= other.messages.delivered

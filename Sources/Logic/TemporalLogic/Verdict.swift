@@ -48,7 +48,7 @@ public struct MonitorResult: Canonical {
     self.obligation = obligation
   }
 
-  /// Whether the oldest obligation of a shorter run has been met, and another one is now the oldest.
+  /// Whether the oldest obligation of a shorter run has been met, and another is now the oldest.
   public func hasMovedOn(from earlier: Self?) -> Bool {
     guard let earlier, let before = earlier.pendingSince, let pendingSince, repetition == nil
     else { return false }

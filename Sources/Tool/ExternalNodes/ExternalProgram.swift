@@ -179,17 +179,8 @@ package final class ExternalProgram: NodeHost {
     var outcome = try result.get()
     outcome.panic = PanicMonitor.signature(of: text)
     outcome.hasOnlyByzantinePanics = session.hasOnlyByzantinePanics
-    if outcome.hasOnlyByzantinePanics, scenario.makesUpMessages {
-      // The honest code inside an attacker has perhaps met a forgery with its own signature.
-      outcome.record.leavePanicUndecided(
-        "a Byzantine node has panicked, so its attack is incomplete: \(text)")
-      return outcome
-    }
-    if let node = session.busyWaitingNode {
-      let place = NodeProcesses.placeOfBusyLoop(text, conversation.failure?.details ?? [])
-      outcome.record.leavePanicUndecided(
-        "\(scenario.name(of: node)) is in a busy loop\(place), which may only wait for its paused task"
-      )
+    if let reason = Self.excuse(for: text, in: session, conversation.failure, scenario) {
+      outcome.record.leavePanicUndecided(reason)
       return outcome
     }
     outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {
@@ -202,6 +193,20 @@ package final class ExternalProgram: NodeHost {
       outcome.record.addEvidence(of: abort)
     }
     return outcome
+  }
+
+  /// Says why a panic may show no bug; nil if it does show one.
+  private static func excuse(
+    for panic: String, in session: Session, _ failure: ChildFailure?, _ scenario: Scenario
+  ) -> String? {
+    // The honest code inside an attacker has perhaps met a forgery with its own signature.
+    if session.hasOnlyByzantinePanics, scenario.makesUpMessages {
+      return "a Byzantine node has panicked, so its attack is incomplete: \(panic)"
+    }
+    guard let node = session.busyWaitingNode else { return nil }
+    let place = NodeProcesses.placeOfBusyLoop(panic, failure?.details ?? [])
+    return "\(scenario.name(of: node)) is in a busy loop\(place), "
+      + "which may only wait for its paused task"
   }
 
   /// Repeats a run with the recorded replies, to find the event of an exchange.

@@ -30,6 +30,35 @@ extension ClusterSystem {
     return Exploration(counts: graph.counts, limit: limit, properties: results)
   }
 
+  /// Returns the formula that also fails if a cut leaves it open, and the one that any cut excuses.
+  ///
+  /// Adds their atoms, of which the cut is the last, and sets the others in the instances' letters.
+  private func formulasWithCuts(
+    for property: TemporalProperty, in store: inout FormulaStore, atoms: inout [String],
+    instances: inout [[UInt64]]
+  ) -> (settled: FormulaID, excused: FormulaID) {
+    func recurs(_ name: String) -> FormulaID {
+      atoms.append(name)
+      let atom = store.makeAtom(name)
+      return store.make(.always, store.make(.eventually, atom))
+    }
+    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited, unless p can await it
+    // again. `F G p` and `G F p` are never settled.
+    let (formula, standing) = (property.formula, property.standingLetters)
+    let isFinite = store.hasFiniteWitnesses(formula)
+    var isStanding: FormulaID?
+    if isFinite, standing.contains(true) {
+      let bit = UInt64(1) << atoms.count
+      instances = instances.map { $0.map { standing[Int($0) % standing.count] ? $0 | bit : $0 } }
+      isStanding = recurs("\u{1}standing")
+    }
+    let isCut = recurs("\u{1}cut")
+    let isOpen = isStanding.map { store.make(.and, $0, isCut) } ?? isCut
+    let settled =
+      isFinite && isStanding == nil ? formula : store.make(.and, formula, store.make(.not, isOpen))
+    return (settled, store.make(.or, formula, isCut))
+  }
+
   private func check(_ property: TemporalProperty, on graph: inout RunGraph, _ limits: SearchLimits)
     throws(ExplorationError) -> PropertyResult
   {
@@ -47,25 +76,8 @@ extension ClusterSystem {
         if !distinct.contains(instance) { distinct.append(instance) }
       }
     }
-    func recurs(_ name: String) -> FormulaID {
-      graph.propositions.append(name)
-      let atom = store.makeAtom(name)
-      return store.make(.always, store.make(.eventually, atom))
-    }
-    // Where a run is cut, `G (p -> F q)` is settled if no q is awaited, unless p can await it
-    // again. `F G p` and `G F p` are never settled.
-    let (standing, isFinite) = (property.standingLetters, store.hasFiniteWitnesses(formula))
-    var isStanding: FormulaID?
-    if isFinite, standing.contains(true) {
-      let bit = UInt64(1) << graph.propositions.count
-      instances = instances.map { $0.map { standing[Int($0) % standing.count] ? $0 | bit : $0 } }
-      isStanding = recurs("\u{1}standing")
-    }
-    let isCut = recurs("\u{1}cut")
-    let isOpen = isStanding.map { store.make(.and, $0, isCut) } ?? isCut
-    let settled =
-      isFinite && isStanding == nil ? formula : store.make(.and, formula, store.make(.not, isOpen))
-    let excused = store.make(.or, formula, isCut)
+    let (settled, excused) = formulasWithCuts(
+      for: property, in: &store, atoms: &graph.propositions, instances: &instances)
     var result = PropertyResult(property.name, coverage: .complete)
     let checkers = try [settled, excused].map { formula throws(ExplorationError) in
       do throws(GraphError) {

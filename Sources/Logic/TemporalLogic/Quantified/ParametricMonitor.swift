@@ -22,11 +22,11 @@ struct ParametricMonitor: Sendable {
   var history: LetterHistory?
   /// The hashes of the bindings whose facts can demand again what they have got. Nil in a search,
   /// and if no facts can.
-  var standingBindings: Set<UInt64>?
+  var standingBindings: LookupTable<UInt64, Bool>?
 
   init(_ plan: PropertyPlan) {
     if plan.property.store.isPersistence(plan.property.formula) { history = LetterHistory() }
-    if plan.standingLetters != nil { standingBindings = [] }
+    if plan.standingLetters != nil { standingBindings = LookupTable() }
     (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
     if plan.after == nil { deadlineClockStart = 0 }
@@ -164,7 +164,7 @@ struct ParametricMonitor: Sendable {
     let values = valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     if offset >= 0 { instances.remove(offset) }
-    standingBindings?.remove(values.hash)
+    _ = standingBindings?.remove(values.hash)
   }
 
   func makeBindings(_ values: FactValues) -> VariableBindings {
@@ -213,9 +213,9 @@ struct ParametricMonitor: Sendable {
     let verdict = plan.table.verdict(after)
     if standingBindings != nil, verdict != .presumablyFalse {
       if plan.standingLetters?[Int(letter)] == true, verdict == .presumablyTrue {
-        standingBindings?.insert(values.hash)
+        _ = standingBindings?.insert(values.hash, true)
       } else {
-        standingBindings?.remove(values.hash)
+        _ = standingBindings?.remove(values.hash)
       }
     }
     if verdict == .false {

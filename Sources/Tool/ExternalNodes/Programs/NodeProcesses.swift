@@ -59,7 +59,7 @@ final class NodeProcesses {
   /// The start of the panic with which the Go adapter ends a busy loop that allocates.
   static let outOfHeap = "fatal error: the program has allocated 2 GiB"
 
-  /// Returns ` (main.go:7)` from the text of such a panic or the details of a hang; or else nothing.
+  /// Returns ` (main.go:7)` from such a panic or from the details of a hang; or else nothing.
   static func placeOfBusyLoop(_ panic: String, _ details: [String]) -> String {
     if let place = panic.firstMatch(of: /\s\([^()]+\.go:\d+\)$/) { return String(place.output) }
     let lines = details.flatMap { $0.split(separator: "\n") }

@@ -40,8 +40,8 @@ struct PausedTasks {
     }
   }
 
-  /// Adds the spins. Marks the listed pauses that have stopped no task, so that they do not count as
-  /// checked.
+  /// Adds the spins. Marks the listed pauses that have stopped no task, so that they do not count
+  /// as checked.
   func complete(_ measured: inout Measurements, of scenario: Scenario) {
     measured.spinPlaces = spinPlaces.sorted()
     for pause in scenario.taskPauses

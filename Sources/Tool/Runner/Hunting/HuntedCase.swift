@@ -88,13 +88,7 @@ struct HuntedCase: Sendable {
         strategies.append(strategy)
       }
     }
-    skipped += untriedChanges
-    if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
-      skipped.append(Named("pauses of single tasks", "the timing is synchronous"))
-    }
-    if keepsParameters, !schema.tuning.ranges.isEmpty {
-      skipped.append(Named("other parameters", "the scenario limits the bandwidth"))
-    }
+    skipped += untriedChanges + untriedSettings
     // Walks do not report which modules they have exercised.
     self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
     if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
@@ -148,6 +142,17 @@ struct HuntedCase: Sendable {
       "malformed bodies, new words, numbers outside 0..2^30", "'mutate' makes none")
     let signatures = Named("new signatures on changed messages", "the node has no 'resign'")
     return hello["resigns"]?.boolean == true ? [values] : [values, signatures]
+  }
+
+  private var untriedSettings: [Named<String>] {
+    var untried: [Named<String>] = []
+    if schema.implements.contains(.tasks), scenarioCase.scenario.faultModel.timing == .synchronous {
+      untried.append(Named("pauses of single tasks", "the timing is synchronous"))
+    }
+    if keepsParameters, !schema.tuning.ranges.isEmpty {
+      untried.append(Named("other parameters", "the scenario limits the bandwidth"))
+    }
+    return untried
   }
 
   /// On a slow link, small batches and windows would take away capacity that the load needs.

@@ -16,37 +16,13 @@ extension LoadedScenario {
   ) {
     let scenario = scenarioCase.scenario
     guard record.ending == .duration else { return }
-    // A fault that ends after the duration must get its time too.
-    let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
     // The scenario's own limits may have cut the simulator's extension short.
     let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name) {
-      var later: PropertyRunResult?
-      var ending: RunRecord.EndReason?
-      let isEndless = system(of: scenario).variant(for: scenario).demand(scenario, property.name)
-        .isEndless
-      // Whether the longest run so far has met the oldest obligation of the one before it.
-      var isMoving = false
-      let times = [2, RunEnd.shortestStall, RunEnd.certainStall].map { $0 * scale }.first { times in
-        guard times <= RunEnd.shortestStall * scale || isMoving && ending?.limit == nil else {
-          return false
-        }
-        let form = "\(times) times as long"
-        let run = repeatRun(scenarioCase, record.seed, property.name, form, atMost: maxEvents) {
-          $0 = $0.lasting(until: $0.duration * times)
-          ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
-        }
-        ending = run?.ending
-        guard let run, run.ending.limit == nil else { return false }
-        let earlier = later?.result ?? property.result
-        later = run.properties.first { $0.name == property.name }
-        isMoving = run.ending == .duration && later?.result.hasMovedOn(from: earlier) == true
-        // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
-        let awaitsOnlyNew = isMoving && later?.result.pendingSince ?? 0 > record.virtualUs
-        return awaitsOnlyNew && !isEndless || run.hasMadeProgress(later)
-      }
-      if let times {
+      let longer = repeatLonger(property, of: record, scenarioCase, atMost: maxEvents)
+      let (later, ending) = (longer.result, longer.ending)
+      if let times = longer.sufficientTimes {
         let isLimited =
           scenario.limits.events < record.events * 5
           || scenario.limits.virtualTime < scenario.duration * 5
@@ -57,7 +33,7 @@ extension LoadedScenario {
             + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'")
         continue
       }
-      if isMoving {
+      if longer.isMoving {
         record.properties[index].result = MonitorResult(
           .inconclusive,
           obligation: "the run is too short: a longer one meets the oldest obligations of "
@@ -71,7 +47,7 @@ extension LoadedScenario {
       }
       confirmed.insert(property.name)
       // The oldest obligation may only have been slow.
-      if let stuck = later?.result, let since = stuck.pendingSince, since <= record.virtualUs,
+      if let stuck = later, let since = stuck.pendingSince, since <= record.virtualUs,
         since != property.result.pendingSince || stuck.hasMovedOn(from: property.result),
         stuck.verdict == .presumablyViolated
       {
@@ -84,6 +60,51 @@ extension LoadedScenario {
         )
       }
     }
+  }
+
+  /// What longer runs have shown about a stall.
+  private struct LongerRuns {
+    /// The result of the longest one that no limit has ended.
+    var result: MonitorResult?
+    /// Whether that run has met the oldest obligation of the one before it.
+    var isMoving = false
+    var ending: RunRecord.EndReason?
+    /// The length of the first one that has made progress, in durations.
+    var sufficientTimes: UInt64?
+  }
+
+  private func repeatLonger(
+    _ stall: PropertyRunResult, of record: RunRecord, _ scenarioCase: ScenarioCase,
+    atMost maxEvents: UInt64
+  ) -> LongerRuns {
+    let scenario = scenarioCase.scenario
+    // A fault that ends after the duration must get its time too.
+    let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
+    let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
+    var found = LongerRuns()
+    for length in [2, RunEnd.shortestStall, RunEnd.certainStall] {
+      if length == RunEnd.certainStall, !found.isMoving || found.ending?.limit != nil { break }
+      let times = length * scale
+      let form = "\(times) times as long"
+      let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
+        $0 = $0.lasting(until: $0.duration * times)
+        ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
+      }
+      found.ending = run?.ending
+      guard let run, run.ending.limit == nil else { continue }
+      let later = run.properties.first { $0.name == stall.name }
+      found.isMoving =
+        run.ending == .duration
+        && later?.result.hasMovedOn(from: found.result ?? stall.result) == true
+      found.result = later?.result
+      // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
+      let awaitsOnlyNew = found.isMoving && found.result?.pendingSince ?? 0 > record.virtualUs
+      if awaitsOnlyNew && !demand.isEndless || run.hasMadeProgress(later) {
+        found.sufficientTimes = times
+        break
+      }
+    }
+    return found
   }
 
   /// Repeats a seed with a change. Returns nil if that fails.
