@@ -73,7 +73,8 @@ extension Simulator {
     for index in metOnce { passing[index] = MonitorResult(.presumablyHolds) }
     for index in properties {
       record.properties[index].result = MonitorResult(
-        .inconclusive, obligation: "a limit ended the extension in which it must recur")
+        .inconclusive,
+        obligation: "a limit ended the extension in which it must recur; raise 'limits'")
     }
     // The first new obligation is not enough: another part or binding may get one later.
     plan.duration = Ticks(now) + end
