@@ -114,7 +114,7 @@ private enum RepeatedRuns {
       let steps = output.count { $0.hasPrefix("{\"step\":") }
       let isContinued = [
         "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults", "noc-l1-finality",
-        "noc-published-forms", "noc-operators",
+        "noc-published-forms", "noc-operators", "noc-fork-faults", "noc-resurrect",
       ].contains { scenario.contains($0) }
       #expect(steps == Int(line[4]) || isContinued && steps > Int(line[4]) ?? .max)
       // With a JSON trace, the report goes to standard error.
