@@ -62,7 +62,7 @@ extension LoadedScenario {
     }
   }
 
-  /// What longer runs have shown about a stall.
+  /// The outcome of repeating a stalled run with longer durations.
   private struct LongerRuns {
     /// The result of the longest one that no limit has ended.
     var result: MonitorResult?
