@@ -97,7 +97,7 @@ struct ParametricMonitor: Sendable {
     var bindings = VariableBindings()
     guard unify(rule.pattern, with: change.tuple, &bindings) else { return }
     if change.kind == .released {
-      if rule.bindsAllVariables { removeInstance(bindings) }
+      if rule.bindsAllVariables { removeInstance(bindings, moment) }
       return
     }
     if rule.bindsAllVariables {
@@ -160,10 +160,10 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Removes the instance of a binding that no later fact will mention.
-  private mutating func removeInstance(_ bindings: VariableBindings) {
+  private mutating func removeInstance(_ bindings: VariableBindings, _ moment: RunPosition) {
     let values = valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
-    if offset >= 0 { instances.remove(offset) }
+    if offset >= 0 { instances.remove(offset, moment) }
     _ = standingBindings?.remove(values.hash)
   }
 
@@ -227,7 +227,7 @@ struct ParametricMonitor: Sendable {
       instances.insertOrUpdate(
         values, at: offset, state: after, isPending: verdict == .presumablyFalse, moment)
     } else if offset >= 0 {
-      instances.remove(offset)
+      instances.remove(offset, moment)
     }
   }
 
@@ -291,7 +291,7 @@ struct ParametricMonitor: Sendable {
       if plan.property.hasFixedBindings {
         instances.insertOrUpdate(oldest.values, at: offset, state: 0, isPending: false, moment)
       } else {
-        instances.remove(offset)
+        instances.remove(offset, moment)
       }
     }
   }
@@ -330,6 +330,7 @@ struct ParametricMonitor: Sendable {
         obligation: formatter.describePendingEventuality(
           makeBindings(oldest.values), since: since, at: moment))
       (result.pendingSince, result.pendingBinding) = (since.microseconds, oldest.values.hash)
+      result.backlog = instances.backlog
     }
     result.repetition = history?.repetition(end: moment.microseconds, plan)
     return result
