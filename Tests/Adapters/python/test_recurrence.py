@@ -57,10 +57,77 @@ class RecurrenceTests(test_saving.SmallSystemTest):
         ctx.set_timer("serve", SECOND, key + 1)
 """
         formula = "forall k: G (asked(k) -> F served(k))"
-        for lost, run, hunt in [(-1, 2, 0), (5, 1, 1), (50, 2, 1)]:
+        # After 32 s the queue is not yet empty, so a job that it has skipped may still come last.
+        for lost, run, hunt in [(-1, 2, 0), (5, 2, 1), (50, 2, 1)]:
             self.write(node % lost, "n: 1\nduration: 1 s", formula)
             self.nocturne(run, "run", "n.yaml")
             self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
+    def test_a_queue_that_serves_the_newest_first_is_no_stall(self):
+        node = """
+    def on_start(self, ctx):
+        self.queue = []
+        for job in range(%d): ctx.set_timer("ask", job * %d * MILLISECOND + 1, job)
+        ctx.set_timer("serve", 500 * MILLISECOND, 0)
+    @timer("ask")
+    def on_ask(self, ctx, job):
+        ctx.emit("asked", job)
+        if job != %d: self.queue.append(job)
+    @timer("serve")
+    def on_serve(self, ctx, key):
+        if self.queue: ctx.emit("served", self.queue.pop())
+        ctx.set_timer("serve", 500 * MILLISECOND, 0)
+"""
+        formula = "forall k: G (asked(k) -> F served(k))"
+        for jobs, gap, lost, run, hunt in [
+            (20, 0, -1, 2, 0),
+            (100, 0, -1, 2, 0),
+            (150, 100, -1, 2, 0),
+            (12, 0, 0, 1, 1),
+            (100, 0, 0, 2, 1),
+            (150, 100, 100, 2, 1),
+        ]:
+            with self.subTest(jobs=jobs, gap=gap, lost=lost):
+                self.write(node % (jobs, gap, lost), "n: 1\nduration: 1 s", formula)
+                report = " ".join(self.nocturne(run, "run", "n.yaml").split())
+                self.assertIn("in a repeat of 32000.000 ms" if run == 1 else "too short", report)
+                self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
+    def test_a_queue_in_random_order_is_no_stall(self):
+        node = """
+    def on_start(self, ctx):
+        self.queue = list(range(100))
+        for job in self.queue: ctx.emit("asked", job)
+        self.on_beat(ctx, 100)
+    @timer("beat")
+    def on_beat(self, ctx, job):
+        ctx.emit("asked", job)
+        self.queue.append(job)
+        served = self.queue.pop(ctx.choose(len(self.queue)))
+        if served != %d: ctx.emit("served", served)
+        ctx.set_timer("beat", 200 * MILLISECOND, job + 1)
+"""
+        formula = "forall k: G (asked(k) -> F served(k))"
+        for lost, hunt in [(-1, 0), (3, 1)]:
+            self.write(node % lost, "n: 1\nduration: 1 s", formula)
+            self.nocturne(2, "run", "n.yaml")
+            self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
+    def test_a_request_that_is_lost_under_endless_load_is_a_stall(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("asked", key)
+        if key != 7: ctx.set_timer("serve", (1 + ctx.choose(800)) * MILLISECOND, key)
+        ctx.set_timer("beat", (1 + ctx.choose(60)) * MILLISECOND, key + 1)
+    @timer("serve")
+    def on_serve(self, ctx, key): ctx.emit("served", key)
+"""
+        self.write(node, "n: 1\nduration: 1 s", "forall k: G (asked(k) -> F served(k))")
+        for seed in "12345":
+            self.nocturne(1, "run", "n.yaml", "--seed", seed)
+        self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
     def test_one_goal_that_recurs_does_not_stand_for_another(self):
         node = """

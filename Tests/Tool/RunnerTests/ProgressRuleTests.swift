@@ -1,8 +1,8 @@
-import TemporalLogic
 import Testing
 
 @testable import Registration
 @testable import Runner
+@testable import TemporalLogic
 
 @Suite("Whether a hunted run continues")
 struct ProgressRuleTests {
@@ -57,6 +57,25 @@ struct ProgressRuleTests {
     for (number, (demand, result, end, expected)) in rows.enumerated() {
       #expect(demand.decide(result, at: end) == expected, "row \(number + 1)")
     }
+  }
+
+  @Test("A backlog that drains leaves its oldest obligation undecided")
+  func backlog() {
+    func pending(openedAt opened: [UInt64], closedAt closed: [UInt64]) -> MonitorResult {
+      var result = Self.pending(since: 0)
+      for time in opened { result.backlog.open(at: time) }
+      for time in closed { result.backlog.close(at: time, openedAt: opened[opened.count - 1]) }
+      return result
+    }
+    let (demand, end) = (ProgressDemand(isLiveness: true), RunEnd(length: 32, start: 20))
+    let earlier = pending(openedAt: [0, 40, 40], closedAt: [50])
+    let draining = pending(openedAt: [0, 40, 40], closedAt: [50, 90])
+    let growing = pending(openedAt: [0, 40, 40, 80], closedAt: [90])
+    let servingRun = pending(openedAt: [0, 80, 80, 0], closedAt: [90])
+    #expect(demand.decide(draining, at: end, after: earlier) == .open)
+    #expect(demand.decide(draining, at: end, after: draining) == .failed)
+    #expect(demand.decide(servingRun, at: end, after: earlier) == .open)
+    #expect(demand.decide(growing, at: end, after: earlier) == .failed)
   }
 
   @Test("A stall needs the same oldest obligation in two continuations")

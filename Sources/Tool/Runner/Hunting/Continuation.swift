@@ -1,3 +1,4 @@
+import Host
 import NocturneKit
 import Outcomes
 import Reporting
@@ -68,7 +69,7 @@ struct Continuation {
     }
     for length in RunEnd.lengths {
       if !names(.failed).isEmpty { break }
-      if (names(.open) + names(.stalled)).isEmpty { break }
+      if names(.stalled).isEmpty, names(.open).isEmpty || Interrupt.isRequested { break }
       let extra = scale * length
       guard extra.microseconds < Sampler.maxDuration / 2 else { break }
       guard let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing) else {
@@ -96,8 +97,7 @@ struct Continuation {
     if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
       run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
       Set(failed).isSubset(of: shorter.pending.map(\.property)),
-      failed.allSatisfy({ shorter.result(of: $0)?.pendingSince == run.result(of: $0)?.pendingSince }
-      )
+      failed.allSatisfy({ run.hasSameStall(as: shorter, of: $0) })
     {
       run = shorter
     }
@@ -152,6 +152,16 @@ struct Continuation {
 }
 
 extension HuntedRun {
+  /// Whether a shorter run awaits the same obligation, and has already drained its backlog.
+  fileprivate func hasSameStall(as shorter: Self, of property: String) -> Bool {
+    let time = shorter.record?.virtualUs ?? 0
+    guard let own = result(of: property), let other = shorter.result(of: property) else {
+      return false
+    }
+    return own.pendingSince == other.pendingSince
+      && !own.backlog.isDraining(since: other.backlog, runLength: time)
+  }
+
   fileprivate func result(of property: String) -> MonitorResult? {
     record?.properties.first { $0.name == property }?.result
   }

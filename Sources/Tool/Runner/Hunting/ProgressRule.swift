@@ -53,6 +53,12 @@ extension ProgressDemand {
       // if p flaps in `F G p`, or came only once in `G F p`. The simulator decides those.
       if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
+      // The oldest obligation may be the last to be served, or lost. Only the end shows which.
+      if let earlier, !end.isAtRest,
+        result.backlog.isDraining(since: earlier.backlog, runLength: end.start)
+      {
+        return .open
+      }
       // A queue that grows is no stall: the obligation that was the oldest has been met.
       if result.hasMovedOn(from: earlier), !end.isAtRest {
         let hasServedRun = result.pendingSince ?? 0 > end.start

@@ -36,13 +36,14 @@ extension LoadedScenario {
       if longer.isMoving {
         record.properties[index].result = MonitorResult(
           .inconclusive,
-          obligation: "the run is too short: a longer one meets the oldest obligations of "
+          obligation: "the run is too short: a longer one meets old obligations of "
             + "\(property.name), but not yet all; raise 'duration', or state a deadline")
         continue
       }
-      if later == nil, ending == .memoryLimit {
+      if later == nil && ending == .memoryLimit || Interrupt.isRequested {
+        let limit = Interrupt.isRequested ? "an interrupt" : "'limits.memory'"
         record.properties[index].result = MonitorResult(
-          .inconclusive, obligation: "'limits.memory' ends the longer run that would decide")
+          .inconclusive, obligation: "\(limit) ends the longer run that would decide")
         continue
       }
       confirmed.insert(property.name)
@@ -52,6 +53,10 @@ extension LoadedScenario {
         stuck.verdict == .presumablyViolated
       {
         record.properties[index].result = stuck
+      }
+      if later != nil {
+        record.properties[index].result.obligation?.append(
+          "; it also fails in a repeat of \(longer.length)")
       }
       if ending == .eventLimit {
         record.properties[index].result.obligation?.append(
@@ -66,7 +71,9 @@ extension LoadedScenario {
   private struct LongerRuns {
     /// The result of the longest one that no limit has ended.
     var result: MonitorResult?
-    /// Whether that run has met the oldest obligation of the one before it.
+    /// The virtual time of that run.
+    var length = Ticks.zero
+    /// Whether that run has met the oldest obligation of the one before it, or drains its backlog.
     var isMoving = false
     var ending: RunRecord.EndReason?
     /// The length of the first one that has made progress, in durations.
@@ -81,9 +88,9 @@ extension LoadedScenario {
     // A fault that ends after the duration must get its time too.
     let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
-    var found = LongerRuns()
+    var (found, isServing) = (LongerRuns(), false)
     for length in [2, RunEnd.shortestStall, RunEnd.certainStall] {
-      if length == RunEnd.certainStall, !found.isMoving || found.ending?.limit != nil { break }
+      if length == RunEnd.certainStall, !isServing || found.ending?.limit != nil { break }
       let times = length * scale
       let form = "\(times) times as long"
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
@@ -93,12 +100,19 @@ extension LoadedScenario {
       found.ending = run?.ending
       guard let run, run.ending.limit == nil else { continue }
       let later = run.properties.first { $0.name == stall.name }
+      let (before, now) = (
+        found.result ?? stall.result, run.ending == .duration ? later?.result : nil
+      )
+      let hasMovedOn = now?.hasMovedOn(from: before) == true
       found.isMoving =
-        run.ending == .duration
-        && later?.result.hasMovedOn(from: found.result ?? stall.result) == true
+        hasMovedOn
+        || now?.backlog.isDraining(since: before.backlog, runLength: record.virtualUs) == true
+      // A backlog that still grows may drain when its load has ended.
+      isServing = hasMovedOn || now?.backlog.isServed(since: before.backlog) == true
       found.result = later?.result
+      found.length = min(Ticks(run.virtualUs), Ticks(record.virtualUs) * times)
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
-      let awaitsOnlyNew = found.isMoving && found.result?.pendingSince ?? 0 > record.virtualUs
+      let awaitsOnlyNew = hasMovedOn && found.result?.pendingSince ?? 0 > record.virtualUs
       if awaitsOnlyNew && !demand.isEndless || run.hasMadeProgress(later) {
         found.sufficientTimes = times
         break
@@ -163,7 +177,7 @@ extension LoadedScenario {
       default: "others: {\(group.plural): {dead: 0}}"
       }
     return "This run makes progress without the death of \(names). "
-      + "A formula can excuse that by '\(excuse)'. "
+      + "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
       + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
   }
 }
