@@ -102,8 +102,10 @@ struct Hunt {
       Requirement(
         $0,
         uncheckedBecause:
-          "\($0) was still pending when a run reached a limit; raise 'limits.events', or "
-          + "'duration' if the deadline is thousands of times as long")
+          Interrupt.isRequested
+          ? "\($0) was still pending at the interrupt"
+          : "\($0) was still pending when a run reached a limit; raise 'limits.events', or "
+            + "'duration' if a deadline or a queue takes thousands of times as long")
     }
     let lacksProgress =
       !hasEndedWholeRun && report.reduced.runs > 0
@@ -138,6 +140,7 @@ struct Hunt {
       .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
     report.coverage.add(.fact, schema.emittedFacts.flatMap(schema.formulaNames), areReached: false)
     report.coverage.add(.message, hunted.schema.messages, areReached: false)
+    report.coverage.add(.fault, hunted.allowedFaults.map(\.name), areReached: false)
     if scenario.faultModel.isByzantine {
       report.coverage.add(
         .behaviour, schema.behaviours.filter(\.isAvailable).map(\.name), areReached: false)
@@ -192,6 +195,7 @@ struct Hunt {
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     cutAttack = cutAttack ?? run.gapAfterByzantinePanic
     cutLoop = cutLoop ?? run.gapAfterPause
+    if cutLoop != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
       report.taskPauseRuns += 1
     }

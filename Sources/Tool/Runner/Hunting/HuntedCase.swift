@@ -38,6 +38,20 @@ struct HuntedCase: Sendable {
   private var walks: HuntedWalks?
   private(set) var reduced: ReducedScenario?
 
+  /// The faults that the model allows, and that a short hunt may never draw.
+  var allowedFaults: [FaultKind] {
+    let scenario = scenarioCase.scenario
+    let (model, roles) = (scenario.faultModel, scenario.allowances)
+    var kinds: [FaultKind] = []
+    if model.links == .fairLossy, scenario.nodeCount > 1 { kinds += [.drop, .duplicate] }
+    if roles.contains(where: { $0.dead > 0 }) { kinds.append(.crash) }
+    if roles.contains(where: \.recovers) { kinds.append(.restart) }
+    if model.storage.contains(.ioErrors), !scenario.stores.isEmpty {
+      kinds += [.storeUnavailable, .falseFailure]
+    }
+    return kinds
+  }
+
   /// The number of runs from one batch of walks to the next. A batch costs far more than a run.
   private static let walkPeriod: UInt64 = 2_048
 
