@@ -145,6 +145,8 @@ public struct ModelCheckResult: Sendable {
     public var verdict: Verdict
     /// An assumption that the verdict depends on, as a sentence without a full stop.
     public var premise: String?
+    /// The reason why a counterexample was set aside, as a sentence without a full stop.
+    public var doubt: String?
     /// The expected verdict; nil if there is no expectation.
     public var expected: Verdict?
     /// Whether the scenario or the command line asks for the property by name.

@@ -104,6 +104,8 @@ public struct TraceEntry: Canonical {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
     case "drop": "\(label)\(viewAndSlot)\(values) from \(from ?? "") is lost"
     case "timer": "timer \(label)\(viewAndSlot) fires"
+    // A write to a file is not durable before `fsync`.
+    case "stored" where label == "files": "a file operation ends"
     case "stored": "write to \(label) is durable"
     case "failed": "write to \(label) fails"
     case "client": "a request is due"

@@ -61,8 +61,9 @@ extension CheckSettings {
       return ("clock", "time ended at \(clock.until)" + waiting, "")
     case .roundedDelay: return ("clock", "the delay of the \(noun) \(names) was rounded up", "")
     case .unsent:
+      let amount = budgets.drop > 0 ? "lost at most \(budgets.drop) of" : "never lost"
       return (
-        "budgets.drop", "a crash never lost the messages that its node was still sending", "drop: 1"
+        "budgets.drop", "a crash \(amount) the messages that its node was still sending", "drop: 1"
       )
     case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
     case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")

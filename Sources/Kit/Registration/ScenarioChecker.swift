@@ -272,6 +272,7 @@ extension ClusterSystem {
       for index in result.properties.indices where result.properties[index].name == name {
         (result.properties[index].verdict, result.properties[index].example) = (.inconclusive, nil)
         result.properties[index].addPremise(doubt)
+        result.properties[index].doubt = doubt
       }
     }
     return CheckOutcome(record: result, scripts: scripts)

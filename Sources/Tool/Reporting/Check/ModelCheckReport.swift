@@ -103,6 +103,9 @@ public struct ModelCheckReport: Sendable {
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
       return "No property was exercised."
     }
+    if let property = record.properties.first(where: { $0.doubt != nil }) {
+      return "\(property.name) is undecided: \(property.doubt ?? "")."
+    }
     if record.properties.contains(where: \.isUndecided) {
       return "No violation was found, but this is no proof."
     }

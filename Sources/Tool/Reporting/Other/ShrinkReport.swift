@@ -59,6 +59,8 @@ public struct ShrinkReport: Sendable {
   public var isTooLongForSchedule = false
   /// For a pending property: the most events for which a run was continued to see if it recovers.
   public var stallTestEvents: UInt64?
+  /// The longest such continuation, as a multiple of the run's length.
+  public var stallTestLength: UInt64?
   /// The violation in the shrunk run, in words.
   public var explanation = ""
   public var faultScope = FaultScope()
@@ -113,6 +115,7 @@ public struct ShrinkReport: Sendable {
     if let stallTestEvents {
       Block.paragraph(
         "a run that recovers only after \(stallTestEvents, of: "event") "
+          + (stallTestLength.map { "or \($0) times its length " } ?? "")
           + "counts as stuck here; a longer 'duration:' shows whether this one does")
     }
     if isIncomplete { Block.paragraph("stopped before the run was minimal") }

@@ -79,6 +79,7 @@ extension ScenarioRunner {
       let isCut = shrinker.best.scenario.duration < first.scenario.duration
       summary.stallTestEvents =
         isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents
+      summary.stallTestLength = shrinker.runner.stallLength
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted
