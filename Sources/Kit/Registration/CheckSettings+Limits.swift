@@ -40,6 +40,11 @@ extension CheckSettings {
     return "{step: \(texts[0]), until: \(texts[1])}"
   }
 
+  private var withheldLossAtCrash: String {
+    let amount = budgets.drop > 0 ? "lost at most \(budgets.drop) of" : "never lost"
+    return "a crash \(amount) the messages that its node was still sending"
+  }
+
   /// Returns a limit's field under `check:`, what it has withheld, and a line that states it.
   private func describe(_ kind: ReachedLimit.Kind, _ subjects: [String], _ record: SearchRecord)
     -> (path: String, withheld: String, line: String)
@@ -60,11 +65,7 @@ extension CheckSettings {
       let waiting = subjects.isEmpty ? "" : ", before the \(noun) \(names) could fire"
       return ("clock", "time ended at \(clock.until)" + waiting, "")
     case .roundedDelay: return ("clock", "the delay of the \(noun) \(names) was rounded up", "")
-    case .unsent:
-      let amount = budgets.drop > 0 ? "lost at most \(budgets.drop) of" : "never lost"
-      return (
-        "budgets.drop", "a crash \(amount) the messages that its node was still sending", "drop: 1"
-      )
+    case .unsent: return ("budgets.drop", withheldLossAtCrash, "drop: 1")
     case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
     case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")
     case .longRound: return ("heals", "after GST, a timer was still not due after 10,000 steps", "")

@@ -129,6 +129,35 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.nocturne(1, "run", "n.yaml", "--seed", seed)
         self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    def test_a_saved_stall_keeps_the_fault_that_it_needs(self):
+        node = """
+    def on_start(self, ctx):
+        self.queue = []
+        for job in range(%d * ctx.me):
+            ctx.emit("asked", job)
+            ctx.send(0, "ASK", job)
+    @message("ASK")
+    def on_ask(self, ctx, sender, job):
+        if not self.queue: ctx.set_timer("serve", %d * MILLISECOND, 0)
+        self.queue.append(job)
+    @timer("serve")
+    def on_serve(self, ctx, key):
+        ctx.emit("served", self.queue.pop(0))
+        if self.queue: ctx.set_timer("serve", %d * MILLISECOND, 0)
+"""
+        formula = "forall k: G (asked(k) -> F served(k))"
+        fields = "n: 2\nduration: 1 s\nlinks: {default: {delay: 5 ms}}\n"
+        self.write(node % (80, 200, 200), fields, formula)
+        self.nocturne(1, "hunt", "n.yaml", "--runs", "150", "--budget", "1")
+        saved = list(self.folder.rglob("*.original.yaml"))
+        self.assertTrue(saved)
+        for file in saved:
+            self.nocturne(1, "run", str(file))
+        crash = "crashes: [{node: replica 0, at: 500 ms, restart: 700 ms}]"
+        self.write(node % (6, 12_000, 12_000), fields + RESTART + crash, formula)
+        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml")
+        self.nocturne(1, "hunt", "small.yaml", "--runs", "1", "--budget", "1")
+
     def test_one_goal_that_recurs_does_not_stand_for_another(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

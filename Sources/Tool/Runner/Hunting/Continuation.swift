@@ -161,10 +161,6 @@ extension HuntedRun {
     return own.pendingSince == other.pendingSince
       && !own.backlog.isDraining(since: other.backlog, runLength: time)
   }
-
-  fileprivate func result(of property: String) -> MonitorResult? {
-    record?.properties.first { $0.name == property }?.result
-  }
 }
 
 extension Scenario {

@@ -105,19 +105,41 @@ final class HuntSimulator {
     let suspects = known.filter { $0.title == stall.title }.map {
       $0.needs.compactMap(StallIngredient.init)
     }
-    let needs = StallIngredient.needed(in: scenario, suspects: suspects) { milder in
-      guard let seed = stall.seed, !Interrupt.isRequested else { return false }
-      let run = simulate(milder, .seeds, seed: seed)
-      if run.record == nil, run.childFailure == nil { traps += run.violations }
-      let again = (run.violations + run.pending).first {
-        ($0.property, $0.verdict) == (stall.property, stall.verdict)
+    func findNeeds(confirming: Bool) {
+      classified = stall
+      let needs = StallIngredient.needed(in: scenario, suspects: suspects) { milder in
+        guard let seed = stall.seed, !Interrupt.isRequested else { return false }
+        let run = simulate(milder, .seeds, seed: seed)
+        if run.record == nil, run.childFailure == nil { traps += run.violations }
+        let again = (run.violations + run.pending).first {
+          ($0.property, $0.verdict) == (stall.property, stall.verdict)
+        }
+        guard let again, !confirming || !isOnlySlow(run, stall.property) else { return false }
+        // The whole run may show a known stall too, and would then shrink to that one.
+        if !suspects.isEmpty { classified = again }
+        return true
       }
-      // The whole run may show a known stall too, and would then shrink to that one.
-      if let again, !suspects.isEmpty { classified = again }
-      return again != nil
+      classified.needs = needs.map(\.rawValue)
     }
-    classified.needs = needs.map(\.rawValue)
+    // Most stalls are known ones. Only a new one is worth the longer runs.
+    if !suspects.isEmpty { findNeeds(confirming: false) }
+    if !known.contains(where: { $0.explains(classified) }) { findNeeds(confirming: true) }
     return [classified] + traps.prefix(1)
+  }
+
+  /// Whether a run that ends with a pending property makes progress if it goes on.
+  private func isOnlySlow(_ run: HuntedRun, _ property: String) -> Bool {
+    guard let scenario = run.scenario, let record = run.record, record.ending == .duration,
+      let result = run.result(of: property), result.verdict == .presumablyViolated,
+      let length = input.cases.first(where: { $0.name == caseName })?.scenario.duration
+    else { return false }
+    let end = max(scenario.duration * 2, length * RunEnd.certainStall)
+    guard
+      let later = simulate(scenario.lasting(until: end), .seeds, seed: record.seed).result(
+        of: property)
+    else { return false }
+    return [.holds, .presumablyHolds].contains(later.verdict)
+      || later.isMoving(since: result, runLength: length.microseconds)
   }
 
   /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.

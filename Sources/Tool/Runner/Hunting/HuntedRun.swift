@@ -31,6 +31,10 @@ struct HuntedRun: Sendable {
   /// The signature of a panic that has ended the attack of a Byzantine node.
   var byzantinePanic: String?
 
+  func result(of property: String) -> MonitorResult? {
+    record?.properties.first { $0.name == property }?.result
+  }
+
   /// Nil if such a panic has only ended an attack that the hunt has added.
   var gapAfterByzantinePanic: Requirement? {
     let hasEndedRun = record?.ending == .nodeFailure
@@ -52,7 +56,7 @@ struct HuntedRun: Sendable {
   }
 
   private var doubtAboutPanic: String? {
-    let result = record?.properties.first { $0.name == "NoPanic" }?.result
+    let result = result(of: "NoPanic")
     return result?.verdict == .inconclusive ? result?.obligation : nil
   }
 

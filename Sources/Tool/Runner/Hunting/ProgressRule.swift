@@ -26,6 +26,15 @@ struct RunEnd {
   var start: UInt64 = 0
 }
 
+extension MonitorResult {
+  /// Whether the system has met old obligations since the end of a shorter run.
+  ///
+  /// - Parameter runLength: The length of the run before any continuation, in microseconds.
+  func isMoving(since earlier: Self, runLength: UInt64) -> Bool {
+    hasMovedOn(from: earlier) || backlog.isDraining(since: earlier.backlog, runLength: runLength)
+  }
+}
+
 extension ProgressDemand {
   /// The state of a property at the end of a run. The run continues for `open` and `stalled`.
   enum Decision {

@@ -118,7 +118,7 @@ struct CandidateRunner {
     }
     if verdict == .presumablyViolated, let length = count == 1 ? RunEnd.certainStall : stallLength {
       let isShort = outcome.record.events < Self.maxLengthenedEvents
-      let recovers = isShort && self.recovers(scenario, request, within: length)
+      let recovers = isShort && self.recovers(scenario, request, from: result, within: length)
       if count == 1 {
         // `run` calls a shorter stall undecided.
         stallLength = recovers ? RunEnd.shortestStall - 1 : length
@@ -164,26 +164,34 @@ struct CandidateRunner {
   }
 
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
-  private func recovers(_ scenario: Scenario, _ request: RunRequest, within length: UInt64) -> Bool
-  {
-    let extra = scenario.timeScale() * length
-    let verdict = laterVerdict(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
-    return verdict == .holds || verdict == .presumablyHolds
+  private func recovers(
+    _ scenario: Scenario, _ request: RunRequest, from pending: MonitorResult, within length: UInt64
+  ) -> Bool {
+    let scale = scenario.timeScale()
+    func result(after length: UInt64) -> MonitorResult? {
+      laterResult(scenario, request, after: scale * length, atMost: Self.maxLengthenedEvents)
+    }
+    guard let last = result(after: length) else { return false }
+    if last.verdict == .holds || last.verdict == .presumablyHolds { return true }
+    // Requests that were only in flight at the end are met early, so the later part decides.
+    return last.isMoving(since: pending, runLength: scale.microseconds)
+      && result(after: length / 4).map { last.isMoving(since: $0, runLength: scale.microseconds) }
+        == true
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {
-    laterVerdict(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)
+    laterResult(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)?.verdict
       == verdict
   }
 
-  private func laterVerdict(
+  private func laterResult(
     _ scenario: Scenario, _ request: RunRequest, after extra: Ticks, atMost maxEvents: UInt64
-  ) -> Verdict? {
+  ) -> MonitorResult? {
     var (longer, request) = (scenario, request)
     longer.lengthen(by: extra)
     (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, maxEvents)
     let outcome = (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }
-    return outcome?.record.properties.first?.result.verdict
+    return outcome?.record.properties.first?.result
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.

@@ -88,9 +88,9 @@ extension LoadedScenario {
     // A fault that ends after the duration must get its time too.
     let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
-    var (found, isServing) = (LongerRuns(), false)
+    var (found, needsThird) = (LongerRuns(), false)
     for length in [2, RunEnd.shortestStall, RunEnd.certainStall] {
-      if length == RunEnd.certainStall, !isServing || found.ending?.limit != nil { break }
+      if length == RunEnd.certainStall, !needsThird || found.ending?.limit != nil { break }
       let times = length * scale
       let form = "\(times) times as long"
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
@@ -100,15 +100,13 @@ extension LoadedScenario {
       found.ending = run?.ending
       guard let run, run.ending.limit == nil else { continue }
       let later = run.properties.first { $0.name == stall.name }
-      let (before, now) = (
-        found.result ?? stall.result, run.ending == .duration ? later?.result : nil
-      )
+      let before = found.result ?? stall.result
+      let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
-      found.isMoving =
-        hasMovedOn
-        || now?.backlog.isDraining(since: before.backlog, runLength: record.virtualUs) == true
+      found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
       // A backlog that still grows may drain when its load has ended.
-      isServing = hasMovedOn || now?.backlog.isServed(since: before.backlog) == true
+      let isServing = now?.backlog.isServed(since: before.backlog) == true
+      needsThird = found.isMoving || isServing && run.events * 4 <= maxEvents
       found.result = later?.result
       found.length = min(Ticks(run.virtualUs), Ticks(record.virtualUs) * times)
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
