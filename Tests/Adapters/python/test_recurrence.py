@@ -154,9 +154,14 @@ class RecurrenceTests(test_saving.SmallSystemTest):
         for file in saved:
             self.nocturne(1, "run", str(file))
         crash = "crashes: [{node: replica 0, at: 500 ms, restart: 700 ms}]"
-        self.write(node % (6, 12_000, 12_000), fields + RESTART + crash, formula)
-        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml")
-        self.nocturne(1, "hunt", "small.yaml", "--runs", "1", "--budget", "1")
+        for jobs, service in [(6, 12_000), (1, 40_000)]:
+            self.write(node % (jobs, service, service), fields + RESTART + crash, formula)
+            self.nocturne(0, "shrink", "n.yaml", "--out", f"{jobs}.yaml")
+            self.nocturne(
+                0, "run", f"{jobs}.yaml", "--set", "duration=100 s"
+            )  # It expects a stall.
+        self.write(node % (1, 12_000, 12_000), fields, formula)
+        self.assertIn("within 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split()))
 
     def test_one_goal_that_recurs_does_not_stand_for_another(self):
         node = """

@@ -1,3 +1,4 @@
+public import Determinism
 public import Diagnostics
 public import Outcomes
 
@@ -59,8 +60,8 @@ public struct ShrinkReport: Sendable {
   public var isTooLongForSchedule = false
   /// For a pending property: the most events for which a run was continued to see if it recovers.
   public var stallTestEvents: UInt64?
-  /// The longest such continuation, as a multiple of the run's length.
-  public var stallTestLength: UInt64?
+  /// The virtual time of the longest such continuation.
+  public var stallTestTime = Ticks.zero
   /// The violation in the shrunk run, in words.
   public var explanation = ""
   public var faultScope = FaultScope()
@@ -115,7 +116,7 @@ public struct ShrinkReport: Sendable {
     if let stallTestEvents {
       Block.paragraph(
         "a run that recovers only after \(stallTestEvents, of: "event") "
-          + (stallTestLength.map { "or \($0) times its length " } ?? "")
+          + "or \(stallTestTime) "
           + "counts as stuck here; a longer 'duration:' shows whether this one does")
     }
     if isIncomplete { Block.paragraph("stopped before the run was minimal") }

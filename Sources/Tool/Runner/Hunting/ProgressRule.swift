@@ -4,7 +4,8 @@ import NocturneKit
 struct RunEnd {
   /// The lengths of a run's continuations, as multiples of its `timeScale`. Timeouts back off under
   /// faults, so a correct system can need several times the duration.
-  static let lengths: [UInt64] = [2, shortestStall, certainStall, 256, 4_096]
+  static let lengths: [UInt64] = [2, shortestStall, certainStall, 256, longest]
+  static let longest: UInt64 = 4_096
   /// A shorter stall is never reported.
   static let shortestStall: UInt64 = 8
   /// A stall of this length is reported, unless a deadline has not yet passed.

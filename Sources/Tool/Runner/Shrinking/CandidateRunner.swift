@@ -35,6 +35,8 @@ struct CandidateRunner {
   var isStuck: Bool { stallLength == RunEnd.certainStall }
   /// How long a candidate must stay pending, as a multiple of its time scale; nil for no test.
   var stallLength: UInt64?
+  /// A longer time for which a candidate must stay pending, whatever its own time scale is.
+  private(set) var stallTime = Ticks.zero
   /// The duration of the original stall, if candidates are shorter. They must stall as long.
   var stallDuration: Ticks?
   /// Whether shrinking must end now.
@@ -116,13 +118,10 @@ struct CandidateRunner {
     if let stallDuration, scenario.duration < stallDuration {
       guard stalls(scenario, request, until: stallDuration) else { return nil }
     }
-    if verdict == .presumablyViolated, let length = count == 1 ? RunEnd.certainStall : stallLength {
-      let isShort = outcome.record.events < Self.maxLengthenedEvents
-      let recovers = isShort && self.recovers(scenario, request, from: result, within: length)
+    if verdict == .presumablyViolated {
       if count == 1 {
-        // `run` calls a shorter stall undecided.
-        stallLength = recovers ? RunEnd.shortestStall - 1 : length
-      } else if recovers {
+        measureStall(scenario, request, outcome.record)
+      } else if let stallLength, recovers(scenario, request, outcome.record, within: stallLength) {
         return nil
       }
     }
@@ -163,35 +162,64 @@ struct CandidateRunner {
       && (outcome.panic == nil || outcome.panic == panic)
   }
 
+  /// Finds out how long the original run stays pending. A candidate must stay so as long.
+  private mutating func measureStall(_ scenario: Scenario, _ request: RunRequest, _ run: RunRecord)
+  {
+    // `run` calls a shorter stall undecided.
+    let recovers = recovers(scenario, request, run, within: RunEnd.certainStall)
+    stallLength = recovers ? RunEnd.shortestStall - 1 : RunEnd.certainStall
+    if recovers || run.events >= Self.maxLengthenedEvents { return }
+    let scale = scenario.timeScale()
+    let extra = scale * RunEnd.certainStall
+    if laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)?.ending == .quiet
+    {
+      // No delay explains a stall at rest.
+      stallTime = scale * RunEnd.longest
+    } else if scale > scenario.duration {
+      // Removing a long outage must not shorten the test.
+      stallTime = extra
+    }
+  }
+
   /// Whether a pending run is only slow. A stall must not shrink to such a run.
   private func recovers(
-    _ scenario: Scenario, _ request: RunRequest, from pending: MonitorResult, within length: UInt64
+    _ scenario: Scenario, _ request: RunRequest, _ run: RunRecord, within length: UInt64
   ) -> Bool {
-    let scale = scenario.timeScale()
-    func result(after length: UInt64) -> MonitorResult? {
-      laterResult(scenario, request, after: scale * length, atMost: Self.maxLengthenedEvents)
+    guard run.events < Self.maxLengthenedEvents, let pending = run.properties.first?.result else {
+      return false
     }
-    guard let last = result(after: length) else { return false }
-    if last.verdict == .holds || last.verdict == .presumablyHolds { return true }
+    let scale = scenario.timeScale()
+    func result(after extra: Ticks) -> MonitorResult? {
+      laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)?
+        .properties.first?.result
+    }
+    func isMet(_ result: MonitorResult?) -> Bool {
+      [.holds, .presumablyHolds].contains(result?.verdict)
+    }
+    guard let last = result(after: scale * length) else { return false }
+    if isMet(last) { return true }
     // Requests that were only in flight at the end are met early, so the later part decides.
-    return last.isMoving(since: pending, runLength: scale.microseconds)
-      && result(after: length / 4).map { last.isMoving(since: $0, runLength: scale.microseconds) }
-        == true
+    if last.isMoving(since: pending, runLength: scale.microseconds),
+      let middle = result(after: scale * (length / 4)),
+      last.isMoving(since: middle, runLength: scale.microseconds)
+    {
+      return true
+    }
+    return stallTime > scale * length && last.verdict == verdict && isMet(result(after: stallTime))
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {
-    laterResult(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)?.verdict
-      == verdict
+    laterRun(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)?
+      .properties.first?.result.verdict == verdict
   }
 
-  private func laterResult(
+  private func laterRun(
     _ scenario: Scenario, _ request: RunRequest, after extra: Ticks, atMost maxEvents: UInt64
-  ) -> MonitorResult? {
+  ) -> RunRecord? {
     var (longer, request) = (scenario, request)
     longer.lengthen(by: extra)
     (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, maxEvents)
-    let outcome = (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }
-    return outcome?.record.properties.first?.result
+    return (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }?.record
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.

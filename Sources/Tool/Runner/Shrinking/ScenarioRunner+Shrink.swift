@@ -79,7 +79,8 @@ extension ScenarioRunner {
       let isCut = shrinker.best.scenario.duration < first.scenario.duration
       summary.stallTestEvents =
         isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents
-      summary.stallTestLength = shrinker.runner.stallLength
+      let own = shrinker.best.scenario.timeScale() * (runner.stallLength ?? 0)
+      summary.stallTestTime = max(own, runner.stallTime)
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted

@@ -5,6 +5,8 @@ package import Outcomes
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
   private static let maxRepeatedEvents: UInt64 = 500_000
+  /// A run that meets no obligation any more gets the third repeat only if that is this short.
+  private static let cheapRepeatedEvents: UInt64 = 50_000
 
   /// Leaves a stall undecided if a longer run gets over it. The duration is then a
   /// limit like any other.
@@ -106,7 +108,8 @@ extension LoadedScenario {
       found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
       // A backlog that still grows may drain when its load has ended.
       let isServing = now?.backlog.isServed(since: before.backlog) == true
-      needsThird = found.isMoving || isServing && run.events * 4 <= maxEvents
+      let affordable = isServing ? maxEvents : Self.cheapRepeatedEvents
+      needsThird = found.isMoving || run.ending == .duration && run.events * 4 <= affordable
       found.result = later?.result
       found.length = min(Ticks(run.virtualUs), Ticks(record.virtualUs) * times)
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
