@@ -162,6 +162,8 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             )  # It expects a stall.
         self.write(node % (1, 12_000, 12_000), fields, formula)
         self.assertIn("within 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split()))
+        self.write(node % (1, 1, 1), fields.replace("5 ms", "40 s"), formula)
+        self.nocturne(2, "run", "n.yaml")
 
     def test_one_goal_that_recurs_does_not_stand_for_another(self):
         node = """

@@ -190,8 +190,13 @@ struct CandidateRunner {
     }
     let scale = scenario.timeScale()
     func result(after extra: Ticks) -> MonitorResult? {
-      laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)?
-        .properties.first?.result
+      var later = laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
+      // A run that reaches the limit has no verdict, even if it has recovered long before.
+      if let cut = later, cut.ending == .eventLimit, Ticks(cut.virtualUs / 2) > scenario.duration {
+        let half = Ticks(cut.virtualUs / 2) - scenario.duration
+        later = laterRun(scenario, request, after: half, atMost: Self.maxLengthenedEvents)
+      }
+      return later?.properties.first?.result
     }
     func isMet(_ result: MonitorResult?) -> Bool {
       [.holds, .presumablyHolds].contains(result?.verdict)

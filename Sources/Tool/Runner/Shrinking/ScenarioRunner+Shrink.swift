@@ -78,7 +78,7 @@ extension ScenarioRunner {
     if runner.verdict == .presumablyViolated {
       let isCut = shrinker.best.scenario.duration < first.scenario.duration
       summary.stallTestEvents =
-        isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents
+        isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents / 2
       let own = shrinker.best.scenario.timeScale() * (runner.stallLength ?? 0)
       summary.stallTestTime = max(own, runner.stallTime)
     }

@@ -5,8 +5,6 @@ package import Outcomes
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
   private static let maxRepeatedEvents: UInt64 = 500_000
-  /// A run that meets no obligation any more gets the third repeat only if that is this short.
-  private static let cheapRepeatedEvents: UInt64 = 50_000
 
   /// Leaves a stall undecided if a longer run gets over it. The duration is then a
   /// limit like any other.
@@ -87,29 +85,27 @@ extension LoadedScenario {
     atMost maxEvents: UInt64
   ) -> LongerRuns {
     let scenario = scenarioCase.scenario
-    // A fault that ends after the duration must get its time too.
-    let scale = max(scenario.endOfOutages.microseconds / max(record.virtualUs, 1), 1)
+    // A fault or a delay that is longer than the run must get its time too.
+    let scale = scenario.timeScale(after: record).microseconds / max(record.virtualUs, 1)
+    let unscaled = [2, RunEnd.shortestStall]
+    let scaled = (unscaled + [RunEnd.certainStall]).map { $0 * min(max(scale, 1), 1 << 32) }
+    let lengths = unscaled + scaled.filter { $0 > RunEnd.shortestStall }
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
-    var (found, needsThird) = (LongerRuns(), false)
-    for length in [2, RunEnd.shortestStall, RunEnd.certainStall] {
-      if length == RunEnd.certainStall, !needsThird || found.ending?.limit != nil { break }
-      let times = length * scale
+    var (found, canRunLongest) = (LongerRuns(), false)
+    for times in lengths where times != lengths.last || canRunLongest {
       let form = "\(times) times as long"
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
         $0 = $0.lasting(until: $0.duration * times)
         ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
       }
       found.ending = run?.ending
-      guard let run, run.ending.limit == nil else { continue }
+      guard let run, run.ending.limit == nil else { break }
       let later = run.properties.first { $0.name == stall.name }
       let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
       found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
-      // A backlog that still grows may drain when its load has ended.
-      let isServing = now?.backlog.isServed(since: before.backlog) == true
-      let affordable = isServing ? maxEvents : Self.cheapRepeatedEvents
-      needsThird = found.isMoving || run.ending == .duration && run.events * 4 <= affordable
+      canRunLongest = found.isMoving || run.ending == .duration && run.events * 4 <= maxEvents
       found.result = later?.result
       found.length = min(Ticks(run.virtualUs), Ticks(record.virtualUs) * times)
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
@@ -198,12 +194,6 @@ extension FaultScope {
 }
 
 extension Scenario {
-  /// The last planned end of a crash, a pause or a partition.
-  fileprivate var endOfOutages: Ticks {
-    let ends = (crashes + pauses).map(\.until) + partitions.map(\.until)
-    return ends.filter { $0 != .never }.max() ?? .zero
-  }
-
   fileprivate var canLoseMessages: Bool {
     hasLossyLinks || !partitions.isEmpty || !faultPlan.rounds.isEmpty
       || triggers.contains { $0.fault == .isolate }
