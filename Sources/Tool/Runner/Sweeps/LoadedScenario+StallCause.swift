@@ -22,28 +22,8 @@ extension LoadedScenario {
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name) {
       let longer = repeatLonger(property, of: record, scenarioCase, atMost: maxEvents)
       let (later, ending) = (longer.result, longer.ending)
-      if let times = longer.sufficientTimes {
-        let isLimited =
-          scenario.limits.events < record.events * 5
-          || scenario.limits.virtualTime < scenario.duration * 5
-        let fields = isLimited ? "'limits' and " : ""
-        record.properties[index].result = MonitorResult(
-          .inconclusive,
-          obligation: "the run is too short: what \(property.name) awaits comes within \(times) "
-            + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'")
-        continue
-      }
-      if longer.isMoving {
-        record.properties[index].result = MonitorResult(
-          .inconclusive,
-          obligation: "the run is too short: a longer one meets old obligations of "
-            + "\(property.name), but not yet all; raise 'duration', or state a deadline")
-        continue
-      }
-      if later == nil && ending == .memoryLimit || Interrupt.isRequested {
-        let limit = Interrupt.isRequested ? "an interrupt" : "'limits.memory'"
-        record.properties[index].result = MonitorResult(
-          .inconclusive, obligation: "\(limit) ends the longer run that would decide")
+      if let doubt = longer.doubt(about: property.name, in: record, of: scenario) {
+        record.properties[index].result = MonitorResult(.inconclusive, obligation: doubt)
         continue
       }
       confirmed.insert(property.name)
@@ -78,6 +58,30 @@ extension LoadedScenario {
     var ending: RunRecord.EndReason?
     /// The length of the first one that has made progress, in durations.
     var sufficientTimes: UInt64?
+
+    /// The reason why these runs leave the stall undecided; nil if they confirm it.
+    func doubt(about name: String, in record: RunRecord, of scenario: Scenario) -> String? {
+      if let sufficientTimes {
+        let isLimited =
+          scenario.limits.events < record.events * 5
+          || scenario.limits.virtualTime < scenario.duration * 5
+        let fields = isLimited ? "'limits' and " : ""
+        return "the run is too short: what \(name) awaits comes within \(sufficientTimes) "
+          + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'"
+      }
+      if isMoving {
+        return "the run is too short: a longer one meets old obligations of "
+          + "\(name), but not yet all; raise 'duration', or state a deadline"
+      }
+      if Interrupt.isRequested { return "an interrupt ends the longer run that would decide" }
+      if result == nil, ending == .memoryLimit {
+        return "'limits.memory' ends the longer run that would decide"
+      }
+      let scale = scenario.timeScale(after: record)
+      guard ending?.limit != nil, scale > max(length, scenario.duration * 2) else { return nil }
+      return "the run is too short: a fault or a delay takes \(scale), and a limit ends the "
+        + "repeats before that; raise 'duration'"
+    }
   }
 
   private func repeatLonger(
@@ -107,7 +111,7 @@ extension LoadedScenario {
       found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
       canRunLongest = found.isMoving || run.ending == .duration && run.events * 4 <= maxEvents
       found.result = later?.result
-      found.length = min(Ticks(run.virtualUs), Ticks(record.virtualUs) * times)
+      found.length = Ticks(record.virtualUs) * times
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
       let awaitsOnlyNew = hasMovedOn && found.result?.pendingSince ?? 0 > record.virtualUs
       if awaitsOnlyNew && !demand.isEndless || run.hasMadeProgress(later) {
