@@ -1,5 +1,7 @@
 """Tiny systems that never rest, and formulas that never stop to demand."""
 
+import re
+
 import test_saving
 from test_crashes_and_time import RESTART
 
@@ -148,18 +150,17 @@ class RecurrenceTests(test_saving.SmallSystemTest):
         formula = "forall k: G (asked(k) -> F served(k))"
         fields = "n: 2\nduration: 1 s\nlinks: {default: {delay: 5 ms}}\n"
         self.write(node % (80, 200, 200), fields, formula)
-        self.nocturne(1, "hunt", "n.yaml", "--runs", "150", "--budget", "1")
-        saved = list(self.folder.rglob("*.original.yaml"))
+        report = self.nocturne(1, "hunt", "n.yaml", "--runs", "150", "--budget", "1")
+        saved = re.findall(r"the unshrunk file: (.*?\.yaml)", report)
         self.assertTrue(saved)
         for file in saved:
-            self.nocturne(1, "run", str(file))
+            self.nocturne(1, "run", file)
         crash = "crashes: [{node: replica 0, at: 500 ms, restart: 700 ms}]"
         for jobs, service in [(6, 12_000), (1, 40_000)]:
             self.write(node % (jobs, service, service), fields + RESTART + crash, formula)
             self.nocturne(0, "shrink", "n.yaml", "--out", f"{jobs}.yaml")
-            self.nocturne(
-                0, "run", f"{jobs}.yaml", "--set", "duration=100 s"
-            )  # It expects a stall.
+            # The file expects a stall, which a run that is only slow would not have by then.
+            self.nocturne(0, "run", f"{jobs}.yaml", "--set", "duration=100 s")
         self.write(node % (1, 12_000, 12_000), fields, formula)
         self.assertIn("within 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split()))
         self.write(node % (1, 1, 1), fields.replace("5 ms", "40 s"), formula)
