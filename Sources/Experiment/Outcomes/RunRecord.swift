@@ -24,6 +24,9 @@ public struct RunRecord: HasMeasurements {
   public var drawn: [ScenarioFieldValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
   public var digestCheckpoints: [UInt64] = []
+  /// The longest wait for a pending input after which a formula like `G F p` has not passed. A
+  /// correct system may need that much time too.
+  public var awaitedDelay = Ticks.zero
 
   public init(seed: UInt64) { self.seed = seed }
 

@@ -44,6 +44,9 @@ extension SimulationPlan {
     eventLimit = scenario.limits.events
     instantLimit = scenario.limits.eventsInOneInstant(nodes: scenario.nodeCount)
     memoryLimit = scenario.limits.memory
+    extensionPlan = ExtensionPlan(
+      lastChange: scenario.lastChangeOfFaults,
+      longestDelay: max(scenario.longestDelay, scenario.longestFaultPeriod), eventLimit: eventLimit)
     schedule = Self.schedule(of: scenario, stores: stores)
     faultWindows = scenario.faultWindows
     configureClientLoad(scenario, due: due)

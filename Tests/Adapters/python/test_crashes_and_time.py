@@ -312,6 +312,8 @@ serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExi
             self.write(node % (first, 950), "n: 1\nduration: 1 s", "G F blink")
             self.nocturne(0, "run", "n.yaml")
         self.write(node % (400, 1900), "n: 1\nduration: 1 s", "G F blink")
+        self.nocturne(0, "run", "n.yaml")
+        self.write(node % (400, 3900), "n: 1\nduration: 1 s", "G F blink")
         self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
 
     def test_a_slow_obligation_does_not_pass_for_a_stuck_one(self):

@@ -162,7 +162,9 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             # The file expects a stall, which a run that is only slow would not have by then.
             self.nocturne(0, "run", f"{jobs}.yaml", "--set", "duration=100 s")
         self.write(node % (1, 12_000, 12_000), fields, formula)
-        self.assertIn("within 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split()))
+        self.assertIn(
+            "in a repeat of 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split())
+        )
         self.write(node % (1, 1, 1), fields.replace("5 ms", "40 s"), formula)
         self.nocturne(2, "run", "n.yaml")
 
@@ -203,6 +205,8 @@ class RecurrenceTests(test_saving.SmallSystemTest):
         self.nocturne(1, "run", "n.yaml")
         late = RESTART + "crashes: [{node: replica 0, at: 500 ms, restart: 20 s}]"
         self.write(node % True, f"n: 2\nduration: 1 s\n{late}", "G F !crashed(node: 0)")
+        self.nocturne(0, "run", "n.yaml")
+        self.write(node % "key > 100", "n: 1\nduration: 1 s", "G F leads")
         self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
         self.assertIn("too short", self.nocturne(1, "shrink", "n.yaml"))
         expected = "expect={P: presumably-violated}"

@@ -89,6 +89,8 @@ struct ProgressRuleTests {
       let demand = ProgressDemand(isLiveness: true)
       let (before, now) = (Self.pending(since: earlier), Self.pending(since: since))
       #expect(demand.decide(now, at: end, after: before) == expected)
+      let endless = ProgressDemand(isLiveness: true, isEndless: true)
+      #expect(endless.decide(now, at: end, after: before) == (expected == .met ? .open : expected))
     }
   }
 }

@@ -58,6 +58,7 @@ struct InputQueue {
   static var limit: Int { 1 << 22 }
 
   var count: Int { entries.count - head }
+  var first: EventQueue.Entry? { count > 0 ? entries[head] : nil }
 
   mutating func append(_ entry: EventQueue.Entry) { entries.append(entry) }
 

@@ -155,21 +155,23 @@ extension Simulator {
 
   func describePendingEvents() -> [String] {
     let enabled = pendingEvents { EventClass(order: $0.order) != .delivery || isNextOnItsLink($0) }
-    return enabled.prefix(ScheduleError.maxPending).map { entry in
-      let kind = EventClass(order: entry.order)
-      // A fault entry has no receiving node.
-      let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
-      switch kind {
-      case .delivery:
-        let label = messageLabels[Int(slab[entry.slot].label)]
-        return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
-      case .timer: return "timer \(nodes.timer(at: entry.slot).labelText) of \(node)"
-      case .stored:
-        return "stored at \(node), store \(storeName(entry.from, ofHost: Int(entry.to)))"
-      case .client: return "client \(node)"
-      case .completion: return "work of \(node)"
-      case .fault: return "planned \(faultAction(of: entry).traceName)"
-      }
+    return enabled.prefix(ScheduleError.maxPending).map(describe(pending:))
+  }
+
+  func describe(pending entry: EventQueue.Entry) -> String {
+    let kind = EventClass(order: entry.order)
+    // A fault entry has no receiving node.
+    let node = kind == .fault ? "" : name(ofHost: Int(entry.to))
+    switch kind {
+    case .delivery:
+      let label = messageLabels[Int(slab[entry.slot].label)]
+      return "deliver \(label) from \(name(ofHost: Int(entry.from))) to \(node)"
+    case .timer: return "timer \(nodes.timer(at: entry.slot).labelText) of \(node)"
+    case .stored:
+      return "stored at \(node), store \(storeName(entry.from, ofHost: Int(entry.to)))"
+    case .client: return "client \(node)"
+    case .completion: return "work of \(node)"
+    case .fault: return "planned \(faultAction(of: entry).traceName)"
     }
   }
 

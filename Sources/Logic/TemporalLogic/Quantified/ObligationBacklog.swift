@@ -39,7 +39,7 @@ public struct ObligationBacklog: Canonical {
   ///
   /// - Parameter start: Only obligations opened until then count, in microseconds. It is rounded up
   ///   to a power of two.
-  public func isServed(since earlier: Self, openedUntil start: UInt64 = .max) -> Bool {
+  func isServed(since earlier: Self, openedUntil start: UInt64 = .max) -> Bool {
     let count = Self.bits(of: start) + 1
     return closeTimes.prefix(count).max() ?? 0 > earlier.closeTimes.max() ?? 0
   }

@@ -57,8 +57,9 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    let spins = describeSpins(at: item.measured.spinPlaces)
-    return junitSuite("\(report.scenario).\(item.name)", tests, note: spins)
+    let bounds = [describeSpins(at: item.measured.spinPlaces), item.horizonsOfPasses.text]
+    let note = bounds.filter { !$0.isEmpty }.joined(separator: ". ")
+    return junitSuite("\(report.scenario).\(item.name)", tests, note: note)
   }
 
   private static func junitSuite(

@@ -175,6 +175,8 @@ public struct HuntReport: HasRequirements, Sendable {
   public var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   public var spinPlaces: Set<String> = []
+  /// The bounds of the formulas like `G F p`, over the runs in which they have passed.
+  public var horizons: [Horizon] = []
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?
 
@@ -216,13 +218,17 @@ public struct HuntReport: HasRequirements, Sendable {
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
       "faultModel": faultScopes.first, "reducedRuns": reduced.runs, "auditedRuns": auditedRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
-      "spinPlaces": spinPlaces.sorted().unlessEmpty,
+      "spinPlaces": spinPlaces.sorted().unlessEmpty, "horizons": horizonsOfPasses.unlessEmpty,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
 
   /// The summary for the terminal: the answer, each violation, and then what was tried.
   public var text: String { blocks.text }
+
+  private var horizonsOfPasses: [Horizon] {
+    horizons.filter { !violations.map(\.property).contains($0.property) }
+  }
 
   private var answer: String {
     let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
@@ -246,6 +252,7 @@ public struct HuntReport: HasRequirements, Sendable {
       Block.gap
     }
     faultScopes.rows
+    Block.row("horizon", horizonsOfPasses.text)
     Block.gap
     Table(
       strategies,

@@ -37,7 +37,9 @@ public struct FullReport {
     let headlines = report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
     let title = Block.title("\(report.scenario): \(report.conclusion)")
     let spins = describeSpins(at: report.cases.flatMap(\.measured.spinPlaces))
-    let overview = [report.cases.overview()] + (spins.isEmpty ? [] : [.row("held back", spins)])
+    let bounds = [("held back", spins), ("horizon", report.cases.flatMap(\.horizonsOfPasses).text)]
+    let overview =
+      [report.cases.overview()] + bounds.filter { !$1.isEmpty }.map { Block.row($0, $1) }
     return ([title] + headlines + overview + paperFigures).markdown
   }
 

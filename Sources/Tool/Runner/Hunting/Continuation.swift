@@ -53,7 +53,7 @@ struct Continuation {
 
   /// - Parameter addsPhase: Whether a scenario without a liveness phase gets one.
   private func continuing(_ scenario: Scenario, after first: Run, addsPhase: Bool) -> Run {
-    let scale = scenario.timeScale(countingFaults: !endsFaults, after: first.record)
+    var scale = scenario.timeScale(countingFaults: !endsFaults, after: first.record)
     // If the hunt has added no fault, the scenario's own take their whole time.
     let endOfFaults = scenario.gstAfterFaults ?? (endsFaults ? scenario.duration : scale)
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
@@ -81,6 +81,7 @@ struct Continuation {
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
       (previous, run) = (end.length > 0 ? run : nil, later)
+      scale = max(scale, record.awaitedDelay)
       if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
@@ -141,7 +142,7 @@ struct Continuation {
     return (try longer.validated(), own?.liveness?.within ?? declared)
   }
 
-  /// A time that no continuation of a calm run reaches.
+  /// A time that no continuation of a calm run reaches, apart from its extension.
   static func unreachedTime(of scenario: Scenario, _ schema: SystemSchema) -> Ticks {
     let (scale, deadline) = (
       scenario.timeScale(countingFaults: false), scenario.declaredDeadline(schema)
@@ -215,37 +216,6 @@ extension Scenario {
     return (try? longer.validated()) ?? self
   }
 
-  /// The time that a correct system may need: the duration, or a longer delay, cost or fault.
-  ///
-  /// - Parameters:
-  ///   - countingFaults: False if a liveness phase will end the faults.
-  ///   - record: A run, whose messages show how long a slow link takes.
-  func timeScale(countingFaults: Bool = true, after record: RunRecord? = nil) -> Ticks {
-    let storeFaults = stores.flatMap(\.value.faults)
-    // The longest delay of a heavy tail would be years.
-    let rare = UInt64.max - .max / 1_000
-    var times = [duration, gst, linkDelay(at: rare)] + links.compactMap(\.reorder?.longest)
-    times += stores.map { Ticks($0.value.delay.sampler.quantile(at: rare)) } + storeFaults.map(\.by)
-    times += (costs + classes.flatMap(\.value.costs)).map { Ticks($0.value.nanoseconds / 1_000) }
-    let rates = links.map(\.bytesPerSecond) + bandwidth.flatMap { [$0.incoming, $0.outgoing] }
-    if let slowest = rates.compactMap(\.self).filter({ $0 > 0 }).min() {
-      let sizes = record?.messages.byType.map { $0.bytes / max($0.sent, 1) } ?? []
-      times += sizes.map { Ticks.seconds(1) * ($0 / slowest) }
-    }
-    if countingFaults, liveness == nil {
-      let ends: [[Ticks]] = [
-        partitions.map(\.until), crashes.map(\.until), pauses.map(\.until), links.map(\.until),
-        byzantine.map(\.until), storeFaults.map(\.until), clocks.map(\.value.from),
-      ]
-      times += ends.joined()
-      for trigger in triggers { times.append(duration + trigger.delay + trigger.duration) }
-      for case .flapping(let closed, let open) in partitions.map(\.shape) {
-        times.append(closed + open)
-      }
-    }
-    return times.filter { $0 != .never }.max() ?? duration
-  }
-
   /// The time within which the scenario or its system promises progress after the faults.
   fileprivate func declaredDeadline(_ schema: SystemSchema) -> Ticks? {
     schema.implements.contains(.deadline) ? liveness?.within ?? schema.progressBound(self) : nil
@@ -253,13 +223,5 @@ extension Scenario {
 
   var limitsBandwidth: Bool {
     !bandwidth.isEmpty || links.contains { $0.bytesPerSecond ?? 0 > 0 }
-  }
-
-  /// A quantile of the slowest link's delay.
-  func linkDelay(at quantile: UInt64) -> Ticks {
-    let parts = [\LinkRule.delay, \.jitter, \.relay].map { path in
-      links.compactMap { $0[keyPath: path]?.sampler.quantile(at: quantile) }.max() ?? 0
-    }
-    return parts.reduce(.zero) { $0 + Ticks($1) }
   }
 }

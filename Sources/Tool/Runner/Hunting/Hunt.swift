@@ -104,7 +104,7 @@ struct Hunt {
         uncheckedBecause:
           Interrupt.isRequested
           ? "\($0) was still pending at the interrupt"
-          : "\($0) was still pending when a run reached a limit; raise 'limits.events', or "
+          : "\($0) was still pending when a run reached a limit; raise 'limits', or "
             + "'duration' if a deadline or a queue takes thousands of times as long")
     }
     let lacksProgress =
@@ -220,6 +220,10 @@ struct Hunt {
     standstill = standstill ?? record.standstill
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.spinPlaces.formUnion(record.spinPlaces)
+    if !run.isReduced {
+      let counted = record.horizons.filter { run.result(of: $0.property) != nil }
+      Horizon.merge(counted, into: &report.horizons)
+    }
     report.coverage.isMeasured = true
     let decided = record.properties.filter {
       ![.vacuous, .inconclusive].contains($0.result.verdict)

@@ -72,7 +72,8 @@ extension ProgressDemand {
       // A queue that grows is no stall: the obligation that was the oldest has been met.
       if result.hasMovedOn(from: earlier), !end.isAtRest {
         let hasServedRun = result.pendingSince ?? 0 > end.start
-        return hasServedRun && end.length >= RunEnd.certainStall ? .met : .open
+        // A late p does not show that p recurs. Only the simulator's test can pass `G F p`.
+        return hasServedRun && end.length >= RunEnd.certainStall && !isEndless ? .met : .open
       }
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }

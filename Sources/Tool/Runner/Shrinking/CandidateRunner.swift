@@ -56,14 +56,16 @@ struct CandidateRunner {
   /// Bounds every later candidate by the cost of `original`. A removed fault changes the whole run,
   /// so a candidate may take twice as many events, and 500 more.
   mutating func bound(by original: FailingRun) {
-    maxEvents = 2 * original.outcome.record.events + 500
+    maxEvents = 2 * max(original.outcome.record.events, original.violation.step) + 500
     brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
   }
 
   /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
   ///
-  /// - Parameter times: A factor for the duration.
-  mutating func reproduceFailure(_ scenarioCase: ScenarioCase, times: UInt64 = 1) -> FailingRun? {
+  /// - Parameter time: A time that the duration must include.
+  mutating func reproduceFailure(_ scenarioCase: ScenarioCase, until time: Ticks = .zero)
+    -> FailingRun?
+  {
     guard var scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
       return nil
     }
@@ -71,7 +73,7 @@ struct CandidateRunner {
     scenario.removeExpectationsAndDraws()
     scenario.removeCheck(keepsAdversary: scenario.schedule?.injectsMessages == true)
     if let crypto { scenario.chosenCrypto = crypto }
-    return reproduceFailure(edited: scenario.lasting(until: scenario.duration * times), nil)
+    return reproduceFailure(edited: scenario.lasting(until: time), nil)
   }
 
   /// Validates a candidate as its saved file would be validated, and runs it.
@@ -96,7 +98,8 @@ struct CandidateRunner {
     var request = makeRequest(scenario, steps, seed: seed)
     var outcome = simulate(scenario, request)
     if verdict == .presumablyViolated, maxEvents < .max, let record = outcome?.record,
-      record.ending == .duration, record.properties.first?.result.verdict == verdict
+      record.ending == .duration,
+      [verdict, .inconclusive].contains(record.properties.first?.result.verdict)
     {
       // The simulator runs past `duration` to see late answers. `maxEvents` may have stopped it
       // too early, so repeat the run without that bound.
@@ -169,7 +172,7 @@ struct CandidateRunner {
     let recovers = recovers(scenario, request, run, within: RunEnd.certainStall)
     stallLength = recovers ? RunEnd.shortestStall - 1 : RunEnd.certainStall
     if recovers || run.events >= Self.maxLengthenedEvents { return }
-    let scale = scenario.timeScale()
+    let scale = scenario.timeScale(after: run)
     let extra = scale * RunEnd.certainStall
     if laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)?.ending == .quiet
     {
@@ -188,7 +191,7 @@ struct CandidateRunner {
     guard run.events < Self.maxLengthenedEvents, let pending = run.properties.first?.result else {
       return false
     }
-    let scale = scenario.timeScale()
+    let scale = scenario.timeScale(after: run)
     func result(after extra: Ticks) -> MonitorResult? {
       var later = laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
       // A run that reaches the limit has no verdict, even if it has recovered long before.
@@ -196,13 +199,11 @@ struct CandidateRunner {
         let half = Ticks(cut.virtualUs / 2) - scenario.duration
         later = laterRun(scenario, request, after: half, atMost: Self.maxLengthenedEvents)
       }
+      if later?.hasMadeProgress(later?.properties.first) == true { return MonitorResult(.holds) }
       return later?.properties.first?.result
     }
-    func isMet(_ result: MonitorResult?) -> Bool {
-      [.holds, .presumablyHolds].contains(result?.verdict)
-    }
     guard let last = result(after: scale * length) else { return false }
-    if isMet(last) { return true }
+    if last.verdict == .holds { return true }
     // Requests that were only in flight at the end are met early, so the later part decides.
     if last.isMoving(since: pending, runLength: scale.microseconds),
       let middle = result(after: scale * (length / 4)),
@@ -210,7 +211,8 @@ struct CandidateRunner {
     {
       return true
     }
-    return stallTime > scale * length && last.verdict == verdict && isMet(result(after: stallTime))
+    return stallTime > scale * length && last.verdict == verdict
+      && result(after: stallTime)?.verdict == .holds
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {

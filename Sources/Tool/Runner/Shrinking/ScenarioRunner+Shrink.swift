@@ -79,7 +79,8 @@ extension ScenarioRunner {
       let isCut = shrinker.best.scenario.duration < first.scenario.duration
       summary.stallTestEvents =
         isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents / 2
-      let own = shrinker.best.scenario.timeScale() * (runner.stallLength ?? 0)
+      let scale = shrinker.best.scenario.timeScale(after: shrinker.best.outcome.record)
+      let own = scale * (runner.stallLength ?? 0)
       summary.stallTestTime = max(own, runner.stallTime)
     }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
@@ -100,7 +101,7 @@ extension ScenarioRunner {
     _ scenarioCase: ScenarioCase, of input: LoadedScenario, seed: UInt64, _ options: ShrinkOptions
   ) throws(RunFailure) -> (FailingRun, CandidateRunner) {
     var candidates: UInt64 = 0
-    func attempt(_ property: String, _ verdict: Verdict, times: UInt64 = 1)
+    func attempt(_ property: String, _ verdict: Verdict, until time: Ticks = .zero)
       -> (FailingRun, CandidateRunner)?
     {
       var runner = CandidateRunner(
@@ -113,16 +114,20 @@ extension ScenarioRunner {
       runner.isStopped = { [host = input.host] in
         options.isStopped() || host?.failure?.isHangOrNondeterminism == true
       }
-      let run = runner.reproduceFailure(scenarioCase, times: times)
+      let run = runner.reproduceFailure(scenarioCase, until: time)
       return run.map { ($0, runner) }
     }
     // With a named property, the run can stop at the violation. The whole run may be far longer.
     if let found = options.property.flatMap({ attempt($0, .violated) }) { return found }
-    let (property, verdict) = try input.chooseViolation(
+    let (property, result) = try input.chooseViolation(
       of: scenarioCase, seed: seed, named: options.property)
-    if let found = attempt(property, verdict) { return found }
+    if let found = attempt(property, result.verdict) { return found }
     // Another property may have extended the run in which this one was violated.
-    if verdict == .violated, let found = attempt(property, verdict, times: 8) { return found }
+    if let time = result.violation?.microseconds,
+      let found = attempt(property, .violated, until: Ticks(time))
+    {
+      return found
+    }
     throw input.nothingToShrinkError("seed \(seed) violates \(property) too late for shrinking")
   }
 }
@@ -149,7 +154,7 @@ extension LoadedScenario {
   /// Chooses the property that must stay violated, or presumably violated.
   fileprivate func chooseViolation(
     of scenarioCase: ScenarioCase, seed: UInt64, named name: String?
-  ) throws(RunFailure) -> (property: String, verdict: Verdict) {
+  ) throws(RunFailure) -> (property: String, result: MonitorResult) {
     var aggregator = CaseAggregator(
       scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: false)
     var (record, stalls) = (try run(scenarioCase, seed: seed).record, Set<String>())
@@ -167,7 +172,7 @@ extension LoadedScenario {
       violated.first { !$0.isExpected }
       ?? violated.first { $0.expectation.verdicts == [.violated] } ?? violated.first
       ?? open.first { !$0.isExpected } ?? open.first
-    if let chosen { return (chosen.name, chosen.verdict) }
+    if let chosen { return (chosen.name, chosen.result) }
     throw nothingToShrinkError(
       "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"),
       hint: record.properties.first { $0.result.verdict == .inconclusive }?.result.obligation)

@@ -63,10 +63,10 @@ extension LoadedScenario {
     func doubt(about name: String, in record: RunRecord, of scenario: Scenario) -> String? {
       if let sufficientTimes {
         let isLimited =
-          scenario.limits.events < record.events * 5
-          || scenario.limits.virtualTime < scenario.duration * 5
+          scenario.limits.events < max(maxRepeatedEvents, record.events * 5)
+          || scenario.limits.virtualTime != .never
         let fields = isLimited ? "'limits' and " : ""
-        return "the run is too short: what \(name) awaits comes within \(sufficientTimes) "
+        return "the run is too short: \(name) makes progress in a repeat of \(sufficientTimes) "
           + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'"
       }
       if isMoving {
@@ -103,8 +103,12 @@ extension LoadedScenario {
         ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
       }
       found.ending = run?.ending
+      let later = run?.properties.first { $0.name == stall.name }
+      // A repeat stops at a violation, and reports that as the event limit.
+      if let violation = later?.result.violation {
+        return LongerRuns(result: later?.result, length: Ticks(violation.microseconds))
+      }
       guard let run, run.ending.limit == nil else { break }
-      let later = run.properties.first { $0.name == stall.name }
       let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
@@ -185,7 +189,7 @@ extension LoadedScenario {
 
 extension RunRecord {
   /// After the whole duration, `inconclusive` means that a limit has cut only the extension.
-  fileprivate func hasMadeProgress(_ property: PropertyRunResult?) -> Bool {
+  func hasMadeProgress(_ property: PropertyRunResult?) -> Bool {
     let verdict = property?.result.verdict
     return [.holds, .presumablyHolds].contains(verdict)
       || verdict == .inconclusive && ending == .duration

@@ -1,0 +1,31 @@
+public import Determinism
+
+/// The bounds of the extension that tests formulas like `G F p` and `F G p` after a run's duration.
+///
+/// Such a formula is about the steady state. So the test takes a window of the run that begins
+/// after the faults, and is several delays long.
+public struct ExtensionPlan: Sendable {
+  /// The least length of a window, in delays.
+  static let delaysPerWindow: UInt64 = 4
+  /// An input that is due later than this, a day, is never awaited.
+  static let longestAwaitedDelay = Ticks.seconds(86_400)
+
+  /// The earliest start of the window, which is also its least length.
+  let shortestWindow: Ticks
+  /// The most events that a window may be expected to have, if it only awaits a pending input.
+  let windowBudget: UInt64
+
+  /// Creates the plan for a run.
+  ///
+  /// - Parameters:
+  ///   - lastChange: The last time at which a planned fault begins or ends.
+  ///   - longestDelay: The longest delay of a link, a store or a step, or period of a fault.
+  ///   - eventLimit: The scenario's own limit. A window gets an eighth, because a test takes several.
+  public init(lastChange: Ticks = .zero, longestDelay: Ticks = .zero, eventLimit: UInt64 = .max) {
+    shortestWindow = lastChange + longestDelay * Self.delaysPerWindow
+    windowBudget = min(20_000, eventLimit / 8)
+  }
+
+  /// The most events of an extended run. A fault can last far longer than the duration.
+  static func eventLimit(afterRunOf events: UInt64) -> UInt64 { max(500_000, events * 16) }
+}

@@ -1,0 +1,133 @@
+import Determinism
+import Faults
+import Outcomes
+import TemporalLogic
+
+// A system that never rests always leaves work unfinished, so a run goes on after its duration.
+extension Simulator {
+  /// Extends the run, unmeasured, until its liveness properties are decided. A violation in the
+  /// extension counts like any other.
+  func extendRun(of record: inout RunRecord) {
+    let (end, events) = (Ticks(now), recorder.events)
+    (recorder.isOn, plan.progress) = (false, nil)
+    let tests = record.properties.indices.compactMap {
+      makeTest(of: $0, record.properties[$0].result)
+    }
+    if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
+    extendRun(of: &record, for: tests)
+    guard recorder.events > events else { return }
+    for (index, later) in verdicts(at: now, .duration).enumerated()
+    where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
+    {
+      record.properties[index] = later
+    }
+    record.specs = nodes.specResults
+    if exceededLimit == .nodeFailure { record.ending = .nodeFailure }
+  }
+
+  /// Returns nil if the result at the end of the duration stands.
+  private func makeTest(of property: Int, _ result: MonitorResult) -> ProgressTest? {
+    if [.violated, .inconclusive].contains(result.verdict) { return nil }
+    let end = Ticks(now)
+    var test: ProgressTest
+    if result.repetition != nil || nodes.isEndless(property: property) {
+      test = ProgressTest(
+        result.repetition == nil ? .recurrence : .persistence, property: property, result: result,
+        window: max(end, plan.extensionPlan.shortestWindow))
+      test.allow(for: longestAffordableWait())
+    } else if let since = result.pendingSince, plan.isLoadEndless || since > now / 2 {
+      // Without an endless load, an older obligation is a stall, which only longer runs can clear.
+      test = ProgressTest(.response, property: property, result: result, window: end)
+    } else {
+      return nil
+    }
+    if test.nextTime == end { test.observe(result, at: end) }
+    return test
+  }
+
+  /// Runs from one time that a test asks for to the next, until all have ended or a limit comes.
+  private func extendRun(of record: inout RunRecord, for tests: [ProgressTest]) {
+    let ownLimit = ExtensionPlan.eventLimit(afterRunOf: record.events)
+    plan.eventLimit = min(plan.eventLimit, ownLimit)
+    var (tests, ending) = (tests, record.ending)
+    while let time = tests.compactMap(\.nextTime).min() {
+      plan.duration = time
+      ending = run()
+      if ending.reachedLimit { break }
+      let latest = verdicts(at: now, ending)
+      for index in tests.indices where tests[index].nextTime != nil {
+        let property = latest[tests[index].property]
+        if ending == .quiet {
+          tests[index].endAtRest(with: property.result)
+        } else if tests[index].nextTime == time {
+          advance(&tests[index], with: property, noting: &record.measured.horizons)
+        }
+      }
+    }
+    for test in tests {
+      var result = test.result
+      if let needed = test.nextTime, result.verdict == .inconclusive {
+        let isOwn = recorder.events >= ownLimit
+        result.obligation =
+          "to outlast its delays and faults, the run must go on until \(max(needed, test.window * 2)) "
+          + "or later, but it has ended at \(Ticks(now))"
+          + (isOwn ? ", after \(ownLimit) events; raise 'duration'" : "")
+          + (isOwn || ending.limit == nil ? "" : "; raise 'limits'")
+      }
+      record.properties[test.property].result = result
+      if !test.hasPassed { record.awaitedDelay = max(record.awaitedDelay, test.awaitedDelay) }
+    }
+  }
+
+  private func advance(
+    _ test: inout ProgressTest, with property: PropertyRunResult, noting horizons: inout [Horizon]
+  ) {
+    if test.kind != .response { test.allow(for: longestAffordableWait()) }
+    test.observe(property.result, at: Ticks(now))
+    guard test.hasPassed, test.kind != .response else { return }
+    let late = pendingInputs().first { $0.time > now && wait(for: $0) * 2 > test.window }
+    horizons.append(
+      Horizon(
+        of: property.name, untilUs: test.horizon.microseconds,
+        pending: late.map { Horizon.PendingInput(describe(pending: $0), dueUs: $0.time) }))
+  }
+
+  /// The longest wait for a pending input whose window fits into the budget, at the run's pace.
+  private func longestAffordableWait() -> Ticks {
+    let pace =
+      UInt128(now) * UInt128(plan.extensionPlan.windowBudget) / UInt128(recorder.events + 1)
+    let window = Ticks(min(UInt64(clamping: pace), plan.timeLimit.microseconds / 8))
+    return pendingInputs().map(wait).filter {
+      $0 <= ExtensionPlan.longestAwaitedDelay && $0 * ExtensionPlan.delaysPerWindow <= window
+    }.max() ?? .zero
+  }
+
+  /// The events to await, in time order, and then the oldest input of each busy node.
+  private func pendingInputs() -> [EventQueue.Entry] {
+    let future = pendingEvents { entry in
+      if entry.time == Ticks.never.microseconds { return false }
+      guard EventClass(order: entry.order) == .fault else { return true }
+      // A fault that begins after the duration counts as not injected, so nothing awaits it.
+      let action = faultAction(of: entry)
+      return ![.crash, .pause, .pauseTask, .beginPartition].contains(action)
+        && !isCancelledByLivenessPhase(action, Int(entry.slot))
+    }
+    let busy = (0..<hostCount).filter { hosts[$0].blockedBy == .busy }
+    return future + busy.compactMap { hosts[$0].inputQueue.first }
+  }
+
+  /// The time until an input is due, or for which it has waited at a busy node.
+  private func wait(for input: EventQueue.Entry) -> Ticks {
+    Ticks(max(input.time, now) - min(input.time, now))
+  }
+
+  /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.
+  private func extendRunForLatencies(of record: inout RunRecord, end: Ticks) {
+    let longest = min(Ticks(record.measured.clientLatency?.histogram.max ?? 0) * 2, end)
+    for shift in [6, 3, 1, 0] where record.measured.clientLatency?.unfinished.isEmpty == false {
+      plan.duration = end + Ticks(longest.microseconds >> shift)
+      if run().reachedLimit { return }
+      meter.writeLatencyHistograms(of: &record.measured, for: system)
+    }
+  }
+}

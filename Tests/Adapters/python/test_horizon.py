@@ -1,0 +1,179 @@
+"""Formulas like `G F p` and `F G p`, in systems that reach their steady state after the duration."""
+
+import json
+import os
+import random
+import shlex
+import sys
+
+import test_saving
+from support import run
+from test_end_to_end import PROGRAM
+
+# Replica 0 repeats one cycle of values for "leads". A late message changes it to another.
+SWITCH = """
+    def on_start(self, ctx):
+        self.cycle = {before}
+        if ctx.me == 0: self.on_beat(ctx, 0)
+        else: ctx.set_timer("begin", 10 * MILLISECOND)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("good")
+        ctx.emit("leads") if self.cycle[key % len(self.cycle)] else ctx.retract("leads")
+        ctx.set_timer("beat", 200 * MILLISECOND, key + 1)
+    @timer("begin")
+    def on_begin(self, ctx, key): {begin}
+    @timer("wait")
+    def on_wait(self, ctx, key): ctx.send(0, "GO", 0)
+    @timer("job")
+    def on_job(self, ctx, left):
+        ctx.work(100 * MILLISECOND)
+        if left == 1: ctx.send(0, "GO", 0)
+    @message("GO")
+    def on_go(self, ctx, sender, hops):
+        if hops: ctx.send(sender, "GO", hops - 1)
+        else: self.cycle = {after}
+"""
+SEND = 'ctx.send(0, "GO", 0)'
+TIMER = 'ctx.set_timer("wait", LATE * MILLISECOND)'
+LINK = "links: {default: {delay: LATE ms}}"
+# The ways to make that message late: code for replica 1, and fields of the scenario.
+DELAYS = [
+    (SEND, LINK),
+    ('ctx.send(0, "GO", 4)', LINK),
+    (TIMER, ""),
+    (TIMER, LINK),
+    ("ctx.work(LATE * MILLISECOND); " + SEND, ""),
+    ('[ctx.set_timer("job", 1, left) for left in range(LATE // 100, 0, -1)]', ""),
+    (SEND, "pauses: [{node: replica 1, at: 5 ms, until: LATE ms}]"),
+    (SEND, "crashes: [{node: replica 1, at: 5 ms, restart: LATE ms}]"),
+    (SEND, "links: {slow: {from: replica 1, until: LATE ms, hold: true}}"),
+    (SEND, "partitions: [{sides: [[replica 0], [replica 1]], from: 0 s, until: LATE ms}]"),
+]
+CYCLES = [[0], [1], [0, 1], [1, 1, 0]]
+# The second implementation: the value of each formula on a cycle that repeats for ever.
+FORMULAS = {
+    "G F leads": any,
+    "F G leads": all,
+    "F G !leads": lambda cycle: not any(cycle),
+    "G F !leads": lambda cycle: not all(cycle),
+    "G (good -> F leads)": any,
+    "G F leads -> G F !leads": lambda cycle: not all(cycle),
+}
+HUNT = ("hunt", "n.yaml", "--runs", "1", "--budget", "1")
+
+
+class HorizonTests(test_saving.SmallSystemTest):
+    def write_switch(self, before, after, delay, late, formula):
+        begin, fields = (text.replace("LATE", str(late)) for text in delay)
+        node = SWITCH.format(before=before, after=after, begin=begin)
+        self.write(node, "n: 2\nduration: 1 s\nassumes: {links: reliable}\n" + fields, formula)
+
+    def report(self, *words):
+        node = shlex.join([sys.executable, "n.py"])
+        return json.loads(run([PROGRAM, "--node", node, *words, "--json"], cwd=self.folder).stdout)
+
+    def test_the_verdict_is_that_of_the_steady_state(self):
+        for seed in range(int(os.environ.get("NOCTURNE_STEADY_STATES", "30"))):
+            dice = random.Random(seed)
+            before, after = dice.sample(CYCLES, 2)
+            delay, late = DELAYS[seed % len(DELAYS)], int(500 * 24 ** dice.random())
+            formula = dice.choice(
+                [f for f, value in FORMULAS.items() if value(before) != value(after)] or [*FORMULAS]
+            )
+            holds = FORMULAS[formula](after)
+            with self.subTest(seed=seed, case=(before, after, delay, late, formula)):
+                self.write_switch(before, after, delay, late, formula)
+                # `run` may find the duration too short for a correct system. A hunt goes on.
+                self.assertIn(self.report("run", "n.yaml")["exit"], [0, 2] if holds else [1])
+                found = self.report(*HUNT)["violations"]
+                self.assertEqual([v["property"] for v in found], [] if holds else ["P"])
+                self.assertFalse([v for v in found if "replayFailure" in v])
+
+    def test_a_pass_states_its_horizon(self):
+        self.write_switch([1], [1], (SEND, LINK), 2_500, "F G leads")
+        for command in [("run", "n.yaml"), ("run", "n.yaml", "--verbose"), HUNT]:
+            self.assertIn("P was tested until 10 s", self.nocturne(0, *command))
+        horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None}]
+        self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"], horizons)
+        self.assertEqual(self.report(*HUNT)["horizons"], horizons)
+
+    def test_no_failure_begins_before_the_horizon(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("leads") if key %% 2 and key < %d else ctx.retract("leads")
+        if key %% 5 == 4: ctx.emit("blink")
+        ctx.set_timer("beat", 200 * MILLISECOND, key + 1)
+"""
+        for formula in ("F G good & G F leads", "G F leads & G F blink"):
+            codes = set()
+            for last in (4, 8, 12, 16, 24):
+                self.write(node % last, "n: 1\nduration: 1 s", formula)
+                report = self.report("run", "n.yaml")
+                codes.add(report["exit"])
+                if report["exit"] == 0:
+                    self.assertLess(report["cases"][0]["horizons"][0]["untilUs"], last * 200_000)
+            self.assertEqual(codes, {0, 1})
+
+    def test_the_timer_that_ends_a_late_outage_is_awaited_too(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("leads") if key == 1 else ctx.emit("leads")
+        ctx.set_timer("beat", (600 if key == 1 else 5) * SECOND, key + 1)
+"""
+        for formula in ("G F leads", "F G leads"):
+            self.write(node, "n: 1\nduration: 1 s", formula)
+            self.nocturne(0, "run", "n.yaml")
+
+    def test_a_timer_beyond_the_horizon_is_named(self):
+        self.write_switch([1], [0], (TIMER, ""), 7_199_990, "F G leads")
+        for command in [("run", "n.yaml"), HUNT]:
+            self.assertIn("Not awaited: 'timer wait of replica 1'", self.nocturne(0, *command))
+
+    def test_a_limit_before_the_horizon_leaves_the_formula_undecided(self):
+        for limit in ("events: 30", "virtualTime: 4 s"):
+            for formula in ("F G leads", "G F leads"):
+                self.write_switch([1], [0], (SEND, f"{LINK}\nlimits: {{{limit}}}"), 9_000, formula)
+                self.assertIn("raise 'limits'", self.nocturne(2, "run", "n.yaml"))
+                self.nocturne(2, *HUNT)
+
+    def test_a_slow_timer_does_not_hide_flapping(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("leads") if key %% 2 else ctx.emit("leads")
+        ctx.set_timer("beat", %d * MILLISECOND, key + 1)
+"""
+        for period in (1_010, 5_000, 600_000):
+            self.write(node % period, "n: 1\nduration: 1 s", "F G leads")
+            self.nocturne(1, "run", "n.yaml")
+            self.nocturne(1, *HUNT)
+            self.write(node % period, "n: 1\nduration: 1 s", "G F leads")
+            self.nocturne(0, *HUNT)
+
+    def test_a_timer_that_backs_off_is_no_stall(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key): ctx.emit("blink"); ctx.set_timer("beat", %d << key, key + 1)
+"""
+        for first in (10_000, 13_000, 17_000):
+            self.write(node % first, "n: 1\nduration: 1 s", "G F blink")
+            self.assertIn(self.report("run", "n.yaml")["exit"], [0, 2])
+            self.nocturne(0, *HUNT)
+
+    def test_one_pulse_in_each_continuation_does_not_recur(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key in (2, 50, 200): ctx.emit("blink")
+        ctx.set_timer("beat", 450 * MILLISECOND, key + 1)
+"""
+        self.write(node, "n: 1\nduration: 1 s", "G F blink")
+        self.nocturne(1, *HUNT)
