@@ -1,6 +1,6 @@
 public import Determinism
 
-/// The time until which a formula like `G F p` or `F G p` was tested, on runs that never rest.
+/// The time until which a liveness formula was tested, on runs that never rest.
 ///
 /// No finite run can show that such a formula holds, so this bound is a part of its verdict.
 @Canonical

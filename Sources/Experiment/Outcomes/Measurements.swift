@@ -22,7 +22,7 @@ public struct Measurements: Canonical {
   public var ignoredNodes: [String] = []
   /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
   public var spinPlaces: [String] = []
-  /// The bounds of the formulas like `G F p` that have passed in a run that never rests.
+  /// The bounds of the liveness formulas that have passed in a run that never rests.
   public var horizons: [Horizon] = []
   /// A description of the loop in zero time that has ended a run.
   public var standstill: String?

@@ -24,9 +24,9 @@ public struct RunRecord: HasMeasurements {
   public var drawn: [ScenarioFieldValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
   public var digestCheckpoints: [UInt64] = []
-  /// The longest wait for a pending input after which a formula like `G F p` has not passed. A
-  /// correct system may need that much time too.
-  public var awaitedDelay = Ticks.zero
+  /// The least time scale for repeating this run's stalls, so that the repeats outlast its slow
+  /// timers and other pending inputs. Zero without a stall.
+  public var timeScale = Ticks.zero
 
   public init(seed: UInt64) { self.seed = seed }
 

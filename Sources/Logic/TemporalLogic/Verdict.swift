@@ -29,12 +29,16 @@ public struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   public var pendingSince: UInt64?
+  /// For a nested eventuality such as `F (p & F q)`, the start of the oldest open stage.
+  public var stageSince: UInt64?
   /// A hash of the variables of `obligation`. It distinguishes obligations of the same age.
   public var pendingBinding: UInt64 = 0
   /// The trend of the open obligations. It is empty if none is open.
   public var backlog = ObligationBacklog()
   /// Nil unless the formula is like `F G p`.
   public var repetition: Repetition?
+  /// The number of instances, oldest first, that hold before one fails in that repetition.
+  public var settledCount: UInt64 = 0
 
   /// The value of a formula if the run's second half repeats for ever.
   @Canonical
@@ -52,8 +56,9 @@ public struct MonitorResult: Canonical {
 
   /// Whether the oldest obligation of a shorter run has been met, and another is now the oldest.
   public func hasMovedOn(from earlier: Self?) -> Bool {
-    guard let earlier, let before = earlier.pendingSince, let pendingSince, repetition == nil
-    else { return false }
+    guard let earlier else { return false }
+    if repetition != nil { return settledCount > earlier.settledCount }
+    guard let before = earlier.pendingSince, let pendingSince else { return false }
     return pendingSince > before
       || pendingSince == before && pendingBinding != earlier.pendingBinding
   }

@@ -93,7 +93,7 @@ class HorizonTests(test_saving.SmallSystemTest):
     def test_a_pass_states_its_horizon(self):
         self.write_switch([1], [1], (SEND, LINK), 2_500, "F G leads")
         for command in [("run", "n.yaml"), ("run", "n.yaml", "--verbose"), HUNT]:
-            self.assertIn("P was tested until 10 s", self.nocturne(0, *command))
+            self.assertIn("P was tested until at least 10 s", self.nocturne(0, *command))
         horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None}]
         self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"], horizons)
         self.assertEqual(self.report(*HUNT)["horizons"], horizons)
@@ -177,3 +177,48 @@ class HorizonTests(test_saving.SmallSystemTest):
 """
         self.write(node, "n: 1\nduration: 1 s", "G F blink")
         self.nocturne(1, *HUNT)
+
+    def test_a_response_states_its_horizon_and_a_settled_formula_holds(self):
+        self.write_switch([1], [1], (SEND, ""), 0, "G (leads -> F good)")
+        self.assertIn("P was tested until at least 1 s", self.nocturne(0, "run", "n.yaml"))
+        self.write_switch([0], [1], (SEND, LINK), 2_000, "F G leads")
+        self.nocturne(0, "run", "n.yaml", "--set", "expect.P=holds")
+
+    def test_every_stage_of_a_nested_eventuality_must_be_met(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key == 3: ctx.emit("good")
+        for stage, beat in enumerate(%s):
+            if key == beat: ctx.emit("served", stage)
+        ctx.set_timer("beat", 300 * MILLISECOND, key + 1)
+"""
+        formula = "G (good -> F (served(0) & F (served(1) & F served(2))))"
+        for beats in ([4], [8], [4, 5], [4, 25], [4, 6, 8]):
+            with self.subTest(beats=beats):
+                self.write(node % beats, "n: 1\nduration: 1 s", formula)
+                self.nocturne(int(len(beats) < 3), "run", "n.yaml")
+                self.nocturne(int(len(beats) < 3), *HUNT)
+
+    def test_a_slow_timer_that_ends_a_stall_is_awaited(self):
+        for formula in ("F leads", "G F leads"):
+            for after, codes in [([1], (2, 0)), ([0], (1, 1))]:
+                self.write_switch([0], after, (TIMER, ""), 150_000, formula)
+                self.nocturne(codes[0], "run", "n.yaml")
+                self.nocturne(codes[1], *HUNT)
+
+    def test_instances_that_settle_ever_later_are_no_stall(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("asked", key)
+        if key // 3 != %d: ctx.emit("served", key // 3)
+        ctx.set_timer("beat", 200 * MILLISECOND, key + 1)
+"""
+        fields = "n: 1\nduration: 1 s\nlimits: {events: 1000}"
+        for lost, code in [(-1, 2), (2, 1)]:
+            self.write(node % lost, fields, "forall k: F G (asked(k) -> served(k))")
+            self.nocturne(code, "run", "n.yaml")
+            self.nocturne(code, *HUNT)

@@ -14,6 +14,8 @@ public struct ExtensionPlan: Sendable {
   let shortestWindow: Ticks
   /// The most events that a window may be expected to have, if it only awaits a pending input.
   let windowBudget: UInt64
+  /// The same for the repeat of a stall. It is rarer, and saves a false alarm.
+  var stallBudget: UInt64 { windowBudget * 5 }
 
   /// Creates the plan for a run.
   ///

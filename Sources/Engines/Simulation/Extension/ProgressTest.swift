@@ -14,15 +14,25 @@ struct ProgressTest {
     case persistence
   }
 
-  private enum Stage {
+  private enum Phase {
     /// The window begins at `nextTime`.
     case beforeWindow
-    /// The obligations from `start` or earlier must be met. The waits double, to end early.
-    case awaiting(start: Ticks, doublingsLeft: Int, isLast: Bool)
+    /// The obligations from `horizon` or earlier must be met.
+    case awaiting(Wait)
     /// They were met once, which does not show that p recurs. Any part or binding may fail next.
     case metOnce
     /// The window ends at `nextTime`. A second window follows if only one event may have helped.
     case repeating(isSecond: Bool)
+  }
+
+  /// The wait for one stage of the obligations. `F (p & F q)` first waits for p, and then for q.
+  private struct Wait {
+    let start: Ticks
+    let stagesLeft: Int
+    /// Whether the test passes after the last stage.
+    let isLast: Bool
+    /// The time until the next look doubles, so that a short wait takes few events.
+    var doublingsLeft = 6
   }
 
   let property: Int
@@ -38,12 +48,14 @@ struct ProgressTest {
   /// The start of the last wait or repeated window. The test may miss a failure that begins later.
   private(set) var horizon = Ticks.zero
   private var longestDelay = Ticks.zero
-  private var stage = Stage.beforeWindow
+  private var phase = Phase.beforeWindow
   private let atDuration: MonitorResult
+  private let stageCount: Int
   private var atWindow: MonitorResult
 
   /// - Parameter result: The property's result at the end of the duration.
-  init(_ kind: Kind, property: Int, result: MonitorResult, window: Ticks) {
+  init(_ kind: Kind, property: Int, result: MonitorResult, window: Ticks, stageCount: Int) {
+    self.stageCount = stageCount
     (self.kind, self.property, self.window, nextTime) = (kind, property, window, window)
     (self.result, atDuration, atWindow) = (result, result, result)
     if result.verdict != .presumablyViolated { suspendVerdict() }
@@ -62,22 +74,15 @@ struct ProgressTest {
   /// Takes the property's result at ``nextTime``, or at `now` if the run was already further.
   mutating func observe(_ latest: MonitorResult, at now: Ticks) {
     if [.violated, .inconclusive].contains(latest.verdict) { return end(with: latest) }
-    switch stage {
+    switch phase {
     case .beforeWindow: beginWindow(latest, at: now)
     case .metOnce: beginWait(at: now, isLast: true)
-    case .awaiting(let start, let doublingsLeft, let isLast):
-      if latest.isSatisfied || latest.pendingSince ?? 0 > start.microseconds {
-        isLast ? pass(latest, at: now) : awaitRecurrence(after: now)
-      } else if doublingsLeft > 0 {
-        beginWait(at: start, doublingsLeft: doublingsLeft - 1, isLast: isLast)
-      } else {
-        fail(latest, at: now)
-      }
+    case .awaiting(let wait): continueWait(wait, latest, at: now)
     case .repeating(let isSecond):
       if latest.repetition == .fails {
         fail(latest, at: now)
       } else if !isSecond, atWindow.repetition == .fails {
-        (stage, horizon, nextTime) = (.repeating(isSecond: true), window * 2, window * 4)
+        (phase, horizon, nextTime) = (.repeating(isSecond: true), window * 2, window * 4)
       } else {
         pass(latest, at: now)
       }
@@ -88,7 +93,7 @@ struct ProgressTest {
     atWindow = latest
     if latest.isSatisfied || latest.hasMovedOn(from: atDuration) { suspendVerdict() }
     if kind == .persistence {
-      (stage, horizon, nextTime) = (.repeating(isSecond: false), window, window * 2)
+      (phase, horizon, nextTime) = (.repeating(isSecond: false), window, window * 2)
     } else if latest.isSatisfied {
       awaitRecurrence(after: now)
     } else {
@@ -96,16 +101,36 @@ struct ProgressTest {
     }
   }
 
-  private mutating func beginWait(at start: Ticks, doublingsLeft: Int = 6, isLast: Bool) {
+  private mutating func beginWait(at now: Ticks, isLast: Bool) {
+    horizon = now
+    schedule(Wait(start: now, stagesLeft: stageCount - 1, isLast: isLast))
+  }
+
+  private mutating func continueWait(_ wait: Wait, _ latest: MonitorResult, at now: Ticks) {
+    let isMet = latest.isSatisfied || latest.pendingSince ?? 0 > horizon.microseconds
+    let isStageMet = latest.stageSince ?? 0 > wait.start.microseconds
+    if isMet || isStageMet && wait.stagesLeft == 0 {
+      if wait.isLast { pass(latest, at: now) } else { awaitRecurrence(after: now) }
+    } else if isStageMet {
+      schedule(Wait(start: now, stagesLeft: wait.stagesLeft - 1, isLast: wait.isLast))
+    } else if wait.doublingsLeft > 0 {
+      var longer = wait
+      longer.doublingsLeft -= 1
+      schedule(longer)
+    } else {
+      fail(latest, at: now)
+    }
+  }
+
+  private mutating func schedule(_ wait: Wait) {
     // Timers that outgrow the window may back off further.
-    let timeout = isWindowTooShort || awaitedDelay > .zero ? start * 2 : window
-    horizon = start
-    stage = .awaiting(start: start, doublingsLeft: doublingsLeft, isLast: isLast)
-    nextTime = start + Ticks(timeout.microseconds >> doublingsLeft)
+    let timeout = isWindowTooShort || awaitedDelay > .zero ? wait.start * 2 : window
+    phase = .awaiting(wait)
+    nextTime = wait.start + Ticks(timeout.microseconds >> wait.doublingsLeft)
   }
 
   private mutating func awaitRecurrence(after now: Ticks) {
-    (stage, nextTime) = (.metOnce, now + window)
+    (phase, nextTime) = (.metOnce, now + window)
     suspendVerdict()
   }
 
@@ -121,13 +146,14 @@ struct ProgressTest {
     if isWindowTooShort, awaitedDelay > .zero { return beginAgain(at: now) }
     // The report and the page show a failure best if it is from the end of the duration.
     end(with: result.verdict == .presumablyViolated ? result : latest)
+    result.settledCount = latest.settledCount
   }
 
   /// Repeats the test with a window that is long enough for the pending inputs.
   private mutating func beginAgain(at now: Ticks) {
     awaitedDelay = longestDelay
     window = max(now, longestDelay * ExtensionPlan.delaysPerWindow)
-    (stage, nextTime) = (.beforeWindow, window)
+    (phase, nextTime) = (.beforeWindow, window)
     suspendVerdict()
   }
 
@@ -136,7 +162,8 @@ struct ProgressTest {
   private mutating func suspendVerdict() { result = MonitorResult(.inconclusive) }
 
   private func passingResult(_ latest: MonitorResult) -> MonitorResult {
-    if atDuration.pendingSince != nil { return MonitorResult(.presumablyHolds) }
+    let hasSettled = kind == .persistence && latest.isSatisfied
+    if atDuration.pendingSince != nil, !hasSettled { return MonitorResult(.presumablyHolds) }
     let isVacuous = atDuration.verdict == .vacuous && latest.verdict == .vacuous
     return MonitorResult(isVacuous ? .vacuous : .holds)
   }

@@ -15,6 +15,17 @@ extension Simulator {
     }
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     extendRun(of: &record, for: tests)
+    for (index, property) in record.properties.enumerated()
+    where property.result.verdict == .holds && nodes.canStallLater(property: index)
+      && !tests.contains(where: { $0.property == index })
+    {
+      record.measured.horizons.append(Horizon(of: property.name, untilUs: end.microseconds))
+    }
+    if record.properties.contains(where: { $0.result.verdict == .presumablyViolated }) {
+      // A slow timer may end the stall. The longest repeat takes 32 time scales, so four such waits.
+      let wait = longestWait(within: plan.extensionPlan.stallBudget)
+      record.timeScale = max(record.timeScale, Ticks(wait.microseconds / 8))
+    }
     guard recorder.events > events else { return }
     for (index, later) in verdicts(at: now, .duration).enumerated()
     where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
@@ -28,16 +39,19 @@ extension Simulator {
   /// Returns nil if the result at the end of the duration stands.
   private func makeTest(of property: Int, _ result: MonitorResult) -> ProgressTest? {
     if [.violated, .inconclusive].contains(result.verdict) { return nil }
-    let end = Ticks(now)
+    let (end, stages) = (Ticks(now), nodes.stageCount(property: property))
     var test: ProgressTest
     if result.repetition != nil || nodes.isEndless(property: property) {
       test = ProgressTest(
         result.repetition == nil ? .recurrence : .persistence, property: property, result: result,
-        window: max(end, plan.extensionPlan.shortestWindow))
-      test.allow(for: longestAffordableWait())
-    } else if let since = result.pendingSince, plan.isLoadEndless || since > now / 2 {
+        window: max(end, plan.extensionPlan.shortestWindow), stageCount: stages)
+      test.allow(for: longestWait(within: plan.extensionPlan.windowBudget))
+    } else if let since = result.stageSince ?? result.pendingSince,
+      plan.isLoadEndless || since > now / 2
+    {
       // Without an endless load, an older obligation is a stall, which only longer runs can clear.
-      test = ProgressTest(.response, property: property, result: result, window: end)
+      test = ProgressTest(
+        .response, property: property, result: result, window: end, stageCount: stages)
     } else {
       return nil
     }
@@ -75,27 +89,30 @@ extension Simulator {
           + (isOwn || ending.limit == nil ? "" : "; raise 'limits'")
       }
       record.properties[test.property].result = result
-      if !test.hasPassed { record.awaitedDelay = max(record.awaitedDelay, test.awaitedDelay) }
+      if !test.hasPassed { record.timeScale = max(record.timeScale, test.awaitedDelay) }
     }
   }
 
   private func advance(
     _ test: inout ProgressTest, with property: PropertyRunResult, noting horizons: inout [Horizon]
   ) {
-    if test.kind != .response { test.allow(for: longestAffordableWait()) }
+    if test.kind != .response {
+      test.allow(for: longestWait(within: plan.extensionPlan.windowBudget))
+    }
     test.observe(property.result, at: Ticks(now))
-    guard test.hasPassed, test.kind != .response else { return }
-    let late = pendingInputs().first { $0.time > now && wait(for: $0) * 2 > test.window }
+    guard test.hasPassed, nodes.canStallLater(property: test.property) else { return }
+    let inputs = test.kind == .response ? [] : pendingInputs()
+    let late = inputs.first { $0.time > now && wait(for: $0) * 2 > test.window }
     horizons.append(
       Horizon(
         of: property.name, untilUs: test.horizon.microseconds,
         pending: late.map { Horizon.PendingInput(describe(pending: $0), dueUs: $0.time) }))
   }
 
-  /// The longest wait for a pending input whose window fits into the budget, at the run's pace.
-  private func longestAffordableWait() -> Ticks {
+  /// The longest wait for a pending input whose window fits into these events, at the run's pace.
+  private func longestWait(within events: UInt64) -> Ticks {
     let pace =
-      UInt128(now) * UInt128(plan.extensionPlan.windowBudget) / UInt128(recorder.events + 1)
+      UInt128(now) * UInt128(events) / UInt128(recorder.events + 1)
     let window = Ticks(min(UInt64(clamping: pace), plan.timeLimit.microseconds / 8))
     return pendingInputs().map(wait).filter {
       $0 <= ExtensionPlan.longestAwaitedDelay && $0 * ExtensionPlan.delaysPerWindow <= window

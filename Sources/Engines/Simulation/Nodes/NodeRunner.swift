@@ -63,6 +63,10 @@ protocol NodeRunner: AnyObject {
     -> [PropertyRunResult]
   /// Whether the property at this index of the verdicts is like `G F p`, with the current facts.
   func isEndless(property index: Int) -> Bool
+  /// See `FormulaProperty.stageCount`; 1 without a formula.
+  func stageCount(property index: Int) -> Int
+  /// See `FormulaProperty.canStallLater`; false without a formula.
+  func canStallLater(property index: Int) -> Bool
   var specResults: [SpecResult] { get }
 
   var monitorMemory: MonitorMemoryUsage { get }

@@ -123,6 +123,13 @@ struct PropertyMonitors<Fact: Sendable> {
       || (parts.isEmpty ? [number] : parts).contains(where: formulas.hasStandingDemand)
   }
 
+  func stageCount(_ property: Int) -> Int { formula(property)?.stageCount ?? 1 }
+
+  /// Returns nil for a hand-written monitor, and for a module, whose index follows the properties.
+  func formula(_ property: Int) -> FormulaProperty<Fact>? {
+    property < properties.count ? properties[property].formula : nil
+  }
+
   /// The positions of a property's obligations in `formulas`.
   private func obligationNumbers(of property: Int) -> [Int] {
     obligationProperties.indices.filter { obligationProperties[$0] == property }
@@ -152,7 +159,12 @@ struct PropertyMonitors<Fact: Sendable> {
       let parts = obligationNumbers(of: property).map { formulas.finalResult($0, end: end) }
       let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
       let oldest = open.map { $0.pendingSince ?? 0 }.min() ?? since
-      result.pendingSince = max(since, oldest)
+      // The next stage of a nested eventuality is no new obligation, so it keeps the age.
+      if stageCount(property) > 1 {
+        result.stageSince = max(since, oldest)
+      } else {
+        result.pendingSince = max(since, oldest)
+      }
       return result
     }
     let own = monitorProperties.firstIndex(of: property)

@@ -164,6 +164,8 @@ extension SimulatedNodes: NodeRunner {
   }
 
   func isEndless(property index: Int) -> Bool { monitors.isEndless(index) }
+  func stageCount(property index: Int) -> Int { monitors.stageCount(index) }
+  func canStallLater(property index: Int) -> Bool { monitors.formula(index)?.canStallLater == true }
 
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }

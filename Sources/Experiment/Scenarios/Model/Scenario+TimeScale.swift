@@ -11,7 +11,7 @@ extension Scenario {
   ///   - countingFaults: False if a liveness phase will end the faults.
   ///   - record: A run, which shows how long a slow link or a timer takes.
   package func timeScale(countingFaults: Bool = true, after record: RunRecord? = nil) -> Ticks {
-    var times = [duration, gst, longestDelay, record?.awaitedDelay ?? .zero]
+    var times = [duration, gst, longestDelay, record?.timeScale ?? .zero]
     let rates = links.map(\.bytesPerSecond) + bandwidth.flatMap { [$0.incoming, $0.outgoing] }
     if let slowest = rates.compactMap(\.self).filter({ $0 > 0 }).min() {
       let sizes = record?.messages.byType.map { $0.bytes / max($0.sent, 1) } ?? []

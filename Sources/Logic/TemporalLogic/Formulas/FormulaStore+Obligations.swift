@@ -43,6 +43,20 @@ extension FormulaProperty {
     return parts.map { Self(text: $0, schema: schema, monitorFactory: monitorFactory) }
   }
 
+  /// The most obligations that follow from each other, such as 2 for `F (p & F q)`.
+  public var stageCount: Int {
+    if obligations.isEmpty { return 1 }
+    let store = text.store
+    return store.fold(text.formula) { (part, depths: [Int]) in
+      let inner = depths.max() ?? 0
+      if store.topOperator(part) == .eventually { return inner + 1 }
+      return store.isSafety(part) ? inner : max(inner, 1)
+    }
+  }
+
+  /// Whether it awaits something without a time bound, and a longer run can demand that again.
+  public var canStallLater: Bool { text.bound == nil && text.store.canAwaitAgain(text.formula) }
+
   private func splitIntoObligations() -> [ParsedProperty] {
     guard text.bound == nil, !isSafety, !isPersistence else { return [] }
     var store = text.store

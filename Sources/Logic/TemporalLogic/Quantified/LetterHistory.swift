@@ -28,15 +28,19 @@ struct LetterHistory: Sendable {
   }
 
   /// Evaluates a run that ends at `end`, in microseconds.
-  func repetition(end: UInt64, _ plan: PropertyPlan) -> MonitorResult.Repetition {
-    let failing = instances.filter { !Self.holds($0, repeatingAfter: end / 2, plan) }
-    if failing.isEmpty { return .holds }
+  ///
+  /// - Returns: The value, and the number of instances before the oldest one that fails.
+  func repetition(end: UInt64, _ plan: PropertyPlan) -> (MonitorResult.Repetition, UInt64) {
+    let failing = instances.indices.filter {
+      !Self.holds(instances[$0], repeatingAfter: end / 2, plan)
+    }
+    guard let oldest = failing.first else { return (.holds, UInt64(instances.count)) }
     // Each instance gets at least a quarter of the run to settle.
-    let areAllYoung = failing.allSatisfy {
+    let areAllYoung = failing.map { instances[$0] }.allSatisfy {
       $0[0].microseconds > end / 2
         || $0[0].microseconds > end / 4 && Self.holds($0, repeatingAfter: end / 4 * 3, plan)
     }
-    return areAllYoung ? .failsForNewBindings : .fails
+    return (areAllYoung ? .failsForNewBindings : .fails, UInt64(oldest))
   }
 
   private static func holds(_ entries: [Entry], repeatingAfter time: UInt64, _ plan: PropertyPlan)

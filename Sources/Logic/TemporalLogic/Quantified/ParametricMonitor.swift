@@ -332,7 +332,9 @@ struct ParametricMonitor: Sendable {
       (result.pendingSince, result.pendingBinding) = (since.microseconds, oldest.values.hash)
       result.backlog = instances.backlog
     }
-    result.repetition = history?.repetition(end: moment.microseconds, plan)
+    if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
+      (result.repetition, result.settledCount) = (value, count)
+    }
     return result
   }
 }

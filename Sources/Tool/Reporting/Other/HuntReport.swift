@@ -175,7 +175,7 @@ public struct HuntReport: HasRequirements, Sendable {
   public var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   public var spinPlaces: Set<String> = []
-  /// The bounds of the formulas like `G F p`, over the runs in which they have passed.
+  /// The bounds of the liveness formulas, over the runs in which they have passed.
   public var horizons: [Horizon] = []
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?

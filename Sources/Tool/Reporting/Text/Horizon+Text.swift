@@ -1,5 +1,6 @@
 import Determinism
 package import Outcomes
+import TemporalLogic
 
 extension Horizon: JSONRecord {}
 extension Horizon.PendingInput: JSONRecord {}
@@ -14,7 +15,7 @@ extension [Horizon] {
       ". Not awaited: '\($0.input)', due at \(NumberFormat.seconds($0.dueUs))"
     }
     return names.prefix(3).joined(separator: ", ") + more + (names.count > 1 ? " were" : " was")
-      + " tested until \(NumberFormat.seconds(time)); a later failure needs a longer 'duration'"
+      + " tested until at least \(NumberFormat.seconds(time)); raise 'duration' to test further"
       + (pending ?? "")
   }
 }
@@ -22,7 +23,8 @@ extension [Horizon] {
 extension CaseReport {
   /// The horizons of the properties that no seed has failed or left undecided.
   var horizonsOfPasses: [Horizon] {
-    let others = notable.map(\.name)
+    let others = properties.filter { ![.holds, .presumablyHolds, .vacuous].contains($0.verdict) }
+      .map(\.name)
     return measured.horizons.filter { !others.contains($0.property) }
   }
 }

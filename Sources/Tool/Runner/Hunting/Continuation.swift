@@ -53,7 +53,7 @@ struct Continuation {
 
   /// - Parameter addsPhase: Whether a scenario without a liveness phase gets one.
   private func continuing(_ scenario: Scenario, after first: Run, addsPhase: Bool) -> Run {
-    var scale = scenario.timeScale(countingFaults: !endsFaults, after: first.record)
+    var scale = timeScale(of: scenario, after: first)
     // If the hunt has added no fault, the scenario's own take their whole time.
     let endOfFaults = scenario.gstAfterFaults ?? (endsFaults ? scenario.duration : scale)
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
@@ -81,7 +81,7 @@ struct Continuation {
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
       (previous, run) = (end.length > 0 ? run : nil, later)
-      scale = max(scale, record.awaitedDelay)
+      if strategy != .calm { scale = max(scale, record.timeScale) }
       if length == RunEnd.shortestStall { shortestStall = later }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
@@ -105,6 +105,13 @@ struct Continuation {
     run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
     (run.pending, run.isContinued) = ([], first.isContinued || !first.pending.isEmpty)
     return run
+  }
+
+  private func timeScale(of scenario: Scenario, after run: Run) -> Ticks {
+    var record = run.record
+    // A calm run must make progress without its resend timers.
+    if strategy == .calm { record?.timeScale = .zero }
+    return scenario.timeScale(countingFaults: !endsFaults, after: record)
   }
 
   /// Returns the scenario with more time at its end, and the deadline that was declared for it.

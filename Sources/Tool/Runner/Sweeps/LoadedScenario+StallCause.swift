@@ -58,20 +58,23 @@ extension LoadedScenario {
     var ending: RunRecord.EndReason?
     /// The length of the first one that has made progress, in durations.
     var sufficientTimes: UInt64?
+    /// Whether a time bound can replace the formula's eventuality.
+    var allowsDeadline = true
 
     /// The reason why these runs leave the stall undecided; nil if they confirm it.
     func doubt(about name: String, in record: RunRecord, of scenario: Scenario) -> String? {
+      let deadline = allowsDeadline ? ", or state a deadline, as in 'F[<=1s]'" : ""
       if let sufficientTimes {
         let isLimited =
           scenario.limits.events < max(maxRepeatedEvents, record.events * 5)
           || scenario.limits.virtualTime != .never
         let fields = isLimited ? "'limits' and " : ""
         return "the run is too short: \(name) makes progress in a repeat of \(sufficientTimes) "
-          + "times the duration; raise \(fields)'duration', or state a deadline, as in 'F[<=1s]'"
+          + "times the duration; raise \(fields)'duration'\(deadline)"
       }
       if isMoving {
         return "the run is too short: a longer one meets old obligations of "
-          + "\(name), but not yet all; raise 'duration', or state a deadline"
+          + "\(name), but not yet all; raise 'duration'\(deadline)"
       }
       if Interrupt.isRequested { return "an interrupt ends the longer run that would decide" }
       if result == nil, ending == .memoryLimit {
@@ -90,13 +93,15 @@ extension LoadedScenario {
   ) -> LongerRuns {
     let scenario = scenarioCase.scenario
     // A fault or a delay that is longer than the run must get its time too.
-    let scale = scenario.timeScale(after: record).microseconds / max(record.virtualUs, 1)
+    var scale = scenario.timeScale(after: record)
     let unscaled = [2, RunEnd.shortestStall]
-    let scaled = (unscaled + [RunEnd.certainStall]).map { $0 * min(max(scale, 1), 1 << 32) }
-    let lengths = unscaled + scaled.filter { $0 > RunEnd.shortestStall }
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
-    var (found, canRunLongest) = (LongerRuns(), false)
-    for times in lengths where times != lengths.last || canRunLongest {
+    var (found, canRunLongest) = (LongerRuns(allowsDeadline: !demand.isEndless), false)
+    for (index, length) in (unscaled + unscaled + [RunEnd.certainStall]).enumerated()
+    where length < RunEnd.certainStall || canRunLongest {
+      let factor = index < unscaled.count ? 1 : scale.microseconds / max(record.virtualUs, 1)
+      let times = length * min(max(factor, 1), 1 << 32)
+      if index >= unscaled.count, times <= RunEnd.shortestStall { continue }
       let form = "\(times) times as long"
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
         $0 = $0.lasting(until: $0.duration * times)
@@ -109,6 +114,7 @@ extension LoadedScenario {
         return LongerRuns(result: later?.result, length: Ticks(violation.microseconds))
       }
       guard let run, run.ending.limit == nil else { break }
+      if index < unscaled.count { scale = max(scale, run.timeScale) }
       let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
