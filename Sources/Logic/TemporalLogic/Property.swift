@@ -107,9 +107,6 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   /// Whether the monitor finds every violation after finitely many steps.
   public var isSafety: Bool { text.store.isSafety(text.formula) }
 
-  /// Whether the formula demands that something eventually stays true, as `F G p` does.
-  public var isPersistence: Bool { text.store.isPersistence(text.formula) }
-
   /// Whether the monitor can find any violation after finitely many steps.
   public var hasSafetyPart: Bool {
     guard let table = text.table else { return false }

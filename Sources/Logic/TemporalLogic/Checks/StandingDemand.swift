@@ -5,7 +5,8 @@ extension FormulaProperty {
   ///
   /// So may `G (p -> F q)`, if q can become false again while p stays true.
   public var isEndless: Bool {
-    !hasFiniteWitnesses || parts.contains { $0.text.standingLetters(schema) != nil }
+    !hasFiniteWitnesses || text.needsLasso
+      || parts.contains { $0.text.standingLetters(schema) != nil }
   }
 
   /// Whether a finite part of a run can fulfil each eventuality. Decided by the formula's syntax.

@@ -20,7 +20,8 @@ extension FormulaStore {
         operands(parts[0]).filter(isPropositional),
         operands(parts[0]).filter { !isPropositional($0) }
       )
-      guard !now.isEmpty, !later.allSatisfy(isSafety) else { break }
+      guard !now.isEmpty, !later.isEmpty, later.allSatisfy({ topOperator($0) == .eventually })
+      else { break }
       let goal = now.count == 1 ? now[0] : make(.and, now)
       return [make(.eventually, goal)]
         + later.flatMap { obligations(of: $0) }.map { make(.always, make(.implies, goal, $0)) }
@@ -58,7 +59,7 @@ extension FormulaProperty {
   public var canStallLater: Bool { text.bound == nil && text.store.canAwaitAgain(text.formula) }
 
   private func splitIntoObligations() -> [ParsedProperty] {
-    guard text.bound == nil, !isSafety, !isPersistence else { return [] }
+    guard text.bound == nil, !isSafety, !text.needsLasso else { return [] }
     var store = text.store
     let formulas = store.obligations(of: text.formula).filter { !store.isSafety($0) }
     guard formulas.count > 1 else { return [] }
@@ -72,9 +73,24 @@ extension FormulaProperty {
 final class ObligationCache: Sendable {
   let parts = Mutex<[ParsedProperty]?>(nil)
   let standingLetters = Mutex<[Bool]?>(nil)
+  let needsLasso = Mutex<Bool?>(nil)
 }
 
 extension ParsedProperty {
+  /// Whether the age of its obligations says nothing about the formula, as for `F G p`. A run then
+  /// checks it on a lasso; see ``LetterHistory``.
+  var needsLasso: Bool {
+    obligationCache.needsLasso.withLock { stored in
+      if stored == nil, bound == nil, !store.hasSingleGoal(formula) {
+        var store = store
+        let parts = store.obligations(of: formula)
+        stored = !parts.allSatisfy(store.hasSingleGoal)
+      }
+      stored = stored ?? false
+      return stored == true
+    }
+  }
+
   fileprivate func replacingFormula(with formula: FormulaID, in store: FormulaStore) -> Self {
     Self(
       name: name, summary: summary, tla: tla, published: published, variables: variables,

@@ -11,9 +11,12 @@ extension FormulaStore {
     !shape(of: formula).isEndless
   }
 
-  /// Whether the formula demands that something eventually stays true, as `F G p` does. Decided by
-  /// its syntax.
-  public func isPersistence(_ formula: FormulaID) -> Bool { shape(of: formula).isPersistence }
+  /// Whether the formula awaits one goal, which meets all its open obligations for good. Decided by
+  /// its syntax. `F G p` has no such goal, and in `G (F p & F q)` one of two may always be open.
+  func hasSingleGoal(_ formula: FormulaID) -> Bool {
+    let shape = shape(of: formula)
+    return !shape.hasAlways || !shape.awaitsAlways && shape.goals <= 1
+  }
 
   /// Whether the formula has both an eventuality and a `G`, `W` or `R`, unlike `G p` and `F p`.
   func canAwaitAgain(_ formula: FormulaID) -> Bool {
@@ -36,8 +39,12 @@ extension FormulaStore {
     var isEventuality = false
     /// Whether a `G`, `W` or `R` stands inside an eventuality, or a `G` always renews one.
     var isEndless = false
-    /// Whether an innermost eventuality has a `G`, `W` or `R` inside.
-    var isPersistence = false
+    /// Whether an eventuality has a `G`, `W` or `R` inside.
+    var awaitsAlways = false
+    /// The number of eventualities, up to 2. `F p | F q` counts once, because it is `F (p | q)`.
+    var goals = 0
+    /// Whether the formula is an `F`, or a disjunction of them.
+    var isEventually = false
   }
 
   private func shape(of root: FormulaID) -> Shape {
@@ -48,13 +55,21 @@ extension FormulaStore {
         var shape = Shape()
         let isDisjunction = isNegated ? op == .and : op == .or || op == .implies
         shape.isEventuality = isDisjunction
+        shape.isEventually = isDisjunction || op == .not
+        var hasAlternative = false
         for (position, both) in operands.enumerated() {
           let flips = op == .not || op == .implies && position == 0
           for inner in op == .iff || op == .xor ? both : [both[flips != isNegated ? 1 : 0]] {
             shape.hasEventuality = shape.hasEventuality || inner.hasEventuality
             shape.hasAlways = shape.hasAlways || inner.hasAlways
             shape.isEndless = shape.isEndless || inner.isEndless
-            shape.isPersistence = shape.isPersistence || inner.isPersistence
+            shape.awaitsAlways = shape.awaitsAlways || inner.awaitsAlways
+            let isAlternative = isDisjunction && inner.isEventually && inner.goals == 1
+            if !(isAlternative && hasAlternative) {
+              shape.goals = min(shape.goals + inner.goals, 2)
+            }
+            hasAlternative = hasAlternative || isAlternative
+            shape.isEventually = shape.isEventually && inner.isEventually
             shape.isEventuality =
               isDisjunction
               ? shape.isEventuality && inner.isEventuality
@@ -67,7 +82,8 @@ extension FormulaStore {
           shape.hasAlways = true
           shape.isEndless = shape.isEndless || shape.isEventuality && operands.count == 1
         } else {
-          shape.isPersistence = shape.isPersistence || shape.hasAlways && !shape.hasEventuality
+          shape.awaitsAlways = shape.hasAlways
+          (shape.goals, shape.isEventually) = (min(shape.goals + 1, 2), operands.count == 1)
           (shape.hasEventuality, shape.isEventuality) = (true, true)
           shape.isEndless = shape.isEndless || shape.hasAlways
         }

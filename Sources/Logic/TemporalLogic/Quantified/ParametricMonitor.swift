@@ -25,7 +25,7 @@ struct ParametricMonitor: Sendable {
   var standingBindings: LookupTable<UInt64, Bool>?
 
   init(_ plan: PropertyPlan) {
-    if plan.property.store.isPersistence(plan.property.formula) { history = LetterHistory() }
+    if plan.property.needsLasso { history = LetterHistory() }
     if plan.standingLetters != nil { standingBindings = LookupTable() }
     (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
@@ -334,6 +334,8 @@ struct ParametricMonitor: Sendable {
     }
     if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
       (result.repetition, result.settledCount) = (value, count)
+      // Such a formula can fail without an open obligation, and longer runs compare their trends.
+      result.backlog = instances.backlog
     }
     return result
   }
