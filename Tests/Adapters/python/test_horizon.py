@@ -222,3 +222,14 @@ class HorizonTests(test_saving.SmallSystemTest):
             self.write(node % lost, fields, "forall k: F G (asked(k) -> served(k))")
             self.nocturne(code, "run", "n.yaml")
             self.nocturne(code, *HUNT)
+
+    def test_a_look_at_the_verdicts_adds_no_step(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key): ctx.emit("blink"); ctx.set_timer("beat", 200 * MILLISECOND)
+"""
+        for duration in ("1 s", "1030 ms"):
+            for formula, code in [("F G (blink -> F good)", 1), ("G F blink", 0)]:
+                self.write(node, f"n: 1\nduration: {duration}", formula)
+                self.nocturne(code, "run", "n.yaml")

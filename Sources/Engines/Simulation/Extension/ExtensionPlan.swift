@@ -22,7 +22,7 @@ public struct ExtensionPlan: Sendable {
   /// - Parameters:
   ///   - lastChange: The last time at which a planned fault begins or ends.
   ///   - longestDelay: The longest delay of a link, a store or a step, or period of a fault.
-  ///   - eventLimit: The scenario's own limit. A window gets an eighth, because a test takes several.
+  ///   - eventLimit: The scenario's own limit. A window gets an eighth of it.
   public init(lastChange: Ticks = .zero, longestDelay: Ticks = .zero, eventLimit: UInt64 = .max) {
     shortestWindow = lastChange + longestDelay * Self.delaysPerWindow
     windowBudget = min(20_000, eventLimit / 8)

@@ -22,7 +22,7 @@ extension Simulator {
       record.measured.horizons.append(Horizon(of: property.name, untilUs: end.microseconds))
     }
     if record.properties.contains(where: { $0.result.verdict == .presumablyViolated }) {
-      // A slow timer may end the stall. The longest repeat takes 32 time scales, so four such waits.
+      // A slow timer may end the stall. The longest repeat, of 32 time scales, gets four waits.
       let wait = longestWait(within: plan.extensionPlan.stallBudget)
       record.timeScale = max(record.timeScale, Ticks(wait.microseconds / 8))
     }

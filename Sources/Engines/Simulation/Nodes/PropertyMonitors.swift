@@ -19,6 +19,7 @@ struct PropertyMonitors<Fact: Sendable> {
   /// Whether facts were emitted since the formulas were last evaluated.
   var needsEvaluation = false
   private var hasCorrectNode = true
+  private var lastStepWithFacts: UInt64?
 
   init(_ properties: [Property<Fact>]) {
     self.properties = properties
@@ -67,7 +68,7 @@ struct PropertyMonitors<Fact: Sendable> {
     }
     if formulas != nil {
       formulas?.observe(fact, change, at: moment)
-      needsEvaluation = true
+      (needsEvaluation, lastStepWithFacts) = (true, moment.step)
     }
   }
 
@@ -95,6 +96,22 @@ struct PropertyMonitors<Fact: Sendable> {
 
   /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
   mutating func verdicts(end: RunPosition, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
+    guard ending == .duration, lastStepWithFacts == end.step, formulas?.hasPulses == true else {
+      return verdictsAfterAdvancing(to: end, ending)
+    }
+    // Advancing adds a step without the last pulses, which the run may never have if it goes on.
+    evaluateFormulas()
+    var copy = self
+    var results = copy.verdictsAfterAdvancing(to: end, ending)
+    for index in results.indices where hasCorrectNode && formula(index)?.canStallLater == true {
+      results[index].result = finalVerdict(index, end, ending)
+    }
+    return results
+  }
+
+  private mutating func verdictsAfterAdvancing(to end: RunPosition, _ ending: RunRecord.EndReason)
+    -> [PropertyRunResult]
+  {
     formulas?.advance(to: end)
     // Such a run stays in its last state for ever, but a pulse lasts only one step.
     if ending == .quiet || ending == .schedule { formulas?.endLastStep() }
