@@ -32,7 +32,13 @@ extension MonitorResult {
   ///
   /// - Parameter runLength: The length of the run before any continuation, in microseconds.
   func isMoving(since earlier: Self, runLength: UInt64) -> Bool {
-    hasMovedOn(from: earlier) || backlog.isDraining(since: earlier.backlog, runLength: runLength)
+    hasMovedOn(from: earlier) || isDraining(since: earlier, runLength: runLength)
+  }
+
+  fileprivate func isDraining(since earlier: Self, runLength: UInt64) -> Bool {
+    // If p flaps in `F G p`, the backlog empties again and again. That is no progress.
+    let isFlapping = repetition != nil && (pendingSince ?? .max) != earlier.pendingSince
+    return !isFlapping && backlog.isDraining(since: earlier.backlog, runLength: runLength)
   }
 }
 
@@ -64,9 +70,7 @@ extension ProgressDemand {
       if result.pendingSince ?? 0 > end.middle, !end.isAtRest, !isEndless { return .met }
       if hasOwnDeadline { return .open }
       // The oldest obligation may be the last to be served, or lost. Only the end shows which.
-      if let earlier, !end.isAtRest,
-        result.backlog.isDraining(since: earlier.backlog, runLength: end.start)
-      {
+      if let earlier, !end.isAtRest, result.isDraining(since: earlier, runLength: end.start) {
         return .open
       }
       // A queue that grows is no stall: the obligation that was the oldest has been met.
