@@ -73,11 +73,13 @@ class HuntTests(test_verdicts.NodeTest):
             (1000, 20, 0),
             (100, 9, 1),
             (100, 20, 0),
+            (1, 9, 1),
             (1, 9, 2),
         ]:
-            # Without faults that make the run longer, the last deadline is out of reach.
-            calm = "assumes: {timing: synchronous}" if code == 2 else ""
-            self.write(node, f"n: 2\nduration: {duration} ms\n{calm}", options.format(deadline))
+            # Without faults or a timer that make the run longer, the last deadline is out of reach.
+            calm = "assumes: {timing: synchronous}" if duration == 1 else ""
+            fields = f"n: 2\nduration: {duration} ms\n{calm}"
+            self.write(IDLE if code == 2 else node, fields, options.format(deadline))
             self.text(code, *words)
 
     def test_a_deadline_counts_from_gst(self):
