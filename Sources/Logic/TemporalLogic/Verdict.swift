@@ -33,7 +33,7 @@ public struct MonitorResult: Canonical {
   public var stageSince: UInt64?
   /// A hash of the variables of `obligation`. It distinguishes obligations of the same age.
   public var pendingBinding: UInt64 = 0
-  /// The trend of the open obligations. It may be empty if none is open.
+  /// The trend of the open obligations. It is empty if none is open.
   public var backlog = ObligationBacklog()
   /// Nil unless the formula is like `F G p`.
   public var repetition: Repetition?

@@ -334,8 +334,6 @@ struct ParametricMonitor: Sendable {
     }
     if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
       (result.repetition, result.settledCount) = (value, count)
-      // Such a formula can fail without an open obligation, and longer runs compare their trends.
-      result.backlog = instances.backlog
     }
     return result
   }
