@@ -208,6 +208,47 @@ class HorizonTests(test_saving.SmallSystemTest):
                 self.nocturne(codes[0], "run", "n.yaml")
                 self.nocturne(codes[1], *HUNT)
 
+    def test_a_chain_of_slow_timers_is_awaited_to_its_end(self):
+        node = """
+    def on_start(self, ctx): self.on_wait(ctx, 0)
+    @timer("wait")
+    def on_wait(self, ctx, key):
+        delays = %s
+        if key < len(delays): ctx.set_timer("wait", delays[key] * SECOND, key + 1)
+        elif %s: ctx.emit("leads")
+"""
+        chains = [[20, 200], [20, 50], [20] * 12, [1, 30, 900, 27_000, 80_000]]
+        for seed in range(int(os.environ.get("NOCTURNE_TIMER_CHAINS", "4"))):
+            dice = random.Random(seed)
+            chains.append([int(80_000 ** dice.random()) for _ in range(dice.randint(1, 8))])
+        for index, chain in enumerate(chains):
+            formula = ("F leads", "G F leads", "F G leads")[index % 3]
+            for leads in (True, False):
+                with self.subTest(chain=chain, formula=formula, leads=leads):
+                    self.write(node % (chain, leads), "n: 1\nduration: 1 s", formula)
+                    self.assertIn(self.report("run", "n.yaml")["exit"], [0, 2] if leads else [1])
+                    self.assertNotIn("Not awaited", self.nocturne(int(not leads), *HUNT))
+
+    def test_a_stall_names_the_timer_that_it_has_not_awaited(self):
+        self.write_switch([0], [0], (TIMER, ""), 72_000_000, "F leads")
+        for command in [("run", "n.yaml"), HUNT]:
+            report = " ".join(self.nocturne(1, *command).split())
+            self.assertIn("Not awaited: 'timer wait of replica 1'", report)
+
+    def test_a_timer_that_backs_off_hides_no_failure(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("leads") if key %% 2 else ctx.emit("leads")
+        ctx.set_timer("beat", 3 * SECOND * %d ** key, key + 1)
+"""
+        for factor in (2, 3, 10):
+            for formula, codes in [("F good", [1]), ("F G leads", [1, 2] if factor > 2 else [1])]:
+                self.write(node % factor, "n: 1\nduration: 1 s", formula)
+                for command in [("run", "n.yaml"), HUNT]:
+                    self.assertIn(self.report(*command)["exit"], codes, (factor, formula, command))
+
     def test_instances_that_settle_ever_later_are_no_stall(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

@@ -163,7 +163,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.nocturne(0, "run", f"{jobs}.yaml", "--set", "duration=100 s")
         self.write(node % (1, 12_000, 12_000), fields, formula)
         self.assertIn(
-            "in a repeat of 32 times", " ".join(self.nocturne(2, "run", "n.yaml").split())
+            "in a repeat of 24 times", " ".join(self.nocturne(2, "run", "n.yaml").split())
         )
         self.write(node % (1, 1, 1), fields.replace("5 ms", "40 s"), formula)
         self.nocturne(2, "run", "n.yaml")

@@ -36,6 +36,7 @@ struct ProgressRuleTests {
       (eventually, old, RunEnd(length: 32, middle: 50), .failed),
       (eventually, old, RunEnd(length: 32, middle: 50, isBeforeDeadline: true), .open),
       (eventually, recent, RunEnd(length: 2, middle: 50), .met),
+      (eventually, old, RunEnd(length: 32, middle: 50, awaitsSlowerInput: true), .stalled),
       (eventually, recent, RunEnd(length: 2, middle: 50, isAtRest: true), .failed),
       (forEver, recent, RunEnd(length: 2, middle: 50), .open),
       (forEver, recent, RunEnd(length: 32, middle: 50), .failed),

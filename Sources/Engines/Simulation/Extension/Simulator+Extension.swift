@@ -1,5 +1,4 @@
 import Determinism
-import Faults
 import Outcomes
 import TemporalLogic
 
@@ -13,6 +12,7 @@ extension Simulator {
     let tests = record.properties.indices.compactMap {
       makeTest(of: $0, record.properties[$0].result)
     }
+    noteSlowInputs(forStallsOf: &record)
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     extendRun(of: &record, for: tests)
     for (index, property) in record.properties.enumerated()
@@ -21,11 +21,7 @@ extension Simulator {
     {
       record.measured.horizons.append(Horizon(of: property.name, untilUs: end.microseconds))
     }
-    if record.properties.contains(where: { $0.result.verdict == .presumablyViolated }) {
-      // A slow timer may end the stall. The longest repeat, of 32 time scales, gets four waits.
-      let wait = longestWait(within: plan.extensionPlan.stallBudget)
-      record.timeScale = max(record.timeScale, Ticks(wait.microseconds / 8))
-    }
+    noteSlowInputs(forStallsOf: &record)
     guard recorder.events > events else { return }
     for (index, later) in verdicts(at: now, .duration).enumerated()
     where later.result.verdict == .violated && record.properties[index].result.verdict != .violated
@@ -45,7 +41,7 @@ extension Simulator {
       test = ProgressTest(
         result.repetition == nil ? .recurrence : .persistence, property: property, result: result,
         window: max(end, plan.extensionPlan.shortestWindow), stageCount: stages)
-      test.allow(for: longestWait(within: plan.extensionPlan.windowBudget))
+      test.allow(for: longestAwaitableWait())
     } else if let since = result.stageSince ?? result.pendingSince,
       plan.isLoadEndless || since > now / 2
     {
@@ -97,45 +93,13 @@ extension Simulator {
     _ test: inout ProgressTest, with property: PropertyRunResult, noting horizons: inout [Horizon]
   ) {
     if test.kind != .response {
-      test.allow(for: longestWait(within: plan.extensionPlan.windowBudget))
+      test.allow(for: longestAwaitableWait())
     }
     test.observe(property.result, at: Ticks(now))
     guard test.hasPassed, nodes.canStallLater(property: test.property) else { return }
-    let inputs = test.kind == .response ? [] : pendingInputs()
-    let late = inputs.first { $0.time > now && wait(for: $0) * 2 > test.window }
+    let pending = test.kind == .response ? nil : firstInput(beyond: test.window)
     horizons.append(
-      Horizon(
-        of: property.name, untilUs: test.horizon.microseconds,
-        pending: late.map { Horizon.PendingInput(describe(pending: $0), dueUs: $0.time) }))
-  }
-
-  /// The longest wait for a pending input whose window fits into these events, at the run's pace.
-  private func longestWait(within events: UInt64) -> Ticks {
-    let pace =
-      UInt128(now) * UInt128(events) / UInt128(recorder.events + 1)
-    let window = Ticks(min(UInt64(clamping: pace), plan.timeLimit.microseconds / 8))
-    return pendingInputs().map(wait).filter {
-      $0 <= ExtensionPlan.longestAwaitedDelay && $0 * ExtensionPlan.delaysPerWindow <= window
-    }.max() ?? .zero
-  }
-
-  /// The events to await, in time order, and then the oldest input of each busy node.
-  private func pendingInputs() -> [EventQueue.Entry] {
-    let future = pendingEvents { entry in
-      if entry.time == Ticks.never.microseconds { return false }
-      guard EventClass(order: entry.order) == .fault else { return true }
-      // A fault that begins after the duration counts as not injected, so nothing awaits it.
-      let action = faultAction(of: entry)
-      return ![.crash, .pause, .pauseTask, .beginPartition].contains(action)
-        && !isCancelledByLivenessPhase(action, Int(entry.slot))
-    }
-    let busy = (0..<hostCount).filter { hosts[$0].blockedBy == .busy }
-    return future + busy.compactMap { hosts[$0].inputQueue.first }
-  }
-
-  /// The time until an input is due, or for which it has waited at a busy node.
-  private func wait(for input: EventQueue.Entry) -> Ticks {
-    Ticks(max(input.time, now) - min(input.time, now))
+      Horizon(of: property.name, untilUs: test.horizon.microseconds, pending: pending))
   }
 
   /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.

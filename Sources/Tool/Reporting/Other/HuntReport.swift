@@ -26,6 +26,9 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The kind and the place of a panic, an abort or a hang.
     public var signature: String?
     public var explanation: String
+    /// For a stall, an input for which even the longest continuation was too short.
+    package var slowInput: Horizon.PendingInput?
+    fileprivate var fullExplanation: String { explanation + (slowInput?.caveat ?? "") }
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
     /// The step that has panicked, with its log.
@@ -203,7 +206,7 @@ public struct HuntReport: HasRequirements, Sendable {
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     let violations = violations.jsonObjects {
       [
-        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
+        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.fullExplanation,
         "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
         "steps": $0.shrinking?.after.steps, "saved": $0.saved, "original": $0.original,
         "replay": $0.replay, "signature": $0.signature, "cause": $0.cause, "needs": $0.needs,
@@ -288,7 +291,7 @@ public struct HuntReport: HasRequirements, Sendable {
         + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
     }
     // Lines after the first are a drawing.
-    let parts = violation.explanation.split(separator: "\n").map(String.init)
+    let parts = violation.fullExplanation.split(separator: "\n").map(String.init)
     Block.item(violation.verdict.line(for: violation.property)) {
       Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
       Block.indented { Block.lines(Array(parts.dropFirst()) + (violation.panic?.traceback ?? [])) }

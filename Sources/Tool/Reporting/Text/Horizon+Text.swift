@@ -3,7 +3,11 @@ package import Outcomes
 import TemporalLogic
 
 extension Horizon: JSONRecord {}
-extension Horizon.PendingInput: JSONRecord {}
+
+extension Horizon.PendingInput: JSONRecord {
+  /// A further sentence for a verdict that this input may change.
+  package var caveat: String { ". Not awaited: '\(input)', due at \(NumberFormat.seconds(dueUs))" }
+}
 
 extension [Horizon] {
   /// Says how far every run has tested these properties; empty if there are none.
@@ -11,12 +15,9 @@ extension [Horizon] {
     guard let time = map(\.untilUs).min() else { return "" }
     let names = map(\.property).withoutDuplicates
     let more = names.count > 3 ? " and \(names.count - 3) more" : ""
-    let pending = firstPendingInput.map {
-      ". Not awaited: '\($0.input)', due at \(NumberFormat.seconds($0.dueUs))"
-    }
     return names.prefix(3).joined(separator: ", ") + more + (names.count > 1 ? " were" : " was")
       + " tested until at least \(NumberFormat.seconds(time)); raise 'duration' to test further"
-      + (pending ?? "")
+      + (firstPendingInput?.caveat ?? "")
   }
 }
 

@@ -37,7 +37,7 @@ struct Continuation {
     if early.pending.isEmpty { return run }
     let later = continuing(shorter, after: early, addsPhase: endsFaults)
     (run.violations, run.undecided) = (later.violations, later.undecided)
-    run.scenario = later.scenario
+    (run.scenario, run.gapAfterBackoff) = (later.scenario, later.gapAfterBackoff)
     return run
   }
 
@@ -46,6 +46,7 @@ struct Continuation {
   private func finishing(_ scenario: Scenario, after first: Run) -> Run {
     let run = continuing(scenario, after: first, addsPhase: endsFaults)
     guard !endsFaults, scenario.liveness == nil, run.violations.isEmpty, run.undecided.isEmpty,
+      run.gapAfterBackoff == nil,
       scenario.properties.contains(where: { demands[$0]?.awaitsHealing == true })
     else { return run }
     return continuing(scenario, after: run, addsPhase: true)
@@ -59,15 +60,16 @@ struct Continuation {
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
     var (run, end) = (first, RunEnd(awaitsPhase: healing != nil))
     end.isAtRest = healing == nil && first.record?.ending == .quiet
-    var shortestStall: Run?
-    var previous: Run?
+    var continuations: [Run] = []
+    var lengths = RunEnd.lengths[...]
     func names(_ decision: ProgressDemand.Decision) -> [String] {
-      (run.record?.properties ?? []).filter {
+      let previous = continuations.dropLast().last
+      return (run.record?.properties ?? []).filter {
         let (demand, earlier) = (demands[$0.name] ?? .none, previous?.result(of: $0.name))
         return demand.decide($0.result, at: end, after: earlier) == decision
       }.map(\.name)
     }
-    for length in RunEnd.lengths {
+    while let length = lengths.first {
       if !names(.failed).isEmpty { break }
       if names(.stalled).isEmpty, names(.open).isEmpty || Interrupt.isRequested { break }
       let extra = scale * length
@@ -80,31 +82,47 @@ struct Continuation {
       let later = simulate(longer)
       guard let record = later.record else { return later }
       if record.ending.limit != nil, later.violations.isEmpty { break }
-      (previous, run) = (end.length > 0 ? run : nil, later)
-      if strategy != .calm { scale = max(scale, record.timeScale) }
-      if length == RunEnd.shortestStall { shortestStall = later }
+      run = later
+      continuations.append(later)
+      let mayRepeat = strategy != .calm && length >= RunEnd.certainStall
+      let slower = mayRepeat ? record.timeScale(beyond: scale) : nil
+      if strategy != .calm { scale = slower ?? max(scale, record.timeScale) }
+      if slower == nil { lengths.removeFirst() }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
         isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
-        start: max(scenario.duration, endOfFaults).microseconds)
+        awaitsSlowerInput: slower != nil, start: max(scenario.duration, endOfFaults).microseconds)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
       }
     }
     var failed = names(.failed)
     if failed.isEmpty { failed = names(.stalled) }
-    if failed.isEmpty { run.undecided = names(.open) }
-    // Shrinking and the report repeat this run often, and the steps of a child are slow.
-    if let shorter = shortestStall, !schema.hello.isEmpty, run.violations.isEmpty,
-      run.record?.events ?? 0 > Self.costlyStall, !failed.isEmpty,
-      Set(failed).isSubset(of: shorter.pending.map(\.property)),
-      failed.allSatisfy({ run.hasSameStall(as: shorter, of: $0) })
-    {
-      run = shorter
+    if failed.isEmpty {
+      run.undecided = names(.open)
+      run.gapAfterBackoff = run.doubtAboutSettling(after: [first] + continuations)
     }
+    // A calm run delays its resend timers on purpose.
+    let slowInput = strategy == .calm ? nil : run.record?.slowInput
+    run = shorterRun(showing: failed, among: continuations) ?? run
+    for index in run.pending.indices { run.pending[index].slowInput = slowInput }
     run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
     (run.pending, run.isContinued) = ([], first.isContinued || !first.pending.isEmpty)
     return run
+  }
+
+  /// An earlier continuation with the same stalls as the last one, if it is better to report.
+  private func shorterRun(showing failed: [String], among continuations: [Run]) -> Run? {
+    guard let last = continuations.last, last.violations.isEmpty, !failed.isEmpty else {
+      return nil
+    }
+    // Shrinking and the report repeat this run often, and the steps of a child are slow.
+    let isCostly = !schema.hello.isEmpty && last.record?.events ?? 0 > Self.costlyStall
+    let leastLength = isCostly ? RunEnd.shortestStall : RunEnd.certainStall
+    return continuations.dropFirst(RunEnd.lengths.count { $0 < leastLength }).first { shorter in
+      Set(failed).isSubset(of: shorter.pending.map(\.property))
+        && failed.allSatisfy { last.hasSameStall(as: shorter, of: $0) }
+    }
   }
 
   private func timeScale(of scenario: Scenario, after run: Run) -> Ticks {
@@ -160,6 +178,22 @@ struct Continuation {
 }
 
 extension HuntedRun {
+  /// Finds a formula like `F G p` that may pass only between two firings of a timer that backs off.
+  ///
+  /// It has failed in a shorter run, and the same timer is too slow for both runs.
+  fileprivate func doubtAboutSettling(after shorter: [Self]) -> Requirement? {
+    for horizon in record?.measured.horizons ?? [] {
+      let (name, timer) = (horizon.property, horizon.pending)
+      let failures = shorter.filter { $0.result(of: name)?.repetition != nil }
+      let earlier = failures.compactMap { $0.record?.slowInput }
+      if let timer, earlier.contains(where: { $0.input == timer.input && $0.dueUs < timer.dueUs }) {
+        let reason = "\(name) settles only while '\(timer.input)' backs off; bound its delay"
+        return Requirement(name, uncheckedBecause: reason)
+      }
+    }
+    return nil
+  }
+
   /// Whether a shorter run awaits the same obligation, and has already drained its backlog.
   fileprivate func hasSameStall(as shorter: Self, of property: String) -> Bool {
     let time = shorter.record?.virtualUs ?? 0

@@ -22,6 +22,8 @@ struct Hunt {
   private var cutAttack: Requirement?
   /// The first pause that has left a busy loop undecided.
   private var cutLoop: Requirement?
+  /// The first formula that a timer's backoff has left undecided.
+  private var cutBackoff: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -112,7 +114,7 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let cut = [cutAttack, cutLoop].compactMap(\.self)
+    let cut = [cutAttack, cutLoop, cutBackoff].compactMap(\.self)
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -194,6 +196,7 @@ struct Hunt {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     cutAttack = cutAttack ?? run.gapAfterByzantinePanic
+    cutBackoff = cutBackoff ?? run.gapAfterBackoff
     cutLoop = cutLoop ?? run.gapAfterPause
     if cutLoop != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {

@@ -1,4 +1,5 @@
 import NocturneKit
+import Outcomes
 
 /// The end of a hunted run, as far as it decides whether the run continues.
 struct RunEnd {
@@ -8,8 +9,8 @@ struct RunEnd {
   static let longest: UInt64 = 4_096
   /// A shorter stall is never reported.
   static let shortestStall: UInt64 = 8
-  /// A stall of this length is reported, unless a deadline has not yet passed.
-  static let certainStall: UInt64 = 32
+  /// A stall of this length is reported, unless a deadline or a slower timer is still to come.
+  static let certainStall = RunRecord.timeScalesPerStall
 
   /// The length of the continuation; 0 for the run itself.
   var length: UInt64 = 0
@@ -21,10 +22,29 @@ struct RunEnd {
   var awaitsPhase = false
   /// Whether the system's deadline is later than the end.
   var isBeforeDeadline = false
+  /// Whether the continuation was too short for a timer or another input that is now pending.
+  var awaitsSlowerInput = false
   /// The deadline of an added phase, in microseconds. It may grow with the run.
   var provisionalDeadline = UInt64.max
   /// The end of the run itself and of its faults, in microseconds.
   var start: UInt64 = 0
+}
+
+extension RunRecord {
+  /// The most events that a repeat may be expected to have, if it only awaits a slower input.
+  private static let furtherRepeatBudget: UInt64 = 20_000
+
+  /// The time scale for one more repeat of a stall, after this one has used `scale`.
+  ///
+  /// It at least doubles, and no input that takes over a day counts. So the repeats end, even if a
+  /// stuck node backs off for ever.
+  ///
+  /// - Returns: Nil if `scale` suffices for the pending inputs, or if the repeat is too costly.
+  func timeScale(beyond scale: Ticks) -> Ticks? {
+    guard ending == .duration, timeScale > scale else { return nil }
+    let next = max(timeScale, scale * 2)
+    return next * self.events <= scale * Self.furtherRepeatBudget ? next : nil
+  }
 }
 
 extension MonitorResult {
@@ -82,7 +102,9 @@ extension ProgressDemand {
     default: return awaitsHealing && end.awaitsPhase ? .open : .met
     }
     if end.isBeforeDeadline { return .open }
-    if end.length >= RunEnd.certainStall { return .failed }
+    if end.length >= RunEnd.certainStall {
+      return end.awaitsSlowerInput && result.verdict != .violated ? .stalled : .failed
+    }
     if end.isAtRest, result.verdict != .violated { return .failed }
     return end.length >= RunEnd.shortestStall ? .stalled : .open
   }

@@ -192,27 +192,32 @@ struct CandidateRunner {
       return false
     }
     let scale = scenario.timeScale(after: run)
-    func result(after extra: Ticks) -> MonitorResult? {
-      var later = laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
+    func record(after extra: Ticks) -> RunRecord? {
+      let later = laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
       // A run that reaches the limit has no verdict, even if it has recovered long before.
-      if let cut = later, cut.ending == .eventLimit, Ticks(cut.virtualUs / 2) > scenario.duration {
-        let half = Ticks(cut.virtualUs / 2) - scenario.duration
-        later = laterRun(scenario, request, after: half, atMost: Self.maxLengthenedEvents)
-      }
-      if later?.hasMadeProgress(later?.properties.first) == true { return MonitorResult(.holds) }
-      return later?.properties.first?.result
+      guard let later, later.ending == .eventLimit, Ticks(later.virtualUs / 2) > scenario.duration
+      else { return later }
+      let half = Ticks(later.virtualUs / 2) - scenario.duration
+      return laterRun(scenario, request, after: half, atMost: Self.maxLengthenedEvents)
     }
-    guard let last = result(after: scale * length) else { return false }
-    if last.verdict == .holds { return true }
+    func passes(_ later: RunRecord?, at scale: Ticks) -> Bool {
+      guard let later else { return false }
+      if later.hasMadeProgress(later.properties.first) { return true }
+      guard let slower = later.timeScale(beyond: scale) else { return false }
+      return passes(record(after: slower * length), at: slower)
+    }
+    let longer = record(after: scale * length)
+    if passes(longer, at: scale) { return true }
+    guard let last = longer?.properties.first?.result else { return false }
     // Requests that were only in flight at the end are met early, so the later part decides.
     if last.isMoving(since: pending, runLength: scale.microseconds),
-      let middle = result(after: scale * (length / 4)),
+      let middle = record(after: scale * (length / 4))?.properties.first?.result,
       last.isMoving(since: middle, runLength: scale.microseconds)
     {
       return true
     }
     return stallTime > scale * length && last.verdict == verdict
-      && result(after: stallTime)?.verdict == .holds
+      && passes(record(after: stallTime), at: stallTime)
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {

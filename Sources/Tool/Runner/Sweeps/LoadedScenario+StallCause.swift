@@ -1,6 +1,7 @@
 import Host
 package import NocturneKit
 package import Outcomes
+import Reporting
 
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
@@ -44,6 +45,7 @@ extension LoadedScenario {
             + "is only slow"
         )
       }
+      record.properties[index].result.obligation?.append(longer.slowInput?.caveat ?? "")
     }
   }
 
@@ -53,6 +55,8 @@ extension LoadedScenario {
     var result: MonitorResult?
     /// The virtual time of that run.
     var length = Ticks.zero
+    /// An input for which that run was too short.
+    var slowInput: Horizon.PendingInput?
     /// Whether that run has met the oldest obligation of the one before it, or drains its backlog.
     var isMoving = false
     var ending: RunRecord.EndReason?
@@ -97,11 +101,14 @@ extension LoadedScenario {
     let unscaled = [2, RunEnd.shortestStall]
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
     var (found, canRunLongest) = (LongerRuns(allowsDeadline: !demand.isEndless), false)
-    for (index, length) in (unscaled + unscaled + [RunEnd.certainStall]).enumerated()
-    where length < RunEnd.certainStall || canRunLongest {
-      let factor = index < unscaled.count ? 1 : scale.microseconds / max(record.virtualUs, 1)
-      let times = length * min(max(factor, 1), 1 << 32)
-      if index >= unscaled.count, times <= RunEnd.shortestStall { continue }
+    found.slowInput = record.slowInput
+    var (lengths, lastTimes) = (unscaled + unscaled + [RunEnd.certainStall], UInt64(0))
+    while let length = lengths.first, length < RunEnd.certainStall || canRunLongest {
+      lengths.removeFirst()
+      let scaled = min((scale * length).microseconds / max(record.virtualUs, 1), 1 << 40)
+      let times = lastTimes < RunEnd.shortestStall ? length : max(scaled, length)
+      if times <= lastTimes { continue }
+      lastTimes = times
       let form = "\(times) times as long"
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
         $0 = $0.lasting(until: $0.duration * times)
@@ -114,13 +121,17 @@ extension LoadedScenario {
         return LongerRuns(result: later?.result, length: Ticks(violation.microseconds))
       }
       guard let run, run.ending.limit == nil else { break }
-      if index < unscaled.count { scale = max(scale, run.timeScale) }
+      if !lengths.isEmpty {
+        scale = max(scale, run.timeScale)
+      } else if let slower = run.timeScale(beyond: scale) {
+        (scale, lengths) = (slower, [length])
+      }
       let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
       found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
       canRunLongest = found.isMoving || run.ending == .duration && run.events * 4 <= maxEvents
-      found.result = later?.result
+      (found.result, found.slowInput) = (later?.result, run.slowInput)
       found.length = Ticks(record.virtualUs) * times
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
       let awaitsOnlyNew = hasMovedOn && found.result?.pendingSince ?? 0 > record.virtualUs
