@@ -43,6 +43,11 @@ class ConnectionTests(test_verdicts.NodeTest):
         self.text(0, "hunt", "n.yaml", "--runs", "200")
         self.text(0, "check", "n.yaml")
 
+    def test_time_passes_on_a_dead_link_without_a_delay(self):
+        fields = 'n: 2\nduration: 1 s\nformulas: {Q: "G !good"}\nlinks: {default: {loss: 100 %}}'
+        self.write(STREAM, fields, "connections=True")
+        self.text(0, "run", "n.yaml")
+
     def test_a_reset_after_the_first_message_is_found_and_replays(self):
         self.write(STREAM, LINKS + 'formulas: {P: "G !blink"}\n', "connections=True")
         self.text(0, "run", "n.yaml")

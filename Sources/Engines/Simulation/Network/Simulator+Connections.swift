@@ -43,7 +43,8 @@ extension Simulator {
     guard isOpenConnection(one, other) else { return }
     recordReset(one, other)
     disconnect(one, other, because: isScripted ? .schedule : .loss)
-    connect(one, other)
+    // Without any delay, a link that loses every message would reset for ever at one instant.
+    connect(one, other, instantDelay: isScripted ? .zero : .milliseconds(1))
   }
 
   /// Forgets all that is on its way to a node that has crashed, and resets its connections.
@@ -127,9 +128,11 @@ extension Simulator {
     recordFaultEvent(.reset, host: nil, payload: UInt64(one << 16 | other))
   }
 
-  private func connect(_ one: Int, _ other: Int) {
+  /// - Parameter instantDelay: The time that it takes on a link without a delay.
+  private func connect(_ one: Int, _ other: Int, instantDelay: Ticks = .zero) {
     // Both ends learn of it at once, so no message can arrive before the event.
-    let time = max(drawArrival(from: one, to: other), drawArrival(from: other, to: one))
+    let drawn = max(drawArrival(from: one, to: other), drawArrival(from: other, to: one))
+    let time = drawn > Ticks(now) ? drawn : drawn + instantDelay
     for (sender, host) in [(one, other), (other, one)] {
       connections?[from: sender, to: host].isOpen = true
       report(.connected, from: sender, to: host, at: time)
