@@ -39,6 +39,8 @@ public struct MonitorResult: Canonical {
   public var repetition: Repetition?
   /// The number of instances, oldest first, that hold before one fails in that repetition.
   public var settledCount: UInt64 = 0
+  /// For a formula like `F G p`, the last time at which p became false, in microseconds; else 0.
+  public var lastOutage: UInt64 = 0
 
   /// The value of a formula if the run's second half repeats for ever.
   @Canonical

@@ -237,7 +237,9 @@ class HorizonTests(test_saving.SmallSystemTest):
 
     def test_a_timer_that_backs_off_hides_no_failure(self):
         node = """
-    def on_start(self, ctx): self.on_beat(ctx, 0)
+    def on_start(self, ctx): self.on_beat(ctx, 0); ctx.set_timer("month", 2_592_000 * SECOND)
+    @timer("month")
+    def on_month(self, ctx, key): pass
     @timer("beat")
     def on_beat(self, ctx, key):
         ctx.retract("leads") if key %% 2 else ctx.emit("leads")
@@ -248,6 +250,49 @@ class HorizonTests(test_saving.SmallSystemTest):
                 self.write(node % factor, "n: 1\nduration: 1 s", formula)
                 for command in [("run", "n.yaml"), HUNT]:
                     self.assertIn(self.report(*command)["exit"], codes, (factor, formula, command))
+
+    def test_a_watchdog_that_never_fires_leaves_no_doubt(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        if key == 25: ctx.emit("leads")
+        ctx.set_timer("beat", 200 * MILLISECOND, key + 1)
+        ctx.set_timer("watchdog", 36_000 * SECOND)
+    @timer("watchdog")
+    def on_watchdog(self, ctx, key): ctx.retract("leads")
+"""
+        self.write(node, "n: 1\nduration: 1 s", "F G leads")
+        self.nocturne(0, *HUNT)
+
+    def test_retries_that_are_all_lost_by_chance_are_no_stall(self):
+        node = """
+    def on_start(self, ctx): self.on_retry(ctx, 0)
+    @timer("retry")
+    def on_retry(self, ctx, key):
+        if ctx.me == 1 and key < %d: ctx.send(0, "GO", 0)
+        ctx.set_timer("retry", 50 * MILLISECOND << key, key + 1)
+    @message("GO")
+    def on_go(self, ctx, sender, body): ctx.emit("good")
+"""
+        for tries, loss, code in [(99, 99.9, 2), (8, 99.9, 1), (99, 100, 1)]:
+            fields = f"n: 2\nduration: 1 s\nlinks: {{default: {{loss: {loss} %}}}}"
+            self.write(node % tries, fields, "F good")
+            for command in [("run", "n.yaml"), HUNT]:
+                self.assertEqual("random loss ends" in self.nocturne(code, *command), code == 2)
+
+    def test_a_leader_that_rotates_does_not_settle(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("turn", key %% %d)
+        ctx.set_timer("beat", %d * MILLISECOND, key + 1)
+"""
+        for size, period, code in [(7, 3_000, 1), (20, 300, 1), (100, 100, 1), (10**9, 300, 0)]:
+            self.write(node % (size, period), "n: 1\nduration: 1 s", "forall k: F G !turn(k)")
+            self.nocturne(code, "run", "n.yaml")
+            self.nocturne(code, *HUNT)
 
     def test_instances_that_settle_ever_later_are_no_stall(self):
         node = """

@@ -25,6 +25,8 @@ struct ProgressRuleTests {
     let afterHealing = ProgressDemand(isLiveness: true, awaitsHealing: true)
     let (old, recent) = (Self.pending(since: 10), Self.pending(since: 90))
     let (early, late) = (Self.violated(at: 10), Self.violated(at: 90))
+    var settled = MonitorResult(.holds)
+    settled.lastOutage = 90
     let rows: [(ProgressDemand, MonitorResult, RunEnd, ProgressDemand.Decision)] = [
       (.none, MonitorResult(.holds), RunEnd(awaitsPhase: true), .met),
       (.none, late, RunEnd(length: 2, provisionalDeadline: 50), .failed),
@@ -41,6 +43,9 @@ struct ProgressRuleTests {
       (forEver, recent, RunEnd(length: 2, middle: 50), .open),
       (forEver, recent, RunEnd(length: 32, middle: 50), .failed),
       (forEver, MonitorResult(.inconclusive), RunEnd(), .open),
+      (forEver, settled, RunEnd(), .met),
+      (forEver, settled, RunEnd(settlingTime: 80), .open),
+      (forEver, settled, RunEnd(settlingTime: 90), .met),
       (timed, old, RunEnd(length: 4_096, middle: 50, isAtRest: true), .open),
       (timed, late, RunEnd(length: 2, provisionalDeadline: 50), .failed),
       (afterHealing, MonitorResult(.vacuous), RunEnd(awaitsPhase: true), .open),

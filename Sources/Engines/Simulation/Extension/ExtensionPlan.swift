@@ -16,8 +16,6 @@ public struct ExtensionPlan: Sendable {
   let windowBudget: UInt64
   /// The same for the repeat of a stall. It is rarer, and saves a false alarm.
   var stallBudget: UInt64 { windowBudget * 5 }
-  /// The same for a repeat that awaits a timer many times, because a node may count its timeouts.
-  var retryBudget: UInt64 { windowBudget / 10 }
 
   /// Creates the plan for a run.
   ///

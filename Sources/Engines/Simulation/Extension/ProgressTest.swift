@@ -35,6 +35,9 @@ struct ProgressTest {
     var doublingsLeft = 6
   }
 
+  /// With more instances than this, a variable is taken to have no end of new values.
+  private static let maxAwaitedInstances: UInt64 = 128
+
   let property: Int
   let kind: Kind
   /// The time at which the test needs the property's result; nil once it has ended.
@@ -47,6 +50,8 @@ struct ProgressTest {
   private(set) var awaitedDelay = Ticks.zero
   /// The start of the last wait or repeated window. The test may miss a failure that begins later.
   private(set) var horizon = Ticks.zero
+  /// Whether a run of twice the current length takes few events.
+  var canAffordNextWindow = false
   private var longestDelay = Ticks.zero
   private var phase = Phase.beforeWindow
   private let atDuration: MonitorResult
@@ -82,11 +87,21 @@ struct ProgressTest {
       if latest.repetition == .fails {
         fail(latest, at: now)
       } else if !isSecond, atWindow.repetition == .fails {
+        atWindow = latest
         (phase, horizon, nextTime) = (.repeating(isSecond: true), window * 2, window * 4)
+      } else if canAffordNextWindow, !isWindowTooShort, mayReturnToOldInstances(latest) {
+        atWindow = latest
+        (phase, horizon, nextTime) = (.repeating(isSecond: true), now, now * 2)
       } else {
         pass(latest, at: now)
       }
     }
+  }
+
+  /// A new instance gets time to settle. So a leader that rotates fails only in its second round.
+  private func mayReturnToOldInstances(_ latest: MonitorResult) -> Bool {
+    latest.settledCount < Self.maxAwaitedInstances
+      && (latest.repetition == .failsForNewBindings || latest.settledCount > atWindow.settledCount)
   }
 
   private mutating func beginWindow(_ latest: MonitorResult, at now: Ticks) {
@@ -139,6 +154,8 @@ struct ProgressTest {
   private mutating func pass(_ latest: MonitorResult, at now: Ticks) {
     if isWindowTooShort { return beginAgain(at: now) }
     end(with: passingResult(latest))
+    // Obligations that come and go within a passing window belong to the steady state.
+    if latest.lastOutage <= horizon.microseconds { result.lastOutage = latest.lastOutage }
   }
 
   private mutating func fail(_ latest: MonitorResult, at now: Ticks) {

@@ -12,6 +12,7 @@ extension Simulator {
     let tests = record.properties.indices.compactMap {
       makeTest(of: $0, record.properties[$0].result)
     }
+    // The extension for another property may pass the timer that a stall awaits.
     noteSlowInputs(forStallsOf: &record)
     if plan.isLoadEndless { extendRunForLatencies(of: &record, end: end) }
     extendRun(of: &record, for: tests)
@@ -95,6 +96,7 @@ extension Simulator {
     if test.kind != .response {
       test.allow(for: longestAwaitableWait())
     }
+    test.canAffordNextWindow = canAffordTwiceTheRun
     test.observe(property.result, at: Ticks(now))
     guard test.hasPassed, nodes.canStallLater(property: test.property) else { return }
     let pending = test.kind == .response ? nil : firstInput(beyond: test.window)

@@ -5,19 +5,19 @@ import TemporalLogic
 
 // A pending timer or message may change a verdict, so a test of progress awaits it if it can.
 extension Simulator {
-  /// Notes how long the repeats of a stall must be, if a property is pending or may flap.
+  /// Notes how long the repeats of a stall must be. Does nothing if no property is pending.
   func noteSlowInputs(forStallsOf record: inout RunRecord) {
-    let mayStall = record.properties.contains {
-      $0.result.verdict == .presumablyViolated || $0.result.repetition != nil
+    guard record.properties.contains(where: { $0.result.verdict == .presumablyViolated }) else {
+      return
     }
-    guard mayStall else { return }
     let (inputs, bounds) = (pendingInputs(), plan.extensionPlan)
     let (few, many) = (ExtensionPlan.delaysPerWindow, RunRecord.timeScalesPerStall)
-    for (times, budget) in [(few, bounds.stallBudget), (many, bounds.retryBudget)] {
+    // A node may count its timeouts, so a timer is awaited many times if that is cheap.
+    for (times, budget) in [(few, bounds.stallBudget), (many, bounds.windowBudget)] {
       let length = longest(of: inputs.map(delay), fitting: times, into: budget) * times
       record.timeScale = max(record.timeScale, Ticks(length.microseconds / many))
     }
-    guard record.slowInput == nil else { return }
+    if let earlier = record.slowInput, earlier.dueUs > now { return }
     record.slowInput = inputs.first { $0.time > now && delay(of: $0) * 2 > Ticks(now) }.map(summary)
   }
 
@@ -26,6 +26,10 @@ extension Simulator {
     longest(
       of: pendingInputs().map(wait), fitting: ExtensionPlan.delaysPerWindow,
       into: plan.extensionPlan.windowBudget)
+  }
+
+  var canAffordTwiceTheRun: Bool {
+    longest(of: [Ticks(now)], fitting: 2, into: plan.extensionPlan.windowBudget) > .zero
   }
 
   /// The first pending input for which this window is too short.

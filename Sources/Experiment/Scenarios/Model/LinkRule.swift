@@ -157,6 +157,29 @@ extension Scenario {
       + linkRules.filter { $0.name != "default" }
   }
 
+  /// The same scenario, but from `time` on no link loses or corrupts a message by chance.
+  ///
+  /// A link that loses every message stays as it is.
+  ///
+  /// - Returns: Nil if no link does so for ever.
+  package func withoutRandomLoss(from time: Ticks) -> Scenario? {
+    guard gst == .never, liveness == nil else { return nil }
+    func ended(_ chance: Probability?) -> Probability? {
+      chance == nil || chance == .never || chance == .always ? nil : Probability.never
+    }
+    let rules = [Named("default", defaultLink)] + linkRules.filter { $0.name != "default" }
+    var changed = self
+    changed.linkRules = rules.flatMap { named -> [Named<LinkRule>] in
+      let rule = named.value
+      var end = LinkRule(from: rule.from, to: rule.to)
+      (end.loss, end.corrupt) = (ended(rule.loss), ended(rule.corrupt))
+      end.since = max(time, rule.since)
+      guard rule.until == .never, end.loss != nil || end.corrupt != nil else { return [named] }
+      return [named, Named("\(named.name)-ended", end)]
+    }
+    return changed.linkRules.count > rules.count ? changed : nil
+  }
+
   /// The rules of `bandwidth:` in the order in which they apply.
   var namedBandwidth: [Named<NodeBandwidth>] {
     bandwidthRules.filter { $0.name == "default" } + bandwidthRules.filter { $0.name != "default" }

@@ -12,7 +12,7 @@ public struct ObligationBacklog: Canonical {
   /// The lowest count since the peak.
   private var low: UInt64 = 0
   /// The times of the last new peak and the last new low, in microseconds.
-  private var peakTime: UInt64 = 0
+  private(set) var peakTime: UInt64 = 0
   private var lowTime: UInt64 = 0
   /// The time at which the obligation was opened whose end has made that low.
   private var lowOpenTime: UInt64 = 0

@@ -334,6 +334,7 @@ struct ParametricMonitor: Sendable {
     }
     if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
       (result.repetition, result.settledCount) = (value, count)
+      result.lastOutage = instances.backlog.peakTime
     }
     return result
   }

@@ -26,9 +26,9 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The kind and the place of a panic, an abort or a hang.
     public var signature: String?
     public var explanation: String
-    /// For a stall, an input for which even the longest continuation was too short.
-    package var slowInput: Horizon.PendingInput?
-    fileprivate var fullExplanation: String { explanation + (slowInput?.caveat ?? "") }
+    /// For a stall, names an input for which even the longest continuation was too short.
+    package var caveat = ""
+    fileprivate var fullExplanation: String { explanation + caveat }
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
     /// The step that has panicked, with its log.

@@ -37,7 +37,7 @@ struct Continuation {
     if early.pending.isEmpty { return run }
     let later = continuing(shorter, after: early, addsPhase: endsFaults)
     (run.violations, run.undecided) = (later.violations, later.undecided)
-    (run.scenario, run.gapAfterBackoff) = (later.scenario, later.gapAfterBackoff)
+    (run.scenario, run.gapAfterLoss) = (later.scenario, later.gapAfterLoss)
     return run
   }
 
@@ -46,7 +46,7 @@ struct Continuation {
   private func finishing(_ scenario: Scenario, after first: Run) -> Run {
     let run = continuing(scenario, after: first, addsPhase: endsFaults)
     guard !endsFaults, scenario.liveness == nil, run.violations.isEmpty, run.undecided.isEmpty,
-      run.gapAfterBackoff == nil,
+      run.gapAfterLoss == nil,
       scenario.properties.contains(where: { demands[$0]?.awaitsHealing == true })
     else { return run }
     return continuing(scenario, after: run, addsPhase: true)
@@ -54,12 +54,15 @@ struct Continuation {
 
   /// - Parameter addsPhase: Whether a scenario without a liveness phase gets one.
   private func continuing(_ scenario: Scenario, after first: Run, addsPhase: Bool) -> Run {
-    var scale = timeScale(of: scenario, after: first)
+    let ownScale = ownTimeScale(of: scenario, after: first)
+    // A calm run must make progress without its resend timers.
+    var scale = strategy == .calm ? ownScale : max(ownScale, first.record?.timeScale ?? .zero)
     // If the hunt has added no fault, the scenario's own take their whole time.
-    let endOfFaults = scenario.gstAfterFaults ?? (endsFaults ? scenario.duration : scale)
+    let endOfFaults = scenario.gstAfterFaults ?? (endsFaults ? scenario.duration : ownScale)
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
     var (run, end) = (first, RunEnd(awaitsPhase: healing != nil))
     end.isAtRest = healing == nil && first.record?.ending == .quiet
+    end.settlingTime = first.settlingTime(of: scenario)
     var continuations: [Run] = []
     var lengths = RunEnd.lengths[...]
     func names(_ decision: ProgressDemand.Decision) -> [String] {
@@ -86,29 +89,46 @@ struct Continuation {
       continuations.append(later)
       let mayRepeat = strategy != .calm && length >= RunEnd.certainStall
       let slower = mayRepeat ? record.timeScale(beyond: scale) : nil
-      if strategy != .calm { scale = slower ?? max(scale, record.timeScale) }
-      if slower == nil { lengths.removeFirst() }
+      if let slower { scale = slower } else { lengths.removeFirst() }
+      if length == RunEnd.shortestStall, strategy != .calm { scale = max(scale, record.timeScale) }
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
         isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
-        awaitsSlowerInput: slower != nil, start: max(scenario.duration, endOfFaults).microseconds)
+        awaitsSlowerInput: slower != nil, settlingTime: later.settlingTime(of: scenario),
+        start: max(scenario.duration, endOfFaults).microseconds)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
       }
     }
     var failed = names(.failed)
     if failed.isEmpty { failed = names(.stalled) }
-    if failed.isEmpty {
-      run.undecided = names(.open)
-      run.gapAfterBackoff = run.doubtAboutSettling(after: [first] + continuations)
-    }
-    // A calm run delays its resend timers on purpose.
-    let slowInput = strategy == .calm ? nil : run.record?.slowInput
-    run = shorterRun(showing: failed, among: continuations) ?? run
-    for index in run.pending.indices { run.pending[index].slowInput = slowInput }
-    run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
-    (run.pending, run.isContinued) = ([], first.isContinued || !first.pending.isEmpty)
+    if failed.isEmpty { run.undecided = names(.open) }
+    run = reporting(failed, of: run, among: continuations)
+    run.isContinued = first.isContinued || !first.pending.isEmpty
     return run
+  }
+
+  /// Returns the run to report, with the failed properties of the last run as its violations.
+  private func reporting(_ failed: [String], of last: Run, among continuations: [Run]) -> Run {
+    let doubts = failed.compactMap { doubtAboutLoss($0, in: last) }
+    let failed = failed.filter { !doubts.map(\.subject).contains($0) }
+    var run = shorterRun(showing: failed, among: continuations) ?? last
+    // A calm run delays its resend timers on purpose.
+    if strategy != .calm, let record = last.record, let input = record.slowInput {
+      let caveat = "; it also fails in a run of \(Ticks(record.virtualUs))" + input.caveat
+      for index in run.pending.indices { run.pending[index].caveat = caveat }
+    }
+    run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
+    (run.pending, run.gapAfterLoss) = ([], doubts.first)
+    return run
+  }
+
+  private func doubtAboutLoss(_ name: String, in run: Run) -> Requirement? {
+    guard run.record?.ending == .duration, let stalled = run.scenario,
+      let test = RandomLossTest(run.result(of: name), in: stalled),
+      let reason = test.doubt(about: name, after: simulate(test.scenario).record)
+    else { return nil }
+    return Requirement(name, uncheckedBecause: reason)
   }
 
   /// An earlier continuation with the same stalls as the last one, if it is better to report.
@@ -125,10 +145,10 @@ struct Continuation {
     }
   }
 
-  private func timeScale(of scenario: Scenario, after run: Run) -> Ticks {
+  /// The time scale of the scenario, whatever timers its nodes have set.
+  private func ownTimeScale(of scenario: Scenario, after run: Run) -> Ticks {
     var record = run.record
-    // A calm run must make progress without its resend timers.
-    if strategy == .calm { record?.timeScale = .zero }
+    record?.timeScale = .zero
     return scenario.timeScale(countingFaults: !endsFaults, after: record)
   }
 
@@ -178,20 +198,10 @@ struct Continuation {
 }
 
 extension HuntedRun {
-  /// Finds a formula like `F G p` that may pass only between two firings of a timer that backs off.
-  ///
-  /// It has failed in a shorter run, and the same timer is too slow for both runs.
-  fileprivate func doubtAboutSettling(after shorter: [Self]) -> Requirement? {
-    for horizon in record?.measured.horizons ?? [] {
-      let (name, timer) = (horizon.property, horizon.pending)
-      let failures = shorter.filter { $0.result(of: name)?.repetition != nil }
-      let earlier = failures.compactMap { $0.record?.slowInput }
-      if let timer, earlier.contains(where: { $0.input == timer.input && $0.dueUs < timer.dueUs }) {
-        let reason = "\(name) settles only while '\(timer.input)' backs off; bound its delay"
-        return Requirement(name, uncheckedBecause: reason)
-      }
-    }
-    return nil
+  /// See ``RunEnd/settlingTime``.
+  fileprivate func settlingTime(of scenario: Scenario) -> UInt64 {
+    guard record?.measured.horizons.firstPendingInput != nil else { return .max }
+    return (scenario.timeScale() * RunEnd.shortestStall).microseconds
   }
 
   /// Whether a shorter run awaits the same obligation, and has already drained its backlog.

@@ -22,8 +22,8 @@ struct Hunt {
   private var cutAttack: Requirement?
   /// The first pause that has left a busy loop undecided.
   private var cutLoop: Requirement?
-  /// The first formula that a timer's backoff has left undecided.
-  private var cutBackoff: Requirement?
+  /// The first stall that may only be bad luck.
+  private var unluckyStall: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -107,14 +107,14 @@ struct Hunt {
           Interrupt.isRequested
           ? "\($0) was still pending at the interrupt"
           : "\($0) was still pending when a run reached a limit; raise 'limits', or "
-            + "'duration' if a deadline or a queue takes thousands of times as long")
+            + "'duration' if a deadline, a timer or a queue takes thousands of times as long")
     }
     let lacksProgress =
       !hasEndedWholeRun && report.reduced.runs > 0
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let cut = [cutAttack, cutLoop, cutBackoff].compactMap(\.self)
+    let cut = [cutAttack, cutLoop, unluckyStall].compactMap(\.self)
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -196,7 +196,7 @@ struct Hunt {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     cutAttack = cutAttack ?? run.gapAfterByzantinePanic
-    cutBackoff = cutBackoff ?? run.gapAfterBackoff
+    unluckyStall = unluckyStall ?? run.gapAfterLoss
     cutLoop = cutLoop ?? run.gapAfterPause
     if cutLoop != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {

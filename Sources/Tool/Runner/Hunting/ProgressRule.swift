@@ -24,6 +24,9 @@ struct RunEnd {
   var isBeforeDeadline = false
   /// Whether the continuation was too short for a timer or another input that is now pending.
   var awaitsSlowerInput = false
+  /// If a pending input was too slow to await, the time by which `F G p` must have stopped
+  /// flapping, in microseconds.
+  var settlingTime = UInt64.max
   /// The deadline of an added phase, in microseconds. It may grow with the run.
   var provisionalDeadline = UInt64.max
   /// The end of the run itself and of its faults, in microseconds.
@@ -72,7 +75,7 @@ extension ProgressDemand {
     case stalled
   }
 
-  /// Decides what a hunt does about one property. It is the only place that does.
+  /// Decides whether a hunted run continues for one property. It is the only place that does.
   ///
   /// - Parameter earlier: The result at the end of the previous continuation.
   func decide(_ result: MonitorResult, at end: RunEnd, after earlier: MonitorResult? = nil)
@@ -99,7 +102,10 @@ extension ProgressDemand {
         // A late p does not show that p recurs. Only the simulator's test can pass `G F p`.
         return hasServedRun && end.length >= RunEnd.certainStall && !isEndless ? .met : .open
       }
-    default: return awaitsHealing && end.awaitsPhase ? .open : .met
+    default:
+      // If p in `F G p` still fails long after the faults, a timer that backs off may be the cause.
+      if result.lastOutage > end.settlingTime { return .open }
+      return awaitsHealing && end.awaitsPhase ? .open : .met
     }
     if end.isBeforeDeadline { return .open }
     if end.length >= RunEnd.certainStall {

@@ -217,7 +217,7 @@ struct CandidateRunner {
       return true
     }
     return stallTime > scale * length && last.verdict == verdict
-      && passes(record(after: stallTime), at: stallTime)
+      && passes(record(after: stallTime), at: Ticks(stallTime.microseconds / length))
   }
 
   private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {

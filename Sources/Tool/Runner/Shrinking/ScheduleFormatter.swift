@@ -45,7 +45,7 @@ struct ScheduleFormatter {
     case "timer": "Timers"
     case "client": "Requests"
     case "crash", "start", "reset": "Faults"
-    case "heal core": "From now on the core's links, stores and clocks work"
+    case "heal core": "From now on the core's nodes are up, and their links, stores and clocks work"
     default: ""
     }
   }

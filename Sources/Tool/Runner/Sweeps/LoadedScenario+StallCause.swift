@@ -23,7 +23,10 @@ extension LoadedScenario {
     where property.result.verdict == .presumablyViolated && !confirmed.contains(property.name) {
       let longer = repeatLonger(property, of: record, scenarioCase, atMost: maxEvents)
       let (later, ending) = (longer.result, longer.ending)
-      if let doubt = longer.doubt(about: property.name, in: record, of: scenario) {
+      if let doubt = longer.doubt(about: property.name, in: record, of: scenario)
+        ?? doubtAboutLoss(
+          property.name, after: longer, scenarioCase, record.seed, atMost: maxEvents)
+      {
         record.properties[index].result = MonitorResult(.inconclusive, obligation: doubt)
         continue
       }
@@ -35,9 +38,10 @@ extension LoadedScenario {
       {
         record.properties[index].result = stuck
       }
-      if later != nil {
+      if let later {
+        let other = later.hasMovedOn(from: record.properties[index].result) ? later.obligation : nil
         record.properties[index].result.obligation?.append(
-          "; it also fails in a repeat of \(longer.length)")
+          "; it also fails in a repeat of \(longer.length)" + (other.map { ", where \($0)" } ?? ""))
       }
       if ending == .eventLimit {
         record.properties[index].result.obligation?.append(
@@ -49,12 +53,26 @@ extension LoadedScenario {
     }
   }
 
+  private func doubtAboutLoss(
+    _ name: String, after longer: LongerRuns, _ scenarioCase: ScenarioCase, _ seed: UInt64,
+    atMost maxEvents: UInt64
+  ) -> String? {
+    guard let stalled = longer.scenario, let test = RandomLossTest(longer.result, in: stalled)
+    else { return nil }
+    let run = repeatRun(scenarioCase, seed, name, "with an end to the loss", atMost: maxEvents) {
+      $0 = test.scenario
+    }
+    return test.doubt(about: name, after: run)
+  }
+
   /// The outcome of repeating a stalled run with longer durations.
   private struct LongerRuns {
     /// The result of the longest one that no limit has ended.
     var result: MonitorResult?
     /// The virtual time of that run.
     var length = Ticks.zero
+    /// Its scenario; nil if it has come to rest, because nothing can help then.
+    var scenario: Scenario?
     /// An input for which that run was too short.
     var slowInput: Horizon.PendingInput?
     /// Whether that run has met the oldest obligation of the one before it, or drains its backlog.
@@ -98,21 +116,25 @@ extension LoadedScenario {
     let scenario = scenarioCase.scenario
     // A fault or a delay that is longer than the run must get its time too.
     var scale = scenario.timeScale(after: record)
-    let unscaled = [2, RunEnd.shortestStall]
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, stall.name)
     var (found, canRunLongest) = (LongerRuns(allowsDeadline: !demand.isEndless), false)
     found.slowInput = record.slowInput
-    var (lengths, lastTimes) = (unscaled + unscaled + [RunEnd.certainStall], UInt64(0))
-    while let length = lengths.first, length < RunEnd.certainStall || canRunLongest {
-      lengths.removeFirst()
-      let scaled = min((scale * length).microseconds / max(record.virtualUs, 1), 1 << 40)
-      let times = lastTimes < RunEnd.shortestStall ? length : max(scaled, length)
+    // Two cheap repeats count in durations, and the others in time scales.
+    var repeats = [2, RunEnd.shortestStall].map { (length: $0, isScaled: false) }
+    repeats += [2, RunEnd.shortestStall, RunEnd.certainStall].map { (length: $0, isScaled: true) }
+    var lastTimes: UInt64 = 0
+    while let next = repeats.first, next.length < RunEnd.certainStall || canRunLongest {
+      repeats.removeFirst()
+      let scaled = (scale * next.length).microseconds / max(record.virtualUs, 1)
+      let times = next.isScaled ? max(scaled, next.length) : next.length
       if times <= lastTimes { continue }
       lastTimes = times
       let form = "\(times) times as long"
+      var longer = scenario
       let run = repeatRun(scenarioCase, record.seed, stall.name, form, atMost: maxEvents) {
         $0 = $0.lasting(until: $0.duration * times)
         ($0.limits.events, $0.limits.virtualTime) = (maxEvents, .never)
+        longer = $0
       }
       found.ending = run?.ending
       let later = run?.properties.first { $0.name == stall.name }
@@ -121,10 +143,10 @@ extension LoadedScenario {
         return LongerRuns(result: later?.result, length: Ticks(violation.microseconds))
       }
       guard let run, run.ending.limit == nil else { break }
-      if !lengths.isEmpty {
+      if !next.isScaled {
         scale = max(scale, run.timeScale)
-      } else if let slower = run.timeScale(beyond: scale) {
-        (scale, lengths) = (slower, [length])
+      } else if repeats.isEmpty, let slower = run.timeScale(beyond: scale) {
+        (scale, repeats) = (slower, [next])
       }
       let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
@@ -133,6 +155,7 @@ extension LoadedScenario {
       canRunLongest = found.isMoving || run.ending == .duration && run.events * 4 <= maxEvents
       (found.result, found.slowInput) = (later?.result, run.slowInput)
       found.length = Ticks(record.virtualUs) * times
+      found.scenario = run.ending == .duration ? longer : nil
       // A system that never rests has new obligations by then. See `ProgressDemand.decide`.
       let awaitsOnlyNew = hasMovedOn && found.result?.pendingSince ?? 0 > record.virtualUs
       if awaitsOnlyNew && !demand.isEndless || run.hasMadeProgress(later) {
