@@ -41,6 +41,8 @@ public struct MonitorResult: Canonical {
   public var settledCount: UInt64 = 0
   /// For a formula like `F G p`, the last time at which p became false, in microseconds; else 0.
   public var lastOutage: UInt64 = 0
+  /// The start of the oldest instance that has settled only in the run's second half, if any.
+  public var newlySettledStart: UInt64?
 
   /// The value of a formula if the run's second half repeats for ever.
   @Canonical

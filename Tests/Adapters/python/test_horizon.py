@@ -294,6 +294,32 @@ class HorizonTests(test_saving.SmallSystemTest):
             self.nocturne(code, "run", "n.yaml")
             self.nocturne(code, *HUNT)
 
+    def test_a_rotation_that_slows_down_does_not_settle(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 1)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("owns", (key - 1) %% %d); ctx.emit("owns", key %% %d)
+        ctx.set_timer("beat", min(50 << key, 60_000) * MILLISECOND, key + 1)
+"""
+        formula = "forall k: (F G owns(k) | F G !owns(k))"
+        for size in (4, 7, 10):
+            self.write(node % (size, size), "n: 1\nduration: 1 s", formula)
+            self.nocturne(1, "run", "n.yaml")
+            self.nocturne(1, *HUNT)
+
+    def test_a_repeat_outlasts_the_stall_that_it_would_excuse(self):
+        node = """
+    def on_start(self, ctx): ctx.emit("leads"); self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.set_timer("beat", 5 * SECOND, key + 1) if key < %d else ctx.retract("leads")
+"""
+        for count in (4, 5, 6):
+            self.write(node % count, "n: 1\nduration: 1 s", "F G leads")
+            self.nocturne(1, "run", "n.yaml")
+            self.nocturne(1, *HUNT)
+
     def test_instances_that_settle_ever_later_are_no_stall(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

@@ -16,7 +16,8 @@ class N(Node):
 TAIL = """
 facts = [Fact("bad"), Fact("good"), Fact("blink", lifetime="pulsed"), Fact("chose", "value")]
 facts += [Fact("leads", lifetime="revocable"), Fact("keeps", lifetime="durable")]
-facts += [Fact("asked", "job"), Fact("served", "job"), Fact("turn", "node", lifetime="pulsed")]
+facts += [Fact("asked", "job"), Fact("served", "job")]
+facts += [Fact("turn", "node", lifetime="pulsed"), Fact("owns", "node", lifetime="revocable")]
 serve(N, "n", stores=["disk"], facts=facts)
 """
 DICE = """

@@ -21,8 +21,8 @@ struct ProgressTest {
     case awaiting(Wait)
     /// They were met once, which does not show that p recurs. Any part or binding may fail next.
     case metOnce
-    /// The window ends at `nextTime`. A second window follows if only one event may have helped.
-    case repeating(isSecond: Bool)
+    /// The window ends at `nextTime`. A longer one follows if an instance has only just settled.
+    case repeating(isFirst: Bool)
   }
 
   /// The wait for one stage of the obligations. `F (p & F q)` first waits for p, and then for q.
@@ -83,32 +83,32 @@ struct ProgressTest {
     case .beforeWindow: beginWindow(latest, at: now)
     case .metOnce: beginWait(at: now, isLast: true)
     case .awaiting(let wait): continueWait(wait, latest, at: now)
-    case .repeating(let isSecond):
-      if latest.repetition == .fails {
-        fail(latest, at: now)
-      } else if !isSecond, atWindow.repetition == .fails {
-        atWindow = latest
-        (phase, horizon, nextTime) = (.repeating(isSecond: true), window * 2, window * 4)
-      } else if canAffordNextWindow, !isWindowTooShort, mayReturnToOldInstances(latest) {
-        atWindow = latest
-        (phase, horizon, nextTime) = (.repeating(isSecond: true), now, now * 2)
-      } else {
-        pass(latest, at: now)
-      }
+    case .repeating(let isFirst): endWindow(latest, isFirst: isFirst, at: now)
     }
   }
 
-  /// A new instance gets time to settle. So a leader that rotates fails only in its second round.
-  private func mayReturnToOldInstances(_ latest: MonitorResult) -> Bool {
-    latest.settledCount < Self.maxAwaitedInstances
-      && (latest.repetition == .failsForNewBindings || latest.settledCount > atWindow.settledCount)
+  /// A leader that rotates looks settled, unless one window sees an old instance change twice.
+  private mutating func endWindow(_ latest: MonitorResult, isFirst: Bool, at now: Ticks) {
+    if latest.repetition == .fails { return fail(latest, at: now) }
+    if isWindowTooShort { return beginAgain(at: now) }
+    let hasOldChanged = latest.newlySettledStart ?? .max <= now.microseconds / 4
+    let hasAnyChanged = latest.newlySettledStart != nil || latest.repetition != .holds
+    let isCheap = canAffordNextWindow && latest.settledCount < Self.maxAwaitedInstances
+    if isFirst && (hasOldChanged || atWindow.repetition == .fails) || hasAnyChanged && isCheap {
+      (phase, window, horizon, nextTime) = (.repeating(isFirst: false), now, now, now * 2)
+    } else if hasOldChanged {
+      let reason = "its facts still change between \(horizon) and \(now); raise 'duration'"
+      end(with: MonitorResult(.inconclusive, obligation: reason))
+    } else {
+      pass(latest, at: now)
+    }
   }
 
   private mutating func beginWindow(_ latest: MonitorResult, at now: Ticks) {
     atWindow = latest
     if latest.isSatisfied || latest.hasMovedOn(from: atDuration) { suspendVerdict() }
     if kind == .persistence {
-      (phase, horizon, nextTime) = (.repeating(isSecond: false), window, window * 2)
+      (phase, horizon, nextTime) = (.repeating(isFirst: true), window, window * 2)
     } else if latest.isSatisfied {
       awaitRecurrence(after: now)
     } else {
@@ -162,8 +162,9 @@ struct ProgressTest {
     // If the test has awaited the timer that breaks p, it must await one that may restore it.
     if isWindowTooShort, awaitedDelay > .zero { return beginAgain(at: now) }
     // The report and the page show a failure best if it is from the end of the duration.
-    end(with: result.verdict == .presumablyViolated ? result : latest)
-    result.settledCount = latest.settledCount
+    let blamesAnother = kind == .persistence && latest.hasMovedOn(from: result)
+    end(with: result.verdict == .presumablyViolated && !blamesAnother ? result : latest)
+    (result.settledCount, result.lastOutage) = (latest.settledCount, latest.lastOutage)
   }
 
   /// Repeats the test with a window that is long enough for the pending inputs.

@@ -24,7 +24,7 @@ extension Simulator {
   /// The longest wait for a pending input whose window is not too costly.
   func longestAwaitableWait() -> Ticks {
     longest(
-      of: pendingInputs().map(wait), fitting: ExtensionPlan.delaysPerWindow,
+      of: pendingInputs().map(windowWait), fitting: ExtensionPlan.delaysPerWindow,
       into: plan.extensionPlan.windowBudget)
   }
 
@@ -34,7 +34,7 @@ extension Simulator {
 
   /// The first pending input for which this window is too short.
   func firstInput(beyond window: Ticks) -> Horizon.PendingInput? {
-    pendingInputs().first { $0.time > now && max(wait(for: $0) * 2, delay(of: $0)) > window }.map(
+    pendingInputs().first { $0.time > now && windowWait(for: $0) * 2 > window }.map(
       summary)
   }
 
@@ -67,6 +67,11 @@ extension Simulator {
   /// The time until an input is due, or for which it has waited at a busy node.
   private func wait(for input: EventQueue.Entry) -> Ticks {
     Ticks(max(input.time, now) - min(input.time, now))
+  }
+
+  /// The wait that must fit twice into a window. No timer may span a whole window either.
+  private func windowWait(for input: EventQueue.Entry) -> Ticks {
+    max(wait(for: input), Ticks(delay(of: input).microseconds / 2))
   }
 
   /// The whole delay of a timer, even if it is almost due. For any other input, the wait.

@@ -43,13 +43,25 @@ struct LetterHistory: Sendable {
     return (areAllYoung ? .failsForNewBindings : .fails, UInt64(oldest))
   }
 
+  /// The start of the oldest instance that has come to its last state only in the second half.
+  func oldestNewlySettled(end: UInt64) -> UInt64? {
+    instances.first {
+      $0[$0.count - 1].microseconds > end / 2 && Self.loopStart($0, after: end / 2) == nil
+    }?[0].microseconds
+  }
+
+  /// The loop returns to the same state of the monitor, so that its seam violates nothing.
+  ///
+  /// - Returns: Nil if only the last entry can repeat.
+  private static func loopStart(_ entries: [Entry], after time: UInt64) -> Int? {
+    let (last, current) = (entries.count - 1, entries.lastIndex { $0.microseconds <= time } ?? 0)
+    return entries[current..<last].firstIndex(where: entries[last].matches).map { $0 + 1 }
+  }
+
   private static func holds(_ entries: [Entry], repeatingAfter time: UInt64, _ plan: PropertyPlan)
     -> Bool
   {
-    let (last, current) = (entries.count - 1, entries.lastIndex { $0.microseconds <= time } ?? 0)
-    // The loop returns to the same state of the monitor, so that its seam violates nothing.
-    let stem =
-      entries[current..<last].firstIndex(where: entries[last].matches).map { $0 + 1 } ?? last
+    let stem = loopStart(entries, after: time) ?? entries.count - 1
     let letters = entries.map { entry in
       plan.table.atoms.indices.filter { entry.letter >> $0 & 1 == 1 }.map { plan.table.atoms[$0] }
     }

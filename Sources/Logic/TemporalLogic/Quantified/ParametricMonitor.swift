@@ -335,6 +335,7 @@ struct ParametricMonitor: Sendable {
     if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
       (result.repetition, result.settledCount) = (value, count)
       result.lastOutage = instances.backlog.peakTime
+      result.newlySettledStart = history?.oldestNewlySettled(end: moment.microseconds)
     }
     return result
   }

@@ -75,6 +75,9 @@ struct Continuation {
     while let length = lengths.first {
       if !names(.failed).isEmpty { break }
       if names(.stalled).isEmpty, names(.open).isEmpty || Interrupt.isRequested { break }
+      let stallStart = Ticks(run.record?.properties.map(\.result.startOfStall).max() ?? 0)
+      let missing = stallStart - scenario.duration
+      if strategy != .calm { scale = max(scale, Ticks(missing.microseconds / length + 1)) }
       let extra = scale * length
       guard extra.microseconds < Sampler.maxDuration / 2 else { break }
       guard let (longer, deadline) = try? extending(scenario, by: extra, healingAt: healing) else {

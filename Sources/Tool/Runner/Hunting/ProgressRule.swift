@@ -51,6 +51,13 @@ extension RunRecord {
 }
 
 extension MonitorResult {
+  /// The time at which a stall began, in microseconds. It may be in the simulator's extension.
+  ///
+  /// A repeat must last at least so long. A shorter one may pass because it never sees the stall.
+  var startOfStall: UInt64 {
+    verdict == .presumablyViolated ? max(pendingSince ?? 0, lastOutage) : 0
+  }
+
   /// Whether the system has met old obligations since the end of a shorter run.
   ///
   /// - Parameter runLength: The length of the run before any continuation, in microseconds.

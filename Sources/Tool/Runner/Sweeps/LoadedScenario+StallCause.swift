@@ -125,9 +125,10 @@ extension LoadedScenario {
     var lastTimes: UInt64 = 0
     while let next = repeats.first, next.length < RunEnd.certainStall || canRunLongest {
       repeats.removeFirst()
-      let scaled = (scale * next.length).microseconds / max(record.virtualUs, 1)
-      let times = next.isScaled ? max(scaled, next.length) : next.length
-      if times <= lastTimes { continue }
+      let (duration, before) = (max(record.virtualUs, 1), found.result ?? stall.result)
+      let scaled = next.isScaled ? (scale * next.length).microseconds / duration : 0
+      if max(scaled, next.length) <= lastTimes { continue }
+      let times = max(scaled, next.length, before.startOfStall / duration + 1)
       lastTimes = times
       let form = "\(times) times as long"
       var longer = scenario
@@ -148,7 +149,6 @@ extension LoadedScenario {
       } else if repeats.isEmpty, let slower = run.timeScale(beyond: scale) {
         (scale, repeats) = (slower, [next])
       }
-      let before = found.result ?? stall.result
       let now = run.ending == .duration ? later?.result : nil
       let hasMovedOn = now?.hasMovedOn(from: before) == true
       found.isMoving = now?.isMoving(since: before, runLength: record.virtualUs) == true
