@@ -62,7 +62,7 @@ struct Continuation {
     let healing = addsPhase && scenario.liveness == nil ? endOfFaults : nil
     var (run, end) = (first, RunEnd(awaitsPhase: healing != nil))
     end.isAtRest = healing == nil && first.record?.ending == .quiet
-    end.settlingTime = first.settlingTime(of: scenario)
+    end.settlingTime = first.record?.settlingTime(of: scenario) ?? .max
     var continuations: [Run] = []
     var lengths = RunEnd.lengths[...]
     func names(_ decision: ProgressDemand.Decision) -> [String] {
@@ -97,7 +97,7 @@ struct Continuation {
       end = RunEnd(
         length: length, middle: longer.duration.microseconds - extra.microseconds / 2,
         isAtRest: record.ending == .quiet, isBeforeDeadline: deadline ?? .zero >= extra,
-        awaitsSlowerInput: slower != nil, settlingTime: later.settlingTime(of: scenario),
+        awaitsSlowerInput: slower != nil, settlingTime: record.settlingTime(of: scenario),
         start: max(scenario.duration, endOfFaults).microseconds)
       if let healing, let phase = longer.liveness, schema.implements.contains(.deadline) {
         end.provisionalDeadline = (healing + phase.within).microseconds
@@ -201,12 +201,6 @@ struct Continuation {
 }
 
 extension HuntedRun {
-  /// See ``RunEnd/settlingTime``.
-  fileprivate func settlingTime(of scenario: Scenario) -> UInt64 {
-    guard record?.measured.horizons.firstPendingInput != nil else { return .max }
-    return (scenario.timeScale() * RunEnd.shortestStall).microseconds
-  }
-
   /// Whether a shorter run awaits the same obligation, and has already drained its backlog.
   fileprivate func hasSameStall(as shorter: Self, of property: String) -> Bool {
     let time = shorter.record?.virtualUs ?? 0

@@ -37,6 +37,12 @@ extension RunRecord {
   /// The most events that a repeat may be expected to have, if it only awaits a slower input.
   private static let furtherRepeatBudget: UInt64 = 20_000
 
+  /// See ``RunEnd/settlingTime``.
+  func settlingTime(of scenario: Scenario) -> UInt64 {
+    guard measured.horizons.firstPendingInput != nil else { return .max }
+    return (scenario.timeScale() * RunEnd.shortestStall).microseconds
+  }
+
   /// The time scale for one more repeat of a stall, after this one has used `scale`.
   ///
   /// It at least doubles, and no input that takes over a day counts. So the repeats end, even if a

@@ -17,6 +17,7 @@ extension LoadedScenario {
   ) {
     let scenario = scenarioCase.scenario
     guard record.ending == .duration else { return }
+    record.doubtLateSettling(in: scenario)
     // The scenario's own limits may have cut the simulator's extension short.
     let maxEvents = max(Self.maxRepeatedEvents, record.events * 5)
     for (index, property) in record.properties.enumerated()
@@ -39,9 +40,11 @@ extension LoadedScenario {
         record.properties[index].result = stuck
       }
       if let later {
-        let other = later.hasMovedOn(from: record.properties[index].result) ? later.obligation : nil
+        let own = record.properties[index].result
+        let isOther = later.hasMovedOn(from: own) && later.obligation != own.obligation
+        let detail = isOther ? ", where \(later.obligation ?? "")" : ""
         record.properties[index].result.obligation?.append(
-          "; it also fails in a repeat of \(longer.length)" + (other.map { ", where \($0)" } ?? ""))
+          "; it also fails in a repeat of \(longer.length)" + detail)
       }
       if ending == .eventLimit {
         record.properties[index].result.obligation?.append(
@@ -228,6 +231,20 @@ extension LoadedScenario {
 }
 
 extension RunRecord {
+  /// Leaves `F G p` undecided where a hunt would continue: a slow timer may break p once more.
+  fileprivate mutating func doubtLateSettling(in scenario: Scenario) {
+    guard let input = measured.horizons.firstPendingInput else { return }
+    let time = settlingTime(of: scenario)
+    for (index, property) in properties.enumerated()
+    where [.holds, .presumablyHolds].contains(property.result.verdict)
+      && property.result.lastOutage > time
+    {
+      let reason =
+        "the run is too short: \(property.name) still flaps at \(Ticks(property.result.lastOutage))"
+      properties[index].result = MonitorResult(.inconclusive, obligation: reason + input.caveat)
+    }
+  }
+
   /// After the whole duration, `inconclusive` means that a limit has cut only the extension.
   func hasMadeProgress(_ property: PropertyRunResult?) -> Bool {
     let verdict = property?.result.verdict
