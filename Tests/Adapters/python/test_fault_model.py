@@ -121,9 +121,9 @@ class LinkTests(test_verdicts.NodeTest):
         for relays, code in [("False", 1), ("True", 0)]:
             fields = GOAL.replace("n: 2", "n: 3").replace("F good", goal)
             self.write(node.replace("RELAYS", relays), fields, RELIABLE + ', fault_model="crash"')
-            self.assertEqual(
-                "death of replica 0" in " ".join(self.text(code, *HUNT).split()), code == 1
-            )
+            report = " ".join(self.text(code, *HUNT).split())
+            self.assertEqual("death of replica 0" in report, code == 1)
+            self.assertNotIn("a formula can excuse it", report)
             self.text(code, *HUNT, "--set", "gst=50 ms", "--strategy", "deaths")
             self.text(code, "check", "n.yaml", "--bounds", "crash=1,drop=2")
             self.text(2, "check", "n.yaml", "--bounds", "crash=1")

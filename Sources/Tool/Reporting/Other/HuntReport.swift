@@ -287,8 +287,12 @@ public struct HuntReport: HasRequirements, Sendable {
     let place = coverage.all(.case).count > 1 ? ", in the case \(violation.caseName)" : ""
     let first = "First in run \(commas: violation.firstRun) (\(violation.strategy)\(place))"
     let shrunk = violation.shrinking.map {
-      " Shrunk from \(commas: $0.before.steps) steps to \(commas: $0.after.steps)"
-        + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
+      let (before, after) = ($0.before.steps, $0.after.steps)
+      let size =
+        after < before
+        ? " Shrunk from \(commas: before) steps to \(commas: after)"
+        : " The saved run ends at step \(commas: after)"
+      return size + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
     }
     // Lines after the first are a drawing.
     let parts = violation.fullExplanation.split(separator: "\n").map(String.init)

@@ -197,9 +197,10 @@ extension LoadedScenario {
   /// - Returns: Nil if the property is not about progress, or fails in those runs too.
   func causeOfStall(_ property: String, in scenarioCase: ScenarioCase, seed: UInt64) -> String? {
     guard let scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario,
-      scenario.schedule == nil,
-      system(of: scenario).variant(for: scenario).demand(scenario, property).isLiveness
+      scenario.schedule == nil
     else { return nil }
+    let demand = system(of: scenario).variant(for: scenario).demand(scenario, property)
+    guard demand.isLiveness else { return nil }
     func passingRun(_ form: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
       let run = repeatRun(scenarioCase, seed, property, form, edit)
       return run?.hasMadeProgress(run?.properties.first) == true ? run : nil
@@ -224,8 +225,9 @@ extension LoadedScenario {
       case .clients: "clients: {dead: 0}"
       default: "others: {\(group.plural): {dead: 0}}"
       }
+    let hint = "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
     return "This run makes progress without the death of \(names). "
-      + "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
+      + (demand.namesDeadNodes ? "" : hint)
       + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
   }
 }
