@@ -22,9 +22,13 @@ public struct Horizon: Canonical {
   public var untilUs: UInt64
   /// The first input that some run has not awaited.
   public var pending: PendingInput?
+  /// The limit that has ended the test of `F G p` while p still changed, such as `128 values`.
+  public var cutAt: String?
 
-  public init(of property: String, untilUs: UInt64, pending: PendingInput? = nil) {
-    (self.property, self.untilUs, self.pending) = (property, untilUs, pending)
+  public init(
+    of property: String, untilUs: UInt64, pending: PendingInput? = nil, cutAt: String? = nil
+  ) {
+    (self.property, self.untilUs, self.pending, self.cutAt) = (property, untilUs, pending, cutAt)
   }
 
   /// Adds the horizons of other runs, and sorts all by property. The order of runs has no effect.
@@ -32,6 +36,7 @@ public struct Horizon: Canonical {
     horizons.merge(others, by: \.property) { own, other in
       own.untilUs = min(own.untilUs, other.untilUs)
       own.pending = [own, other].firstPendingInput
+      own.cutAt = [own, other].compactMap(\.cutAt).min()
     }
     horizons.sort { $0.property < $1.property }
   }

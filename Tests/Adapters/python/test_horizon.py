@@ -60,6 +60,13 @@ FORMULAS = {
     "G (good -> F leads)": any,
     "G F leads -> G F !leads": lambda cycle: not all(cycle),
 }
+TURNS = """
+    def on_start(self, ctx): self.on_beat(ctx, 0)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.emit("turn", key %% %d)
+        ctx.set_timer("beat", %d * MILLISECOND, key + 1)
+"""
 HUNT = ("hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
 
@@ -94,7 +101,7 @@ class HorizonTests(test_saving.SmallSystemTest):
         self.write_switch([1], [1], (SEND, LINK), 2_500, "F G leads")
         for command in [("run", "n.yaml"), ("run", "n.yaml", "--verbose"), HUNT]:
             self.assertIn("P was tested until at least 10 s", self.nocturne(0, *command))
-        horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None}]
+        horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None, "cutAt": None}]
         self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"], horizons)
         self.assertEqual(self.report(*HUNT)["horizons"], horizons)
 
@@ -282,17 +289,26 @@ class HorizonTests(test_saving.SmallSystemTest):
                 self.assertEqual("random loss ends" in self.nocturne(code, *command), code == 2)
 
     def test_a_leader_that_rotates_does_not_settle(self):
-        node = """
-    def on_start(self, ctx): self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        ctx.emit("turn", key %% %d)
-        ctx.set_timer("beat", %d * MILLISECOND, key + 1)
-"""
         for size, period, code in [(7, 3_000, 1), (20, 300, 1), (100, 100, 1), (10**9, 300, 0)]:
-            self.write(node % (size, period), "n: 1\nduration: 1 s", "forall k: F G !turn(k)")
+            self.write(TURNS % (size, period), "n: 1\nduration: 1 s", "forall k: F G !turn(k)")
             self.nocturne(code, "run", "n.yaml")
             self.nocturne(code, *HUNT)
+
+    def test_a_rotation_that_is_too_long_names_the_limit(self):
+        for period, limits, cut in [
+            (100, "", "128 values"),
+            (3_600_000, "", "a day"),
+            (100, "events: 400", "an eighth of 'limits.events'"),
+            (100, "virtualTime: 40 s", "an eighth of 'limits.virtualTime'"),
+        ]:
+            fields = f"n: 1\nduration: {period * 10} ms\nlimits: {{{limits}}}"
+            self.write(TURNS % (200, period), fields, "forall k: F G !turn(k)")
+            for command in [("run", "n.yaml", "--set", "expect.P=presumably-holds"), HUNT]:
+                self.assertIn(f"limit of {cut},", " ".join(self.nocturne(0, *command).split()))
+            self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"][0]["cutAt"], cut)
+        # The report's advice works.
+        self.write(TURNS % (200, 100), "n: 1\nduration: 30 s", "forall k: F G !turn(k)")
+        self.nocturne(1, "run", "n.yaml")
 
     def test_a_rotation_that_slows_down_does_not_settle(self):
         node = """

@@ -9,6 +9,8 @@ public struct ExtensionPlan: Sendable {
   static let delaysPerWindow: UInt64 = 4
   /// An input that is due later than this, a day, is never awaited.
   static let longestAwaitedDelay = Ticks.seconds(86_400)
+  /// The `windowBudget` of a scenario whose own limit does not lower it.
+  static let maxWindowBudget: UInt64 = 20_000
 
   /// The earliest start of the window, which is also its least length.
   let shortestWindow: Ticks
@@ -25,7 +27,7 @@ public struct ExtensionPlan: Sendable {
   ///   - eventLimit: The scenario's own limit. A window gets an eighth of it.
   public init(lastChange: Ticks = .zero, longestDelay: Ticks = .zero, eventLimit: UInt64 = .max) {
     shortestWindow = lastChange + longestDelay * Self.delaysPerWindow
-    windowBudget = min(20_000, eventLimit / 8)
+    windowBudget = min(Self.maxWindowBudget, eventLimit / 8)
   }
 
   /// The most events of an extended run. A fault can last far longer than the duration.

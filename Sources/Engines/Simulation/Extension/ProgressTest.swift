@@ -50,8 +50,10 @@ struct ProgressTest {
   private(set) var awaitedDelay = Ticks.zero
   /// The start of the last wait or repeated window. The test may miss a failure that begins later.
   private(set) var horizon = Ticks.zero
-  /// Whether a run of twice the current length takes few events.
-  var canAffordNextWindow = false
+  /// The limit that a run of twice the current length would exceed, in words; nil if it is cheap.
+  var limitOfNextWindow: String?
+  /// The limit that has denied a further window, although an instance had only just settled.
+  private(set) var cutAt: String?
   private var longestDelay = Ticks.zero
   private var phase = Phase.beforeWindow
   private let atDuration: MonitorResult
@@ -93,13 +95,17 @@ struct ProgressTest {
     if isWindowTooShort { return beginAgain(at: now) }
     let hasOldChanged = latest.newlySettledStart ?? .max <= now.microseconds / 4
     let hasAnyChanged = latest.newlySettledStart != nil || latest.repetition != .holds
-    let isCheap = canAffordNextWindow && latest.settledCount < Self.maxAwaitedInstances
-    if isFirst && (hasOldChanged || atWindow.repetition == .fails) || hasAnyChanged && isCheap {
+    let isFull = latest.settledCount >= Self.maxAwaitedInstances
+    let limit = isFull ? "\(Self.maxAwaitedInstances) values" : limitOfNextWindow
+    let needsSecond = isFirst && (hasOldChanged || atWindow.repetition == .fails)
+    if needsSecond || hasAnyChanged && limit == nil {
       (phase, window, horizon, nextTime) = (.repeating(isFirst: false), now, now, now * 2)
     } else if hasOldChanged {
       let reason = "its facts still change between \(horizon) and \(now); raise 'duration'"
       end(with: MonitorResult(.inconclusive, obligation: reason))
     } else {
+      // No finite run can distinguish a long cycle from new values without end, such as requests.
+      if hasAnyChanged { cutAt = limit }
       pass(latest, at: now)
     }
   }
@@ -183,7 +189,8 @@ struct ProgressTest {
     let hasSettled = kind == .persistence && latest.isSatisfied
     if atDuration.pendingSince != nil, !hasSettled { return MonitorResult(.presumablyHolds) }
     let isVacuous = atDuration.verdict == .vacuous && latest.verdict == .vacuous
-    return MonitorResult(isVacuous ? .vacuous : .holds)
+    if isVacuous { return MonitorResult(.vacuous) }
+    return MonitorResult(cutAt == nil ? .holds : .presumablyHolds)
   }
 }
 

@@ -96,12 +96,13 @@ extension Simulator {
     if test.kind != .response {
       test.allow(for: longestAwaitableWait())
     }
-    test.canAffordNextWindow = canAffordTwiceTheRun
+    test.limitOfNextWindow = limitOfTwiceTheRun
     test.observe(property.result, at: Ticks(now))
     guard test.hasPassed, nodes.canStallLater(property: test.property) else { return }
     let pending = test.kind == .response ? nil : firstInput(beyond: test.window)
     horizons.append(
-      Horizon(of: property.name, untilUs: test.horizon.microseconds, pending: pending))
+      Horizon(
+        of: property.name, untilUs: test.horizon.microseconds, pending: pending, cutAt: test.cutAt))
   }
 
   /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.

@@ -28,9 +28,17 @@ extension Simulator {
       into: plan.extensionPlan.windowBudget)
   }
 
-  var canAffordTwiceTheRun: Bool {
-    longest(of: [Ticks(now)], fitting: 2, into: plan.extensionPlan.windowBudget) > .zero
+  /// The limit on windows that a run of twice this length would exceed, in words.
+  var limitOfTwiceTheRun: String? {
+    let budget = plan.extensionPlan.windowBudget
+    if longest(of: [Ticks(now)], fitting: 2, into: budget) > .zero { return nil }
+    if Ticks(now) > ExtensionPlan.longestAwaitedDelay { return "a day" }
+    if Ticks(now) * 2 > timeBudget { return "an eighth of 'limits.virtualTime'" }
+    return budget < ExtensionPlan.maxWindowBudget
+      ? "an eighth of 'limits.events'" : "about \(budget) events"
   }
+
+  private var timeBudget: Ticks { Ticks(plan.timeLimit.microseconds / 8) }
 
   /// The first pending input for which this window is too short.
   func firstInput(beyond window: Ticks) -> Horizon.PendingInput? {
@@ -45,7 +53,7 @@ extension Simulator {
   /// The longest delay that fits so many times into these events, at the run's pace.
   private func longest(of delays: [Ticks], fitting times: UInt64, into events: UInt64) -> Ticks {
     let pace = UInt128(now) * UInt128(events) / UInt128(recorder.events + 1)
-    let length = Ticks(min(UInt64(clamping: pace), plan.timeLimit.microseconds / 8))
+    let length = min(Ticks(UInt64(clamping: pace)), timeBudget)
     return delays.filter { $0 <= ExtensionPlan.longestAwaitedDelay && $0 * times <= length }.max()
       ?? .zero
   }

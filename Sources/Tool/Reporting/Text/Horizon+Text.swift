@@ -13,11 +13,23 @@ extension [Horizon] {
   /// Says how far every run has tested these properties; empty if there are none.
   var text: String {
     guard let time = map(\.untilUs).min() else { return "" }
+    return "\(subject) tested until at least \(NumberFormat.seconds(time)); "
+      + "raise 'duration' to test further" + (firstPendingInput?.caveat ?? "") + cuts
+  }
+
+  /// One sentence for each limit that has ended a test early.
+  private var cuts: String {
+    compactMap(\.cutAt).withoutDuplicates.map { limit in
+      ". \(filter { $0.cutAt == limit }.subject) still changing at the test's limit of \(limit), "
+        + "so a longer cycle would pass"
+    }.joined()
+  }
+
+  /// The properties with a verb, as in `Stable, Served were`.
+  private var subject: String {
     let names = map(\.property).withoutDuplicates
     let more = names.count > 3 ? " and \(names.count - 3) more" : ""
     return names.prefix(3).joined(separator: ", ") + more + (names.count > 1 ? " were" : " was")
-      + " tested until at least \(NumberFormat.seconds(time)); raise 'duration' to test further"
-      + (firstPendingInput?.caveat ?? "")
   }
 }
 
