@@ -22,11 +22,11 @@ public struct Horizon: Canonical {
   public var untilUs: UInt64
   /// The first input that some run has not awaited.
   public var pending: PendingInput?
-  /// The limit that has ended the test of `F G p` while p still changed, such as `128 values`.
-  public var cutAt: String?
+  /// The limits that have ended the test of `F G p` while p still changed, in words and sorted.
+  public var cutAt: [String]
 
   public init(
-    of property: String, untilUs: UInt64, pending: PendingInput? = nil, cutAt: String? = nil
+    of property: String, untilUs: UInt64, pending: PendingInput? = nil, cutAt: [String] = []
   ) {
     (self.property, self.untilUs, self.pending, self.cutAt) = (property, untilUs, pending, cutAt)
   }
@@ -36,7 +36,7 @@ public struct Horizon: Canonical {
     horizons.merge(others, by: \.property) { own, other in
       own.untilUs = min(own.untilUs, other.untilUs)
       own.pending = [own, other].firstPendingInput
-      own.cutAt = [own, other].compactMap(\.cutAt).min()
+      own.cutAt = (own.cutAt + other.cutAt.filter { !own.cutAt.contains($0) }).sorted()
     }
     horizons.sort { $0.property < $1.property }
   }

@@ -10,8 +10,10 @@ package struct ProgressDemand: Equatable, Sendable {
   package var hasOwnDeadline = false
   /// Whether it names `healed`, so that only a liveness phase exercises all of it.
   package var awaitsHealing = false
-  /// Whether it names `crashed` or `abandoned`, so that its author has thought of dead nodes.
-  package var namesDeadNodes = false
+  /// Whether it names `crashed`, which can excuse a dead server.
+  package var namesCrashed = false
+  /// Whether it names `abandoned`, which can excuse a dead client.
+  package var namesAbandoned = false
 
   /// The demand of an invariant.
   package static let none = Self()
@@ -23,6 +25,6 @@ extension ProgressDemand {
     (isLiveness, isEndless) = (formula.isLiveness, formula.isEndless)
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")
-    namesDeadNodes = formula.names("crashed") || formula.names("abandoned")
+    (namesCrashed, namesAbandoned) = (formula.names("crashed"), formula.names("abandoned"))
   }
 }

@@ -101,7 +101,7 @@ class HorizonTests(test_saving.SmallSystemTest):
         self.write_switch([1], [1], (SEND, LINK), 2_500, "F G leads")
         for command in [("run", "n.yaml"), ("run", "n.yaml", "--verbose"), HUNT]:
             self.assertIn("P was tested until at least 10 s", self.nocturne(0, *command))
-        horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None, "cutAt": None}]
+        horizons = [{"property": "P", "untilUs": 10_000_000, "pending": None, "cutAt": []}]
         self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"], horizons)
         self.assertEqual(self.report(*HUNT)["horizons"], horizons)
 
@@ -296,19 +296,27 @@ class HorizonTests(test_saving.SmallSystemTest):
 
     def test_a_rotation_that_is_too_long_names_the_limit(self):
         for period, limits, cut in [
-            (100, "", "128 values"),
+            (100, "", "128 new values"),
             (3_600_000, "", "a day"),
             (100, "events: 400", "an eighth of 'limits.events'"),
             (100, "virtualTime: 40 s", "an eighth of 'limits.virtualTime'"),
         ]:
             fields = f"n: 1\nduration: {period * 10} ms\nlimits: {{{limits}}}"
             self.write(TURNS % (200, period), fields, "forall k: F G !turn(k)")
-            for command in [("run", "n.yaml", "--set", "expect.P=presumably-holds"), HUNT]:
-                self.assertIn(f"limit of {cut},", " ".join(self.nocturne(0, *command).split()))
-            self.assertEqual(self.report("run", "n.yaml")["cases"][0]["horizons"][0]["cutAt"], cut)
+            for command in [("run", "n.yaml"), HUNT]:
+                self.assertIn(f"stopped at {cut},", " ".join(self.nocturne(0, *command).split()))
+            [horizon] = self.report("run", "n.yaml")["cases"][0]["horizons"]
+            self.assertEqual(horizon["cutAt"], [cut])
         # The report's advice works.
         self.write(TURNS % (200, 100), "n: 1\nduration: 30 s", "forall k: F G !turn(k)")
         self.nocturne(1, "run", "n.yaml")
+
+    def test_values_that_settle_within_the_duration_do_not_use_up_the_limit(self):
+        early = '[ctx.emit("turn", k) for k in range(1000, 1130)]; self.on_beat(ctx, 0)'
+        node = (TURNS % (7, 300)).replace("self.on_beat(ctx, 0)", early)
+        self.write(node, "n: 1\nduration: 1 s", "forall k: F G !turn(k)")
+        self.nocturne(1, "run", "n.yaml")
+        self.nocturne(1, *HUNT)
 
     def test_a_rotation_that_slows_down_does_not_settle(self):
         node = """

@@ -35,7 +35,7 @@ struct ProgressTest {
     var doublingsLeft = 6
   }
 
-  /// With more instances than this, a variable is taken to have no end of new values.
+  /// With so many new instances after the duration, a variable is taken to have no end of values.
   private static let maxAwaitedInstances: UInt64 = 128
 
   let property: Int
@@ -95,13 +95,15 @@ struct ProgressTest {
     if isWindowTooShort { return beginAgain(at: now) }
     let hasOldChanged = latest.newlySettledStart ?? .max <= now.microseconds / 4
     let hasAnyChanged = latest.newlySettledStart != nil || latest.repetition != .holds
-    let isFull = latest.settledCount >= Self.maxAwaitedInstances
-    let limit = isFull ? "\(Self.maxAwaitedInstances) values" : limitOfNextWindow
+    let isFull = latest.settledCount >= atDuration.settledCount + Self.maxAwaitedInstances
+    let limit = isFull ? "\(Self.maxAwaitedInstances) new values" : limitOfNextWindow
     let needsSecond = isFirst && (hasOldChanged || atWindow.repetition == .fails)
     if needsSecond || hasAnyChanged && limit == nil {
       (phase, window, horizon, nextTime) = (.repeating(isFirst: false), now, now, now * 2)
-    } else if hasOldChanged {
-      let reason = "its facts still change between \(horizon) and \(now); raise 'duration'"
+    } else if hasOldChanged, let limit {
+      let reason =
+        "its facts still change between \(horizon) and \(now), and the test stops at \(limit); "
+        + "raise 'duration'"
       end(with: MonitorResult(.inconclusive, obligation: reason))
     } else {
       // No finite run can distinguish a long cycle from new values without end, such as requests.
@@ -187,10 +189,10 @@ struct ProgressTest {
 
   private func passingResult(_ latest: MonitorResult) -> MonitorResult {
     let hasSettled = kind == .persistence && latest.isSatisfied
-    if atDuration.pendingSince != nil, !hasSettled { return MonitorResult(.presumablyHolds) }
+    let mayBePending = atDuration.pendingSince != nil || cutAt != nil
+    if mayBePending, !hasSettled { return MonitorResult(.presumablyHolds) }
     let isVacuous = atDuration.verdict == .vacuous && latest.verdict == .vacuous
-    if isVacuous { return MonitorResult(.vacuous) }
-    return MonitorResult(cutAt == nil ? .holds : .presumablyHolds)
+    return MonitorResult(isVacuous ? .vacuous : .holds)
   }
 }
 

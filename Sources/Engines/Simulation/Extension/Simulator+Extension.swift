@@ -100,9 +100,9 @@ extension Simulator {
     test.observe(property.result, at: Ticks(now))
     guard test.hasPassed, nodes.canStallLater(property: test.property) else { return }
     let pending = test.kind == .response ? nil : firstInput(beyond: test.window)
+    let cuts = test.cutAt.map { [$0] } ?? []
     horizons.append(
-      Horizon(
-        of: property.name, untilUs: test.horizon.microseconds, pending: pending, cutAt: test.cutAt))
+      Horizon(of: property.name, untilUs: test.horizon.microseconds, pending: pending, cutAt: cuts))
   }
 
   /// Extends the run to measure the requests still in flight, by at most twice the maximum latency.

@@ -230,7 +230,8 @@ public struct HuntReport: HasRequirements, Sendable {
   public var text: String { blocks.text }
 
   private var horizonsOfPasses: [Horizon] {
-    horizons.filter { !violations.map(\.property).contains($0.property) }
+    let others = violations.map(\.property) + gaps.map(\.subject)
+    return horizons.filter { !others.contains($0.property) }
   }
 
   private var answer: String {

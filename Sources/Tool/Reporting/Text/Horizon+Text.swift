@@ -19,9 +19,9 @@ extension [Horizon] {
 
   /// One sentence for each limit that has ended a test early.
   private var cuts: String {
-    compactMap(\.cutAt).withoutDuplicates.map { limit in
-      ". \(filter { $0.cutAt == limit }.subject) still changing at the test's limit of \(limit), "
-        + "so a longer cycle would pass"
+    flatMap(\.cutAt).withoutDuplicates.map { limit in
+      ". \(filter { $0.cutAt.contains(limit) }.subject) still changing when the test stopped at "
+        + "\(limit), so a longer cycle would be missed"
     }.joined()
   }
 

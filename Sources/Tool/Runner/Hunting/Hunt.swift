@@ -107,7 +107,8 @@ struct Hunt {
           Interrupt.isRequested
           ? "\($0) was still pending at the interrupt"
           : "\($0) was still pending when a run reached a limit; raise 'limits', or "
-            + "'duration' if a deadline, a timer or a queue takes thousands of times as long")
+            + "'duration' if it settles late, or if a deadline, a timer or a queue takes thousands "
+            + "of times as long")
     }
     let lacksProgress =
       !hasEndedWholeRun && report.reduced.runs > 0

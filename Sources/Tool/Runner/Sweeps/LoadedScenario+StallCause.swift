@@ -219,6 +219,7 @@ extension LoadedScenario {
     else { return nil }
     let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")
     let excuse = group.role == .clients ? "abandoned(request: r)" : "crashed(node: r)"
+    let hasExcuse = group.role == .clients ? demand.namesAbandoned : demand.namesCrashed
     let field =
       switch group.role {
       case .replicas: "replicas: {dead: 0}"
@@ -227,7 +228,7 @@ extension LoadedScenario {
       }
     let hint = "If the stall is no bug, a formula can excuse it by '\(excuse)'. "
     return "This run makes progress without the death of \(names). "
-      + (demand.namesDeadNodes ? "" : hint)
+      + (hasExcuse ? "" : hint)
       + "If no \(group.singular) may die, write 'assumes: {\(field)}'."
   }
 }
@@ -242,7 +243,8 @@ extension RunRecord {
       && property.result.lastOutage > time
     {
       let reason =
-        "the run is too short: \(property.name) still flaps at \(Ticks(property.result.lastOutage))"
+        "the run is too short: \(property.name) is unmet for a while as late as "
+        + "\(Ticks(property.result.lastOutage)), and may be so again; raise 'duration'"
       properties[index].result = MonitorResult(.inconclusive, obligation: reason + input.caveat)
     }
   }
