@@ -72,6 +72,14 @@ public struct TraceEntry: Canonical {
   /// The end of a fact that a handler has emitted, but that counts only after a blocking write.
   public static let heldSuffix = ", once a write is durable"
 
+  /// A sentence on the files that a restart has found damaged, from the lines that `Volume` logs.
+  public var powerLossText: String? {
+    let losses = log.drop { $0 != "files: power loss" }.dropFirst().prefix { $0.hasPrefix("lost:") }
+    guard let first = losses.first else { return nil }
+    let more = losses.count > 1 ? ", and \(losses.count - 1) more" : ""
+    return "At step \(step), \(node) restarts after a power loss; \(first)\(more)."
+  }
+
   /// Returns a fact as text, with `+` if it starts to hold and `-` if it stops.
   public static func text(ofFact fact: Any, _ change: FactChange) -> String {
     var text = "\(fact)"

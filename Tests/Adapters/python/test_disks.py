@@ -120,6 +120,13 @@ class DiskTests(test_verdicts.NodeTest):
             self.command(0, "check", "--set", "assumes.storage=process-crash")
             self.command(0, "check", "--set", "parameters.powerLoss=false")
 
+    def test_a_saved_failure_and_its_summary_name_the_power_loss(self):
+        self.library(REPLACE.replace("ctx.files.fsync_folder()", ""), DURABLE + CHECK)
+        self.command(1, "hunt", "--runs", "60", "--fail-fast", "1")
+        saved = min(self.folder.glob("results/*/hunt/*.yaml"), key=lambda path: len(path.name))
+        for text in (saved.read_text(), self.text(0, "replay", str(saved))):
+            self.assertIn("restarts after a power loss; lost: ", text)
+
     def test_a_power_loss_can_follow_a_process_crash(self):
         source = REPLACE.replace("ctx.files.fsync_folder", "    ctx.files.fsync_folder")
         self.library(source, DURABLE + CHECK)

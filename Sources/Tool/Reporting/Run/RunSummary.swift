@@ -91,7 +91,9 @@ public struct RunSummary: Sendable {
     let height = Self.maxStepLines + (past.steps.last?.traceback.count ?? 0)
     let count = (2...6).last { trace(last: $0).height <= height } ?? 1
     let title = "The steps that violate \(property.name)\(naming(", case \(item.name)")):"
-    return [.gap, .paragraph(title)] + trace(last: count) + [.gap]
+    // The last steps rarely show that a node has forgotten something.
+    let loss = past.steps.compactMap(\.powerLossText).suffix(1).map { Block.paragraph($0).brief }
+    return [.gap, .paragraph(title)] + trace(last: count) + loss + [.gap]
   }
 
   /// The first drawing of a violation in the case, with a title.

@@ -30,7 +30,10 @@ struct ScheduleFormatter {
         text += "  # \(next)\n"
         heading = next
       }
-      for remark in remarks(entry.event) { text += "  # \(remark)\n" }
+      let loss = event?.powerLossText.map(ScenarioHeader.printable)
+      for remark in (loss.map(ScenarioHeader.wrapToCommentWidth) ?? []) + remarks(entry.event) {
+        text += "  # \(remark)\n"
+      }
       text += formatStep(entry.step, event)
     }
     return text
