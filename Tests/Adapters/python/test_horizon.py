@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import re
 import shlex
 import sys
 
@@ -317,6 +318,20 @@ class HorizonTests(test_saving.SmallSystemTest):
         self.write(node, "n: 1\nduration: 1 s", "forall k: F G !turn(k)")
         self.nocturne(1, "run", "n.yaml")
         self.nocturne(1, *HUNT)
+
+    def test_the_report_names_the_value_that_flaps_and_not_the_newest(self):
+        node = """
+    def on_start(self, ctx): self.on_beat(ctx, 10)
+    @timer("beat")
+    def on_beat(self, ctx, key):
+        ctx.retract("owns", key - 1); ctx.emit("owns", key)
+        ctx.retract("owns", 3) if (key - 10) %% %d else ctx.emit("owns", 3)
+        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
+"""
+        for period in (3, 25):
+            self.write(node % period, "n: 1\nduration: 1 s", "forall k: F G !owns(k)")
+            for command in [("run", "n.yaml"), HUNT]:
+                self.assertEqual(set(re.findall(r"k = (\d+)", self.nocturne(1, *command))), {"3"})
 
     def test_a_rotation_that_slows_down_does_not_settle(self):
         node = """

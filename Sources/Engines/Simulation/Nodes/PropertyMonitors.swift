@@ -165,12 +165,15 @@ struct PropertyMonitors<Fact: Sendable> {
         let later = formulas.finalResult(number, end: end)
         if later.verdict == .presumablyViolated { result = later }
       }
-      if ending == .duration, result.repetition ?? .holds != .holds, result.pendingSince == nil {
+      // An instance that flaps may be met just now, while an open one is only new.
+      let unsettled = ending == .duration ? result.unsettledBindings : nil
+      if let unsettled {
         result.verdict = .presumablyViolated
-        result.obligation = "it never settles: it fails if the run's second half repeats for ever"
+        result.obligation =
+          unsettled + "it never settles: it fails if the run's second half repeats for ever"
       }
       guard let since = result.pendingSince else { return result }
-      if result.repetition == .fails, since > end.microseconds / 2 {
+      if unsettled == nil, result.repetition == .fails, since > end.microseconds / 2 {
         result.obligation?.append("; it does not settle")
       }
       let parts = obligationNumbers(of: property).map { formulas.finalResult($0, end: end) }

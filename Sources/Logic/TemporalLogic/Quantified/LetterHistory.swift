@@ -15,12 +15,18 @@ struct LetterHistory: Sendable {
   }
 
   private var instances: [[Entry]] = []
+  /// The variables of each instance, oldest first.
+  private(set) var bindings: [FactValues] = []
   private var indices = LookupTable<UInt64, Int>()
   private(set) var bytes = 0
 
   mutating func append(_ letter: UInt64, state: UInt16, for binding: FactValues, at time: UInt64) {
     let index = indices.getOrInsert(binding.hash, instances.count)
-    if index == instances.count { instances.append([]) }
+    if index == instances.count {
+      instances.append([])
+      bindings.append(binding)
+      bytes += MemoryLayout<FactValues>.stride
+    }
     let entry = Entry(letter: letter, state: state, microseconds: time)
     if instances[index].last?.matches(entry) == true { return }
     instances[index].append(entry)

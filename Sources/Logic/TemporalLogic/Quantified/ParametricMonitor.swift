@@ -336,6 +336,12 @@ struct ParametricMonitor: Sendable {
       (result.repetition, result.settledCount) = (value, count)
       result.lastOutage = instances.backlog.peakTime
       result.newlySettledStart = history?.oldestNewlySettled(end: moment.microseconds)
+      if value != .holds, let failing = history?.bindings[Int(count)],
+        result.pendingSince == nil || failing.hash != result.pendingBinding
+      {
+        let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
+        result.unsettledBindings = formatter.describeBindings(makeBindings(failing))
+      }
     }
     return result
   }

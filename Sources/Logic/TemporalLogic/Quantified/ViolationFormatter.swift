@@ -122,7 +122,7 @@ struct ViolationFormatter {
   }
 
   /// The values of the variables; nothing if the rest of the text has `named` them all.
-  private func describeBindings(_ bindings: VariableBindings, unless named: [Int] = []) -> String {
+  func describeBindings(_ bindings: VariableBindings, unless named: [Int] = []) -> String {
     if (0..<plan.property.quantifiedCount).allSatisfy(named.contains) { return "" }
     let parts = (0..<plan.property.quantifiedCount).map { variable in
       let (name, kind) = plan.property.variables[variable]

@@ -41,7 +41,8 @@ extension LoadedScenario {
       }
       if let later {
         let own = record.properties[index].result
-        let isOther = later.hasMovedOn(from: own) && later.obligation != own.obligation
+        let blamesAnother = later.hasMovedOn(from: own) || later.settledCount < own.settledCount
+        let isOther = blamesAnother && later.obligation != own.obligation
         let detail = isOther ? ", where \(later.obligation ?? "")" : ""
         record.properties[index].result.obligation?.append(
           "; it also fails in a repeat of \(longer.length)" + detail)
