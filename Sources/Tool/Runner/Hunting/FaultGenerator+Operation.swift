@@ -131,6 +131,8 @@ extension FaultGenerator {
     // Only a restart shows a torn write, or whether a failed one has persisted.
     let downtime = Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
     guard mayRestart, kind != .delay else { return }
+    // But a restart also rescues a node that the error has left stuck.
+    if kind != .torn, chance(40) { return }
     let crash = kind == .torn ? start : chance(50) ? end : end + drawDuration() * 3
     if crash + downtime <= scenario.gst {
       edited.crashes.append(Outage(nodes, from: crash, until: crash + downtime))
