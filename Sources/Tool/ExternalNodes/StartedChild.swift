@@ -30,11 +30,15 @@ extension NodeCommand {
     return command
   }
 
-  /// Hashes the files that the command names, and the hello of a child that is asked for its code.
+  /// Hashes the command, and the hello of a child that is asked for its code.
+  ///
+  /// A file counts by its content and a folder not at all, because paths differ between machines.
   func identifyCode() throws(ChildFailure) -> [UInt8] {
-    let files = words.filter { FileSystem.kind(of: $0) == .file }
-      .compactMap { try? FileSystem.content(of: $0, limit: 1 << 30) }
+    let parts = words.compactMap { word -> [UInt8]? in
+      guard let kind = FileSystem.kind(of: word) else { return Array(word.utf8) }
+      return kind == .file ? try? FileSystem.content(of: word, limit: 1 << 30) : nil
+    }
     let hello = try Child(self, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
-    return (files + [hello]).flatMap { Hashing.blake2b($0).bytes }
+    return (parts + [hello]).flatMap { Hashing.blake2b($0).bytes }
   }
 }

@@ -204,6 +204,13 @@ class UncheckedTests(NodeTest):
         self.assertIn("other code has made this shard", self.text(65, "merge", "shards"))
         self.text(0, "run", "n.yaml", "--shard", "1/2", "--out", "shards")
         self.text(0, "merge", "shards")
+        other = shlex.join([sys.executable, "n.py", "--fixed"])
+        self.expect(65, PROGRAM, "--node", other, "merge", "shards")
+
+    def test_a_shard_fails_for_an_unexpected_stall(self):
+        self.write(JOB, 'n: 2\nseeds: 1..4\nformulas: {P: "F bad"}')
+        self.text(1, "run", "n.yaml", "--shard", "1/2")
+        self.text(0, "run", "n.yaml", "--shard", "1/2", "--set", "expect.P=presumably-violated")
 
     def test_walks_claim_no_coverage(self):
         self.write(JOB, "n: 2\ncheck: {}")

@@ -64,6 +64,16 @@ extension LoadedScenario {
   }
 }
 
+extension CaseReport {
+  /// Whether a seed has stalled. That is no failure yet if another seed is expected to violate.
+  fileprivate var hasUnexpectedStall: Bool {
+    properties.contains { property in
+      property.verdict == .presumablyViolated
+        && !property.expectation.verdicts.contains { $0 == .presumablyViolated || $0 == .violated }
+    }
+  }
+}
+
 extension ScenarioRun {
   /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
   func runAndSave(shard text: String) throws(RunFailure) -> ExitCode {
@@ -97,7 +107,7 @@ extension ScenarioRun {
         settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
     let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }
     if let failure = RunReport(input, seeds, reports).childFailure { throw .trap(failure) }
-    let failed = reports.first(where: \.hasDefinitelyFailed)
+    let failed = reports.first { $0.hasDefinitelyFailed || $0.hasUnexpectedStall }
     if let failed {
       console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")
     }

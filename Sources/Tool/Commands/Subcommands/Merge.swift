@@ -74,7 +74,8 @@ extension Invocation {
     let code = try input.codeDigest()
     if let other = found.first(where: { $0.shard.code != code }) {
       throw .storedResultError(
-        other.path, "other code has made this shard: the program or the nodes have changed since",
+        other.path,
+        "other code has made this shard: the program, the nodes or their arguments differ",
         hint: ShellQuoting.commandLine(
           plan.command + ["--shard", "\(other.shard.number)/\(first.count)"]))
     }
