@@ -39,7 +39,7 @@ public struct MonitorResult: Canonical {
   public var repetition: Repetition?
   /// The number of instances, oldest first, that hold before one fails in that repetition.
   public var settledCount: UInt64 = 0
-  /// The variables of that failing instance, as in `x = 3: `; nil if `obligation` is about it.
+  /// The variables of a failing instance, as in `x = 3: `; nil if `obligation` is about it.
   public var unsettledBindings: String?
   /// For a formula like `F G p`, the last time at which p became false, in microseconds; else 0.
   public var lastOutage: UInt64 = 0

@@ -172,7 +172,9 @@ struct ProgressTest {
     // The report and the page show a failure best if it is from the end of the duration.
     let blamesAnother = kind == .persistence && latest.hasMovedOn(from: result)
     end(with: result.verdict == .presumablyViolated && !blamesAnother ? result : latest)
-    if latest.settledCount < result.settledCount { result.obligation = latest.obligation }
+    if latest.unsettledBindings != nil || latest.settledCount < result.settledCount {
+      result.obligation = latest.obligation
+    }
     (result.settledCount, result.lastOutage) = (latest.settledCount, latest.lastOutage)
   }
 

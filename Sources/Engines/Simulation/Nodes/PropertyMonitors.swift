@@ -170,7 +170,7 @@ struct PropertyMonitors<Fact: Sendable> {
       if let unsettled {
         result.verdict = .presumablyViolated
         result.obligation =
-          unsettled + "it never settles: it fails if the run's second half repeats for ever"
+          unsettled + "it has not settled: it fails if the run's second half repeats for ever"
       }
       guard let since = result.pendingSince else { return result }
       if unsettled == nil, result.repetition == .fails, since > end.microseconds / 2 {

@@ -16,7 +16,7 @@ struct LetterHistory: Sendable {
 
   private var instances: [[Entry]] = []
   /// The variables of each instance, oldest first.
-  private(set) var bindings: [FactValues] = []
+  private var bindings: [FactValues] = []
   private var indices = LookupTable<UInt64, Int>()
   private(set) var bytes = 0
 
@@ -37,9 +37,7 @@ struct LetterHistory: Sendable {
   ///
   /// - Returns: The value, and the number of instances before the oldest one that fails.
   func repetition(end: UInt64, _ plan: PropertyPlan) -> (MonitorResult.Repetition, UInt64) {
-    let failing = instances.indices.filter {
-      !Self.holds(instances[$0], repeatingAfter: end / 2, plan)
-    }
+    let failing = failingIndices(end: end, plan)
     guard let oldest = failing.first else { return (.holds, UInt64(instances.count)) }
     // Each instance gets at least a quarter of the run to settle.
     let areAllYoung = failing.map { instances[$0] }.allSatisfy {
@@ -47,6 +45,22 @@ struct LetterHistory: Sendable {
         || $0[0].microseconds > end / 4 && Self.holds($0, repeatingAfter: end / 4 * 3, plan)
     }
     return (areAllYoung ? .failsForNewBindings : .fails, UInt64(oldest))
+  }
+
+  /// The variables of the instance that shows a failed repetition best; nil if none fails.
+  ///
+  /// One late outage fails it too. So an instance that is stuck comes first, and then the one that
+  /// changes most often.
+  func leastSettled(end: UInt64, _ plan: PropertyPlan) -> FactValues? {
+    let changes = failingIndices(end: end, plan).map { index in
+      (index: index, count: instances[index].count { $0.microseconds > end / 2 })
+    }
+    let worst = changes.first { $0.count == 0 } ?? changes.max { $0.count < $1.count }
+    return worst.map { bindings[$0.index] }
+  }
+
+  private func failingIndices(end: UInt64, _ plan: PropertyPlan) -> [Int] {
+    instances.indices.filter { !Self.holds(instances[$0], repeatingAfter: end / 2, plan) }
   }
 
   /// The start of the oldest instance that has come to its last state only in the second half.

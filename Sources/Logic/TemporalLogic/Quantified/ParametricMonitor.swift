@@ -336,7 +336,7 @@ struct ParametricMonitor: Sendable {
       (result.repetition, result.settledCount) = (value, count)
       result.lastOutage = instances.backlog.peakTime
       result.newlySettledStart = history?.oldestNewlySettled(end: moment.microseconds)
-      if value != .holds, let failing = history?.bindings[Int(count)],
+      if value != .holds, let failing = history?.leastSettled(end: moment.microseconds, plan),
         result.pendingSince == nil || failing.hash != result.pendingBinding
       {
         let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
