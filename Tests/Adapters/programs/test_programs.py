@@ -57,7 +57,9 @@ class ProgramTests(unittest.TestCase):
         self.nocturne(0, "echo", "run", "--set", cut, "--seeds", "1..5")
 
     def test_a_read_can_be_partial_and_the_run_shrinks(self):
-        text = self.nocturne(1, "shortRead", "hunt", "--runs", "9", "--budget", "40", *SAFE)
+        # The plain run fails at its first read. Only added faults give it steps to remove.
+        words = ("--strategy", "swarm", "--runs", "9", "--budget", "40")
+        text = self.nocturne(1, "shortRead", "hunt", *words, *SAFE)
         self.assertIn("Shrunk", text)
 
     def test_datagrams_arrive_or_get_lost(self):
