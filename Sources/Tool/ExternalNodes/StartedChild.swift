@@ -32,11 +32,14 @@ extension NodeCommand {
 
   /// Hashes the command, and the hello of a child that is asked for its code.
   ///
-  /// A file counts by its content and a folder not at all, because paths differ between machines.
+  /// Paths differ between machines. So a file counts by its content, and an argument that is a
+  /// path counts by its last part: it may be a plain word that some file has as its name.
   func identifyCode() throws(ChildFailure) -> [UInt8] {
-    let parts = words.compactMap { word -> [UInt8]? in
-      guard let kind = FileSystem.kind(of: word) else { return Array(word.utf8) }
-      return kind == .file ? try? FileSystem.content(of: word, limit: 1 << 30) : nil
+    let parts = words.enumerated().flatMap { index, word -> [[UInt8]] in
+      guard let kind = FileSystem.kind(of: word) else { return [Array(word.utf8)] }
+      let name = index == 0 ? "" : word.split(separator: "/").last ?? ""
+      let content = kind == .file ? try? FileSystem.content(of: word, limit: 1 << 30) : nil
+      return [Array(name.utf8), content ?? []]
     }
     let hello = try Child(self, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
     return (parts + [hello]).flatMap { Hashing.blake2b($0).bytes }

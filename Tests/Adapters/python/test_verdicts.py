@@ -206,6 +206,8 @@ class UncheckedTests(NodeTest):
         self.text(0, "merge", "shards")
         other = shlex.join([sys.executable, "n.py", "--fixed"])
         self.expect(65, PROGRAM, "--node", other, "merge", "shards")
+        (self.folder / "--fixed").mkdir()
+        self.expect(65, PROGRAM, "--node", other, "merge", "shards")
 
     def test_a_shard_fails_for_an_unexpected_stall(self):
         self.write(JOB, 'n: 2\nseeds: 1..4\nformulas: {P: "F bad"}')
