@@ -326,10 +326,11 @@ class HorizonTests(test_saving.SmallSystemTest):
     def on_beat(self, ctx, key):
         ctx.retract("owns", key - 1); ctx.emit("owns", key)
         ctx.retract("owns", 3) if (key - 10) %% %d else ctx.emit("owns", 3)
+        ctx.emit("owns", 1) if key %% 2 and key < %d else ctx.retract("owns", 1)
         ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
 """
-        for period in (3, 25):
-            self.write(node % period, "n: 1\nduration: 1 s", "forall k: F G !owns(k)")
+        for period, end in [(3, 0), (25, 0), (3, 35), (4, 35)]:
+            self.write(node % (period, end), "n: 1\nduration: 1 s", "forall k: F G !owns(k)")
             for command in [("run", "n.yaml"), HUNT]:
                 self.assertEqual(set(re.findall(r"k = (\d+)", self.nocturne(1, *command))), {"3"})
 

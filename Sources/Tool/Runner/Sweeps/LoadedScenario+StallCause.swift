@@ -40,6 +40,12 @@ extension LoadedScenario {
         record.properties[index].result = stuck
       }
       if let later {
+        // A value that flaps in the run itself may settle in the repeat.
+        let hasSettled =
+          later.obligation?.hasPrefix(property.result.unsettledBindings ?? "") == false
+        if later.verdict == .presumablyViolated, hasSettled || later.unsettledBindings != nil {
+          record.properties[index].result.obligation = later.obligation
+        }
         let own = record.properties[index].result
         let blamesAnother = later.hasMovedOn(from: own) || later.settledCount < own.settledCount
         let isOther = blamesAnother && later.obligation != own.obligation
