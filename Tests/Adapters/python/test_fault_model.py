@@ -85,20 +85,6 @@ class RandomModelTests(test_verdicts.NodeTest):
             )
 
 
-class StorageTests(test_verdicts.NodeTest):
-    def test_no_restart_hides_a_node_that_gives_up_after_an_error(self):
-        node = """
-    def on_start(self, ctx): ctx.write("disk", 1)
-    @timer("retry")
-    def on_retry(self, ctx, key): ctx.write("disk", 1)
-    def on_stored(self, ctx, token): ctx.emit("good")
-    def on_store_failed(self, ctx, token): %s
-"""
-        for handler, code in [("pass", 1), ('ctx.set_timer("retry", 20 * MS)', 0)]:
-            self.write(node % handler, GOAL.replace("n: 2", "n: 1\nstores: {disk: {delay: 5 ms}}"))
-            self.text(code, *HUNT)
-
-
 class LinkTests(test_verdicts.NodeTest):
     def test_a_stall_that_needs_a_lost_message_says_so(self):
         fields = "partitions: [{sides: [[replica 0], [replica 1]], until: 50 ms}]\ncheck: {budgets: {drop: 1}}"

@@ -108,37 +108,6 @@ extension FaultGenerator {
     edited.clocks += [Named("wrong\(number)", wrong), Named("corrected\(number)", corrected)]
   }
 
-  /// A store is slow, fails writes or tears one. It never loses what it has acknowledged.
-  mutating func addStoreFault() {
-    guard schema.supportedFeatures.contains(.storeFaults), !edited.stores.isEmpty else { return }
-    let (index, start) = (below(edited.stores.count), drawTime())
-    let mayRestart = scenario.outages(of: scenario.serverNodes).contains(.crash)
-    var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
-    if model.storage.contains(.ioErrors) {
-      kinds += [.unavailable, .unavailable, .falseFailure, .falseFailure]
-    }
-    if model.storage.contains(.powerLoss), mayRestart { kinds.append(.torn) }
-    if kinds.isEmpty { return }
-    let kind = pick(kinds)
-    let (nodes, end) = (
-      someServers().subtracting(edited.nodesStoppedForGood), start + drawDuration()
-    )
-    if nodes.isEmpty || end > scenario.gst { return }
-    let fault = StoreFault(
-      kind, of: StoreID(UInt8(index)), at: nodes, from: start, until: end,
-      by: kind == .delay ? drawDuration() : .zero)
-    attempt { $0.stores[index].value.faults.append(fault) }
-    // Only a restart shows a torn write, or whether a failed one has persisted.
-    let downtime = Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
-    guard mayRestart, kind != .delay else { return }
-    // But a restart also rescues a node that the error has left stuck.
-    if kind != .torn, chance(40) { return }
-    let crash = kind == .torn ? start : chance(50) ? end : end + drawDuration() * 3
-    if crash + downtime <= scenario.gst {
-      edited.crashes.append(Outage(nodes, from: crash, until: crash + downtime))
-    }
-  }
-
   /// The messages from or to some servers are held for a while, and then arrive all at once.
   private mutating func holdMessages() {
     let (some, all) = (someServers(), NodeSet(0..<scenario.nodeCount))

@@ -92,6 +92,7 @@ struct FaultGenerator {
       faultsMustEnd = false
       makeCalm()
     case .operation: addOperationFaults()
+    case .storage: addStorageFaults()
     case .swarm:
       if chance(70) { addBehaviours() }
       if chance(50) { addTimedFaults() }
@@ -202,35 +203,6 @@ struct FaultGenerator {
     }
   }
 
-  /// Often crashes the nodes in the middle of their file calls. Returns whether it has done that.
-  private mutating func addCrashAmongFileCalls() -> Bool {
-    guard let event = profile.events.first(where: { $0.kind == .write(SystemSchema.fileStore) }),
-      scenario.outages(of: scenario.serverNodes).contains(.crash), chance(60)
-    else { return false }
-    var trigger = FaultTrigger(
-      .crash, after: event.kind, at: scenario.serverNodes, for: drawDuration())
-    let nth = 1 + random.randomBelow(max(event.count, 1))
-    trigger.occurrences = nth...nth
-    if chance(50) { aimBetweenWrites(&trigger) }
-    edited.triggers.append(trigger)
-    return true
-  }
-
-  /// Lets some of a step's writes finish before the crash. For that they must take time.
-  private mutating func aimBetweenWrites(_ trigger: inout FaultTrigger) {
-    guard let index = edited.stores.firstIndex(where: { trigger.event == .write($0.name) }) else {
-      return
-    }
-    if edited.stores[index].value.delay.sampler.quantile(at: .max) == 0 {
-      attempt {
-        $0.stores[index].value.delay = Delay(durationText(Ticks(1)), .constantDelay(Ticks(1)))
-      }
-    }
-    let median = Ticks(edited.stores[index].value.delay.sampler.quantile(at: .max / 2))
-    trigger.delay = median * UInt64(1 + below(pick([4, 16])))
-    if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
-  }
-
   private mutating func addLinkFaults(percent: Int) {
     let (loss, duplicate, reorder) = (pick([2, 10, 30]), pick([10, 50]), pick([5, 30]))
     let delay = drawDuration()
@@ -297,6 +269,9 @@ struct FaultGenerator {
 }
 
 extension Scenario {
+  /// Progress may be due after GST, and only a liveness phase stops a trigger then.
+  var allowsTriggers: Bool { gst == .never || liveness != nil }
+
   /// Returns the ways in which the fault model lets these nodes be away for a while.
   func outages(of nodes: NodeSet) -> [FaultTrigger.Fault] {
     (nodes.subtracting(recoveringNodes).isEmpty ? [.crash] : [])

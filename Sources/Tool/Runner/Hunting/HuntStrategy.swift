@@ -22,6 +22,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   case triggers
   /// Long outages, clock steps, store faults, bursts, and clients that reach only some servers.
   case operation
+  /// Writes fail, and the same nodes restart several times, also in the middle of their writes.
+  case storage
   /// Nodes crash and never return, often in the middle of a broadcast or beside other faults.
   case deaths
   /// Nothing is lost, delays are random, and nobody resends. Everything must complete all the same.
@@ -39,6 +41,7 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
     case .seeds: (hasDraws ? 16 : 1, 0)
     case .calm, .walks: (2, 0)
     case .operation: (3, 1)
+    case .storage: (2, 1)
     case .deaths: (5, 0)
     case .swarm: hasTasks ? (6, 6) : (3, 1)
     case .leaders where hasTasks && hasLeader: (12, 8)
@@ -60,9 +63,12 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
     case .triggers where hasNoOutages, .leaders where hasNoOutages:
       "the fault model allows no restart, pause or partition"
     case .triggers, .leaders:
-      // Progress may be due after GST, and only a liveness phase stops a trigger then.
-      scenario.gst != .never && scenario.liveness == nil
-        ? "the scenario has 'gst' but no 'liveness:' section, which would end the faults" : nil
+      scenario.allowsTriggers
+        ? nil : "the scenario has 'gst' but no 'liveness:' section, which would end the faults"
+    case .storage where scenario.stores.isEmpty: "the system has no store and no files"
+    case .storage:
+      scenario.recoveringNodes.isEmpty && !scenario.faultModel.storage.contains(.ioErrors)
+        ? "the fault model allows no restart and no I/O error" : nil
     case .deaths:
       scenario.allowances.contains { scenario.roomForDeaths($0).count > 0 }
         ? nil : "the fault model allows no dead node beside the scenario's own faulty ones"

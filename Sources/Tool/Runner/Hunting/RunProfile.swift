@@ -16,6 +16,8 @@ struct RunProfile: Sendable {
   private(set) var rounds: ClosedRange<UInt64> = 0...0
   private(set) var lastSlot: UInt64 = 0
   private(set) var events: [Event] = []
+  /// Those of `events` that are writes, one for each store.
+  private(set) var writes: [Event] = []
   /// The rare facts, and the types of message that few servers send in a round.
   private(set) var leaderEvents: [Event] = []
 
@@ -58,10 +60,11 @@ struct RunProfile: Sendable {
       return (.message(UInt8(index)), (sent + 1) / 2)
     }
     // The trace has only the first writes, so the count of the most frequent fact may be closer.
-    events += schema.stores.map { store in
+    writes = schema.stores.map { store in
       let traced = trace.count { $0.action == "stored" && $0.label == store.name }
       return (.write(store.name), max(UInt64(traced), record.factCounts.max() ?? 0))
     }
+    events += writes
     leaderEvents = events.filter { event in
       guard case .message(let label) = event.kind else {
         return event.count > 0 && event.count < servers.count

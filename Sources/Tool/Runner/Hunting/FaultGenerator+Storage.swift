@@ -1,0 +1,141 @@
+import NocturneKit
+
+// Faults of stores and files, and the restarts that show what a node has kept.
+// No store loses what it has acknowledged.
+extension FaultGenerator {
+  /// Adds write errors, several restarts of the same nodes, or both.
+  mutating func addStorageFaults() {
+    // An error delays a request until its retry, and a restart must be able to follow that.
+    if mayLengthen, chance(30) { edited.lengthen(by: drawTimeout() * 4) }
+    let nodes = drawNodesForStoreFault()
+    if model.storage.contains(.ioErrors), recovering(nodes).isEmpty || chance(65) {
+      addWriteErrors(at: nodes)
+      // A restart would rescue a node that an error has left stuck.
+      if chance(50) { return }
+    }
+    addRepeatedRestarts(of: recovering(nodes))
+  }
+
+  /// Adds one fault beside those of another strategy: a store is slow, fails writes or tears one.
+  mutating func addStoreFault() {
+    if stores.isEmpty { return }
+    let nodes = drawNodesForStoreFault()
+    if model.storage.contains(.ioErrors), chance(67) {
+      guard let end = addWriteErrors(at: nodes), chance(60) else { return }
+      // Only a restart shows whether a failed write has persisted.
+      return addRestart(of: nodes, at: chance(50) ? end : end + drawDuration() * 3)
+    }
+    var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
+    if model.storage.contains(.powerLoss), !recovering(nodes).isEmpty { kinds.append(.torn) }
+    guard !kinds.isEmpty, let (start, end) = drawInterval() else { return }
+    let kind = pick(kinds)
+    add(
+      StoreFault(
+        kind, of: pick(stores), at: nodes, from: start, until: end,
+        by: kind == .delay ? drawDuration() : .zero))
+    if kind == .torn { addRestart(of: nodes, at: start) }
+  }
+
+  /// Fails all writes or some, for a while. Returns the end of that time; nil if there is none.
+  ///
+  /// Only a low chance reaches the later calls of one instant, such as the rename after a write.
+  /// Only a long time outlasts a node's retries, which the profile does not show.
+  @discardableResult
+  private mutating func addWriteErrors(at nodes: NodeSet) -> Ticks? {
+    let start = chance(40) ? .zero : drawTime()
+    let end = min(start + pick([drawDuration(), drawTimeout() * 4, endOfFaults]), endOfFaults)
+    guard start < end else { return nil }
+    let writes = profile.writes.map(\.count).max() ?? 0
+    let oneIn = chance(25) ? 1 : 1 + logUniform(upTo: min(max(writes, 8), 63))
+    let kinds: [StoreFault.Kind] = pick([
+      [.unavailable], [.falseFailure], [.unavailable, .falseFailure],
+    ])
+    for store in chance(50) ? stores : [pick(stores)] {
+      for kind in kinds {
+        let chance = Probability(percent: Int(100 / oneIn))
+        add(StoreFault(kind, of: store, at: nodes, from: start, until: end, chance: chance))
+      }
+    }
+    return end
+  }
+
+  /// The first crash leaves a write half done. A later one shows what the recovery has made of it.
+  private mutating func addRepeatedRestarts(of nodes: NodeSet) {
+    if nodes.isEmpty { return }
+    let seen = profile.events.filter { $0.count > 0 }
+    for (events, percent) in [(profile.writes, 75), (seen, 40)] {
+      guard scenario.allowsTriggers, !events.isEmpty, chance(percent) else { continue }
+      let event = pick(events)
+      var trigger = FaultTrigger(.crash, after: event.kind, at: nodes, for: drawDowntime())
+      let first = logUniform(upTo: event.count)
+      trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
+      if chance(75) { aimBetweenWrites(&trigger) }
+      edited.triggers.append(trigger)
+    }
+    for _ in 0...below(3) {
+      let anyTime = Ticks(random.randomBelow(max(endOfFaults.microseconds, 1)))
+      addRestart(of: nodes, at: chance(50) ? drawTime() + drawDuration() : anyTime)
+    }
+  }
+
+  /// Often crashes the nodes in the middle of their file calls. Returns whether it has done that.
+  mutating func addCrashAmongFileCalls() -> Bool {
+    guard let event = profile.events.first(where: { $0.kind == .write(SystemSchema.fileStore) }),
+      scenario.outages(of: scenario.serverNodes).contains(.crash), chance(60)
+    else { return false }
+    var trigger = FaultTrigger(
+      .crash, after: event.kind, at: scenario.serverNodes, for: drawDuration())
+    let nth = 1 + random.randomBelow(max(event.count, 1))
+    trigger.occurrences = nth...nth
+    if chance(50) { aimBetweenWrites(&trigger) }
+    edited.triggers.append(trigger)
+    return true
+  }
+
+  /// Lets some of a step's writes finish before the crash. For that they must take time.
+  mutating func aimBetweenWrites(_ trigger: inout FaultTrigger) {
+    guard let index = edited.stores.firstIndex(where: { trigger.event == .write($0.name) }) else {
+      return
+    }
+    if edited.stores[index].value.delay.sampler.quantile(at: .max) == 0 {
+      attempt {
+        $0.stores[index].value.delay = Delay(durationText(Ticks(1)), .constantDelay(Ticks(1)))
+      }
+    }
+    let median = Ticks(edited.stores[index].value.delay.sampler.quantile(at: .max / 2))
+    trigger.delay = median * UInt64(1 + below(pick([4, 16])))
+    if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
+  }
+
+  private mutating func addRestart(of nodes: NodeSet, at time: Ticks) {
+    let end = time + drawDowntime()
+    if recovering(nodes).isEmpty || end > scenario.gst { return }
+    edited.crashes.append(Outage(recovering(nodes), from: time, until: end))
+  }
+
+  private mutating func add(_ fault: StoreFault) {
+    guard schema.supportedFeatures.contains(.storeFaults), !fault.nodes.isEmpty,
+      fault.until <= scenario.gst
+    else { return }
+    attempt { $0.stores[Int(fault.store.index)].value.faults.append(fault) }
+  }
+
+  /// Some servers, or nodes of any role, because each may have a store.
+  private mutating func drawNodesForStoreFault() -> NodeSet {
+    let all = NodeSet(0..<scenario.nodeCount)
+    return pick([someServers(), someServers(), all, [pick(Array(all))]])
+      .subtracting(edited.nodesStoppedForGood)
+  }
+
+  private mutating func drawDowntime() -> Ticks {
+    Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
+  }
+
+  private func recovering(_ nodes: NodeSet) -> NodeSet {
+    nodes.intersection(scenario.recoveringNodes)
+  }
+
+  private var stores: [StoreID] { edited.stores.indices.map { StoreID(UInt8($0)) } }
+
+  private var endOfFaults: Ticks { min(stabilisation, edited.duration) }
+}

@@ -1,0 +1,67 @@
+"""A plain hunt finds the bugs that need a write error or several crashes, and passes their fixes."""
+
+import test_verdicts
+
+GOAL = 'n: 1\nduration: 1 s\nformulas: {P: "F good"}\n'
+HUNT = ("hunt", "n.yaml", "--fail-fast", "1", "--budget", "10")
+FIVE_WRITES = """
+    def on_start(self, ctx):
+        self.stored = self.failed = 0
+        ctx.write("disk", 1)
+    @timer("retry")
+    def on_retry(self, ctx, key): ctx.write("disk", 1)
+    def on_stored(self, ctx, token):
+        self.stored += 1
+        ctx.emit("good") if self.stored == 5 else ctx.write("disk", 1)
+    def on_store_failed(self, ctx, token):
+        self.failed += 1
+        if not (BUG): ctx.set_timer("retry", 20 * MS)
+"""
+
+
+class StorageHuntTests(test_verdicts.NodeTest):
+    def compare(self, node, bugs, fields, options=""):
+        for bug in bugs:
+            with self.subTest(bug):
+                self.write(node.replace("BUG", bug), fields, options)
+                self.assertIn("P violated", self.text(1, *HUNT, "--runs", "2000"))
+        self.write(node.replace("BUG", "False"), fields, options)
+        self.text(0, *HUNT, "--runs", "200", "--strategy", "storage")
+
+    def test_a_node_gives_up_at_once_at_its_last_write_or_after_some_retries(self):
+        self.compare(FIVE_WRITES, ["True", "self.stored == 4", "self.failed == 10"], GOAL)
+
+    def test_only_the_last_file_call_of_a_step_fails(self):
+        node = """
+    def on_start(self, ctx): self.save(ctx, 0)
+    @timer("save")
+    def save(self, ctx, key):
+        is_written = False
+        try:
+            with ctx.files.open("new", "wb") as file: file.write(b"v")
+            is_written = True
+            ctx.files.rename("new", "state")
+            ctx.emit("good")
+        except OSError:
+            if not (BUG): ctx.set_timer("save", 100 * MS)
+"""
+        fields = GOAL + "assumes: {storage: [power-loss, io-errors]}"
+        self.compare(node, ["is_written"], fields, "files=True")
+
+    def test_a_power_loss_takes_what_a_process_crash_has_left(self):
+        node = """
+    def on_start(self, ctx):
+        is_new = "state" not in ctx.files.listdir(".")
+        if is_new:
+            ctx.emit("blink", 0)
+            ctx.files.open("state", "wb").close()
+        if is_new or not BUG: ctx.files.fsync_folder(".")
+        ctx.emit("good")
+"""
+        fields = GOAL.replace("F good", "G (blink(at: 0) -> !good)")
+        self.compare(node, ["True"], fields, "files=True")
+
+    def test_the_strategy_needs_a_restart_or_an_error(self):
+        model = "assumes: {storage: [power-loss], replicas: {recovers: false}}"
+        self.write(FIVE_WRITES.replace("BUG", "True"), GOAL + model)
+        self.assertIn("not tried: storage, because", self.text(0, *HUNT, "--runs", "200"))
