@@ -2,7 +2,7 @@
 public enum FaultKind: UInt8, CaseIterable, Sendable {
   case drop, duplicate, reorder, corrupt, partition, crash, restart, pause, twin
   case storeDelay, storeUnavailable, ackBeforeDurable, torn, truncateTail, rollback, bitRot
-  case clock, falseFailure, hold
+  case clock, falseFailure, hold, lostAck
 
   /// The name in reports and scenario files.
   public var name: String { Self.names[Int(rawValue)] }

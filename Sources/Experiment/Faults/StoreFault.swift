@@ -19,8 +19,11 @@ public struct StoreFault: Hashable, Sendable {
     /// A write is acknowledged at once, but is durable only after its normal delay plus
     /// ``StoreFault/by``. A crash before then loses it. Acknowledgements keep their order.
     case ackBeforeDurable
+    /// A crash comes between a write and its acknowledgement: the first few of the pending writes
+    /// survive. Their number is random. With `torn`, the next one is torn.
+    case lostAck
     /// A crash tears the last pending write in half. Earlier pending writes survive,
-    /// unacknowledged. Without this fault a crash loses them all.
+    /// unacknowledged. Without these two faults a crash loses them all.
     case torn
     /// A crash loses the records written within ``StoreFault/by`` before it, and at least one.
     case truncateTail
@@ -34,7 +37,7 @@ public struct StoreFault: Hashable, Sendable {
     /// Slow, failed and torn writes do not.
     public var losesData: Bool {
       switch self {
-      case .delay, .unavailable, .falseFailure, .torn: false
+      case .delay, .unavailable, .falseFailure, .lostAck, .torn: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
       }
     }
@@ -42,7 +45,7 @@ public struct StoreFault: Hashable, Sendable {
     /// Whether a crash triggers the fault. Otherwise a write triggers it.
     public var isTriggeredByCrash: Bool {
       switch self {
-      case .torn, .truncateTail, .rollback: true
+      case .lostAck, .torn, .truncateTail, .rollback: true
       case .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: false
       }
     }
@@ -54,6 +57,7 @@ public struct StoreFault: Hashable, Sendable {
       case .unavailable: .storeUnavailable
       case .falseFailure: .falseFailure
       case .ackBeforeDurable: .ackBeforeDurable
+      case .lostAck: .lostAck
       case .torn: .torn
       case .truncateTail: .truncateTail
       case .rollback: .rollback

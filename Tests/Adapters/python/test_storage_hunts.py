@@ -61,6 +61,28 @@ class StorageHuntTests(test_verdicts.NodeTest):
         fields = GOAL.replace("F good", "G (blink(at: 0) -> !good)")
         self.compare(node, ["True"], fields, "files=True")
 
+    def test_hunt_and_check_agree_on_what_a_crash_keeps_of_pending_writes(self):
+        node = """
+    def on_start(self, ctx):
+        kept = list(ctx.durable("disk"))
+        if kept: return ctx.emit("blink", sum(kept))
+        for record in (1, 2, 4): ctx.write("disk", record)
+    def on_stored(self, ctx, token): ctx.emit("good")
+"""
+        fields = "assumes: {storage: [process-crash]}\ncheck: {budgets: {crash: 1, restart: 1}}"
+        for kept in range(1, 8):
+            with self.subTest(kept):
+                self.write(node, GOAL.replace("F good", f"G !(blink({kept}) & !good)") + fields)
+                is_prefix = kept in (1, 3, 7)
+                self.text(int(is_prefix), "check", "n.yaml")
+                self.text(int(is_prefix), *HUNT, "--runs", "300", "--strategy", "storage")
+
+    def test_check_names_the_write_errors_that_it_leaves_out(self):
+        fields = GOAL + "check: {timers: 1, budgets: {store: 1}}"
+        self.write(FIVE_WRITES.replace("BUG", "False"), fields)
+        untried = self.json(0, "check", "n.yaml")["faultModel"]["untried"]
+        self.assertIn("failed writes that persist", untried)
+
     def test_the_strategy_needs_a_restart_or_an_error(self):
         model = "assumes: {storage: [power-loss], replicas: {recovers: false}}"
         self.write(FIVE_WRITES.replace("BUG", "True"), GOAL + model)

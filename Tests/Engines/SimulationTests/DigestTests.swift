@@ -47,7 +47,8 @@ struct DigestTests {
           .flapping(closed: Ticks(500), open: Ticks(700)), sides: [NodeSet(0), NodeSet(1, 2)],
           from: Ticks(30_000), until: Ticks(40_000))
       ]
-      plan.faults.stores = StoreFault.Kind.allCases.filter { $0 != .falseFailure }.map { kind in
+      let kinds = StoreFault.Kind.allCases.filter { ![.falseFailure, .lostAck].contains($0) }
+      plan.faults.stores = kinds.map { kind in
         let chance: Probability = kind.isTriggeredByCrash ? .always : .percent(20)
         return StoreFault(
           kind, of: StoreID(1), at: NodeSet(2), until: Ticks(kind == .torn ? 10_000 : 20_000),
@@ -86,7 +87,7 @@ struct DigestTests {
     #expect(first.record.traceDigest != other.record.traceDigest)
     #expect(first.record.shapeDigest != other.record.shapeDigest)
     #expect(first.record.events > 4_096, "the run is long enough for a mark")
-    for kind in FaultKind.allCases where ![.twin, .falseFailure, .hold].contains(kind) {
+    for kind in FaultKind.allCases where ![.twin, .falseFailure, .hold, .lostAck].contains(kind) {
       #expect(first.fault(kind).effective > 0, "\(kind.name) happened")
     }
   }

@@ -138,7 +138,7 @@ struct ExtremePlanTests {
     for _ in 0..<stream.randomBelow(6) {
       plan.stores.append(
         StoreFault(
-          StoreFault.Kind.allCases[Int(stream.randomBelow(7))],
+          StoreFault.Kind.allCases[Int(stream.randomBelow(UInt64(StoreFault.Kind.allCases.count)))],
           of: StoreID(UInt8(stream.randomBelow(4))),
           at: side(&stream), from: Ticks(time(&stream)), until: Ticks(time(&stream)),
           chance: chance(&stream), by: Ticks(time(&stream))))

@@ -63,7 +63,7 @@ extension StoreDevice {
         isEarly = true
         time = later
       case .bitRot: rot = faultSources[index].stream.next()
-      case .torn, .truncateTail, .rollback: break
+      case .lostAck, .torn, .truncateTail, .rollback: break
       }
     }
     lastDurable = max(time.microseconds, lastDurable)
@@ -140,7 +140,7 @@ extension StoreDevice {
     for write in durable where write.ticket <= ticket { rollbackHistory.append((write, now)) }
   }
 
-  /// Discards the writes that are not durable, then applies torn writes, truncation and rollback.
+  /// Discards the writes that are not durable, then applies the faults that a crash triggers.
   mutating func crashWithFaults(at now: UInt64, _ tally: inout RunCounters) {
     let cached = durable.filter { $0.durableAt > now }
     removeDurableRecords { $0.durableAt > now }
@@ -153,10 +153,19 @@ extension StoreDevice {
       guard faultSources[index].shouldInject(at: now, &tally) else { continue }
       let fault = faultSources[index].fault
       switch fault.kind {
-      case .torn where left == 0: left = tearLastWrite(unfinished, at: now, &tally)
+      case .lostAck where !unfinished.isEmpty:
+        let count = Int(faultSources[index].stream.randomBelow(UInt64(unfinished.count) + 1))
+        tally[.lostAck].injected += 1
+        if count > 0 { tally[.lostAck].effective += 1 }
+        for write in unfinished.prefix(count) { keep(write, at: now) }
+        left += count
+        unfinished = ContiguousArray(unfinished.dropFirst(count).prefix(1))
+      case .torn:
+        left += tearLastWrite(unfinished, at: now, &tally)
+        unfinished = []
       case .truncateTail: truncateLogTail(to: Ticks(now) - fault.by, &tally)
       case .rollback: rollBack(to: Ticks(now) - fault.by, &tally)
-      case .torn, .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: break
+      case .lostAck, .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: break
       }
     }
     tally[.ackBeforeDurable].effective += UInt64(max(0, cached.count - left))

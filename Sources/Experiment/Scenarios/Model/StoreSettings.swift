@@ -37,20 +37,22 @@ public struct StoreSettings: Hashable, Sendable {
       .about(
         "The failure mode. 'ackBeforeDurable', 'truncateTail', 'rollback' and 'bitRot' make",
         "the nodes Byzantine, unless the system tolerates only crashes. 'unavailable' fails a",
-        "write; 'falseFailure' reports it as failed, but stores it.")
+        "write; 'falseFailure' reports it as failed, but stores it. With 'lostAck', the first",
+        "few writes that are pending at a crash survive it.")
     Field("nodes", \.nodes, .nodes, .text("all"))
       .about("The affected nodes. Those without this store are ignored.")
     Field("from", \.from, .duration).about("The start time.")
     Field("until", \.until, .durationOrNever).about("The end time.")
     Field("chance", \.chance, .probability)
-      .about("The chance per write; per crash for 'torn', 'truncateTail' and 'rollback'.")
+      .about(
+        "The chance per write; per crash for 'lostAck', 'torn', 'truncateTail' and 'rollback'.")
     Field("by", \.by, .duration)
       .about(
         "The extra time until a write is durable ('delay', 'ackBeforeDurable'), or the",
         "length of history that a crash loses ('truncateTail', 'rollback').")
   } check: { fault, section in
     section.checkInterval(\.from, \.until)
-    if [.unavailable, .falseFailure, .torn, .bitRot].contains(fault.kind) {
+    if [.unavailable, .falseFailure, .lostAck, .torn, .bitRot].contains(fault.kind) {
       section.reject([\.by], "with 'kind: \(fault.kind.rawValue)'")
     }
   }

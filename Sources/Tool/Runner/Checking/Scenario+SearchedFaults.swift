@@ -43,6 +43,9 @@ extension Scenario {
       compare(
         "I/O errors", isAllowed: faultModel.storage.contains(.ioErrors),
         isSearched: budgets.store > 0)
+      if faultModel.storage.contains(.ioErrors), budgets.store > 0 {
+        scope.untried.append("failed writes that persist")
+      }
     }
     compare("clock errors", isAllowed: faultModel.clockError > .zero, isSearched: false)
     return scope

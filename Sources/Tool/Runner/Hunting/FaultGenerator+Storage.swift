@@ -5,8 +5,10 @@ import NocturneKit
 extension FaultGenerator {
   /// Adds write errors, several restarts of the same nodes, or both.
   mutating func addStorageFaults() {
-    // An error delays a request until its retry, and a restart must be able to follow that.
-    if mayLengthen, chance(30) { edited.lengthen(by: drawTimeout() * 4) }
+    // An error delays a request until its retry. More errors or a restart must be able to follow.
+    if mayLengthen, chance(30) {
+      edited.lengthen(by: chance(60) ? drawTimeout() * 4 : scenario.duration * logUniform(upTo: 8))
+    }
     let nodes = drawNodesForStoreFault()
     if model.storage.contains(.ioErrors), recovering(nodes).isEmpty || chance(65) {
       addWriteErrors(at: nodes)
@@ -72,9 +74,24 @@ extension FaultGenerator {
       if chance(75) { aimBetweenWrites(&trigger) }
       edited.triggers.append(trigger)
     }
-    for _ in 0...below(3) {
+    var time = drawTime()
+    for _ in 0...below(4) {
       let anyTime = Ticks(random.randomBelow(max(endOfFaults.microseconds, 1)))
-      addRestart(of: nodes, at: chance(50) ? drawTime() + drawDuration() : anyTime)
+      // Soon after the last one, the node has not yet overwritten what it has recovered.
+      time = chance(70) ? time + Ticks(drawDuration().microseconds / pick([1, 8])) : anyTime
+      addRestart(of: nodes, at: time)
+    }
+  }
+
+  /// Lets each crash keep some of the pending writes. Otherwise it would lose them all.
+  mutating func keepPendingWrites() {
+    let nodes = scenario.recoveringNodes.subtracting(edited.nodesStoppedForGood)
+    let mayTear = model.storage.contains(.powerLoss) && chance(50)
+    for (store, settings) in zip(stores, edited.stores) {
+      add(StoreFault(.lostAck, of: store, at: nodes, until: endOfFaults))
+      if mayTear, !settings.value.hasChecksums {
+        add(StoreFault(.torn, of: store, at: nodes, until: endOfFaults))
+      }
     }
   }
 
@@ -115,7 +132,7 @@ extension FaultGenerator {
 
   private mutating func add(_ fault: StoreFault) {
     guard schema.supportedFeatures.contains(.storeFaults), !fault.nodes.isEmpty,
-      fault.until <= scenario.gst
+      fault.from < fault.until, fault.until <= scenario.gst
     else { return }
     attempt { $0.stores[Int(fault.store.index)].value.faults.append(fault) }
   }

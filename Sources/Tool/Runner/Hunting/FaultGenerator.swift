@@ -83,6 +83,8 @@ struct FaultGenerator {
     if !schema.operatorRequests.isEmpty, strategy != .deaths, chance(70) { addOperatorRequests() }
     if faultsMustEnd { addLinkFaults(percent: strategy == .swarm ? 40 : 10) }
     if model.timing == .asynchronous, chance(25) { slowDownForGood() }
+    let hasCrashes = !edited.crashes.isEmpty || edited.triggers.contains { $0.fault == .crash }
+    if faultsMustEnd, hasCrashes, chance(strategy == .storage ? 60 : 15) { keepPendingWrites() }
   }
 
   private mutating func addMainFaults(of strategy: HuntStrategy) {

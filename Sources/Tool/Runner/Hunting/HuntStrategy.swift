@@ -35,13 +35,16 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   public static let standard = allCases.filter { $0 != .walks }
 
   /// The strategy's shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
-  func shares(hasDraws: Bool, hasTasks: Bool, hasLeader: Bool) -> (whole: UInt64, reduced: UInt64) {
-    switch self {
+  func shares(of hunted: HuntedCase) -> (whole: UInt64, reduced: UInt64) {
+    let hasTasks = hunted.schema.implements.contains(.tasks)
+    let hasFiles = hunted.schema.stores.contains { $0.name == SystemSchema.fileStore }
+    let hasLeader = !hunted.profile.leaderEvents.isEmpty
+    return switch self {
     // A scenario with `draw:` holds its author's knowledge of the system.
-    case .seeds: (hasDraws ? 16 : 1, 0)
+    case .seeds: (hunted.scenarioCase.hasDraws ? 16 : 1, 0)
     case .calm, .walks: (2, 0)
     case .operation: (3, 1)
-    case .storage: (2, 1)
+    case .storage: hasFiles ? (4, 2) : (2, 1)
     case .deaths: (5, 0)
     case .swarm: hasTasks ? (6, 6) : (3, 1)
     case .leaders where hasTasks && hasLeader: (12, 8)

@@ -31,10 +31,7 @@ struct WorkShares: Sendable {
       // Reduced runs would only look for panics, which the others do too.
       let hasSafety = hunted.demands.contains { !$1.isLiveness && $0 != "NoPanic" }
       let kinds = strategies.flatMap { strategy in
-        let shares = strategy.shares(
-          hasDraws: hunted.scenarioCase.hasDraws,
-          hasTasks: hunted.schema.implements.contains(.tasks),
-          hasLeader: !hunted.profile.leaderEvents.isEmpty)
+        let shares = strategy.shares(of: hunted)
         return [(strategy, false, shares.whole), (strategy, true, hasSafety ? shares.reduced : 0)]
       }
       let total = kinds.reduce(0) { $0 + $1.2 }
