@@ -40,6 +40,8 @@ public struct FaultTrigger: Equatable, Sendable {
   public var delay = Ticks.zero
   /// The length of the fault; `Ticks.never` if it is permanent.
   public var duration: Ticks
+  /// No fault begins from this time on, and each one that is not permanent ends by then.
+  public var until = Ticks.never
 
   public init(_ fault: Fault, after event: Event, at nodes: NodeSet, for duration: Ticks) {
     (self.fault, self.event, self.nodes, self.duration) = (fault, event, nodes, duration)

@@ -23,7 +23,7 @@ public struct StoreFault: Hashable, Sendable {
     /// survive. Their number is random. With `torn`, the next one is torn.
     case lostAck
     /// A crash tears the last pending write in half. Earlier pending writes survive,
-    /// unacknowledged. Without these two faults a crash loses them all.
+    /// unacknowledged. Without this fault or `lostAck`, a crash loses them all.
     case torn
     /// A crash loses the records written within ``StoreFault/by`` before it, and at least one.
     case truncateTail

@@ -31,6 +31,11 @@ class StorageHuntTests(test_verdicts.NodeTest):
     def test_a_node_gives_up_at_once_at_its_last_write_or_after_some_retries(self):
         self.compare(FIVE_WRITES, ["True", "self.stored == 4", "self.failed == 10"], GOAL)
 
+    def test_time_goes_on_for_a_node_that_retries_at_once(self):
+        node = FIVE_WRITES.replace('set_timer("retry", 20 * MS)', 'write("disk", 1)')
+        for timing in ("synchronous", "partially-synchronous"):
+            self.compare(node, ["self.failed == 10"], GOAL + f"assumes: {{timing: {timing}}}")
+
     def test_only_the_last_file_call_of_a_step_fails(self):
         node = """
     def on_start(self, ctx): self.save(ctx, 0)
@@ -60,6 +65,23 @@ class StorageHuntTests(test_verdicts.NodeTest):
 """
         fields = GOAL.replace("F good", "G (blink(at: 0) -> !good)")
         self.compare(node, ["True"], fields, "files=True")
+        self.compare(node, ["True"], fields + "gst: 500 ms", "files=True")
+
+    def test_aimed_faults_end_at_gst(self):
+        node = """
+    def on_start(self, ctx):
+        if ctx.now > 100 * MS: ctx.emit("bad")
+        ctx.set_timer("write", 30 * MS)
+    @timer("write")
+    def write(self, ctx, key): ctx.write("disk", 1); ctx.set_timer("write", 30 * MS)
+    def on_stored(self, ctx, token): pass
+    def on_store_failed(self, ctx, token): pass
+"""
+        self.write(node, GOAL.replace("F good", "G !bad") + "assumes: {clockError: 0 ms}")
+        words = (*HUNT, "--runs", "200", "--strategy", "triggers,leaders,storage")
+        self.text(1, *words)
+        report = self.text(0, *words, "--set", "gst=100 ms")
+        self.assertIn("not tried: outages and store faults after 100 ms", report)
 
     def test_hunt_and_check_agree_on_what_a_crash_keeps_of_pending_writes(self):
         node = """

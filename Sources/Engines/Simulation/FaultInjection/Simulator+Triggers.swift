@@ -19,6 +19,8 @@ extension Simulator {
     let (node, step) = (NodeID(host), (recorder.events, now, host))
     for (index, trigger) in plan.faults.triggers.enumerated()
     where trigger.event == event && trigger.nodes.contains(node) {
+      let start = Ticks(now) + trigger.delay
+      if start >= trigger.until { continue }
       if let latest = triggers[index].latest, latest == step { continue }
       triggers[index].latest = step
       triggers[index].count += 1
@@ -27,8 +29,7 @@ extension Simulator {
       if triggers[index].count == trigger.occurrences.lowerBound {
         tally[trigger.fault.kind].requested -= 1
       }
-      let start = Ticks(now) + trigger.delay
-      let end = start + trigger.duration
+      let end = trigger.duration == .never ? .never : min(start + trigger.duration, trigger.until)
       switch trigger.fault {
       case .crash:
         plan.faults.crashes.append(Crash(node, at: start, restart: end))

@@ -159,6 +159,7 @@ extension StoreDevice {
         if count > 0 { tally[.lostAck].effective += 1 }
         for write in unfinished.prefix(count) { keep(write, at: now) }
         left += count
+        // Only the next write has begun, so `torn`, which comes later, must hit that one.
         unfinished = ContiguousArray(unfinished.dropFirst(count).prefix(1))
       case .torn:
         left += tearLastWrite(unfinished, at: now, &tally)

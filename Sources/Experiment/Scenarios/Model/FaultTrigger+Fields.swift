@@ -63,6 +63,8 @@ extension FaultTrigger {
         "pending.")
     Field("for", \.duration, .durationOrNever, .described("for ever"))
       .about("The time after which the node restarts, resumes or is connected again.")
+    Field("until", \.until, .durationOrNever)
+      .about("No fault begins from this time on, and each one that has 'for' ends by then.")
   } check: { trigger, section in
     let system = section.context.system
     if [\Self.fact, \Self.message, \Self.store].count(where: section.has) != 1 {

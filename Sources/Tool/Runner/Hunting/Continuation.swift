@@ -215,8 +215,9 @@ extension HuntedRun {
 extension Scenario {
   /// GST, or the last fault of a node if that is later; nil if that time is not within the run.
   fileprivate var gstAfterFaults: Ticks? {
-    guard triggers.isEmpty, crashes.allSatisfy({ $0.every == .never }) else { return nil }
-    let outages = (crashes + pauses).map { $0.until == .never ? $0.from : $0.until }
+    guard crashes.allSatisfy({ $0.every == .never }) else { return nil }
+    let outages =
+      (crashes + pauses).map { $0.until == .never ? $0.from : $0.until } + triggers.map(\.until)
     let times = [gst] + outages + faultPlan.stores.map(\.until) + clocks.map(\.value.from)
     return times.max().flatMap { $0 <= duration ? $0 : nil }
   }

@@ -71,7 +71,7 @@ extension FaultGenerator {
   /// show at once what a node has failed to store.
   mutating func addQuickRestarts() {
     let all = scenario.serverNodes.subtracting(edited.nodesStoppedForGood)
-    guard scenario.outages(of: all).contains(.crash), scenario.gst == .never else { return }
+    guard scenario.outages(of: all).contains(.crash) else { return }
     let downtime = Ticks(hop.microseconds / 20)
     if chance(50) {
       for _ in 0...below(3) {
@@ -91,7 +91,9 @@ extension FaultGenerator {
       + edited.partitionRules.map { ($0.partition.sides.first ?? all, $0.partition.until) }
     let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
     let start = after + hop * logUniform(upTo: 16)
-    guard start < min(stabilisation, edited.duration), !nodes.intersection(all).isEmpty else {
+    guard start + downtime < stabilisation, start < edited.duration,
+      !nodes.intersection(all).isEmpty
+    else {
       return
     }
     edited.crashes.append(Outage(nodes.intersection(all), from: start, until: start + downtime))

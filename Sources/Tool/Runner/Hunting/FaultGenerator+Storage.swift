@@ -53,8 +53,17 @@ extension FaultGenerator {
       [.unavailable], [.falseFailure], [.unavailable, .falseFailure],
     ])
     for store in chance(50) ? stores : [pick(stores)] {
+      var chance = Probability(percent: Int(100 / oneIn))
+      // A node may retry at once. Time would stand still if all writes failed in no time.
+      if oneIn == 1, isInstant(Int(store.index)) {
+        if mayDelay {
+          let delay = Ticks((end - start).microseconds / 256 + 1)
+          add(StoreFault(.delay, of: store, at: nodes, from: start, until: end, by: delay))
+        } else {
+          chance = Probability(percent: 70)
+        }
+      }
       for kind in kinds {
-        let chance = Probability(percent: Int(100 / oneIn))
         add(StoreFault(kind, of: store, at: nodes, from: start, until: end, chance: chance))
       }
     }
@@ -64,23 +73,27 @@ extension FaultGenerator {
   /// The first crash leaves a write half done. A later one shows what the recovery has made of it.
   private mutating func addRepeatedRestarts(of nodes: NodeSet) {
     if nodes.isEmpty { return }
-    let seen = profile.events.filter { $0.count > 0 }
-    for (events, percent) in [(profile.writes, 75), (seen, 40)] {
-      guard scenario.allowsTriggers, !events.isEmpty, chance(percent) else { continue }
-      let event = pick(events)
+    for (events, percent) in [(profile.writes, 75), (profile.events, 40)] {
+      guard !events.isEmpty, chance(percent) else { continue }
+      let event = drawEvent(among: events)
       var trigger = FaultTrigger(.crash, after: event.kind, at: nodes, for: drawDowntime())
-      let first = logUniform(upTo: event.count)
+      let share = UInt64(min(nodes.count, servers.count))
+      let first = drawOccurrence(among: max(event.count * share / UInt64(servers.count), 3))
       trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
-      if chance(75) { aimBetweenWrites(&trigger) }
+      if chance(35) { aimBetweenWrites(&trigger) }
       edited.triggers.append(trigger)
     }
+    // An early restart may keep the node from ever reaching the write that a trigger awaits.
+    if !edited.triggers.isEmpty, chance(35) { return }
+    // Soon after a restart, the node has not yet overwritten what it has recovered.
     var time = drawTime()
-    for _ in 0...below(4) {
-      let anyTime = Ticks(random.randomBelow(max(endOfFaults.microseconds, 1)))
-      // Soon after the last one, the node has not yet overwritten what it has recovered.
-      time = chance(70) ? time + Ticks(drawDuration().microseconds / pick([1, 8])) : anyTime
-      addRestart(of: nodes, at: time)
+    let gap = drawDuration().microseconds
+    for _ in 0..<logUniform(upTo: 8) {
+      time = time + Ticks(random.randomBelow(gap))
+      addRestart(of: nodes, at: time, for: Ticks(gap / 100 + 1))
     }
+    let anyTime = Ticks(random.randomBelow(max(endOfFaults.microseconds, 1)))
+    addRestart(of: nodes, at: anyTime)
   }
 
   /// Lets each crash keep some of the pending writes. Otherwise it would lose them all.
@@ -88,7 +101,10 @@ extension FaultGenerator {
     let nodes = scenario.recoveringNodes.subtracting(edited.nodesStoppedForGood)
     let mayTear = model.storage.contains(.powerLoss) && chance(50)
     for (store, settings) in zip(stores, edited.stores) {
+      // It would rescue the writes that another fault is meant to lose.
+      if settings.value.faults.contains(where: { $0.kind == .torn || $0.losesData }) { continue }
       add(StoreFault(.lostAck, of: store, at: nodes, until: endOfFaults))
+      // With checksums, a torn write is the same as a lost one.
       if mayTear, !settings.value.hasChecksums {
         add(StoreFault(.torn, of: store, at: nodes, until: endOfFaults))
       }
@@ -114,7 +130,7 @@ extension FaultGenerator {
     guard let index = edited.stores.firstIndex(where: { trigger.event == .write($0.name) }) else {
       return
     }
-    if edited.stores[index].value.delay.sampler.quantile(at: .max) == 0 {
+    if mayDelay, isInstant(index) {
       attempt {
         $0.stores[index].value.delay = Delay(durationText(Ticks(1)), .constantDelay(Ticks(1)))
       }
@@ -124,9 +140,9 @@ extension FaultGenerator {
     if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
   }
 
-  private mutating func addRestart(of nodes: NodeSet, at time: Ticks) {
-    let end = time + drawDowntime()
-    if recovering(nodes).isEmpty || end > scenario.gst { return }
+  private mutating func addRestart(of nodes: NodeSet, at time: Ticks, for downtime: Ticks? = nil) {
+    let end = time + (downtime ?? drawDowntime())
+    if recovering(nodes).isEmpty || end > stabilisation || time > edited.duration { return }
     edited.crashes.append(Outage(recovering(nodes), from: time, until: end))
   }
 
@@ -144,12 +160,22 @@ extension FaultGenerator {
       .subtracting(edited.nodesStoppedForGood)
   }
 
+  /// Any one, but often an early or a late one, because a log begins and ends with rare writes.
+  private mutating func drawOccurrence(among count: UInt64) -> UInt64 {
+    let (early, any) = (logUniform(upTo: count), 1 + random.randomBelow(count))
+    return pick([early, any, any, count + 1 - min(early, count)])
+  }
+
   private mutating func drawDowntime() -> Ticks {
     Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
   }
 
   private func recovering(_ nodes: NodeSet) -> NodeSet {
     nodes.intersection(scenario.recoveringNodes)
+  }
+
+  private func isInstant(_ store: Int) -> Bool {
+    edited.stores[store].value.delay.sampler.quantile(at: .max) == 0
   }
 
   private var stores: [StoreID] { edited.stores.indices.map { StoreID(UInt8($0)) } }

@@ -44,9 +44,7 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     guard mayDelay else { return }
-    // GST would end an isolation, but not a pause.
-    let triggers = scenario.gst == .never || scenario.liveness != nil ? edited.triggers : []
-    for isolation in triggers
+    for isolation in edited.triggers
     where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
       var pause = isolation
       (pause.fault, pause.peers) = (.pause, nil)

@@ -50,6 +50,7 @@ struct FaultGenerator {
   }
 
   mutating func addFaults(of strategy: HuntStrategy) {
+    defer { endTriggersAtGST() }
     // One fault can hide another, so half of the runs leave out the faults that the scenario draws.
     if chance(50) {
       if isDrawn("partitions") { edited.partitionRules = [] }
@@ -85,6 +86,15 @@ struct FaultGenerator {
     if model.timing == .asynchronous, chance(25) { slowDownForGood() }
     let hasCrashes = !edited.crashes.isEmpty || edited.triggers.contains { $0.fault == .crash }
     if faultsMustEnd, hasCrashes, chance(strategy == .storage ? 60 : 15) { keepPendingWrites() }
+  }
+
+  /// A liveness phase stops triggers by itself. Without one, progress may be due from GST on.
+  private mutating func endTriggersAtGST() {
+    guard scenario.liveness == nil else { return }
+    for (index, trigger) in edited.triggers.enumerated()
+    where trigger.duration != .never && !scenario.triggers.contains(trigger) {
+      edited.triggers[index].until = scenario.gst
+    }
   }
 
   private mutating func addMainFaults(of strategy: HuntStrategy) {
@@ -172,16 +182,14 @@ struct FaultGenerator {
   }
 
   private mutating func addTriggers() {
-    let seen = profile.events.filter { $0.count > 0 }
     let kinds = scenario.outages(of: scenario.serverNodes)
     let milder = Array(kinds.filter { $0 != .crash }.reversed())
     for _ in 0...below(2) where !kinds.isEmpty && !profile.events.isEmpty {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
-      // Some wait for an event that the profile lacks, because other faults may cause it.
       let sent = messageType().map(FaultTrigger.Event.message)
       let event =
         (chance(50) ? profile.events.first { $0.kind == sent } : nil)
-        ?? pick(seen.isEmpty || chance(20) ? profile.events : seen)
+        ?? drawEvent(among: profile.events)
       let fault: FaultTrigger.Fault =
         kinds[0] == .crash && (milder.isEmpty || chance(isCrashModel ? 33 : 70))
         ? .crash : pick(milder)
@@ -238,6 +246,12 @@ struct FaultGenerator {
       ? UInt8(below(schema.messages.count)) : pick(profile.messageTypes)
   }
 
+  /// Mostly an event that the profile has seen. Faults may cause the others.
+  mutating func drawEvent(among events: [RunProfile.Event]) -> RunProfile.Event {
+    let seen = events.filter { $0.count > 0 }
+    return pick(seen.isEmpty || chance(20) ? events : seen)
+  }
+
   /// One server or several; never none.
   mutating func someServers() -> NodeSet {
     var shuffled = servers
@@ -271,9 +285,6 @@ struct FaultGenerator {
 }
 
 extension Scenario {
-  /// Progress may be due after GST, and only a liveness phase stops a trigger then.
-  var allowsTriggers: Bool { gst == .never || liveness != nil }
-
   /// Returns the ways in which the fault model lets these nodes be away for a while.
   func outages(of nodes: NodeSet) -> [FaultTrigger.Fault] {
     (nodes.subtracting(recoveringNodes).isEmpty ? [.crash] : [])

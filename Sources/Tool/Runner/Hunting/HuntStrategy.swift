@@ -63,11 +63,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
       scenario.allowances.contains { $0.byzantine > 0 } ? nil : "no node may be Byzantine"
     case .calm:
       schema.tuning.resendTimeouts.isEmpty ? "the system does not name its resend timeouts" : nil
-    case .triggers where hasNoOutages, .leaders where hasNoOutages:
-      "the fault model allows no restart, pause or partition"
     case .triggers, .leaders:
-      scenario.allowsTriggers
-        ? nil : "the scenario has 'gst' but no 'liveness:' section, which would end the faults"
+      hasNoOutages ? "the fault model allows no restart, pause or partition" : nil
     case .storage where scenario.stores.isEmpty: "the system has no store and no files"
     case .storage:
       scenario.recoveringNodes.isEmpty && !scenario.faultModel.storage.contains(.ioErrors)

@@ -160,7 +160,13 @@ struct HuntedCase: Sendable {
 
   private var untriedSettings: [Named<String>] {
     var untried: [Named<String>] = []
-    if schema.implements.contains(.tasks), scenarioCase.scenario.faultModel.timing == .synchronous {
+    let scenario = scenarioCase.scenario
+    let end = scenario.liveness?.after ?? scenario.gst
+    if end < scenario.duration {
+      let faults = "outages and store faults after \(durationText(end))"
+      untried.append(Named(faults, "progress is due from then on"))
+    }
+    if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
       untried.append(Named("pauses of single tasks", "the timing is synchronous"))
     }
     if keepsParameters, !schema.tuning.ranges.isEmpty {

@@ -21,9 +21,11 @@ struct RunProfile: Sendable {
   /// The rare facts, and the types of message that few servers send in a round.
   private(set) var leaderEvents: [Event] = []
 
+  private static let tracedEvents: UInt64 = 2_000
+
   /// The request for a run from which a profile can be made.
   static func request(seed: UInt64) -> RunRequest {
-    var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<2_000)
+    var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<tracedEvents)
     request.maxEvents = 100_000
     return request
   }
@@ -59,10 +61,11 @@ struct RunProfile: Sendable {
       let sent = record.messages.byType.first { $0.label == type }?.sent ?? 0
       return (.message(UInt8(index)), (sent + 1) / 2)
     }
-    // The trace has only the first writes, so the count of the most frequent fact may be closer.
+    // If the trace has only the first writes, the count of the most frequent fact may be closer.
+    let estimate = record.events < Self.tracedEvents ? 0 : record.factCounts.max() ?? 0
     writes = schema.stores.map { store in
       let traced = trace.count { $0.action == "stored" && $0.label == store.name }
-      return (.write(store.name), max(UInt64(traced), record.factCounts.max() ?? 0))
+      return (.write(store.name), max(UInt64(traced), estimate))
     }
     events += writes
     leaderEvents = events.filter { event in

@@ -49,7 +49,11 @@ enum StallIngredient: String, CaseIterable {
     case .restart:
       edited.crashes.removeAll { $0.until != .never }
       edited.triggers.removeAll { $0.fault == .crash && $0.duration != .never }
-    case .store: for index in edited.stores.indices { edited.stores[index].value.faults = [] }
+    case .store:
+      // A write that survives a crash is no fault of the disk.
+      for index in edited.stores.indices {
+        edited.stores[index].value.faults.removeAll { $0.kind != .lostAck }
+      }
     case .clock: edited.clocks = []
     case .request: edited.operatorRules = []
     case .duplicate: for index in links { edited.linkRules[index].value.duplicate = nil }

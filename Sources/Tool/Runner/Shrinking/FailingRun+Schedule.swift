@@ -32,7 +32,7 @@ extension FailingRun {
     return edited
   }
 
-  /// The scenario without the fields that a schedule replaces. Steps cannot express store faults,
+  /// The scenario without the fields that a schedule replaces. Recorded steps lack store faults,
   /// so those may be kept. The leaders of `rounds:` stay, because the nodes read them.
   func scenarioForSchedule(keepsStoreFaults: Bool, isHealed: Bool = false) -> Scenario {
     var edited = scenario

@@ -40,10 +40,13 @@ extension LoadedScenario {
         record.properties[index].result = stuck
       }
       if let later {
-        // A value that flaps in the run itself may settle in the repeat.
-        let hasSettled =
-          later.obligation?.hasPrefix(property.result.unsettledBindings ?? "") == false
-        if later.verdict == .presumablyViolated, hasSettled || later.unsettledBindings != nil {
+        // The repeat knows best which value flaps: that of the run itself may have settled.
+        let hasSettled = property.result.unsettledBindings.map {
+          later.obligation?.hasPrefix($0) == false
+        }
+        if later.verdict == .presumablyViolated,
+          later.unsettledBindings != nil || hasSettled == true
+        {
           record.properties[index].result.obligation = later.obligation
         }
         let own = record.properties[index].result
