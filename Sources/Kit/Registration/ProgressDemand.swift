@@ -1,3 +1,5 @@
+import Determinism
+import Scenarios
 import TemporalLogic
 
 /// The progress that a property demands, as its parsed formula says.
@@ -26,5 +28,21 @@ extension ProgressDemand {
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")
     (namesCrashed, namesAbandoned) = (formula.names("crashed"), formula.names("abandoned"))
+  }
+}
+
+extension Blueprint {
+  /// Only a liveness phase makes `healed` true. With `gst` alone, an invariant would take the time
+  /// after GST for the time before it.
+  func checkUseOfHealed(in scenario: Scenario) -> [SystemSchema.ValidationError] {
+    guard scenario.gst != .never, scenario.liveness == nil else { return [] }
+    return scenario.properties.compactMap { name in
+      guard let formula = searchedProperty(name, in: scenario)?.formula, formula.names("healed"),
+        formula.hasSafetyPart, !formula.hasTimeBound
+      else { return nil }
+      return SystemSchema.ValidationError(
+        "gst", "\(name) names 'healed', but 'gst' alone does not make that true",
+        hint: "add 'liveness: {after: \(durationText(scenario.gst))}'")
+    }
   }
 }

@@ -79,6 +79,7 @@ public struct SystemEntry: Sendable {
         || $0 == .messageInjection && (blueprint.byzantine == nil || hasConnections)
     }
     if blueprint.requestTimer != nil { schema.implements.append(.openLoad) }
+    schema.check = { [check = schema.check] in check($0) + blueprint.checkUseOfHealed(in: $0) }
     self.schema = schema
     tlaOperators = blueprint.properties.map { ($0.name, $0.tla) }
     summaries = blueprint.properties.map { property in

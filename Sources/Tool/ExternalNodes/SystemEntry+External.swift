@@ -13,8 +13,8 @@ struct ExternalSystem: Sendable {
   init(_ hello: Hello) throws(WireError) {
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
-    let demanding = properties.filter(\.demandsProgress).map(\.name)
-    var schema = SystemSchema(hello, demandingProgress: demanding)
+    let demanding = properties.filter(\.usesLivenessPhase).map(\.name)
+    var schema = SystemSchema(hello, usingLivenessPhase: demanding)
     try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
     try hello.declared.spec?.checkConstants(schema.parameters)
@@ -58,7 +58,7 @@ struct ExternalSystem: Sendable {
 }
 
 extension SystemSchema {
-  fileprivate init(_ hello: Hello, demandingProgress demanding: [String]) {
+  fileprivate init(_ hello: Hello, usingLivenessPhase demanding: [String]) {
     self.init(name: hello.name, about: hello.about)
     groups = [.init("replica", "replicas", count: .replicas)]
     (faultModel, parameters, stores) = (
@@ -93,7 +93,7 @@ extension SystemSchema {
             hint: "give the store 'files' the fault 'unavailable'"))
       }
       if scenario.liveness != nil, scenario.asksForCoverage,
-        !scenario.formulas.contains(where: \.demandsProgress),
+        !scenario.formulas.contains(where: \.usesLivenessPhase),
         !scenario.properties.contains(where: demanding.contains),
         !scenario.properties.contains(where: hello.declared.propertiesWithDeadline.contains)
       {
@@ -129,13 +129,15 @@ extension SystemSchema {
 }
 
 extension Property {
-  fileprivate var demandsProgress: Bool {
-    if case .formula(let formula) = implementation { formula.isLiveness } else { false }
+  fileprivate var usesLivenessPhase: Bool {
+    formula.map { $0.isLiveness || $0.names("healed") } ?? false
   }
 }
 
 extension PropertyFormula {
-  fileprivate var demandsProgress: Bool { makeProperty(ExternalProjection.self).demandsProgress }
+  fileprivate var usesLivenessPhase: Bool {
+    makeProperty(ExternalProjection.self).usesLivenessPhase
+  }
 }
 
 extension Cluster<ExternalNode> {

@@ -85,6 +85,22 @@ class RandomModelTests(test_verdicts.NodeTest):
             )
 
 
+class HealedTests(test_verdicts.NodeTest):
+    def test_an_invariant_sees_the_end_of_the_faults(self):
+        node = """
+    def on_start(self, ctx): ctx.set_timer("late", 700 * MS)
+    @timer("late")
+    def late(self, ctx, key): ctx.emit("bad")
+"""
+        for formula, code in [("G (bad -> healed)", 0), ("G !(bad & healed)", 1)]:
+            self.write(node, GOAL.replace("F good", formula))
+            for words in [("run", "n.yaml"), HUNT]:
+                refusal = self.text(65, *words, "--set", "gst=500 ms")
+                self.assertIn("add 'liveness: {after: 500 ms}'", refusal)
+                self.text(code, *words, "--set", "gst=500 ms", "--set", "liveness={after: 500 ms}")
+        self.text(1, *HUNT)
+
+
 class LinkTests(test_verdicts.NodeTest):
     def test_a_stall_that_needs_a_lost_message_says_so(self):
         fields = "partitions: [{sides: [[replica 0], [replica 1]], until: 50 ms}]\ncheck: {budgets: {drop: 1}}"
