@@ -83,6 +83,21 @@ class StorageHuntTests(test_verdicts.NodeTest):
         report = self.text(0, *words, "--set", "gst=100 ms")
         self.assertIn("not tried: outages and store faults after 100 ms", report)
 
+    def test_no_slow_write_outlasts_gst(self):
+        node = """
+    def on_start(self, ctx): self.begun = {}; self.write(ctx, 0)
+    @timer("write")
+    def write(self, ctx, key):
+        self.begun[ctx.write("disk", 1)] = ctx.now
+        ctx.set_timer("write", 20 * MS)
+    def on_stored(self, ctx, token):
+        if ctx.now > max(self.begun[token], 500 * MS) + MS: ctx.emit("bad")
+    def on_store_failed(self, ctx, token): pass
+"""
+        fields = "gst: 500 ms\nassumes: {clockError: 0 ms}"
+        self.write(node, GOAL.replace("F good", "G !bad") + fields)
+        self.text(0, *HUNT, "--runs", "600", "--strategy", "operation,storage")
+
     def test_hunt_and_check_agree_on_what_a_crash_keeps_of_pending_writes(self):
         node = """
     def on_start(self, ctx):

@@ -109,7 +109,7 @@ struct FieldEffectTests {
     ),
     (
       "triggers=[{message: PREPARE, fault: crash, for: 9 ms}]",
-      "triggers.0.message=COMMIT; triggers.0.nodes=3; triggers.0.nth=2; triggers.0.fault=pause; triggers.0.delay=7 ms; triggers.0.for=1 s"
+      "triggers.0.message=COMMIT; triggers.0.nodes=3; triggers.0.nth=2; triggers.0.fault=pause; triggers.0.delay=7 ms; triggers.0.for=1 s; triggers.0.until=1 us"
     ),
     ("triggers=[{message: PREPARE, fault: isolate, for: 90 ms}]", "triggers.0.from=client 0"),
     ("triggers=[{fact: exec, fault: crash}]", "triggers.0.fact=final"),

@@ -300,7 +300,8 @@ struct HuntTests {
     var options = HuntOptions(runs: 100)
     options.strategies = [.swarm, .triggers]
     let report = try runner.hunt("tendermint", set: ["gst": "100 ms"], options: options)
-    #expect(report.skipped.map(\.name) == ["triggers"] && report.verdict == .notFound)
+    #expect(report.skipped.map(\.name) == ["outages and store faults after 100 ms"])
+    #expect(report.verdict == .notFound)
   }
 
   @Test(

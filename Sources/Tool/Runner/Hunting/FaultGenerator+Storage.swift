@@ -53,11 +53,12 @@ extension FaultGenerator {
       [.unavailable], [.falseFailure], [.unavailable, .falseFailure],
     ])
     for store in chance(50) ? stores : [pick(stores)] {
-      var chance = Probability(percent: Int(100 / oneIn))
+      var (chance, end) = (Probability(percent: Int(100 / oneIn)), end)
       // A node may retry at once. Time would stand still if all writes failed in no time.
       if oneIn == 1, isInstant(Int(store.index)) {
-        if mayDelay {
-          let delay = Ticks((end - start).microseconds / 256 + 1)
+        let delay = Ticks((end - start).microseconds / 256)
+        if mayDelay, delay > .zero {
+          end = end - delay
           add(StoreFault(.delay, of: store, at: nodes, from: start, until: end, by: delay))
         } else {
           chance = Probability(percent: 70)
@@ -147,8 +148,12 @@ extension FaultGenerator {
   }
 
   private mutating func add(_ fault: StoreFault) {
+    // The last slow write must be complete when progress is due.
+    var fault = fault
+    fault.by = min(fault.by, Ticks((endOfFaults - fault.from).microseconds / 2))
+    fault.until = min(fault.until, endOfFaults - fault.by)
     guard schema.supportedFeatures.contains(.storeFaults), !fault.nodes.isEmpty,
-      fault.from < fault.until, fault.until <= scenario.gst
+      fault.from < fault.until
     else { return }
     attempt { $0.stores[Int(fault.store.index)].value.faults.append(fault) }
   }
