@@ -93,11 +93,14 @@ class HealedTests(test_verdicts.NodeTest):
     def late(self, ctx, key): ctx.emit("bad")
 """
         for formula, code in [("G (bad -> healed)", 0), ("G !(bad & healed)", 1)]:
-            self.write(node, GOAL.replace("F good", formula))
-            for words in [("run", "n.yaml"), HUNT]:
-                refusal = self.text(65, *words, "--set", "gst=500 ms")
-                self.assertIn("add 'liveness: {after: 500 ms}'", refusal)
-                self.text(code, *words, "--set", "gst=500 ms", "--set", "liveness={after: 500 ms}")
+            fields = GOAL.replace("F good", formula)
+            self.write(node, fields + "gst: 500 ms")
+            self.assertIn("add 'liveness: {after: 500 ms}'", self.text(65, *HUNT))
+            self.write(node, fields + "liveness: {after: 500 ms}\ncheck: {timers: 1}")
+            self.text(code, "run", "n.yaml")
+            self.text(code, *HUNT, "--strategy", "operation")
+            self.assertIn("names 'healed'", self.text(2, "check", "n.yaml"))
+        self.write(node, fields)
         self.text(1, *HUNT)
 
 

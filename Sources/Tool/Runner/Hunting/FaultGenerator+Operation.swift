@@ -46,7 +46,8 @@ extension FaultGenerator {
   private mutating func addLongOutage() {
     // Only a deadline that the system computes for a liveness phase allows for a longer run.
     let hasFixedDeadline =
-      scenario.liveness.map { $0.chosenDeadline != nil } ?? schema.implements.contains(.deadline)
+      scenario.liveness.map { $0.chosenDeadline != nil || !mayMovePhase }
+      ?? schema.implements.contains(.deadline)
       || scenario.formulas.contains { timeBound.contains($0.name) }
     let (nodes, start) = (someServers(), drawTime())
     var end = stabilisation

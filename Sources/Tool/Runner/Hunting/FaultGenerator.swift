@@ -21,6 +21,8 @@ struct FaultGenerator {
   var demandsProgress = true
   /// The properties with a time bound of their own.
   var timeBound: [String] = []
+  /// False if a property may depend on the time at which the scenario's liveness phase begins.
+  var mayMovePhase = true
 
   /// The fields that the scenario draws from the seed. Only these may be removed or replaced.
   private let drawnFields: [String]

@@ -163,7 +163,8 @@ struct HuntedCase: Sendable {
     let scenario = scenarioCase.scenario
     let end = scenario.liveness?.after ?? scenario.gst
     if end < scenario.duration {
-      let faults = "outages and store faults after \(durationText(end))"
+      let time = scenario.liveness == nil ? "after \(durationText(end))" : "in the liveness phase"
+      let faults = "outages and store faults " + time
       untried.append(Named(faults, "progress is due from then on"))
     }
     if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
@@ -264,6 +265,9 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.demandsProgress = !arm.isReduced
+    generator.mayMovePhase = drawn.properties.compactMap { demands[$0] }.allSatisfy {
+      !$0.awaitsHealing || $0.isLiveness && schema.implements.contains(.deadline)
+    }
     generator.addFaults(of: arm.strategy)
     if drawn.needsItsLoad(demands) { generator.edited.keepEndlessLoads(of: drawn) }
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
