@@ -122,8 +122,8 @@ class DiskTests(test_verdicts.NodeTest):
 
     def test_a_saved_failure_and_its_summary_name_the_power_loss(self):
         self.library(REPLACE.replace("ctx.files.fsync_folder()", ""), DURABLE + CHECK)
-        self.command(1, "hunt", "--runs", "60", "--fail-fast", "1")
-        saved = min(self.folder.glob("results/*/hunt/*.yaml"), key=lambda path: len(path.name))
+        report = self.json(1, "hunt", "n.yaml", "--runs", "60", "--fail-fast", "1")
+        saved = self.folder / report["violations"][0]["saved"]
         for text in (saved.read_text(), self.text(0, "replay", str(saved))):
             self.assertIn("restarts after a power loss; lost: ", text)
 

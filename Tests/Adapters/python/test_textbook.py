@@ -36,4 +36,5 @@ class TextbookTests(test_end_to_end.ProgramTest):
                     words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
                     text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
                     self.assertIn(f"{broken} violated", text)
-                    self.assertIn("Shrunk", text)
+                    # The shrunk file need not have fewer steps. Only the first one is `.original`.
+                    self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
