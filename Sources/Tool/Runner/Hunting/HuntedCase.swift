@@ -170,6 +170,11 @@ struct HuntedCase: Sendable {
     if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
       untried.append(Named("pauses of single tasks", "the timing is synchronous"))
     }
+    if scenario.faultModel.timing == .synchronous, allowedFaults.contains(.storeUnavailable),
+      scenario.stores.contains(where: { $0.value.delay.sampler.quantile(at: .max) == 0 })
+    {
+      untried.append(Named("a time in which all writes fail", "the store needs a 'delay'"))
+    }
     if keepsParameters, !schema.tuning.ranges.isEmpty {
       untried.append(Named("other parameters", "the scenario limits the bandwidth"))
     }
