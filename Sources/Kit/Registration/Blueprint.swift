@@ -3,6 +3,7 @@ public import Cryptography
 import Determinism
 public import Faults
 public import Machine
+import Outcomes
 public import Scenarios
 public import Simulation
 public import TemporalLogic
@@ -133,9 +134,17 @@ public struct Blueprint<N: Node>: Sendable {
       scenario: scenario, request: request, cluster: cluster(scenario, cryptographer),
       cryptographer: cryptographer, properties: properties + compileFormulas(scenario.formulas),
       requestTimer: requestTimer, projection: projection)
-    switch nodes.kind {
-    case .correct(let driver): return try setup.simulate(setup.cluster, driver) { $0 }
-    case .forging(let support): return try support.simulate(setup)
+    var outcome =
+      switch nodes.kind {
+      case .correct(let driver): try setup.simulate(setup.cluster, driver) { $0 }
+      case .forging(let support): try support.simulate(setup)
+      }
+    guard scenario.liveness == nil else { return outcome }
+    for property in setup.properties where property.formula?.needsLivenessPhase == true {
+      if let index = outcome.record.properties.firstIndex(where: { $0.name == property.name }) {
+        outcome.record.properties[index].result = .lacksLivenessPhase
+      }
     }
+    return outcome
   }
 }

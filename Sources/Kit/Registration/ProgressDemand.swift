@@ -1,6 +1,6 @@
 import Determinism
 import Scenarios
-import TemporalLogic
+package import TemporalLogic
 
 /// The progress that a property demands, as its parsed formula says.
 package struct ProgressDemand: Equatable, Sendable {
@@ -29,6 +29,25 @@ extension ProgressDemand {
     awaitsHealing = formula.names("healed")
     (namesCrashed, namesAbandoned) = (formula.names("crashed"), formula.names("abandoned"))
   }
+}
+
+extension FormulaProperty {
+  /// Whether its verdict means nothing unless `healed` becomes true.
+  ///
+  /// `F[<= within after healed]` is the deadline of the phase itself. A run without a phase does
+  /// not exercise it, and a search reads it as "eventually".
+  var needsLivenessPhase: Bool {
+    guard names("healed") else { return false }
+    return !hasTimeBound || hasTimeBound(otherThan: "within")
+      || instanceFormula.store.atoms.contains("healed")
+  }
+}
+
+extension MonitorResult {
+  /// The result of a formula that names `healed`, in a run that cannot make it true.
+  package static let lacksLivenessPhase = Self(
+    .inconclusive,
+    obligation: "the run has no phase that makes 'healed' true; add 'liveness:', or use 'hunt'")
 }
 
 extension Blueprint {

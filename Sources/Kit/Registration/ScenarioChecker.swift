@@ -210,9 +210,7 @@ struct ScenarioChecker<N: Node> {
       return
         "has a time bound, but a search lets a message take any time; use 'run', or a formula without the bound"
     }
-    if let formula = property.formula, formula.names("healed"), !formula.hasTimeBound,
-      scenario.liveness != nil || scenario.gst != .never
-    {
+    if property.formula?.needsLivenessPhase == true {
       return
         "names 'healed', which a search never makes true; use 'hunt', or 'check.heals' and a formula without it"
     }

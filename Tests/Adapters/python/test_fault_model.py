@@ -103,6 +103,20 @@ class HealedTests(test_verdicts.NodeTest):
         self.write(node, fields)
         self.text(1, *HUNT)
 
+    def test_only_a_hunt_decides_without_a_liveness_phase(self):
+        node = '    def on_start(self, ctx): ctx.emit("good")\n'
+        for formula, more, code in [
+            ("G !(good & healed)", "", 1),
+            ("F (good & healed)", "", 0),
+            ("G F (good & healed)", "gst: 50 ms", 0),
+            ("G (healed -> F[<= 50ms] bad)", "gst: 50 ms", 1),
+            ("G (good -> F[<= 80ms] healed)", "gst: 50 ms", 0),
+        ]:
+            self.write(node, GOAL.replace("F good", formula) + "check: {timers: 1}\n" + more)
+            self.unchecked("add 'liveness:'", "run", "n.yaml")
+            self.text(2, "check", "n.yaml")
+            self.text(code, *HUNT)
+
 
 class LinkTests(test_verdicts.NodeTest):
     def test_a_stall_that_needs_a_lost_message_says_so(self):

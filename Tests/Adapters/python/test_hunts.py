@@ -87,6 +87,7 @@ class HuntTests(test_verdicts.NodeTest):
             'properties=[Property("P", "G (healed -> F[<= within] good)")], deadline=2 * SECOND'
         )
         self.write(LATE, "n: 2\nduration: 41 s\ngst: 1 s", options)
+        self.text(2, "run", "n.yaml")
         self.text(1, *SEEDS, "--budget", "1")
         self.text(0, *SEEDS, "--set", "gst=39 s")
         self.text(1, *SEEDS, "--budget", "1", "--set", "liveness.after=1 s")

@@ -274,7 +274,7 @@ struct CheckScenarioTests {
     let broken = nocturne([
       "check", "noc-pipeline", "--case", "one-view", "--no-expect", "--property", "Silence",
       "--set",
-      "formulas.Silence='G !(exists c: submitted(command: c)) & F healed'",
+      "formulas.Silence='G !(exists c: submitted(command: c)) & F (exists c: outcome(command: c))'",
     ])
     #expect(broken.exit == .unmet && broken.output.contains("Silence violated"), "\(broken)")
     // A primary that may stay down is faulty too.

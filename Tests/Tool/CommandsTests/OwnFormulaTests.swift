@@ -17,7 +17,7 @@ struct OwnFormulaTests {
       OrderedFirst: >
         forall m: G (outcome(command: m)
         -> O submitted(command: m))
-      Unheard: "forall r: G (rejected(replica: r) -> F healed)"
+      Unheard: "forall r: G (rejected(replica: r) -> F rejected(replica: 9))"
     expect: {Quick: holds, TooQuick: violated, OrderedFirst: holds, Unheard: vacuous}
 
     """
@@ -77,7 +77,7 @@ struct OwnFormulaTests {
   func mistakes(part: String, other: String, error: String) throws {
     var scenario = Self.scenario.replacing(part, with: other)
     if other.contains("[\"forall") {
-      scenario = scenario.replacing("F healed)\"", with: "F healed)\"]")
+      scenario = scenario.replacing("9))\"", with: "9))\"]")
     }
     let (exit, _, errors) = try run(scenario)
     #expect(exit == .badInput)

@@ -52,6 +52,8 @@ struct ProgressRuleTests {
       (afterHealing, MonitorResult(.holds), RunEnd(awaitsPhase: true), .open),
       (afterHealing, MonitorResult(.vacuous), RunEnd(length: 2), .met),
       (afterHealing, late, RunEnd(), .failed),
+      (forEver, .lacksLivenessPhase, RunEnd(awaitsPhase: true), .open),
+      (forEver, .lacksLivenessPhase, RunEnd(), .met),
       (afterHealing, early, RunEnd(length: 2, provisionalDeadline: 50), .failed),
       (afterHealing, late, RunEnd(length: 2, isAtRest: true, provisionalDeadline: 50), .open),
       (afterHealing, late, RunEnd(length: 32, provisionalDeadline: 50), .failed),

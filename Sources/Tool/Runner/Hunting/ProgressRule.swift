@@ -95,6 +95,8 @@ extension ProgressDemand {
     -> Decision
   {
     switch result.verdict {
+    // Only a continuation with a liveness phase can decide it.
+    case _ where result == .lacksLivenessPhase: return end.awaitsPhase ? .open : .met
     // A limit has cut the simulator's extension. A continuation has higher limits.
     case .inconclusive where isEndless: return .open
     case .violated:
