@@ -12,6 +12,8 @@ package struct ProgressDemand: Equatable, Sendable {
   package var hasOwnDeadline = false
   /// Whether it names `healed`, so that only a liveness phase exercises all of it.
   package var awaitsHealing = false
+  /// Whether its verdict depends on the time of that phase, so that nothing may move the phase.
+  package var needsLivenessPhase = false
   /// Whether it names `crashed`, which can excuse a dead server.
   package var namesCrashed = false
   /// Whether it names `abandoned`, which can excuse a dead client.
@@ -26,7 +28,7 @@ extension ProgressDemand {
     guard let formula else { return }
     (isLiveness, isEndless) = (formula.isLiveness, formula.isEndless)
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
-    awaitsHealing = formula.names("healed")
+    (awaitsHealing, needsLivenessPhase) = (formula.names("healed"), formula.needsLivenessPhase)
     (namesCrashed, namesAbandoned) = (formula.names("crashed"), formula.names("abandoned"))
   }
 }

@@ -14,7 +14,7 @@ package struct PartitionRule: Equatable, Sendable {
     var (closed, open) = (Ticks(1), Ticks(1))
   }
 
-  var kind: Kind
+  package var kind: Kind
   var sides: [NodeSet]
   package var from: Ticks
   var until: Ticks

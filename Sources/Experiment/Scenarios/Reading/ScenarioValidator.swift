@@ -184,10 +184,12 @@ struct ScenarioValidator {
         hint: "a core must be a quorum")
     }
     if let after = phase.after, after + phase.within > scenario.duration {
+      let deadline =
+        context.system.implements.contains(.deadline) ? "within \(phase.withinText) " : ""
       section.report(
         .outOfRange, at: \.liveness,
-        "the run ends at \(durationText(scenario.duration)), before the progress required within "
-          + "\(durationText(phase.within)) after \(durationText(after)) is due",
+        "the run ends at \(durationText(scenario.duration)), before the progress required "
+          + "\(deadline)after \(durationText(after)) is due",
         hint: "let the duration be \(durationText(after + phase.within)) at least")
     }
   }

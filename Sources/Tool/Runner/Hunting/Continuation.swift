@@ -37,7 +37,7 @@ struct Continuation {
     if early.pending.isEmpty { return run }
     let later = continuing(shorter, after: early, addsPhase: endsFaults)
     (run.violations, run.undecided) = (later.violations, later.undecided)
-    (run.scenario, run.gapAfterLoss) = (later.scenario, later.gapAfterLoss)
+    (run.scenario, run.doubt) = (later.scenario, later.doubt)
     return run
   }
 
@@ -46,7 +46,7 @@ struct Continuation {
   private func finishing(_ scenario: Scenario, after first: Run) -> Run {
     let run = continuing(scenario, after: first, addsPhase: endsFaults)
     guard !endsFaults, scenario.liveness == nil, run.violations.isEmpty, run.undecided.isEmpty,
-      run.gapAfterLoss == nil,
+      run.doubt == nil,
       scenario.properties.contains(where: { demands[$0]?.awaitsHealing == true })
     else { return run }
     return continuing(scenario, after: run, addsPhase: true)
@@ -113,7 +113,9 @@ struct Continuation {
 
   /// Returns the run to report, with the failed properties of the last run as its violations.
   private func reporting(_ failed: [String], of last: Run, among continuations: [Run]) -> Run {
-    let doubts = failed.compactMap { doubtAboutLoss($0, in: last) }
+    let doubts = failed.compactMap {
+      doubtAboutLoss($0, in: last) ?? doubtAboutPartition($0, in: last)
+    }
     let failed = failed.filter { !doubts.map(\.subject).contains($0) }
     var run = shorterRun(showing: failed, among: continuations) ?? last
     // A calm run delays its resend timers on purpose.
@@ -122,7 +124,7 @@ struct Continuation {
       for index in run.pending.indices { run.pending[index].caveat = caveat }
     }
     run.violations = (run.violations + run.pending).filter { failed.contains($0.property) }
-    (run.pending, run.gapAfterLoss) = ([], doubts.first)
+    (run.pending, run.doubt) = ([], doubts.first)
     return run
   }
 
@@ -132,6 +134,17 @@ struct Continuation {
       let reason = test.doubt(about: name, after: simulate(test.scenario).record)
     else { return nil }
     return Requirement(name, uncheckedBecause: reason)
+  }
+
+  /// An added liveness phase ends every partition, but an invariant may rely on a permanent one.
+  private func doubtAboutPartition(_ name: String, in run: Run) -> Requirement? {
+    let demand = demands[name] ?? .none
+    guard written.staysPartitioned, !demand.isLiveness, !demand.awaitsHealing,
+      let healing = run.scenario?.liveness?.after, let violation = run.result(of: name)?.violation,
+      violation.microseconds >= healing.microseconds
+    else { return nil }
+    let reason = "\(name) fails after the hunt has ended the permanent partition"
+    return Requirement(name, uncheckedBecause: reason + "; add 'liveness:' if it may end")
   }
 
   /// An earlier continuation with the same stalls as the last one, if it is better to report.
@@ -213,8 +226,13 @@ extension HuntedRun {
 }
 
 extension Scenario {
+  /// Whether it has a permanent partition, and nothing that ends it.
+  var staysPartitioned: Bool {
+    liveness == nil && gst == .never && partitionRules.contains { $0.kind == .permanent }
+  }
+
   /// GST, or the last fault of a node if that is later; nil if that time is not within the run.
-  fileprivate var gstAfterFaults: Ticks? {
+  var gstAfterFaults: Ticks? {
     guard crashes.allSatisfy({ $0.every == .never }) else { return nil }
     let outages =
       (crashes + pauses).map { $0.until == .never ? $0.from : $0.until } + triggers.map(\.until)

@@ -24,7 +24,9 @@ extension FaultGenerator {
   }
 
   private mutating func kill(_ node: NodeID, at time: Ticks) {
-    let latest = min(scenario.liveness?.after ?? .never, scenario.duration)
+    // A death after GST postpones the liveness phase that the hunt adds.
+    let phase = scenario.liveness?.after ?? (mayMovePhase ? .never : scenario.gst)
+    let latest = min(phase, scenario.duration)
     if !profile.events.isEmpty, chance(30) {
       let event = pick(profile.events)
       var trigger = FaultTrigger(.crash, after: event.kind, at: [node], for: .never)

@@ -21,7 +21,7 @@ struct FaultGenerator {
   var demandsProgress = true
   /// The properties with a time bound of their own.
   var timeBound: [String] = []
-  /// False if a property may depend on the time at which the scenario's liveness phase begins.
+  /// False if a property may depend on the time at which the liveness phase begins.
   var mayMovePhase = true
 
   /// The fields that the scenario draws from the seed. Only these may be removed or replaced.
@@ -94,7 +94,7 @@ struct FaultGenerator {
   private mutating func endTriggersAtGST() {
     guard scenario.liveness == nil else { return }
     for (index, trigger) in edited.triggers.enumerated()
-    where trigger.duration != .never && !scenario.triggers.contains(trigger) {
+    where (trigger.duration != .never || !mayMovePhase) && !scenario.triggers.contains(trigger) {
       edited.triggers[index].until = scenario.gst
     }
   }

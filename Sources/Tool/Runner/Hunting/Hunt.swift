@@ -22,8 +22,8 @@ struct Hunt {
   private var cutAttack: Requirement?
   /// The first pause that has left a busy loop undecided.
   private var cutLoop: Requirement?
-  /// The first stall that may only be bad luck.
-  private var unluckyStall: Requirement?
+  /// The first failure that may show no bug.
+  private var doubtfulFailure: Requirement?
   /// The properties that were still pending when the event limit ended a continued run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
@@ -115,7 +115,7 @@ struct Hunt {
       && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    let cut = [cutAttack, cutLoop, unluckyStall].compactMap(\.self)
+    let cut = [cutAttack, cutLoop, doubtfulFailure].compactMap(\.self)
     return (loop + cut + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
@@ -197,7 +197,7 @@ struct Hunt {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     cutAttack = cutAttack ?? run.gapAfterByzantinePanic
-    unluckyStall = unluckyStall ?? run.gapAfterLoss
+    doubtfulFailure = doubtfulFailure ?? run.doubt
     cutLoop = cutLoop ?? run.gapAfterPause
     if cutLoop != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {

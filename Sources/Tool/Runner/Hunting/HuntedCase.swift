@@ -165,7 +165,14 @@ struct HuntedCase: Sendable {
     if end < scenario.duration {
       let time = scenario.liveness == nil ? "after \(durationText(end))" : "in the liveness phase"
       let faults = "outages and store faults " + time
-      untried.append(Named(faults, "progress is due from then on"))
+      let due = scenario.liveness == nil ? scenario.gstAfterFaults : end
+      let later = due.map { "at " + durationText($0) } ?? "at the end of the run or later"
+      let start = due == end ? "from then on" : "after the scenario's own faults, " + later
+      untried.append(Named(faults, "progress is due " + start))
+    }
+    if scenario.staysPartitioned, demands.values.contains(where: \.isLiveness) {
+      let progress = "progress in the permanent partition after added faults"
+      untried.append(Named(progress, "the hunt ends it together with them"))
     }
     if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
       untried.append(Named("pauses of single tasks", "the timing is synchronous"))
@@ -270,9 +277,7 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.demandsProgress = !arm.isReduced
-    generator.mayMovePhase = drawn.properties.compactMap { demands[$0] }.allSatisfy {
-      !$0.awaitsHealing || $0.isLiveness && schema.implements.contains(.deadline)
-    }
+    generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
     generator.addFaults(of: arm.strategy)
     if drawn.needsItsLoad(demands) { generator.edited.keepEndlessLoads(of: drawn) }
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)

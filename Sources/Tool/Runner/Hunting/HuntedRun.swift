@@ -19,8 +19,8 @@ struct HuntedRun: Sendable {
   var omitted: [String] = []
   /// The properties that were still open when a limit ended the continuation.
   var undecided: [String] = []
-  /// A stall that may only be bad luck; see ``RandomLossTest``.
-  var gapAfterLoss: Requirement?
+  /// A failure that may show no bug, such as a stall by bad luck; see ``RandomLossTest``.
+  var doubt: Requirement?
   /// Whether the run had to go on beyond its duration.
   var isContinued = false
   /// Whether the run has demanded no progress.

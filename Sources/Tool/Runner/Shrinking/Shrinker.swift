@@ -24,6 +24,7 @@ struct Shrinker {
   /// protocol fails like that if its messages do not arrive.
   private let lacksProgress: Bool
   private let isProgram: Bool
+  private let keepsTimeOfPhase: Bool
 
   var candidates: Int { runner.count }
 
@@ -59,10 +60,10 @@ struct Shrinker {
     smallest = run
     let scenario = run.scenario
     let system = runner.systems[named: scenario.system]?.variant(for: scenario)
+    let demand = system?.demand(scenario, runner.property) ?? .none
     lacksProgress =
-      runner.verdict == .presumablyViolated
-      || scenario.schedule == nil
-        && system?.demand(scenario, runner.property).isLiveness == true
+      runner.verdict == .presumablyViolated || scenario.schedule == nil && demand.isLiveness
+    keepsTimeOfPhase = demand.needsLivenessPhase
     isProgram = system?.schema.implements.contains(.tasks) == true
     networks = ReliableLinks.candidates(for: scenario)
     self.runner = runner
@@ -310,9 +311,9 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
-    // A schedule cannot keep to a link rule with times, or to synchrony.
+    // A schedule cannot keep to a link rule with times, to synchrony, or to the time of `healed`.
     if isTooLongForSchedule || best.scenario.faultModel.timing == .synchronous
-      || best.scenario.links.contains(where: \.isTimed)
+      || best.scenario.links.contains(where: \.isTimed) || keepsTimeOfPhase
     {
       return false
     }
@@ -324,7 +325,8 @@ struct Shrinker {
 
   /// If the simplest timed run gives no schedule that fails within the limits, an earlier one may.
   private mutating func tryConvertEarlierRun() -> Bool {
-    guard lacksProgress, best.scenario.liveness != nil, !isTooLongForSchedule else { return false }
+    guard lacksProgress, best.scenario.liveness != nil, !isTooLongForSchedule, !keepsTimeOfPhase
+    else { return false }
     let (simplest, links) = (best, runner.links)
     for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
       runner.links = nil
