@@ -121,13 +121,13 @@ class HealedTests(test_verdicts.NodeTest):
         self.write(JOB, 'n: 4\nduration: 1 s\ngst: 500 ms\nformulas: {P: "F[<= 600ms] healed"}')
         self.text(0, *HUNT, "--strategy", "deaths")
         late = "crashes=[{node: replica 2, at: 550 ms}]"
-        self.assertIn("own faults, at 550 ms", self.text(0, *HUNT, "--set", late))
+        self.assertIn("'healed' before 550 ms", self.text(0, *HUNT, "--set", late))
         broken = "formulas.P='G (healed -> F[<= 100ms] bad)'"
         self.text(1, "hunt", "n.yaml", "--runs", "1", "--set", broken, "--out", "found")
         saved = [file.read_text() for file in (self.folder / "found").rglob("P-*.yaml")]
         self.assertEqual(["after: 500 ms" in text for text in saved], [True, True])
 
-    def test_an_invariant_may_rely_on_a_permanent_partition(self):
+    def test_a_property_may_rely_on_a_permanent_partition(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("ping", 300 * MS)
     @timer("ping")
@@ -135,10 +135,12 @@ class HealedTests(test_verdicts.NodeTest):
     @message("M")
     def got(self, ctx, sender, body): ctx.emit("bad")
 """
-        fields = 'n: 2\nduration: 1 s\nformulas: {P: "G !bad", Q: "F healed"}\n'
-        self.write(node, fields + "partitions: [{kind: permanent, sides: [replica 0, replica 1]}]")
-        self.unchecked("P fails after the hunt has ended", *HUNT, "--strategy", "seeds")
-        self.text(1, *HUNT, "--set", "liveness.after=500 ms")
+        for formula, kind in [("G !bad", "symmetric"), ("G (bad -> F good)", "permanent")]:
+            fields = f'n: 2\nduration: 1 s\nformulas: {{P: "{formula}", Q: "F healed"}}\n'
+            fields += f"partitions: [{{kind: {kind}, sides: [replica 0, replica 1]}}]"
+            self.write(node, fields)
+            self.assertIn("P fails after the hunt", self.text(2, "hunt", "n.yaml", "--runs", "2"))
+            self.text(1, *HUNT, "--set", "liveness.after=500 ms")
 
 
 class LinkTests(test_verdicts.NodeTest):

@@ -136,12 +136,11 @@ struct Continuation {
     return Requirement(name, uncheckedBecause: reason)
   }
 
-  /// An added liveness phase ends every partition, but an invariant may rely on a permanent one.
+  /// An added liveness phase ends every partition, but a property may rely on a permanent one.
   private func doubtAboutPartition(_ name: String, in run: Run) -> Requirement? {
-    let demand = demands[name] ?? .none
-    guard written.staysPartitioned, !demand.isLiveness, !demand.awaitsHealing,
-      let healing = run.scenario?.liveness?.after, let violation = run.result(of: name)?.violation,
-      violation.microseconds >= healing.microseconds
+    guard written.staysPartitioned, let healing = run.scenario?.liveness?.after,
+      let result = run.result(of: name),
+      result.violation?.microseconds ?? result.pendingSince ?? 0 >= healing.microseconds
     else { return nil }
     let reason = "\(name) fails after the hunt has ended the permanent partition"
     return Requirement(name, uncheckedBecause: reason + "; add 'liveness:' if it may end")
@@ -226,9 +225,10 @@ extension HuntedRun {
 }
 
 extension Scenario {
-  /// Whether it has a permanent partition, and nothing that ends it.
+  /// Whether it has a partition that nothing ends.
   var staysPartitioned: Bool {
-    liveness == nil && gst == .never && partitionRules.contains { $0.kind == .permanent }
+    liveness == nil && gst == .never
+      && partitionRules.contains { $0.kind != .flapping && $0.partition.until == .never }
   }
 
   /// GST, or the last fault of a node if that is later; nil if that time is not within the run.

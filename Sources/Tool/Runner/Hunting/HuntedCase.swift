@@ -165,10 +165,13 @@ struct HuntedCase: Sendable {
     if end < scenario.duration {
       let time = scenario.liveness == nil ? "after \(durationText(end))" : "in the liveness phase"
       let faults = "outages and store faults " + time
-      let due = scenario.liveness == nil ? scenario.gstAfterFaults : end
-      let later = due.map { "at " + durationText($0) } ?? "at the end of the run or later"
-      let start = due == end ? "from then on" : "after the scenario's own faults, " + later
-      untried.append(Named(faults, "progress is due " + start))
+      if scenario.liveness != nil || scenario.gstAfterFaults == end {
+        untried.append(Named(faults, "progress is due from then on"))
+      } else {
+        let due = scenario.gstAfterFaults.map { durationText($0) } ?? "the end of the run"
+        let reason = "the scenario's own faults or triggers may last so long"
+        untried += [Named(faults, "that is GST"), Named("'healed' before " + due, reason)]
+      }
     }
     if scenario.staysPartitioned, demands.values.contains(where: \.isLiveness) {
       let progress = "progress in the permanent partition after added faults"
