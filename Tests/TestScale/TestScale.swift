@@ -1,7 +1,9 @@
+public import Testing
+
 /// How much work the tests do. The engines are many times slower in a debug build, so there the
-/// tests draw fewer cases. CI runs both builds.
+/// tests take small inputs. `.ci/long full` runs them in release, with their full inputs.
 public enum TestScale {
-  /// Whether this is a release build. A single search that cannot be made smaller requires it.
+  /// Whether this is a release build.
   #if DEBUG
     public static let isFull = false
   #else
@@ -10,12 +12,22 @@ public enum TestScale {
 
   /// Returns `full` in a release build, and `quick` in a debug build.
   public static func count<Count: BinaryInteger>(_ full: Count, quick: Count) -> Count {
-    isFull ? full : quick
+    input(full, quick: quick)
   }
+
+  /// The same for an input that is not a number.
+  public static func input<Input>(_ full: Input, quick: Input) -> Input { isFull ? full : quick }
 
   /// Returns all cases in a release build. In a debug build, returns at most `quick` of them,
   /// evenly spaced from the first.
   public static func sample<Case>(_ cases: [Case], quick: Int) -> [Case] {
     isFull || cases.count <= quick ? cases : (0..<quick).map { cases[$0 * cases.count / quick] }
+  }
+}
+
+extension Trait where Self == ConditionTrait {
+  /// Skips a test in a debug build. Use it only if no small input shows the test's point.
+  public static var needsFullScale: Self {
+    .enabled(if: TestScale.isFull, "too large for a debug build; use '.ci/test --release'")
   }
 }
