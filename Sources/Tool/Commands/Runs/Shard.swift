@@ -50,14 +50,16 @@ extension Shard {
 }
 
 extension LoadedScenario {
+  /// Computed once for all scenarios, because the executable is large.
+  private static let programDigest = Result { () throws(FileError) in
+    Hashing.blake2b(try FileSystem.content(of: Subprocess.ownExecutable(), limit: 1 << 31)).bytes
+  }
+
   /// A digest of this program, and of the code that its children run.
   func codeDigest() throws(RunFailure) -> String {
-    let program: [UInt8]
-    do { program = try FileSystem.content(of: Subprocess.ownExecutable(), limit: 1 << 31) } catch {
-      throw .file(error)
-    }
+    let program = try Self.programDigest.mapError(RunFailure.file).get()
     do {
-      return Hashing.blake2b(Hashing.blake2b(program).bytes + (try host?.identifyCode() ?? [])).hex
+      return Hashing.blake2b(program + (try host?.identifyCode() ?? [])).hex
     } catch {
       throw .childFailed(error)
     }
