@@ -35,6 +35,7 @@ extension Command {
     ScenarioLocator.offersShipped.store(hasShippedSystems, ordering: .relaxed)
     let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
     let console = TerminalConsole()
+    DebugBuildNote.schedule(for: words, on: console, isShipped: hasShippedSystems)
     return runInWorkerProcess(words, console)
       ?? main(words, console: console, program: program(), isOwnCommandLine: true)
   }
