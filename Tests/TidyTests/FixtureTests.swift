@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 /// A piece of source that breaks a rule, or nearly does.
@@ -107,7 +108,7 @@ struct FixtureTests {
       "//", "\n", "\\", "func", "unsafe", "var", "public", "1.", ".5", "é", " ", "@", ":", "import",
     ]
     var state: UInt64 = 7
-    for length in 0..<2000 {
+    for length in 0..<TestScale.count(2_000, quick: 500) {
       var text = ""
       for _ in 0..<(length % 23) {
         state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407

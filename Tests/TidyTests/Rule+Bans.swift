@@ -112,7 +112,8 @@ extension Rule {
 
   private static func find(_ bans: [Ban], in file: SourceFile) -> [Violation] {
     var violations: [Violation] = []
-    for index in file.tokens.indices {
+    let firstWords = Set(bans.map { $0.pattern[0] })
+    for index in file.tokens.indices where firstWords.contains(file.tokens[index].text) {
       for ban in bans where matches(ban.pattern, at: index, file) {
         violations.append(
           file.violation(file.tokens[index].line, "\(ban.shown) is banned, use \(ban.use)"))

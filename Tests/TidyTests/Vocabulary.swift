@@ -36,10 +36,11 @@ enum Vocabulary {
   /// The same for a line of a file. A market has prices, and a hospital has patients.
   static func complaints(_ text: Substring, in path: String) -> [String] {
     let messages = complaints(text)
+    if messages.isEmpty { return [] }
     if ["examples/ledger/", "Applications.md"].contains(where: path.contains) {
       return messages.filter { !$0.hasPrefix("'price") && !$0.hasPrefix("'patient") }
     }
-    guard !messages.isEmpty,
+    guard
       ["arket", "README.md", "CHANGELOG.md", "claims.md", "hunt.md"].contains(where: path.contains)
     else { return messages }
     return messages.filter { !$0.hasPrefix("'price") }

@@ -166,7 +166,7 @@ struct EnvironmentTests {
   }
 
   @Test(
-    "A resumed search of a random protocol reaches the same limits", .enabled(if: TestScale.isFull))
+    "A resumed search of a random protocol reaches the same limits", .needsFullScale)
   func resumedAtRandom() throws {
     var (pauses, kinds) = (0, Set<ReachedLimit.Kind>())
     for seed in UInt64(1)...20 {

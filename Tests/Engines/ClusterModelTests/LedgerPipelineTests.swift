@@ -168,7 +168,7 @@ struct LedgerPipelineTests {
     var system = try LedgerPipeline.system(explored, ["S1", "S2f", "Agreement", "Integrity"])
     var reduced = try #require(system.compound)
     let ends = reduced.terminalMonitorStates()
-    for seed in UInt64(1)...60 {
+    for seed in UInt64(1)...TestScale.count(60, quick: 15) {
       #expect(ends.contains(system.monitorStateAfterRandomRun(seed)), "seed \(seed)")
     }
   }
@@ -194,7 +194,7 @@ struct LedgerPipelineTests {
 
   @Test(
     "The compound form violates the expected properties",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: [
       (nil, ""), ("finalAtOneAnchor", "S2f Durability"), ("showBeforeDurable", "S2 S2f Durability"),
     ])

@@ -55,8 +55,9 @@ struct RandomProtocolTests {
   @Test("Verdicts and path lengths are equal")
   func few() throws {
     var tally = Tally()
+    tally.maxStates = TestScale.count(60_000, quick: 5_000)
     for seed in UInt64(1)...TestScale.count(100, quick: 15) { try tally.compare(seed) }
-    #expect(tally.different == [])
+    #expect(tally.different == [] && tally.smaller > 3)
     guard TestScale.isFull else { return }
     // Guards against vacuity: some protocols fail, some pass, and many are reduced.
     #expect(tally.violated > 10 && tally.compared - tally.violated > 10 && tally.smaller > 50)

@@ -30,9 +30,13 @@ private struct Writer: Node {
 
 @Suite("Clusters against the reference model")
 struct ReferenceClusterTests {
+  /// The numbers of drops, duplicates, crashes and restarts.
+  private static let budgets: [(Int, Int, Int, Int)] =
+    [(0, 0, 0, 0), (1, 0, 0, 0), (0, 1, 0, 0), (0, 0, 1, 0)]
+    + TestScale.input([(1, 1, 1, 1), (2, 0, 1, 1)], quick: [(1, 0, 1, 1)])
+
   static let bounds: [ClusterBounds] = NetworkSemantics.allCases.flatMap { network in
-    [(0, 0, 0, 0), (1, 0, 0, 0), (0, 1, 0, 0), (0, 0, 1, 0), (1, 1, 1, 1), (2, 0, 1, 1)].map {
-      budget in
+    budgets.map { budget in
       var bounds = ClusterBounds(network: network)
       if network != .set { (bounds.drops, bounds.duplicates) = (budget.0, budget.1) }
       (bounds.crashes, bounds.restarts) = (budget.2, budget.3)

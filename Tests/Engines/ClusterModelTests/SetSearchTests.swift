@@ -62,7 +62,7 @@ private struct Comparison {
   private func search(_ seed: UInt64, _ delivery: SetDelivery?) throws -> Result {
     var options = SearchOptions()
     (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-    options.limits.states = delivery == nil ? 10_000 : 100_000
+    options.limits.states = delivery == nil ? TestScale.count(10_000, quick: 3_000) : 100_000
     let system = ClusterSystem(makeSetting(seed))
     let exploration =
       try delivery.map { try system.exploreSets($0, options) }

@@ -2,6 +2,7 @@ import Classics
 import Determinism
 import Synchronization
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import ModelChecking
@@ -66,7 +67,7 @@ struct CheckpointTests {
     .enumerated() {
       var options = SearchOptions()
       (options.stateComparison, options.round, options.batch) = (identity, 256, 32)
-      for needed in [5, 4] {
+      for needed in TestScale.input([5, 4], quick: [5 - number % 2]) {
         let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         let (resumed, pauses) = try Self.explore(
@@ -179,7 +180,9 @@ struct CheckpointTests {
   /// A store that refuses further writes simulates a killed process.
   @Test("A search can be resumed after being killed at any point of a save")
   func killed() throws {
-    for identity in [SearchOptions.StateComparison.fingerprint64, .exact] {
+    for identity in TestScale.sample(
+      [SearchOptions.StateComparison.fingerprint64, .exact], quick: 1)
+    {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
       (options.stateComparison, options.round) = (identity, 64)

@@ -2,6 +2,7 @@ import Classics
 import Determinism
 import Synchronization
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import ModelChecking
@@ -21,9 +22,10 @@ struct SpillTests {
 
   @Test("The result is the same under any memory limit")
   func same() throws {
+    let identities: [SearchOptions.StateComparison] = [.fingerprint64, .fingerprint128]
     for needed in [5, 4] {
       let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
-      for identity in [SearchOptions.StateComparison.fingerprint64, .fingerprint128] {
+      for identity in TestScale.input(identities, quick: [identities[needed % 2]]) {
         var options = SearchOptions()
         options.stateComparison = identity
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)

@@ -121,7 +121,7 @@ struct AllFaultsTests {
     let runs = Self.seeds.prefix(20).map { (seed: $0, outcome: Self.run($0)) }
     for kind in StoreFault.Kind.allCases {
       var changed = 0
-      for (seed, whole) in runs {
+      for (seed, whole) in runs where TestScale.isFull || changed < 2 {
         let less = Self.run(seed) { $0.faults.stores.removeAll { $0.kind == kind } }
         let isSame = whole.record.traceDigest == less.record.traceDigest
         if !isSame { changed += 1 }

@@ -35,7 +35,7 @@ struct DivergenceTests {
   @Test(
     "An impure node makes two runs differ, and the first difference is found",
     arguments: TestScale.sample(
-      [UInt64(1), 2, 4_095, 4_096, 4_097, 9_000, 12_288, 13_998], quick: 3))
+      [UInt64(1), 2, 4_095, 4_096, 4_097, 9_000, 12_288, 13_998], quick: 2))
   func impure(from: UInt64) {
     let probe = Self.probe(ImpureNode(from: from))
     #expect(

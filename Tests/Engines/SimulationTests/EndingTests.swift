@@ -109,7 +109,7 @@ struct EndingTests {
   }
 
   @Test(
-    "Endless requests at a node that cannot handle them end the run", .enabled(if: TestScale.isFull)
+    "Endless requests at a node that cannot handle them end the run", .needsFullScale
   )
   func overload() {
     let outcome = simulate([ToyNode()]) { plan in

@@ -5,6 +5,7 @@ import Machine
 import Outcomes
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("The journal of a run")
@@ -206,7 +207,7 @@ struct JournalTests {
 
   @Test(
     "Replaying a journal over reliable links reproduces the run",
-    arguments: UInt64(1)...20)
+    arguments: UInt64(1)...TestScale.count(20, quick: 8))
   func script(seed: UInt64) throws {
     let nodes = Self.nodes(seed)
     let first = try Self.run(nodes) { try? Self.addFaults(&$0, seed) }

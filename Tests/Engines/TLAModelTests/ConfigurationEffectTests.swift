@@ -152,7 +152,7 @@ import Testing
     }
   }
 
-  @Test(.enabled(if: TestScale.isFull))
+  @Test(.needsFullScale)
   func temporaryValuesAreFreed() throws {
     var limits = EvaluationLimits()
     (limits.valueBytes, limits.garbageBytes) = (4 << 20, 1 << 20)
@@ -166,7 +166,7 @@ import Testing
     #expect(result.record.isComplete && result.record.counts.distinct == 3_001)
   }
 
-  @Test(.enabled(if: TestScale.isFull))
+  @Test(.needsFullScale)
   func growingTemporaryValuesReuseTheirMemory() throws {
     var limits = EvaluationLimits()
     (limits.valueBytes, limits.garbageBytes) = (16 << 20, 1 << 20)
@@ -181,7 +181,7 @@ import Testing
     #expect(try check(module, "", others: [own]).kind == .assume && check(module, "").kind == nil)
   }
 
-  @Test(.enabled(if: TestScale.isFull))
+  @Test(.needsFullScale)
   func communityOperatorsEqualTheirDefinitions() throws {
     let laws = try vector("CommunityLaws.tla")
     let result = try check(laws, "")

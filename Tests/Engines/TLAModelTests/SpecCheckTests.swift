@@ -75,11 +75,12 @@ extension SpecCheck {
     let laws = try vector("Laws.tla")
     let result = try check(laws, "", limits: limits)
     #expect(result.kind == nil, "\(result.diagnostics.rendered)")
+    guard usesCaches || TestScale.isFull else { return }
     #expect(try check(laws.replacing("= 610", with: "= 611"), "", limits: limits).kind == .assume)
   }
 
   @Test(
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: ["Teleport", "Handover", "Fairness", "XavierArgmax", "MtorMerge"])
   func cachesWorkersAndCollectionsChangeNoResult(module: String) throws {
     let root = try #require(SpecLibrary.module("MC" + module))

@@ -1,5 +1,6 @@
 import Determinism
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Outcomes
@@ -53,7 +54,7 @@ struct CaseFoldTests {
   /// Workers and shards finish in any order.
   @Test(
     "Any order and any grouping of the seeds gives the same report",
-    arguments: 1...40 as ClosedRange<UInt64>)
+    arguments: UInt64(1)...TestScale.count(40, quick: 10))
   func orderIndependence(seed: UInt64) {
     var random = RandomRecords(seed)
     var records = (0..<(1 + random.below(12))).map { random.record(seed: $0) }

@@ -2,6 +2,7 @@ import Determinism
 import Diagnostics
 import Faults
 import Scenarios
+import TestScale
 import Testing
 
 @Suite("Random draws")
@@ -84,7 +85,7 @@ struct DrawTests {
     let more = Self.swarm + "\n  links.default.duplicate: {between: [0 %, 5 %]}"
     let fewer = Self.swarm.split(separator: "\n").filter { !$0.contains("bad: {some") }
       .joined(separator: "\n")
-    for seed in 1...20 as ClosedRange<UInt64> {
+    for seed in UInt64(1)...TestScale.count(20, quick: 4) {
       let values = try Self.drawn(Self.swarm, by: seed).drawn
       #expect(
         try Self.drawn(more, by: seed).drawn.filter { $0.name != "links.default.duplicate" }

@@ -43,7 +43,7 @@ struct FuzzTests {
       name: "fuzz.yaml", bytes: try Golden.bytes(of: "Valid/partition.yaml"))
     var generator = SplitMix64(state: seed)
     let keys = ["n", "links.default", "crashes.0.at", "expect.S1", "sweep", "let", "check.with.n"]
-    for _ in 0..<300 {
+    for _ in 0..<TestScale.count(300, quick: 75) {
       var value = Array("{a: [1 ms, $b]}".utf8)
       for _ in 0...generator.next() % 4 { mutate(&value, &generator) }
       var key = Array(keys[Int(generator.next() % UInt64(keys.count))].utf8)
@@ -74,7 +74,9 @@ struct FuzzTests {
     }
   }
 
-  @Test("Oversized files are rejected in bounded time", arguments: OversizedFiles.files.map(\.name))
+  @Test(
+    "Oversized files are rejected in bounded time",
+    arguments: TestScale.sample(OversizedFiles.files.map(\.name), quick: 10))
   func oversizedFiles(name: String) throws {
     let text = try #require(OversizedFiles.files.first { $0.name == name }?.text)
     let file = ScenarioTests.load(text)

@@ -2,6 +2,7 @@ import Determinism
 import Diagnostics
 import Linearizability
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite struct HistoryFileTests {
@@ -220,7 +221,7 @@ import Testing
   @Test func valuesAndKeysAreEqualAsInEDN() {
     let all = Self.values.enumerated().flatMap { row, values in values.map { (row, $0) } }
     for (row, one) in all {
-      for (otherRow, other) in all {
+      for (otherRow, other) in all where TestScale.isFull || abs(row - otherRow) <= 2 {
         let write = "0 :invoke :write [K V]\n0 :ok :write nil\n"
         let ofValue = write.replacing("K V", with: "0 \(one)") + "0 :invoke :cas [0 [\(other) 1]]"
         let ofKey = write.replacing("K V", with: "\(one) 1") + "0 :invoke :cas [\(other) [1 1]]"

@@ -34,7 +34,7 @@ import Testing
 
   @Test(arguments: [nil, 5])
   func dozensOfLostAnswersCostLittle(values: Int?) {
-    for seed in 0..<10 as Range<UInt64> {
+    for seed in UInt64(0)..<TestScale.count(10, quick: 3) {
       var generator = HistoryGenerator(
         clients: 5, values: values, lostPercent: 10, random: SplitMix64(state: seed))
       let history = generator.history(operations: 500)

@@ -60,7 +60,7 @@ struct TranslationTests {
     #expect(!agrees)
   }
 
-  @Test("An oversized translation returns nil", .enabled(if: TestScale.isFull))
+  @Test("An oversized translation returns nil", .needsFullScale)
   func tooLarge() throws {
     let formulas = [
       // Exceeds the BDD node limit.

@@ -119,7 +119,7 @@ struct ByzantineBehaviourTests {
       nodes: setting.nodes, behaviours: others + [setting.behaviour], fields: fields,
       replicas: replicas)
     var sum = FaultStatistics(kind: setting.name, requested: 0, injected: 0, effective: 0)
-    for seed in UInt64(1)...2 {
+    for seed in UInt64(1)...TestScale.count(2, quick: 1) {
       let record = try Self.run(scenario, seed: seed)
       #expect(Self.violated(record) == [], "seed \(seed)")
       let fault = Self.fault(setting.name, record)
@@ -136,7 +136,7 @@ struct ByzantineBehaviourTests {
   @Test("Pairs of behaviours violate no property", arguments: ofReplicas.indices)
   func compose(index: Int) throws {
     let first = Self.ofReplicas[index]
-    for step in [1, 5] {
+    for step in TestScale.sample([1, 5], quick: 1) {
       let second = Self.ofReplicas[(index + step) % Self.ofReplicas.count]
       let scenario = try Self.scenario(
         nodes: "replica \(index % 4)", behaviours: [first.behaviour, second.behaviour],
@@ -164,7 +164,7 @@ struct ByzantineBehaviourTests {
     for (replicas, nodes) in [(4, "replica 0"), (7, "replicas 0..1")] {
       let scenario = try Self.scenario(
         nodes: nodes, behaviours: Self.ofReplicas.dropFirst().map(\.behaviour), replicas: replicas)
-      for seed in UInt64(1)...3 {
+      for seed in UInt64(1)...TestScale.count(3, quick: 1) {
         #expect(Self.violated(try Self.run(scenario, seed: seed)) == [], "seed \(seed)")
       }
     }

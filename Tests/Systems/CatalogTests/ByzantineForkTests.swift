@@ -3,6 +3,7 @@ import FoundationEssentials
 import NocturneLedger
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 @testable import Registration
@@ -45,7 +46,7 @@ struct ByzantineForkTests {
     ])
   func boundary(name: String, forks: Bool) throws {
     let scenario = try Self.scenario("noc-f-ge-third", case: name)
-    for seed in UInt64(1)...2 {
+    for seed in UInt64(1)...TestScale.count(2, quick: 1) {
       let violated = ByzantineBehaviourTests.violated(
         try ByzantineBehaviourTests.run(scenario, seed: seed))
       #expect(violated.contains("Agreement") == forks)

@@ -2,6 +2,7 @@ import Diagnostics
 @testable import NocturneLedger
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 import Outcomes
 
@@ -38,7 +39,7 @@ struct ClientCrashTests {
   @Test("Every request of a restarted client gets an outcome, with no sequence number reused")
   func resumes() throws {
     let scenario = try Self.scenario(Self.crashes)
-    for seed in UInt64(1)...20 {
+    for seed in UInt64(1)...TestScale.count(20, quick: 5) {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let verdicts = record.properties.map { ($0.name, $0.result.verdict) }
       for (name, verdict) in verdicts where verdict != .vacuous {
@@ -54,7 +55,7 @@ struct ClientCrashTests {
   func forgets() throws {
     let scenario = try Self.scenario(Self.crashes + "\nmutant: forgetsRequests")
     var isOpen = 0
-    for seed in UInt64(1)...20 {
+    for seed in UInt64(1)...TestScale.count(20, quick: 5) {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let progress = record.properties.first { $0.name == "L1" }?.result.verdict
       #expect(record.load.rejected > 0 || progress != .holds, "seed \(seed)")

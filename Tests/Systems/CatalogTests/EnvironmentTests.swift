@@ -7,6 +7,7 @@ import Outcomes
 import Registration
 import Scenarios
 import TemporalLogic
+import TestScale
 import Testing
 
 /// The store, clock and network faults of a scenario take effect in the ledger's runs.
@@ -54,7 +55,7 @@ struct EnvironmentTests {
       crashes:
         - {node: replica 2, at: 1 s, restart: 1500 ms}
         - {node: replica 2, at: 2111 ms, restart: 3 s}
-      """, seeds: 1...2)
+      """, seeds: 1...TestScale.count(2, quick: 1))
     let names = ["delay": "storeDelay", "unavailable": "storeUnavailable"]
     #expect(Self.effective(names[kind] ?? kind, records) > 0)
     for property in records.flatMap(\.properties) {

@@ -74,7 +74,9 @@ struct ShippedSpecTests {
       + counts.filter { $0.1 != nil && $0.1 != $0.2 }.map(\.0)
   }
 
-  @Test("Each variant of a model has the recorded verdicts", arguments: smallModules)
+  @Test(
+    "Each variant of a model has the recorded verdicts",
+    arguments: TestScale.sample(smallModules, quick: 2))
   func variants(name: String) throws { try Self.compareVariants(name) }
 
   fileprivate static func compareVariants(_ name: String) throws {

@@ -37,7 +37,7 @@ struct TaskMappingTests {
 
   @Test(
     "Replicated routers take each step once, although one executes its log again",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func replicas() throws {
     let overrides = ["n": "4", "crashes": "[{node: router 1, at: 1 s, restart: 2 s}]"]
     let result = try steps(of: scenario("correct-replicated", in: "rta-mutants", overrides))

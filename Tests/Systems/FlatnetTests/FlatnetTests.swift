@@ -3,6 +3,7 @@ import FoundationEssentials
 import NocturneKit
 import Outcomes
 import PBFT
+import TestScale
 import Testing
 
 @testable import Flatnet
@@ -59,7 +60,9 @@ struct FlatnetTests {
       "mutant": "none", "variant": "repaired", "properties": "[\(all)]", "duration": "15 s",
     ])
     #expect(cases.count > 15)
-    for one in cases { #expect(try failures(one.scenario) == [], "\(one.name)") }
+    for one in TestScale.sample(cases, quick: 7) {
+      #expect(try failures(one.scenario) == [], "\(one.name)")
+    }
   }
 
   @Test("Only the target can read an intent's parameters")

@@ -1,6 +1,7 @@
 import ModelChecking
 import NocturneKit
 import Outcomes
+import TestScale
 import Testing
 
 @testable import Flatnet
@@ -32,16 +33,17 @@ struct OrderMappingTests {
 
   @Test(
     "The module's guard rejects the wrong step of a mutant or a flaw",
-    arguments: [
-      ("order", "Learn", "Sorted(c)"), ("zeroTime", "Learn", "Sorted(c)"),
-      ("execution", "Fire", "Range(log[v])"), ("forgetsFired", "Fire", "Range(fired[v])"),
-      ("signatures", "Receive", #"i \in store[u]"#),
-      ("skipCutValidation", "Choose", #"i \in store[i.origin]"#),
-      ("ignoresChain", "Choose", "~Conflict(i, j)"),
-      ("sendsBeforeDurable", "Issue", "~Conflict(i, j)"),
-      ("finality", "Learn", "< Len(chosen)"), ("skipCertificate", "Learn", "< Len(chosen)"),
-      ("quorumOffByOne", "Learn", "< Len(chosen)"), ("commitWithoutPrepared", "Learn", "cuts'"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("order", "Learn", "Sorted(c)"), ("zeroTime", "Learn", "Sorted(c)"),
+        ("execution", "Fire", "Range(log[v])"), ("forgetsFired", "Fire", "Range(fired[v])"),
+        ("signatures", "Receive", #"i \in store[u]"#),
+        ("skipCutValidation", "Choose", #"i \in store[i.origin]"#),
+        ("ignoresChain", "Choose", "~Conflict(i, j)"),
+        ("sendsBeforeDurable", "Issue", "~Conflict(i, j)"),
+        ("finality", "Learn", "< Len(chosen)"), ("skipCertificate", "Learn", "< Len(chosen)"),
+        ("quorumOffByOne", "Learn", "< Len(chosen)"), ("commitWithoutPrepared", "Learn", "cuts'"),
+      ], quick: 5))
   func mutants(name: String, action: String, conjunct: String) throws {
     let cases = try FlatnetTests.mutantCases([:]).filter { $0.name == name }
     let result = try steps(of: #require(cases.first).scenario)

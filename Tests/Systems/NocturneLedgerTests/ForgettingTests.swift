@@ -27,7 +27,7 @@ struct ForgettingTests {
   }
 
   @Test(
-    "Garbage collection gives the same verdicts with less memory", .enabled(if: TestScale.isFull),
+    "Garbage collection gives the same verdicts with less memory", .needsFullScale,
     arguments: [0] as [UInt64])
   func sameVerdicts(seed: UInt64) throws {
     let run = try Self.forgetting(seed: seed)

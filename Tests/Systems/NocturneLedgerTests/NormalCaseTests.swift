@@ -26,12 +26,14 @@ struct NormalCaseTests {
 
   @Test("Every command becomes final, and then no timer runs", arguments: [1, 4, 5, 7])
   func completes(replicas: Int) throws {
+    let commands = TestScale.count(100, quick: 30)
     let run = try ClusterRun(
-      Self.configuration(replicas: replicas, commands: 100, outstanding: 8), delay: 1...1)
-    try run.complete(100)
-    #expect(run.count("shown") == 100)
-    #expect(run.count("bound") == 100 * replicas)
-    #expect(run.count("final") == 100 * replicas)
+      Self.configuration(replicas: replicas, commands: UInt64(commands), outstanding: 8),
+      delay: 1...1)
+    try run.complete(commands)
+    #expect(run.count("shown") == commands)
+    #expect(run.count("bound") == commands * replicas)
+    #expect(run.count("final") == commands * replicas)
     #expect(run.count("rejected") == 0)
     #expect(run.deliveries("FETCH") + run.deliveries("SLOTS") == 0)
     #expect(run.record.ending == .quiet)
@@ -43,13 +45,14 @@ struct NormalCaseTests {
     "Visible is 160.064 ms plus three exchanges, final one more",
     arguments: [1, 4, 7], [0, 1_000, 13_300, 25_000] as [UInt64])
   func latency(replicas: Int, exchange: UInt64) throws {
-    var configuration = Self.configuration(replicas: replicas, commands: 20)
+    let commands = TestScale.count(20, quick: 4)
+    var configuration = Self.configuration(replicas: replicas, commands: UInt64(commands))
     configuration.timing.fanOut = .milliseconds(10)
     let run = try ClusterRun(configuration, delay: 25...25, wal: 0, ledger: 100)
     run.plan.costs = try CostModel([("sign.a", CPUTime(Ticks(64)))])
     run.plan.profiles.append(LinkProfile(delay: .constantDelay(Ticks(exchange))))
     run.plan.profile = { max($0.index, $1.index) < replicas ? 1 : 0 }
-    try run.complete(20)
+    try run.complete(commands)
     let hop = replicas == 1 ? 0 : exchange
     let visible: [UInt64] = run.times("offered").map { $0 + 160_064 + 3 * hop }
     #expect(run.times("shown") == visible)
@@ -58,14 +61,15 @@ struct NormalCaseTests {
 
   @Test("Batches fill up when the window is closed, and nothing is lost")
   func batching() throws {
-    var configuration = Self.configuration(replicas: 4, commands: 150, outstanding: 16)
+    let commands = TestScale.count(150, quick: 48)
+    var configuration = Self.configuration(replicas: 4, commands: UInt64(commands), outstanding: 16)
     configuration.clients = 8
     configuration.parameters.window = 4
     configuration.parameters.checkpointInterval = 2
     configuration.parameters.batchLimit = 8
     let run = try ClusterRun(configuration, delay: 1...1, wal: 0, ledger: 100)
-    try run.complete(1_200)
-    #expect(run.count("ordered") / 4 < 200, "most batches are full")
+    try run.complete(8 * commands)
+    #expect(run.count("ordered") / 4 < 8 * commands / 6, "most batches are full")
   }
 
   @Test(
@@ -82,12 +86,14 @@ struct NormalCaseTests {
 
   @Test("Three replicas go on without the fourth, two wait, and all catch up", arguments: [3, 2])
   func partition(connected: Int) throws {
-    let run = try ClusterRun(Self.configuration(replicas: 4, commands: 150), ledger: 100)
+    let commands = TestScale.count(150, quick: 70)
+    let run = try ClusterRun(
+      Self.configuration(replicas: 4, commands: UInt64(commands)), ledger: 100)
     run.isolate(connected..<4, from: 2_000, until: 62_000)
-    try run.complete(150)
+    try run.complete(commands)
     let before = run.count("shownFinal", before: 3_000)
     #expect(before < 50)
-    #expect(run.count("shownFinal", before: 62_000) == (connected == 3 ? 150 : before))
+    #expect(run.count("shownFinal", before: 62_000) == (connected == 3 ? commands : before))
   }
 
   @Test("Crashes, of all replicas too, lose nothing", arguments: 0..<UInt64(2))

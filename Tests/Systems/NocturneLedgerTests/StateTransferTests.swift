@@ -8,6 +8,7 @@ import Machine
 import Outcomes
 import Simulation
 import TemporalLogic
+import TestScale
 import Testing
 
 @Suite("State transfer and log compaction")
@@ -21,9 +22,10 @@ struct StateTransferTests {
 
   @Test("A replica that missed more than a window installs a snapshot and backfills")
   func lagging() throws {
-    let run = try ClusterRun(Self.configuration(commands: 300))
+    let commands = TestScale.count(300, quick: 150)
+    let run = try ClusterRun(Self.configuration(commands: UInt64(commands)))
     run.isolate(3..<4, from: 1_000, until: 9_000)
-    try run.complete(300)
+    try run.complete(commands)
     #expect(run.deliveries("STATE") > 0)
     #expect(run.record.ending == .quiet)
   }
@@ -48,7 +50,8 @@ struct StateTransferTests {
   }
 
   @Test(
-    "A crash in the middle of a transfer loses nothing", arguments: [0, 1] as [UInt64],
+    "A crash in the middle of a transfer loses nothing",
+    arguments: TestScale.sample([0, 1] as [UInt64], quick: 1),
     Phase.allCases)
   func crashing(seed: UInt64, phase: Phase) throws {
     // A run without crashes shows when the phase begins.
@@ -75,7 +78,7 @@ struct StateTransferTests {
     var largest = 0
     run.admits = { [unowned run] _, node, context in
       largest = max(largest, run.written[Int(context.me.index)].count)
-      if context.choose(300) == 0 {
+      if context.choose(TestScale.count(300, quick: 1_500)) == 0 {
         #expect((try? LedgerNode(canonicalBytes: node.canonicalBytes)) == node)
       }
       return true

@@ -4,6 +4,7 @@ import Determinism
 import Machine
 import NocturneLedger
 import Outcomes
+import TestScale
 import Testing
 
 /// Clusters whose primaries fail.
@@ -24,9 +25,10 @@ struct ViewChangeTests {
     "Commands come through when the primaries of the first views are dead",
     arguments: [(4, 1), (7, 1), (7, 2)])
   func deadPrimaries(replicas: Int, dead: Int) throws {
-    let run = try ClusterRun(Self.configuration(replicas: replicas, commands: 60))
+    let commands = TestScale.count(60, quick: 12)
+    let run = try ClusterRun(Self.configuration(replicas: replicas, commands: UInt64(commands)))
     for node in 0..<dead { run.crash(node, at: 0) }
-    try run.complete(60, from: dead)
+    try run.complete(commands, from: dead)
     // A retry, the request's timeout, that of the second view (twice as long), and the rest.
     let limit: Int = 400 + 500 + (dead - 1) * 2_000 + 200
     #expect(run.count("shownFinal", before: UInt64(limit)) > 0)
@@ -34,11 +36,13 @@ struct ViewChangeTests {
 
   @Test("A primary that dies in the middle of its work loses nothing", arguments: 0..<UInt64(2))
   func dyingPrimary(seed: UInt64) throws {
+    let commands = TestScale.count(120, quick: 60)
     let replicas = seed % 2 == 0 ? 4 : 7
     let run = try ClusterRun(
-      Self.configuration(replicas: replicas, commands: 120, outstanding: 4), seed: seed)
+      Self.configuration(replicas: replicas, commands: UInt64(commands), outstanding: 4), seed: seed
+    )
     run.crash(0, at: 300 + seed * 2, restart: 20_000)
-    try run.complete(120)
+    try run.complete(commands)
   }
 
   @Test("A partitioned primary is replaced, and catches up afterwards")

@@ -1,6 +1,7 @@
 import ModelChecking
 import NocturneKit
 import Outcomes
+import TestScale
 import Testing
 
 @testable import Tendermint
@@ -105,7 +106,9 @@ struct TendermintTests {
     ])
   func recovery(faults: String) throws { try expectAllHold(faults) }
 
-  @Test("A returning replica gets each missed decision about once", arguments: ["0 %", "10 %"])
+  @Test(
+    "A returning replica gets each missed decision about once",
+    arguments: TestScale.sample(["10 %", "0 %"], quick: 1))
   func catchUp(loss: String) throws {
     let record = try run(
       """

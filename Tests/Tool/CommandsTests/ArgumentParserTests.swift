@@ -1,6 +1,7 @@
 import Determinism
 import Diagnostics
 import Scenarios
+import TestScale
 import Testing
 
 @testable import Commands
@@ -134,7 +135,7 @@ struct ArgumentParserTests {
       state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
       return pieces[Int((state >> 33) % UInt64(pieces.count))]
     }
-    for length in 0..<3000 {
+    for length in 0..<TestScale.count(3_000, quick: 700) {
       let words = (0..<(length % 7)).map { _ in draw() }
       do throws(ArgumentParser.Failure) {
         _ = try ArgumentParser.parse(words)

@@ -26,7 +26,7 @@ struct AuditCommandTests {
     return nocturne(["audit", ledger])
   }
 
-  @Test("A ledger of 10,000 events passes", .enabled(if: TestScale.isFull))
+  @Test("A ledger of 10,000 events passes", .needsFullScale)
   func coldReplay() throws {
     let answer = try runAndAudit("noc-cold-replay")
     #expect(answer.exit == .met && answer.output.hasPrefix("PASS\n"))
@@ -43,7 +43,8 @@ struct AuditCommandTests {
 
   @Test(
     "The audit finds a replica's planted bug in its ledger",
-    arguments: [("quorumOffByOne", "A5"), ("frozenSequence", "A9"), ("finalAtOneAnchor", "A10")])
+    arguments: TestScale.sample(
+      [("quorumOffByOne", "A5"), ("frozenSequence", "A9"), ("finalAtOneAnchor", "A10")], quick: 1))
   func plantedBug(mutant: String, check: String) throws {
     let folder = try TemporaryFolder()
     let ledger = folder.path + "/ledger"
@@ -73,7 +74,8 @@ struct AuditCommandTests {
   }
 
   @Test(
-    "A rewritten history passes, so each form warns of the keys", arguments: ["1", "987654321"])
+    "A rewritten history passes, so each form warns of the keys",
+    arguments: TestScale.sample(["987654321", "1"], quick: 1))
   func publicKeys(seed: String) throws {
     let folder = try TemporaryFolder()
     let (real, forged) = (folder.path + "/real", folder.path + "/forged")

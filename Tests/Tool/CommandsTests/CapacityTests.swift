@@ -44,7 +44,7 @@ final class CapacityTests {
     try fileText(String(try #require(answer.errors.firstMatch(of: /report: (.*)/)).1))
   }
 
-  @Test("The capacity agrees with a dense sweep within 5 %", .enabled(if: TestScale.isFull))
+  @Test("The capacity agrees with a dense sweep within 5 %", .needsFullScale)
   func denseSweep() throws {
     let settings = ["clients.load.pattern=poisson", "clients.load.rest=4 s", "duration=14 s"]
     let rates = (28...48).map { "\(Double($0) / 4)/s" }.joined(separator: ", ")
@@ -91,7 +91,7 @@ final class CapacityTests {
   }
 
   @Test(
-    "Neither a slow start nor rare bursts mislead the search", .enabled(if: TestScale.isFull),
+    "Neither a slow start nor rare bursts mislead the search", .needsFullScale,
     arguments: [
       "links.slow={from: replicas, until: 2 s, delay: 1500 ms}",
       "clients.load={pattern: burst, burst: 80, rate: 0.2/s}",
@@ -128,7 +128,7 @@ final class CapacityTests {
       "costs=off", "links.default.delay=130 ms", "duration=2 s",
       "clients={lanes: 99, load: {rate: 80/s, rest: 1 s}}", "expect={reply.max: at most 400 ms}",
     ]
-    for command in ["capacity", "run"] {
+    for command in TestScale.sample(["run", "capacity"], quick: 1) {
       let answer = try ask(settings, command: command)
       #expect(answer.output.contains("own congestion control"), "\(answer)")
     }
@@ -156,7 +156,7 @@ final class CapacityTests {
 
   @Test(
     "A crowd of small clients is served after a burst",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: [("hotstuff", 100, 8), ("tendermint", 40, 16), ("nocturne", 40, 16)])
   func crowd(system: String, clients: Int, lanes: Int) throws {
     let scenario = """

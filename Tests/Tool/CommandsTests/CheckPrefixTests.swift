@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -52,7 +53,8 @@ struct CheckPrefixTests {
     #expect(run?.output.contains("verdict: Agreement violated") == true, "\(run as Any)")
   }
 
-  @Test("A prefix can send forged messages", arguments: ["none", "por"])
+  @Test(
+    "A prefix can send forged messages", arguments: TestScale.sample(["por", "none"], quick: 1))
   func forgeries(reduction: String) throws {
     let folder = try TemporaryFolder()
     let search = [

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -43,11 +44,12 @@ enum CheckRepetition {
 
 @Suite("Repeated checks")
 struct CheckRepetitionTests {
-  @Test("The document is the same each time, by one thread and by two")
+  @Test("The document is the same by one thread and by two")
   func same() {
-    for words in CheckRepetition.subjects {
-      #expect(CheckRepetition.document(words, workers: 1).contains(#""distinct":"#), "\(words)")
-      #expect(CheckRepetition.compare(words, times: 1).different == [])
+    for words in TestScale.sample(CheckRepetition.subjects, quick: 5) {
+      let alone = CheckRepetition.document(words, workers: 1)
+      #expect(alone.contains(#""distinct":"#), "\(words)")
+      #expect(CheckRepetition.document(words, workers: 2) == alone, "\(words)")
     }
   }
 }

@@ -6,9 +6,10 @@ import Testing
 
 @Suite("Walks through models, and their graphs")
 struct CheckWalkTests {
-  private static func explore(_ model: String, _ lines: String...) -> String {
+  private static func explore(_ model: String, _ lines: String..., options: [String] = []) -> String
+  {
     let console = CapturedConsole(input: lines)
-    #expect(Command.main(["check", model, "--explore"], console: console) == .met)
+    #expect(Command.main(["check", model, "--explore"] + options, console: console) == .met)
     return console.output
   }
 
@@ -41,8 +42,9 @@ struct CheckWalkTests {
 
   @Test("The ring begins in any of its states, and one of them is chosen")
   func beginnings() {
-    let output = Self.explore("token-ring", "3", "b", "2", "w", "?")
-    #expect(output.contains("3125 initial states: choose one by number"))
+    let output = Self.explore(
+      "token-ring", "3", "b", "2", "w", "?", options: ["--bounds", "machines=4"])
+    #expect(output.contains("256 initial states: choose one by number"))
     #expect(output.contains("'w' takes the name of a file") && output.contains("take step N"))
   }
 

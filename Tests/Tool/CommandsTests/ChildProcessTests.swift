@@ -91,6 +91,9 @@ final class ChildProcessTests {
     let outcome = try perform("replay", "hang", "--seed", "10", "--node-timeout", "5 s")
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("did not answer in time"))
     #expect(!hasProcessLeft)
+    // No other test waits long enough for this note.
+    let notes = outcome.errorText.ranges(of: "debug build. Set NOCTURNE_BUILD=release")
+    #expect(notes.count == (TestScale.isFull ? 0 : 1))
   }
 
   @Test(

@@ -67,7 +67,7 @@ struct ClaimTests {
         ("\(unfair): TypeOK", "undecided"), ("spec MCFairness_repaired: S9", "undecided"),
         ("spec MCGone: S1", "undecided"),
         ("audit noc-s1-fork published-no-fault: PASS", "undecided"),
-      ], quick: 5))
+      ], quick: 3))
   func verdict(evidence: String, obtained: String) throws {
     for predicted in ["holds", "refuted"] {
       let list = toyClaims("published: {predicted: \(predicted), \(evidence)}")

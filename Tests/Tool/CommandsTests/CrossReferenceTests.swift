@@ -8,7 +8,8 @@ import Testing
 
 @Suite("Cross-references")
 struct CrossReferenceTests {
-  @Test("No reference in the repository dangles")
+  /// For each change, `.ci/run` checks this with `spec xref`.
+  @Test("No reference in the repository dangles", .needsFullScale)
   func repository() throws {
     let files = try CrossReference.texts(in: ReferenceTests.root)
     for path in ["README.md", "results/specs.md", "specs/ledger/Teleport/MCTeleport_repaired.cfg"] {
@@ -42,7 +43,7 @@ struct CrossReferenceTests {
         ("spec MCFairness_repaired: L1_pub_latched", "no verdict for 'L1_pub_latched'"),
         // TLC stopped at the violation of L1.
         ("spec MCFairness_published_unfair: TypeOK", "no verdict for 'TypeOK'"),
-      ] as [(String, String?)], quick: 3))
+      ] as [(String, String?)], quick: 2))
   func evidence(evidence: String, problem: String?) {
     let list = toyClaims("published: {predicted: holds, \(evidence)}")
     let dangling = CrossReference(list, citedIn: [], .shipped).dangling
@@ -52,9 +53,10 @@ struct CrossReferenceTests {
 
   @Test(
     "A run of the published design is no evidence for the repaired one",
-    arguments: [
-      "noc-s1-fork published-two-writers: S1", "rta-security man-in-the-middle-published: R11",
-    ])
+    arguments: TestScale.sample(
+      [
+        "noc-s1-fork published-two-writers: S1", "rta-security man-in-the-middle-published: R11",
+      ], quick: 1))
   func design(evidence: String) {
     let list = toyClaims("repaired: {predicted: holds, run \(evidence)}")
     let dangling = CrossReference(list, citedIn: [], .shipped).dangling

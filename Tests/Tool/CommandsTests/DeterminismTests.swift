@@ -9,12 +9,12 @@ import Testing
 struct DeterminismTests {
   @Test(
     "Digests do not depend on the number of jobs",
-    arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
+    arguments: RepeatedRuns.sample)
   func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }
 
   @Test(
     "The crypto mode changes the trace digest, but not the shape digest",
-    arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
+    arguments: RepeatedRuns.sample)
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
   @Test("The crypto mode decides neither a tie between batches nor the order within a batch")
@@ -28,7 +28,7 @@ struct DeterminismTests {
   }
 
   @Test(
-    "Tracing does not change the digest", arguments: TestScale.sample(RepeatedRuns.short, quick: 4))
+    "Tracing does not change the digest", arguments: RepeatedRuns.sample)
   func watched(scenario: String) { RepeatedRuns.capture(scenario) }
 
   @Test("Some scenarios are short, some long")
@@ -62,6 +62,12 @@ private enum RepeatedRuns {
   static let long = ReferenceTests.scenarios.filter {
     (6_001...100_000).contains(ReferenceTests.events($0))
   }
+  static let sample = TestScale.input(
+    short,
+    quick: [
+      "examples/signed-vote.yaml", "flatnet/mtr-dup-triangle.yaml", "hotstuff/hotstuff.yaml",
+      "ledger/noc-viewchange-no-carry.yaml", "tendermint/tendermint.yaml",
+    ])
   /// These are left to `.ci/long verify`.
   static let huge =
     [

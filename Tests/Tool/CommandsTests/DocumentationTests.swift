@@ -1,5 +1,6 @@
 import Catalog
 import Registration
+import Scenarios
 import TestScale
 import Testing
 
@@ -71,7 +72,7 @@ struct DocumentationTests {
           !name.contains("/")
         else { continue }
         known += 1
-        let isModel = arguments.command == .check && Models.all.contains { $0.name == name }
+        let isModel = arguments.command == .check && Models.all.names.contains(name)
         #expect(
           isModel
             || ReferenceTests.scenarios.map(Path.name).contains(name + ScenarioLocator.suffix),
@@ -81,7 +82,7 @@ struct DocumentationTests {
     #expect(known > 40)
   }
 
-  @Test("The README's hunt is the program's", .enabled(if: TestScale.isFull))
+  @Test("The README's hunt is the program's", .needsFullScale)
   func hunt() throws {
     let text = try Self.text(of: "README.md")
     let folder = try TemporaryFolder()

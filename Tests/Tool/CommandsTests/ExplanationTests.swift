@@ -1,4 +1,5 @@
 import NocturneKit
+import TestScale
 import Testing
 
 @testable import Commands
@@ -57,16 +58,18 @@ struct ExplanationTests {
     #expect(formula == nil && diagnostics.first?.message.contains("a string") == true)
   }
 
-  @Test(arguments: [
-    ("submitted(m) -> F[<=1s] shownFinal(command: m)", true),
-    ("!submitted(m) | F (shown(command: m) | abandoned(m))", true),
-    ("submitted(m) -> F O shownFinal(command: m)", false),
-    ("O submitting(m) -> F shownFinal(command: m)", true),
-    ("submitted(m) -> (O shownFinal(command: m) | F shownFinal(command: m))", false),
-    ("submitting(m) -> F shownFinal(command: m)", false),
-    ("(submitted(m) & !outcome(command: m)) -> F shownFinal(command: m)", false),
-    ("submitted(m) -> F final(command: m)", false),
-  ])
+  @Test(
+    arguments: TestScale.sample(
+      [
+        ("submitted(m) -> F[<=1s] shownFinal(command: m)", true),
+        ("!submitted(m) | F (shown(command: m) | abandoned(m))", true),
+        ("submitted(m) -> F O shownFinal(command: m)", false),
+        ("O submitting(m) -> F shownFinal(command: m)", true),
+        ("submitted(m) -> (O shownFinal(command: m) | F shownFinal(command: m))", false),
+        ("submitting(m) -> F shownFinal(command: m)", false),
+        ("(submitted(m) & !outcome(command: m)) -> F shownFinal(command: m)", false),
+        ("submitted(m) -> F final(command: m)", false),
+      ], quick: 4))
   func aLastingFactAwaitsAPulse(body: String, isMistake: Bool) throws {
     let answer = try run("forall m: G (\(body))")
     #expect(answer.errors.contains("[awaited-pulse]") == isMistake, "\(answer)")
@@ -83,10 +86,11 @@ struct ExplanationTests {
     for fact in shown.values { #expect(try run("F \(fact)", "--quiet").exit == .met, "\(fact)") }
   }
 
-  @Test(arguments: ["run", "check"])
-  func aFailureHasItsMeaning(command: String) throws {
+  @Test(arguments: [["run", "--seed", "2"], ["check", "--reduce", "sets"]])
+  func aFailureHasItsMeaning(command: [String]) throws {
     let folder = try TemporaryFolder()
-    let output = nocturne([command, "signed-vote", "--case", "broken", "--out", folder.path]).output
+    let output = nocturne(command + ["signed-vote", "--case", "broken", "--out", folder.path])
+      .output
     #expect(output.contains("Agreement requires: G (count v"), "\(output)")
   }
 

@@ -76,7 +76,7 @@ struct FabricationTests {
   }
 
   @Test(
-    "Durability is checked against the records that survive a crash", .enabled(if: TestScale.isFull)
+    "Durability is checked against the records that survive a crash", .needsFullScale
   )
   func lost() {
     let words = ["check", "noc-pipeline", "--case", "alone", "--reduce", "por"]

@@ -17,12 +17,13 @@ import Testing
 @Suite("Hunting")
 struct HuntTests {
   private let runner = ScenarioRunner(systems: Systems.all)
+  private let runs: UInt64 = TestScale.count(300, quick: 90)
 
   /// Hunts in the signed vote, without the Byzantine node that its scenario has.
   private func huntVote(_ name: String, _ change: (inout HuntOptions) -> Void = { _ in }) throws
     -> HuntReport
   {
-    var options = HuntOptions(runs: 300)
+    var options = HuntOptions(runs: runs)
     change(&options)
     return try runner.hunt("signed-vote", case: name, set: ["byzantine": "[]"], options: options)
   }
@@ -76,7 +77,7 @@ struct HuntTests {
   @Test("A hunt stays within the fault bound, and never says that a property holds")
   func correct() throws {
     let report = try huntVote("correct")
-    #expect(report.verdict == .notFound && report.runs == 300 && !report.text.contains("holds"))
+    #expect(report.verdict == .notFound && report.runs == runs && !report.text.contains("holds"))
     #expect(report.strategies.allSatisfy { $0.runs > 0 && $0.refused == 0 })
   }
 
@@ -86,7 +87,7 @@ struct HuntTests {
     #expect(try huntVote("broken") { $0.jobs = 3 }.json(exit: 1) == whole.json(exit: 1))
     #expect(try huntVote("broken") { $0.seed = 2 }.json(exit: 1) != whole.json(exit: 1))
     let parts = try (1...3).map { number in try huntVote("broken") { $0.shard = (number, 3) } }
-    #expect(parts.map(\.runs) == [100, 100, 100])
+    #expect(parts.map(\.runs) == [runs / 3, runs / 3, runs / 3])
     let again = try huntVote("broken") { ($0.shard, $0.jobs) = ((2, 3), 5) }
     #expect(again.json(exit: 1) == parts[1].json(exit: 1))
     #expect(parts.map { $0.violations[0].firstRun % 3 } == [1, 2, 0])
@@ -135,7 +136,7 @@ struct HuntTests {
 
   @Test(
     "Each known bug is found in the plain scenario, and `run` repeats the saved files",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: [
       ("hotstuff", "noLock", "Agreement"), ("hotstuff", "forgetsLock", "Agreement"),
       ("tendermint", "validRoundUnchecked", "KeepsLock"),
@@ -161,7 +162,7 @@ struct HuntTests {
 
   @Test(
     "The faults of operation expose a stall, a slow catch-up and a collapse",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: [
       ("hotstuff", "mutant=neverFetchesRequests"),
       ("mtr-slow-links", "mutant=pullsFromAll"),
@@ -223,7 +224,7 @@ struct HuntTests {
 
   @Test(
     "A hunt demands progress without a liveness phase, and a shrunk stall still runs",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: [
       ("tendermint", "neverWishes"), ("tendermint", "neverRepeatsReply"),
       ("hotstuff", "neverTimesOut"), ("hotstuff", "runsAhead"),
@@ -240,7 +241,7 @@ struct HuntTests {
   }
 
   @Test(
-    "A correct system that is only slow is not reported", .enabled(if: TestScale.isFull),
+    "A correct system that is only slow is not reported", .needsFullScale,
     arguments: ["tendermint", "hotstuff"])
   func noFalseStall(scenario: String) throws {
     let report = try runner.hunt(scenario, options: HuntOptions(runs: 500))
@@ -250,7 +251,7 @@ struct HuntTests {
 
   @Test(
     "Without resends, a message that is dropped for being early stalls the ledger",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: ["forgetEarlyPrepares", "forgetEarlyCommits", "none"])
   func calm(mutant: String) throws {
     var options = HuntOptions(runs: 60)
@@ -297,7 +298,7 @@ struct HuntTests {
 
   @Test("After `gst`, no added fault keeps a correct system from meeting its deadline")
   func afterGST() throws {
-    var options = HuntOptions(runs: 100)
+    var options = HuntOptions(runs: TestScale.count(100, quick: 30))
     options.strategies = [.swarm, .triggers]
     let report = try runner.hunt("tendermint", set: ["gst": "100 ms"], options: options)
     #expect(report.skipped.map(\.name) == ["outages and store faults after 100 ms"])

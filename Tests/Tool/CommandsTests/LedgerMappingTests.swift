@@ -15,7 +15,7 @@ struct LedgerMappingTests {
     return answer.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  @Test("The scenario noc-specs matches every action", .enabled(if: TestScale.isFull))
+  @Test("The scenario noc-specs matches every action", .needsFullScale)
   func coverage() throws {
     let text = try output("run", "noc-specs")
     for module in ["EventLedger", "Hysteresis"] {

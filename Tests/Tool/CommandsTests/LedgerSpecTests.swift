@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -37,7 +38,7 @@ struct LedgerSpecTests {
       properties: [Spec:XavierPBFT]
       expect: {Spec:XavierPBFT: holds}
       duration: 3 s
-      """, "--seeds", "1..10", "--crypto", "ideal", "--quiet")
+      """, "--seeds", "1..\(TestScale.count(10, quick: 4))", "--crypto", "ideal", "--quiet")
     #expect(answer.exit == .met && answer.output.contains(Self.holds), "\(answer.output)")
   }
 }

@@ -1,3 +1,4 @@
+import TestScale
 import Testing
 
 @testable import Commands
@@ -41,7 +42,7 @@ struct LoadFigureTests {
   @Test(
     "A bound on latency fails in a stall, and is undecided if the stall has just begun",
     arguments: [("400 ms", ExitCode.unmet), ("990 ms", .inconclusive), ("5 s", .met)],
-    ["final", "consensus"])
+    TestScale.sample(["final", "consensus"], quick: 1))
   func bound(stall: (from: String, exit: ExitCode), stage: String) throws {
     let run = try Run(
       "clients: {lanes: 20, load: {rate: 10/s}}", "duration: 1010 ms",

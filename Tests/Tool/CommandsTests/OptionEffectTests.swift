@@ -68,7 +68,7 @@ struct OptionEffectTests {
 
   @Test(
     "An option changes the exit code, the output or the files",
-    arguments: TestScale.sample(lines, quick: 4))
+    arguments: TestScale.sample(lines, quick: 3))
   func effect(line: String) throws {
     let folder = try TemporaryFolder()
     let root = folder.path

@@ -96,7 +96,7 @@ final class ProgressBoundTests {
 
   @Test(
     "The repaired ledger meets the deadline; a client with unbounded backoff does not",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func keeps() {
     let (exit, output) = run("--seeds", "1..100", "--quiet")
     #expect(exit == .met)

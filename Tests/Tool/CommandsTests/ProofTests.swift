@@ -11,7 +11,9 @@ struct ProofTests {
     nocturne(["check", "noc-pipeline", "--case", name] + more)
   }
 
-  @Test("A bug in the order of a write and a message is found", arguments: ["none", "por"])
+  @Test(
+    "A bug in the order of a write and a message is found",
+    arguments: TestScale.sample(["por", "none"], quick: 1))
   func changeBeforeLog(reduction: String) {
     let answer = nocturne([
       "check", "noc-pipeline-large", "--case", "silent-primary", "--property", "ViewMonotone",
@@ -36,7 +38,7 @@ struct ProofTests {
     #expect(refused.exit == .badInput && refused.errors.contains("needs its log"))
   }
 
-  @Test("A lost message is made up for only after GST", .enabled(if: TestScale.isFull))
+  @Test("A lost message is made up for only after GST", .needsFullScale)
   func lostMessage() {
     #expect(check("lost-message").exit == .met)
     #expect(check("lost-message", "--set", "check.heals=false").exit == .inconclusive)
@@ -93,7 +95,7 @@ struct ProofTests {
   }
 
   @Test(
-    "A failed check keeps the report of its folder from passing", .enabled(if: TestScale.isFull),
+    "A failed check keeps the report of its folder from passing", .needsFullScale,
     arguments: [true, false])
   func report(heals: Bool) throws {
     let folder = try TemporaryFolder()
@@ -179,11 +181,11 @@ struct ProofTestsSlow {
   ]
 
   @Test(
-    "The view change is proved after two replicas have prepared", .enabled(if: TestScale.isFull))
+    "The view change is proved after two replicas have prepared", .needsFullScale)
   func proved() { #expect(nocturne(viewChange).exit == .met) }
 
   @Test(
-    "A broken view change forks", .enabled(if: TestScale.isFull),
+    "A broken view change forks", .needsFullScale,
     arguments: ["noPreparedCarry", "newViewBelowQuorum"])
   func refuted(mutant: String) {
     #expect(nocturne(viewChange + ["--set", "mutant=\(mutant)"]).exit == .unmet)

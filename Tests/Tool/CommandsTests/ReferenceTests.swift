@@ -24,11 +24,11 @@ struct ReferenceTests {
   }()
 
   /// The recorded number of events over all cases of a scenario.
-  static func events(_ scenario: String) -> Int {
-    record.reduce(0) { sum, line in
-      let fields = line.split(separator: "\t")
-      return fields[0] == scenario ? sum + (Int(fields[5]) ?? 0) : sum
-    }
+  static func events(_ scenario: String) -> Int { eventCounts[scenario] ?? 0 }
+
+  private static let eventCounts: [String: Int] = record.reduce(into: [:]) { counts, line in
+    let fields = line.split(separator: "\t")
+    counts[String(fields[0]), default: 0] += Int(fields[5]) ?? 0
   }
 
   /// Runs a scenario and formats its digests like the reference file.
@@ -46,7 +46,7 @@ struct ReferenceTests {
   func digestsAreOnRecord() throws {
     let isRecording = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil
     let scenarios = Self.scenarios.filter {
-      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 3_000)
+      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 1_300)
     }
     #expect(scenarios.count > 10)
     var all = ""

@@ -14,7 +14,7 @@ import Testing
 @Suite("Reports, shards and the index")
 struct ReportTests {
   private static let lively = """
-    clients: {lanes: 64, load: {rate: 20/s, commands: 40}}
+    clients: {lanes: 64, load: {rate: 20/s, commands: \(TestScale.count(40, quick: 24))}}
     links: {default: {delay: {uniform: [5 ms, 15 ms]}}}
 
     """
@@ -38,8 +38,9 @@ struct ReportTests {
       ])
     let figures = html.matches(of: /data-json='([^']+)'>([^<]+)/)
     #expect(figures.count > 40)
+    let numbers = try JSONDecoder().decode(JSONNumbers.self, from: Data(json.utf8)).byPath
     for figure in figures {
-      #expect(value(figure.1, in: json) == UInt64(figure.2.filter(\.isNumber)), "\(figure.1)")
+      #expect(numbers["/" + figure.1] == UInt64(figure.2.filter(\.isNumber)), "\(figure.1)")
     }
     for part in ["&lt;b&gt;&amp;", "class='band'", "class='dropped'", "recoveryUs", "intervalsUs"] {
       #expect(html.contains(part), "\(part)")
@@ -69,7 +70,7 @@ struct ReportTests {
 
   @Test(
     "Sixteen shards, merged, are one run byte for byte; a missing one is named",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func shards() throws {
     let folder = try TemporaryFolder()
     let (one, parts, merged) = (
@@ -183,7 +184,7 @@ struct ReportTests {
 
   @Test(
     "A streamed trace is the one that a folder of results holds",
-    arguments: [TraceFormat.perfetto, .shiviz])
+    arguments: TestScale.sample([TraceFormat.perfetto, .shiviz], quick: 1))
   func traces(form: TraceFormat) throws {
     let folder = try TemporaryFolder()
     _ = try folder.run(

@@ -8,20 +8,21 @@ import Testing
 struct ScreenTests {
   @Test(
     "A run answers on 40 lines",
-    .enabled(if: TestScale.isFull),
+    .needsFullScale,
     arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
   func height(name: String) {
     #expect(nocturne(["run", name]).output.count { $0 == "\n" } <= 40)
   }
 
-  @Test("Of a hundred cases, the one that fails is on the screen")
+  @Test("Of more cases than lines, the one that fails is on the screen")
   func manyCases() throws {
-    let counts = (1...100).map { "\($0)" }.joined(separator: ", ")
+    let last = TestScale.count(100, quick: 45)
+    let counts = (1...last).map { "\($0)" }.joined(separator: ", ")
     let answer = try TemporaryFolder().run(
-      "let: {k: 1}\nsweep: {k: [\(counts)]}\nclients: {count: 0}\nexpect: {completed: below 100 - $k}"
+      "let: {k: 1}\nsweep: {k: [\(counts)]}\nclients: {count: 0}\nexpect: {completed: below \(last) - $k}"
     )
     #expect(answer.output.count { $0 == "\n" } <= 40)
-    #expect(answer.output.contains("k=100  NO"), "\(answer)")
+    #expect(answer.output.contains("k=\(last)  NO"), "\(answer)")
   }
 
   @Test("A fork is named in the first five lines, and drawn")
@@ -71,11 +72,12 @@ struct ScreenTests {
       ["{model: closed}", "{model: closed, think: 3 ms, outstanding: 3}", "{rate: 50/s}"], quick: 1)
   )
   func endless(load: String) throws {
-    let scenario = "duration: 2 s\nclients: {lanes: 16, load: \(load)}\n"
+    let length = TestScale.count(2_000, quick: 600)
+    let scenario = "duration: \(length) ms\nclients: {lanes: 16, load: \(load)}\n"
     let folder = try TemporaryFolder()
     let healthy = try folder.run(scenario, "--quiet").output
     let stuck = try folder.run(
-      scenario + "crashes: [{node: replicas 0..1, at: 1950 ms}]", "--quiet"
+      scenario + "crashes: [{node: replicas 0..1, at: \(length - 50) ms}]", "--quiet"
     ).output
     #expect(healthy.contains("verdict: L1 presumably-holds"))
     #expect(stuck.contains("verdict: L1 presumably-violated"))
@@ -109,7 +111,8 @@ struct ScreenTests {
   @Test(
     "The template forks under 'check' only in its broken case", arguments: ["correct", "broken"])
   func template(name: String) {
-    let answer = nocturne(["check", "signed-vote", "--case", name])
+    let reduction = TestScale.input([], quick: ["--reduce", "sets"])
+    let answer = nocturne(["check", "signed-vote", "--case", name] + reduction)
     #expect(
       answer.output.contains("verdict: Agreement \(name == "broken" ? "violated" : "holds")"),
       "\(answer)")

@@ -1,6 +1,7 @@
 import Determinism
 import Outcomes
 import Reporting
+import TestScale
 import Testing
 
 @testable import Commands
@@ -10,6 +11,8 @@ import Testing
 final class SeedSweepTests {
   private let folder: TemporaryFolder
   private let file: String
+  /// The end of a sweep in which several seeds fail with `skipWAL`.
+  private let lastSeed = TestScale.count(60, quick: 30)
 
   /// Correct as written. With `skipWAL`, seeds that draw the crash and the partition fail.
   static let scenario = """
@@ -49,20 +52,20 @@ final class SeedSweepTests {
 
   @Test("One job and several give the same document")
   func jobs() {
-    let words = ["--seeds", "1..60", "--each", "--json", "--set", "mutant=skipWAL"]
-    let documents = [1, 2, 5].map { jobs in
+    let words = ["--seeds", "1..\(lastSeed)", "--each", "--json", "--set", "mutant=skipWAL"]
+    let documents = TestScale.input([1, 2, 5], quick: [1, 5]).map { jobs in
       let console = CapturedConsole()
       _ = Command.main(
         ["run", file, "--jobs", "\(jobs)", "--out", folder.path] + words, console: console)
       return console.output
     }
-    #expect(documents[0] == documents[1] && documents[0] == documents[2])
+    #expect(Set(documents).count == 1)
     #expect(documents[0].contains("\"drawn\":{\"partitions.1\":\"off\""))
   }
 
   @Test("'--fail-fast' stops at the same seed for any number of jobs")
   func failFast() throws {
-    let all = run("--seeds", "1..60", "--json", "--set", "mutant=skipWAL")
+    let all = run("--seeds", "1..\(lastSeed)", "--json", "--set", "mutant=skipWAL")
     #expect(all.exit == .unmet)
     let failing = all.output.split(separator: "{\"seed\":").dropFirst()
       .compactMap { $0.split(separator: ",").first.flatMap { UInt64($0) } }
@@ -70,16 +73,17 @@ final class SeedSweepTests {
     var documents: [String] = []
     for jobs in ["1", "3"] {
       let some = run(
-        "--seeds", "1..60", "--json", "--set", "mutant=skipWAL", "--fail-fast", "2", "--jobs", jobs)
+        "--seeds", "1..\(lastSeed)", "--json", "--set", "mutant=skipWAL", "--fail-fast", "2",
+        "--jobs", jobs)
       #expect(some.exit == .unmet)
-      #expect(some.output.contains("\"to\":60,\"count\":\(failing[1]),"))
+      #expect(some.output.contains("\"to\":\(lastSeed),\"count\":\(failing[1]),"))
       #expect(some.output.contains("\"complete\":false"))
       #expect(some.output.contains("\"violations\":2,"))
       #expect(!some.output.contains("{\"seed\":\(failing[2]),"))
       documents.append(some.output)
     }
     #expect(documents[0] == documents[1])
-    let sound = run("--seeds", "1..60", "--json", "--fail-fast", "2")
+    let sound = run("--seeds", "1..\(lastSeed)", "--json", "--fail-fast", "2")
     #expect(sound.exit == .met && sound.output.contains("\"complete\":true"))
   }
 
@@ -134,15 +138,16 @@ final class SeedSweepTests {
 
   @Test("Three failing seeds of a sweep get their own folders")
   func kept() throws {
-    _ = run("--seeds", "1..60", "--set", "mutant=skipWAL")
+    _ = run("--seeds", "1..\(lastSeed)", "--set", "mutant=skipWAL")
     let names = try FileSystem.entryNames(
       in: Path.join(folder.path, "results/swarm/repaired/mutant=skipWAL"))
-    #expect(names.count == 4 && names.contains("1-60"))
+    #expect(names.count == 4 && names.contains("1-\(lastSeed)"))
   }
 
   @Test("An uncaught canary fails the sweep")
   func canary() throws {
-    let canary = "canary: {set: {mutant: skipWAL}, seeds: 1..30, breaks: Agreement}\n"
+    let canary =
+      "canary: {set: {mutant: skipWAL}, seeds: 1..\(TestScale.count(30, quick: 12)), breaks: Agreement}\n"
     try AtomicFile.write(Self.scenario + "\n" + canary, to: file)
     let caught = run("--seeds", "1..3", "--verbose")
     #expect(caught.exit == .met)

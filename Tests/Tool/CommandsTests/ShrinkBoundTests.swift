@@ -78,7 +78,7 @@ struct ShrinkBoundTests {
 
   @Test(
     "A result that would run on for long gets a limit, and still fails",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func limit() throws {
     let result = try shrink(Self.endless, ShrinkOptions(property: "Agreement", budget: 1))
     let scenario = try load(result.scenario).scenario

@@ -3,6 +3,7 @@ import Diagnostics
 import Faults
 import Registration
 import Scenarios
+import TestScale
 import Testing
 
 @testable import Commands
@@ -41,6 +42,14 @@ struct ShrinkByzantineTests {
       "skipProofSignatures", 20, "S2", steps: 40,
       kept: ["[forgeReceipt]", "# forged by forgeReceipt"]),
   ]
+
+  /// A short run whose leader has a second behaviour, which the fork does not need.
+  static let shortRun = Subject(
+    words: [
+      "signed-vote", "--case", "broken", "--set",
+      "byzantine=[{nodes: replica 0, behaviours: [equivocate, replay]}]",
+    ], property: "Agreement", steps: 9,
+    kept: ["behaviours: [equivocate]", "# forged by equivocate"])
 
   /// Store faults, each with a failing seed.
   static let stores = [("ackBeforeDurable", UInt64(7)), ("rollback", 1)]
@@ -99,7 +108,9 @@ struct ShrinkByzantineTests {
     return text
   }
 
-  @Test("A necessary Byzantine node is kept", arguments: byzantineRuns.prefix(1))
+  @Test(
+    "A necessary Byzantine node is kept",
+    arguments: [TestScale.input(byzantineRuns[0], quick: shortRun)])
   func shrinksByzantineRun(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let text = try shrunk(subject, in: folder.path)

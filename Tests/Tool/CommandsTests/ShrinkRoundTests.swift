@@ -60,7 +60,7 @@ struct ShrinkRoundTests {
     #expect(!(original.yaml + "END").contains(text) && texts.contains { $0.contains(text) })
   }
 
-  @Test("A schedule replaces the trigger and the partitions", .enabled(if: TestScale.isFull))
+  @Test("A schedule replaces the trigger and the partitions", .needsFullScale)
   func schedule() throws {
     let result = try runner.shrink("hotstuff-attacks", case: "forgetsLock", seed: 1)
     let scenario = try load(result.scenario).scenario

@@ -228,7 +228,7 @@ struct ShrinkTests {
   }
 
   @Test(
-    "A run that needs none of its faults is found by another seed", .enabled(if: TestScale.isFull))
+    "A run that needs none of its faults is found by another seed", .needsFullScale)
   func fewerFaults() throws {
     let yaml = """
       name: faulty
@@ -274,7 +274,9 @@ struct ShrinkTests {
   @Test("The default property is the required violation; without a violation the exit code is 1")
   func choice() {
     let console = CapturedConsole()
-    let words = ["shrink", "noc-mutants", "--case", "quorumOffByOne", "--seed", "1", "--json"]
+    let words = [
+      "shrink", "noc-mutants", "--case", "quorumOffByOne", "--seed", "1", "--json", "--budget", "5",
+    ]
     #expect(Command.main(words, console: console) == .met)
     #expect(console.output.contains(#""property":"Agreement""#))
     let before = #""before":{"nodes":6,"faults":1,"steps":38,"messages":26}"#

@@ -7,14 +7,16 @@ import Testing
 
 @Suite("Models beside SPIN")
 struct SpinTests {
-  /// Whether SPIN and gcc are installed.
-  static let isInstalled: Bool = {
+  static let needsSpin: ConditionTrait = .enabled(
+    if: isInstalled, "SPIN is not installed; '.ci/setup spin gcc' installs it")
+
+  private static let isInstalled: Bool = {
     let words = ["-c", "command -v spin && command -v gcc"]
     return (try? Subprocess(executable: "/bin/sh", arguments: words).run().exitCode) == 0
   }()
 
   @Test(
-    "SPIN finds as many states of two-phase commit as we do", .enabled(if: isInstalled),
+    "SPIN finds as many states of two-phase commit as we do", needsSpin,
     arguments: TestScale.sample([(3, 288), (5, 8_832)], quick: 1))
   func twoPhaseCommit(managers: Int, states: UInt64) {
     var warnings: [String] = []
@@ -29,9 +31,7 @@ struct SpinTests {
     #expect(wrong.measurePicosecondsPerItem { warnings.append($0) } == nil && warnings.count == 1)
   }
 
-  @Test(
-    "SPIN confirms that some philosopher eats infinitely often", .enabled(if: isInstalled),
-    .enabled(if: TestScale.isFull))
+  @Test("SPIN confirms that some philosopher eats infinitely often", needsSpin)
   func philosophers() {
     var warnings: [String] = []
     let peer = SpinBaseline(

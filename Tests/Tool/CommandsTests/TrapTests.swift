@@ -1,4 +1,5 @@
 import Host
+import TestScale
 import Testing
 
 @testable import Commands
@@ -20,7 +21,7 @@ final class TrapTests {
 
   @Test(
     "A sweep names the seeds that trap, and keeps the others",
-    arguments: ["overflow", "recursion"], ["1", "3"])
+    arguments: ["overflow", "recursion"], TestScale.sample(["3", "1"], quick: 1))
   func sweep(system: String, jobs: String) throws {
     let outcome = try runFixtureProgram([
       "run", scenario("small"), scenario(system), "--jobs", jobs, "--out", folder.path,

@@ -29,7 +29,7 @@ struct StatisticsTests {
 
   @Test(
     "A slowdown of 5 % is found with ten seeds, and not claimed with five",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func power() {
     #expect(count(.slower, slowdown: 5, noise: 5) >= 990)
     #expect(count(.tooFewSeeds, slowdown: 5, noise: 5, seeds: 5) == 1_000)
@@ -37,7 +37,7 @@ struct StatisticsTests {
 
   @Test(
     "The false alarm rate is at most 5 %, even with much noise and no threshold",
-    .enabled(if: TestScale.isFull))
+    .needsFullScale)
   func falseAlarms() {
     #expect(count(.slower, slowdown: 0, noise: 40, threshold: 0) <= 50)
   }
@@ -96,7 +96,7 @@ struct StatisticsTests {
     var report = Samples.happy
     let sound = report.cases[0].measured
     #expect(sound.isWellFormed)
-    for (place, byte) in sound.canonicalBytes.enumerated() {
+    for (place, byte) in TestScale.sample(Array(sound.canonicalBytes.enumerated()), quick: 101) {
       var bytes = sound.canonicalBytes
       bytes[place] = byte == 0 ? .max : byte - 1
       guard let read = try? Measurements(canonicalBytes: bytes), read.isWellFormed else { continue }

@@ -52,7 +52,7 @@ struct DeadClientTests {
       try holds("system: hotstuff", "crashes: [{node: client 0, at: 1 s}]\nliveness: {after: 2 s}"))
   }
 
-  @Test("A hunt demands progress for the other clients", .enabled(if: TestScale.isFull))
+  @Test("A hunt demands progress for the other clients", .needsFullScale)
   func hunt() throws {
     var options = HuntOptions(runs: 1_000)
     (options.strategies, options.failFast) = ([.swarm], 1)

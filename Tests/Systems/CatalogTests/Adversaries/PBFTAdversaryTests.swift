@@ -77,7 +77,7 @@ struct PBFTAdversaryTests {
     #expect(types.isSuperset(of: ["PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "OUTCOME"]))
   }
 
-  @Test(.enabled(if: TestScale.isFull), arguments: ["0 B", "300 B"])
+  @Test(.needsFullScale, arguments: ["0 B", "300 B"])
   func theLedgerWithViewChangesAndCheckpoints(payload: String) throws {
     var run = try ledger(
       """

@@ -13,7 +13,7 @@ struct FormulaOracleTests {
   }
 
   @Test(
-    "An endless loop on FIFO links is decided", .enabled(if: TestScale.isFull),
+    "An endless loop on FIFO links is decided", .needsFullScale,
     arguments: [3_001_327, 4_000_086])
   func loops(seed: UInt64) throws {
     var coverage = Coverage()
