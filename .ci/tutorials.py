@@ -22,8 +22,10 @@ STEP = re.compile(
     re.MULTILINE | re.DOTALL,
 )
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
-# Only a slow machine prints such lines.
-PROGRESS = re.compile(r"^(candidates [\d,]+  [\d,]+/s|case \d+ of \d+: ).*\n", re.MULTILINE)
+# Only a slow machine or a debug build prints such lines.
+PROGRESS = re.compile(
+    r"^(candidates [\d,]+  [\d,]+/s|case \d+ of \d+: |note: this is a slow debug).*\n", re.MULTILINE
+)
 
 
 class Mismatch(Exception):

@@ -38,9 +38,14 @@ jobs:
       fail-fast: false
       matrix:
         task:
+          # The parts of `.ci/long full`.
+          - release-tests
           - slow-tests
-          - debug-tests
           - adapters
+          - packages
+          # Further tasks.
+          - python-oracles
+          - witnesses
           - versions
           - instructions
           - reference

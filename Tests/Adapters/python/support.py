@@ -1,14 +1,23 @@
-"""Shared by the tests. Run them with `python3 -m unittest discover Tests/Adapters/python`."""
+"""Shared by the tests. `.ci/adapters` runs them under pytest."""
 
 import os
 import subprocess
 import sys
+import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 ADAPTER = ROOT / "Sources/Adapters/python"
 EXAMPLES = ADAPTER / "examples"
 sys.path.insert(0, str(ADAPTER))
+
+IS_FULL = bool(os.getenv("NOCTURNE_FULL"))
+slow = unittest.skipUnless(IS_FULL, "slow; '.ci/long adapters' runs it")
+
+
+def count(variable, full, quick):
+    """The number of random cases. The environment variable can ask for more."""
+    return int(os.getenv(variable, full if IS_FULL else quick))
 
 
 def run(command, input="", cwd=None, **variables):

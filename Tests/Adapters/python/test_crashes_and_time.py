@@ -1,6 +1,7 @@
 """Tiny systems for the rules on crashes, timers, clocks and coins."""
 
 import test_saving
+from support import slow
 
 LEADERS = """
     def on_start(self, ctx):
@@ -169,6 +170,7 @@ import lib
         self.assertIn("their delays forbid", self.check(2, node % 50, fields, "G (bad -> O good)"))
         self.check(1, node % 70, fields, "G (bad -> O good)")
 
+    @slow
     def test_the_end_of_a_run_does_not_decide_persistence(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)
@@ -264,6 +266,7 @@ serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExi
         self.write(node, f"n: 1\nduration: 1 s\n{clients}", "G F !leads")
         self.nocturne(0, "hunt", "n.yaml", "--runs", "12", "--strategy", "delays,leaders")
 
+    @slow
     def test_a_long_stall_shrinks_to_a_short_run_that_is_still_stuck(self):
         node = """
     def on_start(self, ctx):

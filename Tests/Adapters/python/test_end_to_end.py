@@ -1,5 +1,6 @@
 """The adapter and the templates under the program that the variable NOCTURNE names."""
 
+import fcntl
 import os
 import re
 import shlex
@@ -38,6 +39,9 @@ class ProgramTest(unittest.TestCase):
             )
             target = ROOT / ".build/rust/target"
             target.mkdir(parents=True, exist_ok=True)
+            lock = os.open(target, os.O_RDONLY)
+            self.addCleanup(os.close, lock)
+            fcntl.flock(lock, fcntl.LOCK_EX)  # Each test replaces the one executable there.
             (self.folder / name / ".build").symlink_to(target)
         return self.folder / name
 

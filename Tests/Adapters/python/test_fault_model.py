@@ -10,6 +10,7 @@ import time
 
 import support
 import test_verdicts
+from support import count, slow
 from test_verdicts import JOB
 
 import fault_probe  # isort: skip
@@ -22,7 +23,7 @@ HUNT = ("hunt", "n.yaml", "--runs", "200", "--fail-fast", "1", "--budget", "30")
 class RandomModelTests(test_verdicts.NodeTest):
     def test_each_allowed_fault_occurs_and_no_other(self):
         shutil.copy(fault_probe.__file__, self.folder / "n.py")
-        for seed in range(int(os.environ.get("NOCTURNE_MODELS", "3"))):
+        for seed in range(count("NOCTURNE_MODELS", 3, quick=1)):
             pick = random.Random(seed).choice
             model = {
                 "links": ["reliable", "fair-lossy"][seed % 2],
@@ -127,6 +128,7 @@ class HealedTests(test_verdicts.NodeTest):
         saved = [file.read_text() for file in (self.folder / "found").rglob("P-*.yaml")]
         self.assertEqual(["after: 500 ms" in text for text in saved], [True, True])
 
+    @slow
     def test_a_property_may_rely_on_a_permanent_partition(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("ping", 300 * MS)
@@ -208,6 +210,7 @@ class LinkTests(test_verdicts.NodeTest):
             )
             self.text(code, "hunt", "n.yaml", "--strategy", "walks", "--runs", "1")
 
+    @slow
     def test_a_fixed_timeout_makes_no_progress_under_asynchrony(self):
         node = """
     def on_start(self, ctx):
@@ -253,6 +256,7 @@ class ProgressTests(test_verdicts.NodeTest):
             self.write(node.replace("SKIPPED", skipped), fields)
             self.text(code, "run", "n.yaml")
 
+    @slow
     def test_obligations_that_overlap_are_no_stall(self):
         node = """
     def on_start(self, ctx): self.go(ctx, 0)

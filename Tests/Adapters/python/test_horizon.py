@@ -1,14 +1,13 @@
 """Formulas like `G F p` and `F G p`, in systems that reach their steady state after the duration."""
 
 import json
-import os
 import random
 import re
 import shlex
 import sys
 
 import test_saving
-from support import run
+from support import count, run
 from test_end_to_end import PROGRAM
 
 # Replica 0 repeats one cycle of values for "leads". A late message changes it to another.
@@ -82,7 +81,7 @@ class HorizonTests(test_saving.SmallSystemTest):
         return json.loads(run([PROGRAM, "--node", node, *words, "--json"], cwd=self.folder).stdout)
 
     def test_the_verdict_is_that_of_the_steady_state(self):
-        for seed in range(int(os.environ.get("NOCTURNE_STEADY_STATES", "30"))):
+        for seed in range(count("NOCTURNE_STEADY_STATES", 30, quick=10)):
             dice = random.Random(seed)
             before, after = dice.sample(CYCLES, 2)
             delay, late = DELAYS[seed % len(DELAYS)], int(500 * 24 ** dice.random())
@@ -226,7 +225,7 @@ class HorizonTests(test_saving.SmallSystemTest):
         elif %s: ctx.emit("leads")
 """
         chains = [[20, 200], [20, 50], [20] * 12, [1, 30, 900, 27_000, 80_000]]
-        for seed in range(int(os.environ.get("NOCTURNE_TIMER_CHAINS", "4"))):
+        for seed in range(count("NOCTURNE_TIMER_CHAINS", 4, quick=1)):
             dice = random.Random(seed)
             chains.append([int(80_000 ** dice.random()) for _ in range(dice.randint(1, 8))])
         for index, chain in enumerate(chains):

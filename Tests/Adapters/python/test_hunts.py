@@ -1,6 +1,7 @@
 """A hunt reports only what is violated, and names what it has not demanded."""
 
 import test_verdicts
+from support import slow
 
 LATE = """
     def on_start(self, ctx): ctx.set_timer("late", 40_000 * MS)
@@ -110,6 +111,7 @@ class HuntTests(test_verdicts.NodeTest):
                     code, "hunt", "n.yaml", "--strategy", strategy, "--runs", "2", "--budget", "1"
                 )
 
+    @slow
     def test_a_run_goes_on_beyond_the_scenarios_own_faults(self):
         node = """
     def on_start(self, ctx):

@@ -1,13 +1,12 @@
 """Random formulas on runs that repeat a short cycle for ever, against the definition of LTL."""
 
 import json
-import os
 import random
 import shlex
 import sys
 
 import test_end_to_end
-from support import run
+from support import count, run
 from test_end_to_end import PROGRAM
 
 NODE = """
@@ -76,7 +75,7 @@ class PeriodicRunTests(test_end_to_end.ProgramTest):
 
     def test_run_agrees_with_the_definition(self):
         wrong, seen = [], set()
-        for seed in range(int(os.environ.get("NOCTURNE_PERIODIC_RUNS", "20"))):
+        for seed in range(count("NOCTURNE_PERIODIC_RUNS", 20, quick=6)):
             dice = random.Random(seed)
             # The first letter is that of the initial state.
             prefix = ["", *dice.choices(["", "a", "b", "c", "ab", "bc"], k=dice.randrange(3))]

@@ -3,10 +3,12 @@
 import re
 
 import test_saving
+from support import slow
 from test_crashes_and_time import RESTART
 
 
 class RecurrenceTests(test_saving.SmallSystemTest):
+    @slow
     def test_a_lasting_premise_demands_its_goal_again(self):
         node = """
     def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
@@ -32,6 +34,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.nocturne(0, "check", "n.yaml")
             self.nocturne(0, "run", "n.yaml")
 
+    @slow
     def test_a_growing_queue_is_no_stall(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)
@@ -65,6 +68,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.nocturne(run, "run", "n.yaml")
             self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    @slow
     def test_a_queue_that_serves_the_newest_first_is_no_stall(self):
         node = """
     def on_start(self, ctx):
@@ -95,6 +99,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
                 self.assertIn("in a repeat of 32000.000 ms" if run == 1 else "too short", report)
                 self.nocturne(hunt, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    @slow
     def test_a_queue_in_random_order_is_no_stall(self):
         node = """
     def on_start(self, ctx):
@@ -131,6 +136,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
             self.nocturne(1, "run", "n.yaml", "--seed", seed)
         self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
+    @slow
     def test_a_saved_stall_keeps_the_fault_that_it_needs(self):
         node = """
     def on_start(self, ctx):

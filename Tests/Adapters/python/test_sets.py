@@ -1,6 +1,7 @@
 """The set search, on tiny systems whose answers are known."""
 
 import test_saving
+from support import slow
 
 VOTES = """
     def on_start(self, ctx):
@@ -78,6 +79,7 @@ class SetSearchTests(test_saving.SmallSystemTest):
             "reduced by sets, complete", self.check(0, FORGED % (8, 7), FORGER % ("", ""), "G !bad")
         )
 
+    @slow
     def test_a_search_that_does_not_end_says_why(self):
         for limit in (["--states", "500"], ["--memory", "4 MiB"], ["--time", "2 s"]):
             text = self.sets(2, FORGED % (99, 24), FORGER % ("", ""), *limit)

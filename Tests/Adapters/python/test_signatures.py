@@ -4,6 +4,7 @@ import os
 import re
 
 import test_verdicts
+from support import count, slow
 from test_verdicts import ONE_VALUE
 
 FATES = """
@@ -105,6 +106,7 @@ class SignatureTests(test_verdicts.NodeTest):
             [trace] = self.folder.glob(f"o/n/*/*/{each['firstSeed']}/trace.txt")
             self.assertIn("panicked", trace.read_text())
 
+    @slow
     def test_a_hunt_shrinks_each_failure_and_its_files_test_a_fix(self):
         self.write(FATES, "n: 2\n" + NEVER_BAD)
         found = self.json(1, "hunt", "n.yaml", "--runs", "30", *TIMEOUT)["violations"]
@@ -125,7 +127,7 @@ class SignatureTests(test_verdicts.NodeTest):
             ("False", "delay: 5 ms"),
             ("True", "delay: {uniform: [1 ms, 20 ms]}"),
         ]
-        for seed in range(int(os.getenv("NOCTURNE_SHRINKS", "3"))):
+        for seed in range(count("NOCTURNE_SHRINKS", 3, quick=1)):
             has_timeout, link = links[seed % len(links)]
             fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n" + NEVER_BAD
             self.write(STREAM.replace("TIMEOUT", has_timeout), fields)
@@ -191,6 +193,7 @@ class SignatureTests(test_verdicts.NodeTest):
             self.assertIn(cause, text)
             self.assertIn(cause, self.text(0, "run", f"{fate}.yaml", *timeout))
 
+    @slow
     def test_the_shorter_wait_after_a_hang_is_stated(self):
         self.write(FATES.replace("ctx.choose(6)", "3"), "n: 1\n")
         for code, words in [
@@ -199,6 +202,7 @@ class SignatureTests(test_verdicts.NodeTest):
         ]:
             self.assertIn("only half a second", self.text(code, *words, "--node-timeout", "1 s"))
 
+    @slow
     def test_shrinking_takes_no_slow_step_for_a_hang(self):
         node = """
     def on_start(self, ctx):

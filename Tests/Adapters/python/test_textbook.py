@@ -5,7 +5,7 @@ import shlex
 import sys
 
 import test_end_to_end
-from support import EXAMPLES
+from support import EXAMPLES, slow
 from test_end_to_end import PROGRAM
 
 BUGS = {
@@ -29,12 +29,19 @@ class TextbookTests(test_end_to_end.ProgramTest):
             with self.subTest(name):
                 self.assertNotIn("not demanded", self.hunt(0, name, runs=runs))
 
-    def test_each_bug_is_found_and_shrunk(self):
+    def finds_and_shrinks(self, index):
         for name, bugs in BUGS.items():
-            for bug, broken in bugs.items():
-                with self.subTest(bug):
-                    words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
-                    text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
-                    self.assertIn(f"{broken} violated", text)
-                    # The shrunk file need not have fewer steps. Only the first one is `.original`.
-                    self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
+            bug, broken = list(bugs.items())[index]
+            with self.subTest(bug):
+                words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
+                text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
+                self.assertIn(f"{broken} violated", text)
+                # The shrunk file need not have fewer steps. Only the first one is `.original`.
+                self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
+
+    def test_the_first_bug_of_each_protocol_is_found_and_shrunk(self):
+        self.finds_and_shrinks(0)
+
+    @slow
+    def test_the_second_bug_of_each_protocol_is_found_and_shrunk(self):
+        self.finds_and_shrinks(1)

@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""swift-tests.py ARGUMENTS…: `swift test` on the last build, with progress.
+
+Swift Testing prints the failures and the last line. The progress and the reasons for skipped tests
+come from its event stream. A run in which no test has run is a failure.
+"""
+
+import collections
+import json
+import re
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+
+PROGRESS_SECONDS = 15
+BANNER = re.compile(r"\W+(Test run started|Testing Library Version|Target Platform)")
+
+
+class Tally:
+    """The state of a test run, read from a file of events that is still growing."""
+
+    def __init__(self, events):
+        self.events, self.partial_line = events, b""
+        self.tests, self.ended, self.skipped = set(), set(), {}
+
+    def update(self):
+        *lines, self.partial_line = (self.partial_line + self.events.read()).split(b"\n")
+        for line in lines:
+            record = json.loads(line)["payload"]
+            kind, test = record["kind"], record.get("testID")
+            if kind == "function":
+                self.tests.add(record["id"])
+            elif kind == "testEnded" and test in self.tests:
+                self.ended.add(test)
+            elif kind == "testSkipped" and test in self.tests:
+                reason = re.search(r' skipped: "(.*)"$', record["messages"][0]["text"])
+                self.skipped[test] = reason[1] if reason else "no reason is given"
+
+    def print_progress(self, seconds):
+        self.update()
+        left = self.tests - self.ended - self.skipped.keys()
+        if left:
+            done = len(self.tests) - len(left)
+            waiting = f"; waiting for {describe(left)}" if len(left) <= 2 else ""
+            print(f"{done:,} of {len(self.tests):,} tests after {seconds:.0f} s{waiting}")
+
+    def print_skipped(self):
+        by_reason = collections.defaultdict(list)
+        for test, reason in self.skipped.items():
+            by_reason[reason].append(test)
+        for reason, tests in sorted(by_reason.items()):
+            print(f"Skipped {describe(tests)}: {reason}")
+
+
+def describe(tests):
+    """Names a few tests in a form that works as a filter, or counts many."""
+    if len(tests) > 3:
+        return f"{len(tests)} tests"
+    return ", ".join(sorted(test.partition(".")[2].partition("(")[0] for test in tests))
+
+
+def print_output(process):
+    for line in process.stdout:
+        if line.strip() and not BANNER.match(line):
+            print(line, end="")
+
+
+def run(arguments, events):
+    command = ["swift", "test", "--skip-build", "--disable-xctest", "--quiet", *arguments]
+    command += ["--event-stream-version", "0", "--event-stream-output-path", events.name]
+    tally, start = Tally(events), time.monotonic()
+    with subprocess.Popen(
+        command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace"
+    ) as process:
+        printer = threading.Thread(target=print_output, args=[process], daemon=True)
+        printer.start()
+        printer.join(PROGRESS_SECONDS)
+        while printer.is_alive():
+            tally.print_progress(time.monotonic() - start)
+            printer.join(PROGRESS_SECONDS)
+    tally.update()
+    tally.print_skipped()
+    if process.returncode == 0 and not tally.ended:
+        sys.exit("error: no test has run; 'swift test list --skip-build' prints their names")
+    return process.returncode
+
+
+if __name__ == "__main__":
+    sys.stdout.reconfigure(line_buffering=True)
+    try:
+        with tempfile.NamedTemporaryFile(buffering=0) as events:
+            sys.exit(run(sys.argv[1:], events))
+    except KeyboardInterrupt:
+        sys.exit(130)
