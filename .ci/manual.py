@@ -14,6 +14,7 @@ PLACES = {
     ".github": "project",
     ".ci": "project/ci",
 }
+LEFT_BY_RUNS = re.compile(r"\.|(__pycache__|results|Cargo\.lock)$")
 # Code comes first, so that what looks like a link inside it is passed over.
 LINK = re.compile(r"(?s:^ *```.*?^ *```$)|`[^`\n]*`|\]\((?!\w+:)(?P<path>[^)#\s]+)", re.MULTILINE)
 
@@ -27,7 +28,7 @@ def files_in(path):
     if path.is_file():
         return [path]
     entries = sorted(each for each in path.iterdir() if not each.is_symlink())
-    kept = [each for each in entries if not re.match(r"\.|(__pycache__|results)$", each.name)]
+    kept = [each for each in entries if not LEFT_BY_RUNS.match(each.name)]
     return [file for each in kept for file in files_in(each)]
 
 

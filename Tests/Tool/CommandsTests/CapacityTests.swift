@@ -128,7 +128,7 @@ final class CapacityTests {
       "costs=off", "links.default.delay=130 ms", "duration=2 s",
       "clients={lanes: 99, load: {rate: 80/s, rest: 1 s}}", "expect={reply.max: at most 400 ms}",
     ]
-    for command in TestScale.sample(["run", "capacity"], quick: 1) {
+    for command in ["capacity", "run"] {
       let answer = try ask(settings, command: command)
       #expect(answer.output.contains("own congestion control"), "\(answer)")
     }

@@ -1,4 +1,3 @@
-import TestScale
 import Testing
 
 @testable import Commands
@@ -46,7 +45,7 @@ enum CheckRepetition {
 struct CheckRepetitionTests {
   @Test("The document is the same by one thread and by two")
   func same() {
-    for words in TestScale.sample(CheckRepetition.subjects, quick: 5) {
+    for words in CheckRepetition.subjects {
       let alone = CheckRepetition.document(words, workers: 1)
       #expect(alone.contains(#""distinct":"#), "\(words)")
       #expect(CheckRepetition.document(words, workers: 2) == alone, "\(words)")

@@ -57,8 +57,8 @@ struct ClaimTests {
         ("\(fork): S1", "refuted"), ("\(fork): not S1", "holds"),
         ("\(fork): completed 0", "holds"), ("\(fork): completed above 0", "refuted"),
         ("run noc-happy-160: visible.p50", "holds"), ("run noc-read-56 hit: read.min", "refuted"),
-        ("check noc-s1-fork published-double-submit: S1", "refuted"),
         ("spec MCFairness_repaired: L1", "holds"), ("\(unfair): L1", "refuted"),
+        ("check noc-s1-fork published-double-submit: S1", "refuted"),
         // Contradictory, vacuous, unfinished, unchecked, and failing evidence.
         ("\(fork): [S1, not S1]", "undecided"),
         ("run noc-published-forms nothing-final: S1", "undecided"), ("\(stuck): L1", "undecided"),
