@@ -24,6 +24,7 @@ class Tally:
     def __init__(self, events):
         self.events, self.partial_line = events, b""
         self.tests, self.ended, self.skipped = set(), set(), {}
+        self.cases, self.ended_cases = 0, 0
 
     def update(self):
         *lines, self.partial_line = (self.partial_line + self.events.read()).split(b"\n")
@@ -32,6 +33,9 @@ class Tally:
             kind, test = record["kind"], record.get("testID")
             if kind == "function":
                 self.tests.add(record["id"])
+                self.cases += len(record.get("_testCases", []))
+            elif kind == "testCaseEnded":
+                self.ended_cases += 1
             elif kind == "testEnded" and test in self.tests:
                 self.ended.add(test)
             elif kind == "testSkipped" and test in self.tests:
@@ -41,7 +45,10 @@ class Tally:
     def print_progress(self, seconds):
         self.update()
         left = self.tests - self.ended - self.skipped.keys()
-        if left:
+        # A parallel run reports the ends of most tests last, but those of arguments at once.
+        if self.ended_cases < self.cases:
+            print(f"{self.ended_cases:,} of {self.cases:,} test cases after {seconds:.0f} s")
+        elif left:
             done = len(self.tests) - len(left)
             waiting = f"; waiting for {describe(left)}" if len(left) <= 2 else ""
             print(f"{done:,} of {len(self.tests):,} tests after {seconds:.0f} s{waiting}")
