@@ -75,7 +75,9 @@ def print_output(process):
 
 
 def run(arguments, events):
-    command = ["swift", "test", "--skip-build", "--disable-xctest", "--quiet", *arguments]
+    # Without the lock, another build can go on while the tests run.
+    command = ["swift", "test", "--skip-build", "--ignore-lock", "--disable-xctest", "--quiet"]
+    command += arguments
     command += ["--event-stream-version", "0", "--event-stream-output-path", events.name]
     tally, start = Tally(events), time.monotonic()
     with subprocess.Popen(

@@ -12,6 +12,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 SAFE = ("--set", "properties=[Safe]")
 QUICK_HUNT = (*SAFE, "--runs", "400", "--fail-fast", "1", "--budget", "10")
+slow = unittest.skipUnless(os.getenv("NOCTURNE_FULL"), "slow; '.ci/long adapters' runs it")
 
 
 class ProgramTests(unittest.TestCase):
@@ -96,6 +97,7 @@ class ProgramTests(unittest.TestCase):
         self.assertIn("can hide a race: main.heavySpin", text)
         self.assertIn("tried to pause a task", text)
 
+    @slow
     def test_a_busy_wait_for_a_paused_goroutine_is_undecided(self):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"
         for program in ("busyWait 0", "busyWait 16777216"):
@@ -117,6 +119,7 @@ class ProgramTests(unittest.TestCase):
         words += ["--set", "assumes.replicas.recovers=true"]
         self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", *words)
 
+    @slow
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
         programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]
         for program in [*programs, "lateClose", "lateFile", "secondVisit"]:

@@ -1,6 +1,7 @@
 """Servers that need 50 ms for each request, so that they can serve 20 a second."""
 
 import test_verdicts
+from support import slow
 
 SERVER = """
     def on_start(self, ctx): self.queue, self.batch = [], []
@@ -30,6 +31,7 @@ class CapacityTests(test_verdicts.NodeTest):
         found = self.json(0, "capacity", "n.yaml", "--latency", "reply.p50=15s")
         return found["cases"][0]["perSecondMilli"] / 1000
 
+    @slow
     def test_quick_answers_to_the_newest_requests_hide_no_backlog(self):
         self.assertAlmostEqual(self.capacity(first=-1, overhead=0), 20, delta=1)
 
@@ -39,6 +41,7 @@ class CapacityTests(test_verdicts.NodeTest):
         found = self.json(0, "capacity", "n.yaml", *words)
         self.assertAlmostEqual(found["cases"][0]["perSecondMilli"] / 1000, 10, delta=0.5)
 
+    @slow
     def test_batches_that_grow_to_a_limit_are_no_backlog(self):
         # At 18/s a batch takes 10 s, and the median request waits for one and a half.
         self.assertAlmostEqual(self.capacity(first=0, overhead=1000), 18, delta=0.9)

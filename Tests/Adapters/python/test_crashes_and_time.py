@@ -219,6 +219,7 @@ serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
                 self.write(node % condition, "n: 1\nduration: 200 ms", formula)
                 self.nocturne(code, "run", "n.yaml")
 
+    @slow
     def test_one_pulse_after_the_end_does_not_recur(self):
         node = """
     def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)

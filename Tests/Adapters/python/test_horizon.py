@@ -7,7 +7,7 @@ import shlex
 import sys
 
 import test_saving
-from support import count, run
+from support import count, run, slow
 from test_end_to_end import PROGRAM
 
 # Replica 0 repeats one cycle of values for "leads". A late message changes it to another.
@@ -215,6 +215,7 @@ class HorizonTests(test_saving.SmallSystemTest):
                 self.nocturne(codes[0], "run", "n.yaml")
                 self.nocturne(codes[1], *HUNT)
 
+    @slow
     def test_a_chain_of_slow_timers_is_awaited_to_its_end(self):
         node = """
     def on_start(self, ctx): self.on_wait(ctx, 0)
@@ -288,6 +289,7 @@ class HorizonTests(test_saving.SmallSystemTest):
             for command in [("run", "n.yaml"), HUNT]:
                 self.assertEqual("random loss ends" in self.nocturne(code, *command), code == 2)
 
+    @slow
     def test_a_leader_that_rotates_does_not_settle(self):
         for size, period, code in [(7, 3_000, 1), (20, 300, 1), (100, 100, 1), (10**9, 300, 0)]:
             self.write(TURNS % (size, period), "n: 1\nduration: 1 s", "forall k: F G !turn(k)")

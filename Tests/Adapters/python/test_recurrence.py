@@ -186,6 +186,7 @@ class RecurrenceTests(test_saving.SmallSystemTest):
         self.write(node, "n: 1\nduration: 1 s", "G F leads & G F blink")
         self.nocturne(1, "run", "n.yaml")
 
+    @slow
     def test_a_fact_that_is_true_at_the_end_must_recur(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)

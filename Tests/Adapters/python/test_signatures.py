@@ -120,6 +120,7 @@ class SignatureTests(test_verdicts.NodeTest):
         for each in found:
             self.text(0, "run", each["original"])
 
+    @slow
     def test_shrinking_keeps_the_failure_and_the_network(self):
         """Set NOCTURNE_SHRINKS for more runs."""
         links = [

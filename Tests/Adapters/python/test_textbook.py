@@ -1,11 +1,10 @@
 """Five correct protocols guard against false alarms, and their ten bugs against a blind hunt."""
 
-import os
 import shlex
 import sys
 
 import test_end_to_end
-from support import EXAMPLES, slow
+from support import EXAMPLES, count, slow
 from test_end_to_end import PROGRAM
 
 BUGS = {
@@ -24,7 +23,7 @@ class TextbookTests(test_end_to_end.ProgramTest):
         return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", runs, *words)
 
     def test_no_alarm(self):
-        runs = os.getenv("NOCTURNE_HUNTED_RUNS", "250")
+        runs = str(count("NOCTURNE_HUNTED_RUNS", 250, quick=100))
         for name in BUGS:
             with self.subTest(name):
                 self.assertNotIn("not demanded", self.hunt(0, name, runs=runs))
