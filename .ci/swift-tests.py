@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
-"""swift-tests.py ARGUMENTS…: `swift test` on the last build, with progress.
+"""swift-tests.py -c MODE [--filter REGEX]… [--skip REGEX]: runs the built tests, with progress.
 
 Swift Testing prints the failures and the last line. The progress and the reasons for skipped tests
-come from its event stream. A run in which no test has run is a failure.
+come from its event stream. It fails if a filter matches no test, or if the tests do not end.
 """
 
+import argparse
 import collections
 import json
 import re
@@ -15,7 +16,7 @@ import threading
 import time
 
 PROGRESS_SECONDS = 15
-BANNER = re.compile(r"\W+(Test run started|Testing Library Version|Target Platform)")
+BANNER = re.compile(r"\W+(Test run started|Testing Library Version|Target Platform|Test run with 0 tests)")
 
 
 class Tally:
@@ -24,7 +25,7 @@ class Tally:
     def __init__(self, events):
         self.events, self.partial_line = events, b""
         self.tests, self.ended, self.skipped = set(), set(), {}
-        self.cases, self.ended_cases = 0, 0
+        self.cases, self.ended_cases, self.is_complete = 0, 0, False
 
     def update(self):
         *lines, self.partial_line = (self.partial_line + self.events.read()).split(b"\n")
@@ -34,6 +35,8 @@ class Tally:
             if kind == "function":
                 self.tests.add(record["id"])
                 self.cases += len(record.get("_testCases", []))
+            elif kind == "runEnded":
+                self.is_complete = True
             elif kind == "testCaseEnded":
                 self.ended_cases += 1
             elif kind == "testEnded" and test in self.tests:
@@ -74,10 +77,33 @@ def print_output(process):
             print(line, end="")
 
 
+def test_command(mode):
+    # `swift test` locks the build folder, so nothing could be built beside it.
+    if sys.platform == "linux":
+        return [f".build/{mode}/nocturnePackageTests.xctest", "--testing-library", "swift-testing"]
+    return ["swift", "test", "-c", mode, "--skip-build", "--disable-xctest"]
+
+
+def require_all_tests(tally, filters):
+    for word in filters:
+        if not any(re.search(word, test) for test in tally.tests):
+            sys.exit(
+                f"error: no test matches '{word}'. 'swift test list --skip-build' prints the names;"
+                " those that end in Slow need '.ci/long slow-tests'"
+            )
+    if not tally.is_complete:
+        sys.exit("error: the process has ended before the last test; does a test call 'exit'?")
+    if not tally.ended:
+        sys.exit("error: no test has run")
+
+
 def run(arguments, events):
-    # Without the lock, another build can go on while the tests run.
-    command = ["swift", "test", "--skip-build", "--ignore-lock", "--disable-xctest", "--quiet"]
-    command += arguments
+    parser = argparse.ArgumentParser(usage=__doc__)
+    parser.add_argument("-c", required=True)
+    parser.add_argument("--filter", action="append", default=[])
+    options, others = parser.parse_known_args(arguments)
+    command = [*test_command(options.c), "--quiet", *others]
+    command += [word for each in options.filter for word in ("--filter", each)]
     command += ["--event-stream-version", "0", "--event-stream-output-path", events.name]
     tally, start = Tally(events), time.monotonic()
     with subprocess.Popen(
@@ -91,8 +117,9 @@ def run(arguments, events):
             printer.join(PROGRESS_SECONDS)
     tally.update()
     tally.print_skipped()
-    if process.returncode == 0 and not tally.ended:
-        sys.exit("error: no test has run; 'swift test list --skip-build' prints their names")
+    # Swift Testing exits with 69 if it finds no test.
+    if process.returncode in (0, 69):
+        require_all_tests(tally, options.filter)
     return process.returncode
 
 
