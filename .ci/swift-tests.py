@@ -8,6 +8,7 @@ come from its event stream. It fails if a filter matches no test, or if the test
 import argparse
 import collections
 import json
+import os
 import re
 import subprocess
 import sys
@@ -16,7 +17,9 @@ import threading
 import time
 
 PROGRESS_SECONDS = 15
-BANNER = re.compile(r"\W+(Test run started|Testing Library Version|Target Platform|Test run with 0 tests)")
+BANNER = re.compile(
+    r"\S+ (Test run started|Testing Library Version|Target Platform|Test run with 0 tests)"
+)
 
 
 class Tally:
@@ -105,6 +108,9 @@ def run(arguments, events):
     command = [*test_command(options.c), "--quiet", *others]
     command += [word for each in options.filter for word in ("--filter", each)]
     command += ["--event-stream-version", "0", "--event-stream-output-path", events.name]
+    # Swift Testing takes every pipe for a terminal.
+    if not sys.stdout.isatty():
+        os.environ["NO_COLOR"] = "1"
     tally, start = Tally(events), time.monotonic()
     with subprocess.Popen(
         command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors="replace"
