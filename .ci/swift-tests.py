@@ -134,5 +134,7 @@ if __name__ == "__main__":
     try:
         with tempfile.NamedTemporaryFile(buffering=0) as events:
             sys.exit(run(sys.argv[1:], events))
+    except re.error as error:
+        sys.exit(f"error: cannot read the filter '{error.pattern}': {error}")
     except KeyboardInterrupt:
         sys.exit(130)
