@@ -60,8 +60,8 @@ public struct SimulationPlan: Sendable {
   public var stopsAtViolation = false
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
-  /// The bounds of the test of formulas like `G F p`, after ``duration``.
-  public var extensionPlan = ExtensionPlan()
+  /// The time that the run gets for its progress after ``duration``.
+  public var settling = SettlingPlan()
   public var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
   public var faultWindows: [FaultWindow] = []

@@ -33,7 +33,7 @@ extension Simulator {
   func setTimer(replacing old: UInt32?, _ host: Int, at time: UInt64) -> Int {
     lastSequenceNumber += 1
     let order = EventClass.timer.tieBreakKey(lastSequenceNumber)
-    let number = timers.set(replacing: old, host: host, order: order, now: now)
+    let number = timers.set(replacing: old, host: host, order: order)
     queue.push(EventQueue.Entry(time: time, order: order, slot: number, to: UInt16(host), from: 0))
     if timers.staleCount > 4_096, timers.staleCount * 2 > queue.count { dropStaleTimers() }
     return Int(number)
@@ -175,6 +175,7 @@ extension Simulator {
     if !triggers.isEmpty, change != .unlatch { fireTriggers(after: .fact(label), at: host) }
     guard hosts[host].isCorrect else { return nil }
     tally.emitted[Int(label)] += 1
+    if hosts[host].recoveryFact == label, change != .unlatch { hosts[host].recoveryFact = nil }
     return RunPosition(step: step, microseconds: now, node: hosts[host].identity.index)
   }
 

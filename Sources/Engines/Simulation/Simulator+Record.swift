@@ -83,7 +83,7 @@ extension Simulator {
   }
 
   /// Names a loop in zero time; nil unless the run has ended in one.
-  private func describeStandstill() -> String? {
+  func describeStandstill() -> String? {
     let count = eventsInThisInstant
     guard now == instant.time, count >= 1_000 else { return nil }
     return "virtual time stood still at \(Ticks(now)) for \(count) events"
@@ -96,7 +96,12 @@ extension Simulator {
   public func runToCompletion() throws(ScheduleError) -> RunRecord {
     let ending = if let schedule = plan.schedule { try run(schedule) } else { run() }
     var record = finish(ending)
-    if record.ending == .duration { extendRun(of: &record) }
+    if plan.settling.goal != .none, [.duration, .quiet].contains(record.ending) {
+      var settling = Settling(self, after: record)
+      record = settling.decide()
+    }
+    (record.totalEvents, record.stoppedNodes) = (recorder.events, stoppedNodes)
+    assertInvariants(isAtRest: record.ending == .quiet)
     return record
   }
 

@@ -11,7 +11,7 @@ extension Simulator {
   ///
   /// - Returns: The reason why the run ended.
   public func run() -> RunRecord.EndReason {
-    let end = min(plan.duration, plan.timeLimit, Ticks(Ticks.never.microseconds - 1)).microseconds
+    let end = timeOfLastEvent
     while let entry = queue.pop() {
       if entry.time > end || recorder.events >= eventBudget {
         queue.push(entry)
@@ -21,6 +21,21 @@ extension Simulator {
       processEvent(entry, at: max(now, entry.time))
     }
     return .quiet
+  }
+
+  /// Processes the events of the next instant. Returns false if ``run()`` would process none.
+  func runNextInstant() -> Bool {
+    guard let time = queue.peek?.time, time <= timeOfLastEvent, checkRunIsWithinLimits() else {
+      return false
+    }
+    while queue.peek?.time == time, checkRunIsWithinLimits(), let entry = queue.pop() {
+      processEvent(entry, at: max(now, time))
+    }
+    return true
+  }
+
+  private var timeOfLastEvent: UInt64 {
+    min(plan.duration, plan.timeLimit, Ticks(Ticks.never.microseconds - 1)).microseconds
   }
 
   /// Returns false if a limit is reached. Expensive checks run only every `checkInterval` events.
@@ -58,6 +73,7 @@ extension Simulator {
       timers.staleCount -= 1
       return
     }
+    assert(time >= now, "time never runs backwards")
     now = time
     switch kind {
     case .delivery: if !holdsMessages || !holdIfPartitioned(entry) { handleOrQueueInput(entry) }
@@ -90,6 +106,7 @@ extension Simulator {
       return updateConnections()
     case .client, .completion: break
     }
+    assert(hosts[Int(entry.to)].busyCores < hosts[Int(entry.to)].cores, "a step needs a core")
     nodes.step(entry, self)
   }
 
@@ -102,6 +119,7 @@ extension Simulator {
   /// Queues an input for a busy or paused node. Drops it if the node is down.
   func queueInput(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
+    assert(!canHandleInput(entry.to), "a node that is ready takes its input at once")
     if hosts[host].blockedBy.contains(.down) { return discardInput(entry) }
     if hosts[host].blockedBy.contains(.paused) { recordPauseHadEffect(host) }
     hosts[host].inputQueue.append(entry)
@@ -123,6 +141,7 @@ extension Simulator {
   @inline(__always)
   private func recordDelivery(_ entry: EventQueue.Entry) {
     let message = slab[entry.slot]
+    assert(message.references > 0, "a message lives until its last copy has arrived")
     recorder.recordEvent(
       time: now, class: .delivery, label: message.label, to: entry.to, from: entry.from,
       view: message.view, length: message.length, slot: message.slot, payload: message.fingerprint)

@@ -1,6 +1,6 @@
 public import Cryptography
 public import Determinism
-import Faults
+public import Faults
 public import Machine
 public import Outcomes
 public import TemporalLogic
@@ -89,6 +89,10 @@ public final class Simulator {
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0
   var memory = MemoryUsage()
+  /// The nodes that have crashed or paused for good.
+  var stoppedNodes = NodeSet()
+  /// The planned faults that have begun. The liveness phase and the fault model can prevent some.
+  public internal(set) var begunFaults: [FaultStart] = []
   var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
   var livenessPhaseStart: Ticks?

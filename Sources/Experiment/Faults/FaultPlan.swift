@@ -15,6 +15,8 @@ public struct FaultPlan: Equatable, Sendable {
   public var coalitions: [NodeSet] = []
   public var stores: [StoreFault] = []
   public var clocks: [ClockFault] = []
+  /// A crash that would exceed one of these does not happen.
+  public var downLimits: [DownLimit] = []
 
   public init() {}
 
@@ -25,6 +27,10 @@ public struct FaultPlan: Equatable, Sendable {
   /// store faults and clock faults do not make a node Byzantine.
   public var byzantine: NodeSet {
     coalitions.reduce(NodeSet(twins.map(\.node)).union(nodesWithByzantineStores)) { $0.union($1) }
+  }
+
+  public func downLimit(of node: NodeID) -> DownLimit? {
+    downLimits.first { $0.nodes.contains(node) }
   }
 
   /// Returns `node` and the Byzantine nodes that share their keys with it.
@@ -103,6 +109,18 @@ public struct Crash: Equatable, Sendable {
     self.at = time
     self.restart = restart
     self.every = every
+  }
+}
+
+/// The most correct nodes of one role that are down or recovering at once.
+public struct DownLimit: Equatable, Sendable {
+  public var nodes: NodeSet
+  public var count: Int
+  /// The label of the fact that ends a node's recovery; nil if its restart does.
+  public var recoveryFact: UInt8?
+
+  public init(_ count: Int, of nodes: NodeSet, recoveryFact: UInt8? = nil) {
+    (self.count, self.nodes, self.recoveryFact) = (count, nodes, recoveryFact)
   }
 }
 

@@ -16,7 +16,7 @@ public struct FaultTrigger: Equatable, Sendable {
   }
 
   /// The fault that the node suffers.
-  public enum Fault: String, CaseIterable, Sendable {
+  public enum Action: String, CaseIterable, Sendable {
     case crash, pause
     /// A partition between the node and its ``FaultTrigger/peers``.
     case isolate
@@ -30,7 +30,7 @@ public struct FaultTrigger: Equatable, Sendable {
   public var nodes: NodeSet
   /// The matching steps that cause the fault, counted from 1 over all watched nodes.
   public var occurrences: ClosedRange<UInt64> = 1...1
-  public var fault: Fault
+  public var fault: Action
   /// The nodes from which `isolate` separates the node; nil for all.
   public var peers: NodeSet?
   /// The one task that `pause` stops; nil for the whole node.
@@ -43,7 +43,7 @@ public struct FaultTrigger: Equatable, Sendable {
   /// No fault begins from this time on, and each one that is not permanent ends by then.
   public var until = Ticks.never
 
-  public init(_ fault: Fault, after event: Event, at nodes: NodeSet, for duration: Ticks) {
+  public init(_ fault: Action, after event: Event, at nodes: NodeSet, for duration: Ticks) {
     (self.fault, self.event, self.nodes, self.duration) = (fault, event, nodes, duration)
   }
 }

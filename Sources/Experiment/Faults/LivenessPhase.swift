@@ -13,6 +13,8 @@ public struct LivenessPhase: Equatable, Sendable {
   public var clients: NodeSet
   /// The nodes that the phase does not restart.
   public var staysDown = NodeSet()
+  /// The members of ``nodes`` that leave it if they stop for good. The others are brought back.
+  public var leavesIfStopped = NodeSet()
   /// The stabilisation time (GST). A schedule's `heal` step overrides it.
   public var at: Ticks
   /// The deadline for completing every request, measured from stabilisation.

@@ -122,6 +122,8 @@ public struct ScheduleError: Error, Equatable, Sendable {
     case noLivenessPhase
     /// The step resets a connection that does not exist at this time.
     case notConnected
+    /// The step crashes a node while the fault model lets no more be down.
+    case tooManyNodesDown
     /// The sender is not Byzantine, or cannot construct the message.
     case cannotForge
     /// The step's time is before `now`, the time of the previous step.
@@ -164,6 +166,7 @@ extension ScheduleError.Reason: CustomStringConvertible {
     case .unknownNode: "names a node that does not exist"
     case .noLivenessPhase: "starts a liveness phase that is missing or has already started"
     case .notConnected: "resets a connection that does not exist"
+    case .tooManyNodesDown: "crashes a node while too many others are down"
     case .cannotForge: "makes a node send a message that it cannot forge"
     case .wrongChoices: "has answers that do not fit the node's choices"
     case .writeNotPending: "lets a write survive that is not pending"

@@ -22,8 +22,8 @@ public struct Measurements: Canonical {
   public var ignoredNodes: [String] = []
   /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
   public var spinPlaces: [String] = []
-  /// The bounds of the liveness formulas that have passed in a run that never rests.
-  public var horizons: [Horizon] = []
+  /// Nil unless a property demands progress, and a run was not at rest after its duration.
+  public var progress: ProgressBound?
   /// A description of the loop in zero time that has ended a run.
   public var standstill: String?
   public var messages = MessageStatistics()
@@ -101,7 +101,7 @@ public struct Measurements: Canonical {
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
-    Horizon.merge(other.horizons, into: &horizons)
+    progress = ProgressBound.merging([progress, other.progress])
     standstill = [standstill, other.standstill].compactMap(\.self).min()
     messages.sent &+= other.messages.sent
     messages.delivered &+= other.messages.delivered

@@ -24,14 +24,10 @@ public struct RunRecord: HasMeasurements {
   public var drawn: [ScenarioFieldValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
   public var digestCheckpoints: [UInt64] = []
-  /// The least time scale for repeating this run's stalls, so that the repeats outlast its slow
-  /// timers and other pending inputs. It may be zero without a stall.
-  public var timeScale = Ticks.zero
-  /// The first pending input that may end a stall, and whose delay is more than half of this run.
-  public var slowInput: Horizon.PendingInput?
-
-  /// The length of the repeat that confirms a stall, in time scales.
-  public static let timeScalesPerStall: UInt64 = 32
+  /// The events of the whole run, including those after its duration.
+  public var totalEvents: UInt64 = 0
+  /// The nodes that have crashed or paused for good. Only a run shows whom a trigger hits.
+  public var stoppedNodes = NodeSet()
 
   public init(seed: UInt64) { self.seed = seed }
 

@@ -72,12 +72,8 @@ public struct ClientConfiguration: Canonical {
   private static func fieldThatRestartsClient(_ scenario: Scenario) -> String? {
     let clients = scenario.clientNodes
     func hasClient(_ nodes: NodeSet) -> Bool { nodes.contains(where: clients.contains) }
-    for (index, crash) in scenario.crashes.enumerated() where hasClient(crash.nodes) {
-      if crash.until != .never { return "crashes.\(index)" }
-    }
-    for (index, trigger) in scenario.triggers.enumerated()
-    where trigger.fault == .crash && hasClient(trigger.nodes) {
-      if trigger.duration != .never { return "triggers.\(index)" }
+    if let restart = scenario.faults.first(where: { $0.restarts && hasClient($0.nodes) }) {
+      return scenario.path(of: restart)
     }
     for step in scenario.schedule?.steps ?? [] {
       if case .restart(let node) = step.action, clients.contains(node) { return "schedule" }

@@ -16,6 +16,10 @@ public struct RunRequest: Sendable {
   public var until: UInt64?
   /// Lowers the scenario's limit on the number of events.
   public var maxEvents = UInt64.max
+  /// Lowers that limit only until the end of the duration.
+  public var maxEventsInDuration = UInt64.max
+  /// The reason to go on after the duration.
+  public var goal = SettlingPlan.Goal.allVerdicts
   /// If set, the trace holds only the events with these numbers, each with its state changes. If
   /// nil, it holds all events in `captured`, without state changes.
   public var keptEvents: [UInt64]?

@@ -110,7 +110,7 @@ struct ScenarioChecker<N: Node> {
     if finite.isEmpty, !temporal.isEmpty {
       return try runSingleSearch(later, .init(checked: temporal, isFair: true)).outcome
     }
-    let first = try SearchChoice(scenario: scenario, settings: settings).search(request) {
+    let first = try SearchChoice(request, scenario, settings).search(request) {
       request throws(ModelCheckError) in
       try runSingleSearch(request, .init(checked: finite))
     }
@@ -153,7 +153,7 @@ struct ScenarioChecker<N: Node> {
   private func runSingleSearch(
     _ request: ModelCheckRequest, _ plan: SearchPlan<N>,
     spec: SpecBinding? = nil
-  ) throws(ModelCheckError) -> SearchChoice.Attempt {
+  ) throws(ModelCheckError) -> (outcome: CheckOutcome, obstacle: SetObstacle?) {
     if !settings.prefix.isEmpty, request.options.usesSymmetry {
       throw .unsupported(
         "check.prefix", "after a prefix, the reductions are '--reduce sets' and '--reduce por'")

@@ -1,127 +1,101 @@
 import ClusterModel
-import Faults
 import ModelChecking
-import Outcomes
-import Scenarios
 
 /// Chooses the search for safety. All of them give the same verdicts, if they end.
 ///
 /// The plain search goes first, because it finds shortest counterexamples. If it grows large, the
 /// set search takes over. If that has no answer, the plain search has the last word.
 struct SearchChoice {
-  /// The result of one search, and the reason why a set search has given up.
-  typealias Attempt = (outcome: CheckOutcome, obstacle: SetObstacle?)
+  enum Search: Equatable {
+    case plain
+    /// The plain search, up to ``SearchChoice/smallSearch`` states.
+    case small
+    case sets(SetDelivery)
+  }
+
+  enum Ending: Equatable {
+    case complete
+    /// Complete, but a bound that the scenario does not state has withheld a step.
+    case withheldStep
+    /// It has stopped after a violation, and has found all that are expected.
+    case violated
+    /// It has stopped at a doubtful run, or before an expected violation.
+    case early
+    case limit(SearchLimits.Reason)
+    case gaveUp(SetObstacle)
+  }
+
+  struct Attempt {
+    let search: Search
+    let ending: Ending
+    var hasViolation = false
+
+    fileprivate var isSetSearch: Bool { search != .plain && search != .small }
+    fileprivate var isTooLarge: Bool {
+      !hasViolation && [.limit(.states), .limit(.memory)].contains(ending)
+    }
+  }
+
+  enum Step: Equatable {
+    case run(Search)
+    /// The attempt with this index gives the result.
+    case answer(Int)
+  }
 
   /// The number of states after which the set search takes over.
-  private static let smallSearch = 200_000
+  static let smallSearch = 200_000
 
-  let scenario: Scenario
-  let settings: CheckSettings
+  var usesSets = ModelCheckRequest.SetSearchUse.ifLarge
+  /// The set searches to try, in this order.
+  var deliveries: [SetDelivery] = [.repeated, .exact]
+  /// Whether the limit on states is above ``smallSearch``.
+  var allowsLargeSearch = true
+  var stopsAtViolation = true
+  /// The feature of the scenario that the set search lacks, as a noun phrase.
+  var unsupported: String?
 
-  /// The feature that the set search lacks, as a noun phrase.
-  private var unsupportedFeature: String? {
-    if settings.clock != nil { return "a clock in steps" }
-    if scenario.faultModel.links == .connections { return "connections" }
-    let dropsLastMessages = scenario.faultModel.links == .reliable && settings.budgets.drop > 0
-    return dropsLastMessages ? "drops on reliable links" : nil
-  }
-
-  /// A node may trap on a delivery that its fault model excludes, so it never gets one.
-  private func deliveries(for request: ModelCheckRequest) -> [SetDelivery] {
-    if settings.network == .set { return [.repeated] }
-    if request.keepsToDuplicateBudget { return [.exact] }
-    return scenario.faultModel.links == .fairLossy && settings.network == .bag
-      ? [.repeated, .exact] : [.exact]
-  }
-
-  @inline(never)
-  func search(
-    _ request: ModelCheckRequest, with run: (ModelCheckRequest) throws(ModelCheckError) -> Attempt
-  ) throws(ModelCheckError) -> CheckOutcome {
-    if let feature = unsupportedFeature, request.usesSets == .always {
-      return try run(request).outcome.noting([.unsupported(feature)])
+  func next(after attempts: [Attempt]) -> Step {
+    guard let last = attempts.last else {
+      if usesSets == .never || unsupported != nil { return .run(.plain) }
+      return .run(usesSets == .ifLarge ? .small : .sets(deliveries[0]))
     }
-    if request.usesSets == .never || unsupportedFeature != nil { return try run(request).outcome }
-    var small = request
-    small.options.limits.states = min(request.options.limits.states, Self.smallSearch)
-    if request.usesSets == .ifLarge {
-      let outcome = try run(small).outcome
-      if outcome.record.limit != "states" || outcome.hasViolation
-        || request.options.limits.states <= Self.smallSearch
-      {
-        return outcome
-      }
+    let sets = attempts.filter(\.isSetSearch)
+    if sets.isEmpty {
+      let isLarge = last.search == .small && last.ending == .limit(.states) && !last.hasViolation
+      return isLarge && allowsLargeSearch ? .run(.sets(deliveries[0])) : .answer(0)
     }
-    var (obstacles, tooLarge) = ([SetObstacle](), nil as CheckOutcome?)
-    func finish(_ last: CheckOutcome) -> CheckOutcome {
-      let losesViolation = tooLarge?.hasViolation == true && !last.record.isComplete
-      let outcome = last.isTooLarge || losesViolation ? tooLarge ?? last : last
-      let refuted = outcome.record.properties.filter { $0.example != nil }.map {
-        SetObstacle.runBeyondBounds($0.name)
-      }
-      return outcome.noting(obstacles.filter { !refuted.contains($0) })
-    }
-    let deliveries = deliveries(for: request)
-    for delivery in deliveries where !obstacles.contains(.lastingPulse) {
-      var sets = request
-      sets.setDelivery = delivery
-      let (outcome, obstacle) = try run(sets)
-      if let obstacle {
-        obstacles.append(obstacle)
-      } else if outcome.isTooLarge
-        || !request.options.stopsAtViolation && outcome.record.limit == "states"
-      {
-        if tooLarge == nil || outcome.hasViolation { tooLarge = outcome }
-      } else if delivery != deliveries.last, outcome.record.isComplete,
-        outcome.record.withheld.contains(where: { $0.hint != nil })
-      {
-        obstacles.append(.withheldStep)
-      } else if outcome.record.limit != nil || outcome.answers(request) {
-        return finish(outcome)
-      }
+    guard last.isSetSearch, obstacle(of: last) != nil || overflows(last) || last.ending == .early
+    else { return .answer(bestAnswer(among: attempts)) }
+    if sets.count < deliveries.count, last.ending != .gaveUp(.lastingPulse) {
+      return .run(.sets(deliveries[sets.count]))
     }
     // A loop on FIFO links has few plain states, but endless sequences of messages.
-    return finish(try run(tooLarge != nil && request.usesSets == .always ? small : request).outcome)
-  }
-}
-
-extension CheckOutcome {
-  fileprivate var hasViolation: Bool { record.properties.contains { $0.example != nil } }
-
-  fileprivate var isTooLarge: Bool { !hasViolation && ["states", "memory"].contains(record.limit) }
-
-  /// False if the search has stopped at a doubtful run, or before an expected violation.
-  fileprivate func answers(_ request: ModelCheckRequest) -> Bool {
-    record.isComplete
-      || hasViolation
-        && record.properties.allSatisfy {
-          $0.example != nil || !request.expectedViolations.contains($0.name)
-        }
+    return .run(usesSets == .always && sets.contains(where: overflows) ? .small : .plain)
   }
 
-  fileprivate func noting(_ obstacles: [SetObstacle]) -> Self {
-    var noted = record
-    noted.searchNotes = obstacles.map(\.note).withoutRepeats
-    for case .runBeyondBounds(let name) in obstacles { noted.failureWithDuplicates = name }
-    return Self(record: noted, scripts: scripts)
+  /// The reasons why set searches have not answered, for the report.
+  func obstacles(in attempts: [Attempt]) -> [SetObstacle] {
+    if let unsupported, usesSets == .always { return [.unsupported(unsupported)] }
+    return attempts.filter(\.isSetSearch).compactMap(obstacle)
   }
-}
 
-extension SetObstacle {
-  fileprivate var note: String {
-    switch self {
-    case .countsDuplicates(let type):
-      "each duplicate of \(type) changes a node, so duplicates keep to their budget"
-    case .endlessVersions(let type):
-      "a node sends many different \(type), so duplicates keep to their budget"
-    case .withheldStep: "a step was withheld, so duplicates keep to their budget"
-    case .runBeyondBounds(let property):
-      "\(property) fails with enough duplicates, so they keep to their budget"
-    case .unsupported(let feature): "the set search does not support \(feature)"
-    case .endlessSending(let type): "the set search gave up: a node keeps sending the same \(type)"
-    case .endlessStates: "the set search gave up: a node keeps reaching new local states"
-    case .lastingPulse:
-      "the set search gave up: a formula depends on the step at which a pulse ends"
-    }
+  private func obstacle(of attempt: Attempt) -> SetObstacle? {
+    if case .gaveUp(let obstacle) = attempt.ending { return obstacle }
+    // Only a duplicate may have led to that step. The next search shows it.
+    let hasNext = attempt.search != deliveries.last.map(Search.sets)
+    return attempt.ending == .withheldStep && hasNext ? .withheldStep : nil
+  }
+
+  private func overflows(_ attempt: Attempt) -> Bool {
+    attempt.isTooLarge || !stopsAtViolation && attempt.ending == .limit(.states)
+  }
+
+  /// The last attempt, unless it is incomplete and a set search has shown more.
+  private func bestAnswer(among attempts: [Attempt]) -> Int {
+    let last = attempts.count - 1
+    if [.complete, .withheldStep].contains(attempts[last].ending) { return last }
+    let large = attempts.indices.filter { attempts[$0].isSetSearch && overflows(attempts[$0]) }
+    return large.last { attempts[$0].hasViolation }
+      ?? (attempts[last].isTooLarge ? large.first : nil) ?? last
   }
 }

@@ -46,8 +46,6 @@ struct SearchSetup<N: Node> {
     if ConnectionLabels(of: N.S.self) != nil {
       try scenario.refuseObstaclesToConnections(in: check)
     }
-    var scenario = scenario
-    scenario.isExplored = true
     let cryptographer = CryptoProvider(mode: .ideal, seed: CheckOutcome.seed)
     let cluster = blueprint.cluster(scenario, cryptographer)
     let mapped = MappedCluster(scenario, cluster, adversary: check.byzantine.nodes)
@@ -95,7 +93,7 @@ struct SearchSetup<N: Node> {
     setting.bounds.hasReliableLinks = scenario.faultModel.links == .reliable
     // Even a reliable link does not promise the last messages of a node that crashes.
     if setting.bounds.hasReliableLinks, plan.isFair { setting.sendingTakesTime = true }
-    setting.bounds.mayStayDown = scenario.nodesStoppedForGood
+    setting.bounds.mayStayDown = scenario.nodesThatMayStop
     let mapped = MappedCluster(scenario, self.cluster, adversary: check.byzantine.nodes)
     setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, mapped, unwrap: unwrap) }
     setting.tracedMonitors = plan.tracedSpecs.compactMap {

@@ -39,14 +39,13 @@ extension SimulationPlan {
         at: phase.after ?? .zero, within: phase.within, bound: scenario.delta)
     }
     livenessPhase?.staysDown = scenario.nodesThatStayDown
+    livenessPhase?.leavesIfStopped = scenario.nodesThatStayDead
     duration = scenario.duration
     timeLimit = scenario.limits.virtualTime
     eventLimit = scenario.limits.events
     instantLimit = scenario.limits.eventsInOneInstant(nodes: scenario.nodeCount)
     memoryLimit = scenario.limits.memory
-    extensionPlan = ExtensionPlan(
-      lastChange: scenario.lastChangeOfFaults,
-      longestDelay: max(scenario.longestDelay, scenario.longestFaultPeriod), eventLimit: eventLimit)
+    (settling.factor, settling.endOfFaults) = (scenario.settle, scenario.endOfFaults)
     schedule = Self.schedule(of: scenario, stores: stores)
     faultWindows = scenario.faultWindows
     configureClientLoad(scenario, due: due)

@@ -92,7 +92,9 @@ struct SimulationSetup<N: Node> {
     plan.stopsAtViolation = request.property != nil
     if let schedule = request.schedule { plan.schedule = schedule }
     plan.linkGuarantees = request.linkGuarantees
-    plan.eventLimit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
+    let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
+    plan.eventLimit = min(limit, request.maxEventsInDuration)
+    (plan.settling.eventLimit, plan.settling.goal) = (limit, request.goal)
     return plan
   }
 }
@@ -104,7 +106,7 @@ extension Simulator {
   {
     var record = try runToCompletion()
     record.measured.listedFaults = scenario.listedFaults(
-      in: record.measured, rules: injectedRules,
+      in: record.measured, rules: injectedRules, begun: begunFaults,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
     record.measured.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))

@@ -75,8 +75,7 @@ public struct SystemEntry: Sendable {
     }
     schema.behaviours = blueprint.behaviours + [twins] + schema.behaviours
     schema.supportedFeatures.removeAll {
-      $0 == .exploration
-        || $0 == .messageInjection && (blueprint.byzantine == nil || hasConnections)
+      $0 == .messageInjection && (blueprint.byzantine == nil || hasConnections)
     }
     if blueprint.requestTimer != nil { schema.implements.append(.openLoad) }
     schema.check = { [check = schema.check] in check($0) + blueprint.checkUseOfHealed(in: $0) }

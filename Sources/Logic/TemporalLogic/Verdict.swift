@@ -29,44 +29,11 @@ public struct MonitorResult: Canonical {
 
   /// The time at which `obligation` became pending, in microseconds, if known.
   public var pendingSince: UInt64?
-  /// For a nested eventuality such as `F (p & F q)`, the start of the oldest open stage.
-  public var stageSince: UInt64?
-  /// A hash of the variables of `obligation`. It distinguishes obligations of the same age.
-  public var pendingBinding: UInt64 = 0
-  /// The trend of the open obligations. It is empty if none is open.
-  public var backlog = ObligationBacklog()
-  /// Nil unless the formula is like `F G p`.
-  public var repetition: Repetition?
-  /// The number of instances, oldest first, that hold before one fails in that repetition.
-  public var settledCount: UInt64 = 0
-  /// The variables of a failing instance, as in `x = 3: `; nil if `obligation` is about it.
-  public var unsettledBindings: String?
-  /// For a formula like `F G p`, the last time at which p became false, in microseconds; else 0.
-  public var lastOutage: UInt64 = 0
-  /// The start of the oldest instance that has settled only in the run's second half, if any.
-  public var newlySettledStart: UInt64?
-
-  /// The value of a formula if the run's second half repeats for ever.
-  @Canonical
-  public enum Repetition: Canonical {
-    case holds, fails
-    /// Only those instances of a quantified formula fail that have had no time to settle.
-    case failsForNewBindings
-  }
 
   public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict
     self.violation = violation
     self.obligation = obligation
-  }
-
-  /// Whether the oldest obligation of a shorter run has been met, and another is now the oldest.
-  public func hasMovedOn(from earlier: Self?) -> Bool {
-    guard let earlier else { return false }
-    if repetition != nil { return settledCount > earlier.settledCount }
-    guard let before = earlier.pendingSince, let pendingSince else { return false }
-    return pendingSince > before
-      || pendingSince == before && pendingBinding != earlier.pendingBinding
   }
 }
 

@@ -43,7 +43,8 @@ public enum LedgerNode: Node {
     switch self {
     case .client(let client): client.value.factsWhenStopped
     case .durableClient(let durable): durable.value.client.factsWhenStopped
-    case .replica, .governor, .observer: []
+    case .replica(let replica): replica.value.factsWhenStopped
+    case .governor, .observer: []
     }
   }
 }

@@ -12,8 +12,6 @@ public struct OperatorSettings: Hashable, Canonical {
   /// The time from the first report of a halt until the governors decide.
   public var review = Ticks.seconds(2)
   public var observers = 0
-  /// The nodes that the scenario stops for good. Only the properties use this, not the protocol.
-  var stopping = NodeSet()
 
   var reportsModes: Bool { modes != nil || halts }
 }

@@ -301,7 +301,7 @@ package final class ExternalProgram: NodeHost {
   }
 
   private func failed(_ failure: ChildFailure) -> ModelCheckError {
-    // A hunt goes on without walks.
+    // Only a search needs the states, so the child can still make runs.
     if failure.kind != .undescribed {
       _ = remember(RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: failure))
     }

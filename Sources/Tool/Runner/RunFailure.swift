@@ -107,6 +107,7 @@ public enum RunFailure: Error, CustomStringConvertible {
     case .timeInPast: "steps come in the order of time; leave out 'at' for the earliest instant"
     case .noLivenessPhase: "one 'heal' in a schedule, and only where the scenario has 'liveness'"
     case .notConnected: "the system needs connections, and both servers must be up"
+    case .tooManyNodesDown: "let another node recover first, or raise 'down' under 'assumes'"
     case .cannotForge:
       "the sender must be under 'byzantine', and able to make the message from those sent to Byzantine nodes"
     case .wrongChoices(let options):

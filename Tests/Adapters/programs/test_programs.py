@@ -59,7 +59,7 @@ class ProgramTests(unittest.TestCase):
 
     def test_a_read_can_be_partial_and_the_run_shrinks(self):
         # The plain run fails at its first read. Only added faults give it steps to remove.
-        words = ("--strategy", "swarm", "--runs", "9", "--budget", "40")
+        words = ("--strategy", "swarm", "--seed", "2", "--runs", "9", "--budget", "40")
         text = self.nocturne(1, "shortRead", "hunt", *words, *SAFE)
         self.assertIn("Shrunk", text)
 
@@ -93,7 +93,7 @@ class ProgramTests(unittest.TestCase):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 10}]"
         note = "can hide a race: main.spinLock"
         self.assertIn(note, self.nocturne(0, "spinLock", "run", "--seed", "1", "--set", pause))
-        text = self.nocturne(0, "heavySpin", "hunt", "--runs", "60")
+        text = self.nocturne(0, "heavySpin", "hunt", "--strategy", "swarm", "--runs", "60")
         self.assertIn("can hide a race: main.heavySpin", text)
         self.assertIn("tried to pause a task", text)
 

@@ -193,50 +193,7 @@ import lib
                         self.write(node % last, f"n: 1\nduration: {duration} ms", formula)
                         self.nocturne(code, "run", "n.yaml")
 
-    def test_a_new_binding_gets_time_to_settle(self):
-        node = """
-    def on_start(self, ctx): self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if key %% 2: ctx.emit("busy", %s)
-        ctx.set_timer("beat", 10 * MILLISECOND, key + 1)
-serve(N, "n", facts=[Fact("busy", "job", lifetime="pulsed")]); raise SystemExit
-"""
-        for job, code in [("key // 6", 0), ("min(key // 6, 6)", 1)]:
-            self.write(node % job, "n: 1\nduration: 505 ms", "forall j: F G !busy(job: j)")
-            self.nocturne(code, "run", "n.yaml")
-
-    def test_one_pulse_at_the_end_does_not_recur(self):
-        node = """
-    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if %s: ctx.emit("blink")
-        ctx.set_timer("beat", 10 * MILLISECOND, key + 1)
-"""
-        for formula in ("G F blink", "G F good -> G F blink"):
-            for condition, code in [("key == 20", 1), ("key % 5 == 0", 0)]:
-                self.write(node % condition, "n: 1\nduration: 200 ms", formula)
-                self.nocturne(code, "run", "n.yaml")
-
-    @slow
-    def test_one_pulse_after_the_end_does_not_recur(self):
-        node = """
-    def on_start(self, ctx): ctx.emit("good"); self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if key == %d: ctx.emit("blink")
-        ctx.emit("leads") if 0 <= key - %d < 4 else ctx.retract("leads")
-        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
-"""
-        for formula in ("G F blink", "G F leads", "G F good -> G F blink"):
-            for beat in (11, 27, 39):
-                with self.subTest(formula=formula, beat=beat):
-                    self.write(node % (beat, beat), "n: 1\nduration: 1 s", formula)
-                    self.nocturne(1, "run", "n.yaml")
-                    self.nocturne(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
-
-    def test_repeated_crashes_go_on_in_the_extension(self):
+    def test_repeated_crashes_go_on_after_the_duration(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("beat", 400 * MILLISECOND)
     @timer("beat")
@@ -267,59 +224,6 @@ serve(N, "n", fault_model="crash", clients=Zero(), facts=facts); raise SystemExi
         self.write(node, f"n: 1\nduration: 1 s\n{clients}", "G F !leads")
         self.nocturne(0, "hunt", "n.yaml", "--runs", "12", "--strategy", "delays,leaders")
 
-    @slow
-    def test_a_long_stall_shrinks_to_a_short_run_that_is_still_stuck(self):
-        node = """
-    def on_start(self, ctx):
-        self.began = ctx.now
-        ctx.set_timer("beat", MILLISECOND)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if self.began == 0 and ctx.now > 50 * MILLISECOND: return ctx.emit("good")
-        ctx.set_timer("beat", MILLISECOND)
-"""
-        # Without the crash, the pause only delays the node beyond the end of the short run.
-        faults = """
-            n: 1
-            duration: 13 s
-            crashes: [{node: replica 0, at: 10 ms, restart: 20 ms}]
-            pauses: [{node: replica 0, at: 30 ms, until: 1 s}]
-        """
-        self.write(node, faults, "F good")
-        self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml", "--budget", "60")
-        text = (self.folder / "small.yaml").read_text()
-        self.assertIn("duration: 812.5 ms", text)
-        self.assertIn("crashes:", text)
-
-    def test_a_limit_in_the_extension_leaves_the_run_undecided(self):
-        node = """
-    def on_start(self, ctx): self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if key % 8 == 0: ctx.emit("blink")
-        ctx.set_timer("beat", 50 * MILLISECOND, key + 1)
-"""
-        for limit in ("events: 22", "events: 30", "virtualTime: 1100 ms"):
-            fields = f"n: 1\nduration: 1 s\nlimits: {{{limit}}}"
-            self.write(node, fields, "G F blink")
-            self.assertIn("'limits'", self.nocturne(2, "run", "n.yaml"))
-            self.write(node, fields, "F G !bad")
-            self.nocturne(2, "run", "n.yaml")
-
-    def test_a_rare_pulse_recurs_wherever_the_run_ends(self):
-        node = """
-    def on_start(self, ctx): ctx.set_timer("beat", %d * MILLISECOND)
-    @timer("beat")
-    def on_beat(self, ctx, key): ctx.emit("blink"); ctx.set_timer("beat", %d * MILLISECOND)
-"""
-        for first in (100, 400, 900):
-            self.write(node % (first, 950), "n: 1\nduration: 1 s", "G F blink")
-            self.nocturne(0, "run", "n.yaml")
-        self.write(node % (400, 1900), "n: 1\nduration: 1 s", "G F blink")
-        self.nocturne(0, "run", "n.yaml")
-        self.write(node % (400, 3900), "n: 1\nduration: 1 s", "G F blink")
-        self.assertIn("too short", self.nocturne(2, "run", "n.yaml"))
-
     def test_a_slow_obligation_does_not_pass_for_a_stuck_one(self):
         node = """
     def on_start(self, ctx): self.on_beat(ctx, 0)
@@ -332,19 +236,6 @@ serve(N, "n", facts=[Fact("asked", "job"), Fact("done", "job")]); raise SystemEx
 """
         formula = "forall j: G (asked(job: j) -> F done(job: j))"
         self.write(node % -1, "n: 1\nduration: 1 s", formula)
-        self.nocturne(2, "run", "n.yaml")
+        self.nocturne(0, "run", "n.yaml")
         self.write(node % 8, "n: 1\nduration: 1 s", formula)
         self.assertIn("done(job: 8) is awaited", self.nocturne(1, "run", "n.yaml"))
-
-    def test_a_run_that_is_only_too_short_is_undecided(self):
-        node = """
-    def on_start(self, ctx): ctx.emit("chose", 0); self.on_beat(ctx, 0)
-    @timer("beat")
-    def on_beat(self, ctx, key):
-        if key == %d: ctx.emit("good")
-        ctx.set_timer("beat", 100 * MILLISECOND, key + 1)
-"""
-        for beat, code in [(9, 0), (12, 2), (60, 2), (-1, 1)]:
-            self.write(node % beat, "n: 1\nduration: 1 s", "G (chose -> F good)")
-            self.nocturne(code, "run", "n.yaml")
-            self.nocturne(code, "replay", "n.yaml", "--seed", "1")

@@ -197,19 +197,6 @@ class LinkTests(test_verdicts.NodeTest):
             self.text(hunted, *HUNT, "--set", f"assumes.timing={timing}")
             self.text(checked, "check", "n.yaml", "--set", f"assumes.timing={timing}")
 
-    def test_a_walk_that_swaps_timers_is_no_violation(self):
-        node = """
-    def on_start(self, ctx): ctx.set_timer("t", 11 * MS, 0); ctx.set_timer("t", DELAY * MS, 1)
-    @timer("t")
-    def t(self, ctx, key): ctx.emit("bad" if key else "good")
-"""
-        for delay, code in [("12", 2), ("10", 1)]:
-            self.write(
-                node.replace("DELAY", delay),
-                'n: 1\nformulas: {P: "G (bad -> good)"}\ncheck: {timers: 2}',
-            )
-            self.text(code, "hunt", "n.yaml", "--strategy", "walks", "--runs", "1")
-
     @slow
     def test_a_fixed_timeout_makes_no_progress_under_asynchrony(self):
         node = """

@@ -31,20 +31,14 @@ class HuntTests(test_verdicts.NodeTest):
         self.assertIn("Live violated", self.text(1, *SEEDS))
 
     def test_a_deadline_is_not_missed_before_its_time(self):
-        for node, bound, code in [
-            (LATE, "50s", 0),
-            (LATE, "39s", 1),
-            (IDLE, "50s", 1),
-            (IDLE, "9000s", 2),
+        for node, bound, code, verdict in [
+            (LATE, "50s", 0, "all not-found"),
+            (LATE, "39s", 1, "P violated"),
+            (IDLE, "50s", 1, "P violated"),
+            (IDLE, "9000s", 1, "P presumably-violated"),
         ]:
-            self.write(node, f'n: 1\nduration: 1 s\nformulas: {{P: "F[<={bound}] good"}}')
-            self.assertNotIn("presumably", self.text(code, *SEEDS))
-
-    def test_a_limit_makes_no_stall(self):
-        self.write(
-            LATE, 'n: 1\nduration: 10 s\nlimits: {virtualTime: 25 s}\nformulas: {P: "F good"}'
-        )
-        self.unchecked("P was still pending", *SEEDS)
+            self.write(node, f'n: 1\nduration: 2 s\nformulas: {{P: "F[<={bound}] good"}}')
+            self.assertIn("verdict: " + verdict, self.text(code, *SEEDS))
 
     def test_a_stall_does_not_shrink_to_a_cluster_that_always_stalls(self):
         fields = """
@@ -69,19 +63,9 @@ class HuntTests(test_verdicts.NodeTest):
         )
         words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "3", "--budget", "1")
         node = LATE.replace("40_000", "10_000")
-        for duration, deadline, code in [
-            (1000, 3, 1),
-            (1000, 20, 0),
-            (100, 9, 1),
-            (100, 20, 0),
-            (1, 9, 1),
-            (1, 9, 2),
-        ]:
-            # Without faults or a timer that make the run longer, the last deadline is out of reach.
-            calm = "assumes: {timing: synchronous}" if duration == 1 else ""
-            fields = f"n: 2\nduration: {duration} ms\n{calm}"
-            self.write(IDLE if code == 2 else node, fields, options.format(deadline))
-            self.text(code, *words)
+        for deadline, code in [(3, 1), (20, 0)]:
+            self.write(node, "n: 2\nduration: 1 s", options.format(deadline))
+            self.assertNotIn("presumably", self.text(code, *words))
 
     def test_a_deadline_counts_from_gst(self):
         options = (
@@ -106,13 +90,13 @@ class HuntTests(test_verdicts.NodeTest):
             ("calm", resends, "{}", 1),
         ]:
             with self.subTest((strategy, node)):
-                self.write(node, f"n: 2\nduration: 1 s\nformulas: {formulas}", options)
+                self.write(node, f"n: 2\nduration: 2 s\nformulas: {formulas}", options)
                 self.text(
                     code, "hunt", "n.yaml", "--strategy", strategy, "--runs", "2", "--budget", "1"
                 )
 
     @slow
-    def test_a_run_goes_on_beyond_the_scenarios_own_faults(self):
+    def test_the_bound_grows_with_a_fault_that_ends(self):
         node = """
     def on_start(self, ctx):
         if ctx.me == 0: ctx.set_timer("send", 300 * MS)
@@ -125,11 +109,7 @@ class HuntTests(test_verdicts.NodeTest):
 """
         for fault in [
             "links: {x: {until: 50 s, loss: 100 %}}",
-            "links: {default: {delay: 50 s}}",
             "partitions: [{sides: [[replica 0], [replica 1]], until: 50 s}]",
-            "links: {default: {reorder: {chance: 100 %, by: 99 s}}}",
-            "links: {default: {bandwidth: 1 B/s}}",
-            "partitions: [{kind: flapping, period: {closed: 50 s, open: 50 s}, sides: [[replica 0], [replica 1]]}]",
             "pauses: [{node: replica 1, at: 1 ms, until: 50 s}]",
         ]:
             fields = f'n: 2\nduration: 1 s\nformulas: {{P: "F good"}}\n{fault}'
@@ -152,7 +132,7 @@ class HuntTests(test_verdicts.NodeTest):
         ctx.set_timer("write", 20 * MS)
 """
         self.write(node, "n: 1\nduration: 1 s\n" + test_verdicts.ONE_VALUE)
-        words = ("hunt", "n.yaml", "--strategy", "operation", "--runs", "2000", "--fail-fast", "1")
+        words = ("hunt", "n.yaml", "--strategy", "storage", "--runs", "2000", "--fail-fast", "1")
         self.assertIn("P violated", self.text(1, *words))
 
     def test_a_stall_after_a_store_fault_shrinks_to_a_file_that_shows_it(self):

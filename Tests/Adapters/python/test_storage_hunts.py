@@ -123,4 +123,4 @@ class StorageHuntTests(test_verdicts.NodeTest):
     def test_the_strategy_needs_a_restart_or_an_error(self):
         model = "assumes: {storage: [power-loss], replicas: {recovers: false}}"
         self.write(FIVE_WRITES.replace("BUG", "True"), GOAL + model)
-        self.assertIn("not tried: storage, because", self.text(0, *HUNT, "--runs", "200"))
+        self.assertIn("not tried: storage, restarts", self.text(0, *HUNT, "--runs", "200"))

@@ -70,13 +70,6 @@ class UncheckedTests(NodeTest):
         self.assertIn("commands=2", text)
         self.assertIn("the load's own 'commands' is lower", text)
 
-    def test_walks_alone_notice_a_property_that_is_not_exercised(self):
-        words = ["hunt", "n.yaml", "--strategy", "walks", "--runs", "2"]
-        self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (bad -> good)"}\n')
-        self.unchecked("P was not exercised", *words)
-        self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (good -> !bad)"}\n')
-        self.text(0, *words)
-
     def test_a_fault_that_never_comes(self):
         for field in [
             "byzantine: [{nodes: replica 0, behaviours: [equivocate]}]",
@@ -104,12 +97,6 @@ class UncheckedTests(NodeTest):
         self.write(JOB, "n: 2\ncheck: {}\nexpect: {P: holds}\n" + ONE_VALUE)
         for words in [["run"], ["check"], ["hunt", "--runs", "5"]]:
             self.unchecked("P was not exercised", words[0], "n.yaml", *words[1:])
-
-    def test_walks_alone_cannot_check_liveness(self):
-        self.write(JOB, 'n: 2\ncheck: {}\nformulas: {P: "G (good -> F bad)"}')
-        self.unchecked(
-            "walks cannot check P", "hunt", "n.yaml", "--runs", "1", "--strategy", "walks"
-        )
 
     def test_a_child_that_does_not_end(self):
         self.write(JOB, "n: 2", after="time.sleep(600)")
@@ -213,11 +200,6 @@ class UncheckedTests(NodeTest):
         self.write(JOB, 'n: 2\nseeds: 1..4\nformulas: {P: "F bad"}')
         self.text(1, "run", "n.yaml", "--shard", "1/2")
         self.text(0, "run", "n.yaml", "--shard", "1/2", "--set", "expect.P=presumably-violated")
-
-    def test_walks_claim_no_coverage(self):
-        self.write(JOB, "n: 2\ncheck: {}")
-        output = self.text(0, "hunt", "n.yaml", "--strategy", "walks", "--runs", "2")
-        self.assertNotIn("never", output)
 
     def test_a_hunt_needs_no_messages(self):
         self.write("    def on_start(self, ctx): ctx.write('disk', 1)\n", "n: 4")

@@ -94,14 +94,14 @@ struct LivenessPhaseTests {
     #expect(received.words == ["\(NodeSet(0, 1)) within 50 at 100"])
   }
 
-  @Test("A quiescent run gets its verdicts at the end of its duration")
+  @Test("In a quiescent run, a wait lasts until the bound")
   func quiet() {
     let received = LivenessPhaseLog()
     let outcome = simulate([ToyNode()], properties: [received.property]) { plan in
       plan.duration = Ticks(5_000)
     }
     #expect(outcome.record.ending == .quiet && outcome.record.virtualUs == 0)
-    #expect(outcome.record.properties[0].result.obligation == "5000")
+    #expect(outcome.record.properties[0].result.obligation == "160000, and the system is at rest")
   }
 }
 

@@ -65,7 +65,8 @@ struct MonitorTests {
       .record.properties[0].result
     }
     #expect(run(2) == MonitorResult(.holds, obligation: "2 at 2, 9 us"))
-    #expect(run(1) == MonitorResult(.presumablyViolated, obligation: "1 at 2, 9 us"))
+    let stall = "1 at 2, \(32 * 9) us, and the system is at rest"
+    #expect(run(1) == MonitorResult(.presumablyViolated, obligation: stall))
     #expect(run(0) == MonitorResult(.vacuous, obligation: "0 at 2, 9 us"))
   }
 }

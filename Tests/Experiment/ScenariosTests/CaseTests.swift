@@ -2,7 +2,7 @@ import Cryptography
 import Determinism
 import Diagnostics
 import Faults
-import Scenarios
+@testable import Scenarios
 import Testing
 
 @Suite("Cases, sweeps and overrides")

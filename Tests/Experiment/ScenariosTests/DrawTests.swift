@@ -1,7 +1,7 @@
 import Determinism
 import Diagnostics
 import Faults
-import Scenarios
+@testable import Scenarios
 import TestScale
 import Testing
 

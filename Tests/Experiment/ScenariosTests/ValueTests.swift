@@ -42,14 +42,14 @@ struct ValueTests {
     for count in 0..<200 {
       step = step &* 6_364_136_223_846_793_005 &+ UInt64(count)
       let duration = Ticks(step >> UInt64(11 + count % 50))
-      let text = Scenarios.durationText(duration)
+      let text = Determinism.durationText(duration)
       #expect(try QuantityKind.duration.parse(text) == Int64(duration.microseconds), "\(text)")
     }
-    #expect(Scenarios.durationText(Ticks(13_300)) == "13.3 ms")
-    #expect(Scenarios.durationText(Ticks(160_064)) == "160.064 ms")
-    #expect(Scenarios.durationText(Ticks(64)) == "64 us")
-    #expect(Scenarios.durationText(.seconds(90)) == "90 s")
-    #expect(Scenarios.durationText(.never) == "never")
+    #expect(Determinism.durationText(Ticks(13_300)) == "13.3 ms")
+    #expect(Determinism.durationText(Ticks(160_064)) == "160.064 ms")
+    #expect(Determinism.durationText(Ticks(64)) == "64 us")
+    #expect(Determinism.durationText(.seconds(90)) == "90 s")
+    #expect(Determinism.durationText(.never) == "never")
   }
 
   @Test(

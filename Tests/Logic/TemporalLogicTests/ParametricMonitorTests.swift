@@ -241,14 +241,14 @@ struct ParametricMonitorTests {
     #expect(result.verdict == .inconclusive)
   }
 
-  @Test("Reports the oldest pending obligation and its age")
+  @Test("Reports the oldest pending obligation and its start")
   func obligation() throws {
     let (_, result) = try Self.check(
       "forall x, y: G (p(x, y) -> F q(x))",
       [[ToyFact("p", 1, 1)], [ToyFact("p", 2, 1)], [ToyFact("q", 1)], []], every: 1_000)
     #expect(result.verdict == .presumablyViolated)
     #expect(
-      result.obligation == "x = 2, y = 1: q(x: 2) is awaited since step 2 at 2.000 ms, for 2.000 ms"
+      result.obligation == "x = 2, y = 1: q(x: 2) is awaited since step 2 at 2.000 ms"
     )
     let other = try Self.check("forall x: G (q(x) -> F !q(x))", [[ToyFact("q", 1)], []]).result
     #expect(other.obligation?.hasPrefix("x = 1: G (q(x) -> F !q(x)) is open since step 1") == true)

@@ -29,7 +29,7 @@ struct FieldEffectTests {
   private static let probes: [(context: String, values: String)] = [
     (
       "",
-      "system=three-phase; variant=published; mode=explore; n=5; f=0; mutant=frozenSequence; duration=20 ms"
+      "system=three-phase; variant=published; n=5; f=0; mutant=frozenSequence; duration=20 ms"
     ),
     (
       "",
@@ -116,12 +116,14 @@ struct FieldEffectTests {
     ("triggers=[{write: wal, fault: crash}]", "triggers.0.write=ledger"),
     ("n=31", "limits.memory=1 KiB"),
     ("gst=0 s", "delta=1 ms"),
+    ("duration=10 ms", "settle=1"),
+    ("partitions=[{sides: [3, 0]}]; liveness={after: 1 ms}", "liveness.survivors=true"),
     (heal, "liveness.core=replicas 1..3; liveness.after=50 ms; liveness.within=1 ms"),
   ]
 
   /// The probes that the ledger refuses. All others must change its run.
   private static let refused = [
-    "system", "variant", "mode", "unsafe", "clients.mix", "topology", "classes.wal.costs.wal",
+    "system", "variant", "unsafe", "clients.mix", "topology", "classes.wal.costs.wal",
     "rounds.0.leader",
   ]
   /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.

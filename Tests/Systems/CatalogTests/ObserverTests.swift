@@ -13,6 +13,8 @@ import Testing
 struct ObserverTests {
   /// The events of all nodes but the observers, under costs, loss and a crash.
   static func trace(observers: Int, seed: UInt64, mutant: String = "none") throws -> [TraceEntry] {
+    // An observer has no key, so it cannot sign the requests that it changes.
+    let mutate = "{kind: mutate, keep: true, chance: 100 %}"
     let text = """
       name: observed
       system: nocturne
@@ -23,7 +25,7 @@ struct ObserverTests {
       crashes: [{node: replica 0, at: 150 ms, restart: 1500 ms}]
       parameters:
         {modes: true, tick: 200 ms, summary: 1 s, governors: 1, observers: \(observers)}
-      byzantine: [\(observers > 0 ? "{nodes: observer 0, behaviours: [meddle]}" : "")]
+      byzantine: [\(observers > 0 ? "{nodes: observer 0, behaviours: [meddle, \(mutate)]}" : "")]
       duration: 2 s
       """
     let file = ScenarioFile.load(

@@ -193,7 +193,7 @@ struct ProgressMonitorTests {
     #expect((result.obligation != nil) == (ending.verdict == .presumablyViolated))
   }
 
-  @Test("A pending obligation is reported with its age")
+  @Test("A pending obligation is reported with its start")
   func words() throws {
     var monitor = try #require(Ledger.properties.first { $0.name == "L1" }).makeMonitor()
     let (time, fact) = Self.submitted(1, at: 2_000_000)
@@ -201,6 +201,5 @@ struct ProgressMonitorTests {
     let end = RunPosition(step: 9, microseconds: 5_500_000, node: 0)
     let words = try #require(monitor.finalResult(end: end).obligation)
     #expect(words.contains("is awaited since step 1 at 2000.000 ms"), "\(words)")
-    #expect(words.contains("for 3500.000 ms"), "\(words)")
   }
 }

@@ -113,16 +113,11 @@ private enum RepeatedRuns {
       _ = Command.main(
         [
           "replay", Path.join(ReferenceTests.folder, scenario), "--seed", "1", "--case",
-          String(line[0]), "--trace", "jsonl",
+          String(line[0]), "--trace", "jsonl", "--set", "settle=1",
         ], console: console)
       let output = console.output.split(separator: "\n", omittingEmptySubsequences: false)
-      // The trace also shows the continuation of a run whose liveness is pending.
-      let steps = output.count { $0.hasPrefix("{\"step\":") }
-      let isContinued = [
-        "noc-hysteresis-boot", "noc-shadowcat", "hotstuff-faults", "noc-l1-finality",
-        "noc-published-forms", "noc-operators", "noc-fork-faults", "noc-resurrect",
-      ].contains { scenario.contains($0) }
-      #expect(steps == Int(line[4]) || isContinued && steps > Int(line[4]) ?? .max)
+      // With a higher `settle`, the trace would also show the steps after the duration.
+      #expect(output.count { $0.hasPrefix("{\"step\":") } == Int(line[4]), "\(line[0])")
       // With a JSON trace, the report goes to standard error.
       #expect(console.errors.contains(line[2]), "\(line[0])")
     }

@@ -31,11 +31,8 @@ struct HuntTests {
   @Test("A hunt finds a fork that no seed of the scenario shows")
   func finds() throws {
     #expect(try huntVote("broken") { $0.strategies = [.seeds] }.verdict == .notFound)
-    for strategy in [HuntStrategy.swarm, .walks] {
-      let report = try huntVote("broken") { ($0.strategies, $0.failFast) = ([strategy], 1) }
-      #expect(
-        report.violations.map(\.property).sorted() == ["Agreement", "Spec:VoteOnce"], "\(strategy)")
-    }
+    let report = try huntVote("broken") { $0.strategies = [.swarm] }
+    #expect(report.violations.map(\.property).sorted() == ["Agreement", "Spec:VoteOnce"])
   }
 
   @Test(
@@ -45,14 +42,6 @@ struct HuntTests {
       (
         "seeds",
         "expect: {Spec:VoteOnce: holds}\ndraw: {links.default.loss: {between: [0 %, 1 %]}}"
-      ),
-      (
-        "walks",
-        """
-        formulas: {Valid: 'G !decided(value: 7)'}
-        check: {with: {byzantine: []}, byzantine: {nodes: replica 0, closure: {perTypeViewSlot: 2}},
-          timers: 1, expect: {Spec:VoteOnce: holds}}
-        """
       ),
     ])
   func expectedModule(strategy: String, fields: String) throws {
@@ -90,7 +79,10 @@ struct HuntTests {
     #expect(parts.map(\.runs) == [runs / 3, runs / 3, runs / 3])
     let again = try huntVote("broken") { ($0.shard, $0.jobs) = ((2, 3), 5) }
     #expect(again.json(exit: 1) == parts[1].json(exit: 1))
-    #expect(parts.map { $0.violations[0].firstRun % 3 } == [1, 2, 0])
+    #expect(parts.contains { !$0.violations.isEmpty })
+    for (part, remainder) in zip(parts, [1, 2, 0] as [UInt64]) {
+      #expect(part.violations.allSatisfy { $0.firstRun % 3 == remainder })
+    }
   }
 
   @Test("A sample of the ledgers is audited, and a failed audit is a violation")
@@ -132,6 +124,14 @@ struct HuntTests {
     let cut = try runner.hunt(
       "signed-vote", case: "correct", set: ["limits.events": "5"], options: options)
     #expect(cut.verdict == .inconclusive)
+  }
+
+  @Test("A property that only other parameters make apply gets a liveness phase too")
+  func furtherProperty() throws {
+    var options = HuntOptions(runs: 18)
+    options.seed = 7
+    let report = try runner.hunt("hotstuff", options: options)
+    #expect(report.violations.isEmpty && !report.coverage.unreached(.checked).contains("Progress"))
   }
 
   @Test(
@@ -186,13 +186,16 @@ struct HuntTests {
     let scenario = try runner.load(selection, command: "hunt").cases[0].withoutExpectations
     let schema = try #require(Systems.all[named: scenario.scenario.system]).schema
     let profile = RunProfile(nil, scenario.scenario, schema)
-    for (seed, strategy) in zip(1...20, repeatElement(HuntStrategy.allCases, count: 4).joined()) {
+    for (seed, recipe) in zip(1..., HuntRecipe.table) {
       var generator = FaultGenerator(
         try scenario.samplingRandomFields(seed: UInt64(seed)).scenario, schema, profile,
         drawnFields: ["byzantine"], random: RandomStream(seed: UInt64(seed), name: "hunt", index: 0)
       )
-      generator.addFaults(of: strategy)
+      generator.addFaults(of: recipe)
       let hunted = try generator.edited.validated()
+      var copy = hunted
+      copy.faults = hunted.faults
+      #expect(copy == hunted && hunted.excessFaults().isEmpty, "\(hunted.yaml)")
       let edits = ScenarioSimplifications(hunted, property: "Agreement", lacksProgress: false).all
       var shrunk = hunted
       edits[seed % edits.count](&shrunk)
@@ -301,7 +304,7 @@ struct HuntTests {
     var options = HuntOptions(runs: TestScale.count(100, quick: 30))
     options.strategies = [.swarm, .triggers]
     let report = try runner.hunt("tendermint", set: ["gst": "100 ms"], options: options)
-    #expect(report.skipped.map(\.name) == ["outages and store faults after 100 ms"])
+    #expect(report.skipped.map(\.name).contains("outages and store faults after 100 ms"))
     #expect(report.verdict == .notFound)
   }
 

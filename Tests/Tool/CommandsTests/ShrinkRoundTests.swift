@@ -34,9 +34,9 @@ struct ShrinkRoundTests {
   func faults() throws {
     var edited = try load(Self.faulty).scenario
     #expect(edited.faultCount == 3)
-    edited.keepFaults { _ in false }
+    edited.keepOnlyFault(nil)
     let scenario = try load(edited.yaml).scenario
-    #expect(scenario.faultCount == 0 && scenario.triggers.isEmpty)
+    #expect(scenario.faultCount == 0 && scenario.faultPlan.triggers.isEmpty)
     #expect(scenario.rounds.map { $0.leader?.index } == [1, 2])
   }
 
@@ -64,7 +64,7 @@ struct ShrinkRoundTests {
   func schedule() throws {
     let result = try runner.shrink("hotstuff-attacks", case: "forgetsLock", seed: 1)
     let scenario = try load(result.scenario).scenario
-    #expect(scenario.triggers.isEmpty && scenario.faultPlan.rounds.isEmpty)
+    #expect(scenario.faultPlan.triggers.isEmpty && scenario.faultPlan.rounds.isEmpty)
     for text in ["- crash: replica 2\n", "# at twin 0\n", "\nclients: {count: 0}\n"] {
       #expect(result.scenario.contains(text), "\(text)")
     }

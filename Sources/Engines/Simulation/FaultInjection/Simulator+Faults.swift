@@ -93,8 +93,9 @@ extension Simulator {
 
   func injectFault(_ entry: EventQueue.Entry) {
     let slot = Int(entry.slot)
-    if isCancelledByLivenessPhase(faultAction(of: entry), slot) { return }
-    switch faultAction(of: entry) {
+    let action = faultAction(of: entry)
+    if isCancelledByLivenessPhase(action, slot) { return }
+    switch action {
     case .start: startNode(slot)
     case .crash: performPlannedCrash(slot)
     case .restart:
@@ -158,6 +159,7 @@ extension Simulator {
         to: UInt16(host), from: 0))
     if !plan.operatorRequests.isEmpty { nodes.setOperatorTimers(of: host, self) }
     renewTaskPauses(of: host)
+    assertInvariants(of: host)
   }
 
   /// Records that a node gets `start`, with the records that its stores have kept.
@@ -181,21 +183,41 @@ extension Simulator {
   /// Performs a planned crash. Schedules the restart and, if the crash is periodic, the next crash.
   private func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
-    hosts[Int(crash.node.index)].crashes += 1
-    crashNode(Int(crash.node.index), isForGood: crash.restart == .never)
-    let isPeriodic = crash.every != .never
-    if crash.restart != .never {
+    let (isAllowed, isPeriodic) = (mayCrash(crash.node), crash.every != .never)
+    if isAllowed {
+      hosts[Int(crash.node.index)].crashes += 1
+      crashNode(Int(crash.node.index), isForGood: crash.restart == .never)
+      begunFaults.append(FaultStart(.crash, of: crash.node, at: crash.at))
+    }
+    if isAllowed, crash.restart != .never {
       let time = isPeriodic ? Ticks(now) + (crash.restart - crash.at) : crash.restart
       scheduleFault(.restart, Int(crash.node.index), at: time)
     }
     let next = Ticks(now) + crash.every
     guard isPeriodic else { return }
-    // The crashes go on if the run is extended, but the report counts only those of its duration.
+    // The crashes go on after the duration, but the report does not count those.
     if next <= plan.duration {
       scheduleCrash(position, at: next)
     } else {
       scheduleFault(.crash, position, at: next)
     }
+  }
+
+  /// The correct nodes that have crashed, and have not yet restarted and recovered.
+  func nodesDown(among nodes: NodeSet) -> [NodeID] {
+    nodes.filter {
+      let host = hosts[Int($0.index)]
+      let hasCrashed = host.incarnation > 0 && host.blockedBy.contains(.down)
+      return host.isCorrect && (hasCrashed || host.recoveryFact != nil)
+    }
+  }
+
+  /// Whether the fault model lets this node be down now, beside the others.
+  func mayCrash(_ node: NodeID) -> Bool {
+    guard let limit = plan.faults.downLimit(of: node), hosts[Int(node.index)].isCorrect else {
+      return true
+    }
+    return nodesDown(among: limit.nodes.subtracting([node])).count < limit.count
   }
 
   /// Crashes a node. Only its durable records survive.
@@ -210,6 +232,7 @@ extension Simulator {
     tally[.crash].effective += 1
     hosts[host].blockedBy.insert(.down)
     hosts[host].isRunning = false
+    hosts[host].recoveryFact = plan.faults.downLimit(of: NodeID(host))?.recoveryFact
     hosts[host].busyCores = 0
     timers.removeAll(host: host)
     interruptTransfers(crashed: host)
@@ -221,12 +244,18 @@ extension Simulator {
     // A new incarnation cancels pending writes and steps.
     hosts[host].incarnation += 1
     closeConnections(of: host)
+    assertInvariants(of: host)
   }
 
   /// Emits a node's last facts, unless the liveness phase will bring it back.
   private func stopForGood(_ host: Int, isCrash: Bool) {
+    if plan.livenessPhase?.leavesIfStopped.contains(NodeID(host)) == true {
+      plan.livenessPhase?.core.remove(NodeID(host))
+      plan.livenessPhase?.clients.remove(NodeID(host))
+    }
     if plan.livenessPhase?.nodes.contains(NodeID(host)) != true || isCrash && !canRestart(host) {
       if isCrash { held.deadNodes.insert(NodeID(host)) }
+      stoppedNodes.insert(NodeID(host))
       nodes.nodeWillStop(host, self)
     }
   }
@@ -248,6 +277,7 @@ extension Simulator {
     let host = Int(pause.node.index)
     recordFaultEvent(.pause, host: host)
     tally[.pause].injected += 1
+    begunFaults.append(FaultStart(.pause, of: pause.node, at: pause.at))
     if hosts[host].pauses == 0 {
       hosts[host].pausedSince = now
       hosts[host].pauseHadEffect = false
@@ -263,7 +293,7 @@ extension Simulator {
 
   func resumeNode(_ host: Int) {
     recordFaultEvent(.resume, host: host)
-    // Every resume follows a pause, so the count is positive.
+    precondition(hosts[host].pauses > 0, "every resume follows a pause")
     hosts[host].pauses -= 1
     guard hosts[host].pauses == 0 else { return }
     hosts[host].blockedBy.remove(.paused)
@@ -276,6 +306,7 @@ extension Simulator {
     // A backlog takes no time, but it is no loop.
     instant = (now, recorder.events + UInt64(hosts[host].inputQueue.count))
     drainInputQueue(host)
+    assertInvariants(of: host)
   }
 
   /// Counts a pause as effective the first time that it delays an input or a step.
@@ -289,6 +320,10 @@ extension Simulator {
     let partition = plan.faults.partitions[position]
     recordFaultEvent(.beginPartition, host: nil)
     tally[.partition].injected += 1
+    let healed = isInLivenessPhase ? plan.livenessPhase?.nodes ?? [] : []
+    if partition.sides.contains(where: { !$0.subtracting(healed).isEmpty }) {
+      begunFaults.append(FaultStart(.partition, at: partition.from))
+    }
     network.setPartition(partition, isActive: true)
     partitionsWithoutDrops.append(position)
     interruptTransfers(crashed: nil)

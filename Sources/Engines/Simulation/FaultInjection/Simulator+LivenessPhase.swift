@@ -9,6 +9,7 @@ extension Simulator {
   /// Ends all faults of the nodes that must now make progress, and notifies the monitors.
   func beginLivenessPhase() {
     guard let phase = plan.livenessPhase else { return }
+    precondition(!isInLivenessPhase, "a run has one liveness phase")
     recordFaultEvent(.beginLivenessPhase, host: nil)
     isInLivenessPhase = true
     livenessPhaseStart = Ticks(now)

@@ -7,6 +7,7 @@ extension Simulator {
   func pauseTask(_ position: Int) {
     let pause = plan.faults.pauses[position]
     tally[.pause].injected += 1
+    begunFaults.append(FaultStart(.pause, of: pause.node, at: pause.at))
     openTaskPauses.append(position)
     notify(.pauseTask, of: position, task: pause.task.map(UInt32.init))
     scheduleFault(.resumeTask, position, at: pause.until)

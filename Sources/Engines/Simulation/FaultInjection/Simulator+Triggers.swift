@@ -8,6 +8,8 @@ struct TriggerState {
   var count: UInt64 = 0
   /// The latest of them. A step counts once, even if it sends several messages.
   var latest: (events: UInt64, time: UInt64, host: Int)?
+  /// The faults that it has planned.
+  var faults: [FaultStart] = []
 }
 
 // Faults that follow an event of a node, or the round of a message.
@@ -30,6 +32,10 @@ extension Simulator {
         tally[trigger.fault.kind].requested -= 1
       }
       let end = trigger.duration == .never ? .never : min(start + trigger.duration, trigger.until)
+      if plan.livenessPhase == nil {
+        plan.settling.endOfFaults = max(plan.settling.endOfFaults, end == .never ? start : end)
+      }
+      triggers[index].faults.append(FaultStart(trigger.fault.kind, of: node, at: start))
       switch trigger.fault {
       case .crash:
         plan.faults.crashes.append(Crash(node, at: start, restart: end))
@@ -70,11 +76,11 @@ extension Simulator {
     fireTriggers(after: .write(storeName(UInt16(store.index), ofHost: host)), at: host)
   }
 
-  /// Whether each trigger has fired, each partition of a round has dropped a message, and each
+  /// Whether each trigger has hit, each partition of a round has dropped a message, and each
   /// request of the operator has reached a node.
   public var injectedRules: (triggers: [Bool], rounds: [Bool], requests: [Bool]) {
     (
-      zip(triggers, plan.faults.triggers).map { $0.count >= $1.occurrences.lowerBound },
+      triggers.map { $0.faults.contains(where: begunFaults.contains) },
       plan.faults.rounds.indices.map { !roundsWithoutDrops.contains($0) },
       operatorTimers.map(\.hasFired)
     )

@@ -19,6 +19,8 @@ struct HostState {
   var blockedBy: BlockingReasons = .down
   /// Whether the node has handled its start. A pause can delay that.
   var isRunning = false
+  /// After a crash, the label of the fact by which the node will say that it has recovered.
+  var recoveryFact: UInt8?
   var cores: UInt16
   var busyCores: UInt16 = 0
   /// The CPU time below 1 µs that earlier steps have left to the next one, in nanoseconds.
@@ -58,7 +60,6 @@ struct InputQueue {
   static var limit: Int { 1 << 22 }
 
   var count: Int { entries.count - head }
-  var first: EventQueue.Entry? { count > 0 ? entries[head] : nil }
 
   mutating func append(_ entry: EventQueue.Entry) { entries.append(entry) }
 

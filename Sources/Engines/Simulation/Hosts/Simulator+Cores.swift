@@ -44,6 +44,7 @@ extension Simulator {
       deferredSteps.append(work)
     }
     hosts[host].busyCores += work.cores
+    assert(hosts[host].busyCores <= hosts[host].cores, "a step takes only idle cores")
     if hosts[host].busyCores >= hosts[host].cores { hosts[host].blockedBy.insert(.busy) }
     enqueueEvent(
       .completion, at: now.saturatingSum(with: time.microseconds), slot: UInt32(index),
@@ -55,6 +56,7 @@ extension Simulator {
   func completeDeferredStep(_ entry: EventQueue.Entry) {
     let host = Int(entry.to)
     let work = deferredSteps[Int(entry.slot)]
+    assert(work.host == host && work.incarnation > 0, "a step ends once, at its own node")
     // A crash since the step began discards its effects.
     let isLost = hosts[host].incarnation != work.incarnation
     if !isLost, hosts[host].blockedBy.contains(.paused) {

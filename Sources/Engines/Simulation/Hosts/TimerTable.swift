@@ -5,8 +5,6 @@
 struct TimerTable {
   /// The `order` of each timer's queue entry; 0 if the index is free.
   private(set) var orders: ContiguousArray<UInt64> = []
-  /// The time at which each timer was set, in microseconds.
-  private(set) var starts: ContiguousArray<UInt64> = []
   private var free: ContiguousArray<UInt32> = []
   /// The indices of each host's pending timers.
   private(set) var active: ContiguousArray<ContiguousArray<UInt32>>
@@ -16,10 +14,9 @@ struct TimerTable {
   init(hosts: Int) { active = ContiguousArray(repeating: [], count: hosts) }
 
   /// Sets or replaces a timer, and returns its index. `order` identifies its event queue entry.
-  mutating func set(replacing old: UInt32?, host: Int, order: UInt64, now: UInt64) -> UInt32 {
+  mutating func set(replacing old: UInt32?, host: Int, order: UInt64) -> UInt32 {
     let index = old ?? free.popLast() ?? UInt32(orders.count)
     if index == orders.count { orders.append(order) } else { orders[Int(index)] = order }
-    if index == starts.count { starts.append(now) } else { starts[Int(index)] = now }
     if old == nil { active[host].append(index) } else { staleCount += 1 }
     return index
   }

@@ -35,6 +35,7 @@ struct MessageSlab {
       messages.append(message)
       return UInt32(messages.count - 1)
     }
+    assert(self[index].references == 0, "no copy of a freed message is in flight")
     self[index] = message
     return index
   }

@@ -61,12 +61,11 @@ protocol NodeRunner: AnyObject {
   /// The verdicts of all properties and modules, if the run ends now.
   func verdicts(end: RunPosition, _ ending: RunRecord.EndReason, names: [String])
     -> [PropertyRunResult]
-  /// Whether the property at this index of the verdicts is like `G F p`, with the current facts.
-  func isEndless(property index: Int) -> Bool
-  /// See `FormulaProperty.stageCount`; 1 without a formula.
-  func stageCount(property index: Int) -> Int
-  /// See `FormulaProperty.canStallLater`; false without a formula.
-  func canStallLater(property index: Int) -> Bool
+  /// These four are the methods of ``PropertyMonitors``. A property is an index of the verdicts.
+  func progressKind(of property: Int) -> ProgressKind
+  func advanceMonitors(to moment: RunPosition)
+  func oldestWait(of property: Int, at moment: RunPosition) -> (whole: UInt64, stage: UInt64)?
+  func steadyResult(of property: Int, at moment: RunPosition) -> MonitorResult
   var specResults: [SpecResult] { get }
 
   var monitorMemory: MonitorMemoryUsage { get }

@@ -3,6 +3,15 @@ import Machine
 import Outcomes
 import TemporalLogic
 
+/// The way in which a property demands progress.
+enum ProgressKind: Equatable {
+  case none
+  /// Like `G (p -> F q)`, which has one stage.
+  case waits(stages: Int)
+  /// Like `G F p` and `F G p`.
+  case steadyState
+}
+
 /// The runtime monitors that check a run's properties, and the violations found so far.
 struct PropertyMonitors<Fact: Sendable> {
   let properties: [Property<Fact>]
@@ -19,7 +28,6 @@ struct PropertyMonitors<Fact: Sendable> {
   /// Whether facts were emitted since the formulas were last evaluated.
   var needsEvaluation = false
   private var hasCorrectNode = true
-  private var lastStepWithFacts: UInt64?
 
   init(_ properties: [Property<Fact>]) {
     self.properties = properties
@@ -35,7 +43,7 @@ struct PropertyMonitors<Fact: Sendable> {
         formulaProperties.append(number)
       }
     }
-    for (number, formula) in zip(formulaProperties, formulas) {
+    for (number, formula) in zip(formulaProperties, formulas) where !formula.isAboutSteadyState {
       let obligations = formula.obligations
       formulas += obligations
       obligationProperties += obligations.map { _ in number }
@@ -68,7 +76,7 @@ struct PropertyMonitors<Fact: Sendable> {
     }
     if formulas != nil {
       formulas?.observe(fact, change, at: moment)
-      (needsEvaluation, lastStepWithFacts) = (true, moment.step)
+      needsEvaluation = true
     }
   }
 
@@ -96,22 +104,6 @@ struct PropertyMonitors<Fact: Sendable> {
 
   /// Returns the final verdicts. If a limit ended the run, unviolated properties are inconclusive.
   mutating func verdicts(end: RunPosition, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
-    guard ending == .duration, lastStepWithFacts == end.step, formulas?.hasPulses == true else {
-      return verdictsAfterAdvancing(to: end, ending)
-    }
-    // Advancing adds a step without the last pulses, which the run may never have if it goes on.
-    evaluateFormulas()
-    var copy = self
-    var results = copy.verdictsAfterAdvancing(to: end, ending)
-    for index in results.indices where hasCorrectNode && formula(index)?.canStallLater == true {
-      results[index].result = finalVerdict(index, end, ending)
-    }
-    return results
-  }
-
-  private mutating func verdictsAfterAdvancing(to end: RunPosition, _ ending: RunRecord.EndReason)
-    -> [PropertyRunResult]
-  {
     formulas?.advance(to: end)
     // Such a run stays in its last state for ever, but a pulse lasts only one step.
     if ending == .quiet || ending == .schedule { formulas?.endLastStep() }
@@ -123,71 +115,62 @@ struct PropertyMonitors<Fact: Sendable> {
       } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)
       } else {
-        result = hasCorrectNode ? finalVerdict(index, end, ending) : MonitorResult(.vacuous)
+        result = hasCorrectNode ? finalResult(of: index, at: end) : MonitorResult(.vacuous)
       }
       return PropertyRunResult(
         name: properties[index].name, tla: properties[index].tla, result: result)
     }
   }
 
-  /// Whether a property is like `G F p`, by its form or by the facts that are true now.
-  func isEndless(_ property: Int) -> Bool {
-    guard let number = formulaProperties.firstIndex(of: property), let formulas else {
-      return false
-    }
-    let parts = obligationNumbers(of: property)
-    return properties[property].formula?.hasFiniteWitnesses == false
-      || (parts.isEmpty ? [number] : parts).contains(where: formulas.hasStandingDemand)
-  }
-
-  func stageCount(_ property: Int) -> Int { formula(property)?.stageCount ?? 1 }
-
-  /// Returns nil for a hand-written monitor, and for a module, whose index follows the properties.
-  func formula(_ property: Int) -> FormulaProperty<Fact>? {
-    property < properties.count ? properties[property].formula : nil
-  }
-
-  /// The positions of a property's obligations in `formulas`.
-  private func obligationNumbers(of property: Int) -> [Int] {
-    obligationProperties.indices.filter { obligationProperties[$0] == property }
-      .map { formulaProperties.count + $0 }
-  }
-
-  private func finalVerdict(_ property: Int, _ end: RunPosition, _ ending: RunRecord.EndReason)
-    -> MonitorResult
-  {
-    if let number = formulaProperties.firstIndex(of: property), var formulas {
-      var result = formulas.finalResult(number, end: end)
-      if ending == .duration, result.verdict == .holds, result.repetition == nil, formulas.hasPulses
-      {
-        // A pulse in the very last step does not show that `G F p` holds.
-        formulas.endLastStep()
-        let later = formulas.finalResult(number, end: end)
-        if later.verdict == .presumablyViolated { result = later }
-      }
-      // An instance that flaps may be met just now, while an open one is only new.
-      let unsettled = ending == .duration ? result.unsettledBindings : nil
-      if let unsettled {
-        result.verdict = .presumablyViolated
-        result.obligation =
-          unsettled + "it has not settled: it fails if the run's second half repeats for ever"
-      }
-      guard let since = result.pendingSince else { return result }
-      if unsettled == nil, result.repetition == .fails, since > end.microseconds / 2 {
-        result.obligation?.append("; it does not settle")
-      }
-      let parts = obligationNumbers(of: property).map { formulas.finalResult($0, end: end) }
-      let open = parts.filter { ![.holds, .vacuous].contains($0.verdict) }
-      let oldest = open.map { $0.pendingSince ?? 0 }.min() ?? since
-      // The next stage of a nested eventuality is no new obligation, so it keeps the age.
-      if stageCount(property) > 1 {
-        result.stageSince = max(since, oldest)
-      } else {
-        result.pendingSince = max(since, oldest)
-      }
-      return result
+  private func finalResult(of property: Int, at end: RunPosition) -> MonitorResult {
+    if let number = formulaProperties.firstIndex(of: property), let formulas {
+      return formulas.finalResult(number, end: end)
     }
     let own = monitorProperties.firstIndex(of: property)
     return own.map { monitors[$0].finalResult(end: end) } ?? MonitorResult(.inconclusive)
+  }
+
+  // MARK: Progress
+
+  /// It is `none` for a hand-written monitor, and for a module, whose index follows the properties.
+  func progressKind(of property: Int) -> ProgressKind {
+    guard hasCorrectNode, property < properties.count, let formula = properties[property].formula
+    else { return .none }
+    if formula.isAboutSteadyState { return .steadyState }
+    return formula.isLiveness ? .waits(stages: formula.stageCount) : .none
+  }
+
+  /// Lets the next evaluation end the pulses of earlier steps, and check the deadlines.
+  mutating func advance(to moment: RunPosition) {
+    formulas?.advance(to: moment)
+    needsEvaluation = true
+  }
+
+  /// The start of a property's oldest open obligation, and that of the oldest among its parts, in
+  /// microseconds. Returns nil if none is open, or if the property is violated.
+  mutating func oldestWait(of property: Int, at moment: RunPosition) -> (
+    whole: UInt64, stage: UInt64
+  )? {
+    guard violations[property] == nil else { return nil }
+    guard let number = formulaProperties.firstIndex(of: property) else {
+      let result = finalResult(of: property, at: moment)
+      let since = result.pendingSince ?? 0
+      return result.verdict == .presumablyViolated ? (since, since) : nil
+    }
+    guard let whole = formulas?.startOfOldestWait(number) else { return nil }
+    var oldestPart: UInt64?
+    for (part, owner) in obligationProperties.enumerated() where owner == property {
+      guard let since = formulas?.startOfOldestWait(formulaProperties.count + part) else {
+        continue
+      }
+      oldestPart = min(since, oldestPart ?? .max)
+    }
+    return (whole, oldestPart ?? whole)
+  }
+
+  /// The result of a formula like `G F p`, if the run's second half repeats for ever.
+  func steadyResult(of property: Int, at end: RunPosition) -> MonitorResult {
+    formulaProperties.firstIndex(of: property).flatMap { formulas?.steadyResult($0, end: end) }
+      ?? MonitorResult(.inconclusive)
   }
 }

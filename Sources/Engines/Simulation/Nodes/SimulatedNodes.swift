@@ -163,9 +163,16 @@ extension SimulatedNodes: NodeRunner {
     return results + specs.verdicts(ending)
   }
 
-  func isEndless(property index: Int) -> Bool { monitors.isEndless(index) }
-  func stageCount(property index: Int) -> Int { monitors.stageCount(index) }
-  func canStallLater(property index: Int) -> Bool { monitors.formula(index)?.canStallLater == true }
+  func progressKind(of property: Int) -> ProgressKind { monitors.progressKind(of: property) }
+  func advanceMonitors(to moment: RunPosition) { monitors.advance(to: moment) }
+
+  func oldestWait(of property: Int, at moment: RunPosition) -> (whole: UInt64, stage: UInt64)? {
+    monitors.oldestWait(of: property, at: moment)
+  }
+
+  func steadyResult(of property: Int, at moment: RunPosition) -> MonitorResult {
+    monitors.steadyResult(of: property, at: moment)
+  }
 
   var specResults: [SpecResult] { specs.results }
   var monitorMemory: MonitorMemoryUsage { monitors.memory }

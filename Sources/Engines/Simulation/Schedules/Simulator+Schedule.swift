@@ -73,6 +73,7 @@ extension Simulator {
     case .crash(let node):
       guard node.index < hostCount else { return .unknownNode }
       advance(to: step.at)
+      guard mayCrash(node) else { return .tooManyNodesDown }
       let tickets = stores[Int(node.index)].flatMap(\.pendingTickets).sorted()
       let possible = step.survivingWrites.filter { $0 >= 1 && $0 <= tickets.count }
       guard isLenient || possible == step.survivingWrites else {

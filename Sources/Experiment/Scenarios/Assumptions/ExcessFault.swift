@@ -1,141 +1,194 @@
-import Determinism
+package import Determinism
 package import Faults
 
-/// A kind of fault that a scenario has, and that its fault model does not allow.
+/// A kind of fault that a fault model does not allow.
 package struct ExcessFault: Hashable, Sendable {
-  /// The top-level field that has the fault.
-  let field: String
+  /// The part of a fault model that rules a fault out. The raw value says so in a clause.
+  package enum Assumption: String, Sendable {
+    case reliableLinks = "the links are reliable"
+    case fifo = "the links keep their order"
+    case synchrony = "the timing is synchronous"
+    case clockError = "'clockError' does not allow it"
+    case storage = "'storage' does not list them"
+    case noRecovery = "those nodes do not recover"
+    case faultyNodes = "the fault model allows no further faulty node"
+    case nodesDown = "'down' does not allow it"
+
+    /// The field of `assumes:` that drops it; nil if a scenario may go beyond it anyway.
+    var remedy: String? {
+      switch self {
+      case .reliableLinks: "links: fair-lossy"
+      case .fifo: "fifo: false"
+      case .synchrony: "timing: partially-synchronous"
+      case .clockError: "clockError: any"
+      case .nodesDown: "replicas: {down: all}"
+      case .storage, .noRecovery, .faultyNodes: nil
+      }
+    }
+  }
+
   /// The fault as a noun phrase, such as `lost messages`.
   package let text: String
-  /// The field of `assumes:` that would allow it.
-  let remedy: String
+  package let assumption: Assumption
+
+  fileprivate init?(_ text: String, _ assumption: Assumption, if isExcess: Bool) {
+    guard isExcess else { return nil }
+    (self.text, self.assumption) = (text, assumption)
+  }
+}
+
+extension FaultAllowance {
+  /// Holds the faulty nodes of the role against its bounds.
+  package func excess(byzantine: NodeSet, dead: NodeSet) -> [ExcessFault] {
+    let room = min(self.dead, max(0, faulty - byzantine.count))
+    return [
+      ExcessFault(
+        "more Byzantine \(group.plural)", .faultyNodes, if: byzantine.count > self.byzantine),
+      ExcessFault("more dead \(group.plural)", .faultyNodes, if: dead.count > room),
+    ].compactMap(\.self)
+  }
 }
 
 extension Scenario {
-  /// The faults that contradict an assumption about links, timing or clocks.
-  var excessNetworkFaults: [ExcessFault] {
-    var found: [ExcessFault] = []
-    var remedy = ""
-    func add(_ field: String, _ text: String, if isUsed: Bool) {
-      if isUsed { found.append(ExcessFault(field: field, text: text, remedy: remedy)) }
-    }
-    func linksHave(_ fault: (LinkRule) -> Probability?) -> Bool {
-      links.contains { fault($0) ?? .never != .never }
-    }
-    if faultModel.links == .reliable {
-      remedy = "links: fair-lossy"
-      add("links", "lost messages", if: linksHave(\.loss) || linksHave(\.corrupt))
-      add("links", "duplicated messages", if: linksHave(\.duplicate))
-      add(
-        "check", "duplicated messages",
-        if: check?.network == .set || check?.budgets.duplicate ?? 0 > 0)
-      add(
-        "schedule", "duplicated messages", if: schedule?.steps.contains(where: \.keepsCopy) == true)
-    }
-    if faultModel.isFIFO {
-      remedy = "fifo: false"
-      add("links", "reordered messages", if: linkRules.contains { $0.value.isOrdered == false })
-      add("check", "reordered messages", if: check?.network ?? .fifo != .fifo)
-    }
-    if faultModel.timing == .synchronous {
-      remedy = "timing: partially-synchronous"
-      add("pauses", "paused nodes", if: pauses.contains { $0.until != .never })
-      add("triggers", "paused nodes", if: triggers.contains { $0.fault == .pause })
-      add(
-        "links", "late messages", if: links.contains(where: \.holds) || linksHave(\.reorder?.chance)
-      )
-      add("stores", "slow writes", if: faultPlan.stores.contains { $0.kind == .delay })
-    }
-    if !faultModel.allowsPartitions {
-      func separatesCorrectNodes(_ sides: [NodeSet], from start: Ticks) -> Bool {
-        let dead = (crashes + pauses).filter { $0.until == .never && $0.from <= start }.flatMap(
-          \.nodes)
-        let correct = NodeSet(0..<nodeCount).subtracting(byzantineNodes.union(NodeSet(dead)))
-        return sides.count { !$0.intersection(correct).isEmpty } > 1
+  /// Holds one fault against the fault model. It does not count the faulty nodes.
+  package func excess(of fault: Fault) -> [ExcessFault] {
+    let (model, isSynchronous) = (faultModel, faultModel.timing == .synchronous)
+    let found: [ExcessFault?] =
+      switch fault.effect {
+      case .crash: fault.restarts ? excessRestarts(of: fault.nodes) : []
+      case .pause: [.init("paused nodes", .synchrony, if: isSynchronous && !fault.stopsForGood)]
+      // On reliable links a partition only delays messages.
+      case .partition:
+        [
+          .init(
+            "late messages", .synchrony,
+            if: isSynchronous && model.links == .reliable && separatesCorrectNodes(fault))
+        ]
+      case .store(let kind, _, _, _): [excess(of: kind)]
+      case .clock(let skew, let drift):
+        [
+          .init("such a clock error", .clockError, if: Ticks(skew.magnitude) > model.clockError),
+          .init(
+            "drift, whose error grows without bound", .clockError,
+            if: drift != 0 && model.clockError != .never),
+        ]
+      case .links(let rule): [.init("late messages", .synchrony, if: isSynchronous && rule.holds)]
+      case .byzantine, .messages: []
       }
-      add(
-        "partitions", "late messages",
-        if: partitions.contains { separatesCorrectNodes($0.sides, from: $0.from) })
-      add(
-        "rounds", "late messages",
-        if: rounds.contains { separatesCorrectNodes($0.sides, from: .zero) })
-      add("triggers", "late messages", if: triggers.contains { $0.fault == .isolate })
+    return (found + fault.messageFaults.map(excess)).compactMap(\.self)
+  }
+
+  private func excess(of fault: Fault.MessageFault) -> ExcessFault? {
+    switch fault {
+    case .loss, .corrupt: .init("lost messages", .reliableLinks, if: faultModel.links == .reliable)
+    case .duplicate: .init("duplicated messages", .reliableLinks, if: faultModel.links == .reliable)
+    case .reorder: .init("late messages", .synchrony, if: faultModel.timing == .synchronous)
     }
-    remedy = "clockError: any"
-    add(
-      "clocks", "such a clock error",
-      if: clocks.contains { Ticks($0.value.skew.magnitude) > faultModel.clockError })
-    add(
-      "clocks", "drift, whose error grows without bound",
-      if: faultModel.clockError != .never && clocks.contains { $0.value.drift != 0 })
+  }
+
+  private func excess(of kind: StoreFault.Kind) -> ExcessFault? {
+    switch kind {
+    case .delay: .init("slow writes", .synchrony, if: faultModel.timing == .synchronous)
+    case .torn: .init("torn writes", .storage, if: !faultModel.storage.contains(.powerLoss))
+    case .unavailable, .falseFailure:
+      .init("I/O errors", .storage, if: !faultModel.storage.contains(.ioErrors))
+    // A store that loses data counts as a Byzantine node.
+    case .lostAck, .ackBeforeDurable, .truncateTail, .rollback, .bitRot: nil
+    }
+  }
+
+  private func excessRestarts(of nodes: NodeSet) -> [ExcessFault?] {
+    allowances.filter { !$0.recovers && !$0.group.nodes.intersection(nodes).isEmpty }.map {
+      let correct = $0.group.nodes.intersection(nodes).subtracting(faultPlan.byzantine)
+      return ExcessFault("restarts of \($0.group.plural)", .noRecovery, if: !correct.isEmpty)
+    }
+  }
+
+  private func separatesCorrectNodes(_ partition: Fault) -> Bool {
+    let (all, start) = (NodeSet(0..<nodeCount), partition.times?.from ?? .zero)
+    // A limit on the nodes that are down can prevent a crash.
+    let dead = nodes { $0.stopsForGood && $0.times?.from ?? .never <= start }
+      .subtracting(NodeSet(allowances.compactMap(\.down).flatMap(\.nodes)))
+    let (correct, others) = (
+      all.subtracting(byzantineNodes.union(dead)), partition.separation?.others ?? []
+    )
+    let sides = [partition.nodes] + (others.isEmpty ? [all] : others)
+    return sides.count { !$0.intersection(correct).isEmpty } > 1
+  }
+
+  /// The excess of the faults, the links and the steps, each with its top-level field.
+  fileprivate func excessOfRun(_ steps: [Schedule.Step]) -> [(field: String, fault: ExcessFault?)] {
+    var found: [(String, ExcessFault?)] = faults.flatMap { fault in
+      excess(of: fault).map { (fault.field, $0) }
+    }
+    let reorders = faultModel.isFIFO && linkRules.contains { $0.value.isOrdered == false }
+    found.append(("links", ExcessFault("reordered messages", .fifo, if: reorders)))
+    for step in steps {
+      if step.keepsCopy { found.append(("schedule", excess(of: .duplicate(.always)))) }
+      if step.fails { found.append(("schedule", excess(of: .unavailable))) }
+      if case .restart(let node) = step.action {
+        found += excessRestarts(of: [node]).map { ("schedule", $0) }
+      }
+    }
     return found
+  }
+
+  fileprivate var excessOfSearch: [ExcessFault?] {
+    guard let check else { return [] }
+    let duplicates = check.network == .set || check.budgets.duplicate > 0
+    // A search does not follow recoveries, so any of its crashes may overlap.
+    let overlaps = allowances.compactMap(\.down).contains { limit in
+      let crashing = check.crashing.isEmpty ? limit.nodes : check.crashing.intersection(limit.nodes)
+      return min(check.budgets.crash, crashing.count) > limit.count
+    }
+    return [
+      duplicates ? excess(of: .duplicate(.always)) : nil,
+      ExcessFault("reordered messages", .fifo, if: faultModel.isFIFO && check.network != .fifo),
+      ExcessFault("so many crashes at once", .nodesDown, if: overlaps),
+    ]
   }
 
   /// Describes the faults of a run that the fault model does not allow, each as a noun phrase.
   ///
   /// - Parameter steps: Replaces the scenario's schedule.
   package func excessFaults(with steps: [Schedule.Step]? = nil) -> [String] {
-    let (plan, steps) = (faultPlan, steps ?? schedule?.steps ?? [])
-    var restarted = NodeSet(plan.crashes.filter { $0.restart != .never }.map(\.node))
-    var stopped = NodeSet((crashes + pauses).filter { $0.until == .never }.flatMap(\.nodes))
-    for trigger in triggers where trigger.fault != .isolate {
-      let times = Int(clamping: trigger.occurrences.upperBound - trigger.occurrences.lowerBound + 1)
-      if trigger.duration == .never {
-        stopped = stopped.union(NodeSet(trigger.nodes.prefix(times)))
-      }
-      if trigger.fault == .crash, trigger.duration != .never {
-        restarted = restarted.union(trigger.nodes)
-      }
+    let steps = steps ?? schedule?.steps ?? []
+    var whole = self
+    // A schedule is the beginning of a run, so a node that recovers may still do that.
+    for case .crash(let node) in steps.map(\.action) where !recoveringNodes.contains(node) {
+      whole.add(Fault(.crash, of: [node]))
     }
-    for step in steps {
-      if case .restart(let node) = step.action { restarted.insert(node) }
-      guard case .crash(let node) = step.action else { continue }
-      // A schedule is the beginning of a run, so a node that recovers may still do that.
-      if !recoveringNodes.contains(node) { stopped.insert(node) }
+    let ofNodes = allowances.flatMap {
+      let (byzantine, dead) = whole.faultyNodes(in: $0)
+      return $0.excess(byzantine: byzantine, dead: dead)
     }
-    // The liveness phase brings its core back.
-    stopped = stopped.subtracting(revivedNodes)
-    var found = excessNetworkFaults.filter { $0.field != "check" }.map(\.text)
-    for allowed in allowances {
-      let (nodes, name) = (allowed.group.nodes, allowed.group.plural)
-      let correct = nodes.subtracting(plan.byzantine)
-      let (byzantine, dead) = (nodes.count - correct.count, stopped.intersection(correct).count)
-      if byzantine > allowed.byzantine { found.append("more Byzantine \(name)") }
-      if dead > min(allowed.dead, max(0, allowed.faulty - byzantine)) {
-        found.append("more dead \(name)")
-      }
-      if !allowed.recovers, !restarted.intersection(correct).isEmpty {
-        found.append("restarts of \(name)")
-      }
-    }
-    let kinds = plan.stores.map(\.kind)
-    if !faultModel.storage.contains(.powerLoss), kinds.contains(.torn) {
-      found.append("torn writes")
-    }
-    if !faultModel.storage.contains(.ioErrors),
-      kinds.contains(.unavailable) || kinds.contains(.falseFailure)
-        || steps.contains(where: \.fails)
-    {
-      found.append("I/O errors")
-    }
-    return found.reduce([]) { $0.contains($1) ? $0 : $0 + [$1] }
+    let texts = (ofNodes + excessOfRun(steps).compactMap(\.fault)).map(\.text)
+    return texts.reduce([]) { $0.contains($1) ? $0 : $0 + [$1] }
   }
-}
-
-extension FaultModel {
-  /// False if a message between correct nodes can be neither lost nor late.
-  package var allowsPartitions: Bool { links != .reliable || timing != .synchronous }
 }
 
 extension ScenarioValidator {
   /// Reports the faults that contradict an assumption about links, timing or clocks.
   func checkAssumptions() {
-    guard !context.hasErrors, !scenario.cluster.isUnsafe else { return }
-    for fault in scenario.excessNetworkFaults {
+    guard !context.hasErrors else { return }
+    let (model, facts) = (scenario.faultModel, context.system.emittedFacts)
+    let roles = [model.replicas, model.clients] + model.others.map(\.value)
+    for name in roles.compactMap(\.recoveredBy) where !facts.contains(name) {
+      context.reportUnknownName(
+        name, section.location(of: \.faultModel), noun: "fact", known: facts, code: .unknownWord)
+    }
+    guard !scenario.cluster.isUnsafe else { return }
+    let all =
+      scenario.excessOfRun(scenario.schedule?.steps ?? [])
+      + scenario.excessOfSearch.map { (field: "check", fault: $0) }
+    var reported: [[String]] = []
+    for case (let field, let fault?) in all where !reported.contains([field, fault.text]) {
+      guard let remedy = fault.assumption.remedy else { continue }
+      reported.append([field, fault.text])
       context.report(
-        .conflictingFields, section.node.location(of: [fault.field]) ?? section.node.location,
+        .conflictingFields, section.node.location(of: [field]) ?? section.node.location,
         "the fault model does not allow \(fault.text)",
-        hint: "remove that from '\(fault.field)', or write 'assumes: {\(fault.remedy)}'")
+        hint: "remove that from '\(field)', or write 'assumes: {\(remedy)}'")
     }
   }
 }

@@ -71,7 +71,11 @@ extension FaultModel.Role {
           "How many nodes may crash and never return. Byzantine and dead nodes together are",
           "at most as many as the larger bound.")
       Field("recovers", \.recovers, .boolean, ifNil: FaultModel.declared)
-        .about("Whether any number of nodes may crash and restart.")
+        .about("Whether nodes may crash and restart.")
+      Field("down", \.down, bound, .described(FaultModel.declared))
+        .about("How many nodes may be down or recovering at once. A further crash does not happen.")
+      Field("recoveredBy", \.recoveredBy, .name, ifNil: FaultModel.declared)
+        .about("The fact by which a restarted node says that it has recovered.")
     }
   }
 

@@ -54,8 +54,12 @@ public struct FaultModel: Hashable, Sendable {
     public var byzantine: Bound
     /// The nodes that may crash and never return.
     public var dead: Bound
-    /// Whether any number of nodes may crash and restart. By default, only with a store.
+    /// Whether nodes may crash and restart. By default, only with a store.
     public var recovers: Bool?
+    /// The correct nodes that may be down or recovering at once. A further crash does not happen.
+    public var down = Bound.all
+    /// The fact by which a restarted node says that it has recovered; nil if it needs no time.
+    public var recoveredBy: String?
 
     public init(byzantine: Bound = 0, dead: Bound = 0, recovers: Bool? = nil) {
       (self.byzantine, self.dead, self.recovers) = (byzantine, dead, recovers)

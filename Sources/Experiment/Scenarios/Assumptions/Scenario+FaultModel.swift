@@ -1,5 +1,5 @@
 package import Determinism
-import Faults
+package import Faults
 package import Outcomes
 
 /// The faults that the fault model allows in one group of nodes, as numbers.
@@ -8,6 +8,8 @@ package struct FaultAllowance: Sendable {
   package let byzantine: Int
   package let dead: Int
   package let recovers: Bool
+  /// Nil if all may be down at once.
+  package let down: DownLimit?
 
   /// The most nodes that are Byzantine or dead.
   package var faulty: Int { max(byzantine, dead) }
@@ -20,6 +22,7 @@ package struct FaultAllowance: Sendable {
       ? [(dead, "Byzantine or dead")] : [(byzantine, "Byzantine"), (dead, "dead")]
     let parts =
       bounds.filter { $0.0 > 0 }.map { "\(number($0)) \($1)" } + (recovers ? ["restarts"] : [])
+      + (down.map { ["≤ \($0.count) down or recovering"] } ?? [])
     return "\(group.plural): \(parts.isEmpty ? "no fault" : parts.joined(separator: ", "))"
   }
 }
@@ -41,9 +44,11 @@ extension Scenario {
         case .all: group.count
         }
       }
+      let fact = role.recoveredBy.flatMap(names.system.emittedFacts.firstIndex).map { UInt8($0) }
+      let down = DownLimit(number(role.down), of: group.nodes, recoveryFact: fact)
       return FaultAllowance(
         group: group, byzantine: number(role.byzantine), dead: number(role.dead),
-        recovers: role.recovers ?? !stores.isEmpty)
+        recovers: role.recovers ?? !stores.isEmpty, down: down.count < group.count ? down : nil)
     }
   }
 
@@ -55,36 +60,49 @@ extension Scenario {
     NodeSet(allowances.filter(\.recovers).flatMap(\.group.nodes))
   }
 
-  /// The nodes that a run may crash or pause for ever, unless a liveness phase brings them back.
-  package var nodesStoppedForGood: NodeSet {
-    let outages = (crashes + pauses).filter { $0.until == .never }.map(\.nodes)
-    let triggered = triggers.filter { $0.fault != .isolate && $0.duration == .never }.map(\.nodes)
-    return NodeSet((outages + triggered).joined())
+  /// The nodes that a run may stop for good. `RunRecord.stoppedNodes` says which it did.
+  package var nodesThatMayStop: NodeSet { nodes(withFault: \.stopsForGood) }
+
+  /// The Byzantine nodes of a role, and its correct nodes that stay dead in the worst case.
+  package func faultyNodes(in allowed: FaultAllowance) -> (byzantine: NodeSet, dead: NodeSet) {
+    let byzantine = faultPlan.byzantine.intersection(allowed.group.nodes)
+    let mortal = allowed.group.nodes.subtracting(byzantine).subtracting(revivedNodes)
+    // A trigger with a choice of nodes comes last, so that it hits those that are still alive.
+    func choices(_ fault: Fault) -> Int { fault.trigger == nil ? 0 : fault.nodes.count }
+    var dead = NodeSet()
+    for fault in faults.filter(\.stopsForGood).sorted(by: { choices($0) < choices($1) }) {
+      let nth = fault.trigger?.occurrences ?? 1...UInt64.max
+      let alive = fault.nodes.intersection(mortal).subtracting(dead)
+      dead = dead.union(NodeSet(alive.prefix(Int(clamping: nth.upperBound - nth.lowerBound + 1))))
+    }
+    return (byzantine, dead)
   }
 
-  /// The nodes that a liveness phase does not restart: those that cannot recover, and the dead
-  /// nodes of further roles. Among the replicas that recover, its core decides.
+  /// The nodes that a liveness phase does not restart, because they cannot recover.
   package var nodesThatStayDown: NodeSet {
-    let mortal = NodeSet(allowances.filter { $0.dead > 0 }.flatMap(\.group.nodes)).subtracting(
-      serverNodes)
-    let restarted =
-      crashes.filter { $0.until != .never }.flatMap(\.nodes)
-      + triggers.filter { $0.fault == .crash && $0.duration != .never }.flatMap(\.nodes)
-    return nodesExceptClients.subtracting(recoveringNodes).subtracting(NodeSet(restarted))
-      .union(mortal.intersection(nodesStoppedForGood).subtracting(clientNodes))
+    nodesExceptClients.subtracting(recoveringNodes).subtracting(nodes(withFault: \.restarts))
+  }
+
+  /// The nodes that a liveness phase leaves dead if they stop for good: replicas that are in its
+  /// core only as survivors, and those nodes of further roles that may die.
+  package var nodesThatStayDead: NodeSet {
+    let mortal = NodeSet(allowances.filter { $0.dead > 0 }.flatMap(\.group.nodes))
+    return mortal.intersection(nodesThatMayStop).subtracting(serverNodes.union(clientNodes))
+      .union(liveness.map { $0.core.subtracting($0.fixedCore) } ?? [])
   }
 
   /// The replicas that a liveness phase brings back if they are down.
-  package var revivedNodes: NodeSet { liveness?.core.subtracting(nodesThatStayDown) ?? [] }
+  package var revivedNodes: NodeSet { liveness?.fixedCore.subtracting(nodesThatStayDown) ?? [] }
 
   /// The fewest replicas from which a liveness phase may demand progress.
   var smallestCore: Int {
     guard let replicas = replicaAllowance else { return 0 }
     let survivors = max(1, cluster.replicas - replicas.dead)
+    let isDefault = liveness?.chosenCore == nil && liveness?.includesSurvivors != true
     if replicas.dead != cluster.faults, faultModel.replicas.dead != .f {
-      return liveness?.chosenCore == nil ? max(survivors, cluster.quorum) : survivors
+      return isDefault ? max(survivors, cluster.quorum) : survivors
     }
-    return cluster.isUnsafe || liveness?.chosenCore == nil
+    return cluster.isUnsafe || isDefault
       ? cluster.quorum : min(cluster.quorum, survivors)
   }
 

@@ -118,7 +118,7 @@ extension Scenario {
   }
 
   /// Returns the time at which an open-loop load stops; nil for a closed-loop load.
-  func plannedEndTime(of load: ClientLoadSettings) -> Ticks? {
+  package func plannedEndTime(of load: ClientLoadSettings) -> Ticks? {
     guard load.model == .open else { return nil }
     let length =
       load.eventTimes.map { ($0.joined().max() ?? .zero) + Ticks(1) }

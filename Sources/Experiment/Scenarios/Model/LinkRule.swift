@@ -144,11 +144,23 @@ extension NodeBandwidth {
 extension Scenario {
   /// The rule `default` of `links:`, as the file has it. It applies before all others.
   package var defaultLink: LinkRule {
+    get { self[link: "default"] }
+    set { self[link: "default"] = newValue }
+  }
+
+  /// A rule of `links:`. One that the file lacks is empty, and applies to all links.
+  subscript(link name: String) -> LinkRule {
     get {
       let all = NodeSet(0..<nodeCount)
-      return linkRules.first { $0.name == "default" }?.value ?? LinkRule(from: all, to: all)
+      return linkRules.first { $0.name == name }?.value ?? LinkRule(from: all, to: all)
     }
-    set { linkRules = [Named("default", newValue)] + linkRules.filter { $0.name != "default" } }
+    set {
+      if let index = linkRules.firstIndex(where: { $0.name == name }) {
+        linkRules[index].value = newValue
+      } else {
+        linkRules.insert(Named(name, newValue), at: name == "default" ? 0 : linkRules.count)
+      }
+    }
   }
 
   /// The rules of `links:` and `regions:` in the order in which they apply.
@@ -157,27 +169,12 @@ extension Scenario {
       + linkRules.filter { $0.name != "default" }
   }
 
-  /// The same scenario, but from `time` on no link loses or corrupts a message by chance.
-  ///
-  /// A link that loses every message stays as it is.
-  ///
-  /// - Returns: Nil if no link does so for ever.
-  package func withoutRandomLoss(from time: Ticks) -> Scenario? {
-    guard gst == .never, liveness == nil else { return nil }
-    func ended(_ chance: Probability?) -> Probability? {
-      chance == nil || chance == .never || chance == .always ? nil : Probability.never
+  /// A quantile of the slowest link's delay.
+  package func linkDelay(at quantile: UInt64) -> Ticks {
+    let parts = [\LinkRule.delay, \.jitter, \.relay].map { path in
+      links.compactMap { $0[keyPath: path]?.sampler.quantile(at: quantile) }.max() ?? 0
     }
-    let rules = [Named("default", defaultLink)] + linkRules.filter { $0.name != "default" }
-    var changed = self
-    changed.linkRules = rules.flatMap { named -> [Named<LinkRule>] in
-      let rule = named.value
-      var end = LinkRule(from: rule.from, to: rule.to)
-      (end.loss, end.corrupt) = (ended(rule.loss), ended(rule.corrupt))
-      end.since = max(time, rule.since)
-      guard rule.until == .never, end.loss != nil || end.corrupt != nil else { return [named] }
-      return [named, Named("\(named.name)-ended", end)]
-    }
-    return changed.linkRules.count > rules.count ? changed : nil
+    return parts.reduce(.zero) { $0 + Ticks($1) }
   }
 
   /// The rules of `bandwidth:` in the order in which they apply.

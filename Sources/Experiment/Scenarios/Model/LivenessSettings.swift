@@ -13,6 +13,11 @@ public struct LivenessSettings: Hashable, Sendable {
   public internal(set) var isDeadlineComputed = false
   package var chosenCore: NodeSet?
   package var chosenDeadline: Ticks?
+  /// Whether ``core`` has all correct replicas, and loses those that stop for good in the run.
+  package var includesSurvivors = false
+
+  /// The members of the core that stay in it, even if a fault stops them for good.
+  package var fixedCore: NodeSet { includesSurvivors ? core.intersection(chosenCore ?? []) : core }
 
   package init() {}
 
@@ -24,6 +29,9 @@ public struct LivenessSettings: Hashable, Sendable {
       .about(
         "The replicas that stabilise. Byzantine ones are left out, and correct ones are",
         "added up to a quorum.")
+    Field("survivors", \.includesSurvivors, .boolean)
+      .about(
+        "Whether `core` gets every correct replica that has not stopped for good, and no other.")
     Field("after", \.after, .duration, ifNil: "the step `heal` of `schedule:`")
       .about("When the core stabilises.")
     Field("within", \.chosenDeadline, .positiveDuration, ifNil: "computed by the system")

@@ -1,16 +1,16 @@
-public import Determinism
+import Determinism
 
 /// An interval during which some nodes are crashed or paused.
-public struct Outage: Hashable, Sendable {
-  public var nodes: NodeSet
-  public var from: Ticks
-  public var until: Ticks
+struct Outage: Hashable, Sendable {
+  var nodes: NodeSet
+  var from: Ticks
+  var until: Ticks
   /// The period with which the outage repeats; `Ticks.never` for a single outage.
-  public var every = Ticks.never
+  var every = Ticks.never
   /// The one task that a pause stops; nil for the whole node.
-  public var task: Int?
+  var task: Int?
 
-  package init(_ nodes: NodeSet = [], from: Ticks = .zero, until: Ticks = .never) {
+  init(_ nodes: NodeSet = [], from: Ticks = .zero, until: Ticks = .never) {
     (self.nodes, self.from, self.until) = (nodes, from, until)
   }
 

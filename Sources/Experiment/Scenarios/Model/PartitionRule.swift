@@ -1,9 +1,9 @@
-package import Determinism
-package import Faults
+import Determinism
+import Faults
 
 /// An entry of `partitions:`.
-package struct PartitionRule: Equatable, Sendable {
-  package enum Kind: String, CaseIterable, Sendable {
+struct PartitionRule: Equatable, Sendable {
+  enum Kind: String, CaseIterable, Sendable {
     case symmetric
     case oneWay = "one-way"
     case flapping, permanent
@@ -14,19 +14,26 @@ package struct PartitionRule: Equatable, Sendable {
     var (closed, open) = (Ticks(1), Ticks(1))
   }
 
-  package var kind: Kind
+  var kind: Kind
   var sides: [NodeSet]
-  package var from: Ticks
+  var from: Ticks
   var until: Ticks
   var period: Period?
 
-  package init(
-    _ kind: Kind = .symmetric, sides: [NodeSet] = [], from: Ticks = .zero, until: Ticks = .never
+  init(
+    _ shape: Partition.Shape = .symmetric, sides: [NodeSet] = [], from: Ticks = .zero,
+    until: Ticks = .never
   ) {
-    (self.kind, self.sides, self.from, self.until) = (kind, sides, from, until)
+    (self.sides, self.from, self.until) = (sides, from, until)
+    switch shape {
+    case .symmetric: kind = .symmetric
+    case .oneWay: kind = .oneWay
+    case .flapping(let closed, let open):
+      (kind, period) = (.flapping, Period(closed: closed, open: open))
+    }
   }
 
-  package var partition: Partition {
+  var partition: Partition {
     let shape = period.map { Partition.Shape.flapping(closed: $0.closed, open: $0.open) }
     return Partition(
       shape ?? (kind == .oneWay ? .oneWay : .symmetric), sides: sides, from: from, until: until)

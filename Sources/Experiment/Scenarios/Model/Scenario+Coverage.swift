@@ -7,12 +7,7 @@ import TemporalLogic
 extension Scenario {
   /// The items of `pauses` and `triggers` that pause one task.
   package var taskPauses: [(path: String, nodes: NodeSet, task: Int)] {
-    pauses.enumerated().compactMap { index, pause in
-      pause.task.map { ("pauses.\(index)", pause.nodes, $0) }
-    }
-      + triggers.enumerated().compactMap { index, trigger in
-        trigger.task.map { ("triggers.\(index)", trigger.nodes, $0) }
-      }
+    faults.compactMap { fault in fault.task.map { (path(of: fault), fault.nodes, $0) } }
   }
 
   /// The properties that some run must exercise: those that the file defines or lists.
@@ -25,8 +20,8 @@ extension Scenario {
   ///
   /// - Parameter adversary: The Byzantine nodes that only a model check has.
   public func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
-    let faulty = crashes.filter { $0.from == .zero && $0.until == .never }
-      .reduce(faultPlan.byzantine.union(adversary)) { $0.union($1.nodes) }
+    let dead = nodes { $0.stopsForGood && $0.start == .at(.zero) }.subtracting(revivedNodes)
+    let faulty = dead.union(faultPlan.byzantine).union(adversary)
     guard requiresCoverage, serverNodes.subtracting(faulty).isEmpty else { return [] }
     return [Requirement("properties", uncheckedBecause: "no node is correct, apart from clients")]
   }
@@ -39,11 +34,13 @@ extension Scenario {
   ///   - run: The run's measurements.
   ///   - rules: Whether each trigger has fired, each round's partition has hit, and each request
   ///     of the operator has arrived.
+  ///   - begun: The crashes, pauses and partitions that have begun.
   ///   - storeFaults: The faults of a store that have hit a write or a crash.
   ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
   public func listedFaults(
     in run: Measurements, rules: (triggers: [Bool], rounds: [Bool], requests: [Bool]),
-    storeFaults: (String) -> [StoreFault], hasInjected: (String, NodeID) -> Bool
+    begun: [FaultStart], storeFaults: (String) -> [StoreFault],
+    hasInjected: (String, NodeID) -> Bool
   ) -> [ListedFault] {
     var faults: [ListedFault] = []
     func addItem(_ index: Int, of field: String, _ kind: FaultKind, _ isInjected: Bool) {
@@ -52,13 +49,19 @@ extension Scenario {
           "item \(index + 1) of '\(field)'", kind: kind.name, path: "\(field).\(index)",
           isInjected: isInjected))
     }
-    for (field, kind, starts) in [
-      ("crashes", FaultKind.crash, crashes.map(\.from)), ("pauses", .pause, pauses.map(\.from)),
-      ("partitions", .partition, partitions.map(\.from)),
+    for (field, kind, outages) in [
+      ("crashes", FaultKind.crash, crashes), ("pauses", .pause, pauses),
     ] {
-      for (index, start) in starts.enumerated() {
-        addItem(index, of: field, kind, start.microseconds <= run.virtualUs)
+      for (index, outage) in outages.enumerated() {
+        let hasBegun = outage.nodes.contains {
+          begun.contains(FaultStart(kind, of: $0, at: outage.from))
+        }
+        addItem(index, of: field, kind, hasBegun)
       }
+    }
+    for (index, partition) in partitions.enumerated() {
+      let start = FaultStart(.partition, at: partition.from)
+      addItem(index, of: "partitions", .partition, begun.contains(start))
     }
     faults += listedLinkRules(in: run)
     for (index, hasFired) in rules.triggers.enumerated() {

@@ -13,7 +13,7 @@ extension Scenario {
   }
 
   static let fieldNames = mapping.fields.map(\.name)
-  static let fieldsSharedByAllCases = ["name", "about", "seeds", "mode", "cases", "sweep"]
+  static let fieldsSharedByAllCases = ["name", "about", "seeds", "cases", "sweep"]
 
   var usesDelta: Bool { chosenGST != nil || liveness != nil }
 
@@ -132,6 +132,10 @@ extension Scenario {
 
   private static let runFields: [Field<Self>] = [
     Field("duration", \.duration, .positiveDuration).about("The length of a run in virtual time."),
+    Field("settle", \.settle, .uint64InRange(1...(1 << 53 - 1)))
+      .about(
+        "Progress must come within this many times the duration, or the end of the last fault",
+        "if that is later."),
     Field("warmup", \.warmup, .duration)
       .about(
         "Latency and throughput are measured from this time on. Properties and counts cover",
@@ -143,8 +147,6 @@ extension Scenario {
       .about(
         "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). By",
         "default, a seed sweep uses `ideal` and repeats its first seed with `memo`."),
-    Field("mode", \.mode, .enumKeyword("mode"))
-      .about("Whether the scenario is written for simulation or for model checking."),
     Field("formulas", \.writtenFormulas, FormulaFields.formulas)
       .about(
         "Additional properties, as temporal formulas over the system's facts; see `list",

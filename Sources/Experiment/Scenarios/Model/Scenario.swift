@@ -5,20 +5,10 @@ public import Machine
 public import Outcomes
 public import TemporalLogic
 
-/// The engine that a scenario is written for.
-public enum ScenarioMode: String, CaseIterable, Sendable {
-  /// Seeded random simulation.
-  case simulate
-  /// Exhaustive model checking within bounds.
-  case explore
-}
-
 /// One case of a scenario file, validated and with all defaults filled in.
 ///
 /// Node IDs are assigned group by group. ``name(of:)`` converts an ID to a name.
 public struct Scenario: Equatable, Sendable {
-  /// Whether the model checker runs it. Planned crashes and pauses then do not happen.
-  public var isExplored = false
   var names = ScenarioNames.none
 
   // MARK: The fields of the file. `Scenario+Fields.swift` describes them.
@@ -46,19 +36,19 @@ public struct Scenario: Equatable, Sendable {
   package var placement = RegionPlacement()
   /// The stores, in the order of the system's schema.
   public package(set) var stores: [Named<StoreSettings>] = []
-  public package(set) var clocks: [Named<ClockFault>] = []
+  var clocks: [Named<ClockFault>] = []
   /// The cost of each operation, in the order of the system's schema.
   public package(set) var costs: [Named<CPUTime>] = []
   /// The number of CPU cores per node.
   public package(set) var cores = 1
   /// The classes of nodes with their own hardware. ``bandwidth`` includes their bandwidth rules.
   public package(set) var classes: [Named<NodeClass>] = []
-  package var partitionRules: [PartitionRule] = []
-  public package(set) var crashes: [Outage] = []
-  public package(set) var pauses: [Outage] = []
-  public package(set) var byzantine: [ByzantineGroup] = []
+  var partitionRules: [PartitionRule] = []
+  var crashes: [Outage] = []
+  var pauses: [Outage] = []
+  public internal(set) var byzantine: [ByzantineGroup] = []
   public package(set) var rounds: [RoundRule] = []
-  public package(set) var triggers: [FaultTrigger] = []
+  var triggers: [FaultTrigger] = []
   package var operatorRules: [OperatorRule] = []
   /// The servers that are no members at first. They run, and an operator's request can add them.
   public package(set) var spares = NodeSet()
@@ -67,13 +57,14 @@ public struct Scenario: Equatable, Sendable {
   public package(set) var delta = Ticks.milliseconds(100)
   /// The length of a run in virtual time.
   public package(set) var duration = Ticks.seconds(60)
+  /// The bound on progress, as a multiple of the duration or of the end of the last fault.
+  public package(set) var settle = ProgressBound.defaultSettle
   /// The time from which latency and throughput are measured.
   public package(set) var warmup = Ticks.zero
   public package(set) var limits = RunLimits()
   /// The seeds that are run if the command line names none.
   public package(set) var seeds = SeedRange(1, 1)
   package var chosenCrypto: CryptoMode?
-  public package(set) var mode = ScenarioMode.simulate
   var writtenFormulas: [Verbatim<PropertyFormula>] = []
   package var chosenProperties: [String]?
   /// The name of the deliberate bug to enable, if any.
@@ -117,7 +108,7 @@ public struct Scenario: Equatable, Sendable {
   public var bandwidth: [NodeBandwidth] {
     namedBandwidth.map(\.value) + classes.compactMap(\.value.bandwidth)
   }
-  public var partitions: [Partition] { partitionRules.map(\.partition) }
+  var partitions: [Partition] { partitionRules.map(\.partition) }
   /// The global stabilisation time; `Ticks.never` for an asynchronous network.
   public var gst: Ticks { chosenGST ?? .never }
   public var crypto: CryptoMode { chosenCrypto ?? .memo }
@@ -152,7 +143,7 @@ extension Scenario {
     }
     plan.stores = stores.flatMap(\.value.faults)
     plan.clocks = clocks.map(\.value)
-    plan.triggers = triggers
+    (plan.triggers, plan.downLimits) = (triggers, allowances.compactMap(\.down))
     plan.twins = byzantine.twins
     plan.rounds = rounds.filter { !$0.sides.isEmpty }.map {
       $0.partition(twins: names.twins, nodeCount: nodeCount)
@@ -169,10 +160,14 @@ extension Scenario {
     }
   }
 
+  /// The nodes that some of the faults can hit.
+  public func nodes(withFault isWanted: (Fault) -> Bool) -> NodeSet {
+    faults.filter(isWanted).reduce([]) { $0.union($1.nodes) }
+  }
+
   /// The nodes that can crash: by plan, by a trigger or by a step of the schedule.
   public var crashingNodes: NodeSet {
-    var nodes = crashes.reduce(into: NodeSet()) { $0 = $0.union($1.nodes) }
-    for trigger in triggers where trigger.fault == .crash { nodes = nodes.union(trigger.nodes) }
+    var nodes = nodes { $0.effect == .crash }
     for step in schedule?.steps ?? [] {
       if case .crash(let node) = step.action { nodes.insert(node) }
     }

@@ -7,7 +7,7 @@ public struct StoreSettings: Hashable, Sendable {
   /// The time from the write to its acknowledgement.
   public var delay = Delay.none
   /// The store's faults. Store IDs follow the order of the system's schema.
-  public var faults: [StoreFault] = []
+  public internal(set) var faults: [StoreFault] = []
   public var hasChecksums = true
 
   package init() {}

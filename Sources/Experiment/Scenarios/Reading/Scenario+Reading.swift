@@ -130,8 +130,8 @@ extension Scenario {
     let (system, chosen) = (names.system, phase.chosenCore ?? [])
     let correct = serverNodes.subtracting(byzantineNodes.union(faultPlan.byzantine))
     let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : smallestCore
-    phase.core = chosen.intersection(correct)
-    let dead = correct.intersection(nodesStoppedForGood).intersection(nodesThatStayDown)
+    phase.core = phase.includesSurvivors ? correct : chosen.intersection(correct)
+    let dead = correct.intersection(nodesThatMayStop).intersection(nodesThatStayDown)
     for replica in Array(correct.subtracting(dead)) + Array(dead) where phase.core.count < quorum {
       phase.core.insert(replica)
     }

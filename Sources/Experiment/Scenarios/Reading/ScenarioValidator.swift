@@ -172,25 +172,29 @@ struct ScenarioValidator {
     }
   }
 
-  /// Checks that a quorum of replicas is correct, and that the run lasts until the liveness
-  /// deadline.
+  /// Checks that a quorum of replicas is correct, and that the run lasts until the phase begins.
   private func validateLivenessSettings() {
     guard let phase = scenario.liveness, !context.system.isUnknown else { return }
     let quorum = min(scenario.cluster.quorum, scenario.smallestCore)
-    if phase.core.count < quorum {
+    let dead = scenario.replicaAllowance.map { scenario.faultyNodes(in: $0).dead } ?? []
+    let count = phase.core.subtracting(phase.includesSurvivors ? dead : []).count
+    if count < quorum {
       section.report(
         .outOfRange, at: \.liveness,
-        "only \(phase.core.count) replicas are correct, fewer than the \(quorum) of a core",
+        "only \(count) replicas are correct, fewer than the \(quorum) of a core",
         hint: "a core must be a quorum")
     }
-    if let after = phase.after, after + phase.within > scenario.duration {
-      let deadline =
-        context.system.implements.contains(.deadline) ? "within \(phase.withinText) " : ""
+    if let after = phase.after, after > scenario.duration {
       section.report(
         .outOfRange, at: \.liveness,
-        "the run ends at \(durationText(scenario.duration)), before the progress required "
-          + "\(deadline)after \(durationText(after)) is due",
-        hint: "let the duration be \(durationText(after + phase.within)) at least")
+        "the run ends at \(durationText(scenario.duration)), before the liveness phase begins",
+        hint: "let the duration be \(durationText(after)) at least")
+    }
+    if phase.includesSurvivors, scenario.schedule != nil {
+      section.report(
+        .conflictingFields, at: \.liveness, part: "survivors",
+        "a schedule does not say which of its crashes are for good",
+        hint: "name the replicas under 'core' instead")
     }
   }
 
@@ -229,9 +233,6 @@ struct ScenarioValidator {
     let limit = tree["limits"]?["memory"]
     if limit != nil || scenario.limits.memory != RunLimits().memory {
       context.reportIfUnsupported(.memoryLimit, (limit ?? tree).location, "'limits.memory'")
-    }
-    if scenario.mode == .explore {
-      context.reportIfUnsupported(.exploration, section.location(of: \.mode), "'mode: explore'")
     }
     for store in scenario.stores where !store.value.faults.isEmpty {
       let location = tree["stores"]?[store.name]?["faults"]?.location ?? tree.location

@@ -3,7 +3,6 @@ public enum ScenarioFeature: String, CaseIterable, Sendable {
   case partitions, crashes, pauses, byzantine, clocks, gst, schedule, liveness, draw, check
   case storeFaults = "store faults"
   case messageInjection = "say"
-  case exploration = "mode: explore"
   case memoryLimit = "limits.memory"
 
   /// Whether a simulation can ignore the feature without changing its meaning.

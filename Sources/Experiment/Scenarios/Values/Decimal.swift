@@ -86,16 +86,3 @@ extension Int128 {
     return overflow ? nil : product
   }
 }
-
-/// Writes `number / 10^scale` without trailing zeros.
-package func decimalText(_ number: UInt64, scale: Int) -> String {
-  var digits = String(number)
-  guard scale > 0 else { return digits }
-  if digits.utf8.count <= scale {
-    digits = String(repeating: "0", count: scale + 1 - digits.utf8.count) + digits
-  }
-  var fraction = digits.suffix(scale)
-  let whole = digits.dropLast(scale)
-  while fraction.hasSuffix("0") { fraction.removeLast() }
-  return fraction.isEmpty ? String(whole) : "\(whole).\(fraction)"
-}

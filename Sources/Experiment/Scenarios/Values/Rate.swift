@@ -59,12 +59,3 @@ extension Rate: CustomStringConvertible {
     self.init(count, per: Ticks(product))
   }
 }
-
-/// Formats a duration without rounding, such as `13.3 ms` or `64 us`.
-package func durationText(_ duration: Ticks) -> String {
-  guard duration != .never else { return "never" }
-  let count = duration.microseconds
-  if count >= 1_000_000, count % 1_000 == 0 { return "\(decimalText(count / 1_000, scale: 3)) s" }
-  if count >= 1_000 || count == 0 { return "\(decimalText(count, scale: 3)) ms" }
-  return "\(count) us"
-}

@@ -1,16 +1,10 @@
-import Synchronization
-
 extension FormulaProperty {
   /// Whether the formula may never stop to demand something, as `G F p` and `F G p` do.
   ///
   /// So may `G (p -> F q)`, if q can become false again while p stays true.
   public var isEndless: Bool {
-    !hasFiniteWitnesses || text.needsLasso
-      || parts.contains { $0.text.standingLetters(schema) != nil }
+    isAboutSteadyState || standingLetters.contains(true)
   }
-
-  /// Whether a finite part of a run can fulfil each eventuality. Decided by the formula's syntax.
-  public var hasFiniteWitnesses: Bool { text.store.hasFiniteWitnesses(text.formula) }
 
   /// For each letter of the formula's atoms, whether its facts can demand again what they have got.
   /// In `G (up -> F leads)`, that is the letter with both facts, if `leads` is revocable.
@@ -20,7 +14,7 @@ extension FormulaProperty {
     guard let table = text.table else { return [] }
     var found = table.letters.map { _ in false }
     for part in parts {
-      guard let demand = StandingDemand(part.text, schema, latching: "crashed") else { continue }
+      guard let demand = StandingDemand(part.text, schema) else { continue }
       let (letters, bits) = (demand.letters, demand.table.atoms.compactMap(table.atoms.firstIndex))
       for letter in found.indices
       where letters[bits.reversed().reduce(0) { $0 << 1 | letter >> $1 & 1 }] {
@@ -33,16 +27,6 @@ extension FormulaProperty {
   private var parts: [Self] { obligations.isEmpty ? [self] : obligations }
 }
 
-extension ParsedProperty {
-  /// The result of ``StandingDemand/letters``; nil if no letter has a standing demand.
-  func standingLetters(_ schema: FactSchema) -> [Bool]? {
-    obligationCache.standingLetters.withLock { stored in
-      if stored == nil { stored = StandingDemand(self, schema)?.letters ?? [] }
-      return stored?.contains(true) == true ? stored : nil
-    }
-  }
-}
-
 /// Searches a monitor for obligations that can open again and again without a new request.
 private struct StandingDemand {
   let table: MonitorTable
@@ -53,7 +37,7 @@ private struct StandingDemand {
   private var isMonotone = true
 
   /// Returns nil for safety and for a time bound. Both fail in a finite time.
-  init?(_ property: ParsedProperty, _ schema: FactSchema, latching lasting: String? = nil) {
+  init?(_ property: ParsedProperty, _ schema: FactSchema) {
     guard property.bound == nil, !property.store.isSafety(property.formula),
       let table = property.table
     else { return nil }
@@ -63,7 +47,7 @@ private struct StandingDemand {
       let facts = atom.allPatterns.map { schema.propositions[$0.proposition] }
       if !atom.isMonotone {
         isMonotone = false
-      } else if facts.allSatisfy({ $0.lifetime == .latched || $0.name == lasting }) {
+      } else if facts.allSatisfy({ $0.lifetime == .latched || $0.name == "crashed" }) {
         latched |= 1 << bit
       } else if facts.contains(where: { $0.lifetime == .pulsed }) {
         pulsed |= 1 << bit

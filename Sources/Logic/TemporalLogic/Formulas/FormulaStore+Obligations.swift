@@ -34,7 +34,7 @@ extension FormulaStore {
 extension FormulaProperty {
   /// The formula's obligations as properties of their own; none if it is only one.
   ///
-  /// `G F p & G F !p` is pending at every moment, even if both parts are met again and again. Only
+  /// `G (p -> F q) & G (q -> F p)` may always be pending, although both parts are met. Only
   /// the parts show how old the oldest obligation is.
   public var obligations: [Self] {
     let parts = text.obligationCache.parts.withLock { stored in
@@ -55,11 +55,11 @@ extension FormulaProperty {
     }
   }
 
-  /// Whether it awaits something without a time bound, and a longer run can demand that again.
-  public var canStallLater: Bool { text.bound == nil && text.store.canAwaitAgain(text.formula) }
+  /// Whether no finite run can meet the formula, as for `G F p` and `F G p`. Decided by its syntax.
+  public var isAboutSteadyState: Bool { text.isAboutSteadyState }
 
   private func splitIntoObligations() -> [ParsedProperty] {
-    guard text.bound == nil, !isSafety, !text.needsLasso else { return [] }
+    guard text.bound == nil, !isSafety, text.splitsIntoGoals else { return [] }
     var store = text.store
     let formulas = store.obligations(of: text.formula).filter { !store.isSafety($0) }
     guard formulas.count > 1 else { return [] }
@@ -72,23 +72,24 @@ extension FormulaProperty {
 /// The obligations of a property, shared by its copies so that no run compiles them again.
 final class ObligationCache: Sendable {
   let parts = Mutex<[ParsedProperty]?>(nil)
-  let standingLetters = Mutex<[Bool]?>(nil)
-  let needsLasso = Mutex<Bool?>(nil)
+  let isAboutSteadyState = Mutex<Bool?>(nil)
 }
 
 extension ParsedProperty {
-  /// Whether the age of its obligations says nothing about the formula, as for `F G p`. A run then
-  /// checks it on a lasso; see ``LetterHistory``.
-  var needsLasso: Bool {
-    obligationCache.needsLasso.withLock { stored in
-      if stored == nil, bound == nil, !store.hasSingleGoal(formula) {
-        var store = store
-        let parts = store.obligations(of: formula)
-        stored = !parts.allSatisfy(store.hasSingleGoal)
-      }
-      stored = stored ?? false
+  /// Whether a run checks the formula on a lasso; see ``LetterHistory``.
+  var isAboutSteadyState: Bool {
+    obligationCache.isAboutSteadyState.withLock { stored in
+      stored = stored ?? (bound == nil && (!store.hasFiniteWitnesses(formula) || !splitsIntoGoals))
       return stored == true
     }
+  }
+
+  /// Whether each part of the formula waits for one goal.
+  fileprivate var splitsIntoGoals: Bool {
+    if store.hasSingleGoal(formula) { return true }
+    var store = store
+    let parts = store.obligations(of: formula)
+    return parts.allSatisfy(store.hasSingleGoal)
   }
 
   fileprivate func replacingFormula(with formula: FormulaID, in store: FormulaStore) -> Self {

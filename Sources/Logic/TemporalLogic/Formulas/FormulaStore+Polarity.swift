@@ -18,12 +18,6 @@ extension FormulaStore {
     return !shape.hasAlways || !shape.awaitsAlways && shape.goals <= 1
   }
 
-  /// Whether the formula has both an eventuality and a `G`, `W` or `R`, unlike `G p` and `F p`.
-  func canAwaitAgain(_ formula: FormulaID) -> Bool {
-    let shape = shape(of: formula)
-    return shape.hasEventuality && shape.hasAlways
-  }
-
   /// Whether the order of the letters in a loop can matter. With only `F` and `G` it cannot.
   public func dependsOnOrderInLoop(_ formula: FormulaID) -> Bool {
     subformulas(of: formula).map(topOperator).contains {

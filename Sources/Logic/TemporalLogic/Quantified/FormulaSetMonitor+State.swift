@@ -23,9 +23,7 @@ extension FormulaSetMonitor {
   public mutating func prepareForSearch(keepsAllFacts: Bool, hasCrashes: Bool) {
     if !hasCrashes { base.holders = nil }
     base.keepsAllFacts = keepsAllFacts
-    for index in monitors.indices {
-      (monitors[index].history, monitors[index].standingBindings) = (nil, nil)
-    }
+    for index in monitors.indices { monitors[index].history = nil }
     for index in base.projections.indices { base.projections[index].storesOnlyFingerprints = false }
   }
 

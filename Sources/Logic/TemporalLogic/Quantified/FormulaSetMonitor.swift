@@ -88,7 +88,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
       // There is no step between the two, but a pulse must not last for the time between them.
       for change in base.changes {
         for (monitor, rule) in reevaluationRules[change.projectionID]
-        where timedMonitors.contains(monitor) {
+        where timedMonitors.contains(monitor) || monitors[monitor].history != nil {
           monitors[monitor].reevaluateAffectedBindings(change, rule, base, moment)
         }
       }
@@ -149,8 +149,12 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     monitors[property].finalResult(base, at: moment)
   }
 
-  public func hasStandingDemand(_ property: Int) -> Bool {
-    monitors[property].standingBindings?.isEmpty == false
+  public func steadyResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
+    monitors[property].steadyResult(base, at: moment)
+  }
+
+  public mutating func startOfOldestWait(_ property: Int) -> UInt64? {
+    monitors[property].startOfOldestWait()
   }
 
   public var memory: MonitorMemoryUsage {
@@ -182,9 +186,12 @@ public protocol FormulaSetMonitoring<Fact>: Sendable {
   mutating func popUnreportedViolation() -> (property: Int, violation: Violation)?
   /// The result at the end of the run, for a property with no reported violation.
   func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult
-  /// Whether the facts that have last met an obligation can demand the same again, as `up` can in
-  /// `G (up -> F leads)`.
-  func hasStandingDemand(_ property: Int) -> Bool
+  /// The result if the run's second half repeats for ever. Only for a formula that
+  /// ``FormulaProperty/isAboutSteadyState``.
+  func steadyResult(_ property: Int, end moment: RunPosition) -> MonitorResult
+
+  /// The start of the property's oldest open obligation, in microseconds; nil if none is open.
+  mutating func startOfOldestWait(_ property: Int) -> UInt64?
   var memory: MonitorMemoryUsage { get }
 
   /// Stores full tuples instead of fingerprints, as state encoding requires. Call before any fact.

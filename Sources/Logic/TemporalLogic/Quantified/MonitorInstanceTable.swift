@@ -23,7 +23,6 @@ struct MonitorInstanceTable: Sendable {
   /// The instances that wait for a goal, oldest first. Some entries may be stale.
   private var pendingQueue: [(index: Int32, stamp: UInt64)] = []
   private var head = 0
-  private(set) var backlog = ObligationBacklog()
 
   var bytes: Int {
     instances.count * (MemoryLayout<MonitorInstance>.stride + 4) + heads.bytes
@@ -59,21 +58,14 @@ struct MonitorInstanceTable: Sendable {
     }
     instances[Int(index)].state = state
     if !isPending {
-      closeObligation(of: index, moment)
+      instances[Int(index)].openSince = nil
     } else if instances[Int(index)].openSince == nil {
       instances[Int(index)].openSince = moment
-      backlog.open(at: moment.microseconds)
       stamps += 1
       instances[Int(index)].stamp = stamps
       pendingQueue.append((index, stamps))
       if pendingQueue.count - head > 2 * count + 256 { compactPendingQueue() }
     }
-  }
-
-  private mutating func closeObligation(of index: Int32, _ moment: RunPosition) {
-    guard let since = instances[Int(index)].openSince else { return }
-    instances[Int(index)].openSince = nil
-    backlog.close(at: moment.microseconds, openedAt: since.microseconds)
   }
 
   /// Removes queue entries whose obligation is no longer pending.
@@ -87,7 +79,7 @@ struct MonitorInstanceTable: Sendable {
     return instance.isLive && instance.stamp == stamp && instance.openSince != nil
   }
 
-  mutating func remove(_ index: Int32, _ moment: RunPosition) {
+  mutating func remove(_ index: Int32) {
     let hash = instances[Int(index)].values.hash
     var link = heads[hash] ?? -1
     if link == index {
@@ -101,7 +93,7 @@ struct MonitorInstanceTable: Sendable {
       next[Int(link)] = next[Int(index)]
     }
     instances[Int(index)].isLive = false
-    closeObligation(of: index, moment)
+    instances[Int(index)].openSince = nil
     free.append(index)
     count -= 1
   }

@@ -18,15 +18,11 @@ struct ParametricMonitor: Sendable {
   private(set) var firstUncertainStep: UInt64?
   /// The time in microseconds at which p first held, for `F[<= t after p]`; 0 without `after`.
   private(set) var deadlineClockStart: UInt64?
-  /// Nil unless a simulation checks a formula like `F G p`.
+  /// Nil unless a simulation checks a formula like `G F p` or `F G p`.
   var history: LetterHistory?
-  /// The hashes of the bindings whose facts can demand again what they have got. Nil in a search,
-  /// and if no facts can.
-  var standingBindings: LookupTable<UInt64, Bool>?
 
   init(_ plan: PropertyPlan) {
-    if plan.property.needsLasso { history = LetterHistory() }
-    if plan.standingLetters != nil { standingBindings = LookupTable() }
+    if plan.property.isAboutSteadyState { history = LetterHistory() }
     (self.plan, isExercised) = (plan, plan.isProhibition)
     sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
     if plan.after == nil { deadlineClockStart = 0 }
@@ -97,7 +93,7 @@ struct ParametricMonitor: Sendable {
     var bindings = VariableBindings()
     guard unify(rule.pattern, with: change.tuple, &bindings) else { return }
     if change.kind == .released {
-      if rule.bindsAllVariables { removeInstance(bindings, moment) }
+      if rule.bindsAllVariables { removeInstance(bindings) }
       return
     }
     if rule.bindsAllVariables {
@@ -160,11 +156,10 @@ struct ParametricMonitor: Sendable {
   }
 
   /// Removes the instance of a binding that no later fact will mention.
-  private mutating func removeInstance(_ bindings: VariableBindings, _ moment: RunPosition) {
+  private mutating func removeInstance(_ bindings: VariableBindings) {
     let values = valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
-    if offset >= 0 { instances.remove(offset, moment) }
-    _ = standingBindings?.remove(values.hash)
+    if offset >= 0 { instances.remove(offset) }
   }
 
   func makeBindings(_ values: FactValues) -> VariableBindings {
@@ -190,7 +185,7 @@ struct ParametricMonitor: Sendable {
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
     var (evaluated, isSettled) = (0, false)
-    while evaluated < plan.atoms.count, !isSettled || history != nil || standingBindings != nil {
+    while evaluated < plan.atoms.count, !isSettled || history != nil {
       if base.holds(plan.atoms[evaluated], bindings, sequences) { letter |= 1 << UInt64(evaluated) }
       evaluated += 1
       isSettled =
@@ -211,13 +206,6 @@ struct ParametricMonitor: Sendable {
       isExercised = plan.after == nil || deadlineClockStart != nil
     }
     let verdict = plan.table.verdict(after)
-    if standingBindings != nil, verdict != .presumablyFalse {
-      if plan.standingLetters?[Int(letter)] == true, verdict == .presumablyTrue {
-        _ = standingBindings?.insert(values.hash, true)
-      } else {
-        _ = standingBindings?.remove(values.hash)
-      }
-    }
     if verdict == .false {
       let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
       violation = formatter.makeSafetyViolation(bindings, letter, at: moment)
@@ -227,7 +215,7 @@ struct ParametricMonitor: Sendable {
       instances.insertOrUpdate(
         values, at: offset, state: after, isPending: verdict == .presumablyFalse, moment)
     } else if offset >= 0 {
-      instances.remove(offset, moment)
+      instances.remove(offset)
     }
   }
 
@@ -275,9 +263,10 @@ struct ParametricMonitor: Sendable {
     else { return }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
     let pending = formatter.describePendingEventuality(
-      makeBindings(oldest.values), since: since, at: moment)
+      makeBindings(oldest.values), since: since)
+    let age = Ticks(moment.microseconds) - Ticks(since.microseconds)
     violation = Violation(
-      at: moment, "\(pending); the bound is \(Ticks(limit))", against: since.step)
+      at: moment, "\(pending), for \(age); the bound is \(Ticks(limit))", against: since.step)
   }
 
   /// Resets the instances of `G[<=t]` whose time bound has passed.
@@ -291,7 +280,7 @@ struct ParametricMonitor: Sendable {
       if plan.property.hasFixedBindings {
         instances.insertOrUpdate(oldest.values, at: offset, state: 0, isPending: false, moment)
       } else {
-        instances.remove(offset, moment)
+        instances.remove(offset)
       }
     }
   }
@@ -328,21 +317,35 @@ struct ParametricMonitor: Sendable {
       result = MonitorResult(
         .presumablyViolated,
         obligation: formatter.describePendingEventuality(
-          makeBindings(oldest.values), since: since, at: moment))
-      (result.pendingSince, result.pendingBinding) = (since.microseconds, oldest.values.hash)
-      result.backlog = instances.backlog
-    }
-    if let (value, count) = history?.repetition(end: moment.microseconds, plan) {
-      (result.repetition, result.settledCount) = (value, count)
-      result.lastOutage = instances.backlog.peakTime
-      result.newlySettledStart = history?.oldestNewlySettled(end: moment.microseconds)
-      if value != .holds, let failing = history?.leastSettled(end: moment.microseconds, plan),
-        result.pendingSince == nil || failing.hash != result.pendingBinding
-      {
-        let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-        result.unsettledBindings = formatter.describeBindings(makeBindings(failing))
-      }
+          makeBindings(oldest.values), since: since))
+      result.pendingSince = since.microseconds
     }
     return result
+  }
+
+  /// The result if the second half of the run repeats for ever.
+  func steadyResult(_ base: FactBase, at moment: RunPosition) -> MonitorResult {
+    let last = finalResult(base, at: moment)
+    if [.violated, .inconclusive].contains(last.verdict) { return last }
+    guard let failing = history?.failingBinding(end: moment.microseconds, plan) else {
+      return last.verdict == .presumablyViolated ? MonitorResult(.presumablyHolds) : last
+    }
+    let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
+    let (bindings, index) = (makeBindings(failing), instances.indexOfInstance(failing))
+    let since = index < 0 ? nil : instances.instances[Int(index)].openSince
+    var result = MonitorResult(.presumablyViolated)
+    if let since, since.microseconds <= moment.microseconds / 2 {
+      result.obligation = formatter.describePendingEventuality(bindings, since: since)
+      result.pendingSince = since.microseconds
+    } else {
+      result.obligation = formatter.describeBindings(bindings) + plan.property.bodyText
+    }
+    return result
+  }
+
+  /// The start of the oldest open obligation, in microseconds; nil if none is open. It is 0 after
+  /// a violation, because the formula can then never be met.
+  mutating func startOfOldestWait() -> UInt64? {
+    violation != nil ? 0 : instances.oldestPendingInstance()?.openSince?.microseconds
   }
 }

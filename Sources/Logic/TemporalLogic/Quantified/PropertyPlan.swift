@@ -83,8 +83,6 @@ struct PropertyPlan: Sendable {
   let after: WildcardFreePattern?
   /// The indices of the propositions that the formula uses.
   let propositions: [Int]
-  /// For each letter, whether its facts can demand again what they have got; nil if none can.
-  let standingLetters: [Bool]?
 }
 
 /// Lets a monitor skip the remaining propositions of a formula once they cannot affect the result.

@@ -119,8 +119,7 @@ struct PropertyPlanner {
       shortCircuit: isBoundedAlways ? nil : ShortCircuitTable(table, premise: premise),
       sequences: sequences, span: text.bound?.span,
       boundedAlways: isBoundedAlways ? text.store.goalTruthTable(of: text.formula, table) : nil,
-      after: after, propositions: propositions,
-      standingLetters: text.standingLetters(tableLayout.schema))
+      after: after, propositions: propositions)
   }
 
   private var unboundVariablesHint: String {

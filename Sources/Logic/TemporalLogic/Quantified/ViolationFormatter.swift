@@ -74,17 +74,14 @@ struct ViolationFormatter {
   }
 
   /// Describes a pending obligation and its age.
-  func describePendingEventuality(
-    _ bindings: VariableBindings, since: RunPosition, at moment: RunPosition
-  ) -> String {
-    let age = moment.microseconds - min(since.microseconds, moment.microseconds)
+  func describePendingEventuality(_ bindings: VariableBindings, since: RunPosition) -> String {
     var subject = describeBindings(bindings) + plan.property.bodyText + " is open"
     if let facts = awaitedFacts(in: plan.property.formula, isGoal: false) {
       let named = facts.flatMap(\.arguments).compactMap(\.variableIndex)
       let goal = facts.map { describe($0, bindings) }.joined(separator: " or ")
       subject = describeBindings(bindings, unless: named) + goal + " is awaited"
     }
-    return "\(subject) since step \(since.step) at \(Ticks(since.microseconds)), for \(Ticks(age))"
+    return "\(subject) since step \(since.step) at \(Ticks(since.microseconds))"
   }
 
   /// The facts of which `F q` or `G (p -> F q)` awaits one; nil for other formulas.

@@ -67,7 +67,7 @@ struct MarketProjection: FactProjection, Canonical {
     core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
   ) {
     isStable = true
-    base.insert(.healed, FactValues())
+    base.insert(.stable, FactValues())
   }
 
   mutating func project(

@@ -4,7 +4,7 @@ import NocturneKit
 ///
 /// Nearly all hold for one step only, so the monitors' memory does not grow with the tasks.
 enum MarketProposition: Int, CaseIterable {
-  case books, paid, leases, watched, submitted, ended, served, healed, routed, credited, traded
+  case books, paid, leases, watched, submitted, ended, served, stable, routed, credited, traded
   case session, slashed, expired, started, executed
 
   /// The parameters of the time bounds.
@@ -37,7 +37,8 @@ enum MarketProposition: Int, CaseIterable {
     case .submitted: declare("task", "A correct client sends a task.")
     case .ended: declare("task", "The client has a result, or a refusal that the rules allow.")
     case .served: declare("task", "The client has a result.")
-    case .healed: declare("", "The network is stable.", .latched)
+    case .stable:
+      declare("", "The network is stable: from the start, `gst` or `liveness.after`.", .latched)
     case .routed:
       declare("task worker attested realm fresh", "A worker gets a lease; 1 for each test passed.")
     case .credited:

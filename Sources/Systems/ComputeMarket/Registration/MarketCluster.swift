@@ -60,8 +60,9 @@ extension Market {
       scenario, rules, keys: publicKeys, secret: crypto.hash(publicKeys[0], .proof).factValue)
     let quorum = RouterQuorum(keys: Array(publicKeys[..<rules.roles.routerCount]), rules)
     var crashTimes = OrderedMap<NodeID, Ticks>()
-    for crash in scenario.crashes where crash.until == .never {
-      for node in crash.nodes { crashTimes[node] = scenario.faultPlan.clockEpoch + crash.from }
+    for crash in scenario.faults where crash.stopsForGood {
+      guard let time = crash.times?.from else { continue }
+      for node in crash.nodes { crashTimes[node] = scenario.faultPlan.clockEpoch + time }
     }
     let workers = registry.workers.map {
       MarketNode.worker(Worker(rules: rules, profile: $0, crashTimes: crashTimes, routers: quorum))

@@ -150,9 +150,6 @@ extension Replica {
           replica: xavier.id, epoch: epoch, replicas: setup.replicas, faults: configuration.faults,
           removed: configuration.removed.count))
     }
-    if setup.operators.reportsModes, setup.operators.stopping.contains(context.me) {
-      context.observe(.stops(replica: xavier.id))
-    }
     if !durable.isEmpty { coherence?.didRestart() }
     if let proof {
       xavier.application.phoenix.mode = .halted
@@ -205,5 +202,12 @@ extension Replica {
       epochs.configuration, id: xavier.id, application: fresh.xavier.application)
     fresh.epochs = epochs
     self = fresh
+  }
+}
+
+extension Replica {
+  /// A replica that stops for good need not leave its mode.
+  var factsWhenStopped: [LedgerFact] {
+    setup.operators.reportsModes ? [.operators(.stops(replica: xavier.id))] : []
   }
 }

@@ -73,7 +73,7 @@ extension LedgerProjection {
     Proposition(
       "view", [.replica, .view, .init("before", .number)],
       "A replica has entered a view; `before` is its previous view."),
-    Proposition("healed", [], "GST has passed; progress is required within the bound."),
+    Proposition("healed", [], "The liveness phase has begun."),
     Proposition(
       "stored", [.replica, .outcome],
       "A replica stores an outcome, in a slot record or in a snapshot.", lifetime: .durable),

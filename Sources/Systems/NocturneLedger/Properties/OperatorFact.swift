@@ -54,7 +54,7 @@ extension OperatorFact: FeatureFact {
     "A replica starts in an epoch, from which `removed` of the `replicas` are excluded.",
     "A replica got a message from an observer; `disturbed` is 1 if that had any effect.",
     "An observer saw a correct replica's last durable slot.",
-    "The scenario crashes or pauses this replica for good, and has neither `liveness:` nor `check:`.",
+    "This replica has crashed or paused for good.",
     "This replica is Byzantine, or has a store that loses acknowledged data.",
     "At most f members of this epoch are faulty.",
     "A replica is in this mode.",

@@ -223,13 +223,6 @@ extension LedgerConfiguration {
       GenesisSession(name: $1, domain: domainNames[$0 % domainNames.count])
     }
     configureOperators(given)
-    // With `liveness:`, its core says who must recover. A search ignores planned outages.
-    if scenario.liveness == nil, !scenario.isExplored {
-      for outage in scenario.crashes + scenario.pauses
-      where outage.from < scenario.duration && outage.until == .never {
-        operators.stopping = operators.stopping.union(outage.nodes)
-      }
-    }
     workload.sessions = names
     subscriptions = (0..<min(given.count("subscribers") ?? 0, clients)).flatMap { client in
       names.map { LedgerSubscription(session: $0, client: UInt16(client)) }

@@ -126,7 +126,7 @@ extension Option {
     "Make exactly N runs; the same command then always gives the same result")
   public static let strategy = valueOption(
     "strategy", "NAMES", .words(HuntStrategy.allCases.map(\.rawValue)), [.hunt],
-    "Use only these strategies (default: all but 'walks')")
+    "Use only these strategies (default: all)")
 
   // MARK: Capacity
 

@@ -61,7 +61,7 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 9\n".utf8)
+  private static let magic = Array("nocturne record 10\n".utf8)
 
   var content: Content
   var plan: RunPlan

@@ -118,10 +118,8 @@ extension HuntReport.Violation {
   fileprivate mutating func saveOriginal(in folder: String) throws(FileError) {
     guard let scenario else { return }
     _ = try FileSystem.makeFolders(folder)
-    // A walk's counterexample cannot test a fix: it is a schedule, and a fix changes its steps.
-    let isWalk = strategy == HuntStrategy.walks.rawValue
-    try save(scenario, suffix: isWalk ? ".walk.yaml" : ".original.yaml", in: folder)
-    if !isWalk { original = saved }
+    try save(scenario, suffix: ".original.yaml", in: folder)
+    original = saved
   }
 
   fileprivate mutating func save(_ text: String, suffix: String, in folder: String)

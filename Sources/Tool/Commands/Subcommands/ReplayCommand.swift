@@ -57,8 +57,6 @@ private struct ReplayCommand {
     }
     var outcome = try input.run(scenarioCase, request)
     outcome.states = try selectedNodeStates(outcome.states)
-    var stalls = Set<String>()
-    if step == nil { input.doubtStalls(in: &outcome.record, of: scenarioCase, confirmed: &stalls) }
     let item = try makeReport(of: outcome.record, scenarioCase)
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.

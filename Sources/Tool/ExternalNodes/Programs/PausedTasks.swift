@@ -57,16 +57,14 @@ struct PausedTasks {
 extension Scenario {
   /// The nodes that can start or restart during the pause of a task. A trigger's time is not known.
   var nodesPausedAtStart: NodeSet {
-    let triggered = NodeSet(triggers.filter { $0.fault == .crash }.flatMap(\.nodes))
-    func restarting(from start: Ticks, until end: Ticks) -> NodeSet {
-      let restarts = crashes.filter { $0.every != .never || start <= $0.until && $0.until <= end }
-      return triggered.union(NodeSet(restarts.flatMap(\.nodes)))
+    faults.filter { $0.task != nil }.reduce([]) { paused, pause in
+      let (start, end) = pause.times ?? (.zero, .never)
+      let restarting = nodes { crash in
+        guard case .at = crash.start, case .at(let time) = crash.end else { return crash.restarts }
+        return crash.restarts && start <= time && time <= end
+      }
+      return paused.union(
+        pause.start == .at(.zero) ? pause.nodes : pause.nodes.intersection(restarting))
     }
-    let timed = pauses.filter { $0.task != nil }.flatMap {
-      $0.from == .zero
-        ? $0.nodes : $0.nodes.intersection(restarting(from: $0.from, until: $0.until))
-    }
-    let others = NodeSet(triggers.filter { $0.task != nil }.flatMap(\.nodes))
-    return others.intersection(restarting(from: .zero, until: .never)).union(NodeSet(timed))
   }
 }

@@ -57,7 +57,7 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     if item.agreesWithRealSignatures == false {
       tests.append(("real signatures", "they give other verdicts"))
     }
-    let bounds = [describeSpins(at: item.measured.spinPlaces), item.horizonsOfPasses.text]
+    let bounds = [describeSpins(at: item.measured.spinPlaces), [item].progressText]
     let note = bounds.filter { !$0.isEmpty }.joined(separator: ". ")
     return junitSuite("\(report.scenario).\(item.name)", tests, note: note)
   }

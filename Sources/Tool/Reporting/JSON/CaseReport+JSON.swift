@@ -28,7 +28,7 @@ extension CaseReport: JSONRecord {
       "ignoredNodes": measured.ignoredNodes.unlessEmpty,
       "spinPlaces": measured.spinPlaces.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
-      "horizons": horizonsOfPasses.unlessEmpty,
+      "progress": measured.progress.map(\.json).unlessNil,
     ]
   }
 

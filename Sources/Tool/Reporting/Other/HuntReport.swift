@@ -7,7 +7,6 @@ public struct HuntReport: HasRequirements, Sendable {
   /// The runs of one strategy.
   public struct Strategy: Equatable, JSONRecord, Sendable {
     public let name: String
-    /// All its runs. For `walks`, each is a batch of walks.
     public var runs: UInt64 = 0
     public var failed: UInt64 = 0
     /// The runs that a limit ended early.
@@ -26,14 +25,11 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The kind and the place of a panic, an abort or a hang.
     public var signature: String?
     public var explanation: String
-    /// For a stall, names an input for which even the longest continuation was too short.
-    package var caveat = ""
-    fileprivate var fullExplanation: String { explanation + caveat }
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
     /// The step that has panicked, with its log.
     package var panic: TraceEntry?
-    /// The text of a scenario file that repeats the run; nil if the simulator cannot repeat a walk.
+    /// The text of a scenario file that repeats the run; nil if its fields cannot be drawn.
     public var scenario: String?
     /// The seed of that file; nil if a run with only this property cannot show it, as for a trap.
     public var seed: UInt64?
@@ -116,10 +112,8 @@ public struct HuntReport: HasRequirements, Sendable {
       }
     }
 
-    /// Whether any run was simulated. Walks do not count what they reach.
+    /// Whether any run was simulated.
     package var isMeasured = false
-    /// Whether there were walks. They measure only the properties.
-    package var hasWalks = false
     private var listed: [Kind: Set<String>] = [:]
     private var reached: [Kind: Set<String>] = [:]
 
@@ -134,7 +128,7 @@ public struct HuntReport: HasRequirements, Sendable {
     /// The names of a kind that no run has reached, sorted.
     public func unreached(_ kind: Kind) -> [String] {
       let needsRun = ![.checked, .case, .leftOut].contains(kind)
-      guard isMeasured || !needsRun || kind == .property && hasWalks else { return [] }
+      guard isMeasured || !needsRun else { return [] }
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 
@@ -152,16 +146,15 @@ public struct HuntReport: HasRequirements, Sendable {
   /// The fault model of each case.
   public var faultScopes: [FaultScope] = []
   public var strategies: [Strategy] = []
-  /// The strategies that cannot be used for the scenario.
+  /// The strategies that cannot be used for the scenario, and the faults that it refuses.
   public var skipped: [(name: String, reason: String)] = []
   /// In the order in which they were found.
   public var violations: [Violation] = []
   /// The reason for the first refused run.
   public var firstRefusal: String?
   public var coverage = Coverage()
-  /// The runs that met a pending property only after their duration, and the longest time that
-  /// they were allowed for it, in durations.
-  public var continued: (runs: UInt64, limit: UInt64) = (0, 0)
+  /// The runs that met a pending property only after their duration.
+  public var continuedRuns: UInt64 = 0
   /// The runs that have demanded no progress, and the fields that were smaller in them.
   public var reduced: (runs: UInt64, changes: [String]) = (0, [])
   /// The runs whose files were audited.
@@ -178,8 +171,8 @@ public struct HuntReport: HasRequirements, Sendable {
   public var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   public var spinPlaces: Set<String> = []
-  /// The bounds of the liveness formulas, over the runs in which they have passed.
-  public var horizons: [Horizon] = []
+  /// The bound on progress of the run that came closest to it.
+  public var progress: ProgressBound?
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?
 
@@ -206,7 +199,7 @@ public struct HuntReport: HasRequirements, Sendable {
   public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     let violations = violations.jsonObjects {
       [
-        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.fullExplanation,
+        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
         "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
         "steps": $0.shrinking?.after.steps, "saved": $0.saved, "original": $0.original,
         "replay": $0.replay, "signature": $0.signature, "cause": $0.cause, "needs": $0.needs,
@@ -218,21 +211,16 @@ public struct HuntReport: HasRequirements, Sendable {
       "strategies": strategies, "firstRefusal": firstRefusal,
       "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
-      "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continued.runs,
+      "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
       "faultModel": faultScopes.first, "reducedRuns": reduced.runs, "auditedRuns": auditedRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
-      "spinPlaces": spinPlaces.sorted().unlessEmpty, "horizons": horizonsOfPasses.unlessEmpty,
+      "spinPlaces": spinPlaces.sorted().unlessEmpty, "progress": progress.map(\.json).unlessNil,
     ]
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
 
   /// The summary for the terminal: the answer, each violation, and then what was tried.
   public var text: String { blocks.text }
-
-  private var horizonsOfPasses: [Horizon] {
-    let others = violations.map(\.property) + gaps.map(\.subject)
-    return horizons.filter { !others.contains($0.property) }
-  }
 
   private var answer: String {
     let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
@@ -256,7 +244,7 @@ public struct HuntReport: HasRequirements, Sendable {
       Block.gap
     }
     faultScopes.rows
-    Block.row("horizon", horizonsOfPasses.text)
+    Block.row("progress", violations.isEmpty ? progress?.text ?? "" : "")
     Block.gap
     Table(
       strategies,
@@ -264,7 +252,10 @@ public struct HuntReport: HasRequirements, Sendable {
         .left("strategy", \.name), .count("runs", \.runs), .count("failed", \.failed),
         .count("at a limit", \.reachedLimit), .count("refused", \.refused),
       ])
-    Block.lines(skipped.map { "not tried: \($0.name), because \($0.reason)" })
+    skipped.map(\.reason).withoutDuplicates.map { reason in
+      let names = skipped.filter { $0.reason == reason }.map(\.name).joined(separator: ", ")
+      return Block.paragraph("not tried: \(names), because \(reason)")
+    }
     if let firstRefusal { Block.paragraph("the first refusal: " + firstRefusal) }
     unchecked.dropFirst(outcome == .unmet ? 0 : 1).map {
       Block.paragraph("not checked: " + $0.reason)
@@ -296,7 +287,7 @@ public struct HuntReport: HasRequirements, Sendable {
       return size + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
     }
     // Lines after the first are a drawing.
-    let parts = violation.fullExplanation.split(separator: "\n").map(String.init)
+    let parts = violation.explanation.split(separator: "\n").map(String.init)
     Block.item(violation.verdict.line(for: violation.property)) {
       Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
       Block.indented { Block.lines(Array(parts.dropFirst()) + (violation.panic?.traceback ?? [])) }
@@ -330,15 +321,7 @@ public struct HuntReport: HasRequirements, Sendable {
     if auditedRuns > 0 {
       Block.paragraph("The files of \(auditedRuns, of: "run") passed the audit.")
     }
-    if continued.runs > 0 {
-      Block.paragraph(
-        "\(continued.runs, of: "run") made progress only after the end. A stall is reported only if it "
-          + "lasts \(continued.limit) times the run's duration or its longest fault or delay; for less, set a deadline. "
-          + "A run ends once it has made progress, so a later stall needs a longer 'duration'.")
-    }
-    if !coverage.isMeasured {
-      Block.paragraph("Walks do not measure which facts and messages they reach.")
-    } else if kinds.isEmpty {
+    if coverage.isMeasured, kinds.isEmpty {
       Block.paragraph("Every property, fact and type of message was reached.")
     }
   }

@@ -1,4 +1,3 @@
-public import Determinism
 public import Diagnostics
 public import Outcomes
 
@@ -58,10 +57,6 @@ public struct ShrinkReport: Sendable {
   public var stoppedBeforeScripting = false
   /// Whether the run is that of a program, and has too many steps for a readable schedule.
   public var isTooLongForSchedule = false
-  /// For a pending property: the most events for which a run was continued to see if it recovers.
-  public var stallTestEvents: UInt64?
-  /// The virtual time of the longest such continuation.
-  public var stallTestTime = Ticks.zero
   /// The violation in the shrunk run, in words.
   public var explanation = ""
   public var faultScope = FaultScope()
@@ -113,12 +108,6 @@ public struct ShrinkReport: Sendable {
           : "no schedule shows the violation, so the run is still a timed scenario")
     }
     if explanation.contains(ChildFailure.shortWait) { Block.paragraph(ChildFailure.shortWait) }
-    if let stallTestEvents {
-      Block.paragraph(
-        "a run that recovers only after \(stallTestEvents, of: "event") "
-          + "or \(stallTestTime) "
-          + "counts as stuck here; a longer 'duration:' shows whether this one does")
-    }
     if isIncomplete { Block.paragraph("stopped before the run was minimal") }
   }
 }

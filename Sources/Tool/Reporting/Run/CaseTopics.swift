@@ -18,7 +18,7 @@ struct CaseTopics {
     if !isOnlyCase { item.headlines.blocks(atMost: FullReport.maxListLength) }
     Block.section("Properties: " + item.verdictCountsText, isOpen: !item.notable.isEmpty) {
       if let text = item.measured.ignoredFactsText { Block.paragraph("Note: \(text).") }
-      if !item.horizonsOfPasses.isEmpty { Block.paragraph("Note: \(item.horizonsOfPasses.text).") }
+      if ![item].progressText.isEmpty { Block.paragraph("Progress: \([item].progressText).") }
       if !item.measured.spinPlaces.isEmpty {
         Block.paragraph("Note: \(describeSpins(at: item.measured.spinPlaces)).")
       }

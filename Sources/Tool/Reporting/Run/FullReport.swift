@@ -37,7 +37,7 @@ public struct FullReport {
     let headlines = report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
     let title = Block.title("\(report.scenario): \(report.conclusion)")
     let spins = describeSpins(at: report.cases.flatMap(\.measured.spinPlaces))
-    let bounds = [("held back", spins), ("horizon", report.cases.flatMap(\.horizonsOfPasses).text)]
+    let bounds = [("held back", spins), ("progress", report.cases.progressText)]
     let overview =
       [report.cases.overview()] + bounds.filter { !$1.isEmpty }.map { Block.row($0, $1) }
     return ([title] + headlines + overview + paperFigures).markdown

@@ -194,7 +194,7 @@ public struct RunSummary: Sendable {
     let (cases, canaries) = (report.cases, report.canaries)
     if cases.count > 1 { Block.gap }
     cases.map(\.faultScope).rows
-    Block.row("horizon", cases.flatMap(\.horizonsOfPasses).text)
+    Block.row("progress", cases.progressText)
     Block.row("ignored", cases.lazy.compactMap(\.measured.ignoredFactsText).first ?? "").brief
     Block.row("held back", describeSpins(at: cases.flatMap(\.measured.spinPlaces))).brief
     SpecResult.totals(of: cases.map(\.specs)).coverageRows

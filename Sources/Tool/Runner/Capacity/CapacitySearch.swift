@@ -152,9 +152,7 @@ package struct CapacitySearch {
     throws(RunFailure) -> LoadProbe
   {
     let only = loaded.cases[0]
-    var sweep = ScenarioSweep(loaded, RunOptions(jobs: jobs))
-    // Progress that comes only after the end shows too much load.
-    sweep.doubtsStalls = false
+    let sweep = ScenarioSweep(loaded, RunOptions(jobs: jobs))
     let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
     if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
     let system = loaded.system(of: only.scenario).variant(for: only.scenario)

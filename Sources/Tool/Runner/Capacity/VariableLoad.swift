@@ -139,6 +139,8 @@ struct VariableLoad {
       let drainTime = extra > .zero ? shortestRest : group.load.drainTime ?? .zero
       if needsRest { set("rest", durationText(rest + drainTime)) }
     }
+    // Progress that comes long after the end shows too much load.
+    settings.append(Setting(key: "settle", value: "2"))
     let longer = Setting(key: "duration", value: durationText(scenario.duration + extra + rest))
     return settings + (needsRest ? [longer] : [])
   }

@@ -1,3 +1,4 @@
+import Reporting
 import NocturneKit
 import Diagnostics
 import Outcomes
@@ -15,24 +16,12 @@ extension Scenario {
       "crash": budgets.crash, "restart": budgets.restart, "drop": drops, "duplicate": duplicates,
       "store": budgets.store,
     ]
-    let scheduled = schedule?.steps.map(\.action) ?? []
-    let faults: [(field: String, isUsed: Bool, budget: String)] = [
-      ("crashes", !crashes.isEmpty, "crash"),
-      ("crashes", faultPlan.crashes.contains { $0.restart != .never }, "restart"),
-      ("triggers", triggers.contains { $0.fault == .crash }, "crash"),
-      ("triggers", triggers.contains { $0.fault == .crash && $0.duration != .never }, "restart"),
-      ("triggers", triggers.contains { $0.fault == .pause && $0.duration == .never }, "crash"),
-      ("triggers", triggers.contains { $0.fault == .isolate }, "drop"),
-      ("pauses", faultPlan.pauses.contains { $0.until == .never }, "crash"),
-      ("schedule", scheduled.contains { if case .crash = $0 { true } else { false } }, "crash"),
-      ("schedule", scheduled.contains { if case .restart = $0 { true } else { false } }, "restart"),
-      ("partitions", !partitions.isEmpty, "drop"),
-      ("rounds", !faultPlan.rounds.isEmpty, "drop"),
-      ("links", hasLossyLinks, "drop"),
-      ("links", links.contains { $0.duplicate ?? .never != .never }, "duplicate"),
-      ("stores", faultPlan.stores.contains { $0.kind == .unavailable }, "store"),
-    ]
-    return faults.filter { $0.isUsed && counts[$0.budget] == 0 }.map { ($0.field, $0.budget) }
+    var needed = faults.flatMap { fault in fault.budgets.map { [fault.field, $0] } }
+    for step in schedule?.steps ?? [] {
+      if case .crash = step.action { needed.append(["schedule", "crash"]) }
+      if case .restart = step.action { needed.append(["schedule", "restart"]) }
+    }
+    return needed.withoutDuplicates.filter { counts[$0[1]] == 0 }.map { ($0[0], $0[1]) }
   }
 
   /// Says why a search would not make this many requests; nil if it would.
@@ -74,6 +63,27 @@ extension Scenario {
           field: $0.field, withheld: "'check' cannot explore \($0.fault)",
           hint: "remove them by '\($0.field): {}' under 'check.with:'")
       }
+  }
+}
+
+extension Fault {
+  /// The budgets under `check:` with which a search has such a fault. It tries delays for free.
+  fileprivate var budgets: [String] {
+    switch effect {
+    case .crash: restarts ? ["crash", "restart"] : ["crash"]
+    case .pause: stopsForGood ? ["crash"] : []
+    case .partition: ["drop"]
+    case .store(let kind, _, _, _): kind == .unavailable ? ["store"] : []
+    case .byzantine, .clock: []
+    case .messages, .links:
+      messageFaults.compactMap {
+        switch $0 {
+        case .loss: "drop"
+        case .duplicate: "duplicate"
+        case .corrupt, .reorder: nil
+        }
+      }
+    }
   }
 }
 
@@ -131,7 +141,8 @@ extension ScenarioCase {
 
   private static let simulationFields = [
     "links", "bandwidth", "regions", "stores", "clocks", "costs", "cores", "classes", "partitions",
-    "crashes", "pauses", "triggers", "expect", "paper", "scaling", "gst", "duration", "warmup",
+    "crashes", "pauses", "triggers", "expect", "paper", "scaling", "gst", "duration", "settle",
+    "warmup",
     "limits", "seeds", "crypto",
   ]
 }

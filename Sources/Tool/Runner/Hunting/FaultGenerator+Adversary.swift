@@ -3,32 +3,38 @@ import NocturneKit
 // The Byzantine nodes of every role, and their behaviours.
 extension FaultGenerator {
   mutating func addTwins() {
-    if byzantine.isEmpty || schema.hasConnections { return }
-    var existing = scenario.faultPlan.twins.map(\.node)
-    if isDrawn("byzantine"), !existing.isEmpty { (edited.byzantine, existing) = ([], []) }
-    // A node has at most two copies, so the scenario may already have made all that are possible.
-    let added = NodeSet(byzantine).subtracting(NodeSet(existing))
-    twins = byzantine
+    if drawnFields.contains("byzantine"), !edited.faultPlan.twins.isEmpty {
+      edited.faults.removeAll { !$0.behaviours.isEmpty }
+    }
+    twins = attackers()
     var copies = behaviour("twins")
     // Without partitions by round, the two copies need different peers to differ.
-    if !model.allowsPartitions { copies.options.set("side", to: .nodes(someServers())) }
-    if !added.isEmpty { edited.byzantine.append(ByzantineGroup(added, [copies])) }
+    if admit(Fault(.partition(.init()), of: allNodes)).fault == nil {
+      copies.options.set("side", to: .nodes(someServers()))
+    }
+    // A node has at most two copies, so the scenario may already have made all that are possible.
+    let existing = NodeSet(edited.faultPlan.twins.map(\.node))
+    add(Fault(.byzantine([copies]), of: NodeSet(twins).subtracting(existing)))
   }
 
-  /// - Parameter nodes: Nodes of one role; nil for the Byzantine replicas.
-  mutating func addMutations(to nodes: [NodeID]? = nil) {
+  mutating func silence(_ nodes: [NodeID], from start: Ticks = .zero) {
+    guard schema.behaviours.contains(where: { $0.name == "silent" }) else { return }
+    add(Fault(.byzantine([behaviour("silent")]), of: NodeSet(nodes), from: start))
+  }
+
+  /// - Parameter type: The type of message to change; nil for all.
+  mutating func addMutations(to nodes: [NodeID], of type: UInt8? = nil) {
     // A node whose messages are all rejected is as good as silent, so it often sends both versions.
     let flags = [("keep", 45), ("steady", 35), ("relay", 20)].filter { chance($1) }.map(\.0)
-    let type = nodes != nil || chance(30) ? nil : messageType()
     let percent = pick(
       type != nil ? [flags.isEmpty ? 30 : 100, 100] : flags.isEmpty ? [5, 15, 40] : [40, 100])
     add(
       chance(75) ? "mutate" : "tamper", of: type, percent: percent, flags: flags,
-      to: nodes ?? byzantine)
+      to: nodes)
   }
 
   /// Lets the Byzantine replicas send forgeries out of turn, or in place of their messages.
-  mutating func addForgeries() {
+  mutating func addForgeries(to byzantine: [NodeID]) {
     if chance(40) { add("equivocate", to: byzantine) }
     guard chance(80) else { return }
     add(
@@ -40,7 +46,7 @@ extension FaultGenerator {
     var late = behaviour("delayTo")
     late.options.set(
       "by", to: .duration(Ticks(1 + random.randomBelow(max(scenario.duration.microseconds, 1)))))
-    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), [late]))
+    add(Fault(.byzantine([late]), of: NodeSet(byzantine)))
   }
 
   private mutating func add(
@@ -56,47 +62,35 @@ extension FaultGenerator {
     for flag in flags { added.options.set(flag, to: .boolean(true)) }
     if let type { added.options.set("type", to: .word(schema.messages[Int(type)])) }
     if let percent { added.options.set("chance", to: .probability(Probability(percent: percent))) }
-    edited.byzantine.append(ByzantineGroup(NodeSet(nodes), [added]))
+    add(Fault(.byzantine([added]), of: NodeSet(nodes)))
   }
 
-  /// Lets the last client send changed requests, if a correct client is left to demand progress.
+  /// Lets the last client send changed requests.
   mutating func addByzantineClient() {
-    guard let allowed = scenario.allowances.first(where: { $0.group.role == .clients }),
-      let client = corruptibleNodes(allowed).last,
-      schema.behaviours.contains(where: { $0.name == "mutate" })
-    else { return }
-    add(chance(70) ? "mutate" : "tamper", percent: pick([30, 100]), to: [client])
+    let (count, correct) = (addedCount, scenario.clientNodes.subtracting(edited.byzantineNodes))
+    add(chance(70) ? "mutate" : "tamper", percent: pick([30, 100]), to: correct.suffix(1))
+    guard addedCount > count else { return }
     // The scenario's own formulas may rely on the facts of all clients too.
     leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
   }
 
-  /// Returns the nodes of a further role of which one may become Byzantine.
-  private func corruptibleNodes(_ allowed: FaultAllowance) -> [NodeID] {
-    let correct = allowed.group.nodes.subtracting(
-      edited.faultPlan.byzantine.union(edited.nodesStoppedForGood))
-    // Progress may need one correct node of each role, and every run needs a correct client.
-    let needed = demandsProgress || allowed.group.role == .clients ? 1 : 0
-    return correct.count > needed && allowed.group.count - correct.count < allowed.byzantine
-      ? Array(correct) : []
+  /// The groups that are neither replicas nor clients.
+  var furtherRoles: [NodeGroup] {
+    scenario.groups.filter { $0.count > 0 && $0.role != .replicas && $0.role != .clients }
   }
 
-  /// Restarts and corrupts nodes that are no replicas.
-  mutating func addFaultsOfOtherRoles(percent: Int) {
-    for allowed in scenario.allowances where allowed.group.role != .replicas {
-      if allowed.recovers, chance(15), let (start, end) = drawInterval() {
-        edited.crashes.append(Outage([pick(Array(allowed.group.nodes))], from: start, until: end))
+  mutating func corruptFurtherRoles() {
+    for group in furtherRoles {
+      for _ in 0...below(3) {
+        let node = pick(Array(group.nodes))
+        if chance(75) { addBehaviours(to: [node]) } else { addMutations(to: [node]) }
       }
-      for _ in 0..<min(allowed.byzantine, 3)
-      where !corruptibleNodes(allowed).isEmpty
-        && chance(allowed.group.role == .clients ? 15 : percent)
-      {
-        if allowed.group.role == .clients {
-          addByzantineClient()
-        } else {
-          let node = pick(corruptibleNodes(allowed))
-          if chance(75) { addBehaviours(to: [node]) } else { addMutations(to: [node]) }
-        }
-      }
+    }
+  }
+
+  mutating func restartOtherRoles() {
+    for group in scenario.groups where group.count > 0 && group.role != .replicas && chance(60) {
+      addRestart(of: [pick(Array(group.nodes))], at: drawTime(), for: drawDuration())
     }
   }
 
@@ -113,9 +107,8 @@ extension FaultGenerator {
 
   /// Adds a few of the system's behaviours, in the system's order.
   ///
-  /// - Parameter nodes: Nodes of one role; nil for the Byzantine replicas.
-  mutating func addBehaviours(to nodes: [NodeID]? = nil) {
-    let byzantine = nodes ?? byzantine
+  /// - Parameter byzantine: Nodes of one role.
+  mutating func addBehaviours(to byzantine: [NodeID]) {
     let role =
       scenario.groups.first { byzantine.contains(where: $0.nodes.contains) }?.singular ?? ""
     // With Twins, the partitions already withhold messages, so `silent` and `delayTo` add nothing.
@@ -138,6 +131,6 @@ extension FaultGenerator {
       }
       return behaviour
     }
-    edited.byzantine.append(ByzantineGroup(NodeSet(byzantine), behaviours))
+    add(Fault(.byzantine(behaviours), of: NodeSet(byzantine)))
   }
 }

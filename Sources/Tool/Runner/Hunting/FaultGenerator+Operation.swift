@@ -2,25 +2,6 @@ import NocturneKit
 
 // The faults that a deployment meets, and the settings that it may have.
 extension FaultGenerator {
-  /// Adds one or two faults of operation.
-  mutating func addOperationFaults() {
-    if schema.tuning.clientsNeedOnlyWeakQuorum, model.allowsPartitions, scenario.hasNoFaults,
-      chance(15)
-    {
-      return limitClientsToWeakQuorum()
-    }
-    if !byzantine.isEmpty, chance(30) { silence(NodeSet(byzantine)) }
-    for _ in 0...below(2) {
-      switch below(6) {
-      case 0: if !scenario.outages(of: scenario.serverNodes).isEmpty { addLongOutage() }
-      case 1: if model.clockError != .never, chance(50) { skewClocks() } else { addClockStep() }
-      case 2: addStoreFault()
-      case 3: addBurst()
-      case 4: if mayDelay { holdMessages() }
-      default: if model.allowsPartitions { cutOffClients() }
-      }
-    }
-  }
 
   /// Adds a few requests of the operator. Some follow the one before closely, so that they overlap.
   mutating func addOperatorRequests() {
@@ -43,7 +24,7 @@ extension FaultGenerator {
   }
 
   /// A long outage, after which every timeout has backed off and much history is missing.
-  private mutating func addLongOutage() {
+  mutating func addLongOutage() {
     // Only a deadline that the system computes for a liveness phase allows for a longer run.
     let hasFixedDeadline =
       scenario.liveness.map { $0.chosenDeadline != nil || !mayMovePhase }
@@ -51,76 +32,75 @@ extension FaultGenerator {
       || scenario.formulas.contains { timeBound.contains($0.name) }
     let (nodes, start) = (someServers(), drawTime())
     var end = stabilisation
+    let before = edited
     if scenario.gst == .never, !hasFixedDeadline {
       let length = Ticks.seconds(1) * logUniform(upTo: 512)
       edited.lengthen(by: length)
       if let after = edited.liveness?.after { edited.liveness?.after = after + length }
       end = start + length
     }
-    guard start < end, end != .never else { return }
-    addOutage(of: nodes, from: start, until: end)
+    guard end != .never, addOutage(of: nodes, from: start, until: end) else {
+      edited = before
+      return
+    }
     // As in a rolling restart, the quorum then needs the servers that have just returned.
-    if !byzantine.isEmpty, chance(60) { silence(NodeSet(byzantine), from: end) }
+    if chance(60) { silence(byzantine, from: end) }
   }
-
-  /// The time at which the scenario demands that the faults end.
-  var stabilisation: Ticks { min(scenario.gst, scenario.liveness?.after ?? .never) }
 
   /// Under asynchrony no delay is too long, even after the faults. The run grows with the delays.
   mutating func slowDownForGood() {
-    guard mayLengthen else { return }
+    guard scenario.faultModel.timing == .asynchronous, mayLengthen else { return }
     let median = max(scenario.linkDelay(at: .max / 2), .milliseconds(1))
     let factor = logUniform(upTo: 256)
-    var rule = LinkRule(from: NodeSet(0..<scenario.nodeCount), to: NodeSet(0..<scenario.nodeCount))
+    var rule = LinkRule(from: allNodes, to: allNodes)
     rule.jitter = Self.uniformDelay(
       from: chance(50) ? .zero : median * (factor / 2), to: median * factor)
     edited.linkRules.append(Named("slow\(edited.linkRules.count)", rule))
     edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
   }
 
-  /// Every clock is wrong from the start, by as much as the fault model allows.
-  private mutating func skewClocks() {
-    guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero,
-      edited.clocks.isEmpty
-    else { return }
-    let (some, error) = (
-      someServers(), Int64(clamping: model.clockError.microseconds) * pick([1, -1])
-    )
-    edited.clocks = [
-      Named("most", ClockFault(NodeSet(0..<scenario.nodeCount), skew: -error)),
-      Named("some", ClockFault(some, skew: error)),
-    ]
+  mutating func addWrongClocks() {
+    let limit = scenario.faultModel.clockError
+    if limit == .zero { return }
+    let earlier = edited.faults.filter { $0.field == "clocks" }
+    guard limit != .never, earlier.isEmpty, chance(50) else {
+      return addClockStep(upTo: limit, after: earlier)
+    }
+    // Every clock is wrong from the start, by as much as the fault model allows.
+    let error = Int64(clamping: limit.microseconds) * pick([1, -1])
+    add(Fault(.clock(skew: -error), of: allNodes, named: "most"))
+    add(Fault(.clock(skew: error), of: someServers(), named: "some"))
   }
 
   /// One clock is up to an hour wrong, for up to a second.
-  private mutating func addClockStep() {
-    guard schema.supportedFeatures.contains(.clocks), model.clockError > .zero else { return }
+  private mutating func addClockStep(upTo limit: Ticks, after earlier: [Fault]) {
     let node = chance(75) ? pick(servers) : NodeID(below(scenario.nodeCount))
-    var wrong = ClockFault([node], from: drawTime())
-    let error = min(Ticks.seconds(1) * logUniform(upTo: 2_048), model.clockError)
-    wrong.skew = Int64(error.microseconds) * pick([1, -1])
-    let end = wrong.from + Ticks.milliseconds(1) * logUniform(upTo: 512)
-    if end > scenario.gst { return }
+    let error = Int64(min(Ticks.seconds(1) * logUniform(upTo: 2_048), limit).microseconds)
+    let (start, number) = (drawTime(), earlier.count)
+    let end = start + Ticks.milliseconds(1) * logUniform(upTo: 512)
     // The clock returns to the rule that it would have followed.
-    let earlier = edited.clocks.map(\.value).filter { $0.nodes.contains(node) && $0.from <= end }
-    var corrected = earlier.reversed().max { $0.from < $1.from } ?? ClockFault([])
-    (corrected.nodes, corrected.from) = ([node], end)
-    let number = edited.clocks.count
-    edited.clocks += [Named("wrong\(number)", wrong), Named("corrected\(number)", corrected)]
+    func time(_ fault: Fault) -> Ticks { fault.times?.from ?? .zero }
+    let rules = earlier.filter { $0.nodes.contains(node) && time($0) <= end }
+    let right = rules.reversed().max { time($0) < time($1) }?.effect ?? .clock(skew: 0)
+    let correction = Fault(
+      right, of: [node], from: min(end, stabilisation), named: "corrected\(number)")
+    if add(
+      Fault(.clock(skew: error * pick([1, -1])), of: [node], from: start, named: "wrong\(number)"))
+    {
+      add(correction)
+    }
   }
 
   /// The messages from or to some servers are held for a while, and then arrive all at once.
-  private mutating func holdMessages() {
-    let (some, all) = (someServers(), NodeSet(0..<scenario.nodeCount))
-    var rule = chance(50) ? LinkRule(from: some, to: all) : LinkRule(from: all, to: some)
-    rule.since = drawTime()
-    (rule.until, rule.holds) = (rule.since + drawDuration(), true)
-    if rule.until > scenario.gst { return }
-    edited.linkRules.append(Named("held\(edited.linkRules.count)", rule))
+  mutating func holdMessages() {
+    let (some, start, name) = (someServers(), drawTime(), "held\(edited.linkRules.count)")
+    var rule = chance(50) ? LinkRule(from: some, to: allNodes) : LinkRule(from: allNodes, to: some)
+    rule.holds = true
+    add(Fault(.links(rule), of: rule.from, from: start, until: start + drawDuration(), named: name))
   }
 
   /// Each client offers all its requests at once.
-  private mutating func addBurst() {
+  mutating func addBurst() {
     for (group, path) in zip(scenario.clientGroups, scenario.clientGroupPaths) {
       guard let commands = group.load.commands, commands > 1, commands <= 1_000,
         group.load.eventTimes == nil
@@ -135,29 +115,28 @@ extension FaultGenerator {
   }
 
   /// For a while, some clients reach only some servers. Or one pauses until the faults end.
-  private mutating func cutOffClients() {
-    if scenario.clientNodes.count > 0, mayDelay, scenario.gst == .never, chance(25) {
-      let (client, start) = (pick(Array(scenario.clientNodes)), drawTime())
-      return edited.pauses.append(Outage([client], from: start, until: edited.duration))
+  mutating func isolateClients() {
+    let clients = Array(scenario.clientNodes)
+    if !clients.isEmpty, chance(25),
+      add(Fault(.pause(), of: [pick(clients)], from: drawTime(), until: edited.duration))
+    {
+      return
     }
-    let end =
-      stabilisation != .never && chance(40)
-      ? stabilisation : min(drawTime() + drawDuration(), scenario.gst)
-    for client in scenario.clientNodes.prefix(4) where end > .zero && chance(70) {
+    let end = stabilisation != .never && chance(40) ? stabilisation : drawTime() + drawDuration()
+    for client in clients.prefix(4) where chance(70) {
       let lost = chance(50) ? NodeSet(servers) : someServers()
-      edited.partitionRules.append(PartitionRule(sides: [[client], lost], until: end))
+      add(Fault(.partition(.init(from: [lost])), of: [client], until: end))
     }
   }
 
   /// Each client reaches only f + 1 replicas, for ever.
-  private mutating func limitClientsToWeakQuorum() {
+  mutating func limitClientsToWeakQuorum() {
     for client in scenario.clientNodes.prefix(4) {
       var shuffled = servers
       random.shuffle(&shuffled)
       let lost = NodeSet(shuffled.dropFirst(scenario.cluster.faults + 1))
-      if !lost.isEmpty { edited.partitionRules.append(PartitionRule(sides: [[client], lost])) }
+      add(Fault(.partition(.init(from: [lost])), of: [client]))
     }
-    faultsMustEnd = false
   }
 
   /// Makes an edit unless the system refuses it, for example because the store is not in use.
@@ -194,10 +173,11 @@ extension FaultGenerator {
   ///
   /// A node that drops an early message is then stuck, and no resend rescues it.
   mutating func makeCalm() {
-    let written = edited
-    edited.removeFaults()
+    (edited.faults, edited.rounds) = ([], [])
     // The scenario's own formulas may be about the faults and the timing that are gone.
-    let isPlain = edited == written && scenario.liveness == nil && scenario.gst == .never
+    let isPlain =
+      scenario.faults.isEmpty && scenario.rounds.isEmpty && scenario.liveness == nil
+      && scenario.gst == .never
     leaveOut(scenario.formulas.map(\.name).filter { !isPlain || timeBound.contains($0) })
     (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
     for index in edited.stores.indices where mayDelay && chance(50) {
@@ -225,7 +205,7 @@ extension FaultGenerator {
       // A client may have asked the silent replica.
       unused.removeAll(where: ["retry", "retryLimit"].contains)
     }
-    let never = Continuation.unreachedTime(of: scenario, schema)
+    let never = scenario.timeBeyondBound
     // From the end, because a timeout must not exceed the limit that is listed after it.
     for name in unused.reversed() { attempt { $0.parameters.set(name, to: .duration(never)) } }
   }
@@ -238,32 +218,5 @@ extension FaultGenerator {
     (try? Sampler.uniform(low: low.microseconds, high: high.microseconds)).map {
       Delay("{uniform: [\(durationText(low)), \(durationText(high))]}", $0)
     } ?? .none
-  }
-
-  private mutating func silence(_ nodes: NodeSet, from start: Ticks = .zero) {
-    guard schema.behaviours.contains(where: { $0.name == "silent" }) else { return }
-    var group = ByzantineGroup(nodes, [behaviour("silent")])
-    group.from = start
-    edited.byzantine.append(group)
-  }
-}
-
-extension Scenario {
-  /// Removes the faults of nodes, stores and links. The delays stay.
-  mutating func removeFaults() {
-    (partitionRules, crashes, pauses, triggers) = ([], [], [], [])
-    (byzantine, rounds, clocks) = ([], [], [])
-    for index in stores.indices { stores[index].value.faults = [] }
-    linkRules.removeAll(where: \.value.isTimed)
-    for index in linkRules.indices {
-      var rule = linkRules[index].value
-      (rule.loss, rule.duplicate, rule.reorder, rule.corrupt) = (nil, nil, nil, nil)
-      linkRules[index].value = rule
-    }
-  }
-
-  var hasNoFaults: Bool {
-    partitionRules.isEmpty && crashes.isEmpty && pauses.isEmpty && byzantine.isEmpty
-      && rounds.isEmpty && triggers.isEmpty && stores.allSatisfy(\.value.faults.isEmpty)
   }
 }

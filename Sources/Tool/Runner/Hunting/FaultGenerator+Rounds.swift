@@ -15,9 +15,8 @@ extension FaultGenerator {
   }
 
   mutating func addRounds() {
-    guard scenario.rounds.isEmpty || isDrawn("rounds") else { return }
+    guard scenario.rounds.isEmpty || drawnFields.contains("rounds") else { return }
     edited.rounds = drawLeaders()
-    guard model.allowsPartitions else { return }
     switch below(twins.isEmpty ? 7 : 5) {
     case 0: addIndependentPartitions()
     case 1: addMovingPartitions()
@@ -40,10 +39,7 @@ extension FaultGenerator {
       if chance(60) { node = (chance(50) ? leader : nil) ?? pick(servers) }
       let reachesNobody = chance(50)
       let deaf = servers.filter { $0 != node && (reachesNobody || chance(50)) }
-      addRule(round, [[node], deaf], isOneWay: true)
-      if round == last, !deaf.isEmpty, chance(60) {
-        edited.rounds[edited.rounds.count - 1].rounds = round...UInt64(UInt32.max)
-      }
+      addRule(round, [[node], deaf], isOneWay: true, isEndless: round == last && chance(60))
     }
   }
 
@@ -122,17 +118,26 @@ extension FaultGenerator {
     }
   }
 
+  /// Blocks one type of message from some servers to others, in all rounds.
+  mutating func blockMessageType() {
+    guard let type = messageType() else { return }
+    let some = someServers()
+    let sides = [Array(some), servers.filter { !some.contains($0) }]
+    addRule(
+      0, chance(50) ? sides : sides.reversed(), ([type], nil), isOneWay: true, isEndless: true)
+  }
+
   /// Adds a partition, unless a side or the list of messages is empty.
   private mutating func addRule(
-    _ round: UInt64, _ sides: Sides, _ filter: Filter = (nil, nil), isOneWay: Bool = false
+    _ round: UInt64, _ sides: Sides, _ filter: Filter = (nil, nil), isOneWay: Bool = false,
+    isEndless: Bool = false
   ) {
-    if sides[0].isEmpty || sides[1].isEmpty || filter.messages == [] { return }
-    var rule = RoundRule(round...round)
-    (rule.sides, rule.direction) = (
-      [NodeSet(sides[0]), NodeSet(sides[1])], isOneWay ? .oneWay : .symmetric
-    )
-    (rule.messages, rule.slots) = (filter.messages ?? [], filter.slots)
-    edited.rounds.append(rule)
+    if filter.messages == [] { return }
+    var separation = Fault.Separation(from: [NodeSet(sides[1])], isOneWay ? .oneWay : .symmetric)
+    (separation.messages, separation.slots) = (filter.messages ?? [], filter.slots)
+    var fault = Fault(.partition(separation), of: NodeSet(sides[0]))
+    fault.start = .rounds(round...(isEndless ? UInt64(UInt32.max) : round))
+    add(fault)
   }
 
   /// Returns the filters that limit each of a round's partitions to one type of message.

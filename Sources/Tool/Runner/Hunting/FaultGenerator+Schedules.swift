@@ -26,7 +26,7 @@ extension FaultGenerator {
 
   /// Delays messages with a long tail, or for so long that timeouts come first.
   mutating func addDelays() {
-    guard mayDelay, edited.defaultLink.reorder == nil || chance(75) else { return }
+    guard edited.defaultLink.reorder == nil || chance(75) else { return }
     var reorder = Reordering()
     if chance(40) {
       reorder.chance = Probability(percent: pick([25, 50, 100]))
@@ -46,7 +46,7 @@ extension FaultGenerator {
         reorder.period = Ticks(reorder.longest.microseconds / pick([1, 2, 8]))
       }
     }
-    edited.defaultLink.reorder = reorder
+    guard addToAllLinks(.reorder(reorder)) else { return }
     if !edited.byzantine.isEmpty, edited.rounds.isEmpty, chance(40) {
       edited.rounds = drawLeaders()
     }
@@ -55,48 +55,25 @@ extension FaultGenerator {
     }
   }
 
-  /// Blocks one type of message from some servers to others, in all rounds.
-  mutating func blockMessageType() {
-    let (senders, all) = (someServers(), NodeSet(servers))
-    guard model.allowsPartitions, senders != all, let type = messageType() else { return }
-    var rule = RoundRule(0...UInt64(UInt32.max))
-    (rule.sides, rule.direction, rule.messages) = (
-      [senders, all.subtracting(senders)], .oneWay, [type]
-    )
-    if chance(50) { rule.sides.reverse() }
-    edited.rounds.append(rule)
-  }
-
   /// Adds restarts that take almost no time. They hardly disturb the other faults of a run, and
   /// show at once what a node has failed to store.
   mutating func addQuickRestarts() {
-    let all = scenario.serverNodes.subtracting(edited.nodesStoppedForGood)
-    guard scenario.outages(of: all).contains(.crash) else { return }
-    let downtime = Ticks(hop.microseconds / 20)
+    let (all, downtime) = (scenario.serverNodes, Ticks(hop.microseconds / 20))
     if chance(50) {
       for _ in 0...below(3) {
         guard let type = messageType() else { return }
-        let nodes = chance(70) ? all : someServers().intersection(all)
-        var trigger = FaultTrigger(.crash, after: .message(type), at: nodes, for: downtime)
         let first = chance(60) ? 1 : logUniform(upTo: 32)
-        trigger.occurrences = first...first + logUniform(upTo: 16)
-        if !nodes.isEmpty { edited.triggers.append(trigger) }
+        let trigger = Fault.Trigger(.message(type), nth: first...first + logUniform(upTo: 16))
+        add(Fault(.crash, of: chance(70) ? all : someServers(), after: trigger, for: downtime))
       }
       return
     }
     // The nodes that have just come through another fault are the most likely to lack something.
-    let earlier =
-      (edited.crashes + edited.pauses).map { ($0.nodes, $0.until) }
-      + edited.stores.flatMap(\.value.faults).map { ($0.nodes, $0.until) }
-      + edited.partitionRules.map { ($0.partition.sides.first ?? all, $0.partition.until) }
-    let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
-    let start = after + hop * logUniform(upTo: 16)
-    guard start + downtime < stabilisation, start < edited.duration,
-      !nodes.intersection(all).isEmpty
-    else {
-      return
+    let earlier = edited.faults.compactMap {
+      if case .at(let end) = $0.end { ($0.nodes, end) } else { nil }
     }
-    edited.crashes.append(Outage(nodes.intersection(all), from: start, until: start + downtime))
+    let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
+    addRestart(of: nodes.intersection(all), at: after + hop * logUniform(upTo: 16), for: downtime)
   }
 
   /// Lets clients with few requests think between them, so that some come after a failover.
@@ -115,22 +92,20 @@ extension FaultGenerator {
   /// Hits whoever leads, several times. A leader shows itself by an event that few nodes have.
   mutating func addLeaderFaults() {
     let events = profile.leaderEvents.isEmpty ? profile.events : profile.leaderEvents
-    let kinds = scenario.outages(of: scenario.serverNodes)
-    guard !events.isEmpty, !kinds.isEmpty else { return }
-    let (event, preferred, timeout) = (pick(events), pick(kinds), drawTimeout())
+    let (event, preferred, timeout) = (pick(events), drawOutages(), drawTimeout())
     var nth: UInt64 = 0
     for _ in 0...1 + below(5) {
-      var trigger = FaultTrigger(
-        chance(60) ? preferred : pick(kinds), after: event.kind, at: scenario.serverNodes,
-        for: chance(50) ? timeout * pick([1, 2, 4]) : drawDuration())
       nth += logUniform(upTo: event.count / 2)
-      trigger.occurrences = nth...nth
+      var trigger = Fault.Trigger(event.kind, nth: nth...nth)
       trigger.delay = pick([.zero, hop * logUniform(upTo: 4), drawDuration()])
-      // An old leader that its clients still reach may answer them alone.
-      if trigger.fault == .isolate, chance(80) {
-        trigger.peers = chance(70) ? scenario.serverNodes : someServers()
+      let length = chance(50) ? timeout * pick([1, 2, 4]) : drawDuration()
+      for var effect in chance(60) ? preferred : drawOutages() {
+        // An old leader that its clients still reach may answer them alone.
+        if case .partition = effect, chance(80) {
+          effect = .partition(.init(from: [chance(70) ? scenario.serverNodes : someServers()]))
+        }
+        if add(Fault(effect, of: scenario.serverNodes, after: trigger, for: length)) { break }
       }
-      edited.triggers.append(trigger)
     }
     if mayLengthen, chance(50) { edited.lengthen(by: min(timeout * 8, scenario.duration)) }
   }

@@ -3,39 +3,33 @@ import NocturneKit
 // Faults of stores and files, and the restarts that show what a node has kept.
 // No store loses what it has acknowledged.
 extension FaultGenerator {
-  /// Adds write errors, several restarts of the same nodes, or both.
-  mutating func addStorageFaults() {
-    // An error delays a request until its retry. More errors or a restart must be able to follow.
-    if mayLengthen, chance(30) {
-      edited.lengthen(by: chance(60) ? drawTimeout() * 4 : scenario.duration * logUniform(upTo: 8))
-    }
-    let nodes = drawNodesForStoreFault()
-    if model.storage.contains(.ioErrors), recovering(nodes).isEmpty || chance(65) {
-      addWriteErrors(at: nodes)
-      // A restart would rescue a node that an error has left stuck.
-      if chance(50) { return }
-    }
-    addRepeatedRestarts(of: recovering(nodes))
+  /// An error delays a request until its retry. More errors or a restart must be able to follow.
+  mutating func addTimeForRetries() {
+    guard mayLengthen else { return }
+    edited.lengthen(by: chance(60) ? drawTimeout() * 4 : scenario.duration * logUniform(upTo: 8))
   }
 
-  /// Adds one fault beside those of another strategy: a store is slow, fails writes or tears one.
-  mutating func addStoreFault() {
-    if stores.isEmpty { return }
+  mutating func addErrorsAndRestarts() {
     let nodes = drawNodesForStoreFault()
-    if model.storage.contains(.ioErrors), chance(67) {
-      guard let end = addWriteErrors(at: nodes), chance(60) else { return }
+    addWriteErrors(at: nodes)
+    addRepeatedRestarts(of: nodes)
+  }
+
+  /// Adds one fault beside those of another strategy: a store fails writes, tears one or is slow.
+  mutating func addStoreFault() {
+    let nodes = drawNodesForStoreFault()
+    if chance(67), let end = addWriteErrors(at: nodes) {
       // Only a restart shows whether a failed write has persisted.
-      return addRestart(of: nodes, at: chance(50) ? end : end + drawDuration() * 3)
+      if chance(60) { addRestart(of: nodes, at: chance(50) ? end : end + drawDuration() * 3) }
+      return
     }
-    var kinds: [StoreFault.Kind] = mayDelay ? [.delay] : []
-    if model.storage.contains(.powerLoss), !recovering(nodes).isEmpty { kinds.append(.torn) }
-    guard !kinds.isEmpty, let (start, end) = drawInterval() else { return }
-    let kind = pick(kinds)
-    add(
-      StoreFault(
-        kind, of: pick(stores), at: nodes, from: start, until: end,
-        by: kind == .delay ? drawDuration() : .zero))
-    if kind == .torn { addRestart(of: nodes, at: start) }
+    let (store, start) = (pick(stores), drawTime())
+    let end = start + drawDuration()
+    if chance(50), addRestart(of: nodes, at: start) {
+      add(Fault(.store(.torn, of: store), of: nodes, from: start, until: end))
+    } else {
+      add(Fault(.store(.delay, of: store, by: drawDuration()), of: nodes, from: start, until: end))
+    }
   }
 
   /// Fails all writes or some, for a while. Returns the end of that time; nil if there is none.
@@ -43,49 +37,43 @@ extension FaultGenerator {
   /// Only a low chance reaches the later calls of one instant, such as the rename after a write.
   /// Only a long time outlasts a node's retries, which the profile does not show.
   @discardableResult
-  private mutating func addWriteErrors(at nodes: NodeSet) -> Ticks? {
+  mutating func addWriteErrors(at nodes: NodeSet) -> Ticks? {
     let start = chance(40) ? .zero : drawTime()
     let end = min(start + pick([drawDuration(), drawTimeout() * 4, endOfFaults]), endOfFaults)
-    guard start < end else { return nil }
     let writes = profile.writes.map(\.count).max() ?? 0
     let oneIn = chance(25) ? 1 : 1 + logUniform(upTo: min(max(writes, 8), 63))
     let kinds: [StoreFault.Kind] = pick([
       [.unavailable], [.falseFailure], [.unavailable, .falseFailure],
     ])
+    let count = addedCount
     for store in chance(50) ? stores : [pick(stores)] {
-      var (chance, end) = (Probability(percent: Int(100 / oneIn)), end)
       // A node may retry at once. Time would stand still if all writes failed in no time.
-      if oneIn == 1, isInstant(Int(store.index)) {
-        let delay = Ticks((end - start).microseconds / 256)
-        if mayDelay, delay > .zero {
-          end = end - delay
-          add(StoreFault(.delay, of: store, at: nodes, from: start, until: end, by: delay))
-        } else {
-          chance = Probability(percent: 70)
-        }
-      }
-      for kind in kinds {
-        add(StoreFault(kind, of: store, at: nodes, from: start, until: end, chance: chance))
-      }
+      let needsDelay = oneIn == 1 && isInstant(Int(store.index))
+      let delay = needsDelay && mayDelay ? Ticks((end - start).microseconds / 256) : .zero
+      let chance = Probability(percent: needsDelay && delay == .zero ? 70 : Int(100 / oneIn))
+      let effects =
+        kinds.map { Fault.Effect.store($0, of: store, chance: chance) }
+        + (delay > .zero ? [.store(.delay, of: store, by: delay)] : [])
+      _ = effects.allSatisfy { add(Fault($0, of: nodes, from: start, until: end - delay)) }
     }
-    return end
+    return addedCount > count ? end : nil
   }
 
   /// The first crash leaves a write half done. A later one shows what the recovery has made of it.
-  private mutating func addRepeatedRestarts(of nodes: NodeSet) {
-    if nodes.isEmpty { return }
+  mutating func addRepeatedRestarts(of nodes: NodeSet) {
+    let count = addedCount
     for (events, percent) in [(profile.writes, 75), (profile.events, 40)] {
       guard !events.isEmpty, chance(percent) else { continue }
       let event = drawEvent(among: events)
-      var trigger = FaultTrigger(.crash, after: event.kind, at: nodes, for: drawDowntime())
+      var trigger = Fault.Trigger(event.kind)
       let share = UInt64(min(nodes.count, servers.count))
       let first = drawOccurrence(among: max(event.count * share / UInt64(servers.count), 3))
       trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
       if chance(35) { aimBetweenWrites(&trigger) }
-      edited.triggers.append(trigger)
+      add(Fault(.crash, of: nodes, after: trigger, for: drawDowntime()))
     }
     // An early restart may keep the node from ever reaching the write that a trigger awaits.
-    if !edited.triggers.isEmpty, chance(35) { return }
+    if addedCount > count, chance(35) { return }
     // Soon after a restart, the node has not yet overwritten what it has recovered.
     var time = drawTime()
     let gap = drawDuration().microseconds
@@ -99,35 +87,29 @@ extension FaultGenerator {
 
   /// Lets each crash keep some of the pending writes. Otherwise it would lose them all.
   mutating func keepPendingWrites() {
-    let nodes = scenario.recoveringNodes.subtracting(edited.nodesStoppedForGood)
-    let mayTear = model.storage.contains(.powerLoss) && chance(50)
+    let (nodes, mayTear) = (edited.nodes(withFault: \.restarts), chance(50))
     for (store, settings) in zip(stores, edited.stores) {
       // It would rescue the writes that another fault is meant to lose.
       if settings.value.faults.contains(where: { $0.kind == .torn || $0.losesData }) { continue }
-      add(StoreFault(.lostAck, of: store, at: nodes, until: endOfFaults))
+      add(Fault(.store(.lostAck, of: store), of: nodes))
       // With checksums, a torn write is the same as a lost one.
       if mayTear, !settings.value.hasChecksums {
-        add(StoreFault(.torn, of: store, at: nodes, until: endOfFaults))
+        add(Fault(.store(.torn, of: store), of: nodes))
       }
     }
   }
 
-  /// Often crashes the nodes in the middle of their file calls. Returns whether it has done that.
-  mutating func addCrashAmongFileCalls() -> Bool {
-    guard let event = profile.events.first(where: { $0.kind == .write(SystemSchema.fileStore) }),
-      scenario.outages(of: scenario.serverNodes).contains(.crash), chance(60)
-    else { return false }
-    var trigger = FaultTrigger(
-      .crash, after: event.kind, at: scenario.serverNodes, for: drawDuration())
-    let nth = 1 + random.randomBelow(max(event.count, 1))
-    trigger.occurrences = nth...nth
+  mutating func addCrashAmongFileCalls() {
+    let event = FaultTrigger.Event.write(SystemSchema.fileStore)
+    let nth = 1 + random.randomBelow(max(profile.writes.first { $0.kind == event }?.count ?? 0, 1))
+    var trigger = Fault.Trigger(event, nth: nth...nth)
     if chance(50) { aimBetweenWrites(&trigger) }
-    edited.triggers.append(trigger)
-    return true
+    add(Fault(.crash, of: scenario.serverNodes, after: trigger, for: drawDuration()))
+    if chance(30) { addTriggers() }
   }
 
   /// Lets some of a step's writes finish before the crash. For that they must take time.
-  mutating func aimBetweenWrites(_ trigger: inout FaultTrigger) {
+  mutating func aimBetweenWrites(_ trigger: inout Fault.Trigger) {
     guard let index = edited.stores.firstIndex(where: { trigger.event == .write($0.name) }) else {
       return
     }
@@ -141,28 +123,14 @@ extension FaultGenerator {
     if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
   }
 
-  private mutating func addRestart(of nodes: NodeSet, at time: Ticks, for downtime: Ticks? = nil) {
-    let end = time + (downtime ?? drawDowntime())
-    if recovering(nodes).isEmpty || end > stabilisation || time > edited.duration { return }
-    edited.crashes.append(Outage(recovering(nodes), from: time, until: end))
-  }
-
-  private mutating func add(_ fault: StoreFault) {
-    // The last slow write must be complete when progress is due.
-    var fault = fault
-    fault.by = min(fault.by, Ticks((endOfFaults - fault.from).microseconds / 2))
-    fault.until = min(fault.until, endOfFaults - fault.by)
-    guard schema.supportedFeatures.contains(.storeFaults), !fault.nodes.isEmpty,
-      fault.from < fault.until
-    else { return }
-    attempt { $0.stores[Int(fault.store.index)].value.faults.append(fault) }
+  @discardableResult
+  mutating func addRestart(of nodes: NodeSet, at time: Ticks, for downtime: Ticks? = nil) -> Bool {
+    add(Fault(.crash, of: nodes, from: time, until: time + (downtime ?? drawDowntime())))
   }
 
   /// Some servers, or nodes of any role, because each may have a store.
-  private mutating func drawNodesForStoreFault() -> NodeSet {
-    let all = NodeSet(0..<scenario.nodeCount)
-    return pick([someServers(), someServers(), all, [pick(Array(all))]])
-      .subtracting(edited.nodesStoppedForGood)
+  mutating func drawNodesForStoreFault() -> NodeSet {
+    pick([someServers(), someServers(), allNodes, [pick(Array(allNodes))]])
   }
 
   /// Any one, but often an early or a late one, because a log begins and ends with rare writes.
@@ -173,10 +141,6 @@ extension FaultGenerator {
 
   private mutating func drawDowntime() -> Ticks {
     Ticks(drawDuration().microseconds / pick([1, 100]) + 1)
-  }
-
-  private func recovering(_ nodes: NodeSet) -> NodeSet {
-    nodes.intersection(scenario.recoveringNodes)
   }
 
   private func isInstant(_ store: Int) -> Bool {

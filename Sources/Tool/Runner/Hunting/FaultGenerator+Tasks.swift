@@ -3,28 +3,24 @@ import NocturneKit
 // The faults for a program with many tasks. Its races mostly need a change of leader.
 extension FaultGenerator {
   /// Separates some leaders in a row from their peers, each until the others have replaced it.
-  ///
-  /// - Returns: False if the scenario shows no leader, or allows no partition.
-  mutating func addFailovers() -> Bool {
-    guard model.allowsPartitions, !profile.leaderEvents.isEmpty else { return false }
+  mutating func addFailovers() {
+    let isolation = Fault.Effect.partition(.init(from: [scenario.serverNodes]))
     let (event, timeout) = (pick(profile.leaderEvents), drawTimeout())
     var (nth, end) = (UInt64(0), Ticks.zero)
     for index in 0...below(3) {
-      var isolation = FaultTrigger(
-        .isolate, after: event.kind, at: scenario.serverNodes, for: timeout * pick([3, 4, 8]))
+      let length = timeout * pick([3, 4, 8])
       nth += logUniform(upTo: event.count / 2)
-      (isolation.occurrences, isolation.peers) = (nth...nth, scenario.serverNodes)
+      var trigger = Fault.Trigger(event.kind, nth: nth...nth)
       // A leader without requests has little to lose.
       let span = index == 0 ? profile.endOfLoad ?? Ticks(profile.times.last ?? 0) : timeout * 4
-      isolation.delay = Ticks(random.randomBelow(span.microseconds + 1))
-      edited.triggers.append(isolation)
+      trigger.delay = Ticks(random.randomBelow(span.microseconds + 1))
+      add(Fault(isolation, of: scenario.serverNodes, after: trigger, for: length))
       if index == 0, !schema.operatorRequests.isEmpty, chance(50) {
-        repeatOperatorRequest(from: isolation.delay, every: timeout + hop)
+        repeatOperatorRequest(from: trigger.delay, every: timeout + hop)
       }
-      end = end + isolation.delay + isolation.duration
+      end = end + trigger.delay + length
     }
     if mayLengthen { edited.lengthen(by: min(end - scenario.duration, scenario.duration)) }
-    return true
   }
 
   /// An operator whose request shows no effect makes it again.
@@ -43,42 +39,33 @@ extension FaultGenerator {
   /// Most races need a task that sleeps while its node learns something new. So most of these
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
-    guard mayDelay else { return }
-    for isolation in edited.triggers
-    where isolation.fault == .isolate && isolation.duration != .never && chance(70) {
-      var pause = isolation
-      (pause.fault, pause.peers) = (.pause, nil)
-      pause.nodes = scenario.serverNodes.intersection(pause.nodes)
-      pause.duration = isolation.duration + drawOverlap()
-      for task in drawTasks() where !pause.nodes.isEmpty {
-        pause.task = task
-        edited.triggers.append(pause)
+    for var pause in edited.faults {
+      guard let others = pause.separation?.others, pause.end != .never, chance(70) else { continue }
+      let sides = ([pause.nodes] + (pause.trigger == nil ? others : [])).map(
+        scenario.serverNodes.intersection)
+      pause.nodes = sides.filter { !$0.isEmpty }.min { $0.count < $1.count } ?? []
+      if case .at(let time) = pause.end { pause.end = .at(time + drawOverlap()) }
+      if case .after(let length) = pause.end { pause.end = .after(length + drawOverlap()) }
+      for task in drawTasks() {
+        pause.effect = .pause(task: task)
+        add(pause)
       }
-    }
-    for partition in edited.partitions where partition.until != .never && chance(70) {
-      let sides = partition.sides.map(scenario.serverNodes.intersection).filter { !$0.isEmpty }
-      guard let minority = sides.min(by: { $0.count < $1.count }) else { continue }
-      addPauses(
-        of: drawTasks(), at: minority, from: partition.from, until: partition.until + drawOverlap())
     }
     for _ in 0..<below(4) { addPausesAtAnyTime(of: drawTasks()) }
   }
 
-  /// Adds only pauses of tasks, because any other fault could hide a race inside one node.
+  /// Pauses tasks of single nodes, sometimes during a recovery.
   mutating func addRaces() {
     for _ in 0...below(3) {
       let tasks = chance(75) ? drawOperations() : drawTasks()
       let node: NodeSet = [pick(servers)]
       let (crash, downtime) = (drawTime(), drawDuration())
-      guard chance(25), scenario.outages(of: node).contains(.crash),
-        crash + downtime < stabilisation
-      else {
+      guard mayDelay, chance(25), addRestart(of: node, at: crash, for: downtime) else {
         addPausesAtAnyTime(of: tasks)
         continue
       }
       // A recovery takes about as long as the start.
       let restart = crash + downtime
-      edited.crashes.append(Outage(node, from: crash, until: restart))
       addPauses(of: tasks, at: node, from: restart, until: restart + drawEnd(from: .zero))
     }
   }
@@ -104,11 +91,7 @@ extension FaultGenerator {
   private mutating func addPauses(
     of tasks: [Int], at nodes: NodeSet, from start: Ticks, until end: Ticks
   ) {
-    var pause = Outage(nodes, from: start, until: min(end, stabilisation))
-    for task in tasks where pause.from < pause.until {
-      pause.task = task
-      edited.pauses.append(pause)
-    }
+    for task in tasks { add(Fault(.pause(task: task), of: nodes, from: start, until: end)) }
   }
 
   /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd

@@ -24,7 +24,7 @@ struct Hunt {
   private var cutLoop: Requirement?
   /// The first failure that may show no bug.
   private var doubtfulFailure: Requirement?
-  /// The properties that were still pending when the event limit ended a continued run.
+  /// The properties that were still pending when the scenario's `limits` ended a run.
   private var undecided: [String] = []
   /// Whether a run that demands progress has come to its end.
   private var hasEndedWholeRun = false
@@ -32,7 +32,7 @@ struct Hunt {
   /// The number of runs from one audit to the next. It is prime, so that every shard gets some.
   private static let auditPeriod: UInt64 = 61
 
-  init(_ input: LoadedScenario, _ systems: Registry<SystemEntry>, _ options: HuntOptions)
+  init(_ input: LoadedScenario, _ options: HuntOptions)
     throws(RunFailure)
   {
     let line = CommandLineText(["hunt", input.reference])
@@ -53,7 +53,7 @@ struct Hunt {
         hint: "add one under 'formulas:' or 'properties:'")
     }
     let all = try input.cases.map { scenarioCase throws(RunFailure) in
-      try HuntedCase(scenarioCase, of: input, systems, strategies: options.strategies)
+      try HuntedCase(scenarioCase, of: input, strategies: options.strategies)
     }
     cases = all.filter { !$0.strategies.isEmpty }
     if cases.isEmpty {
@@ -68,8 +68,7 @@ struct Hunt {
     (next, last) = (options.shard.number, trapped ?? options.runs ?? .max)
     shares = WorkShares(cases)
     report = HuntReport(scenario: input.cases[0].scenario.name)
-    report.continued.limit = RunEnd.certainStall
-    report.faultScopes = cases.map(\.faultScope)
+    report.faultScopes = cases.map(\.scenarioCase.scenario.faultScope)
     for hunted in all { listTargets(of: hunted) }
     for hunted in cases {
       guard let run = hunted.trappedRun else { continue }
@@ -92,10 +91,9 @@ struct Hunt {
       // `--spec` takes every module of a system, and a scenario need not reach them all.
       let idleSpecs = hunted.specs.allSatisfy(vacuous.contains) ? hunted.specs : []
       let unused = (scenario.namedProperties + idleSpecs).filter {
-        vacuous.contains($0) && !isExcused($0) && !hunted.unreachable.contains($0)
+        vacuous.contains($0) && !isExcused($0)
       }
       return scenario.lackOfCorrectServers()
-        + hunted.unreachable.map { Requirement($0, uncheckedBecause: "walks cannot check \($0)") }
         + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
         + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
     }
@@ -106,13 +104,11 @@ struct Hunt {
         uncheckedBecause:
           Interrupt.isRequested
           ? "\($0) was still pending at the interrupt"
-          : "\($0) was still pending when a run reached a limit; raise 'limits', or "
-            + "'duration' if it settles late, or if a deadline, a timer or a queue takes thousands "
-            + "of times as long")
+          : "\($0) was still pending when a run reached a limit; raise 'limits', or lower 'settle'")
     }
     let lacksProgress =
       !hasEndedWholeRun && report.reduced.runs > 0
-      && cases.contains { $0.demands.values.contains(where: \.isLiveness) }
+      && cases.contains(where: \.checks.progress)
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
     let cut = [cutAttack, cutLoop, doubtfulFailure].compactMap(\.self)
@@ -171,13 +167,14 @@ struct Hunt {
       // The first runs are the cases as written, so that no case is left out.
       let written = number <= cases.count ? cases[Int(number - 1)].runAsWritten(label: label) : nil
       let hunted = cases[written == nil ? shares.arms[arm].caseIndex : Int(number - 1)]
-      var run = written ?? hunted.run(number, shares.arms[arm], seed: seed, label: label)
+      let (recipe, isReduced) = (shares.arms[arm].recipe, shares.arms[arm].isReduced)
+      var run = written ?? hunted.run(recipe, isReduced: isReduced, seed: seed, label: label)
       if number % Self.auditPeriod == 1, let auditor = options.auditor,
         let failures = hunted.simulator(label: label + ", audit").audit(run, by: auditor)
       {
         (run.isAudited, run.violations) = (true, failures)
       }
-      return (hunted, run, written == nil && run.strategy != .walks ? arm : nil)
+      return (hunted, run, written == nil ? arm : nil)
     }
     for result in runs where next <= last {
       if let (hunted, run, arm) = result {
@@ -205,14 +202,12 @@ struct Hunt {
     }
     if run.isReduced { report.reduced.runs += 1 }
     if run.isAudited { report.auditedRuns += 1 }
-    if run.isContinued { report.continued.runs += 1 }
+    for refusal in run.untried where !report.skipped.contains(where: { $0.name == refusal.name }) {
+      report.skipped.append((refusal.name, refusal.value))
+    }
     report.coverage.add(.property, run.undecided, areReached: true)
     undecided += run.undecided.filter { !undecided.contains($0) }
-    report.coverage.add(.progress, run.pending.map(\.property), areReached: false)
-    if let exercised = run.exercised {
-      report.coverage.add(.property, exercised, areReached: true)
-      report.coverage.hasWalks = true
-    }
+    report.coverage.add(.progress, run.undemanded, areReached: false)
     guard let record = run.record else { return }
     if !run.isReduced, record.ending.limit == nil { hasEndedWholeRun = true }
     var known = listed[hunted.scenarioCase.name] ?? (0, [])
@@ -224,10 +219,8 @@ struct Hunt {
     standstill = standstill ?? record.standstill
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.spinPlaces.formUnion(record.spinPlaces)
-    if !run.isReduced {
-      let counted = record.horizons.filter { run.result(of: $0.property) != nil }
-      Horizon.merge(counted, into: &report.horizons)
-    }
+    if record.progress?.needed ?? .zero > .zero { report.continuedRuns += 1 }
+    report.progress = ProgressBound.merging([report.progress, record.progress])
     report.coverage.isMeasured = true
     let decided = record.properties.filter {
       ![.vacuous, .inconclusive].contains($0.result.verdict)

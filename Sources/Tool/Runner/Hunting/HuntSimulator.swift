@@ -1,3 +1,4 @@
+import Simulation
 import Host
 import NocturneKit
 import Outcomes
@@ -7,6 +8,7 @@ import Reporting
 final class HuntSimulator {
   /// The events of all simulations so far.
   private(set) var work: UInt64 = 0
+  var maxEventsInDuration = UInt64.max
   private let input: LoadedScenario
   private let caseName: String
   /// The properties whose verdicts do not count.
@@ -30,7 +32,8 @@ final class HuntSimulator {
 
   func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64) -> HuntedRun {
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
-    request.cutsKnownHangsShort = true
+    (request.cutsKnownHangsShort, request.maxEventsInDuration) = (true, maxEventsInDuration)
+    if leftOut.isEmpty { request.goal = .firstFailure }
     return read(attempt(scenario, request), of: scenario, request, strategy)
   }
 
@@ -38,6 +41,11 @@ final class HuntSimulator {
     _ result: Result<RunOutcome, RunError>?, of scenario: Scenario, _ request: RunRequest,
     _ strategy: HuntStrategy
   ) -> HuntedRun {
+    var scenario = scenario
+    if case .success(let outcome) = result, outcome.record.ending == .eventLimit {
+      // The saved file must not run on for far longer.
+      scenario.limits.events = min(scenario.limits.events, request.maxEventsInDuration)
+    }
     var run = HuntedRun(strategy: strategy, scenario: scenario)
     guard let result else {
       run.violations = [.trap(yaml(of: scenario, request))]
@@ -68,7 +76,9 @@ final class HuntSimulator {
       let result = property.result
       guard [.violated, .presumablyViolated].contains(result.verdict) else { continue }
       // A run goes on while another property is pending. The saved file has only this one.
-      let saved = scenario.lasting(until: Ticks(result.violation?.microseconds ?? 0))
+      let time = Ticks(result.violation?.microseconds ?? 0)
+      let needsTime = time > scenario.duration && !violates(scenario, property.name, request)
+      let saved = needsTime ? scenario.lasting(until: time) : scenario
       var violation = HuntReport.Violation(
         property: property.name, verdict: result.verdict,
         explanation: result.violation?.brief ?? result.obligation ?? "",
@@ -78,18 +88,19 @@ final class HuntSimulator {
         // The duration has shifted the load. With all its properties, the file is the same run.
         (violation.scenario, violation.seed) = (yaml(of: scenario, request), nil)
       }
-      if result.verdict == .violated {
-        run.violations.append(violation)
-      } else {
-        run.pending.append(violation)
-      }
+      run.violations.append(violation)
+    }
+    if run.violations.isEmpty, let record = run.record, record.progress?.isMet == false {
+      run.undecided = record.properties.filter {
+        $0.result.verdict == .inconclusive && $0.result != .lacksLivenessPhase
+      }.map(\.name)
     }
     return run
   }
 
   private func violates(_ scenario: Scenario, _ property: String, _ request: RunRequest) -> Bool {
     var request = request
-    request.property = property
+    (request.property, request.maxEventsInDuration) = (property, .max)
     let results = (try? attempt(scenario, request)?.get())?.record.properties
     return results?.first { $0.name == property }?.result.verdict == .violated
   }
@@ -105,41 +116,19 @@ final class HuntSimulator {
     let suspects = known.filter { $0.title == stall.title }.map {
       $0.needs.compactMap(StallIngredient.init)
     }
-    func findNeeds(confirming: Bool) {
-      classified = stall
-      let needs = StallIngredient.needed(in: scenario, suspects: suspects) { milder in
-        guard let seed = stall.seed, !Interrupt.isRequested else { return false }
-        let run = simulate(milder, .seeds, seed: seed)
-        if run.record == nil, run.childFailure == nil { traps += run.violations }
-        let again = (run.violations + run.pending).first {
-          ($0.property, $0.verdict) == (stall.property, stall.verdict)
-        }
-        guard let again, !confirming || !isOnlySlow(run, stall.property) else { return false }
-        // The whole run may show a known stall too, and would then shrink to that one.
-        if !suspects.isEmpty { classified = again }
-        return true
+    let needs = StallIngredient.needed(in: scenario, suspects: suspects) { milder in
+      guard let seed = stall.seed, !Interrupt.isRequested else { return false }
+      let run = simulate(milder, .seeds, seed: seed)
+      if run.record == nil, run.childFailure == nil { traps += run.violations }
+      let again = run.violations.first {
+        ($0.property, $0.verdict) == (stall.property, stall.verdict)
       }
-      classified.needs = needs.map(\.rawValue)
+      // The whole run may show a known stall too, and would then shrink to that one.
+      if let again, !suspects.isEmpty { classified = again }
+      return again != nil
     }
-    // Most stalls are known ones. Only a new one is worth the longer runs.
-    if !suspects.isEmpty { findNeeds(confirming: false) }
-    if !known.contains(where: { $0.explains(classified) }) { findNeeds(confirming: true) }
+    classified.needs = needs.map(\.rawValue)
     return [classified] + traps.prefix(1)
-  }
-
-  /// Whether a run that ends with a pending property makes progress if it goes on.
-  private func isOnlySlow(_ run: HuntedRun, _ property: String) -> Bool {
-    guard let scenario = run.scenario, let record = run.record, record.ending == .duration,
-      let result = run.result(of: property), result.verdict == .presumablyViolated,
-      let length = input.cases.first(where: { $0.name == caseName })?.scenario.duration
-    else { return false }
-    let end = max(scenario.duration * 2, length * RunEnd.certainStall)
-    guard
-      let later = simulate(scenario.lasting(until: end), .seeds, seed: record.seed).result(
-        of: property)
-    else { return false }
-    return [.holds, .presumablyHolds].contains(later.verdict)
-      || later.isMoving(since: result, runLength: length.microseconds)
   }
 
   /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
@@ -152,8 +141,10 @@ final class HuntSimulator {
     var request = RunRequest(seed: record.seed, crypto: .memo)
     request.export = export
     let result = attempt(scenario, request)
-    // A continuation has excused the deadlines that the first run has missed.
-    let missed = record.properties.filter { $0.result.verdict == .violated }.map(\.name)
+    // The hunt has excused the failures that the first run had too.
+    let missed = record.properties.filter {
+      [.violated, .presumablyViolated].contains($0.result.verdict)
+    }.map(\.name)
     let violations = read(result, of: scenario, request, run.strategy).violations
       .filter { !missed.contains($0.property) }
     guard violations.isEmpty else { return violations }
@@ -183,11 +174,11 @@ final class HuntSimulator {
 }
 
 extension HuntReport.Violation {
-  /// - Parameter scenario: The text of the run's file; nil for a walk.
+  /// - Parameter scenario: The text of the run's file; nil if its fields cannot be drawn.
   static func trap(_ scenario: String?) -> Self {
     Self(
       property: HuntReport.trapProperty, verdict: .violated,
-      explanation: "a node trapped" + (scenario == nil ? " in 'check --search random'" : ""),
+      explanation: "a node trapped",
       scenario: scenario)
   }
 }

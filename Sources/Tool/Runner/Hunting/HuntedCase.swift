@@ -8,20 +8,21 @@ import Reporting
 struct HuntedCase: Sendable {
   typealias Run = HuntedRun
 
-  /// The strategies that can be used.
-  private(set) var strategies: [HuntStrategy] = []
+  /// The rows of the table that can be used.
+  private(set) var recipes: [HuntRecipe] = []
   /// The other strategies that were asked for, each with the reason.
   private(set) var skipped: [Named<String>] = []
   /// The profiling run, if a node trapped in it. The hunt then makes no other run.
   private(set) var trappedRun: Run?
-  /// The properties that no strategy in use can refute.
-  private(set) var unreachable: [String] = []
   /// The properties that a scenario beyond the fault bound expects to fail. Their violations would
   /// end the hunt at once, and hide those of the others.
   let leftOut: [String]
   /// The properties of the modules that cover the case, and against which its steps are checked.
   private(set) var specs: [String]
+  /// The demands of all properties, because other parameters can make further ones apply.
   let demands: [String: ProgressDemand]
+  /// Whether the case as written has a property of progress, and one of safety.
+  let checks: (progress: Bool, safety: Bool)
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The names of the faults that the scenario lists, before the hunt adds its own.
@@ -33,10 +34,10 @@ struct HuntedCase: Sendable {
   /// The lemmas, and the modules that only `expect:` names. Each run adds them to `plain`.
   private let addedProperties: [String]
   private let input: LoadedScenario
-  private let systems: Registry<SystemEntry>
   let profile: RunProfile
-  private var walks: HuntedWalks?
   private(set) var reduced: ReducedScenario?
+
+  var strategies: [HuntStrategy] { recipes.map(\.strategy).withoutDuplicates }
 
   /// The faults that the model allows, and that a short hunt may never draw.
   var allowedFaults: [FaultKind] {
@@ -52,21 +53,25 @@ struct HuntedCase: Sendable {
     return kinds
   }
 
-  /// The number of runs from one batch of walks to the next. A batch costs far more than a run.
-  private static let walkPeriod: UInt64 = 2_048
-
   init(
-    _ scenarioCase: ScenarioCase, of input: LoadedScenario, _ systems: Registry<SystemEntry>,
+    _ scenarioCase: ScenarioCase, of input: LoadedScenario,
     strategies wanted: [HuntStrategy]
   ) throws(RunFailure) {
     let scenario = scenarioCase.scenario
-    (self.scenarioCase, self.input, self.systems) = (scenarioCase, input, systems)
+    (self.scenarioCase, self.input) = (scenarioCase, input)
     plain = scenarioCase.withoutExpectations
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     let system = input.system(of: scenario).variant(for: scenario)
     schema = system.schema
     let names = (scenario.properties + schema.tuning.lemmas).withoutDuplicates
-    demands = Dictionary(uniqueKeysWithValues: names.map { ($0, system.demand(scenario, $0)) })
+    let all = (names + schema.properties).withoutDuplicates.map {
+      ($0, system.demand(scenario, $0))
+    }
+    let listed = all.prefix(names.count)
+    demands = Dictionary(uniqueKeysWithValues: all)
+    checks = (
+      listed.contains { $1.isLiveness }, listed.contains { !$1.isLiveness && $0 != "NoPanic" }
+    )
     let bindings = input.system(of: scenario).checkedSpecs(for: scenario)
     let specs = bindings.map(\.property)
     // A module that does not compile is an error of the first run.
@@ -92,20 +97,12 @@ struct HuntedCase: Sendable {
       let text = (try? plain.samplingRandomFields(seed: request.seed)).map {
         simulator(label: "").yaml(of: $0.scenario, request)
       }
-      (strategies, trappedRun) = ([.seeds], Run(strategy: .seeds, violations: [.trap(text)]))
+      (recipes, trappedRun) = ([.asWritten], Run(strategy: .seeds, violations: [.trap(text)]))
       return
     }
-    for strategy in wanted {
-      if let reason = strategy.reasonToSkip(in: scenario, schema) {
-        skipped.append(Named(strategy.rawValue, reason))
-      } else {
-        strategies.append(strategy)
-      }
-    }
+    chooseRecipes(of: wanted)
     skipped += untriedChanges + untriedSettings
-    // Walks do not report which modules they have exercised.
-    self.specs = strategies == [.walks] ? [] : self.specs.filter { !leftOut.contains($0) }
-    if strategies.contains(.walks) { try prepareWalks(checksSpecs: !specs.isEmpty) }
+    self.specs = self.specs.filter { !leftOut.contains($0) }
     guard !scenarioCase.hasDraws, let whole = try? drawScenario(seed: request.seed) else { return }
     let label = input.replayCommand(scenarioCase, seed: nil) + ReducedScenario.labelSuffix
     reduced = ReducedScenario(whole, profile, schema) {
@@ -113,38 +110,27 @@ struct HuntedCase: Sendable {
     }
   }
 
-  private mutating func prepareWalks(checksSpecs: Bool) throws(RunFailure) {
-    let scenario = scenarioCase.scenario
-    var options = CheckOptions(reductions: [])
-    options.ignoresExpectations = true
-    // Other strategies check the modules far more cheaply.
-    options.checksSpecs =
-      strategies == [.walks]
-      && (checksSpecs
-        || scenario.check?.expectations.contains { schema.specProperties.contains($0.subject) }
-          == true)
-    let loaded = try input.loadForCheck(scenarioCase, options, systems)
-    // `check` refuses an override that only affects simulation, but the other strategies use it.
-    let overrides = input.settings.filter {
-      (try? ScenarioCheckTarget(loaded, overrides: [$0], options)) != nil
-    }
-    let target = try ScenarioCheckTarget(loaded, overrides: overrides, options)
-    let prepared = HuntedWalks(target: target, input: input, systems: systems, leftOut: leftOut)
-    // A search that cannot start must be an error, and not a batch without a violation.
-    do {
-      let first = try prepared.makeJob(seed: 1, count: 1).search()
-      if strategies == [.walks] {
-        unreachable = scenario.properties.filter {
-          first.document.record.unexplored.contains($0) || demands[$0]?.isLiveness == true
+  private mutating func chooseRecipes(of wanted: [HuntStrategy]) {
+    // One draw may pick the wrong nodes or times, so a source gets several.
+    let generators = (0..<16).map { makeGenerator(scenarioCase.scenario, profile, seed: $0) }
+    func obstacle(to recipe: HuntRecipe) -> String? {
+      var first: String?
+      for source in recipe.needs {
+        for var generator in generators {
+          guard let reason = generator.draw(from: source) else { return nil }
+          first = first ?? reason
         }
       }
-    } catch {
-      guard case .childFailed(let child) = error, child.kind == .undescribed else { throw error }
-      skipped.append(Named(HuntStrategy.walks.rawValue, child.summary))
-      strategies.removeAll { $0 == .walks }
-      return
+      return first
     }
-    walks = prepared
+    for strategy in wanted {
+      let rows = HuntRecipe.table.filter { $0.strategy == strategy }
+      let reasons = rows.map(obstacle)
+      recipes += zip(rows, reasons).filter { $1 == nil }.map(\.0)
+      if !reasons.contains(nil), let reason = reasons[0] {
+        skipped.append(Named(strategy.rawValue, reason))
+      }
+    }
   }
 
   /// The changes that `mutate` cannot make to the messages of a child's nodes.
@@ -161,24 +147,13 @@ struct HuntedCase: Sendable {
   private var untriedSettings: [Named<String>] {
     var untried: [Named<String>] = []
     let scenario = scenarioCase.scenario
-    let end = scenario.liveness?.after ?? scenario.gst
-    if end < scenario.duration {
-      let time = scenario.liveness == nil ? "after \(durationText(end))" : "in the liveness phase"
-      let faults = "outages and store faults " + time
-      if scenario.liveness != nil || scenario.gstAfterFaults == end {
-        untried.append(Named(faults, "progress is due from then on"))
-      } else {
-        let due = scenario.gstAfterFaults.map { durationText($0) } ?? "the end of the run"
-        let reason = "the scenario's own faults or triggers may last so long"
-        untried += [Named(faults, "that is GST"), Named("'healed' before " + due, reason)]
-      }
+    if scenario.liveness == nil, scenario.startOfAddedPhase > scenario.gst {
+      let reason = "the scenario's own faults or triggers may last so long"
+      untried.append(Named("'healed' before " + durationText(scenario.startOfAddedPhase), reason))
     }
-    if scenario.staysPartitioned, demands.values.contains(where: \.isLiveness) {
+    if scenario.staysPartitioned, checks.progress {
       let progress = "progress in the permanent partition after added faults"
       untried.append(Named(progress, "the hunt ends it together with them"))
-    }
-    if schema.implements.contains(.tasks), scenario.faultModel.timing == .synchronous {
-      untried.append(Named("pauses of single tasks", "the timing is synchronous"))
     }
     if scenario.faultModel.timing == .synchronous, allowedFaults.contains(.storeUnavailable),
       scenario.stores.contains(where: { $0.value.delay.sampler.quantile(at: .max) == 0 })
@@ -196,51 +171,65 @@ struct HuntedCase: Sendable {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
   }
 
-  /// The fault model, and the faults of the scenario and of its walks that go beyond it.
-  var faultScope: FaultScope {
-    var scope = scenarioCase.scenario.faultScope
-    if let walked = walks?.target.input.cases[0].scenario, let check = walked.check {
-      scope.beyond += walked.faultScope(of: check).beyond.map { $0 + " in walks" }
-    }
-    return scope
-  }
-
-  /// Makes the run with this number. The arguments decide everything in it.
+  /// Makes one run. The arguments decide everything in it.
   ///
   /// - Parameter label: Identifies the run after a trap.
-  func run(_ number: UInt64, _ arm: WorkShares.Arm, seed: UInt64, label: String) -> Run {
-    if let walks, arm.strategy == .walks || number % Self.walkPeriod == 128 {
-      return Traps.runUnlessKnownToTrap(label) { walks.run(seed: seed) }
-        ?? Run(strategy: .walks, violations: [.trap(nil)])
-    }
-    let (strategy, reduced) = (arm.strategy, arm.isReduced ? reduced : nil)
-    let (written, scenario, endsFaults): (Scenario, Scenario, Bool)
+  func run(_ recipe: HuntRecipe, isReduced: Bool = false, seed: UInt64, label: String) -> Run {
+    let (strategy, reduced) = (recipe.strategy, isReduced ? reduced : nil)
+    let (profile, simulator) = (reduced?.profile ?? profile, simulator(label: label))
+    let written: Scenario
+    var scenario: Scenario
+    var untried: [FaultGenerator.Refusal] = []
     do {
       written = if let reduced { reduced.scenario } else { try drawScenario(seed: seed) }
-      (scenario, endsFaults) = try addingFaults(
-        of: arm, to: written, reduced?.profile ?? profile, seed: seed)
+      scenario = written
+      if strategy != .seeds {
+        let generator = addFaults(
+          of: recipe, to: written, profile, isReduced: isReduced, seed: seed)
+        (scenario, untried) = (try generator.edited.validated(), generator.refusals)
+      }
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
     }
-    let simulator = simulator(label: label)
-    let continuation = Continuation(
-      written: written, schema: schema, strategy: strategy, endsFaults: endsFaults,
-      demands: demands
-    ) { simulator.simulate($0, strategy, seed: seed) }
+    let due = scenario.properties.filter {
+      demands[$0]?.isLiveness == true && !leftOut.contains($0)
+    }
+    // A run that is busy without an attacker or added time may have a stuck node that polls.
+    let isPlain = scenario.byzantineNodes.isEmpty && scenario.duration == written.duration
+    let mustEnd = isPlain && !isReduced && !due.isEmpty
+    if strategy != .seeds {
+      simulator.maxEventsInDuration =
+        eventLimit(isReduced: isReduced) * (mustEnd ? ProgressBound.defaultSettle : 1)
+    }
+    func simulate(_ scenario: Scenario) -> Run {
+      simulator.simulate(scenario, strategy, seed: seed)
+    }
     var run =
-      arm.isReduced ? continuation.simulate(onlySafety(scenario)) : continuation.run(scenario)
-    if arm.isReduced { (run.isReduced, run.pending) = (true, []) }
+      isReduced
+      ? simulate(onlySafety(scenario)) : runWithProgress(scenario, recipe, simulate: simulate)
+    if isReduced { run.violations.removeAll { $0.verdict == .presumablyViolated } }
+    if mustEnd, run.violations.isEmpty, let record = run.record, record.ending.limit != nil,
+      record.events < simulator.maxEventsInDuration
+    {
+      run.undecided = due
+    }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    run.work = simulator.work
+    (run.isReduced, run.untried, run.work) = (isReduced, untried, simulator.work)
     return run
   }
 
-  /// Without progress to wait for, a run can end early.
+  /// A run that faults keep busy must not use up the hunt's time. A child's steps are slow.
+  private func eventLimit(isReduced: Bool) -> UInt64 {
+    let events = (isReduced ? reduced?.profile : nil)?.eventCount ?? profile.eventCount
+    let limit = max(schema.hello.isEmpty ? 50_000 : 10_000, events * 10)
+    return isReduced ? min(limit, max(1_500, profile.eventCount * 3)) : limit
+  }
+
+  /// Without progress to wait for, a run ends with its duration.
   private func onlySafety(_ scenario: Scenario) -> Scenario {
     var edited = scenario
-    let safety = scenario.properties.filter { demands[$0]?.isLiveness != true }
-    if !safety.isEmpty { edited.chosenProperties = safety }
-    edited.limits.events = min(scenario.limits.events, max(1_500, profile.eventCount * 3))
+    edited.chosenProperties = scenario.properties.filter { demands[$0]?.isLiveness != true }
+    edited.asksForCoverage = false
     return (try? edited.validated()) ?? scenario
   }
 
@@ -252,12 +241,7 @@ struct HuntedCase: Sendable {
   /// Repeats the run of the profile, so that its verdicts count; nil if `seeds` is not wanted.
   func runAsWritten(label: String) -> Run? {
     guard strategies.contains(.seeds) else { return nil }
-    let seed = scenarioCase.scenario.seeds.first
-    guard let scenario = try? drawScenario(seed: seed) else { return nil }
-    let simulator = simulator(label: label)
-    return Continuation(written: scenario, schema: schema, strategy: .seeds, demands: demands) {
-      simulator.simulate($0, .seeds, seed: seed)
-    }.run(scenario)
+    return run(.asWritten, seed: scenarioCase.scenario.seeds.first, label: label)
   }
 
   /// Returns the scenario with the seed's draws.
@@ -272,20 +256,29 @@ struct HuntedCase: Sendable {
     return try drawn.validated()
   }
 
-  private func addingFaults(
-    of arm: WorkShares.Arm, to drawn: Scenario, _ profile: RunProfile, seed: UInt64
-  ) throws(InvalidScenario) -> (Scenario, faultsMustEnd: Bool) {
-    if arm.strategy == .seeds { return (drawn, false) }
+  private func makeGenerator(_ drawn: Scenario, _ profile: RunProfile, seed: UInt64)
+    -> FaultGenerator
+  {
     let random = RandomStream(seed: seed, name: "hunt", index: 0)
     var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
-    generator.demandsProgress = !arm.isReduced
     generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
-    generator.addFaults(of: arm.strategy)
-    if drawn.needsItsLoad(demands) { generator.edited.keepEndlessLoads(of: drawn) }
+    return generator
+  }
+
+  private func addFaults(
+    of recipe: HuntRecipe, to drawn: Scenario, _ profile: RunProfile, isReduced: Bool, seed: UInt64
+  ) -> FaultGenerator {
+    var generator = makeGenerator(drawn, profile, seed: seed)
+    generator.demandsProgress = !isReduced
+    generator.addFaults(of: recipe)
+    // A formula like `G F p` may hold only as long as requests come.
+    if drawn.properties.contains(where: { demands[$0]?.isEndless == true }) {
+      generator.edited.keepUnfinishedLoads(of: drawn)
+    }
     var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
     if !keepsParameters { generator.varyParameters(&stream) }
-    return (try generator.edited.validated(), generator.faultsMustEnd)
+    return generator
   }
 
   func meaning(of property: String) -> String {

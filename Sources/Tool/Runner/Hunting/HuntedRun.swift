@@ -5,24 +5,22 @@ import Reporting
 /// The result of one run of a hunt.
 struct HuntedRun: Sendable {
   let strategy: HuntStrategy
-  /// Nil for walks, after a trap, and if the system refuses the faults.
+  /// Nil after a trap, and if the system refuses the faults.
   var record: RunRecord?
   /// The reason why the run was not made.
   var refusal: String?
-  /// The properties that were pending at the end. They are no violations yet.
-  var pending: [HuntReport.Violation] = []
+  /// The properties that were pending at the end of a run whose faults cannot end.
+  var undemanded: [String] = []
   var violations: [HuntReport.Violation] = []
-  /// The properties that a batch of walks has exercised.
-  var exercised: [String]?
+  /// The drawn faults that were refused or cut short.
+  var untried: [FaultGenerator.Refusal] = []
   var childFailure: RuntimeFailure?
   /// The properties that the strategy has left out of this run.
   var omitted: [String] = []
-  /// The properties that were still open when a limit ended the continuation.
+  /// The properties that were still open when the scenario's `limits` ended the run.
   var undecided: [String] = []
-  /// A failure that may show no bug, such as a stall by bad luck; see ``RandomLossTest``.
+  /// A failure that may show no bug, because the hunt has ended a permanent partition.
   var doubt: Requirement?
-  /// Whether the run had to go on beyond its duration.
-  var isContinued = false
   /// Whether the run has demanded no progress.
   var isReduced = false
   var isAudited = false
@@ -77,7 +75,7 @@ struct HuntedRun: Sendable {
 extension RunRecord {
   /// The cost of the run, in events. Making a forgery costs as much as a few of them.
   var work: UInt64 {
-    self.events + 2
+    totalEvents + 2
       * self.faults.filter { ["mutate", "inject"].contains($0.kind) }.reduce(0) {
         $0 + $1.requested
       }

@@ -1,3 +1,4 @@
+import Simulation
 import NocturneKit
 import Outcomes
 
@@ -26,7 +27,7 @@ struct RunProfile: Sendable {
   /// The request for a run from which a profile can be made.
   static func request(seed: UInt64) -> RunRequest {
     var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<tracedEvents)
-    request.maxEvents = 100_000
+    (request.maxEvents, request.goal) = (100_000, .none)
     return request
   }
 

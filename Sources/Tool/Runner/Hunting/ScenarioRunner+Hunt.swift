@@ -12,7 +12,7 @@ public struct HuntOptions: Sendable {
   public var maxMilliseconds: UInt64?
   /// Hunts with different seeds make different runs.
   public var seed: UInt64 = 1
-  public var strategies = HuntStrategy.standard
+  public var strategies = HuntStrategy.allCases
   /// The number of threads. The result of a given number of runs does not depend on it.
   public var jobs = processorCount
   /// The hunt stops after this many failing runs, if set.
@@ -52,7 +52,7 @@ extension ScenarioRunner {
   package func hunt(_ input: LoadedScenario, options: HuntOptions) throws(RunFailure) -> HuntReport
   {
     let cpu = ProcessClock.cpuMicroseconds
-    var hunt = try Hunt(input, systems, options)
+    var hunt = try Hunt(input, options)
     // The preparation must not use up a short hunt's time.
     let start = ProcessClock.elapsedMicroseconds
     // After a trap, the program starts again. It must then get as far as before, however slowly.
@@ -71,9 +71,6 @@ extension ScenarioRunner {
       }
     }
     var report = hunt.report
-    if report.strategies.contains(where: { $0.name == "walks" && $0.runs == 0 }) {
-      report.skipped.append(("walks", "the hunt ended before their first turn"))
-    }
     if options.runs == nil { report.cpuUs = ProcessClock.cpuMicroseconds - cpu }
     for index in report.violations.indices { confirm(&report.violations[index], of: input) }
     report.gaps = hunt.gaps + input.endChildren()

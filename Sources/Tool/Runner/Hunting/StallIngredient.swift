@@ -35,43 +35,46 @@ enum StallIngredient: String, CaseIterable {
   /// Returns nil if the scenario has no fault of this kind.
   private func removed(from scenario: Scenario) -> Scenario? {
     var edited = scenario
-    let (links, isReliable) = (scenario.linkRules.indices, scenario.faultModel.links == .reliable)
-    switch self {
-    case .byzantine:
-      edited.byzantine = []
-      let nodes = NodeSet(0..<scenario.nodeCount)
-      for index in edited.rounds.indices {
-        let sides = edited.rounds[index].sides.map(nodes.intersection).filter { !$0.isEmpty }
-        edited.rounds[index].sides = sides
-      }
-      edited.rounds.removeAll { $0.sides.count < 2 && $0.leader == nil }
-    case .death: if !scenario.nodesStoppedForGood.isEmpty { edited.removeDeaths() }
-    case .restart:
-      edited.crashes.removeAll { $0.until != .never }
-      edited.triggers.removeAll { $0.fault == .crash && $0.duration != .never }
-    case .store:
-      // A write that survives a crash is no fault of the disk.
-      for index in edited.stores.indices {
-        edited.stores[index].value.faults.removeAll { $0.kind != .lostAck }
-      }
-    case .clock: edited.clocks = []
-    case .request: edited.operatorRules = []
-    case .duplicate: for index in links { edited.linkRules[index].value.duplicate = nil }
-    case .loss: for index in links { edited.linkRules[index].value.loss = nil }
-    case .delay:
-      for index in links { edited.linkRules[index].value.reorder = nil }
-      edited.linkRules.removeAll(where: \.value.holds)
-      edited.pauses = []
-      edited.triggers.removeAll { $0.fault == .pause }
+    let dead = scenario.nodesThatMayStop
+    edited.faults.removeAll { Self($0, in: scenario, dead: dead) == self }
+    if self == .request { edited.operatorRules = [] }
+    if (edited.faults, edited.operatorRules) == (scenario.faults, scenario.operatorRules) {
+      return nil
     }
-    if self == (isReliable ? .delay : .loss) {
-      // The last messages of a dead node belong to its death.
-      edited.partitionRules.removeAll {
-        $0.partition.sides.first?.subtracting(scenario.nodesStoppedForGood).isEmpty != true
+    if self == .death { edited.removeDeaths() }
+    if self == .byzantine { edited.removeTwinsFromRounds() }
+    return edited
+  }
+
+  private init?(_ fault: Fault, in scenario: Scenario, dead: NodeSet) {
+    switch fault.effect {
+    case _ where fault.belongsToDeath(of: dead): self = .death
+    case .byzantine: self = .byzantine
+    case .crash: self = .restart
+    // A write that survives a crash is no fault of the disk.
+    case .store(.lostAck, _, _, _): return nil
+    case .store: self = .store
+    case .clock: self = .clock
+    case .pause: self = .delay
+    case .partition: self = scenario.faultModel.links == .reliable ? .delay : .loss
+    case .links(let rule) where rule.holds: self = .delay
+    case .links, .messages:
+      switch fault.messageFaults.first {
+      case .loss, .corrupt: self = .loss
+      case .duplicate: self = .duplicate
+      case .reorder: self = .delay
+      case nil: return nil
       }
-      edited.rounds.removeAll { !$0.sides.isEmpty }
-      edited.triggers.removeAll { $0.fault == .isolate }
     }
-    return edited == scenario ? nil : edited
+  }
+}
+
+extension Scenario {
+  fileprivate mutating func removeTwinsFromRounds() {
+    let nodes = NodeSet(0..<nodeCount)
+    for index in rounds.indices {
+      rounds[index].sides = rounds[index].sides.map(nodes.intersection).filter { !$0.isEmpty }
+    }
+    rounds.removeAll { $0.sides.count < 2 && $0.leader == nil }
   }
 }

@@ -7,7 +7,7 @@ struct WorkShares: Sendable {
   /// A kind of run.
   struct Arm: Sendable {
     let caseIndex: Int
-    let strategy: HuntStrategy
+    let recipe: HuntRecipe
     /// Whether it uses the case's ``ReducedScenario``.
     let isReduced: Bool
     fileprivate let share: UInt64
@@ -27,18 +27,16 @@ struct WorkShares: Sendable {
 
   init(_ cases: [HuntedCase]) {
     for (index, hunted) in cases.enumerated() {
-      let strategies = hunted.strategies.filter { $0 != .walks || hunted.strategies == [.walks] }
       // Reduced runs would only look for panics, which the others do too.
-      let hasSafety = hunted.demands.contains { !$1.isLiveness && $0 != "NoPanic" }
-      let kinds = strategies.flatMap { strategy in
-        let shares = strategy.shares(of: hunted)
-        return [(strategy, false, shares.whole), (strategy, true, hasSafety ? shares.reduced : 0)]
+      let hasSafety = hunted.checks.safety
+      let kinds = hunted.recipes.flatMap {
+        [($0, false, $0.shares.whole), ($0, true, hasSafety ? $0.shares.reduced : 0)]
       }
       let total = kinds.reduce(0) { $0 + $1.2 }
-      for (strategy, isReduced, share) in kinds where share > 0 {
+      for (recipe, isReduced, share) in kinds where share > 0 {
         arms.append(
           Arm(
-            caseIndex: index, strategy: strategy, isReduced: isReduced,
+            caseIndex: index, recipe: recipe, isReduced: isReduced,
             share: (share << 40) / total,
             work: hunted.profile.eventCount + Self.workOfStart))
       }

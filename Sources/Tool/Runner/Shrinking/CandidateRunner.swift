@@ -31,14 +31,10 @@ struct CandidateRunner {
   var maxEvents = UInt64.max
   /// See ``RunRequest/cutsKnownHangsShort``.
   var cutsKnownHangsShort = true
-  /// Whether the original run is still pending if it goes on for much longer.
-  var isStuck: Bool { stallLength == RunEnd.certainStall }
-  /// How long a candidate must stay pending, as a multiple of its time scale; nil for no test.
-  var stallLength: UInt64?
-  /// A longer time for which a candidate must stay pending, whatever its own time scale is.
-  private(set) var stallTime = Ticks.zero
-  /// The duration of the original stall, if candidates are shorter. They must stall as long.
-  var stallDuration: Ticks?
+  /// Like ``maxEvents``, until the end of the duration.
+  var maxEventsInDuration = UInt64.max
+  /// The bound on progress of the original stall. A candidate must stall as long.
+  var stallBound = Ticks.zero
   /// Whether shrinking must end now.
   var isStopped: () -> Bool = { Interrupt.isRequested }
 
@@ -47,16 +43,18 @@ struct CandidateRunner {
   /// The lowest `limits.events` that shrinking adds to a saved scenario.
   private static let quickRun: UInt64 = 100_000
 
-  /// The most events of a run that only shows whether a stall ends. A stuck node may poll for ever.
-  static let maxLengthenedEvents: UInt64 = 40_000
-
   /// Whether another candidate may be run.
   var canContinue: Bool { count < budget && !isStopped() }
 
   /// Bounds every later candidate by the cost of `original`. A removed fault changes the whole run,
   /// so a candidate may take twice as many events, and 500 more.
   mutating func bound(by original: FailingRun) {
-    maxEvents = 2 * max(original.outcome.record.events, original.violation.step) + 500
+    let record = original.outcome.record
+    maxEvents = 2 * record.totalEvents + 500
+    if verdict == .presumablyViolated {
+      maxEventsInDuration = 2 * record.events + 500
+      stallBound = record.progress?.end ?? original.scenario.duration * original.scenario.settle
+    }
     brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
   }
 
@@ -95,17 +93,8 @@ struct CandidateRunner {
     guard keepsAssumptions(scenario, steps) else { return nil }
     count += 1
     advance()
-    var request = makeRequest(scenario, steps, seed: seed)
-    var outcome = simulate(scenario, request)
-    if verdict == .presumablyViolated, maxEvents < .max, let record = outcome?.record,
-      record.ending == .duration,
-      [verdict, .inconclusive].contains(record.properties.first?.result.verdict)
-    {
-      // The simulator runs past `duration` to see late answers. `maxEvents` may have stopped it
-      // too early, so repeat the run without that bound.
-      request.maxEvents = .max
-      outcome = simulate(scenario, request)
-    }
+    let request = makeRequest(scenario, steps, seed: seed)
+    let outcome = simulate(scenario, request)
     let needed = outcome?.record.specs.first?.firstMismatch?.conjunct
     if count == 1 { (panic, conjunct) = (outcome?.panic, needed) }
     guard let outcome, needed == conjunct, outcome.panic == nil || outcome.panic == panic,
@@ -118,15 +107,11 @@ struct CandidateRunner {
     {
       return nil
     }
-    if let stallDuration, scenario.duration < stallDuration {
-      guard stalls(scenario, request, until: stallDuration) else { return nil }
-    }
-    if verdict == .presumablyViolated {
-      if count == 1 {
-        measureStall(scenario, request, outcome.record)
-      } else if let stallLength, recovers(scenario, request, outcome.record, within: stallLength) {
-        return nil
-      }
+    if let bound = outcome.record.progress, bound.end < stallBound {
+      // Removing the last fault must not shorten the wait.
+      var longer = scenario
+      longer.settle = (stallBound.microseconds - 1) / bound.base.microseconds + 1
+      return reproduceFailure(edited: longer, steps)
     }
     var run = FailingRun(
       scenario: scenario, seed: seed, steps: steps, outcome: outcome,
@@ -146,7 +131,7 @@ struct CandidateRunner {
   /// for the protocol, so it does not show the original bug.
   mutating func needsNoFault(_ run: FailingRun) -> Bool {
     var bare = run.scenario
-    bare.removeFaults()
+    (bare.faults, bare.rounds) = ([], [])
     bare.removeDeaths()
     // A `heal` step would drop the messages in flight.
     bare.setSchedule(nil)
@@ -163,75 +148,6 @@ struct CandidateRunner {
     guard let outcome = simulate(scenario, request, form: "punctual ") else { return false }
     return outcome.record.properties.first?.result.verdict == verdict
       && (outcome.panic == nil || outcome.panic == panic)
-  }
-
-  /// Finds out how long the original run stays pending. A candidate must stay so as long.
-  private mutating func measureStall(_ scenario: Scenario, _ request: RunRequest, _ run: RunRecord)
-  {
-    // `run` calls a shorter stall undecided.
-    let recovers = recovers(scenario, request, run, within: RunEnd.certainStall)
-    stallLength = recovers ? RunEnd.shortestStall - 1 : RunEnd.certainStall
-    if recovers || run.events >= Self.maxLengthenedEvents { return }
-    let scale = scenario.timeScale(after: run)
-    let extra = scale * RunEnd.certainStall
-    if laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)?.ending == .quiet
-    {
-      // No delay explains a stall at rest.
-      stallTime = scale * RunEnd.longest
-    } else if scale > scenario.duration {
-      // Removing a long outage must not shorten the test.
-      stallTime = extra
-    }
-  }
-
-  /// Whether a pending run is only slow. A stall must not shrink to such a run.
-  private func recovers(
-    _ scenario: Scenario, _ request: RunRequest, _ run: RunRecord, within length: UInt64
-  ) -> Bool {
-    guard run.events < Self.maxLengthenedEvents, let pending = run.properties.first?.result else {
-      return false
-    }
-    let scale = scenario.timeScale(after: run)
-    func record(after extra: Ticks) -> RunRecord? {
-      let later = laterRun(scenario, request, after: extra, atMost: Self.maxLengthenedEvents)
-      // A run that reaches the limit has no verdict, even if it has recovered long before.
-      guard let later, later.ending == .eventLimit, Ticks(later.virtualUs / 2) > scenario.duration
-      else { return later }
-      let half = Ticks(later.virtualUs / 2) - scenario.duration
-      return laterRun(scenario, request, after: half, atMost: Self.maxLengthenedEvents)
-    }
-    func passes(_ later: RunRecord?, at scale: Ticks) -> Bool {
-      guard let later else { return false }
-      if later.hasMadeProgress(later.properties.first) { return true }
-      guard let slower = later.timeScale(beyond: scale) else { return false }
-      return passes(record(after: slower * length), at: slower)
-    }
-    let longer = record(after: scale * length)
-    if passes(longer, at: scale) { return true }
-    guard let last = longer?.properties.first?.result else { return false }
-    // Requests that were only in flight at the end are met early, so the later part decides.
-    if last.isMoving(since: pending, runLength: scale.microseconds),
-      let middle = record(after: scale * (length / 4))?.properties.first?.result,
-      last.isMoving(since: middle, runLength: scale.microseconds)
-    {
-      return true
-    }
-    return stallTime > scale * length && last.verdict == verdict
-      && passes(record(after: stallTime), at: Ticks(stallTime.microseconds / length))
-  }
-
-  private func stalls(_ scenario: Scenario, _ request: RunRequest, until end: Ticks) -> Bool {
-    laterRun(scenario, request, after: end - scenario.duration, atMost: 2 * maxEvents)?
-      .properties.first?.result.verdict == verdict
-  }
-
-  private func laterRun(
-    _ scenario: Scenario, _ request: RunRequest, after extra: Ticks, atMost maxEvents: UInt64
-  ) -> RunRecord? {
-    var (longer, request) = (scenario, request)
-    longer.lengthen(by: extra)
-    (request.captured, request.isJournalled, request.maxEvents) = (0..<0, false, maxEvents)
-    return (try? longer.validated()).flatMap { simulate($0, request, form: "longer ") }?.record
   }
 
   /// Returns a violation for a liveness property that is still pending at the end of the run.
@@ -273,7 +189,7 @@ struct CandidateRunner {
   private func wholeLength(of run: FailingRun, atMost limit: UInt64) -> UInt64? {
     var request = makeRequest(run.scenario, run.steps, seed: run.seed)
     (request.property, request.captured, request.isJournalled) = (nil, 0..<0, false)
-    request.maxEvents = limit
+    (request.maxEvents, request.maxEventsInDuration, request.goal) = (limit, limit, .none)
     return simulate(run.scenario, request, form: "all of ").flatMap {
       $0.record.ending.reachedLimit ? nil : $0.record.events
     }
@@ -285,7 +201,11 @@ struct CandidateRunner {
     var request = RunRequest(
       seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<Self.maxViolationStep)
     (request.keptEvents, request.cutsKnownHangsShort) = ([], cutsKnownHangsShort)
-    request.maxEvents = maxEvents
+    (request.maxEvents, request.maxEventsInDuration) = (maxEvents, maxEventsInDuration)
+    // A stall has no steps of interest after its duration.
+    if maxEventsInDuration < Self.maxViolationStep {
+      request.captured = 1..<maxEventsInDuration + 1
+    }
     request.isJournalled = true
     request.property = property
     if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario) }

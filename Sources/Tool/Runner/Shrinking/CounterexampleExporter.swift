@@ -123,7 +123,7 @@ package struct CounterexampleExporter {
     // So those may have to stay. And a client that never restarts can simply take no step.
     let scenarios = [narrowed, whole].flatMap { scenario in
       var bare = scenario
-      bare.crashes = []
+      bare.faults.removeAll { $0.effect == .crash }
       return [bare, scenario]
     }
     let needed = steps.filter { step in
@@ -256,11 +256,10 @@ extension Scenario {
   /// Delays stay, because nodes may be configured by them, and a step's time overrides them.
   fileprivate mutating func prepareForReplay(of steps: [Schedule.Step], schema: SystemSchema) {
     let defaults = defaults
-    (partitionRules, pauses, triggers, clocks, classes) = ([], [], [], [], [])
-    (mode, costs, cores, limits, warmup) = (.simulate, defaults.costs, 1, defaults.limits, .zero)
-    for index in stores.indices { stores[index].value.faults = [] }
+    (classes, costs, cores, limits, warmup) = ([], defaults.costs, 1, defaults.limits, .zero)
     removeLinkFaults()
-    removeRoundPartitions()
+    faults.removeAll { !["crashes", "byzantine"].contains($0.field) }
+    fixCore(without: [])
     if let phase = liveness, phase.after ?? .zero <= steps.compactMap(\.at).max() ?? .zero {
       liveness = nil
       // `delta` needs one of `liveness` and `gst`.
@@ -276,7 +275,8 @@ extension Scenario {
     if let nodes = check?.byzantine.nodes, !nodes.isEmpty {
       // They send only the injected messages. Every system has `twins`, and no step names a copy.
       let behaviour = schema.behaviours.first { $0.name == "silent" } ?? .init("twins")
-      byzantine = [ByzantineGroup(nodes, [.init(behaviour, in: self)])]
+      faults.removeAll { $0.field == "byzantine" }
+      add(Fault(.byzantine([.init(behaviour, in: self)]), of: nodes))
     }
     removeCheck(keepsAdversary: Schedule(steps).injectsMessages)
   }

@@ -1,3 +1,4 @@
+import Outcomes
 import NocturneKit
 import Simulation
 
@@ -15,6 +16,7 @@ extension FailingRun {
       + (isHealed ? [.heal] : [])
     if !actions.isEmpty { edited.setSchedule(actions.map { Schedule.Step($0) }) }
     if isHealed { edited.liveness?.after = nil }
+    edited.fixCore(without: outcome.record.stoppedNodes)
   }
 
   /// The scenario with its link delays, but without crashes and link faults.
@@ -22,10 +24,9 @@ extension FailingRun {
   /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
   func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> Scenario {
     var edited = scenario
-    (edited.crashes, edited.triggers, edited.chosenGST, edited.mode) = ([], [], nil, .simulate)
-    if !keepsPartitions {
-      (edited.partitionRules, edited.pauses) = ([], [])
-      edited.removeRoundPartitions()
+    edited.chosenGST = nil
+    edited.faults.removeAll {
+      keepsPartitions ? $0.effect == .crash || $0.trigger != nil : $0.isReplacedBySchedule
     }
     addPlaceholderSchedule(to: &edited, isHealed: true)
     edited.removeLinkFaults()
@@ -38,12 +39,11 @@ extension FailingRun {
     var edited = scenario
     let defaults = scenario.defaults
     (edited.linkRules, edited.bandwidthRules, edited.classes) = ([], [], [])
-    (edited.partitionRules, edited.crashes, edited.pauses, edited.triggers) = ([], [], [], [])
+    edited.faults.removeAll(where: \.isReplacedBySchedule)
     (edited.costs, edited.cores, edited.warmup) = (defaults.costs, 1, .zero)
-    (edited.chosenGST, edited.mode) = (nil, .simulate)
+    edited.chosenGST = nil
     // Only a run that continues after GST needs these.
     if !isHealed { (edited.liveness, edited.duration) = (nil, defaults.duration) }
-    edited.removeRoundPartitions()
     edited.setSchedule(nil)
     addPlaceholderSchedule(to: &edited, isHealed: isHealed)
     // Shrinking may go on from the saved file, and must then keep the order too.
@@ -55,5 +55,15 @@ extension FailingRun {
       edited.stores[index].value.delay = .none
     }
     return edited
+  }
+}
+
+extension Fault {
+  /// Whether the steps of a schedule can have the same effect.
+  fileprivate var isReplacedBySchedule: Bool {
+    switch effect {
+    case .crash, .pause, .partition, .messages, .links: true
+    case .byzantine, .store, .clock: false
+    }
   }
 }

@@ -56,10 +56,12 @@ struct FailingRun {
 
   var size: ShrinkReport.FailingRunSize {
     let counted = continuesAfterGST ? outcome.journal?.steps ?? [] : entries
+    // The steps in which a stall is only waited out do not count.
+    let last = verdict == .violated ? .max : violation.step
     return .init(
       nodes: scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
-      steps: UInt64(counted.count { !$0.step.isFirstStart }),
+      steps: UInt64(counted.count { !$0.step.isFirstStart && $0.event <= last }),
       messages: outcome.record.messages.delivered)
   }
 }

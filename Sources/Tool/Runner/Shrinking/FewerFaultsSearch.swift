@@ -23,7 +23,7 @@ struct FewerFaultsSearch {
     let kept = [nil] + (0..<(limit > 1 ? scenario.faultCount : 0)).reversed().map(Optional.some)
     scenarios = kept.flatMap { fault in
       var reduced = scenario
-      reduced.keepFaults { $0 == fault }
+      reduced.keepOnlyFault(fault)
       return [reduced]
         + (addsLoss ? [10, 30] : []).map { percent in
           var lossy = reduced

@@ -11,8 +11,12 @@ struct ReliableLinks: Sendable {
   /// Whether a link keeps its order even while a partition holds its messages back.
   private var keepsOrder: Bool { original.faultModel.links == .reliable }
   /// Whether the scenario can lose any message before GST.
-  var mayLoseAny: Bool {
-    !original.faultPlan.rounds.isEmpty || original.triggers.contains { $0.fault == .isolate }
+  let mayLoseAny: Bool
+
+  private init(original: Scenario, hasDeadlines: Bool) {
+    (self.original, self.hasDeadlines) = (original, hasDeadlines)
+    mayLoseAny =
+      original.faults.contains { $0.separation != nil && $0.times == nil }
       || original.hasLossyLinks && original.links.count == 1
   }
 
@@ -38,7 +42,7 @@ struct ReliableLinks: Sendable {
     // Without deadlines, the order of the timers is all that keeps a schedule possible.
     guard promisesMessages || !hasDeadlines else { return nil }
     let renumbering = NodeRenumbering(old: candidate.groups, new: original.groups)
-    let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.partitions)
+    let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.faultPlan.partitions)
     return { sender, receiver, time in
       let isAfterGST = time >= original.gst
       guard !byzantine.contains(sender), !byzantine.contains(receiver),
@@ -69,7 +73,9 @@ extension Scenario {
   /// Whether some link has a fault or a disorder that it lacks in `other`. Removing a rule can
   /// expose the faults of an earlier one.
   func hasWorseLinks(than other: Scenario) -> Bool {
-    if gst > other.gst, hasLossyLinks || !partitions.isEmpty { return true }
+    if gst > other.gst, hasLossyLinks || self.faults.contains(where: { $0.separation != nil }) {
+      return true
+    }
     guard groups == other.groups, links != other.links else { return false }
     func faults(_ link: LinkProfile) -> [Bool] {
       [\LinkProfile.loss, \.duplicate, \.reorder.chance, \.corrupt].map { fault in

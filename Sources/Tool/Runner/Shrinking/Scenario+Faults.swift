@@ -1,40 +1,59 @@
 import NocturneKit
 
-extension Scenario {
-  /// The number of declared faults: behaviours, store faults, crashes, pauses, triggers, and
-  /// partitions by time and by round. A chosen leader is not a fault.
-  var faultCount: Int {
-    var copy = self
-    return copy.keepFaults { _ in true }
+extension Fault {
+  /// The number of faults for which it counts. Links and clocks count as settings.
+  fileprivate var count: Int {
+    switch effect {
+    case .byzantine(let behaviours): behaviours.count
+    case .crash, .pause, .partition, .store: 1
+    case .clock, .messages, .links: 0
+    }
   }
 
-  /// Removes faults by their numbers, from 0. Returns how many faults there were.
-  @discardableResult
-  mutating func keepFaults(where isKept: (Int) -> Bool) -> Int {
-    var count = 0
-    func keepsNext(_: Any) -> Bool {
-      count += 1
-      return isKept(count - 1)
+  /// Whether it stops a node for good, or loses the last messages of these dead nodes.
+  func belongsToDeath(of dead: NodeSet) -> Bool {
+    stopsForGood || separation != nil && times?.until == .never && nodes.subtracting(dead).isEmpty
+  }
+}
+
+extension Scenario {
+  /// The number of faults of nodes and stores, and of partitions. Each Byzantine behaviour is one.
+  var faultCount: Int { faults.reduce(0) { $0 + $1.count } }
+
+  var hasNoFaults: Bool { faultCount == 0 && rounds.isEmpty }
+
+  /// Keeps only one of those faults, by its number from 0, or none.
+  mutating func keepOnlyFault(_ number: Int?) {
+    var next = 0
+    faults = faults.compactMap { fault in
+      defer { next += fault.count }
+      guard let number, (next..<next + fault.count).contains(number) else {
+        return fault.count == 0 ? fault : nil
+      }
+      var kept = fault
+      if fault.count > 1 { kept.behaviours = [fault.behaviours[number - next]] }
+      return kept
     }
-    for index in byzantine.indices {
-      byzantine[index].behaviours = byzantine[index].behaviours.filter(keepsNext)
-    }
-    byzantine.removeAll(where: \.behaviours.isEmpty)
-    for index in stores.indices {
-      stores[index].value.faults = stores[index].value.faults.filter(keepsNext)
-    }
-    (crashes, pauses) = (crashes.filter(keepsNext), pauses.filter(keepsNext))
-    (partitionRules, triggers) = (partitionRules.filter(keepsNext), triggers.filter(keepsNext))
-    rounds = rounds.compactMap { $0.sides.isEmpty || keepsNext($0) ? $0 : $0.leaderOnly }
-    return count
+  }
+
+  /// Lets no node stop for good, and lets a liveness phase heal every server.
+  mutating func removeDeaths() {
+    let (dead, servers) = (nodesThatMayStop, serverNodes)
+    faults.removeAll { $0.belongsToDeath(of: dead) }
+    if liveness?.includesSurvivors == false { liveness?.chosenCore = servers }
+  }
+
+  /// Names the core of a liveness phase for all survivors, because a schedule needs that.
+  mutating func fixCore(without stopped: NodeSet) {
+    guard var phase = liveness, phase.includesSurvivors else { return }
+    (phase.chosenCore, phase.includesSurvivors) = (serverNodes.subtracting(stopped), false)
+    liveness = phase
   }
 
   /// The place of each of the `clientGroups` among the fields.
   var clientGroupPaths: [WritableKeyPath<Scenario, ClientGroup>] {
     clients.groups.isEmpty ? [\.clients] : clients.groups.indices.map { \.clients.groups[$0].value }
   }
-
-  mutating func removeRoundPartitions() { rounds = rounds.compactMap(\.leaderOnly) }
 
   /// Removes everything but the delays from the network, including the limits on bandwidth.
   mutating func removeLinkFaults() {
@@ -61,7 +80,7 @@ extension Scenario {
   func brokenAssumptions(with steps: [Schedule.Step]?) -> Set<String> {
     var found = Set(excessFaults(with: steps))
     guard let core = liveness?.core else { return found }
-    var dead = nodesStoppedForGood
+    var dead = nodesThatMayStop
     for step in steps ?? schedule?.steps ?? [] {
       if case .crash(let node) = step.action { dead.insert(node) }
       if case .restart(let node) = step.action { dead = dead.subtracting([node]) }

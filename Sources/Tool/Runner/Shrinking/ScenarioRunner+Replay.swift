@@ -8,19 +8,6 @@ extension ScenarioRunner {
     let reason: String
   }
 
-  /// Whether no timer of a saved walk fires before an earlier one of its node.
-  func keepsOrderOfTimers(_ text: String, of original: LoadedScenario, showing property: String)
-    -> Bool
-  {
-    guard let saved = try? replay(text, seed: CheckOutcome.seed, of: original, showing: property)
-    else { return true }
-    var request = RunRequest(seed: CheckOutcome.seed, crypto: saved.cases[0].scenario.crypto)
-    // Links that promise nothing leave only the rule for timers.
-    request.linkGuarantees = { _, _, _ in nil }
-    request.property = property
-    return (try? saved.run(saved.cases[0], request)) != nil
-  }
-
   /// Loads and runs the text of a saved failure, as `run` will.
   ///
   /// - Parameter original: The scenario from which it comes. They share their tables of delays.

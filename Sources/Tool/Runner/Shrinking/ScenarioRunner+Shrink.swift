@@ -75,14 +75,6 @@ extension ScenarioRunner {
       after: shrinker.best.size, candidates: shrinker.candidates,
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
-    if runner.verdict == .presumablyViolated {
-      let isCut = shrinker.best.scenario.duration < first.scenario.duration
-      summary.stallTestEvents =
-        isCut ? first.outcome.record.events : CandidateRunner.maxLengthenedEvents / 2
-      let scale = shrinker.best.scenario.timeScale(after: shrinker.best.outcome.record)
-      let own = scale * (runner.stallLength ?? 0)
-      summary.stallTestTime = max(own, runner.stallTime)
-    }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted
     let scenario = ShrunkScenario(
@@ -133,7 +125,7 @@ extension ScenarioRunner {
 }
 
 extension LoadedScenario {
-  /// Searches several seeds for a trap, or a violation of `property` (any property if nil).
+  /// Searches several seeds for a trap, a violation or else a stall of `property` (any if nil).
   fileprivate func firstSeed(of scenarioCase: ScenarioCase, violating property: String?) -> UInt64?
   {
     if seeds.count == 1 { return nil }
@@ -145,7 +137,10 @@ extension LoadedScenario {
       let fails = record.properties.contains {
         $0.result.verdict == .violated && $0.name == property ?? $0.name
       }
-      if fails { found = record.seed }
+      let stalls = record.properties.contains {
+        $0.result.verdict == .presumablyViolated && $0.name == property ?? $0.name
+      }
+      if fails || stalls && found == nil { found = record.seed }
       return fails
     }
     return found ?? traps?.first?.seed
@@ -157,8 +152,7 @@ extension LoadedScenario {
   ) throws(RunFailure) -> (property: String, result: MonitorResult) {
     var aggregator = CaseAggregator(
       scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: false)
-    var (record, stalls) = (try run(scenarioCase, seed: seed).record, Set<String>())
-    doubtStalls(in: &record, of: scenarioCase, confirmed: &stalls)
+    let record = try run(scenarioCase, seed: seed).record
     aggregator.addRun(record)
     let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }

@@ -1,3 +1,4 @@
+import Reporting
 import NocturneKit
 
 /// The edits that simplify a scenario. None removes `limits:`, which protects every run.
@@ -6,6 +7,7 @@ struct ScenarioSimplifications {
   private typealias Path<Value> = WritableKeyPath<Scenario, Value>
 
   private let scenario: Scenario
+  private let faults: [Fault]
   private let defaults: Scenario
   private let lacksProgress: Bool
   /// Whether to keep the timing, the resources and the ends of faults, because progress needs them.
@@ -16,6 +18,7 @@ struct ScenarioSimplifications {
   ///   are kept, because removing them would cause that failure trivially.
   init(_ scenario: Scenario, property: String, lacksProgress: Bool) {
     (self.scenario, defaults, self.lacksProgress) = (scenario, scenario.defaults, lacksProgress)
+    faults = scenario.faults
     keepsAssumptions =
       lacksProgress && scenario.promisesProgressByTiming
       || scenario.faultModel.timing == .synchronous
@@ -60,10 +63,10 @@ struct ScenarioSimplifications {
 
   /// Adds one candidate without each item, from the last. A hunt writes dozens of rules, so a long
   /// list first loses halves and quarters.
-  private mutating func removeItems<Item>(of list: Path<[Item]>) {
-    let count = scenario[keyPath: list].count
-    for size in [count / 2, count / 4].filter({ $0 > 3 }) + [1] {
-      for end in stride(from: count, through: size, by: -size) {
+  private mutating func removeItems<Item>(of list: Path<[Item]>, in part: Range<Int>? = nil) {
+    let part = part ?? scenario[keyPath: list].indices
+    for size in [part.count / 2, part.count / 4].filter({ $0 > 3 }) + [1] {
+      for end in stride(from: part.upperBound, through: part.lowerBound + size, by: -size) {
         remove(end - size..<end, of: list)
       }
     }
@@ -120,23 +123,25 @@ struct ScenarioSimplifications {
   }
 
   private mutating func addFaultEdits() {
-    removeItems(of: \.byzantine)
-    if scenario.liveness != nil, scenario.crashes.contains(where: { $0.until == .never }) {
+    if scenario.liveness != nil, faults.contains(where: \.stopsForGood) {
       all.append { $0.removeDeaths() }
     }
-    removeItems(of: \.crashes)
-    removeItems(of: \.pauses)
-    removeItems(of: \.partitionRules)
-    removeItems(of: \.triggers)
+    // The rules for rounds and links have more than faults, so they have their own edits.
+    let fields = faults.map(\.field)
+    for field in fields.withoutDuplicates where field != "rounds" && field != "links" {
+      removeItems(of: \.faults, in: fields.drop { $0 != field }.prefix { $0 == field }.indices)
+    }
     removeItems(of: \.operatorRules)
     set(\.spares, to: [])
     removeItems(of: \.rounds)
     addRoundEdits()
-    addTriggerEdits()
-    for index in scenario.byzantine.indices { addBehaviourEdits(index) }
-    for index in scenario.stores.indices { removeItems(of: \.stores[index].value.faults) }
+    for (index, fault) in faults.enumerated() {
+      for simpler in milderForms(of: fault) + (keepsAssumptions ? [] : plainerForms(of: fault))
+      where simpler != fault {
+        all.append { $0.faults[index] = simpler }
+      }
+    }
     if !keepsAssumptions { removeItems(of: \.bandwidthRules) }
-    removeItems(of: \.clocks)
     if !keepsAssumptions { removeItems(of: \.classes) }
   }
 
@@ -151,31 +156,59 @@ struct ScenarioSimplifications {
     }
   }
 
-  /// Adds candidates in which a trigger fires less often, or has fewer fields.
-  private mutating func addTriggerEdits() {
-    for (index, trigger) in scenario.triggers.enumerated() {
-      let (first, last) = (trigger.occurrences.lowerBound, trigger.occurrences.upperBound)
-      if first < last {
-        let middle = first + (last - first) / 2
-        set(\.triggers[index].occurrences, to: first...middle)
-        set(\.triggers[index].occurrences, to: middle + 1...last)
+  /// The fault with fewer occurrences, behaviours or nodes.
+  private func milderForms(of fault: Fault) -> [Fault] {
+    if let nth = fault.trigger?.occurrences {
+      guard nth.lowerBound < nth.upperBound else { return [] }
+      let middle = nth.lowerBound + (nth.upperBound - nth.lowerBound) / 2
+      return [nth.lowerBound...middle, middle + 1...nth.upperBound].map { half in
+        fault.with { $0.trigger?.occurrences = half }
       }
-      relax(\.triggers[index].occurrences, to: 1...1)
-      relax(\.triggers[index].delay, to: .zero)
-      relax(\.triggers[index].duration, to: .never)
-      relax(\.triggers[index].nodes, to: scenario.nodesExceptClients)
     }
+    var forms: [Fault] = []
+    switch fault.effect {
+    case .partition, .messages, .links: return []
+    case .crash, .pause, .store, .clock: break
+    case .byzantine(let behaviours):
+      for (index, options) in behaviours.map(\.options).enumerated().reversed() {
+        if behaviours.count > 1 { forms.append(fault.with { $0.behaviours.remove(at: index) }) }
+        for name in options.written {
+          forms += smallerSets(options.nodes(name) ?? []).map { nodes in
+            fault.with { $0.behaviours[index].options.set(name, to: .nodes(nodes)) }
+          }
+        }
+      }
+    }
+    return forms + smallerSets(fault.nodes).map { nodes in fault.with { $0.nodes = nodes } }
   }
 
-  /// Adds candidates in which a Byzantine node has fewer behaviours, options or time limits.
-  private mutating func addBehaviourEdits(_ group: Int) {
-    let count = scenario.byzantine[group].behaviours.count
-    for index in (0..<count).reversed() {
-      if count > 1 { remove(index..<index + 1, of: \.byzantine[group].behaviours) }
-      resetEach(of: \.byzantine[group].behaviours[index].options)
+  /// The fault with fewer fields. It may then be worse, and prevent progress.
+  private func plainerForms(of fault: Fault) -> [Fault] {
+    let (early, endless) = (fault.with { $0.start = .at(.zero) }, fault.with { $0.end = .never })
+    if fault.trigger != nil {
+      // A node that stops for good leaves the core, and a correct protocol may stall without it.
+      let mustEnd = lacksProgress && endless.stopsForGood
+      return [
+        fault.with { $0.trigger?.occurrences = 1...1 }, fault.with { $0.trigger?.delay = .zero },
+        mustEnd ? fault : endless, fault.with { $0.nodes = scenario.nodesExceptClients },
+      ]
     }
-    relax(\.byzantine[group].from, to: .zero)
-    relax(\.byzantine[group].until, to: .never)
+    switch fault.effect {
+    case .crash, .pause, .clock, .messages, .links: return []
+    case .partition: return fault.times == nil ? [] : [early]
+    case .store(let kind, let store, let chance, let by):
+      return [
+        fault.with { $0.effect = .store(kind, of: store, by: by) }, early, endless,
+        fault.with { if kind != .delay { $0.effect = .store(kind, of: store, chance: chance) } },
+      ]
+    case .byzantine(let behaviours):
+      let defaults = behaviours.indices.flatMap { index in
+        behaviours[index].options.written.indices.map { option in
+          fault.with { $0.behaviours[index].options.written.remove(at: option) }
+        }
+      }
+      return defaults + [early, endless]
+    }
   }
 
   private mutating func addLinkEdits() {
@@ -206,25 +239,12 @@ struct ScenarioSimplifications {
     resetEach(of: \.parameters) { keepsTimes && given.duration($0) != nil }
   }
 
-  /// Adds candidates that only improve readability: shorter node lists, and default values.
+  /// Adds candidates that only improve readability, by default values.
   private mutating func addCosmeticEdits() {
-    for (group, coalition) in scenario.byzantine.enumerated() {
-      removeNodes(of: \.byzantine[group].nodes)
-      for (index, options) in coalition.behaviours.map(\.options).enumerated() {
-        for name in options.written {
-          for nodes in smallerSets(options.nodes(name) ?? []) {
-            all.append {
-              $0.byzantine[group].behaviours[index].options.set(name, to: .nodes(nodes))
-            }
-          }
-        }
-      }
+    for store in scenario.stores.indices {
+      reset(\.stores[store].value.hasChecksums)
+      reset(\.stores[store].value.delay)
     }
-    for index in scenario.crashes.indices { removeNodes(of: \.crashes[index].nodes) }
-    for index in scenario.pauses.indices { removeNodes(of: \.pauses[index].nodes) }
-    for index in scenario.partitionRules.indices { relax(\.partitionRules[index].from, to: .zero) }
-    for index in scenario.clocks.indices { removeNodes(of: \.clocks[index].value.nodes) }
-    for index in scenario.stores.indices { addCosmeticEdits(ofStore: index) }
     reset(\.clients.count)
     reset(\.clients.lanes)
     reset(\.clients.load.pattern)
@@ -237,26 +257,18 @@ struct ScenarioSimplifications {
     reset(\.chosenFaults)
   }
 
-  private mutating func addCosmeticEdits(ofStore store: Int) {
-    for (index, fault) in scenario.stores[store].value.faults.enumerated() {
-      removeNodes(of: \.stores[store].value.faults[index].nodes)
-      relax(\.stores[store].value.faults[index].chance, to: .always)
-      relax(\.stores[store].value.faults[index].from, to: .zero)
-      relax(\.stores[store].value.faults[index].until, to: .never)
-      if fault.kind != .delay { relax(\.stores[store].value.faults[index].by, to: .zero) }
-    }
-    reset(\.stores[store].value.hasChecksums)
-    reset(\.stores[store].value.delay)
-  }
-
-  private mutating func removeNodes(of path: Path<NodeSet>) {
-    for nodes in smallerSets(scenario[keyPath: path]) { set(path, to: nodes) }
-  }
-
   /// Returns the set without each of its nodes; nothing if `all` or a long range reads better.
   private func smallerSets(_ nodes: NodeSet) -> [NodeSet] {
     guard (2...16).contains(nodes.count), nodes.count < scenario.nodeCount else { return [] }
     return nodes.reversed().map { nodes.subtracting([$0]) }
+  }
+}
+
+extension Fault {
+  fileprivate func with(_ edit: (inout Fault) -> Void) -> Fault {
+    var edited = self
+    edit(&edited)
+    return edited
   }
 }
 

@@ -155,7 +155,6 @@ struct Shrinker {
 
   private mutating func runAllPasses() {
     acceptedScenarios = []
-    shortenStall()
     shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
@@ -165,26 +164,6 @@ struct Shrinker {
       return
     }
     shrinkSchedule()
-  }
-
-  /// Cuts a long stall, so that a candidate without the stall costs only a short run.
-  private mutating func shortenStall() {
-    let long = best.scenario
-    // The short run must give most correct candidates the time to recover.
-    let end = max(Ticks(long.duration.microseconds / 16), (long.liveness?.after ?? .zero) * 2)
-    guard runner.isStuck, best.steps == nil, best.outcome.record.events >= Self.longStall,
-      end * 2 <= long.duration, runner.stallDuration ?? .zero <= long.duration,
-      let short = long.shortened(to: end)
-    else { return }
-    // A run that stalls for the short time is nearly always stuck, so one long run may do for all.
-    var hasty = self
-    (hasty.runner.stallDuration, hasty.runner.stallLength, hasty.onSmaller) = (nil, nil, { _ in })
-    guard hasty.tryCandidate(short, nil), !hasty.runner.needsNoFault(hasty.best) else { return }
-    runner.stallDuration = long.duration
-    let cut = hasty.best
-    hasty.shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
-    runner.count = hasty.runner.count
-    if !accept(runner.reproduceFailure(hasty.best.scenario, nil)) { _ = accept(cut) }
   }
 
   /// Starts again with the schedule of the original run. In a simpler scenario the violation may
@@ -365,8 +344,6 @@ struct Shrinker {
     return scenarios.contains { tryCandidate($0, steps) }
   }
 
-  /// A stall with this many events is cut short.
-  private static let longStall: UInt64 = 10_000
   /// Above this number of steps, the causal history is tried before the whole run.
   private static let longRun = 2_000
   /// Longer schedules are not tried.

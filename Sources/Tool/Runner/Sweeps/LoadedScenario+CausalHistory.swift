@@ -44,6 +44,7 @@ extension LoadedScenario {
     var request = makeTraceRequest(scenarioCase, seed: seed, property.name)
     request.cutsKnownHangsShort = true
     let violation = property.result.violation
+    if violation != nil { request.goal = .knownViolation }
     var stall = Stall(property.result)
     request.findsLastNewFacts = stall != nil
     guard let first = try? run(scenarioCase, request), let journal = first.journal,
@@ -119,6 +120,7 @@ extension LoadedScenario {
     _ scenarioCase: ScenarioCase, seed: UInt64, of property: String, isLong: Bool = false
   ) throws(RunFailure) -> CausalPast? {
     var request = makeTraceRequest(scenarioCase, seed: seed, property)
+    request.goal = .knownViolation
     let first = try run(scenarioCase, request)
     guard let violation = first.record.properties.first?.result.violation,
       let history = first.journal?.history

@@ -14,8 +14,6 @@ package struct ScenarioSweep {
   package var onRecord: (ScenarioCase, RunRecord) -> Void = { _, _ in }
   /// Whether every violation gets its whole causal history, and not only the first a short one.
   package var explainsInFull = false
-  /// Whether a stall is tried again with a longer duration.
-  var doubtsStalls = true
   /// Receives the index and the report of each finished case.
   package var onCase: (Int, CaseReport) throws(RunFailure) -> Void = { _, _ in }
   /// Tests the finished runs for determinism, and records the result in the report.
@@ -70,11 +68,8 @@ package struct ScenarioSweep {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed)
     var first: RunRecord?
-    var stalls = Set<String>()
     let traps = try sweep.runSeeds { record in
       if record.seed == seeds.first { first = record }
-      var record = record
-      if doubtsStalls { input.doubtStalls(in: &record, of: scenarioCase, confirmed: &stalls) }
       onRecord(scenarioCase, record)
       return aggregator.addRun(record)
     }

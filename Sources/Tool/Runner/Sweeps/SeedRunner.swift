@@ -112,7 +112,7 @@ extension LoadedScenario {
         in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect, severity: .warning,
         message: gap.reason,
         hint:
-          "check its nodes and times, and that the system supports it; or set 'requireCoverage: false'"
+          "check its nodes and times, and that the system, 'liveness' and 'assumes' allow it; or set 'requireCoverage: false'"
       )
     }
   }

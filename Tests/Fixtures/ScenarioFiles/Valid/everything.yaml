@@ -86,7 +86,7 @@ duration: 1 h
 limits: {events: 50M, memory: 2 GiB, virtualTime: 2 h}
 seeds: 1..200
 crypto: ideal
-mode: simulate
+settle: 8
 properties: [S1, Agreement, L1]
 mutant: rawBatchTime
 liveness: {core: replicas 0..4, after: 60 s, within: 10 s}

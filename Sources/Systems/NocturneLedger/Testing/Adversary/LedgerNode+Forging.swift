@@ -64,7 +64,8 @@ extension LedgerNode: PBFTNode {
   )
     -> LedgerMessage?
   {
-    switch message {
+    if case .observer = self { return nil }  // It has no key.
+    return switch message {
     case .client(.request(let request)) where consensus == nil:
       .client(.request(request.command.signed(&context)))
     case .consensus(let message): adversary?.signAgain(message, &context).map { .consensus($0) }

@@ -1,0 +1,25 @@
+public import Determinism
+import Outcomes
+
+/// The settings for the unmeasured part of a run, which follows its duration.
+public struct SettlingPlan: Sendable {
+  /// The reason to go on after the duration.
+  public enum Goal: Sendable {
+    /// The run ends with its duration, and whatever is pending then stays so.
+    case none
+    /// Every property gets its verdict.
+    case allVerdicts
+    /// The same, until a property is violated. The pending ones are then inconclusive.
+    case firstFailure
+    /// A violation is known to come, even if nothing is awaited.
+    case knownViolation
+  }
+
+  /// The scenario's `settle`.
+  public var factor = ProgressBound.defaultSettle
+  /// The end of the last fault with fixed times. The simulator adds those of triggers.
+  public var endOfFaults = Ticks.zero
+  public var goal = Goal.allVerdicts
+  /// Replaces the plan's event limit after the duration, if set.
+  public var eventLimit: UInt64?
+}

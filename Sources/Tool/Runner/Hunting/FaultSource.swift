@@ -1,0 +1,104 @@
+import NocturneKit
+
+/// A named way to draw faults, or settings that faults need. ``HuntRecipe/table`` combines them.
+enum FaultSource: Sendable {
+  case ownDraws, calm, burst, thinkingClients, operatorRequests
+  case outages, longOutage, triggers, leaderFaults, quickRestarts, restartOfOthers, deaths
+  case loss, duplicates, reordering, delays, slowLinks, heldMessages, wrongClocks
+  case rounds, manyRounds, roundsOfTwins, blockedType, isolatedClients, weakQuorum
+  case twins, behaviours, behavioursOfFewer, silence, mutations, forgeries
+  case byzantineClient, byzantineOthers
+  case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
+  case survivingWrites, crashAmongFileCalls
+  case taskPauses, races, failovers
+}
+
+extension FaultGenerator {
+  /// Draws from a source.
+  ///
+  /// - Returns: The reason why it does not apply, or why all its faults were refused; else nil.
+  mutating func draw(from source: FaultSource) -> String? {
+    if let reason = obstacle(to: source) { return reason }
+    let (added, refused) = (addedCount, refusals.count)
+    addFaults(from: source)
+    return addedCount > added ? nil : refusals.dropFirst(refused).first?.value
+  }
+
+  /// The thing that the system lacks for a source. The fault model is left to ``admit(_:)``.
+  private func obstacle(to source: FaultSource) -> String? {
+    let hasMutate = schema.behaviours.contains { $0.name == "mutate" }
+    let hasFiles = scenario.stores.contains { $0.name == SystemSchema.fileStore }
+    let (isPossible, reason) =
+      switch source {
+      case .ownDraws: (!drawnFields.isEmpty, "the scenario draws nothing")
+      case .calm:
+        (!schema.tuning.resendTimeouts.isEmpty, "the system does not name its resend timeouts")
+      case .operatorRequests: (!schema.operatorRequests.isEmpty, "the system has no operator")
+      case .triggers, .leaderFaults: (!profile.events.isEmpty, "the system has no events")
+      case .manyRounds: (profile.rounds.count > 1, "the scenario has only one round")
+      case .roundsOfTwins: (!twins.isEmpty, "the run has no twins")
+      case .weakQuorum:
+        (schema.tuning.clientsNeedOnlyWeakQuorum && scenario.hasNoFaults, "clients need a quorum")
+      case .twins: (!schema.hasConnections, "the system has connections")
+      case .mutations:
+        (hasMutate || byzantine.isEmpty, "the system's nodes do not conform to 'Forging'")
+      case .byzantineClient: (hasMutate && !scenario.clientNodes.isEmpty, "no client can forge")
+      case .byzantineOthers: (!furtherRoles.isEmpty, "the system has no further role")
+      case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts:
+        (!scenario.stores.isEmpty, "the system has no store and no files")
+      case .crashAmongFileCalls: (hasFiles, "the system has no files")
+      case .failovers where profile.leaderEvents.isEmpty: (false, "the scenario shows no leader")
+      case .taskPauses, .races, .failovers:
+        (schema.implements.contains(.tasks), "the system has no tasks")
+      default: (true, "")
+      }
+    return isPossible ? nil : reason
+  }
+
+  private mutating func addFaults(from source: FaultSource) {
+    switch source {
+    case .ownDraws: break
+    case .calm: makeCalm()
+    case .burst: addBurst()
+    case .thinkingClients: spreadLoad()
+    case .operatorRequests: addOperatorRequests()
+    case .outages: addOutages()
+    case .longOutage: addLongOutage()
+    case .triggers: addTriggers()
+    case .leaderFaults: addLeaderFaults()
+    case .quickRestarts: addQuickRestarts()
+    case .restartOfOthers: restartOtherRoles()
+    case .deaths: addDeaths()
+    case .loss: addLoss()
+    case .duplicates: addDuplicates()
+    case .reordering: addReordering()
+    case .delays: addDelays()
+    case .slowLinks: slowDownForGood()
+    case .heldMessages: holdMessages()
+    case .wrongClocks: addWrongClocks()
+    case .rounds, .manyRounds, .roundsOfTwins: addRounds()
+    case .blockedType: blockMessageType()
+    case .isolatedClients: isolateClients()
+    case .weakQuorum: limitClientsToWeakQuorum()
+    case .twins: addTwins()
+    case .behaviours: addBehaviours(to: attackers())
+    // Dead and Byzantine replicas share one bound.
+    case .behavioursOfFewer: addBehaviours(to: byzantine.dropLast())
+    case .silence: silence(attackers())
+    case .mutations: addMutations(to: attackers(), of: chance(30) ? nil : messageType())
+    case .forgeries: addForgeries(to: attackers())
+    case .byzantineClient: addByzantineClient()
+    case .byzantineOthers: corruptFurtherRoles()
+    case .storeFault: addStoreFault()
+    case .writeErrors: addWriteErrors(at: drawNodesForStoreFault())
+    case .repeatedRestarts: addRepeatedRestarts(of: drawNodesForStoreFault())
+    case .errorsAndRestarts: addErrorsAndRestarts()
+    case .timeForRetries: addTimeForRetries()
+    case .survivingWrites: keepPendingWrites()
+    case .crashAmongFileCalls: addCrashAmongFileCalls()
+    case .taskPauses: addTaskPauses()
+    case .races: addRaces()
+    case .failovers: addFailovers()
+    }
+  }
+}

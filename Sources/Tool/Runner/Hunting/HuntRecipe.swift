@@ -1,0 +1,105 @@
+/// One row of the table of strategies: the sources of a run's faults, with their weights.
+struct HuntRecipe: Sendable {
+  /// Sources with their chances in percent, of which a run draws at most one. If that one adds
+  /// nothing, the next takes its place.
+  typealias Choice = KeyValuePairs<FaultSource, Int>
+
+  let strategy: HuntStrategy
+  /// Its shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
+  let shares: (whole: UInt64, reduced: UInt64)
+  /// The row is used only if one of these sources applies. Without any, it is always used.
+  var needs: [FaultSource] = []
+  var choices: [Choice] = []
+  /// The chances that differ from ``commonFaults``; nil if the run gets none of those.
+  var common: [FaultSource: Int]? = [:]
+  /// Whether progress is due only after a liveness phase has ended the faults.
+  var endsFaults = true
+
+  /// The faults that follow those of a row, each with its own chance.
+  static let commonFaults: Choice = [
+    .storeFault: 8, .quickRestarts: 20, .taskPauses: 50, .thinkingClients: 20,
+    .operatorRequests: 70, .loss: 10, .duplicates: 10, .reordering: 10, .slowLinks: 25,
+    .survivingWrites: 15,
+  ]
+
+  static let asWritten = Self(strategy: .seeds, shares: (1, 0), common: nil, endsFaults: false)
+
+  static let table: [Self] = [
+    asWritten,
+    // A scenario with `draw:` holds its author's knowledge of the system.
+    Self(strategy: .seeds, shares: (15, 0), needs: [.ownDraws], common: nil, endsFaults: false),
+    Self(
+      strategy: .swarm, shares: (3, 1),
+      choices: [
+        [.behaviours: 70], [.outages: 50], [.restartOfOthers: 25], [.byzantineOthers: 30],
+        [.byzantineClient: 15],
+      ], common: [.loss: 40, .duplicates: 40, .reordering: 40]),
+    // Any other fault could hide a race inside one node.
+    Self(strategy: .swarm, shares: (4, 4), needs: [.races], choices: [[.races: 100]], common: nil),
+    Self(
+      strategy: .delays, shares: (2, 4), needs: [.delays],
+      choices: [[.manyRounds: 30, .delays: 70], [.blockedType: 15], [.outages: 15]]),
+    Self(
+      strategy: .twins, shares: (2, 4), needs: [.twins],
+      choices: [[.twins: 100], [.behaviours: 40], [.delays: 40, .rounds: 60]]),
+    Self(
+      strategy: .mutations, shares: (2, 4), needs: [.mutations],
+      choices: [
+        [.twins: 50], [.mutations: 100], [.delays: 35, .rounds: 32, .roundsOfTwins: 33],
+        [.byzantineClient: 20],
+      ]),
+    Self(
+      strategy: .forgeries, shares: (2, 2),
+      needs: [.forgeries, .byzantineOthers, .byzantineClient],
+      choices: [
+        [.forgeries: 100], [.mutations: 25], [.delays: 40, .rounds: 36], [.restartOfOthers: 25],
+        [.byzantineOthers: 100], [.byzantineClient: 15],
+      ]),
+    Self(
+      strategy: .leaders, shares: (2, 2), needs: [.leaderFaults],
+      choices: [[.leaderFaults: 100], [.blockedType: 20], [.delays: 30]], common: [.taskPauses: 75]),
+    Self(
+      strategy: .leaders, shares: (9, 6), needs: [.failovers], choices: [[.failovers: 100]],
+      common: [.taskPauses: 75]),
+    Self(
+      strategy: .triggers, shares: (2, 2), needs: [.triggers],
+      choices: [
+        [.twins: 70, .behaviours: 15], [.rounds: 30, .delays: 25, .roundsOfTwins: 40],
+        [.crashAmongFileCalls: 60, .triggers: 40],
+      ], common: [.quickRestarts: 50]),
+    Self(
+      strategy: .operation, shares: (3, 1),
+      choices: [
+        [.silence: 30],
+        [
+          .longOutage: 17, .wrongClocks: 17, .storeFault: 17, .burst: 17, .heldMessages: 16,
+          .isolatedClients: 16,
+        ],
+        [
+          .longOutage: 8, .wrongClocks: 8, .storeFault: 8, .burst: 8, .heldMessages: 8,
+          .isolatedClients: 8,
+        ],
+      ], common: [.quickRestarts: 50]),
+    Self(
+      strategy: .operation, shares: (1, 0), needs: [.weakQuorum], choices: [[.weakQuorum: 100]],
+      common: nil, endsFaults: false),
+    storage(needs: [.repeatedRestarts, .writeErrors]),
+    // Files have far more ways to go wrong than a store, so they get a second share.
+    storage(needs: [.crashAmongFileCalls]),
+    Self(
+      strategy: .deaths, shares: (5, 0), needs: [.deaths],
+      choices: [[.outages: 40], [.behavioursOfFewer: 30], [.deaths: 100], [.delays: 40]],
+      common: [.operatorRequests: 0]),
+    Self(strategy: .calm, shares: (2, 0), needs: [.calm], choices: [[.calm: 100]], common: nil),
+  ]
+
+  /// A restart would rescue a node that an error has left stuck, so errors also come alone.
+  private static func storage(needs: [FaultSource]) -> Self {
+    Self(
+      strategy: .storage, shares: (2, 1), needs: needs,
+      choices: [
+        [.timeForRetries: 30], [.repeatedRestarts: 35, .writeErrors: 33, .errorsAndRestarts: 32],
+      ],
+      common: [.survivingWrites: 60])
+  }
+}

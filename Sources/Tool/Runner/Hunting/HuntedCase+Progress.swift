@@ -1,0 +1,55 @@
+import NocturneKit
+import Outcomes
+import Reporting
+
+// The simulator decides progress. A hunt only chooses whether a run has a liveness phase.
+extension HuntedCase {
+  /// Makes a run that demands progress.
+  func runWithProgress(
+    _ scenario: Scenario, _ recipe: HuntRecipe, simulate: (Scenario) -> Run
+  ) -> Run {
+    let checked = scenario.properties.compactMap { demands[$0] }
+    let needsPhase = checked.contains { $0.awaitsHealing || recipe.endsFaults && $0.isLiveness }
+    guard scenario.liveness == nil, needsPhase else { return simulate(scenario) }
+    // The system's own deadline does not allow for the delays and timeouts of a calm run.
+    let liftsDeadline = recipe.strategy == .calm && schema.implements.contains(.deadline)
+    var healed = try? scenario.addingLivenessPhase(
+      deadline: liftsDeadline ? scenario.timeBeyondBound : nil)
+    if checked.contains(where: \.needsLivenessPhase), healed?.liveness?.after == scenario.duration {
+      // A formula about `healed` would otherwise see that fact for only one instant.
+      healed = healed?.lasting(until: scenario.duration + scenarioCase.scenario.duration - Ticks(1))
+    }
+    if !recipe.endsFaults {
+      // Progress is due without any help. Only a formula that names `healed` needs the phase.
+      let run = simulate(scenario)
+      if healed == nil || !run.violations.isEmpty || !run.undecided.isEmpty { return run }
+    }
+    if let healed { return doubtingEndOfPartition(simulate(healed)) }
+    var short = scenario
+    short.settle = 1
+    var run = simulate(short)
+    run.undemanded = run.violations.filter { $0.verdict == .presumablyViolated }.map(\.property)
+    run.violations.removeAll { $0.verdict == .presumablyViolated }
+    run.undecided = []
+    run.record?.measured.progress = nil
+    return run
+  }
+
+  /// An added liveness phase ends every partition, but a property may rely on a permanent one.
+  private func doubtingEndOfPartition(_ run: Run) -> Run {
+    guard !run.violations.isEmpty, scenarioCase.scenario.staysPartitioned,
+      let healing = run.scenario?.liveness?.after
+    else { return run }
+    let late = run.violations.map(\.property).filter {
+      guard let result = run.result(of: $0), result.verdict != .inconclusive else { return false }
+      return result.violation?.microseconds ?? result.pendingSince ?? .max >= healing.microseconds
+    }
+    var run = run
+    run.violations.removeAll { late.contains($0.property) }
+    run.doubt = late.first.map {
+      let reason = "\($0) fails after the hunt has ended the permanent partition"
+      return Requirement($0, uncheckedBecause: reason + "; add 'liveness:' if it may end")
+    }
+    return run
+  }
+}

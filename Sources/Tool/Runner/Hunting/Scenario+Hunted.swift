@@ -1,0 +1,90 @@
+import NocturneKit
+
+// The edits by which a hunt gives a run its liveness phase, and more time.
+extension Scenario {
+  /// The start of the liveness phase that a hunt adds: GST, or the last fault of a node if that is
+  /// later. It is at the end of the duration at the latest.
+  var startOfAddedPhase: Ticks {
+    let times = faults.map { fault -> Ticks in
+      switch (fault.effect, fault.start) {
+      case (.partition, _), (.messages, _), (.links, _), (.byzantine, _): .zero
+      case (_, .after(let trigger)): trigger.until
+      case (_, .every), (_, .rounds): .never
+      case (.clock, .at(let time)): time
+      case (.crash, .at(let time)), (.pause, .at(let time)), (.store, .at(let time)):
+        fault.stopsForGood ? time : fault.times?.until ?? .never
+      }
+    }
+    return min(times.reduce(gst, max), duration)
+  }
+
+  /// Returns the scenario with a liveness phase for all replicas that are still alive.
+  ///
+  /// - Parameter deadline: Replaces the system's own, if it has one.
+  /// - Throws: If no liveness phase is possible, for example without a quorum of correct replicas.
+  func addingLivenessPhase(deadline: Ticks?) throws(InvalidScenario) -> Scenario {
+    var (edited, phase) = (self, LivenessSettings())
+    (phase.after, phase.includesSurvivors, phase.chosenDeadline) = (
+      startOfAddedPhase, true, deadline
+    )
+    edited.liveness = phase
+    // The network becomes as good as the scenario describes it. A slow link's queue has no bound.
+    if gst == .never {
+      edited.delta = max(linkDelay(at: .max), limitsBandwidth ? duration * settle : Ticks(1))
+    }
+    return try edited.validated()
+  }
+
+  /// Lets the scenario's own liveness phase heal every living replica. Those that it brings back
+  /// from the dead stay in its core.
+  mutating func healAllSurvivors() {
+    guard liveness != nil else { return }
+    let revived = revivedNodes.intersection(nodesThatMayStop)
+    liveness?.chosenCore = revived.isEmpty ? nil : revived
+    liveness?.includesSurvivors = true
+  }
+
+  /// Whether it has a partition that nothing ends.
+  var staysPartitioned: Bool {
+    liveness == nil && gst == .never
+      && faults.contains {
+        $0.times?.until == .never && [.symmetric, .oneWay].contains($0.separation?.shape)
+      }
+  }
+
+  /// A time that a run without faults does not reach, even if the hunt doubles its duration.
+  var timeBeyondBound: Ticks { duration * settle * 4 }
+
+  var limitsBandwidth: Bool {
+    !bandwidth.isEmpty || links.contains { $0.bytesPerSecond ?? 0 > 0 }
+  }
+
+  /// Adds time at the end, without more load from the open loops.
+  mutating func lengthen(by extra: Ticks) {
+    duration = duration + extra
+    for (group, path) in zip(clientGroups, clientGroupPaths)
+    where group.count > 0 && group.load.model == .open {
+      self[keyPath: path].load.drainTime = (self[keyPath: path].load.drainTime ?? .zero) + extra
+    }
+  }
+
+  /// Lets those loads go on again that outlasted the duration before ``lengthen(by:)``.
+  mutating func keepUnfinishedLoads(of original: Scenario) {
+    for (group, path) in zip(original.clientGroups, original.clientGroupPaths)
+    where group.load.drainTime == nil
+      && (group.load.pattern == .poisson
+        || original.plannedEndTime(of: group.load) == original.duration)
+    {
+      self[keyPath: path].load.drainTime = nil
+    }
+  }
+
+  /// Returns the same run, with a duration that includes this time.
+  func lasting(until time: Ticks) -> Scenario {
+    guard time > duration else { return self }
+    var longer = self
+    longer.lengthen(by: time - duration + Ticks(1))
+    longer.keepUnfinishedLoads(of: self)
+    return (try? longer.validated()) ?? self
+  }
+}
