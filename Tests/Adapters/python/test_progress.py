@@ -62,7 +62,7 @@ TABLE = [
     (NESTED, [(900, BLINK), (2000, TURN[0]), (9000, TURN[1])], "", 0, "came by 9 s"),
     (NESTED, [(900, BLINK), (2000, TURN[1]), (9000, TURN[0])], "", 1, "--set settle=128"),
     ("G F blink", [(16_001, BLINK)], "", 0, "P held from 16 s to 32 s (settle 32 × 1 s)"),
-    ("G F blink", [(15_999, BLINK), (16_001, LEAD)], "", 1, "has not come by 32 s"),
+    ("G F blink", [(15_999, BLINK), (16_001, LEAD)], "", 1, "fails from 16 s to 32 s"),
     ("F G leads", [(15_999, LEAD)], "", 0, "P held from 16 s to 32 s"),
     ("F G leads", [(16_001, LEAD)], "", 1, "fails from 16 s to 32 s"),
     ("forall k: F G !turn(k)", [(7999, TURN[2]), (20_000, TURN[2])], "", 1, "k = 2"),

@@ -241,6 +241,13 @@ struct ParametricMonitorTests {
     #expect(result.verdict == .inconclusive)
   }
 
+  @Test("Pulses in successive steps leave no gap, even in a formula that needs a lasso")
+  func successivePulses() throws {
+    let steps = [[ToyFact("u", 0)], [ToyFact("u", 1)], [ToyFact("go")]]
+    let formula = "G (u(x: _) -> (u(x: _) U (go U go)))"
+    #expect(try Self.check(formula, steps, every: 1_000).result.verdict == .holds)
+  }
+
   @Test("Reports the oldest pending obligation and its start")
   func obligation() throws {
     let (_, result) = try Self.check(

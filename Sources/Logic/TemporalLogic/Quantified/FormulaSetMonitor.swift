@@ -87,9 +87,12 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     } else if next.microseconds > moment.microseconds {
       // There is no step between the two, but a pulse must not last for the time between them.
       for change in base.changes {
-        for (monitor, rule) in reevaluationRules[change.projectionID]
-        where timedMonitors.contains(monitor) || monitors[monitor].history != nil {
-          monitors[monitor].reevaluateAffectedBindings(change, rule, base, moment)
+        for (monitor, rule) in reevaluationRules[change.projectionID] {
+          if timedMonitors.contains(monitor) {
+            monitors[monitor].reevaluateAffectedBindings(change, rule, base, moment)
+          } else if monitors[monitor].history != nil {
+            monitors[monitor].recordEndOfPulse(change, rule, base, moment)
+          }
         }
       }
     }

@@ -20,6 +20,7 @@ struct ParametricMonitor: Sendable {
   private(set) var deadlineClockStart: UInt64?
   /// Nil unless a simulation checks a formula like `G F p` or `F G p`.
   var history: LetterHistory?
+  private var isBetweenSteps = false
 
   init(_ plan: PropertyPlan) {
     if plan.property.isAboutSteadyState { history = LetterHistory() }
@@ -121,6 +122,16 @@ struct ParametricMonitor: Sendable {
     }
   }
 
+  /// Adds the time between two steps to the history. No instance moves, because that is no step.
+  mutating func recordEndOfPulse(
+    _ change: FactBase.TupleChange, _ rule: ReevaluationRule, _ base: FactBase,
+    _ moment: RunPosition
+  ) {
+    isBetweenSteps = true
+    reevaluateAffectedBindings(change, rule, base, moment)
+    isBetweenSteps = false
+  }
+
   /// Matches a tuple against a pattern, and binds only the `forall` variables.
   private func unify(
     _ pattern: WildcardFreePattern, with tuple: FactValues, _ bindings: inout VariableBindings
@@ -202,6 +213,7 @@ struct ParametricMonitor: Sendable {
     }
     let after = plan.table.successor(before, letter)
     history?.append(letter, state: after, for: values, at: moment.microseconds)
+    if isBetweenSteps { return }
     if let premise = plan.premise, !isExercised, premise[Int(letter)] {
       isExercised = plan.after == nil || deadlineClockStart != nil
     }
