@@ -52,7 +52,7 @@ struct ReferenceTests {
     var all = ""
     for scenario in scenarios {
       let (text, exit) = actual(scenario)
-      #expect(exit == .met, "\(scenario) did not run")
+      try #require(exit == .met, "\(scenario) did not run")
       all += text
     }
     if isRecording { return try AtomicFile.write(all, to: Self.file) }
