@@ -39,6 +39,9 @@ struct PartitionRule: Equatable, Sendable {
       shape ?? (kind == .oneWay ? .oneWay : .symmetric), sides: sides, from: from, until: until)
   }
 
+  /// `permanent` is only another way to write a symmetric partition without an end.
+  static func == (left: Self, right: Self) -> Bool { left.partition == right.partition }
+
   static let type = FieldType.mapping("a partition", Self()) {
     Field("kind", \.kind, .enumKeyword("partition"))
       .about(
