@@ -11,6 +11,11 @@ ROOT = Path(__file__).resolve().parent.parent
 PLACES = {
     "Sources/Guides": "guides",
     "Sources/Adapters/python/examples": "examples",
+    # The Go examples need the adapter and the script beside them.
+    **{
+        f"Sources/Adapters/{name}": f"examples/{name}"
+        for name in ["etcd-raft", "hashicorp-raft", "go", "debian-go.sh"]
+    },
     ".github": "project",
     ".ci": "project/ci",
 }

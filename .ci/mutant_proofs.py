@@ -1,8 +1,9 @@
 """The modes of `mutants.py` that use `check`."""
 
-import re, sys, tempfile
+import sys, tempfile
 
-from mutant_runs import each, mutants, nocturne, options, table, write
+from mutant_runs import each, mutants, nocturne, options, write
+from proof_page import Bug, Proof, page
 
 # Reductions
 
@@ -177,61 +178,15 @@ PROOFS = {
     ("noc-operators", "halt-and-resume"): {"I4": "resumesFromGenesis"},
     ("noc-operators", "three-governors"): {"I4": "resumesFromGenesis"},
 }
-# The page's first table: what is proved, against whom, what is left out, and a pattern for the cases that prove it.
-OVERVIEW = [
-    (
-        "Agreement across a view change, from the start",
-        "a forging first or second primary",
-        "forgeries that come early; inputs during a write; state transfer",
-        "large (view-change|second-primary)",
-    ),
-    (
-        "Agreement across a view change, after none to three replicas have prepared, or one has committed",
-        "a forging first primary; with two prepared, also a forging second one",
-        "other runs of the first view; state transfer",
-        r"prefixes \w+-\w+",
-    ),
-    (
-        "The safety of all five operators, after the same prefixes",
-        "the same",
-        "the same, and forgeries that come early, and inputs during a write",
-        "prefixes .*-operators",
-    ),
-    (
-        "Agreement, and then all five operators, with a crash and restart of any backup",
-        "a forging primary",
-        "a view change; state transfer; for the operators, early forgeries and inputs during a write",
-        "large restart.*",
-    ),
-    (
-        "Two commands: Agreement and Integrity after one slot is prepared; all five operators after both are",
-        "a forging primary; for the operators, a forging backup",
-        "a view change; early forgeries; inputs during a write; other ways to prepare those slots; state transfer",
-        "large two-(forged-slots|commands-operators)",
-    ),
-    (
-        "The safety of all five operators in one view",
-        "a forging primary or backup",
-        "timers; reordering",
-        "large forging-.*",
-    ),
-    (
-        "A command completes (L1), also after a view change",
-        "a silent primary",
-        "any forgery; lost messages",
-        "large silent-primary",
-    ),
-]
-
 
 # These mutants multiply the local states. So their searches take only a part of the proof's runs.
 NARROWED = {
     ("noc-pipeline-large", "forging-primary", "acceptsTwoDigests"): (
-        ", among the runs in which replica 3 and the observer take no step",
+        "replica 3 and the observer take no step",
         ["--set", "check.prefix=[crash: replica 3, crash: observer 0]", "--reduce", "none"],
     ),
     ("noc-pipeline-large", "second-primary", "newViewUnchecked"): (
-        ", among the runs in which the replicas prepare before any times out",
+        "the replicas prepare before any times out",
         [
             "--set",
             "check.prefix=[timer: {node: client 0, name: retry}, run: {types: [REQUEST, PREPREPARE, PREPARE]}]",
@@ -241,7 +196,7 @@ NARROWED = {
 
 
 def pipeline(size=1800):
-    """Repeats each proof, and refutes mutants within the same bounds. Only in a short run may a search end undecided."""
+    """Repeats each proof, and refutes mutants within the same bounds. Only in a short run may a search end inconclusive."""
 
     def check(place, *words):
         return nocturne("check", place[0], "--case", place[1], "--time", f"{size} s", *words).json
@@ -261,35 +216,15 @@ def pipeline(size=1800):
                 *search,
             )
             if found["exit"] == 1 and nocturne("run", f"{folder}/run.yaml").exit == 0:
-                return f"`{mutant}` ({name}, {found['properties'][0]['steps']} steps{narrowed})"
-        return f"`{mutant}` ({'undecided' if options.short and found['limit'] else 'FAILED'})"
+                return Bug(mutant, name, found["properties"][0]["steps"], narrowed)
+        return Bug(mutant, problem="inconclusive" if options.short and found["limit"] else "FAILED")
 
-    def section(place, tried):
-        found = check(place)
-        proved = ", ".join(p["name"] for p in found["properties"] if p["verdict"] == "holds")
+    def prove(place):
+        found, problem = check(place), None
         if found["exit"] != 0:
-            proved = (
-                "undecided" if options.short and found["exit"] == 2 and found["limit"] else "FAILED"
-            )
-        bounds = [
-            f"{name}={value}"
-            for name, value in found["bounds"].items()
-            if value or name == "timers"
-        ]
-        bounds += [
-            f"network={found['network']}",
-            *(f"Byzantine: {node}" for node in found["byzantine"]),
-        ]
-        bounds += ["any loss, duplication and order"] * found["coversAnyDelivery"]
-        return f"""
-## {place[0]}, case `{place[1]}`
-
-- **Proved:** {proved}.
-- **Bounds:** {", ".join(bounds)}{", after a scripted prefix" * bool(found.get("prefix"))}.
-- **Withheld:** {"; ".join(limit["steps"] for limit in found["withheld"]) or "nothing"}.
-- **Search:** {found["distinct"]:,} states{"".join(" with " + name for name in found["reductions"])}, {found["cpuUs"] / 1e6:.0f} s of CPU time.
-- **Refuted within the same bounds:** {", ".join(refute(place, *pair) for pair in tried)}.
-"""
+            is_excused = options.short and found["exit"] == 2 and found["limit"]
+            problem = "inconclusive" if is_excused else "FAILED"
+        return Proof(*place, found, problem, [refute(place, *pair) for pair in tried[place]])
 
     tried = {
         place: [
@@ -300,48 +235,11 @@ def pipeline(size=1800):
         ]
         for place, own in PROOFS.items()
     }
-    places = [place for place, own in tried.items() if own]
-    sections = dict(zip(places, each(lambda place: section(place, tried[place]), places)))
-    text = "".join(sections.values())
-
-    def overview(*row):
-        own = [place for place in places if re.fullmatch("noc-pipeline-" + row[3], " ".join(place))]
-        marks = [
-            " (NOT SHOWN)" * bool(re.search("FAILED|undecided", sections[place])) for place in own
-        ]
-        return [
-            *row[:3],
-            ", ".join(
-                f"[{case}](#{name}-case-{case}){mark}" for (name, case), mark in zip(own, marks)
-            ),
-        ]
-
-    rows = [overview(*row) for row in OVERVIEW] + [
-        [
-            "**Not proved at all**",
-            "",
-            "liveness against a forger; three views, a checkpoint, a crash or a second slot together with a forged view change; "
-            "forged state transfer or outcomes; a running clock; more than four replicas",
-            "",
-        ]
-    ]
-    write(
-        "pipeline",
-        "# The pipeline: what is proved\n"
-        + table(["proved, with four replicas", "against", "not covered", "cases"], rows)
-        + """
-Made by `.ci/long pipeline`. `nocturne check SCENARIO --case CASE` repeats a proof. It covers every run within its bounds, and no other.
-"Withheld" lists each limit that really kept the search from a step. The states are those of the safety search.
-
-A mutant is the ledger with one deliberate bug. `--set mutant=NAME` finds it within the bounds of the proof, and a simulation has
-repeated that run. So the proof is not vacuous. For the other mutants, see [the hunt](hunt.md).
-
-Three cases of `noc-operators` have no counterpart with four replicas. Even with a silent backup, FIFO links and only safety, those searches were far
-from their end when they were stopped: `teleport-crash` at 17 million states, `mode-votes` at 2 million, and `mode-change` at 0.6 million.
-"""
-        + text,
-    )
-    return "FAILED" not in text, (
-        f"{text.count('## ')} proofs, {len(re.findall(' steps[,)]', text))} mutants refuted; "
-        f"{text.count('undecided')} undecided, {text.count('FAILED')} failed"
+    proofs = each(prove, [place for place, own in tried.items() if own])
+    write("pipeline", page(proofs))
+    bugs = [bug.problem for proof in proofs for bug in proof.bugs]
+    problems = bugs + [proof.problem for proof in proofs]
+    return "FAILED" not in problems, (
+        f"{len(proofs)} proofs, {bugs.count(None)} mutants refuted; "
+        f"{problems.count('inconclusive')} inconclusive, {problems.count('FAILED')} failed"
     )

@@ -23,8 +23,11 @@ STEP = re.compile(
 )
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 # Only a slow machine or a debug build prints such lines.
-PROGRESS = re.compile(
-    r"^(candidates [\d,]+  [\d,]+/s|case \d+ of \d+: |note: this is a slow debug).*\n", re.MULTILINE
+PROGRESS = re.compile(r"^(working: |note: this is a slow debug).*\n", re.MULTILINE)
+# A newcomer's first pages show each answer whole, and it fits on a screen, apart from traces.
+SCREEN = 25
+TRACE = re.compile(
+    r"^(?: *#\d|The (?:steps|replicas agree|state is)|replica \d).*\n(?: .*\n)*", re.MULTILINE
 )
 
 
@@ -132,6 +135,10 @@ class Reader:
         stated = re.search(r"# exits with (\d+)$", command)
         if code != (int(stated[1]) if stated else 0):
             raise Mismatch("\n".join([f"exit code {code} of: {command}", *actual]))
+        if self.document.resolve().parent in (ROOT, ROOT / "Sources/Guides/Tutorials"):
+            height = TRACE.sub("", "\n".join(actual) + "\n").count("\n")
+            if GAP in shown or height > SCREEN:
+                raise Mismatch("\n".join([f"not whole on one screen: {command}", *actual]))
         if matches(shown, actual):
             return sample[0]
         new = updated(shown, actual)

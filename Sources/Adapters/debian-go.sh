@@ -1,8 +1,9 @@
 # Shared by the examples that take Go and a library from Debian's packages.
-# The first call unpacks those into the checkout's .build/etcd. That needs no root.
+# The first call unpacks those into `.build/etcd`, in the checkout or beside this file. That needs no root.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../../.." && pwd)
+[ "$here/.." -ef "$root/Sources/Adapters" ] || root=$(dirname "$here")
 build=$root/.build/etcd
 
 fail() {
@@ -37,7 +38,7 @@ find_program() {
   for program in "$root/.build/release/nocturne" "$root/.build/debug/nocturne" "$(command -v nocturne)"; do
     if [ -x "$program" ] && ! [ "$program" -ef "$0" ]; then echo "$program" && return; fi
   done
-  fail "the program 'nocturne' is missing: run 'swift build -c release' in $root, or set NOCTURNE"
+  fail "the program 'nocturne' is missing: install it, or set NOCTURNE"
 }
 
 # use_library NAME PACKAGES…: makes Go, the adapter and these packages ready for a build.

@@ -1,5 +1,6 @@
 """The checks of the documents must be able to fail."""
 
+import re
 import shutil
 import subprocess
 import sys
@@ -80,6 +81,13 @@ class DocumentTests(unittest.TestCase):
         self.assertEqual(copy.read_text(), "[`b`](../specs/B.md#b) `f[x](y)`")
         self.assertEqual((self.root / "out/specs/B.md").read_text(), "[c](../examples)")
         self.assertTrue((self.root / "out/examples/c.py").exists())
+
+    def test_no_command_of_a_guide_names_the_sources(self):
+        for guide in (SCRIPTS.parent / "Sources/Guides").rglob("*.md"):
+            blocks = "".join(re.findall(r"(?ms)^```.*?^```$", guide.read_text()))
+            command = r"(?m)^(?:\$ )?(?:cd|cp|python3|(?:\./)?nocturne)\b.* (?:Sources|Tests)/.*"
+            with self.subTest(guide.name):
+                self.assertEqual(re.findall(command, blocks), [])
 
     def test_the_site_refuses_dead_links_and_unlisted_guides(self):
         self.write("Sources/Guides/README.md", "# Index\n\n## Part\n\n- [A](A.md)\n")

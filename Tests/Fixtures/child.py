@@ -17,7 +17,7 @@ INVALID = {
     "receiver": ["send", 3, "NUMBER", 1],
     "effect": ["shout"],
     "arity": ["timer", "late"],
-    "fact": ["fact", "done", -1],
+    "fact": ["fact", "done", 0.5],
     "retract": ["retract", "done", 1],
     "store": ["write", "disk", 1],
     "ticket": ["truncate", "log", 0],

@@ -138,6 +138,8 @@ public enum Metric: Equatable, Sendable {
   case latency(String, Ticks)
   /// A request was refused, with the reason.
   case refused(String)
+  /// A client has got an error as an answer. It may try the request again.
+  case errorAnswer
   /// A named resource, such as `window`, became saturated (true) or available again (false).
   case saturated(String, Bool)
   /// The node has entered a named mode, such as `SYNC_WS`. Reports draw modes as bands over time.

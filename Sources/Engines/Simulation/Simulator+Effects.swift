@@ -104,6 +104,7 @@ extension Simulator {
       stores[host][position].faultSources.isEmpty
       ? stores[host][position].beginWrite(write, at: now)
       : stores[host][position].writeWithFaults(write, at: now, &tally)
+    stores[host][position].busyTime.recordWrite(from: now, until: time)
     // The incarnation identifies writes that a crash cancels.
     enqueueEvent(
       .stored, at: time, slot: hosts[host].incarnation, to: UInt16(host),

@@ -15,6 +15,18 @@ extension Simulator {
     }
   }
 
+  private func recordBusiestStore() {
+    for (host, devices) in stores.enumerated() {
+      for (index, device) in devices.enumerated()
+      where device.busyTime.total(until: now) > meter.busiestStore.time {
+        let store = storeName(UInt16(index), ofHost: host)
+        meter.busiestStore = (
+          "'\(store)' of \(name(ofHost: host))", device.busyTime.total(until: now)
+        )
+      }
+    }
+  }
+
   /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
@@ -28,6 +40,7 @@ extension Simulator {
       (name(ofHost: $0), Int(hosts[$0].cores), hosts[$0].isCorrect)
     }
     meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
+    recordBusiestStore()
     // A quiescent system stays idle for the rest of the planned duration.
     let isIdleUntilEnd = ending == .quiet && plan.duration != .never
     let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now

@@ -17,13 +17,18 @@ extension Measurements {
     return Bottleneck(resource: resource, node: worst.node, percent: UInt64(clamping: percent))
   }
 
+  /// The use of cores, links and stores, busiest first.
+  public var hardwareUse: [Bottleneck] {
+    ["cores", "link", "store"].compactMap(saturation).sorted { $0.percent > $1.percent }
+  }
+
   /// Returns the resource that limits the system, if one stands out.
   ///
-  /// Cores, links and faults take priority, because they cause the other queues to fill. With
+  /// Hardware and faults take priority, because they cause the other queues to fill. With
   /// `isTooSlow`, less saturation counts: a percentile suffers long before the throughput does.
   public func bottleneck(isTooSlow: Bool) -> Bottleneck? {
     if throughput.keepsUp == true, !isTooSlow { return nil }
-    let physical = ["cores", "link"]
+    let physical = hardwareUse.map(\.resource)
     let serverResources = busy.map(\.name).filter { !(physical + clientResources).contains($0) }
     // Without any answer, full lanes are an effect and not the cause.
     let others = ["faults"] + serverResources + (load.completed > 0 ? clientResources : [])

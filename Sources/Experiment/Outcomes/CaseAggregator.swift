@@ -15,6 +15,8 @@ public struct CaseAggregator: Sendable {
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
   public var faultScope = FaultScope()
+  /// See ``CaseReport/defaults``.
+  public var defaults: [ScenarioFieldValue] = []
   public var point = SweepPoint()
   /// Whether the report lists every seed, and not only those that fail.
   public var keepsEverySeed = false
@@ -88,6 +90,10 @@ public struct CaseAggregator: Sendable {
     (report.point, report.leadsWithMismatch) = (point, leadsWithMismatch)
     report.runs = UInt64(seeds.count)
     copyMeasurementsToReport(&report)
+    let unused = report.measured.memory.stores.filter { $0.value == 0 }.map {
+      "stores.\($0.key).delay"
+    }
+    report.defaults = defaults.filter { !unused.contains($0.path) }
     report.properties = propertySummaries(first: seeds.first?.seed, replay)
     report.specs = totals.specs.sorted { $0.name < $1.name }
     report.figures = expectations.figures.map { name, unit, limit in

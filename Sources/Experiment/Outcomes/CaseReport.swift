@@ -38,6 +38,8 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   public var drawn: [ScenarioFieldValue] = []
   /// The defaults that the system derived from other fields. Empty if they differ between seeds.
   public var computed: [ScenarioFieldValue] = []
+  /// The delays and costs that shape the latency, and that the scenario has left to their defaults.
+  public var defaults: [ScenarioFieldValue] = []
   /// The failing seeds, or all seeds if ``CaseAggregator/keepsEverySeed`` is set.
   public var listedSeeds: [SeedSummary] = []
   public var distinctDigests: UInt64 = 0
@@ -106,7 +108,7 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
     if all.isEmpty, limit != nil { all = [Requirement("the run", uncheckedBecause: cause)] }
     if traps.contains(where: { $0.child != nil }) {
       // The seeds that a failed child has prevented might have met the expectations.
-      all = [Requirement("the other seeds", uncheckedBecause: "the child failed")]
+      all = [Requirement("the other seeds", uncheckedBecause: "your program failed")]
     }
     if hasDefinitelyFailed { all.append(Requirement("the case", isMet: false)) }
     if isUnconfirmed {

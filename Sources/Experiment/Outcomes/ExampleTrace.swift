@@ -40,6 +40,8 @@ public struct ExampleTrace: Equatable, Sendable {
   public var violatingSteps: [UInt64]
   /// The violation or the unmet obligation, as the property's monitor describes it.
   public var explanation: String?
+  /// Lines that a summary shows in place of the steps, such as a ledger's events.
+  public var drawing: [String] = []
   /// The step that the specification does not allow, in a search that checks steps.
   public var mismatch: SpecMismatch?
 

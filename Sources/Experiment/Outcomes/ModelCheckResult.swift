@@ -10,6 +10,8 @@ public struct ModelCheckResult: Sendable {
     case compiled
     /// A TLA+ module.
     case tla
+    /// A ledger's application, under each order of its events.
+    case orders
   }
 
   public var model: String
@@ -34,6 +36,8 @@ public struct ModelCheckResult: Sendable {
   public var reductions: [String] = []
   /// Whether the search has covered any loss, duplication and order of messages.
   public var coversAnyDelivery = false
+  /// The number of orders of an application's events, if all were tried. It stops at `UInt64.max`.
+  public var orders: UInt64?
   /// The reasons why other searches were given up before this one, each as a clause.
   public var searchNotes: [String] = []
   /// A property that fails if messages are duplicated more often than the bounds allow.

@@ -39,7 +39,7 @@ public struct Requirement: Canonical {
     case _ where expected.isMet(by: found): self.init(subject, isMet: true)
     case .inconclusive, .notFound: self.init(subject, uncheckedBecause: reason)
     case .vacuous where expected.verdicts.contains(.holds):
-      self.init(subject, uncheckedBecause: "\(subject) was not exercised")
+      self.init(subject, uncheckedBecause: "\(subject) is vacuous")
     default: self.init(subject, isMet: false)
     }
   }

@@ -111,6 +111,8 @@ public struct RequestCounts: Canonical {
   public var unfinished: UInt64 = 0
   /// Requests never sent because their client was down. Latencies count them as unfinished.
   public var missed: UInt64 = 0
+  /// Answers that were errors. A request can get several, and complete all the same.
+  public var errors: UInt64 = 0
 
   public init() {}
 
@@ -121,6 +123,7 @@ public struct RequestCounts: Canonical {
     left.rejected &+= right.rejected
     left.unfinished &+= right.unfinished
     left.missed &+= right.missed
+    left.errors &+= right.errors
   }
 }
 

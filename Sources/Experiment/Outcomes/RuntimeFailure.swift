@@ -45,7 +45,7 @@ public struct ChildFailure: Error, Canonical {
   }
 
   public var kind: Kind
-  /// A clause that begins with "the child".
+  /// A clause that begins with "your program".
   public var summary: String
   /// The evidence, such as the input, the reply and the end of the child's standard error.
   public var details: [String]

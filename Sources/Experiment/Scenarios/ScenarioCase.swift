@@ -1,3 +1,4 @@
+import Cryptography
 public import Diagnostics
 
 /// One configuration from a scenario file, after expanding `cases:` and `sweep:`.
@@ -32,6 +33,26 @@ public struct ScenarioCase: Sendable {
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
   public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
     sourceTextAndRange(at: substitutedTree.location(of: path))
+  }
+
+  /// The delays and costs that the case does not set, with their values.
+  public var defaultTimes: [Named<String>] {
+    let tree = substitutedTree
+    let stores = scenario.stores.filter {
+      $0.value.delay != .none && tree["stores"]?[$0.name]?["delay"] == nil
+    }.map { "stores.\($0.name).delay" }
+    var times = stores.isEmpty ? [] : settings.filter { stores.contains($0.name) }
+    if tree["links"]?["default"]?["delay"] == nil,
+      scenario.links.allSatisfy({ $0.delay ?? Delay.none == Delay.none })
+    {
+      times.append(Named("links.default.delay", "0 ms"))
+    }
+    if tree["costs"] == nil, scenario.classes.isEmpty,
+      scenario.costs.allSatisfy({ $0.value == .zero })
+    {
+      times.append(Named("costs", "0 ms"))
+    }
+    return times
   }
 
   /// The tree without disabled fields, and with the values of its variables in their places.

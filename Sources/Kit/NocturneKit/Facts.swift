@@ -31,8 +31,7 @@ extension Facts {
   public var data: [FactDatum] { (0..<values.count).map { .number(values[$0]) } }
 }
 
-/// The type of a fact's field: a non-negative integer, `Bool`, `String`, `NodeID`, `Ticks` and
-/// `Digest`.
+/// The type of a fact's field: an integer, `Bool`, `String`, `NodeID`, `Ticks` and `Digest`.
 public protocol FactValue {
   /// The format in which reports print the value.
   static var factKind: ValueKind { get }
@@ -51,7 +50,12 @@ extension FactValue where Self: BinaryInteger {
   public var factValue: UInt64 { UInt64(self) }
 }
 
-extension Int: FactValue {}
+extension Int: FactValue {
+  public static var factKind: ValueKind { .signed }
+  public var factValue: UInt64 { factDatum.code }
+  public var factDatum: FactDatum { FactDatum(Int64(self)) }
+}
+
 extension UInt8: FactValue {}
 extension UInt16: FactValue {}
 extension UInt32: FactValue {}

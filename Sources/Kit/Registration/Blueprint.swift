@@ -50,6 +50,8 @@ public struct Blueprint<N: Node>: Sendable {
   private(set) var compileFormulas: @Sendable ([PropertyFormula]) -> [Property<N.S.Fact>] = { _ in
     []
   }
+  /// Each run starts with a copy of it.
+  package var narrator: (any FailureNarrator<N.S.Fact>)?
   private let nodes: Nodes
 
   /// Describes how a scenario becomes a cluster whose nodes can be Byzantine.
@@ -112,7 +114,7 @@ public struct Blueprint<N: Node>: Sendable {
   }
 
   /// Returns the form of a property that a search can monitor; nil if it has none.
-  func searchedProperty(_ name: String, in scenario: Scenario) -> Property<N.S.Fact>? {
+  package func searchedProperty(_ name: String, in scenario: Scenario) -> Property<N.S.Fact>? {
     (formulas + compileFormulas(scenario.formulas)).first {
       $0.name == name && ($0.formula != nil || $0.makeSearchMonitor != nil)
     }
@@ -133,7 +135,7 @@ public struct Blueprint<N: Node>: Sendable {
     let setup = SimulationSetup(
       scenario: scenario, request: request, cluster: cluster(scenario, cryptographer),
       cryptographer: cryptographer, properties: properties + compileFormulas(scenario.formulas),
-      requestTimer: requestTimer, projection: projection)
+      requestTimer: requestTimer, projection: projection, narrator: narrator)
     var outcome =
       switch nodes.kind {
       case .correct(let driver): try setup.simulate(setup.cluster, driver) { $0 }

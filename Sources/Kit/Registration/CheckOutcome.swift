@@ -1,3 +1,4 @@
+package import Scenarios
 import TemporalLogic
 public import Diagnostics
 public import Faults
@@ -58,4 +59,12 @@ public struct ScriptedCounterexample: Sendable {
   public let isLiveness: Bool
   /// The index of the first step of the loop that repeats for ever; nil if the run ends.
   public var loopStart: Int?
+  /// The events of an application, in place of steps. Their times give their order.
+  package var events: [ClientEvent] = []
+}
+
+extension ScriptedCounterexample {
+  package init(property: String, events: [ClientEvent], isLiveness: Bool) {
+    self.init(property: property, steps: [], isLiveness: isLiveness, events: events)
+  }
 }

@@ -19,7 +19,7 @@ extension CheckSettings {
       let hint: String? =
         switch kind {
         case .forge:
-          "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or a child's 'forge'"
+          "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or your program's 'forge'"
         case .longRound: "bring the timers' delays closer together, or remove 'heals'"
         case .commands where commands == Self.maxBound && !statedFields.contains(path):
           "shorten the file to at most \(commands) events"
@@ -54,7 +54,7 @@ extension CheckSettings {
     switch kind {
     case .timers:
       return ("timers", "the \(noun) \(names) could have fired more often", "timers: 2")
-    case .views: return ("views", "steps towards a later view were withheld", "views: 2")
+    case .views: return ("views", "no later view was explored", "views: 2")
     case .commands:
       return ("commands", "a client could have sent more requests", "commands: \(commands)")
     case .clock:

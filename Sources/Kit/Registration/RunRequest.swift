@@ -85,6 +85,8 @@ public struct RunOutcome: Sendable {
   public var panic: String?
   /// Whether there were panics, and all were in Byzantine nodes.
   public var hasOnlyByzantinePanics = false
+  /// The failure of ``RunRequest/property`` in the system's own terms, such as a ledger's events.
+  package var narration: ExampleTrace?
   /// The result of ``RunRequest/export``.
   public var exported: RunExport.Content?
 }

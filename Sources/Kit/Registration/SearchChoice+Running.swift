@@ -82,7 +82,7 @@ extension SetObstacle {
       "each duplicate of \(type) changes a node, so duplicates keep to their budget"
     case .endlessVersions(let type):
       "a node sends many different \(type), so duplicates keep to their budget"
-    case .withheldStep: "a step was withheld, so duplicates keep to their budget"
+    case .withheldStep: "a limit has left out a step, so duplicates keep to their budget"
     case .runBeyondBounds(let property):
       "\(property) fails with enough duplicates, so they keep to their budget"
     case .unsupported(let feature): "the set search does not support \(feature)"

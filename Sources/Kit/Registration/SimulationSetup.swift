@@ -16,6 +16,7 @@ struct SimulationSetup<N: Node> {
   let properties: [Property<N.S.Fact>]
   let requestTimer: N.S.Timer?
   let projection: (any FactProjection.Type)?
+  let narrator: (any FailureNarrator<N.S.Fact>)?
 
   /// Runs the seed.
   ///
@@ -48,12 +49,15 @@ struct SimulationSetup<N: Node> {
     let checked = properties.filter {
       request.property.map([$0.name].contains) ?? scenario.properties.contains($0.name)
     }
+    let narrating = narrator.map(NarratingMonitor.init)
     let simulator = Simulator(
-      nodes, cryptographer: cryptographer, plan: plan, properties: checked, stepMonitors: monitors,
+      nodes, cryptographer: cryptographer, plan: plan,
+      properties: checked + (narrating.map { [$0.property] } ?? []), stepMonitors: monitors,
       driver: driver)
     simulator.factNamer = makeFactNamer(byzantine: plan.faults.byzantine)
     if let projection { simulator.watchPropositions(of: projection, besides: N.S.Fact.labels) }
     var outcome = try simulator.run(scenario, stores: cluster.stores)
+    narrating?.finish(&outcome, of: checked)
     outcome.record.specs += refused
     if request.until != nil {
       outcome.states = cluster.members.indices.map {

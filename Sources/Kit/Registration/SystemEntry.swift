@@ -37,6 +37,9 @@ public struct SystemEntry: Sendable {
   /// The host of the nodes, if they live in a child process.
   package private(set) var host: (any NodeHost)?
 
+  /// The properties and mutants of the protocol that `check.consensus: assumed` leaves out; nil if
+  /// the system is no application.
+  package private(set) var consensusNames: [String]?
   /// The files that `run` can write at the end; nil if the system offers none.
   public private(set) var export: RunExport?
   /// The modules against which `--spec` checks every step.
@@ -171,6 +174,20 @@ public struct SystemEntry: Sendable {
     var entry = self
     entry.specs.append(binding)
     entry.schema.specProperties.append(binding.property)
+    return entry
+  }
+
+  /// Returns a copy that has another search for `check.consensus: assumed`.
+  package func assumingConsensus(
+    named names: [String],
+    by orders: @escaping @Sendable (Scenario, CheckSettings, ModelCheckRequest) -> CheckOutcome
+  ) -> SystemEntry {
+    var entry = self
+    entry.consensusNames = names
+    entry.search = { [search] scenario, check, request, specs throws(ModelCheckError) in
+      check.consensus == .assumed
+        ? orders(scenario, check, request) : try search(scenario, check, request, specs)
+    }
     return entry
   }
 

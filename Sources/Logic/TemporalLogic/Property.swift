@@ -101,6 +101,9 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
     return patterns.contains { schema.propositions[$0.proposition].name == proposition }
   }
 
+  /// Whether the formula compares something with a parameter of the run, such as the quorum.
+  public var usesParameter: Bool { text.usesParameter }
+
   /// Whether the formula has a time bound.
   public var hasTimeBound: Bool { text.bound != nil }
 

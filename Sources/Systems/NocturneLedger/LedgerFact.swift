@@ -6,7 +6,7 @@ public import NocturneKit
   "joined", "offered", "admitted", "submitted", "rejected", "ordered", "exec", "bound", "refused",
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
   "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators",
-  "reads", "prepared", "abandoned", "application", "panicked")
+  "reads", "prepared", "abandoned", "application", "panicked", "folded")
 public enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
@@ -62,9 +62,12 @@ public enum LedgerFact: Labelled {
   case prepared(replica: UInt16, view: UInt32, slot: UInt64, batch: Digest)
   /// A client has stopped for good with this command open.
   case abandoned(command: Digest)
-  indirect case application(ApplicationFact)
+  /// The facts that the application has emitted for one event.
+  case application([ApplicationFact])
   /// The application has failed on an event.
   indirect case panicked(String)
+  /// The application has accepted or discarded an event. Only reports use it.
+  indirect case folded(FoldedEvent)
 
   /// The fact as a restarted client emits it: it may already have been emitted before the crash.
   var afterRestart: LedgerFact {

@@ -44,7 +44,7 @@ extension Command {
         (external, hosted) = (child, Program(systems: [child.system], audit: program.audit))
         (hosted.application, hosted.applicationHost) = (child.application, child)
       } else if [.audit, .ledger].contains(arguments.command) {
-        throw ChildFailure(.invalid, "the child has nodes, and is not a ledger's application")
+        throw ChildFailure(.invalid, "your program has nodes, and is not a ledger's application")
       } else {
         let child = try ExternalProgram(started, verifiesEveryRun: arguments.has(.verify)) {
           RunFailure.childFailed($0).printError(arguments, console).exit()

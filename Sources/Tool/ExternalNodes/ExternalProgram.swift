@@ -78,7 +78,7 @@ package final class ExternalProgram: NodeHost {
       $0.failureAtExit = $0.failureAtExit ?? failure
       return $0.failureAtExit
     }
-    return reason.map { [Requirement("the child", uncheckedBecause: $0)] } ?? []
+    return reason.map { [Requirement("your program", uncheckedBecause: $0)] } ?? []
   }
 
   package func identifyCode() throws(ChildFailure) -> [UInt8] { try command.identifyCode() }
@@ -88,7 +88,7 @@ package final class ExternalProgram: NodeHost {
     guard child.hello == helloLine else {
       throw child.process.terminate(
         after: ChildFailure(
-          .nondeterministic, "the child is not deterministic: a new process said another hello",
+          .nondeterministic, "your program is not deterministic: a new process said another hello",
           input: Array("none".utf8), helloLine, child.hello))
     }
     return child
@@ -269,7 +269,7 @@ package final class ExternalProgram: NodeHost {
       record.searchNotes.append("with duplicates beyond the budget, \(failure.summary)")
       return CheckOutcome(record: record, scripts: outcome.scripts)
     }
-    var premise = "the child's description of its state is complete"
+    var premise = "your program's description of its state is complete"
     // If the time ran out during a slow step, the search has left that step out.
     if conversation.failure?.kind != .timedOut || !shouldStop() || found?.record.limit == nil
       || found?.scripts.isEmpty != true

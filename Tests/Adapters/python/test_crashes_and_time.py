@@ -238,4 +238,4 @@ serve(N, "n", facts=[Fact("asked", "job"), Fact("done", "job")]); raise SystemEx
         self.write(node % -1, "n: 1\nduration: 1 s", formula)
         self.nocturne(0, "run", "n.yaml")
         self.write(node % 8, "n: 1\nduration: 1 s", formula)
-        self.assertIn("done(job: 8) is awaited", self.nocturne(1, "run", "n.yaml"))
+        self.assertIn("waits for done(job: 8)", self.nocturne(1, "run", "n.yaml"))

@@ -113,7 +113,7 @@ class DeclarationTests(test_verdicts.NodeTest):
         formula = 'Property("InTime", "G (bad -> F[<= within after healed] good)")'
         fields = "n: 1\nduration: 2 s\nliveness: {after: 200 ms}"
         self.write(node, fields, f"properties=[{formula}], deadline=150 * MS")
-        self.assertIn("2 hold", self.text(0, "run", "n.yaml"))
+        self.assertIn("holds NoPanic, InTime", self.text(0, "run", "n.yaml"))
         self.text(1, "run", "n.yaml", "--set", "liveness.within=50 ms")
 
     def test_a_hunt_demands_what_is_due_after_healing(self):
@@ -129,7 +129,7 @@ class DeclarationTests(test_verdicts.NodeTest):
         (self.folder / "Idle.tla").write_text(IDLE)
         self.write(START.format("pass"), "n: 1", 'spec=Spec("Idle.tla", facts={"seen": "chose"})')
         self.text(2, "run", "n.yaml", "--spec")
-        self.unchecked("Spec:Idle was not exercised", "hunt", "n.yaml", "--spec", "--runs", "3")
+        self.unchecked("Spec:Idle is vacuous", "hunt", "n.yaml", "--spec", "--runs", "3")
 
     def test_a_reply_to_an_unknown_client(self):
         node = (

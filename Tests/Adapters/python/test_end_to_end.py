@@ -86,15 +86,17 @@ class TemplateTests(ProgramTest):
     def behaves_like_swift(self, language):
         options = {"cwd": self.new(language), "PYTHONPATH": None}
         output = self.expect(0, "./nocturne", "run", "my-vote", **options)
-        self.assertIn("./nocturne replay", output)
+        self.assertIn("next: ./nocturne hunt", output)
         self.assertNotIn("--node", output)
         shrink = ["shrink", "my-vote", "--case", "broken", "--out", "fork.yaml"]
         self.expect(0, "./nocturne", *shrink, **options)
         self.assertIn("Agreement", self.expect(0, "./nocturne", "replay", "fork.yaml", **options))
 
-        ours = self.expect(0, "./nocturne", "check", "my-vote", **options)
-        swift = self.expect(0, PROGRAM, "check", ROOT / "scenarios/examples/signed-vote.yaml")
-        for figure in (r"a run of \d+ steps; none is shorter", r"correct yes [\d,]+ complete"):
+        ours = self.expect(0, "./nocturne", "check", "my-vote", "--verbose", **options)
+        swift = self.expect(
+            0, PROGRAM, "check", ROOT / "scenarios/examples/signed-vote.yaml", "--verbose"
+        )
+        for figure in (r"a run of \d+ steps; none is shorter", r"complete states [\d,]+ distinct"):
             self.assertIn(re.search(figure, swift)[0], ours)
 
     def test_python(self):

@@ -122,7 +122,7 @@ class HealedTests(test_verdicts.NodeTest):
         self.write(JOB, 'n: 4\nduration: 1 s\ngst: 500 ms\nformulas: {P: "F[<= 600ms] healed"}')
         self.text(0, *HUNT, "--strategy", "deaths")
         late = "crashes=[{node: replica 2, at: 550 ms}]"
-        self.assertIn("'healed' before 550 ms", self.text(0, *HUNT, "--set", late))
+        self.assertIn("'healed' before 550 ms", self.text(0, *HUNT, "--set", late, "--verbose"))
         broken = "formulas.P='G (healed -> F[<= 100ms] bad)'"
         self.text(1, "hunt", "n.yaml", "--runs", "1", "--set", broken, "--out", "found")
         saved = [file.read_text() for file in (self.folder / "found").rglob("P-*.yaml")]

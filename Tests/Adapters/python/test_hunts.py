@@ -28,7 +28,7 @@ class HuntTests(test_verdicts.NodeTest):
         self.write(
             IDLE, 'n: 1\nexpect: {Live: [holds, presumably-violated]}\nformulas: {Live: "F good"}'
         )
-        self.assertIn("Live violated", self.text(1, *SEEDS))
+        self.assertIn("Live presumably-violated", self.text(1, *SEEDS))
 
     def test_a_deadline_is_not_missed_before_its_time(self):
         for node, bound, code, verdict in [
@@ -116,7 +116,7 @@ class HuntTests(test_verdicts.NodeTest):
             self.write(node, fields)
             self.text(0, *SEEDS)
             self.write(node.replace('emit("good")', 'emit("bad")'), fields)
-            self.assertIn("P violated", self.text(1, *SEEDS, "--budget", "1"))
+            self.assertRegex(self.text(1, *SEEDS, "--budget", "1"), "P (presumably-)?violated")
 
     def test_a_failed_write_persists_beside_a_later_one(self):
         node = """

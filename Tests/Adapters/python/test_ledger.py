@@ -125,7 +125,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
             ("state['\\ud800'] = 1", "UnicodeEncodeError"),
             ("raise ValueError from KeyError(7)", "caused by KeyError: 7"),
             ("return False", "returns nothing"),
-            ("self.emit('owns', -1)", "integers from 0"),
+            ("self.emit('owns', 0.5)", "only strings"),
         ):
             self.write(fold, fields="properties: [Agreement]")
             self.assertIn(words, " ".join(self.nocturne(1, "run", "a.yaml").split()))
@@ -147,12 +147,10 @@ class LedgerTests(test_end_to_end.ProgramTest):
 
     def test_check_tries_the_other_order(self):
         fold = "assert event.client == 'ada' or state\nstate['k'] = 1"
-        self.write(
-            fold, line(0) + line(1, "bob"), "n: 1\nproperties: [Agreement]\ncheck: {timers: 0}"
-        )
+        self.write(fold, line(0) + line(1, "bob"), "n: 1\nproperties: [Agreement]")
         self.nocturne(0, "run", "a.yaml")
         self.assertIn("AssertionError", self.nocturne(1, "check", "a.yaml", "--save", "found.yaml"))
-        self.nocturne(0, "run", "found.yaml")
+        self.nocturne(1, "run", "found.yaml")
 
     def test_an_event_without_an_outcome_is_no_success(self):
         # L1 excuses a client that crashed. It does not excuse a run that ends without progress.
@@ -167,7 +165,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
     def test_a_rate_must_reach_the_last_event_of_each_client(self):
         load = "n: 1\nclients: {load: {every: 4 s}}"
         for code, events, words in (
-            (0, line(0) * 5 + line(0, "bob"), "expectations are met"),
+            (0, line(0) * 5 + line(0, "bob"), "PASSED"),
             (2, line(0) * 7 + line(0, "bob"), "1 without an outcome"),
             (65, line(0, 1), "a.jsonl:1:1: error: client 0 has no events"),
         ):

@@ -46,10 +46,10 @@ HUNT = ("hunt", "n.yaml", "--runs", "1", "--budget", "1")
 
 # The duration is 1 s. Each row has a formula, a script, more fields, an exit code and a text.
 TABLE = [
-    ("F leads", [(500, LEAD)], "", 0, "nothing was awaited at 1 s"),
-    ("F leads", [(1500, LEAD)], "", 0, "came by 1.5 s; the bound is 32 s (settle 32 × 1 s)"),
-    ("F leads", [(32_000, LEAD)], "", 0, "came by 32 s"),
-    ("F leads", [(32_001, LEAD)], "", 1, "has not come by 32 s (settle 32 × 1 s)"),
+    ("F leads", [(500, LEAD)], "", 0, "no wait was open at 1 s"),
+    ("F leads", [(1500, LEAD)], "", 0, "ended at 1.5 s; the bound is 32 s (settle 32 × 1 s)"),
+    ("F leads", [(32_000, LEAD)], "", 0, "ended at 32 s"),
+    ("F leads", [(32_001, LEAD)], "", 1, "until the bound of 32 s (settle 32 × 1 s)"),
     ("F leads", [(51_000, LEAD)], "", 1, "'act' of replica 0, at 51 s. If the system is only slow"),
     ("F leads", [(51_000, LEAD)], "settle: 128", 0, "the bound is 128 s"),
     ("F leads", [(51_000, LEAD)], PAUSES[0] % 2000, 0, "64 s (settle 32 × 2 s)"),
@@ -57,9 +57,9 @@ TABLE = [
     ("F leads", [(51_000, LEAD)], LATE_DEATH, 0, "32 × 2 s"),
     ("F leads", [(9000, LEAD)], "limits: {events: 8}", 2, "raise 'limits'"),
     ("F leads", [(9000, LEAD)], "limits: {virtualTime: 8 s}", 2, "raise 'limits'"),
-    (RESPONSE, [(900, ASK[0]), (1100, ASK[1]), (2000, SERVE[0])], "", 0, "came by 2 s"),
+    (RESPONSE, [(900, ASK[0]), (1100, ASK[1]), (2000, SERVE[0])], "", 0, "ended at 2 s"),
     (DEADLINE, [(900, ASK[0]), (2401, SERVE[0])], "", 1, "the bound is 1500.000 ms"),
-    (NESTED, [(900, BLINK), (2000, TURN[0]), (9000, TURN[1])], "", 0, "came by 9 s"),
+    (NESTED, [(900, BLINK), (2000, TURN[0]), (9000, TURN[1])], "", 0, "ended at 9 s"),
     (NESTED, [(900, BLINK), (2000, TURN[1]), (9000, TURN[0])], "", 1, "--set settle=128"),
     ("G F blink", [(16_001, BLINK)], "", 0, "P held from 16 s to 32 s (settle 32 × 1 s)"),
     ("G F blink", [(15_999, BLINK), (16_001, LEAD)], "", 1, "fails from 16 s to 32 s"),
@@ -115,7 +115,7 @@ class ProgressTests(test_saving.SmallSystemTest):
     def test_shrinking_does_not_shorten_the_wait(self):
         self.write_script("F leads", [(70_000, LEAD)], PAUSES[0] % 2000)
         self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml")
-        self.assertIn("by 64 s (settle 64 × 1 s)", self.nocturne(0, "run", "small.yaml"))
+        self.assertIn("of 64 s (settle 64 × 1 s)", self.nocturne(0, "run", "small.yaml"))
 
     def test_a_pause_does_not_shrink_to_one_without_end(self):
         # Only a node that has been paused misses its moment.

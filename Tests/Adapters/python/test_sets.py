@@ -27,7 +27,9 @@ FORGER = "check: {byzantine: {nodes: replica 0%s}%s}"
 class SetSearchTests(test_saving.SmallSystemTest):
     def sets(self, code, node, fields, *words):
         return " ".join(
-            self.check(code, node, fields, "G !bad", "--reduce", "sets", *words).split()
+            self.check(
+                code, node, fields, "G !bad", "--reduce", "sets", "--verbose", *words
+            ).split()
         )
 
     def both(self, code, node, fields):
@@ -35,10 +37,10 @@ class SetSearchTests(test_saving.SmallSystemTest):
         return self.sets(code, node, fields)
 
     def test_a_proof_covers_duplicates_only_if_they_are_harmless(self):
-        self.assertIn("with any loss, duplication and order", self.both(0, ONCE, "n: 3"))
+        self.assertIn("any loss, duplication and order", self.both(0, ONCE, "n: 3"))
         for update in ("self.votes + [sender]", "(self.votes + [0])[:3]"):
             text = self.both(0, VOTES % update, "n: 3")
-            self.assertNotIn("with any loss", text)
+            self.assertNotIn("any loss", text)
             self.assertIn("duplicates", text)
             fields = "n: 3\ncheck: {budgets: {duplicate: 1}}"
             self.sets(1, VOTES % update, fields, "--save", "found.yaml")

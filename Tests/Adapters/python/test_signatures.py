@@ -98,8 +98,8 @@ class SignatureTests(test_verdicts.NodeTest):
             [
                 "KeyError (n.py:N)",
                 "KeyError (n.py:N)",
-                "the child did not answer in time (timer tick)",
-                "the child was killed by signal 6 (timer tick)",
+                "your program did not answer in time (timer tick)",
+                "your program was killed by signal 6 (timer tick)",
             ],
         )
         for each in found:

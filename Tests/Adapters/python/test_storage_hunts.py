@@ -24,7 +24,7 @@ class StorageHuntTests(test_verdicts.NodeTest):
         for bug in bugs:
             with self.subTest(bug):
                 self.write(node.replace("BUG", bug), fields, options)
-                self.assertIn("P violated", self.text(1, *HUNT, "--runs", "2000"))
+                self.assertRegex(self.text(1, *HUNT, "--runs", "2000"), "P (presumably-)?violated")
         self.write(node.replace("BUG", "False"), fields, options)
         self.text(0, *HUNT, "--runs", "200", "--strategy", "storage")
 
@@ -81,7 +81,7 @@ class StorageHuntTests(test_verdicts.NodeTest):
         words = (*HUNT, "--runs", "200", "--strategy", "triggers,leaders,storage")
         self.text(1, *words)
         report = self.text(0, *words, "--set", "gst=100 ms")
-        self.assertIn("not tried: outages and store faults after 100 ms", report)
+        self.assertIn("outages and store faults after 100 ms", report)
 
     def test_no_slow_write_outlasts_gst(self):
         node = """
@@ -123,4 +123,4 @@ class StorageHuntTests(test_verdicts.NodeTest):
     def test_the_strategy_needs_a_restart_or_an_error(self):
         model = "assumes: {storage: [power-loss], replicas: {recovers: false}}"
         self.write(FIVE_WRITES.replace("BUG", "True"), GOAL + model)
-        self.assertIn("not tried: storage, restarts", self.text(0, *HUNT, "--runs", "200"))
+        self.assertIn("forgeries, storage", self.text(0, *HUNT, "--runs", "200"))

@@ -17,10 +17,18 @@ BUGS = {
 
 
 class TextbookTests(test_end_to_end.ProgramTest):
-    def hunt(self, code, name, *words, runs="2000"):
+    def on_example(self, code, command, name, *words):
         node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name}.py")])
         scenario = EXAMPLES / f"textbook/{name}.yaml"
-        return self.expect(code, PROGRAM, "--node", node, "hunt", scenario, "--runs", runs, *words)
+        return self.expect(code, PROGRAM, "--node", node, command, scenario, *words)
+
+    def hunt(self, code, name, *words, runs="2000"):
+        return self.on_example(code, "hunt", name, "--runs", runs, *words)
+
+    def test_paxos_is_proved_within_bounds_that_catch_its_bug(self):
+        self.assertIn("verdict: Agreement holds", self.on_example(0, "check", "paxos"))
+        text = self.on_example(1, "check", "paxos", "--set", "mutant=forgetsAccepted")
+        self.assertIn("verdict: Agreement violated", text)
 
     def test_no_alarm(self):
         runs = str(count("NOCTURNE_HUNTED_RUNS", 250, quick=100))

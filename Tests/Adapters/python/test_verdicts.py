@@ -96,7 +96,7 @@ class UncheckedTests(NodeTest):
     def test_agreement_without_a_decision(self):
         self.write(JOB, "n: 2\ncheck: {}\nexpect: {P: holds}\n" + ONE_VALUE)
         for words in [["run"], ["check"], ["hunt", "--runs", "5"]]:
-            self.unchecked("P was not exercised", words[0], "n.yaml", *words[1:])
+            self.unchecked("P is vacuous", words[0], "n.yaml", *words[1:])
 
     def test_a_child_that_does_not_end(self):
         self.write(JOB, "n: 2", after="time.sleep(600)")
@@ -108,7 +108,7 @@ class UncheckedTests(NodeTest):
     def test_a_formula_that_is_never_exercised(self):
         self.write(JOB, 'n: 2\nformulas: {P: "G (bad -> good)"}\ncheck: {}')
         for words in [["run"], ["check"], ["hunt", "--runs", "5"]]:
-            self.unchecked("P was not exercised", words[0], "n.yaml", *words[1:])
+            self.unchecked("P is vacuous", words[0], "n.yaml", *words[1:])
         self.text(0, "run", "n.yaml", "--set", "expect={P: vacuous}")
         self.write(JOB, 'n: 2\nformulas: {P: "forall v: G !chose(value: v)"}')
         for command in ["run", "check"]:

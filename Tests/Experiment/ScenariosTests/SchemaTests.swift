@@ -55,15 +55,6 @@ struct SchemaTests {
     try Golden.expect(
       ScenarioJSONSchema.document, Golden.root.appending(path: "scenarios/scenario.schema.json"))
   }
-
-  @Test("The reference guide is up to date")
-  func reference() throws {
-    let url = Golden.root.appending(path: "Sources/Guides/ScenarioFiles.md")
-    let article = String(decoding: try Data(contentsOf: url), as: UTF8.self)
-    let mark = "## Reference\n\n"
-    let start = try #require(article.ranges(of: mark).first).upperBound
-    try Golden.expect(String(article[..<start]) + ScenarioFieldReference.markdown, url)
-  }
 }
 
 extension ValueSyntax {

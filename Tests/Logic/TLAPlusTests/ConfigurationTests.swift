@@ -9,6 +9,12 @@ struct ConfigurationTests {
     try TLAPlus.Configuration(parsing: SourceText(name: "M.cfg", text: text))
   }
 
+  @Test("A reserved word of modules is a plain name")
+  func reservedWords() throws {
+    let model = try parse("CONSTANTS INSTANCE = INSTANCE S = {LEMMA, THEOREM}")
+    #expect(model.words == ["INSTANCE", "LEMMA", "THEOREM"])
+  }
+
   @Test("Sections end at the next keyword, and lists add up")
   func sections() throws {
     let model = try parse(

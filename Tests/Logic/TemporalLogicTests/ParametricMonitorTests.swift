@@ -255,7 +255,7 @@ struct ParametricMonitorTests {
       [[ToyFact("p", 1, 1)], [ToyFact("p", 2, 1)], [ToyFact("q", 1)], []], every: 1_000)
     #expect(result.verdict == .presumablyViolated)
     #expect(
-      result.obligation == "x = 2, y = 1: q(x: 2) is awaited since step 2 at 2.000 ms"
+      result.obligation == "x = 2, y = 1: the run waits for q(x: 2) since step 2 at 2.000 ms"
     )
     let other = try Self.check("forall x: G (q(x) -> F !q(x))", [[ToyFact("q", 1)], []]).result
     #expect(other.obligation?.hasPrefix("x = 1: G (q(x) -> F !q(x)) is open since step 1") == true)

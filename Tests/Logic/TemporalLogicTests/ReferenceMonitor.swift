@@ -152,6 +152,7 @@ struct ReferenceMonitor {
     let all = answers.map { Int128($0[variable] ?? 0) }
     return switch aggregate {
     case .count: Int128(all.count)
+    case .sum: all.reduce(0, +)
     case .max: all.max() ?? 0
     case .min: all.min() ?? 0
     }

@@ -210,7 +210,12 @@ struct MonitorTests {
         .delivered(client: 1, session: Name(known: "s"), sequence: 3, event: .zero),
         .snapshot(replica: 1, slot: 2), .abandoned(command: .zero),
         .declined(.init(client: Self.key, lane: 1, number: 2, command: .zero)),
-        .application(ApplicationFact(name: "sold", values: ["a", 1])), .panicked("b"),
+        .application([ApplicationFact(name: "sold", values: ["a", -1])]), .panicked("b"),
+        .folded(
+          FoldedEvent(
+            event: ApplicationEvent(
+              time: 1, client: "a", session: "b", type: "c", payload: JSON(1)),
+            effect: ApplicationEffect(result: .discarded("no")), reads: nil)),
       ]
     for fact in facts { #expect(try LedgerFact(canonicalBytes: fact.canonicalBytes) == fact) }
     #expect(Set(facts.map(\.label)).count == LedgerFact.labels.count)

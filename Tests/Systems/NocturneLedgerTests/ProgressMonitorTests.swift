@@ -200,6 +200,6 @@ struct ProgressMonitorTests {
     _ = monitor.observe(fact, .latch, at: RunPosition(step: 1, microseconds: time, node: 0))
     let end = RunPosition(step: 9, microseconds: 5_500_000, node: 0)
     let words = try #require(monitor.finalResult(end: end).obligation)
-    #expect(words.contains("is awaited since step 1 at 2000.000 ms"), "\(words)")
+    #expect(words.contains(") since step 1 at 2000.000 ms"), "\(words)")
   }
 }

@@ -107,7 +107,7 @@ struct SampleLedger {
     let outcomes = before.apply(
       record.batch, hashes: hashes, setup: script.setup, crypto: &script.crypto)
     if !outcomes.effects.isEmpty {
-      records.insert(.results(outcomes.effects.map(\.result)), at: records.count - new.count)
+      records.insert(.results(outcomes.effects.map(\.effect.result)), at: records.count - new.count)
     }
     for outcome in outcomes.bodies {
       switch outcome {

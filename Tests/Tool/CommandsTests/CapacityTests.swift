@@ -51,9 +51,10 @@ final class CapacityTests {
     let sweep = try ask(
       settings + ["sweep={clients.load.rate: [\(rates)]}"], "--seeds", "1..2", "--report",
       "--verbose", command: "run")
-    let met = sweep.output.matches(of: /rate=([0-9.]+)-s +yes/).compactMap { Double($0.1) }
+    let met = sweep.output.matches(of: /rate=([0-9.]+)-s +passed/).compactMap { Double($0.1) }
     let highest = try #require(met.max())
-    let answer = try ask(settings, "--seeds", "1..2", "--report")
+    // Any precision will do, so that both commands make runs of the same length.
+    let answer = try ask(settings, "--seeds", "1..2", "--report", "--precision", "100")
     #expect(highest < 12)
     #expect(abs(try rate(answer) / highest - 1) <= 0.05)
     #expect(answer.output.contains("its cores"))
@@ -184,7 +185,7 @@ final class CapacityTests {
       duration: 2 s
       """
     let answer = try ask([], "--latency", "final.max=5s", "--seed", "1", of: scenario)
-    #expect(answer.exit == .unmet && answer.output.contains("shed"), "\(answer)")
+    #expect(answer.exit == .unmet && answer.output.contains("refused"), "\(answer)")
   }
 
   @Test("The write to the ledger counts for Phoenix")

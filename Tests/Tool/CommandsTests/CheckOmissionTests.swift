@@ -66,7 +66,7 @@ struct CheckOmissionTests {
   func weakenedAdversary() {
     let answer = nocturne([
       "check", "noc-pipeline-large", "--case", "byzantine-primary", "--reduce", "none", "--states",
-      "500", "--property", "Agreement",
+      "500", "--property", "Agreement", "--verbose",
     ])
     #expect(answer.output.contains("nothing was forged for a later slot"), "\(answer)")
   }
@@ -75,7 +75,7 @@ struct CheckOmissionTests {
   func page() throws {
     // The other tests write to the same folder of results, so this case has its own name.
     let answer = try check("cases: [{name: a, set: {clients.load.commands: 1}}, {name: z}]")
-    let path = try #require(answer.output.firstMatch(of: /--verbose, or (.*)\n$/)).1
+    let path = try #require(answer.output.firstMatch(of: /WORD', or (.*)\n$/)).1
     #expect(try path.hasSuffix("/z/check/report.html") && fileText(String(path)).contains("<svg"))
   }
 

@@ -75,8 +75,9 @@ struct CheckPrefixTests {
     let text = Self.twins + "check: {timers: 0, clock: frozen, prefix: [lose: {to: 2}, crash: 2]}"
     let output = try check(text, "--property", "Agreement").check.output
     #expect(output.contains("verdict: Agreement holds"), "\(output)")
-    #expect(output.contains("1 proved after the prefix") && output.contains("begins with the"))
-    #expect(output.contains("starts after 1 scripted step: {lose: {to: 2}}, {crash: 2}"))
+    #expect(output.contains("only runs that begin with the prefix"))
+    let whole = try check(text, "--property", "Agreement", "--verbose").check.output
+    #expect(whole.contains("starts after 1 scripted step: {lose: {to: 2}}, {crash: 2}"))
     #expect(try check(text, "--json").check.output.contains("\"prefix\":{\"steps\":1,"))
   }
 

@@ -39,7 +39,7 @@ struct CheckReportTests {
     let folder = try TemporaryFolder()
     let answer = nocturne(["check", "noc-pipeline", "--case", "small-quorum", "--out", folder.path])
     let lines = answer.output.split(separator: "\n")
-    #expect(lines[0] == "noc-pipeline, case small-quorum: all expectations are met")
+    #expect(lines[0].hasPrefix("PASSED noc-pipeline, case small-quorum: it shows the failure"))
     #expect(lines[1].contains("replicas 1 and 2 decided different batches for slot 1"))
     #expect(lines.count { $0.hasSuffix("← here") } == 2)
     let results = folder.path + "/noc-pipeline/repaired/small-quorum/check/"
@@ -63,29 +63,31 @@ struct CheckReportTests {
       ], quick: 1))
   func oneScreen(line: String) {
     let output = nocturne(["check"] + line.split(separator: " ").map(String.init)).output
-    #expect((10...RunSummary.height).contains(output.count { $0 == "\n" }), "\(output)")
+    #expect((10...40).contains(output.count { $0 == "\n" }), "\(output)")
   }
 
   @Test("Without --case all cases are checked, and the worst decides the exit code")
   func allCases() throws {
     let all = try check()
-    #expect(all.exit == .met && all.output.hasPrefix("mixed, 3 cases: all expectations are met"))
+    #expect(all.exit == .met && all.output.hasPrefix("PASSED mixed, 3 cases: 2 proofs"))
     let limited = try check("--states", "10")
-    #expect(limited.exit == .inconclusive && limited.output.hasPrefix("mixed, 3 cases: UNDECIDED"))
-    #expect(limited.output.contains(/safe +UNDECIDED/) && limited.output.contains(/tiny +yes/))
+    #expect(
+      limited.exit == .inconclusive && limited.output.hasPrefix("INCONCLUSIVE mixed, 3 cases"))
+    #expect(
+      limited.output.contains(/safe +INCONCLUSIVE/) && limited.output.contains(/tiny +passed/))
     let undecided = "- {name: short, set: {check.limits.states: 10}}"
     #expect(try check("--no-expect", extraCase: undecided).exit == .unmet)
     let mixed = "{check.byzantine: {nodes: 1}, byzantine: [{nodes: 0, behaviours: [silent]}]}"
     let refused = try check(extraCase: "- {name: both, set: \(mixed)}")
     #expect(
-      refused.exit == .badInput && refused.output.contains(/both +UNDECIDED +0 +not searched/))
+      refused.exit == .badInput && refused.output.contains(/both +INCONCLUSIVE/))
   }
 
   @Test("No unfinished case is omitted for lack of room")
   func manyUnfinishedCases() throws {
     let cases = (1...45).map { "- {name: short\($0), set: {check.limits.states: 2}}" }
     let answer = try check(extraCase: cases.joined(separator: "\n  "))
-    #expect(answer.output.matches(of: /short\d+ +UNDECIDED/).count == 45)
+    #expect(answer.output.matches(of: /short\d+ +INCONCLUSIVE/).count == 45)
   }
 
   @Test("Several cases give one JSON document")

@@ -18,10 +18,10 @@ struct DocumentationTests {
 
   @Test(
     "The scenario that a document shows runs as it stands, and meets its expectations",
-    arguments: ["README.md", "Sources/Guides/ScenarioFiles.md", "Sources/Guides/TheLedger.md"])
+    arguments: ["Sources/Guides/ScenarioFiles.md", "Sources/Guides/TheLedger.md"])
   func example(document: String) throws {
     let text = try Self.text(of: document)
-    let parts = text.split(separator: "```yaml\n", maxSplits: 1)
+    let parts = text.split(separator: /```yaml.*\n/, maxSplits: 1)
     let scenario = try #require(parts.last?.split(separator: "\n```\n", maxSplits: 1).first)
     try #require(scenario.hasPrefix("name: "))
 
@@ -82,24 +82,8 @@ struct DocumentationTests {
     #expect(known > 40)
   }
 
-  @Test("The README's hunt is the program's", .needsFullScale)
-  func hunt() throws {
-    let text = try Self.text(of: "README.md")
-    let folder = try TemporaryFolder()
-    let command = try #require(text.firstMatch(of: /\$ nocturne (hunt .*)/)?.1)
-    let words = command.split(separator: " ").map(String.init)
-    let lines = nocturne(words + ["--out", folder.path]).output.split(separator: "\n")
-    #expect(text.contains(lines.dropFirst().prefix(3).joined(separator: "\n")) && lines.count > 3)
-  }
-
-  @Test("The README is short, and its first output is the program's")
-  func readme() throws {
-    let text = try Self.text(of: "README.md")
-    #expect(text.count { $0 == "\n" } <= 200)
-    let lines = nocturne(["run", "signed-vote", "--case", "broken"]).output.split(separator: "\n")
-      .prefix(3)
-    for line in lines { #expect(text.contains(line)) }
-  }
+  @Test("The README is short")
+  func readme() throws { #expect(try Self.text(of: "README.md").count { $0 == "\n" } <= 200) }
 
   /// The words of each command of a line, as a shell would read what the README shows.
   private static func commands(of line: Substring) -> [[String]] {

@@ -62,7 +62,7 @@ struct FabricationTests {
   func rejected() throws {
     let words = try #require(Self.attackers["voter"])
     let held = Self.nocturne(words + ["--property", "S2", "--property", "S2f"])
-    #expect(held.exit == .met && held.output.contains("2 proved"), "\(held.output)")
+    #expect(held.exit == .met && held.output.contains("holds       S2, S2f"), "\(held.output)")
   }
 
   @Test("Two Byzantine nodes have two votes")

@@ -47,7 +47,7 @@ final class FailurePageTests {
     let outputs = ["signed-vote", folder.path + "/scenarios/mine.yaml"].map {
       nocturne(["run", $0, "--seed", "2", "--out", folder.path]).output
     }
-    #expect(outputs[1].hasPrefix("mine, "))
+    #expect(outputs[1].hasPrefix("PASSED mine, "))
     let digests = outputs.map { $0.split(separator: "\n").filter { $0.hasPrefix("digest:") } }
     #expect(digests[0].count == 1 && digests[0] == digests[1])
   }

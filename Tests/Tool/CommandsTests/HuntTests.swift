@@ -89,7 +89,7 @@ struct HuntTests {
   func audit() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file("a.yaml", "name: a\nsystem: nocturne\nn: 4\nduration: 1 s\n")
-    let answer = nocturne(["hunt", file, "--runs", "1", "--out", folder.path])
+    let answer = nocturne(["hunt", file, "--runs", "1", "--out", folder.path, "--verbose"])
     #expect(answer.output.contains("The files of 1 run passed the audit"), "\(answer)")
     var options = HuntOptions(runs: 1)
     options.auditor = ("ledger", { $0.isEmpty ? nil : "wrong" })

@@ -125,14 +125,16 @@ struct LoadFigureTests {
   static let screens: [(String, String)] = [
     ("\(closed)unlimited}}", "from 0 s to 3 s"), ("\(closed)2}}\n\(dead)", "from 0 s to 3 s"),
     ("\(closed)1}}\nwarmup: 1 s", "ended within the warm-up"),
-    ("\(closed)2}}\n\(stall)warmup: 20 ms\nexpect: {final.max: below 900 ms}", "NOT as expected"),
+    ("\(closed)2}}\n\(stall)warmup: 20 ms\nexpect: {final.max: below 900 ms}", "FAILED"),
     (open + dead, "NOT SERVED"), (open + dead, "longest gap ≥ 2,500"),
     ("\(open)crashes: [{node: clients, at: 1 s, restart: 1600 ms}]", "a fault (crash)"),
     ("\(open)bandwidth: {a: {out: 4 kB/s}, default: {out: 1 GB/s}}", "outbound bandwidth of"),
     ("\(stall)sweep: {cores: [1, 2]}", " gap"),
-    ("\(stall)expect: {final.p99: below 2 s}", "all expectations are met"),
-    ("\(stall)expect: {final.p99: below 500 ms}", "UNDECIDED, because there are too few samples"),
-    ("\(stall)expect: {final.p99: below 1 ms}", "NOT as expected"),
+    ("\(stall)expect: {final.p99: below 2 s}", "PASSED"),
+    (
+      "\(stall)expect: {final.p99: below 500 ms}", ": there are too few samples"
+    ),
+    ("\(stall)expect: {final.p99: below 1 ms}", "FAILED"),
   ]
 
   @Test("The screen hides no stall, dead client or lack of samples", arguments: screens)

@@ -64,9 +64,12 @@ struct NewTests {
     func text(_ path: String) throws -> String {
       String(decoding: try FileSystem.content(of: Path.join(top, path)), as: UTF8.self)
     }
-    let made = console.output.split(separator: "\n").dropLast().map {
-      String($0.dropFirst("made \(top)/".count))
+    func files(below path: String) throws -> [String] {
+      try FileSystem.entryNames(in: Path.join(top, path)).map { path + $0 }.flatMap {
+        FileSystem.kind(of: Path.join(top, $0)) == .folder ? try files(below: $0 + "/") : [$0]
+      }
     }
+    let made = try files(below: "")
     #expect(made.contains(adapter) && !made.contains { $0.contains("_test") })
     for path in made where path != ".nocturne-program" {
       for banned in ["{{NAME", "{{DASHED", "signed-vote", "VoteOnce", ReferenceTests.root] {

@@ -202,7 +202,7 @@ struct ScalingTests {
       + [other.run("--set", "n=7"), other.run("--set", "sweep.n=[4, 7]", "--quiet")]
     for answer in answers {
       #expect(answer.exit == .inconclusive)
-      #expect(!answer.output.contains("all expectations are met"))
+      #expect(!answer.output.contains("PASSED"))
     }
     #expect(try scenario.page().exit == .unmet)
   }

@@ -192,19 +192,19 @@ struct ProgressBarTests {
   @Test("Without a terminal, progress can be printed as periodic lines")
   func lines() {
     let clock = Clock()
-    let console = CapturedConsole()
+    let console = CapturedConsole(logsProgress: true)
     let bar = ProgressBar(
-      on: console, total: 100, unit: "candidates", linesEvery: 10_000_000
+      on: console, total: 100, unit: "candidates"
     ) { clock.now }
-    for _ in 0..<25 {
+    for _ in 0..<39 {
       clock.pass(milliseconds: 1000)
       bar.advance()
     }
     bar.finish()
     #expect(
       console.errors
-        == "candidates 10/100  10 %  1/s  1 min 30 s left\n"
-        + "candidates 20/100  20 %  1/s  1 min 20 s left\n")
+        == "working: candidates 10/100  10 %  1/s  1 min 30 s left\n"
+        + "working: candidates 20/100  20 %  1/s  1 min 20 s left\n")
   }
 
   @Test("An unknown total shows the count and the rate")

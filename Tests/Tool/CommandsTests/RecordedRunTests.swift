@@ -68,18 +68,18 @@ struct RecordedRunTests {
     try #require(failing > 1)
     let replayed = run(["replay", result, "--out", folder.path])
     #expect(replayed.exit == .unmet)
-    #expect(replayed.output.hasPrefix("swarm, seed \(failing): NOT as expected\n"))
+    #expect(replayed.output.hasPrefix("FAILED swarm, seed \(failing)\n"))
     #expect(
       replayed.errors.hasPrefix(
         "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
           + "1 to 20; --seed chooses another\npage: "))
     let chosen = run(["replay", result, "--seed", "1"])
-    #expect(chosen.output.hasPrefix("swarm, seed 1\n") && chosen.errors.isEmpty)
+    #expect(chosen.output.hasPrefix("PASSED swarm, seed 1:") && chosen.errors.isEmpty)
 
     let sound = try Self.sweep(in: folder.path, seeds: "1..\(failing - 1)")
     guard failing > 2 else { return }
     let first = run(["replay", sound])
-    #expect(first.exit == .met && first.output.hasPrefix("swarm, seed 1\n"))
+    #expect(first.exit == .met && first.output.hasPrefix("PASSED swarm, seed 1:"))
     #expect(first.errors.contains("in which none failed"))
   }
 
@@ -110,7 +110,7 @@ struct RecordedRunTests {
     let traced = run(words + ["--trace", "jsonl"])
     let lines = traced.output.split(separator: "\n")
     #expect(lines.count > 20 && lines.allSatisfy { $0.hasPrefix("{\"step\":") })
-    #expect(traced.errors.contains("verdict: Agreement holds"))
+    #expect(traced.errors.contains("holds       Agreement"))
     let stopped = run(words + ["--trace", "jsonl", "--until", "3"])
     #expect(stopped.output.split(separator: "\n").count == 3)
     let both = run(words + ["--trace", "jsonl", "--json"])

@@ -7,11 +7,14 @@ import Testing
 @Suite("One screen")
 struct ScreenTests {
   @Test(
-    "A run answers on 40 lines",
+    "A run answers on 25 lines",
     .needsFullScale,
     arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
   func height(name: String) {
-    #expect(nocturne(["run", name]).output.count { $0 == "\n" } <= 40)
+    #expect(
+      nocturne(["run", name]).output.count {
+        $0 == "\n"
+      } <= 25)
   }
 
   @Test("Of more cases than lines, the one that fails is on the screen")
@@ -21,8 +24,8 @@ struct ScreenTests {
     let answer = try TemporaryFolder().run(
       "let: {k: 1}\nsweep: {k: [\(counts)]}\nclients: {count: 0}\nexpect: {completed: below \(last) - $k}"
     )
-    #expect(answer.output.count { $0 == "\n" } <= 40)
-    #expect(answer.output.contains("k=\(last)  NO"), "\(answer)")
+    #expect(answer.output.count { $0 == "\n" } <= 25)
+    #expect(answer.output.contains("k=\(last)  FAILED"), "\(answer)")
   }
 
   @Test("A fork is named in the first five lines, and drawn")
@@ -42,7 +45,7 @@ struct ScreenTests {
   private static let few = "clients: {load: {commands: 2}}\n"
 
   static let causes: [(String, String)] = [
-    (busy, "requests/s from 0 s to 1 s\nrequests "),
+    (busy, "requests/s from 0 s to 1 s\nmessages "),
     ("\(busy)costs: {verify.p: 5 ms}", "its cores: replica 0"),
     ("\(busy)links: {default: {bandwidth: 20 kB/s}}", "its links: "),
     ("\(busy)parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
@@ -51,7 +54,7 @@ struct ScreenTests {
     ("\(few)pauses: [{node: replicas, at: 1 s, until: 9 s}]", "a fault (pause)"),
     ("\(few)links: {default: {loss: 10 %}}", "by loss"),
     ("\(few)crashes: [{node: replica 3, at: 1 ms}]", "by crash"),
-    ("\(few)crashes: [{node: replica 3, at: 500 ms}]", "2 (replica 2), 1 (replica 3)"),
+    ("\(few)crashes: [{node: replica 3, at: 500 ms}]", "slots-voted-for 7"),
     (
       "clients: {load: {rate: 1000/s, commands: 20}}\nparameters: {perLane: 4}\nlinks: {default: {delay: {uniform: [1 ms, 50 ms]}}}",
       "OUT_OF_ORDER"
@@ -86,7 +89,7 @@ struct ScreenTests {
   @Test("A sweep defaults to ideal signatures, and its replay command names them")
   func idealSweeps() throws {
     let folder = try TemporaryFolder()
-    let byDefault = try folder.run(Self.few, "--seeds", "1..2").output
+    let byDefault = try folder.run(Self.few, "--seeds", "1..2", "--verbose").output
     let chosen = try folder.run(Self.few + "crypto: memo", "--seeds", "1..2").output
     #expect(
       byDefault.contains("seed 1 gives the same verdicts with real ones")

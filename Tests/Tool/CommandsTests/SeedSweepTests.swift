@@ -125,7 +125,7 @@ final class SeedSweepTests {
     let text = run("--seed", "2", "--verbose").output
     #expect(text.contains("Drawn from the seed"))
     let console = CapturedConsole()
-    _ = Command.main(["replay", file, "--seed", "2"], console: console)
+    _ = Command.main(["replay", file, "--seed", "2", "--verbose"], console: console)
     #expect(console.output == text)
     let settings = try String(
       decoding: FileSystem.content(

@@ -108,16 +108,16 @@ struct ShrinkBoundTests {
     let folder = try TemporaryFolder()
     let file = try folder.file("fork.yaml", Self.fork)
     let arguments = try ArgumentParser.parse(["shrink", file, "--seed", "1"])
-    let console = CapturedConsole()
+    let console = CapturedConsole(logsProgress: true)
     let now = Atomic<UInt64>(0)
     let command = ShrinkCommand(
       input: try LoadedScenario(file, arguments, Systems.all), arguments: arguments,
       console: console, systems: Systems.all
-    ) { now.add(1_000_000, ordering: .relaxed).newValue }
+    ) { now.add(300_000_000, ordering: .relaxed).newValue }
     #expect(try command.shrinkAndReport() == .met)
     let lines = console.errors.split(separator: "\n")
-    #expect(lines.first?.hasPrefix("candidates 2 ") == true, "\(lines.prefix(1))")
-    #expect(lines.first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
+    #expect(lines.first?.hasPrefix("working: candidates 1 ") == true, "\(lines.prefix(1))")
+    #expect(lines.dropFirst().first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
     // Three replicas would fork sooner, but they tolerate no Byzantine one.
     #expect(lines.last?.hasSuffix("4 nodes, 1 fault, 29 steps") == true)
   }

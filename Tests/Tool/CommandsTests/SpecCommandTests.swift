@@ -35,20 +35,21 @@ struct SpecCommandTests {
   @Test("The answer comes first, then the counts and the actions never taken")
   func holds() throws {
     let expected = """
-      Count_a_b.cfg: all expectations are met
+      PASSED Count_a_b.cfg: a proof for every run within the bounds below
 
-      No checked property is violated in any run within the bounds.
-
-      properties  2 proved
+      holds       Small, NoDeadlock
       search      bfs, complete
       states      3 distinct, 4 generated, 1 initial, depth 3
       never taken Jump
+      bounds      the model's own constants
+      not covered larger bounds
 
       verdict: Small holds
       verdict: NoDeadlock holds
 
       """
-    #expect(try check("SPECIFICATION Spec INVARIANT Small") == (.met, expected, ""))
+    let answer = try check("SPECIFICATION Spec INVARIANT Small")
+    #expect(answer.exit == .met && answer.output.hasPrefix(expected + "next: "), "\(answer)")
   }
 
   @Test("A violation has its trace, and the place of the false formula")
@@ -132,7 +133,10 @@ struct SpecCommandTests {
     let folder = try TemporaryFolder()
     let lines = "SPECIFICATION Spec INVARIANT Small"
     #expect(try check(lines, "--memory", "1 kB").exit == .inconclusive)
-    #expect(try check(lines, "--memory", "1 kB", "--spill", folder.path + "/s") == check(lines))
+    let answers = try [
+      check(lines, "--memory", "1 kB", "--spill", folder.path + "/s"), check(lines),
+    ].map { $0.output.replacing(/next: .*/, with: "") }
+    #expect(answers[0] == answers[1] && answers[0].hasPrefix("PASSED"))
   }
 
   @Test("The guide's module gives the output that the guide shows")

@@ -49,7 +49,7 @@ final class StatusTests {
     #expect(answers.allSatisfy { $0.exit == exit }, "\(answers[0])", sourceLocation: place)
     let passes = [
       answers[0].output.contains("<testsuite") && !answers[0].output.contains("<failure"),
-      answers[1].output.contains(#""met":true,"cases""#), answers[2].output.contains("are met"),
+      answers[1].output.contains(#""met":true,"cases""#), answers[2].output.contains("PASSED"),
       !call("results list --out @/r").output.contains(/\s(NO|undecided|DAMAGED)\s/),
     ]
     #expect(passes.allSatisfy { $0 == (exit == .met) }, "\(passes)", sourceLocation: place)
@@ -140,7 +140,7 @@ final class StatusTests {
     #expect(call(line.hasPrefix("run") ? "\(line) --out @/again" : "\(line)").exit == .unmet)
     #expect(call("replay \(good)").exit == .unmet)
     #expect(call("replay \(good) --seed 1").exit == .met)
-    #expect(try fileText(good + "/report.txt").contains("NOT all expectations are met"))
+    #expect(try fileText(good + "/report.txt").contains("FAILED"))
   }
 
   @Test(

@@ -30,7 +30,7 @@ struct TraceDetailTests {
 
   @Test("Log lines appear in traces and causal histories, and do not change the digest")
   func logInSimulation() throws {
-    let logged = try output(Verbose.self, "replay", "--trace", "text")
+    let logged = try output(Verbose.self, "replay", "--trace", "text", "--verbose")
     #expect(logged.ranges(of: "log: in view 0").count == 2, "\(logged)")
     #expect(
       try output(Verbose.self, "replay", "--trace", "jsonl").contains(#""log":["in view 0"]"#))
@@ -54,7 +54,7 @@ struct TraceDetailTests {
 
   @Test("A trace and its causal history give a batch the same name")
   func batchNames() {
-    let text = nocturne(["replay", "noc-quorum-fork", "--trace", "text"]).output
+    let text = nocturne(["replay", "noc-quorum-fork", "--trace", "text", "--verbose"]).output
     #expect(text.contains(/PREPREPARE batch B +replica 0 → replica 3/))
     #expect(text.contains("replica 3: PREPREPARE view 0 slot 1 batch B from replica 0′"))
     #expect(text.contains("ordered(replica: 1, slot: 1, batch: A)") && !text.contains("storage."))

@@ -60,7 +60,7 @@ struct DocumentTests {
     #expect(
       item["load"].keys == [
         "model", "offered", "admitted", "completed", "rejected", "censored", "perSecondMilli",
-        "activeUs", "activePerSecondMilli", "limitedBy", "window", "missed",
+        "activeUs", "activePerSecondMilli", "limitedBy", "window", "missed", "errors",
       ])
     #expect(item["faults"][0].keys == ["kind", "requested", "injected", "effective"])
     #expect(

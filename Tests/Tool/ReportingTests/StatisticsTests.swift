@@ -63,6 +63,17 @@ struct StatisticsTests {
     #expect(answer(seeds: 1) { $0.hasOpenTail = true } == .undecided)
   }
 
+  @Test("Too few seeds say how many would do")
+  func seedsNeeded() {
+    func compare(_ count: UInt64) -> BaselineComparison {
+      var samples = (1...count).map { SeedPerformance(seed: $0, p50: 5, p99: 9) }
+      for index in samples.indices { samples[index].perSecondMilli = 1_000 }
+      return BaselineComparison([("", samples, samples)], percent: 2)
+    }
+    #expect(compare(2).renderText(of: "a", against: "b").contains("--seeds 1..7"))
+    #expect(compare(6).answer == .tooFewSeeds && compare(7).answer == .noDifference)
+  }
+
   @Test("Fisher's example of Darwin's plants has his p-value, 5.267 %")
   func darwin() {
     let differences = [49, -67, 8, 16, 6, 23, 28, 41, 14, 29, 56, 24, 75, 60, -48]

@@ -53,7 +53,7 @@ struct TextReportTests {
   @Test("The answer comes first, and names each failure and its command")
   func answer() {
     let lines = Self.lines(Samples.sweep)
-    #expect(lines[1] == "NOT all expectations are met:")
+    #expect(lines[1] == "FAILED:")
     let answer = lines.prefix { !$0.isEmpty }
     #expect(answer.contains { $0.hasPrefix("In case d_r=20.000 ms, S1 is violated in 22 of 200") })
     #expect(answer.contains { $0.hasPrefix("In case d_r=25.000 ms, visible.p50 is 235.394 ms") })
@@ -82,7 +82,7 @@ struct TextReportTests {
     let lines = Self.lines(Samples.grid)
     let title = try #require(lines.firstIndex { $0.hasPrefix("Cases") })
     #expect(lines[title + 42].isEmpty)
-    #expect(lines[(title + 2)...(title + 41)].allSatisfy { $0.contains(" yes ") })
+    #expect(lines[(title + 2)...(title + 41)].allSatisfy { $0.contains(" passed ") })
     #expect(Set(lines[(title + 1)...(title + 41)].map(\.count)).count == 1)
   }
 
@@ -110,12 +110,12 @@ struct TextReportTests {
   func opening() {
     var report = Samples.happy
     #expect(
-      Self.lines(report).contains("All expectations are met: 2 verdicts and 2 figures."))
+      Self.lines(report).contains("PASSED. All expectations are met: 2 verdicts and 2 figures."))
     report.cases[0].properties[1].verdict = .inconclusive
     report.cases[0].properties[1].result = MonitorResult(.inconclusive)
-    #expect(Self.lines(report).contains("UNDECIDED, because a limit came first:"))
+    #expect(Self.lines(report).contains("INCONCLUSIVE, because a limit came first:"))
     report.cases[0].figures[0].isMet = false
-    #expect(Self.lines(report).contains("NOT all expectations are met:"))
+    #expect(Self.lines(report).contains("FAILED:"))
     report.isInterrupted = true
     report.verified = 4
     report.mismatches = 1

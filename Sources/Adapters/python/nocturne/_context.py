@@ -79,7 +79,9 @@ def fact_value(value: int | str, field: str) -> str:
         return to_json(value)
     if not isinstance(value, int):
         raise ValueError(f"{field} must be an integer, a boolean or a string, not {value!r}")  # noqa: TRY004
-    return to_json(_natural(value, field))
+    if abs(value) >= 2**53:
+        raise ValueError(f"{field} must be an integer between -2**53 and 2**53, not {value!r}")
+    return to_json(int(value))
 
 
 def _size(size: int) -> str:

@@ -137,7 +137,7 @@ class Application:
         return {}
 
     def emit(self, fact: str, /, *values: int | str, **named: int | str) -> None:
-        """Emits a declared fact, unless the event is discarded. A number may not be negative."""
+        """Emits a declared fact, unless the event is discarded."""
         fields = next((each.fields for each in self.facts if each.name == fact), None)
         if fields is None:
             raise ValueError(f"the fact {fact!r} is not in `facts`")
@@ -145,10 +145,10 @@ class Application:
             raise TypeError(f"the fact {fact!r} has the fields {fields}")
         given = [*values, *(named[field] for field in fields[len(values) :])]
         for field, value in zip(fields, given):
-            if not (isinstance(value, str) or (isinstance(value, int) and 0 <= value < 2**53)):
+            if not (isinstance(value, str) or (isinstance(value, int) and abs(value) < 2**53)):
                 raise ValueError(
                     f"{field!r} of the fact {fact!r} is {value!r}; a fact holds only strings, "
-                    "and integers from 0 to 2**53 - 1"
+                    "and integers between -2**53 and 2**53"
                 )
         _call.facts.append([fact, *given])
 

@@ -46,7 +46,7 @@ extension Metric {
   /// Whether reports include the metric if a Byzantine node measures it.
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
-    case .count, .gauge, .latency, .operation, .milestone: false
+    case .count, .gauge, .latency, .operation, .milestone, .errorAnswer: false
     case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided, .taskPaused: true
     }
   }
@@ -71,6 +71,7 @@ extension PerformanceMeter {
       let time = min(time.microseconds, Sampler.maxDuration)
       guard isInMeasurementWindow(now - min(time, now), now) else { return }
       operations[name, default: .init()].latencies.record(time)
+    case .errorAnswer: load.errors += 1
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .operation(let name, let id, let hasEnded):
       let key = UInt64(host) << 32 | UInt64(id)
@@ -217,6 +218,15 @@ extension PerformanceMeter {
     return (max(total, longest).microseconds, worst.window.kind)
   }
 
+  /// Whether a full queue, such as a window or a client's only lane, has kept writes from
+  /// overlapping. A slow store fills the clients' lanes too, so those must be full for longer.
+  private var isStoreBehindQueue: Bool {
+    nodes.enumerated().contains { host, node in
+      let isClient = plan.clients.contains { $0.index == host }
+      return node.resources.values.contains { $0.total > busiestStore.time / (isClient ? 1 : 2) }
+    }
+  }
+
   /// Returns the load, recovery and utilisation statistics of a finished run.
   @inline(never)
   mutating func finishMeasurements(
@@ -251,6 +261,9 @@ extension PerformanceMeter {
       for timer in nodes[host].resources { recordBusyTime(timer.key, timer.value.total, at: name) }
     }
     recordBusyTime("link", busiestLink.time, at: busiestLink.name)
+    if !isStoreBehindQueue {
+      recordBusyTime("store", busiestStore.time, at: busiestStore.name)
+    }
     if let stall = recordUnansweredClients() {
       recordBusyTime("faults", stall.time, at: stall.fault)
     }

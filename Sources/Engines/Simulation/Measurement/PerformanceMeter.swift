@@ -39,6 +39,8 @@ struct PerformanceMeter {
   var refusals = OrderedMap<String, UInt64>()
   /// The link or network interface that was busy for longest, and that time in microseconds.
   var busiestLink: (name: String, time: UInt64) = ("", 0)
+  /// The same for the stores; see ``SerialWriteTimer``.
+  var busiestStore: (name: String, time: UInt64) = ("", 0)
   var slots = LookupTable<UInt64, SlotPhaseTimes>()
   var decisions: UInt64 = 0
   var highestDecided: UInt64?

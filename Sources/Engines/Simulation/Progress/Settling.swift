@@ -139,9 +139,11 @@ struct Settling {
     if ending == .quiet { return wait + ", and the system is at rest" }
     let failure =
       isSteady && result.pendingSince == nil
-      ? " fails \(bound.secondHalfText)" : ", and has not come by \(bound.endText)"
-    let advice = "If the system is only slow: --set settle=\(bound.settle * 4)"
-    return [wait + failure, simulator.describeLatestTimer(), advice].compactMap(\.self)
+      ? " fails \(bound.secondHalfText)" : ", until the bound of \(bound.endText)"
+    let timer = simulator.latestTimer
+    let untilTimer = min((timer?.time ?? 0) / max(bound.base.microseconds, 1), 1 << 15)
+    let advice = "If the system is only slow: --set settle=\(max(bound.settle * 4, untilTimer * 2))"
+    return [wait + failure, timer?.text, advice].compactMap(\.self)
       .joined(separator: ". ")
   }
 }
@@ -158,10 +160,12 @@ extension Simulator {
   }
 
   /// A hint for the reader of a stall. It never changes a verdict.
-  fileprivate func describeLatestTimer() -> String? {
+  fileprivate var latestTimer: (time: UInt64, text: String)? {
     pendingEvents { EventClass(order: $0.order) == .timer && Ticks($0.time) != .never }.last.map {
-      "Latest pending timer: '\(nodes.timer(at: $0.slot).labelText)' of "
+      let text =
+        "Latest pending timer: '\(nodes.timer(at: $0.slot).labelText)' of "
         + "\(name(ofHost: Int($0.to))), at \(durationText(Ticks($0.time)))"
+      return ($0.time, text)
     }
   }
 }

@@ -32,6 +32,7 @@ struct StoreDevice {
   /// The writes in flight, oldest first.
   var pending: ContiguousArray<Write> = []
   var head = 0
+  var busyTime = SerialWriteTimer()
   /// The total encoded size of the durable and pending records.
   var bytes: UInt64 = 0
   var faultSources: ContiguousArray<StoreFaultSource> = []

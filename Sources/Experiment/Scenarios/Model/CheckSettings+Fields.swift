@@ -24,6 +24,10 @@ extension CheckSettings {
     .about("Overrides that apply only to `check`."),
     Field("prefix", \.prefixItems, .list(of: PrefixItem.step))
       .about("A scripted run. The search starts after it, and the bounds apply from there."),
+    Field("consensus", \.consensus, .enumKeyword("choice"))
+      .about(
+        "For an application of the ledger. `assumed`: try each order of the events, and trust the",
+        "replicas to agree on it. `explored`: run the whole ledger, which is far slower."),
     Field("network", \.network, .enumKeyword("network"))
       .about(
         "`set`: a message can be delivered repeatedly; `bag`: once, in any order; `fifo`:",
@@ -51,7 +55,7 @@ extension CheckSettings {
       .about(
         "Whether the network stabilises when no step is required any more: messages arrive,",
         "Byzantine nodes are silent, nodes resend, and pending timeouts fire."),
-    Field("files", \.files, .enumKeyword("coverage"), ifNil: "such a search is undecided")
+    Field("files", \.files, .enumKeyword("coverage"), ifNil: "such a search is inconclusive")
       .about("Accepts a proof that has tried only some outcomes of a large power loss or listing."),
     Field("symmetry", \.symmetry, .list(of: .nodes))
       .about("Sets of interchangeable nodes, for `--reduce symmetry`."),

@@ -15,6 +15,9 @@ public struct CheckSettings: Equatable, Sendable {
   /// The way in which a search covers more outcomes of a file system than it can try.
   enum FileCoverage: String, CaseIterable, Sendable { case sampled }
 
+  /// What a search of a ledger's application does about the protocol below it.
+  public enum Consensus: String, CaseIterable, Sendable { case assumed, explored }
+
   /// A bound on the number of timeouts at each node.
   public enum TimerBounds: Hashable, Sendable {
     /// One bound for all timers together.
@@ -52,6 +55,7 @@ public struct CheckSettings: Equatable, Sendable {
   /// The overrides that apply only to model checking, by field path.
   public var overrides: [Named<String>] = []
   var prefixItems: [Verbatim<PrefixStep>] = []
+  public var consensus = Consensus.assumed
   public var network = NetworkSemantics.bag
   /// Nil for a frozen clock.
   public var clock: SteppedClock?

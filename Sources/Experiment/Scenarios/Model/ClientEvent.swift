@@ -4,14 +4,14 @@ import Diagnostics
 /// One line of a scenario's `events:`, which a client submits to a ledger.
 public struct ClientEvent: Equatable, Sendable {
   /// When the client submits the event, counted from the start of the load.
-  public let time: Ticks
+  public private(set) var time: Ticks
   /// The client's name, or its index in decimal.
   public let client: String
   public let session: String
   public let type: String
   public let payload: JSON
   /// The line as it was written.
-  let line: JSON
+  private(set) var line: JSON
 
   /// Leaves room in a command for the type.
   private static let maxPayloadBytes = 63 << 10
@@ -40,6 +40,14 @@ public struct ClientEvent: Equatable, Sendable {
     if payload.bytes.count > Self.maxPayloadBytes {
       throw payload.error("a payload has at most 63 KiB", hint: "split the event")
     }
+  }
+
+  /// Returns the same event at another time.
+  package func moved(to time: Ticks) -> Self {
+    let others = line.members.map { ($0.key.stringValue ?? "", $0.value) }.filter { $0.0 != "time" }
+    var event = self
+    (event.time, event.line) = (time, JSON(object: [("time", JSON(durationText(time)))] + others))
+    return event
   }
 
   /// Rounds a number of seconds, because a script writes 0.3 as 0.30000000000000004.

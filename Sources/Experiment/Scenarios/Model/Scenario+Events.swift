@@ -1,3 +1,4 @@
+import Cryptography
 public import Determinism
 import Diagnostics
 
@@ -26,6 +27,20 @@ extension Scenario {
     if check?.statedFields.contains("commands") == false, let count = offeredCommands(.open) {
       check?.commands = min(count, CheckSettings.maxBound)
     }
+  }
+
+  /// Returns a scenario in which the ledger orders each of these events at its own time.
+  ///
+  /// It has the same application and formulas, but no delay and no fault.
+  package func submitting(_ events: [ClientEvent]) -> Scenario {
+    var plain = defaults
+    (plain.name, plain.system, plain.mutant) = (name, system, mutant)
+    (plain.writtenFormulas, plain.events, plain.chosenCrypto) = (writtenFormulas, events, .ideal)
+    for index in plain.stores.indices where ["wal", "ledger"].contains(plain.stores[index].name) {
+      plain.stores[index].value.delay = .none
+    }
+    plain.duration = (events.last?.time ?? .zero) + .seconds(1)
+    return plain
   }
 
   /// The number of events that correct clients submit at the times of their lines.

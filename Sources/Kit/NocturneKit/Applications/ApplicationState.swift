@@ -87,6 +87,10 @@ public struct ApplicationFact: Canonical {
     }
     for (field, value) in zip(fields, values)
     where field.kind != .value {
+      if case .negative = value, field.kind != .signed {
+        throw ApplicationError(
+          "'\(field.name)' of the fact '\(name)' is not '.signed', so it cannot be \(value)")
+      }
       let isText = if case .text = value { true } else { false }
       if isText == (field.kind == .name) { continue }
       let kind = isText ? "a number" : "a string"
@@ -96,7 +100,8 @@ public struct ApplicationFact: Canonical {
 }
 
 /// Everything that an application has done for one event.
-package struct ApplicationEffect: Equatable, Sendable {
+@Canonical
+package struct ApplicationEffect: Canonical {
   /// The part that changes the ledger.
   @Canonical
   package enum Result: Canonical {

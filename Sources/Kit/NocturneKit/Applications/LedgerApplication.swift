@@ -33,7 +33,8 @@ extension LedgerApplication {
 }
 
 /// An event in the order that the replicas have agreed on.
-public struct ApplicationEvent: Sendable {
+@Canonical
+public struct ApplicationEvent: Canonical {
   /// The ledger's time in microseconds. Each event has a greater time than the one before it.
   public let time: UInt64
   /// The client whose signature the event has: its name, or its index in decimal.

@@ -47,7 +47,13 @@ public struct Configuration: Sendable {
   /// Parses a configuration. In a module's file, it stands between `---- CONFIG M ----` and `====`.
   public init(parsing source: SourceText) throws(SpecError) {
     self.source = source
-    let tokens = try Lexer.tokens(in: try Self.section(of: source))
+    var tokens = try Lexer.tokens(in: try Self.section(of: source))
+    // The reserved words of a module are plain names here, as they are for TLC.
+    for (index, token) in tokens.enumerated()
+    where token.kind == .keyword && token.text != "CONSTANT" {
+      tokens[index].kind = .identifier
+      tokens[index].text = String(decoding: source.bytes[token.range], as: UTF8.self)
+    }
     var parser = Parser(source: source, file: Self.file, tokens: tokens)
     try parser.sections(into: &self)
   }

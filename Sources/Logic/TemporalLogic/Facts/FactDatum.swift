@@ -5,14 +5,23 @@ public import Determinism
 public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   case number(UInt64)
   case text(String)
+  /// A number below zero, by its magnitude.
+  case negative(UInt64)
+
+  /// Creates a number of either sign.
+  public init(_ integer: Int64) {
+    self = integer < 0 ? .negative(integer.magnitude) : .number(integer.magnitude)
+  }
 
   /// The codes of strings begin here. Formulas and child processes have no numbers this large.
   static let firstTextCode: UInt64 = 1 << 62
 
-  /// The number that formulas compare. For a string, it has 62 bits of a hash.
+  /// The bits that formulas compare: two's complement for a negative number. For a string, 62 bits
+  /// of a hash.
   public var code: UInt64 {
     switch self {
     case .number(let number): return number
+    case .negative(let magnitude): return 0 &- magnitude
     case .text(var text):
       // Safe: the pointer does not escape the closure.
       let hash = text.withUTF8 { unsafe Fingerprint.hash64(UnsafeRawBufferPointer($0)) }
@@ -27,6 +36,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   public var description: String {
     switch self {
     case .number(let number): "\(number)"
+    case .negative(let magnitude): "-\(magnitude)"
     case .text(let text): Lexer.quoted(text).unicodeScalars.map(Self.escaped).joined()
     }
   }
@@ -44,7 +54,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
 }
 
 extension FactDatum: ExpressibleByIntegerLiteral, ExpressibleByStringLiteral {
-  public init(integerLiteral number: UInt64) { self = .number(number) }
+  public init(integerLiteral number: Int64) { self.init(number) }
   public init(stringLiteral text: String) { self = .text(text) }
 }
 

@@ -61,7 +61,10 @@ public struct Proposition: Sendable {
 
 /// The type of a proposition's field.
 public enum ValueKind: String, Sendable {
+  /// A number from 0.
   case number
+  /// A number of either sign, in two's complement.
+  case signed = "signed number"
   /// A virtual time or duration, in microseconds.
   case time
   /// The first 64 bits of a hash.
@@ -74,16 +77,19 @@ public enum ValueKind: String, Sendable {
   /// The kind of the values that both kinds have; nil if there are none.
   func unified(with other: Self) -> Self? {
     switch (self, other) {
-    case (.value, .number), (.value, .name): other
-    case (.number, .value), (.name, .value): self
-    default: self == other ? self : nil
+    case _ where self == other: self
+    case (.value, .name), (.name, .value): .name
+    default: [self, other].allSatisfy { $0 == .number || $0.isSigned } ? .signed : nil
     }
   }
+
+  var isSigned: Bool { self == .signed || self == .value }
 
   /// Formats a value for reports.
   func format(_ value: UInt64) -> String {
     switch self {
-    case .number, .value: return String(value)
+    case .number: return String(value)
+    case .signed, .value: return String(Int64(bitPattern: value))
     case .time: return "\(value) us"
     case .digest, .name:
       let hex = String(value, radix: 16)

@@ -98,6 +98,6 @@ extension ParsedProperty {
       quantifiedCount: quantifiedCount, formula: formula, store: store, atoms: atoms,
       domains: domains,
       bound: bound, range: range, body: body, text: text, strings: strings,
-      fieldConstraints: fieldConstraints)
+      fieldConstraints: fieldConstraints, usesParameter: usesParameter)
   }
 }

@@ -38,7 +38,7 @@ extension FactBase {
     }
   }
 
-  /// A bound on how much garbage-collected rows could add to the term; nil for `min` and `max`.
+  /// A bound on how much garbage-collected rows could add to the term; nil unless it only counts.
   private func maxContributionOfDeletedRows(
     _ term: CompiledExpression, _ bindings: VariableBindings
   ) -> Int128? {
@@ -100,18 +100,18 @@ extension FactBase {
   }
 
   /// Evaluates a term. An unset parameter counts as 0.
-  private func evaluate(_ term: CompiledExpression, _ bindings: VariableBindings) -> Int128 {
+  func evaluate(_ term: CompiledExpression, _ bindings: VariableBindings) -> Int128 {
     var sum = Int128(term.constant)
     for index in term.parts.indices {
       let value: Int128
       switch term.parts[index].part {
-      case .variable(let variable): value = Int128(bindings[variable])
+      case .variable(let variable): value = term.value(of: variable, in: bindings)
       case .parameter(let parameter): value = Int128(parameters[parameter] ?? 0)
       case .aggregate(.count, _, let query): value = Int128(countMatches(query, bindings))
-      case .aggregate(let end, let variable, let query):
-        value = Int128(evaluateMinOrMax(end, of: variable, query, bindings))
+      case .aggregate(let function, let variable, let query):
+        value = aggregate(function, query, bindings) { term.value(of: variable, in: $0) }
       }
-      sum += Int128(term.parts[index].factor) * value
+      sum &+= Int128(term.parts[index].factor) &* value
     }
     return sum
   }
@@ -132,17 +132,20 @@ extension FactBase {
     return count
   }
 
-  private func evaluateMinOrMax(
-    _ end: AggregateFunction, of variable: Int, _ query: QueryPlan, _ bindings: VariableBindings
-  ) -> UInt64 {
-    var extreme: UInt64?
+  private func aggregate(
+    _ function: AggregateFunction, _ query: QueryPlan, _ bindings: VariableBindings,
+    of value: (VariableBindings) -> Int128
+  ) -> Int128 {
+    var result: Int128?
     forEachMatch(query, 0, bindings) { found in
-      let value = found[variable]
-      let known = extreme ?? value
-      extreme = end == .max ? max(known, value) : min(known, value)
+      let next = value(found)
+      result =
+        result.map {
+          function == .sum ? $0 + next : function == .max ? max($0, next) : min($0, next)
+        } ?? next
       return true
     }
-    return extreme ?? 0
+    return result ?? 0
   }
 
   /// Calls `take` for each match of the query, by a nested-loop join, until it returns false.

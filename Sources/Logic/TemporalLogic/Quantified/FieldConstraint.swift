@@ -77,12 +77,12 @@ extension PropertyParser {
       for (left, _, right) in comparisons {
         for (one, other) in [(left, right), (right, left)]
         where one.soleVariable == variable && other.parts.isEmpty {
-          codes.append(UInt64(clamping: other.constant))
+          codes.append(UInt64(bitPattern: other.constant))
         }
       }
     }
     return codes.map { code in
-      strings.map(FactDatum.text).first { $0.code == code } ?? .number(code)
+      strings.map(FactDatum.text).first { $0.code == code } ?? FactDatum(Int64(bitPattern: code))
     }
   }
 
@@ -106,8 +106,8 @@ extension FactDatum {
   /// `"7"` for `7`, and the reverse; nil for a string that is no number.
   fileprivate var inOtherType: Self? {
     switch self {
-    case .number(let number): .text(String(number))
-    case .text(let text): UInt64(text).flatMap { String($0) == text ? .number($0) : nil }
+    case .number, .negative: .text(description)
+    case .text(let text): Int64(text).flatMap { String($0) == text ? Self($0) : nil }
     }
   }
 }

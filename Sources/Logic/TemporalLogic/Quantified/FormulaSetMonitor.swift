@@ -11,6 +11,8 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
   /// The monitors of `F[<= t after p]` formulas, each with the table that stores p.
   private let clockStarters: [(projectionID: Int, monitor: Int)]
   private let timedMonitors: [Int]
+  /// See ``FactProjection/eventPropositions``.
+  private let eventMonitors: [Int]
   private(set) var moment = RunPosition(step: 0, microseconds: 0, node: 0)
   private var horizon: UInt64 = 0
   private var reported: [Bool]
@@ -36,6 +38,10 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     }
     (self.reevaluationRules, self.clockStarters) = (reevaluationRules, clockStarters)
     timedMonitors = plans.indices.filter { plans[$0].span != nil }
+    let ofEvents = Projection.eventPropositions
+    eventMonitors = plans.indices.filter {
+      !ofEvents.isEmpty && plans[$0].propositions.allSatisfy(ofEvents.contains)
+    }
     reported = plans.map { _ in false }
     for text in properties.flatMap(\.strings) { _ = base.internName(text) }
   }
@@ -52,7 +58,25 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     _ fact: Projection.Fact, _ change: FactChange, at moment: RunPosition
   ) {
     advance(to: moment)
+    let earlier = base.changes.count
     projection.project(fact, change, at: moment, &base)
+    if !eventMonitors.isEmpty { evaluateEvent(base.changes[earlier...]) }
+  }
+
+  /// The end of the step evaluates these changes again, which only repeats a letter.
+  private mutating func evaluateEvent(_ changes: ArraySlice<FactBase.TupleChange>) {
+    let work = changes.flatMap { change in
+      reevaluationRules[change.projectionID].filter { eventMonitors.contains($0.monitor) }.map {
+        ($0.monitor, $0.rule, change)
+      }
+    }
+    for (monitor, rule, change) in work {
+      monitors[monitor].checkDeadline(base, at: moment)
+      if rule.sequence >= 0 { monitors[monitor].updateMonotonicityChecker(change, rule, moment) }
+    }
+    for (monitor, rule, change) in work {
+      monitors[monitor].reevaluateAffectedBindings(change, rule, base, moment)
+    }
   }
 
   public mutating func observe(_ change: NodeChange, at moment: RunPosition) {

@@ -36,7 +36,11 @@ struct MonotonicityChecker: Sendable {
   /// Whether a pair could not be checked, because its predecessors were garbage-collected.
   private(set) var dependsOnCollectedFacts = false
 
-  init(_ pattern: WildcardFreePattern, _ first: Int, _ second: Int) {
+  /// For a signed x or y, its sign bit. With that bit flipped, its values sort as unsigned ones.
+  private let flips: (first: UInt64, second: UInt64)
+
+  init(_ pattern: WildcardFreePattern, _ first: Int, _ second: Int, kinds: [ValueKind]) {
+    flips = (kinds[first].isSigned ? 1 << 63 : 0, kinds[second].isSigned ? 1 << 63 : 0)
     arguments = pattern.arguments
     self.first = arguments.firstIndex(of: .variable(first, plus: 0)) ?? 0
     self.second = arguments.firstIndex(of: .variable(second, plus: 0)) ?? 0
@@ -55,7 +59,7 @@ struct MonotonicityChecker: Sendable {
     let key = tuple.selectingColumns(others).hash
     let number = numbers.getOrInsert(key, groups.count)
     if number == groups.count { groups.append(PointSeries(key: key)) }
-    let pair = ObservedPoint(first: tuple[first], second: tuple[second], step: step)
+    let pair = flipped(ObservedPoint(first: tuple[first], second: tuple[second], step: step))
     var span = groups[number].spans[pair.first] ?? ValueRange(low: pair, high: pair, slot: slot)
     if span.low.second > pair.second { span.low = pair }
     if span.high.second < pair.second { span.high = pair }
@@ -110,7 +114,12 @@ struct MonotonicityChecker: Sendable {
   func outOfOrderPairs(_ bindings: VariableBindings) -> (
     existing: ObservedPoint, other: ObservedPoint
   )? {
-    seriesForBindings(bindings)?.outOfOrderPairs
+    seriesForBindings(bindings)?.outOfOrderPairs.map { (flipped($0), flipped($1)) }
+  }
+
+  private func flipped(_ point: ObservedPoint) -> ObservedPoint {
+    ObservedPoint(
+      first: point.first ^ flips.first, second: point.second ^ flips.second, step: point.step)
   }
 
   /// - Precondition: No pair has been garbage-collected.

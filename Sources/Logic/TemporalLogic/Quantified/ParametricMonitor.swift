@@ -25,7 +25,10 @@ struct ParametricMonitor: Sendable {
   init(_ plan: PropertyPlan) {
     if plan.property.isAboutSteadyState { history = LetterHistory() }
     (self.plan, isExercised) = (plan, plan.isProhibition)
-    sequences = plan.sequences.map { MonotonicityChecker($0.pattern, $0.first, $0.second) }
+    sequences = plan.sequences.map {
+      MonotonicityChecker(
+        $0.pattern, $0.first, $0.second, kinds: plan.property.variables.map(\.kind))
+    }
     if plan.after == nil { deadlineClockStart = 0 }
   }
 

@@ -39,6 +39,8 @@ enum AggregateFunction: String, Sendable, CaseIterable {
   case count
   /// The extreme values of the query's first variable; 0 if nothing matches.
   case max, min
+  /// The total of the query's first variable, over all facts that match.
+  case sum
 }
 
 /// A comparison operator.
@@ -113,7 +115,8 @@ enum StatePredicate: Equatable, Sendable {
       return [(left, sign), (right, -sign)].allSatisfy { side, sign in
         side.parts.allSatisfy { term in
           guard case .aggregate(let function, let query) = term.part else { return true }
-          return function != .min && term.factor.signum() == sign && Self.exists(query).isMonotone
+          return [.count, .max].contains(function) && term.factor.signum() == sign
+            && Self.exists(query).isMonotone
         }
       }
     }
@@ -166,6 +169,7 @@ struct ParsedProperty: Sendable {
   /// The string literals.
   let strings: [String]
   let fieldConstraints: [FieldConstraint]
+  let usesParameter: Bool
   /// Shared by all copies, so that a formula is compiled at most once, and only if it is used.
   let cache = CompiledFormula.Cache()
   let obligationCache = ObligationCache()

@@ -11,6 +11,9 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether each fact prints as its proposition does. If not, which is the default, traces show
   /// the propositions in place of the facts.
   static var keepsNames: Bool { get }
+  /// The propositions of events that a node may handle in batches; none by default. For a formula
+  /// that uses only these, each fact is a step of its own, so batching cannot change its verdict.
+  static var eventPropositions: Range<Int> { get }
 
   init()
 
@@ -40,6 +43,8 @@ public protocol FactProjection<Fact>: Sendable {
 
 extension FactProjection {
   public static var keepsNames: Bool { false }
+
+  public static var eventPropositions: Range<Int> { 0..<0 }
 
   public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: 0) }
 

@@ -115,12 +115,12 @@ extension PropertyParser {
         return try expandDefinition(definition, start, depth: depth)
       }
       let isValue =
-        AggregateFunction(rawValue: name) != nil || scope.contains { $0.name == name }
+        nextAggregate != nil || scope.contains { $0.name == name }
         || schema.parameters.contains(name)
       if isValue { return try parseComparisonAtom(start) }
       cursor += 1
       return try findOrAddAtom(.pattern(try parsePattern(name, at: start)), start)
-    case .number, .text: return try parseComparisonAtom(start)
+    case .number, .text, .sign("-"): return try parseComparisonAtom(start)
     default: throw unexpectedTokenError("a proposition or an operator before one")
     }
   }

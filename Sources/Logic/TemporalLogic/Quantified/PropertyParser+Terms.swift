@@ -60,6 +60,10 @@ extension PropertyParser {
       }
       cursor += 1
       return .constant(value)
+    case .sign("-"):
+      if let kind, !kind.isSigned { throw makeError(start, "this field is never negative") }
+      cursor += 1
+      return .constant(0 &- (try parseNumber()))
     case .constant(let flag) where (kind ?? .number).unified(with: .number) != nil:
       cursor += 1
       return .constant(flag ? 1 : 0)
@@ -122,7 +126,7 @@ extension PropertyParser {
     variables[variable].kind = common
   }
 
-  /// Parses `x, y: (literal & literal …)` after `count`, `max`, `min` or `exists`.
+  /// Parses `x, y: (literal & literal …)` after `count`, `sum`, `max`, `min` or `exists`.
   mutating func parseQuery() throws(ParseError) -> Query {
     let (outside, first) = (scope.count, variables.count)
     try parseVariableList()
@@ -201,6 +205,34 @@ extension PropertyParser {
     return term
   }
 
+  /// The aggregate that begins at the cursor. Without a variable after it, `sum` is a plain name.
+  var nextAggregate: AggregateFunction? {
+    guard case .name(let name) = token.kind else { return nil }
+    if case .name = tokens[cursor + 1].kind { return AggregateFunction(rawValue: name) }
+    return name == "sum" ? nil : AggregateFunction(rawValue: name)
+  }
+
+  /// Gives a variable to each omitted field of the summed facts. Otherwise two accounts with equal
+  /// balances would be one match.
+  private mutating func matchingEachFact(_ query: Query, at range: Range<Int>) throws(ParseError)
+    -> Query
+  {
+    let (outside, first) = (scope, variables.count)
+    defer { scope = outside }
+    var literals = query.literals
+    for case (let index, .pattern(let pattern)) in literals.enumerated()
+    where pattern.arguments.contains(.variable(query.variables[0], plus: 0)) {
+      var arguments = pattern.arguments
+      for field in arguments.indices where arguments[field] == .any {
+        arguments[field] = .variable(variables.count, plus: 0)
+        try declareVariable("_", at: range)
+      }
+      literals[index] = .pattern(
+        FactPattern(proposition: pattern.proposition, arguments: arguments))
+    }
+    return Query(variables: query.variables + (first..<variables.count), literals: literals)
+  }
+
   /// Consumes a `+` or a `-`, and returns 1 or -1.
   private mutating func acceptSign() -> Int64? {
     accept(.sign("+")) ? 1 : accept(.sign("-")) ? -1 : nil
@@ -223,9 +255,11 @@ extension PropertyParser {
       factor *= number
     }
     let range = token.range
-    let name = try parseName("a variable, a parameter, 'count', 'max', 'min' or a number")
-    if let aggregate = AggregateFunction(rawValue: name) {
-      let query = try parseQuery()
+    let aggregate = nextAggregate
+    let name = try parseName("a variable, a parameter, 'count', 'sum', 'max', 'min' or a number")
+    if let aggregate {
+      var query = try parseQuery()
+      if aggregate == .sum { query = try matchingEachFact(query, at: range) }
       if aggregate != .count { orderedVariables += query.variables.prefix(1) }
       term.parts.append((factor, .aggregate(aggregate, query)))
       return
@@ -235,7 +269,7 @@ extension PropertyParser {
       case .variable(let variable, let plus):
         term.parts.append((factor, .variable(variable)))
         term.constant &+= factor &* plus
-      case .constant(let value): term.constant &+= factor &* Int64(clamping: value)
+      case .constant(let value): term.constant &+= factor &* Int64(bitPattern: value)
       case .any: throw makeError(range, "'_' is not a number")
       }
       return

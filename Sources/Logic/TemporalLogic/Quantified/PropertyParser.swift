@@ -48,7 +48,7 @@ struct PropertyParser {
   var ambiguous: Diagnostic?
   var strings: [String] = []
   var comparisons: [(LinearExpression, ComparisonOperator, LinearExpression)] = []
-  /// The variables of `min`, `max` and `increasing`.
+  /// The variables of `min`, `max`, `sum` and `increasing`.
   var orderedVariables: [Int] = []
 
   private init(_ text: SourceText, _ schema: FactSchema) {
@@ -223,7 +223,10 @@ struct PropertyParser {
       variables: variables.map { ($0.name, $0.kind ?? .number) }, quantifiedCount: quantified,
       formula: formula, store: store, atoms: atoms, domains: domains, bound: bound,
       range: start..<end, body: inner..<end, text: text, strings: strings,
-      fieldConstraints: try checkStrings(of: name, at: start..<end))
+      fieldConstraints: try checkStrings(of: name, at: start..<end),
+      usesParameter: comparisons.flatMap { $0.0.parts + $0.2.parts }.contains {
+        if case .parameter = $0.part { true } else { false }
+      })
   }
 
   /// The limit on the product of the sizes of all `in a..b` ranges.
@@ -286,7 +289,7 @@ struct PropertyParser {
     }
   }
 
-  private mutating func parseNumber() throws(ParseError) -> UInt64 {
+  mutating func parseNumber() throws(ParseError) -> UInt64 {
     guard case .number(let value, .number) = token.kind else {
       throw unexpectedTokenError("a number")
     }

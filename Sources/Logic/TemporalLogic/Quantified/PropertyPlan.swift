@@ -27,12 +27,19 @@ struct CompiledExpression: Sendable {
   enum Operand: Sendable {
     case variable(Int)
     case parameter(Int)
-    /// The `Int` is the variable over which `min` or `max` ranges.
+    /// The `Int` is the variable over which `min`, `max` or `sum` ranges.
     case aggregate(AggregateFunction, Int, QueryPlan)
   }
 
   let constant: Int64
   let parts: [(factor: Int64, part: Operand)]
+  /// One bit for each variable that can be negative.
+  let signedVariables: UInt16
+
+  func value(of variable: Int, in bindings: VariableBindings) -> Int128 {
+    signedVariables >> variable & 1 == 1
+      ? Int128(Int64(bitPattern: bindings[variable])) : Int128(bindings[variable])
+  }
 }
 
 /// A compiled state predicate.

@@ -9,8 +9,6 @@ struct PropertyPlanner {
   /// For each atom, the patterns on which its value depends.
   private var watched: [[(pattern: WildcardFreePattern, sequence: Int)]] = []
   private var propositions: [Int] = []
-  /// Whether any atom depends on a parameter.
-  private var usesParameter = false
 
   private init(_ text: ParsedProperty, _ layout: FactTableLayout) {
     self.text = text
@@ -101,7 +99,7 @@ struct PropertyPlanner {
       }
       idleState = quiet
     }
-    if usesParameter, !text.hasFixedBindings {
+    if text.usesParameter, !text.hasFixedBindings {
       // Setting a parameter re-evaluates all bindings, so their rows must be stored.
       for pattern in full { tableLayout.disableFingerprintStorage(of: pattern.projectionID) }
     }
@@ -220,13 +218,12 @@ struct PropertyPlanner {
       parts: term.parts.map { factor, part in
         switch part {
         case .variable(let variable): return (factor, .variable(variable))
-        case .parameter(let parameter):
-          usesParameter = true
-          return (factor, .parameter(parameter))
+        case .parameter(let parameter): return (factor, .parameter(parameter))
         case .aggregate(let aggregate, let query):
           return (factor, .aggregate(aggregate, query.variables[0], compileQuery(query)))
         }
-      })
+      },
+      signedVariables: text.variables.reversed().reduce(0) { $0 << 1 | ($1.kind.isSigned ? 1 : 0) })
   }
 
   // MARK: Bindings that no fact has mentioned

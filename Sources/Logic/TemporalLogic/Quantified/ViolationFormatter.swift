@@ -29,6 +29,15 @@ struct ViolationFormatter {
         return "\(describe(pattern, bindings)) \(verb)"
       }
       showsVariables = true
+      if case .compare(let left, let relation, let right) = plan.atoms[index],
+        (left.parts + right.parts).contains(where: {
+          if case .aggregate(.sum, _, _) = $0.part { true } else { false }
+        })
+      {
+        // A few of the summands would say less than the totals.
+        let sides = [left, right].map { "\(base.evaluate($0, bindings))" }
+        return "\(atom) \(verb), as \(sides.joined(separator: " \(relation.rawValue) "))"
+      }
       return "\(atom) \(verb)" + (facts.isEmpty ? "" : ", by \(facts.joined(separator: " and "))")
     }
     var violation = Violation(
@@ -79,7 +88,7 @@ struct ViolationFormatter {
     if let facts = awaitedFacts(in: plan.property.formula, isGoal: false) {
       let named = facts.flatMap(\.arguments).compactMap(\.variableIndex)
       let goal = facts.map { describe($0, bindings) }.joined(separator: " or ")
-      subject = describeBindings(bindings, unless: named) + goal + " is awaited"
+      subject = describeBindings(bindings, unless: named) + "the run waits for " + goal
     }
     return "\(subject) since step \(since.step) at \(Ticks(since.microseconds))"
   }

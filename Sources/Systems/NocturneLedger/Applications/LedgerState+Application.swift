@@ -25,14 +25,47 @@ struct ApplicationSetup: Sendable {
   /// The values of facts that a formula cannot check.
   var fieldConstraints: [FieldConstraint] = []
 
-  func emitFacts(of effect: ApplicationEffect, _ context: inout Context<Ledger>) {
+  /// Calls the application; nil if there is none. `value` and `rows` read its state.
+  func fold(
+    _ event: ApplicationEvent, value: @escaping (String) -> JSON?,
+    rows: @escaping () -> [ApplicationRow]
+  ) -> FoldedEvent? {
+    guard let code else { return nil }
+    var (keys, readsAll) = ([String](), false)
+    let state = ApplicationState(mutant: mutant) { key in
+      if !keys.contains(key) { keys.append(key) }
+      return value(key)
+    } rows: {
+      readsAll = true
+      return rows()
+    }
+    var effect = state.effect(of: event, in: code)
     let first = LedgerProjection.schema.propositions.count - 1
     for fact in effect.facts {
-      let index = code?.facts.firstIndex { $0.name == fact.name } ?? 0
-      let refusal = fieldConstraints.refusal(of: fact.values, in: first + index)
-      context.observe(refusal.map(LedgerFact.panicked) ?? .application(fact))
+      let index = code.facts.firstIndex { $0.name == fact.name } ?? 0
+      guard let refusal = fieldConstraints.refusal(of: fact.values, in: first + index) else {
+        continue
+      }
+      (effect.facts, effect.panic) = ([], refusal)
     }
-    if let panic = effect.panic { context.observe(LedgerFact.panicked(panic)) }
+    return FoldedEvent(event: event, effect: effect, reads: readsAll ? nil : keys)
+  }
+}
+
+/// An event, and all that the application has done for it.
+@Canonical
+public struct FoldedEvent: Canonical {
+  let event: ApplicationEvent
+  let effect: ApplicationEffect
+  /// The keys that it has read; nil for all.
+  let reads: [String]?
+
+  var writes: [ApplicationRow] { if case .accepted(let rows) = effect.result { rows } else { [] } }
+
+  /// The facts that properties see.
+  var facts: [LedgerFact] {
+    effect.panic.map { [.panicked($0)] }
+      ?? (effect.facts.isEmpty ? [] : [.application(effect.facts)])
   }
 }
 
@@ -47,7 +80,7 @@ extension LedgerState {
   /// Rule 9 for a user's own event. The application's state is in the first domain.
   mutating func fold(
     _ command: Command, at position: LogPosition, attempted: UInt64, setup: LedgerSetup,
-    effects: inout [ApplicationEffect]
+    effects: inout [FoldedEvent]
   ) throws(RuleViolation) {
     guard let body = try? EventPayload(canonicalBytes: command.payload) else {
       throw RuleViolation(reason: .invariantViolation, rule: 9, attempted: attempted)
@@ -55,13 +88,12 @@ extension LedgerState {
     guard let index = setup.genesis.clientKeys.firstIndex(of: command.client),
       let client = setup.genesis.application?.clients.element(at: index)
     else { throw RuleViolation(reason: .forbidden, rule: 9, attempted: attempted) }
-    guard let code = setup.application.code else { return }
     let event = ApplicationEvent(
       time: position.time, client: client, session: command.session.text, type: body.type.text,
       payload: body.payload)
-    let effect = applicationState(mutant: setup.application.mutant).effect(of: event, in: code)
-    effects.append(effect)
-    switch effect.result {
+    guard let folded = callApplication(on: event, setup.application) else { return }
+    effects.append(folded)
+    switch folded.effect.result {
     case .discarded(let note):
       throw RuleViolation(reason: .discarded, rule: 9, attempted: attempted, note: note)
     case .accepted(let rows):
@@ -69,10 +101,12 @@ extension LedgerState {
     }
   }
 
-  private func applicationState(mutant: String?) -> ApplicationState {
+  private func callApplication(on event: ApplicationEvent, _ setup: ApplicationSetup)
+    -> FoldedEvent?
+  {
     let entries = domains[0].entries
-    return ApplicationState(
-      mutant: mutant, value: { entries[.row($0)]?.applicationRow?.value },
+    return setup.fold(
+      event, value: { entries[.row($0)]?.applicationRow?.value },
       rows: { entries.values.compactMap(\.applicationRow) })
   }
 }

@@ -25,6 +25,7 @@ extension SystemEntry {
     (schema.name, schema.about) = (Application.name, "An application of the signed event ledger")
     schema.mutants = Application.mutants + schema.mutants
     schema.renamedFacts.insert(Named("application", Application.facts.map(\.name)), at: 0)
+    schema.operations.append(.init("work.fold", about: "the application's work for one event"))
     schema.counters += ["accepted", "discarded"]
     schema.requiredProperties = [PanicMonitor.property.name]
     schema.check = { [check = schema.check] scenario in
@@ -32,14 +33,26 @@ extension SystemEntry {
       return [.init("system", "the application gets no events", hint: "add 'events: FILE.jsonl'")]
     }
     let builtIn = Ledger.propertyTexts.flatMap { PropertyFile<Projection>($0).all }
-    let blueprint = ledgerBlueprint(own + [PanicMonitor.property] + builtIn) { scenario, setup in
+    let configure: @Sendable (Scenario, inout ApplicationSetup) -> Void = { scenario, setup in
       setup.code = application
       setup.fieldConstraints =
         own.flatMap { $0.formula?.fieldConstraints ?? [] }
         + scenario.formulas.flatMap(\.fieldConstraints)
     }
+    var blueprint = ledgerBlueprint(own + [PanicMonitor.property] + builtIn, configure: configure)
+      .withProjection(Projection.self)
+    blueprint.narrator = EventNarrator()
+    let ofConsensus = builtIn.map(\.name) + PlantedBug.allCases.map(\.name)
     // `EventLedger` computes every outcome again, and cannot know the application's rule.
-    return SystemEntry(schema, blueprint.withProjection(Projection.self)).withExport(.ledger)
+    return SystemEntry(schema, blueprint).withExport(.ledger)
+      .assumingConsensus(named: ofConsensus) { [blueprint] scenario, check, request in
+        var setup = LedgerConfiguration(scenario).application
+        configure(scenario, &setup)
+        let properties = request.properties.compactMap {
+          blueprint.searchedProperty($0, in: scenario)
+        }
+        return OrderSearch(scenario, check, request, of: setup, properties).outcome
+      }
       .withSpec(.pbft(LedgerNode.self))
       .withSpec(SpecBinding(shipped: "Hysteresis", mapping: HysteresisMapping.self))
   }
@@ -75,17 +88,25 @@ private struct ApplicationProjection<Application: LedgerApplication>: FactProjec
       parameters: LedgerProjection.schema.parameters)
   }
 
+  static var eventPropositions: Range<Int> {
+    let first = LedgerProjection.schema.propositions.count - 1
+    return first..<first + Application.facts.count
+  }
+
   mutating func project(
     _ fact: LedgerFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
-    guard case .application(let own) = fact, let index = base.schema.propositionIndex(of: own.name)
-    else { return ledger.project(fact, change, at: moment, &base) }
-    base.insert(index, own.values)
+    guard case .application(let facts) = fact else {
+      return ledger.project(fact, change, at: moment, &base)
+    }
+    for own in facts {
+      if let index = base.schema.propositionIndex(of: own.name) { base.insert(index, own.values) }
+    }
   }
 
   func isRelevant(_ fact: LedgerFact, _ base: FactBase) -> Bool {
     if case .application(let own) = fact {
-      base.usesAny(own.name)
+      own.contains { base.usesAny($0.name) }
     } else {
       ledger.isRelevant(fact, base)
     }
@@ -105,7 +126,7 @@ private struct ApplicationProjection<Application: LedgerApplication>: FactProjec
 }
 
 /// Checks `NoPanic`. Unlike a formula, it can quote the panic.
-private struct PanicMonitor: Monitor, SearchMonitor {
+struct PanicMonitor: Monitor, SearchMonitor {
   private(set) var status = PropertyStatus(isViolated: false, isExercised: true)
 
   static var property: Property<LedgerFact> {

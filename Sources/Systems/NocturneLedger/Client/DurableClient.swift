@@ -35,7 +35,7 @@ public struct DurableClient: Canonical {
         case .joined, .offered, .rejected, .ordered, .executed, .bound, .refused, .durable,
           .anchored, .finalised, .discarded, .shown, .shownFinal, .cluster, .kept, .snapshot,
           .summarised, .view, .height, .resolved, .declined, .voted, .operators, .reads,
-          .prepared, .abandoned, .application, .panicked:
+          .prepared, .abandoned, .application, .panicked, .folded:
           return nil
         }
       case .setTimer, .cancelTimer, .write, .deleteRecords, .byzantine, .measure: return nil

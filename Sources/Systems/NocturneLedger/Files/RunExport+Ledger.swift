@@ -65,7 +65,7 @@ extension Replica {
       let outcomes = state?.apply(
         batch, hashes: batch.commandHashesIfSorted(&crypto) ?? [], setup: setup, crypto: &crypto)
       if let effects = outcomes?.effects, !effects.isEmpty {
-        writer.append(.results(effects.map(\.result)))
+        writer.append(.results(effects.map(\.effect.result)))
       }
       writer.append(.slot(entry.record, entry.header))
       if let proof = entry.proof, proof.kind == .anchors {

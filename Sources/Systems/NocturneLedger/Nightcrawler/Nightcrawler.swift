@@ -75,7 +75,10 @@ struct Nightcrawler: Canonical {
   ) -> (SlotOutcomes, Digest) {
     let before = setup.hasObjects ? state : nil
     let outcomes = state.apply(batch, hashes: hashes, setup: setup, crypto: &context)
-    for effect in outcomes.effects { setup.application.emitFacts(of: effect, &context) }
+    for folded in outcomes.effects {
+      context.work(Tag("fold"))
+      for fact in [.folded(folded)] + folded.facts { context.observe(fact) }
+    }
     if let before { state.emitTeleports(since: before, batch, outcomes, &context) }
     if setup.reading.hasViews { state.emitContents(&context) }
     let digest = state.digest(setup: setup, crypto: &context)

@@ -39,7 +39,7 @@ struct GarbageCollectionHorizon: Sendable {
     case .joined, .offered, .admitted, .submitted, .rejected, .ordered, .executed, .bound, .refused,
       .durable, .anchored, .finalised, .discarded, .shown, .shownFinal, .delivered, .summarised,
       .view, .height, .resolved, .declined, .voted, .operators, .reads, .prepared, .abandoned,
-      .application, .panicked:
+      .application, .panicked, .folded:
       return false  // Unrelated to snapshots.
     }
   }

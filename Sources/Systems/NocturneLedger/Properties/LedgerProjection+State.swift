@@ -36,7 +36,7 @@ extension LedgerProjection {
     case .declined: isUsedByFormula(.claimed)
     case .summarised: isUsedByFormula(.summary)
     case .height: isUsedByFormula(.height, .coreHeight, .missed)
-    case .application, .panicked: false
+    case .application, .panicked, .folded: false
     case .reads(let fact): base.isUsedByFormula(fact.proposition)
     // This fact gives the epoch of a vote.
     case .operators(.member) where isUsedByFormula(.voted, .prepared): true

@@ -92,7 +92,7 @@ public struct LedgerProjection: FactProjection {
     case .height(let replica, let slot, let lag):
       base.set(parameter: ParameterID.lag.rawValue, to: UInt64(lag))
       heights.recordHeight(slot, of: replica, &base)
-    case .application, .panicked: break  // See `ApplicationProjection`.
+    case .application, .panicked, .folded: break  // See `ApplicationProjection`.
     case .reads(let fact): base.insert(fact)
     case .operators(let fact): projectOperatorFact(fact, &base)
     case .durable(let replica, let slot, let execution):

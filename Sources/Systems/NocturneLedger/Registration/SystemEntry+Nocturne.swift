@@ -42,7 +42,7 @@ extension SystemEntry {
     schema.implements = [.lanes, .payload, .closedLoad, .think, .deadline, .events]
     schema.renamedFacts = [
       Named("summarised", ["summary"]), Named("declined", ["claimed"]), Named("application", []),
-      Named("panicked", []),
+      Named("panicked", []), Named("folded", []),
     ]
     schema.addSignatureCosts([
       ("cmd", "a client's command"), ("nack", "a NACK"), ("rs", "a REJECTSUMMARY"),

@@ -6,7 +6,7 @@ public struct SlotOutcomes: Sendable {
   public var bodies: [Outcome?] = []
   public var digests: [OutcomeDigest] = []
   /// One for each command that has reached the application.
-  var effects: [ApplicationEffect] = []
+  var effects: [FoldedEvent] = []
 }
 
 extension LedgerState {

@@ -17,7 +17,7 @@ extension LedgerState {
   /// - Returns: The outcome; nil if the command is skipped.
   mutating func executeCommand(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
-    effects: inout [ApplicationEffect], crypto: inout some CryptoVerifier & ~Copyable
+    effects: inout [FoldedEvent], crypto: inout some CryptoVerifier & ~Copyable
   ) -> (outcome: Outcome, digest: OutcomeDigest)? {
     guard isEligibleForExecution(command, at: logPosition, setup: setup) else { return nil }
     let laneKey = LaneKey(command)
@@ -110,7 +110,7 @@ extension LedgerState {
   /// Rules 4 to 9: checks the key, expiry and session, and then performs the operation.
   private mutating func validateAndPerform(
     _ command: Command, at logPosition: LogPosition, setup: LedgerSetup,
-    effects: inout [ApplicationEffect], crypto: inout some CryptoVerifier & ~Copyable
+    effects: inout [FoldedEvent], crypto: inout some CryptoVerifier & ~Copyable
   ) throws(RuleViolation) -> LedgerEvent {
     if let revoked = keys[command.client]?.revokedSlot, revoked < logPosition.slot {
       throw RuleViolation(reason: .keyRevoked, rule: 4)

@@ -7,21 +7,11 @@ extension Subcommand {
   static let check = Subcommand(
     summary: "Explore every run of a model or scenario within bounds, and check its properties",
     details: """
-      MODEL is a name from 'nocturne list --models'. A scenario's cases are all checked, unless \
-      --case names one; limits apply to each case. Its 'check:' section bounds \
-      the search; --bounds overrides it, as in 'timers=1,crash=1'. Safety is checked in every \
-      state, and liveness on every fair run. A model's search continues after a violation. Each \
-      variant declares what it violates, and the exit code is 0 if exactly that is violated. With \
-      --no-expect any violation gives 1. So does a model's deadlock (NoDeadlock), even if its runs \
-      may end. The exit code is 2 if a limit or Ctrl-C came first. --checkpoint saves a \
-      breadth-first search periodically, at its end, and on a limit, Ctrl-C or SIGTERM. --resume \
-      continues it and gives the same report; limits and workers may differ. The graph for \
-      temporal formulas is not saved, nor is a scenario's search with '--reduce por'. If a \
-      checkpoint cannot be written, the exit code is 74 and the previous one is kept. A damaged \
-      checkpoint, or one from another search, gives 65. --spill continues a breadth-first search \
-      on disk when --memory is full, and gives the same report. Its files are removed at the end, \
-      and --checkpoint does not save them. It does not apply to '--reduce por' or to temporal \
-      formulas.
+      MODEL is a name from 'nocturne list --models'. For a scenario, its 'check:' section bounds \
+      the search, and limits apply to each case. Safety is checked in every state, and liveness on \
+      every fair run. For an application of the ledger, it tries each order of the events.
+      The exit code is 0 if exactly the expected properties are violated, and 2 if a limit or \
+      Ctrl-C came first. A long search can be saved by --checkpoint, or go on on disk by --spill.
       """,
     operands: Operands("MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario)
   ) { call throws(RunFailure) in try call.check() }

@@ -25,7 +25,7 @@ struct CheckCommand {
       }
     }
     if let path = arguments.stringValue(.save) {
-      guard scenarioWriter != nil else {
+      guard scenarioWriter(for: jobs[0]) != nil else {
         throw .checkCommandError(
           arguments.operands + ["--save"], CheckDiagnostic.cannotSave,
           "a model's run cannot be saved as a scenario",
@@ -65,8 +65,9 @@ struct CheckCommand {
         failures.append(error)
         continue
       }
+      documents[index].huntCommand = (job.subject as? ScenarioCheckTarget)?.huntCommand
       // The verdict is printed even if a file cannot be written.
-      do { try save(counterexamples.first, of: &documents[index]) } catch { failures.append(error) }
+      do { try save(counterexamples, of: job, &documents[index]) } catch { failures.append(error) }
       let writer = writers[index]
       do { pages[index] = try writer.writeFinalResult(documents[index]) } catch {
         failures += [.file(error)]
@@ -107,7 +108,7 @@ struct CheckCommand {
     } else {
       console.write(CheckSummary(documents, pages: pages).text)
     }
-    let failed = documents.filter { !$0.record.isMet } + documents.filter(\.record.isMet)
+    let failed = documents.filter { !$0.record.isMet || documents.count == 1 }
     if !arguments.has(.json), let shown = failed.first(where: { FailurePage($0) != nil }) {
       let record = shown.record
       let details =
@@ -136,31 +137,50 @@ struct CheckCommand {
   // MARK: Options for a single case
 
   /// Converts paths to scenario files; nil for a compiled model.
-  private var scenarioWriter: CounterexampleExporter? {
-    (jobs[0].subject as? ScenarioCheckTarget).map {
+  private func scenarioWriter(for job: CheckJob) -> CounterexampleExporter? {
+    (job.subject as? ScenarioCheckTarget).map {
       CounterexampleExporter(input: $0.input, systems: systems)
     }
   }
 
-  private func save(_ counterexample: ScriptedCounterexample?, of document: inout ModelCheckReport)
-    throws(RunFailure)
-  {
-    guard let path = arguments.stringValue(.save), let scenarioWriter else { return }
-    guard let counterexample else {
+  /// Saves the first counterexample for `--save`. An order of events is always saved.
+  private func save(
+    _ counterexamples: [ScriptedCounterexample], of job: CheckJob,
+    _ document: inout ModelCheckReport
+  ) throws(RunFailure) {
+    let isOrder = document.record.engine == .orders
+    guard arguments.has(.save) || isOrder && !counterexamples.isEmpty,
+      let writer = scenarioWriter(for: job)
+    else { return }
+    let refuted = isOrder ? document.record.properties.first(where: \.isRefuted)?.name : nil
+    guard
+      let found = counterexamples.first(where: { $0.property == refuted }) ?? counterexamples.first
+    else {
       return console.writeErrorLine("nothing was saved: no property is violated")
     }
-    let command = document.replayCommand(for: counterexample.property)
-    let text = try scenarioWriter.scenarioYAML(
-      counterexample, command: command, isShortest: document.record.hasShortestTraces)
-    do { try ChecksummedFile.write(text, to: path) } catch { throw .file(error) }
-    document.saved = (counterexample.property, path)
+    let text = try writer.scenarioYAML(
+      found, command: document.replayCommand(for: found.property),
+      isShortest: document.record.hasShortestTraces)
+    let path: String
+    do throws(FileError) {
+      if let chosen = arguments.stringValue(.save) {
+        try ChecksummedFile.write(text, to: chosen)
+        path = chosen
+      } else {
+        let folder = Path.join(
+          arguments.resultsFolder, FileName.percentEncoded(document.record.model) + "/orders")
+        path = try ChecksummedFile.saveFailure(text, of: found.property, in: folder).path
+      }
+    } catch { throw .file(error) }
+    document.saved = (found.property, path)
+    if isOrder { document.ledgerReplay = CommandLineText.shellLine(["run", path]) }
   }
 
   private func exploreInteractively(_ job: CheckJob) throws(RunFailure) -> ExitCode {
     let command = CommandLineText.shellLine(["check"] + job.subject.arguments + ["--explore"])
     let walk = try job.startWalk()
     var explorer = InteractiveExplorer(
-      walk: walk, exporter: scenarioWriter, command: command, console: console)
+      walk: walk, exporter: scenarioWriter(for: job), command: command, console: console)
     let exit = explorer.run()
     guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
     return exit

@@ -102,9 +102,9 @@ private struct ClaimsCommand {
 
   @Blocks var summary: [Block] {
     if Interrupt.isRequested {
-      Block.line("UNDECIDED, because the run was interrupted")
+      Block.line("INCONCLUSIVE, because the run was interrupted")
     } else if results.experimentCount == 0 {
-      Block.line("UNDECIDED, because no experiment can decide what was selected")
+      Block.line("INCONCLUSIVE, because no experiment can decide what was selected")
     }
     Block.line(
       "as predicted: \(count(agreeing: true)), different: \(count(agreeing: false)), "

@@ -7,15 +7,18 @@ public final class CapturedConsole: Console {
   private let input: Mutex<[String]>
 
   public let isTerminal: Bool
+  public let logsProgress: Bool
   public let width: Int
   public let failure: FileError?
 
   /// `input` is the lines that `readLine` returns, in order.
   public init(
-    isTerminal: Bool = false, width: Int = 80, failure: FileError? = nil, input: [String] = []
+    isTerminal: Bool = false, logsProgress: Bool = false, width: Int = 80,
+    failure: FileError? = nil, input: [String] = []
   ) {
     self.input = Mutex(input)
     self.isTerminal = isTerminal
+    self.logsProgress = logsProgress
     self.width = width
     self.failure = failure
   }

@@ -13,6 +13,8 @@ public protocol Console: AnyObject, Sendable {
   func readLine(prompt: String) -> String?
   /// Whether standard error is a terminal.
   var isTerminal: Bool { get }
+  /// Whether long work writes lines about its progress, if there is no terminal.
+  var logsProgress: Bool { get }
   /// The columns to wrap prose at.
   var width: Int { get }
   /// The first failure to write, such as a full disk behind a redirected output.

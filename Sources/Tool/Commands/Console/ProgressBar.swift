@@ -4,7 +4,8 @@ import Synchronization
 
 /// A terminal line that shows progress, rate and time left. Any thread may update it.
 ///
-/// It appears after one second and is redrawn at most ten times a second.
+/// It appears after one second and is redrawn at most ten times a second. Without a terminal, it
+/// writes a line after 10, 20, 40 s and so on, and at least every five minutes.
 public final class ProgressBar: Sendable {
   private struct State {
     var done: UInt64 = 0
@@ -19,20 +20,16 @@ public final class ProgressBar: Sendable {
   private let parts: UInt64
   private let clock: @Sendable () -> UInt64
   private let start: UInt64
-  private let isEnabled: Bool
-  private let linesEvery: UInt64?
   private let state = Mutex(State())
 
   /// - Parameters:
   ///   - total: The number of work items; 0 if unknown.
   ///   - unit: The plural name of an item, such as "seeds".
   ///   - parts: The number of progress steps in one item.
-  ///   - linesEvery: Without a terminal, the microseconds between progress lines; nil for none.
   ///   - clock: A monotonic clock in microseconds.
   ///   - console: The destination.
   public init(
     on console: any Console, total: UInt64, unit: String, parts: UInt64 = 1,
-    linesEvery: UInt64? = nil,
     clock: @escaping @Sendable () -> UInt64 = { ProcessClock.elapsedMicroseconds }
   ) {
     self.console = console
@@ -41,8 +38,7 @@ public final class ProgressBar: Sendable {
     self.parts = parts
     self.clock = clock
     self.start = clock()
-    self.linesEvery = console.isTerminal ? nil : linesEvery
-    self.isEnabled = console.isTerminal || linesEvery != nil
+
   }
 
   public func advance(by pieces: UInt64 = 1) { updateAndRedraw { $0 + pieces } }
@@ -54,14 +50,16 @@ public final class ProgressBar: Sendable {
   public func setSuffix(_ more: String) { state.withLock { $0.more = more } }
 
   private func updateAndRedraw(_ done: (UInt64) -> UInt64) {
-    guard isEnabled else { return }
+    guard console.isTerminal || console.logsProgress else { return }
     state.withLock { state in
       state.done = done(state.done)
       let now = clock()
-      if let linesEvery {
-        guard now - max(start, state.lastDrawn) >= linesEvery else { return }
+      if !console.isTerminal {
+        let last = max(start, state.lastDrawn)
+        guard now - last >= min(max(last - start, 10_000_000), 300_000_000) else { return }
         state.lastDrawn = now
-        return console.writeErrorLine(figures(state.done, elapsed: now - start) + state.more)
+        return console.writeErrorLine(
+          "working: " + figures(state.done, elapsed: now - start) + state.more)
       }
       guard now - start >= 1_000_000, now - state.lastDrawn >= 100_000 else { return }
       state.lastDrawn = now

@@ -46,6 +46,11 @@ public final class TerminalConsole: Console {
     return Swift.readLine()
   }
 
+  /// A script that asks for these forms often reads both streams as one.
+  public var logsProgress: Bool {
+    !CommandLine.arguments.contains(where: ["--json", "--quiet", "--emit"].contains)
+  }
+
   public var isTerminal: Bool { isatty(Self.errorDescriptor) != 0 }
 
   /// The terminal's width, at most 100 columns; 80 without a terminal.

@@ -8,16 +8,16 @@ struct HelpText {
 
   /// The lines of `nocturne help`.
   var overview: [String] {
-    let head = [
-      "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
-      "usage: nocturne COMMAND …", "",
-    ]
+    let head =
+      [
+        "nocturne: a deterministic simulator and model checker for Byzantine protocols", "",
+      ] + examples(of: [.run, .hunt, .check, .new], atMost: 1) + ["usage: nocturne COMMAND …", ""]
     let rows = program.commands.map { ($0.usage(in: program), $0.subcommand(in: program).summary) }
     let notes = """
-      Exit codes: 0 every expectation met, 1 some expectation not met, 2 inconclusive, 64 wrong \
+      Exit codes: 0 passed, 1 failed, 2 inconclusive, 64 wrong \
       command line, 65 wrong input, 70 internal error, 74 a file could not be read or written.
-      'nocturne help COMMAND' lists the options of a command; 'nocturne explain CODE' says more \
-      about the code in brackets that ends a diagnostic.
+      'nocturne help COMMAND' lists the options of a command; 'nocturne explain WORD' explains \
+      a word of the output, or the code in brackets that ends a diagnostic.
       """
     let documents = Installation.documents.map { ["", "Guides and examples: \($0)"] } ?? []
     return head + table(rows) + [""] + paragraphs(notes) + documents
@@ -26,11 +26,21 @@ struct HelpText {
   /// The lines of `nocturne help COMMAND`.
   func lines(about command: Command) -> [String] {
     let subcommand = command.subcommand(in: program)
-    let head = ["usage: nocturne \(command.usage(in: program)) [options]", ""]
+    let head =
+      examples(of: [command]) + ["usage: nocturne \(command.usage(in: program)) [options]", ""]
     let rows = program.options(of: command).map { option in
       (option.usage + (option.kind == .repeated ? "…" : ""), option.doc + option.form.remark)
     }
     return head + paragraphs("\(subcommand.summary).\n\(subcommand.details)") + [""] + table(rows)
+  }
+
+  private func examples(of commands: [Command], atMost count: Int = .max) -> [String] {
+    let lines = commands.flatMap { command in
+      command.examples.prefix(count).flatMap {
+        ["  # \($1)", "  nocturne \(command.rawValue)" + ($0.isEmpty ? "" : " " + $0)]
+      }
+    }
+    return ["examples:"] + lines + [""]
   }
 
   /// A table of two columns. A long term gets its own line.

@@ -10,7 +10,8 @@ import Runner
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
-    .seed, .seeds, .runs, .strategy, .latency, .jobs, .failFast, .variant, .case, .set, .crypto,
+    .seed, .seeds, .runs, .strategy, .latency, .precision, .jobs, .failFast, .variant, .case, .set,
+    .crypto,
     .spec,
     .node, .nodeTimeout, .verify, .each, .explain,
     .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
@@ -133,6 +134,10 @@ extension Option {
   public static let latency = repeatableOption(
     "latency", "FIGURE=TIME", .text, [.capacity],
     "An upper bound, such as final.p99=300ms; it replaces that figure's bound under 'expect:'")
+
+  public static let precision = valueOption(
+    "precision", "PERCENT", .integer(3...100), [.capacity],
+    "Make the runs longer until the 95 % interval is within so many percent")
 
   // MARK: Benchmarks
 
@@ -269,7 +274,7 @@ extension Option {
   public static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
   public static let verbose = flag(
-    "verbose", [.run, .replay, .merge, .check, .spec], excludes: ["quiet"],
+    "verbose", [.hunt, .capacity, .run, .replay, .merge, .check, .spec], excludes: ["quiet"],
     "Print the whole report instead of one screen")
   public static let help = flag("help", Command.allCases, "Show this text")
 }

@@ -37,3 +37,13 @@ extension LoadedScenario {
     guard RunPlan(self) == plan else { throw .damagedResultError(folder) }
   }
 }
+
+extension ParsedArguments {
+  /// A command line for another command, with the same scenario, case and overrides.
+  func sameScenario(for command: Command, reference: String? = nil, _ more: [String]) -> String {
+    let kept =
+      [Option.case, .variant, .crypto, .spec].flatMap(words)
+      + settings.flatMap { ["--set", $0.argument] }
+    return CommandLineText.shellLine([command.rawValue, reference ?? operands[0]] + kept + more)
+  }
+}

@@ -52,8 +52,7 @@ struct ScenarioRun {
     var sweep = sweep
     let progress = ProgressBar(on: console, total: sweep.runCount, unit: "runs", parts: 1_000)
     sweep.onProgress = { progress.advance(by: $0) }
-    let start = ProcessClock.elapsedMicroseconds
-    var caseStart = start
+    var caseStart = ProcessClock.elapsedMicroseconds
     sweep.onCase = { index, item throws(RunFailure) in
       if index == input.cases.count - 1 { return progress.finish() }
       let now = ProcessClock.elapsedMicroseconds
@@ -62,13 +61,7 @@ struct ScenarioRun {
         (early.isInterrupted, early.cases[0].isUnconfirmed) = (true, true)
         _ = try writeCaseResult(input.cases[index], early)
       }
-      if now - start > Self.saveAfterMicroseconds, console is TerminalConsole,
-        !arguments.has(.quiet)
-      {
-        progress.finish()
-        console.writeErrorLine(
-          "case \(index + 1) of \(input.cases.count): \(RunSummary.progressLine(for: item))")
-      }
+      progress.setSuffix("  case \(input.cases[index + 1].name)")
       caseStart = ProcessClock.elapsedMicroseconds
     }
     if arguments.has(.verify) {

@@ -11,7 +11,7 @@ extension Subcommand {
       Varies the rate of the clients' open load in each case, over several seeds. The bounds are \
       those under 'expect:', such as 'final.p99: at most 300 ms', and those of --latency. A load \
       counts only if all requests are answered, no backlog grows, no property is violated, and \
-      the samples are enough. To try it: capacity three-limits --report.
+      the samples are enough.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try call.findCapacity() }
@@ -27,12 +27,18 @@ extension Invocation {
     let progress = ProgressBar(on: console, total: 0, unit: "loads")
     var search = CapacitySearch(
       input, jobs: arguments.intValue(.jobs), hasFixedSeeds: arguments.seeds != nil)
+    search.precision = arguments.intValue(.precision)
     search.onProbe = { progress.advance() }
     let result = Result { () throws(RunFailure) in try search.run() }
     progress.finish()
     let report = try result.get()
     var (exit, diagnostics) = (ExitCode(report.outcome), input.warnings)
-    if !arguments.has(.json) { console.write(report.text) }
+    if !arguments.has(.json) {
+      let seeds =
+        arguments.seeds == nil ? [] : ["--seeds", "\(input.seeds.first)..\(input.seeds.last)"]
+      let command = arguments.sameScenario(for: .capacity, arguments.words(of: .latency) + seeds)
+      console.write(arguments.has(.verbose) ? report.text : report.summary(command: command))
+    }
     if arguments.has(.report) {
       do throws(FileError) { try writePage(report, of: input) } catch {
         exit = exit.combined(with: Command.printFileError(error, console))

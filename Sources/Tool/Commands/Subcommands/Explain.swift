@@ -6,9 +6,9 @@ import Reporting
 
 extension Subcommand {
   static let explain = Subcommand(
-    summary: "Explain a property, a fact or a diagnostic",
+    summary: "Explain a word of the output, a property, a fact or a diagnostic",
     details:
-      "NAME is a property such as S2f, a fact, or the code in brackets at the end of a "
+      "NAME is a term, a property, a fact, a behaviour, or the code in brackets at the end of a "
       + "diagnostic's first line. Without a name all codes are listed.",
     operands: Operands("[NAME…]", count: 0...Operands.many)
   ) { $0.explain() }
@@ -34,15 +34,22 @@ extension Invocation {
       return .met
     }
     var unknown: [Diagnostic] = []
-    for (index, code) in arguments.operands.enumerated() {
+    // A term of several words needs no quotes.
+    let phrase = arguments.operands.joined(separator: " ")
+    for (index, code) in (Glossary.meanings(of: phrase).isEmpty ? arguments.operands : [phrase])
+      .enumerated()
+    {
       let page = Subcommand.diagnostics.explanationText(for: code)
-      let blocks = page == nil ? properties(named: code) + facts(named: code) : []
+      let blocks =
+        page == nil ? terms(named: code) + properties(named: code) + facts(named: code) : []
       guard page != nil || !blocks.isEmpty else {
-        let names = entries.map(\.code) + systems.flatMap(\.entry.schema.properties)
+        let names =
+          entries.map(\.code) + Glossary.entries.flatMap(\.terms)
+          + systems.flatMap(\.entry.schema.properties)
         unknown.append(
           line.diagnostic(
             UsageDiagnostic.unknownCode, at: index + 1,
-            "no property, fact or diagnostic is called '\(code)'",
+            "no term, property, fact or diagnostic is called '\(code)'",
             hint: DidYouMean.closestSpelling(to: code, among: names.withoutDuplicates).map {
               "did you mean '\($0)'?"
             }
@@ -68,6 +75,24 @@ extension Invocation {
 
   private var systems: [(title: String, entry: SystemEntry)] {
     program.systems.flatMap(\.titledVariants)
+  }
+
+  /// The glossary's meanings, and those of the systems' behaviours, mutants and parameters.
+  private func terms(named name: String) -> [Block] {
+    var meanings = Glossary.meanings(of: name)
+    for (title, system) in systems {
+      let schema = system.schema
+      for each in schema.behaviours where each.name == name {
+        meanings.append("A Byzantine node \(each.about).")
+      }
+      for each in schema.parameters where each.name == name {
+        meanings.append("A parameter: \(each.about).")
+      }
+      for each in schema.mutants where each.name == name {
+        meanings.append("A planted bug of \(title); see 'nocturne list --mutants'.")
+      }
+    }
+    return meanings.withoutDuplicates.map { .paragraph("\(name): \($0)") }
   }
 
   /// The property of each system and model that has one of this name.

@@ -13,7 +13,7 @@ extension Subcommand {
       and random mixes of all other faults. For each distinct failure \
       it saves a shrunk scenario that 'run' repeats. The exit code is 1 after any violation, \
       whatever 'expect:' says. A hunt that finds nothing proves nothing. It lasts 60 s by default. \
-      After a violation it soon ends. To try it: hunt hotstuff --set mutant=noLock.
+      After a violation it soon ends.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try call.hunt() }
@@ -43,6 +43,7 @@ extension Invocation {
       : ProgressBar(on: console, total: total, unit: "runs")
     var runner = ScenarioRunner(systems: program.systems)
     runner.progress = { done, _ in progress.setProgress(done) }
+    let start = ProcessClock.elapsedMicroseconds
     var report = try runner.hunt(input, options: options)
     progress.finish()
     if arguments.has(.node) { report.cpuUs? += ProcessClock.childrenMicroseconds }
@@ -67,7 +68,14 @@ extension Invocation {
     if arguments.has(.json) {
       console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
     } else {
-      console.write(report.text)
+      let minutes = max((ProcessClock.elapsedMicroseconds - start) / 60_000_000, 1) * 10
+      let longer = arguments.sameScenario(
+        for: .hunt,
+        ["--time", "\(min(minutes, 480)) min", "--seed", "\((options.seed + 1) % SeedRange.limit)"])
+      var summary = HuntSummary(report, isVerbose: arguments.has(.verbose), next: longer)
+      summary.settings =
+        arguments.stringValues(.case).map { "case " + $0 } + input.settings.map(\.argument)
+      console.write(summary.text)
       for violation in report.violations where violation.seed != nil {
         guard let file = violation.saved, !Interrupt.isRequested else { continue }
         FailurePage.save(beside: file, program.systems, arguments, console)
@@ -117,7 +125,6 @@ extension Invocation {
 extension HuntReport.Violation {
   fileprivate mutating func saveOriginal(in folder: String) throws(FileError) {
     guard let scenario else { return }
-    _ = try FileSystem.makeFolders(folder)
     try save(scenario, suffix: ".original.yaml", in: folder)
     original = saved
   }
@@ -125,13 +132,8 @@ extension HuntReport.Violation {
   fileprivate mutating func save(_ text: String, suffix: String, in folder: String)
     throws(FileError)
   {
-    // The digest keeps hunts with different settings apart.
-    let name = "\(property)-\(Hashing.blake2b(Array((scenario ?? "").utf8)).hex.prefix(8))"
-    let path = Path.join(folder, FileName.percentEncoded(name) + suffix)
-    if ChecksummedFile.isUserCreatedOrEdited(path) {
-      throw FileError("replace", path, reason: "somebody has changed it; move it, or use --out")
-    }
-    try ChecksummedFile.write(text, to: path)
+    let (name, path) = try ChecksummedFile.saveFailure(
+      text, of: property, original: scenario, suffix: suffix, in: folder)
     (saved, replay) = (path, CommandLineText.shellLine(["run", path]))
     guard property == HuntReport.auditProperty else { return }
     replay = [["run", path, "--ledger", name], ["audit", name]].map {

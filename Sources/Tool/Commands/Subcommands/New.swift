@@ -39,7 +39,15 @@ extension Invocation {
         kind == "scenario"
         ? try scenario.writeFile(name, below: folder)
         : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
-      for path in made { console.writeLine("made \(path)") }
+      // The files of the adapter are many, and the user need not read them.
+      let start = Path.join(folder, name).count
+      let own = made.filter {
+        !$0.dropFirst(start).contains("/nocturne/") && !$0.dropFirst(start).contains("/adapter/")
+      }
+      for path in own { console.writeLine("made \(path)") }
+      if own.count < made.count {
+        console.writeLine("and \(made.count - own.count) files of the adapter")
+      }
       if kind == "system" {
         let path = ShellQuoting.quoted(Path.join(folder, name))
         console.writeLine("next: cd \(path) && ./nocturne run \(NameValidator.kebabCased(name))")

@@ -130,8 +130,13 @@ private struct ReplayCommand {
       if report.cases[0].hasDefinitelyFailed, let name = report.cases[0].mainViolation?.name {
         text += "\nverdict: \(name) violated\n"
       }
-    } else if form == nil, !arguments.has(.verbose), report.cases[0].mainFailure != nil {
-      text = RunSummary(report, folder: nil).text
+    } else if !arguments.has(.verbose) {
+      let canShrink =
+        record == nil && report.cases[0].mainFailure != nil
+        && input.cases[0].scenario.schedule == nil
+      let shrink = arguments.sameScenario(
+        for: .shrink, ["--seed", "\(report.seeds.first)", "--out", "shrunk.yaml"])
+      text = RunSummary(report, folder: nil, next: canShrink ? shrink : nil).text
     } else {
       text = FullReport(report).text
     }

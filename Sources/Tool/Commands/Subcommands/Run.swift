@@ -90,7 +90,7 @@ struct RunCommand {
     let report = try run.runAllCases()
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
-    printOrCollectReport(report)
+    printOrCollectReport(report, of: run.input)
     for warning in report.cases.flatMap({ run.input.warnings(about: $0.gaps, in: $0.name) })
     where !diagnostics.contains(warning) {
       console.writeError([warning].rendered)
@@ -131,7 +131,7 @@ struct RunCommand {
       hint: "change one 'name:', or run the two with an --out of their own")
   }
 
-  private mutating func printOrCollectReport(_ report: RunReport) {
+  private mutating func printOrCollectReport(_ report: RunReport, of input: LoadedScenario) {
     if arguments.has(.json) {
       reports.append(report)
     } else if arguments.has(.quiet) {
@@ -140,8 +140,20 @@ struct RunCommand {
       console.write(FullReport(report).text)
     } else {
       let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
-      console.write(RunSummary(report, folder: folder).text)
+      console.write(
+        RunSummary(report, folder: folder, next: huntCommand(after: report, input)).text)
     }
+  }
+
+  /// After a pass, the command that tries more faults. It leaves out the cases that should fail.
+  private func huntCommand(after report: RunReport, _ input: LoadedScenario) -> String? {
+    let sound = zip(input.cases, report.cases).filter {
+      $0.scenario.schedule == nil && $1.mainFailure == nil
+    }
+    guard report.isMet, arguments.command == .run, let first = sound.first?.0 else { return nil }
+    return arguments.sameScenario(
+      for: .hunt, reference: input.reference,
+      sound.count < input.cases.count ? ["--case", first.name] : [])
   }
 
   /// Executes the queued runs, and prints the JSON document under `--json`.

@@ -45,7 +45,7 @@ struct ShrinkCommand {
     options.budget = arguments.intValue(.budget) ?? options.budget
     // Shrinking nearly always ends long before its budget, so the time left is unknown.
     let progress = ProgressBar(
-      on: console, total: 0, unit: "candidates", linesEvery: arguments.has(.json) ? nil : 2_000_000,
+      on: console, total: 0, unit: "candidates",
       clock: clock)
     options.onSmaller = { progress.setSuffix("  smallest: " + $0.text) }
     var runner = ScenarioRunner(systems: systems)

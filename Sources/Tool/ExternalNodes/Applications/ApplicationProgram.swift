@@ -53,7 +53,7 @@ package final class ApplicationProgram: NodeHost {
       ledger.withLock { $0 = entry }
     } catch {
       throw ChildFailure(
-        .invalid, "the child has an invalid application: \(error)",
+        .invalid, "your program has an invalid application: \(error)",
         details: (error as? ApplicationError)?.hint.map { ["hint: " + $0] } ?? [])
     }
   }
@@ -81,7 +81,7 @@ package final class ApplicationProgram: NodeHost {
       line = answer
     }
     // A fork that probes for traps must not use the pipes of its parent's children.
-    guard getpid() == process else { throw ApplicationError("the child is out of reach") }
+    guard getpid() == process else { throw ApplicationError("your program is out of reach") }
     return try state.withLock { state throws(ApplicationError) in
       do throws(ChildFailure) {
         if let failure = state.failure { throw failure }
@@ -113,7 +113,7 @@ package final class ApplicationProgram: NodeHost {
       }
       if case .nondeterministic(let cause) = reply {
         throw ChildFailure(
-          .nondeterministic, "the child is not deterministic",
+          .nondeterministic, "your program is not deterministic",
           details: [cause, "input: " + excerpt(input)])
       }
       tape.append((line, first))
@@ -137,7 +137,7 @@ package final class ApplicationProgram: NodeHost {
       if first == second { continue }
       throw ChildFailure(
         .nondeterministic,
-        "the child is not deterministic: the same event and state gave two results",
+        "your program is not deterministic: the same event and state gave two results",
         input: tape[0].input, first, second)
     }
   }
@@ -158,7 +158,7 @@ package final class ApplicationProgram: NodeHost {
     for child in children { child.process.closeInput() }
     guard failure == nil else { return [] }
     return children.compactMap { $0.failureAtExit() }.prefix(1).map {
-      Requirement("the child", uncheckedBecause: $0)
+      Requirement("your program", uncheckedBecause: $0)
     }
   }
 

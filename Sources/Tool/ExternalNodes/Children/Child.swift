@@ -46,7 +46,7 @@ package struct NodeCommand: Sendable {
         words, defaults: environment.merging(["PYTHONHASHSEED": "0"]) { set, _ in set })
     } catch {
       throw ChildFailure(
-        .invalid, "the child cannot start: '\(error.path)': \(error.reason)",
+        .invalid, "your program cannot start: '\(error.path)': \(error.reason)",
         details: [
           "hint: name a program on the PATH or by its path, as in 'python3 node.py' or './node'"
         ])
@@ -133,7 +133,7 @@ final class Child: @unchecked Sendable {
   /// A sanitizer or a leak check reports its result in this way, and may take a moment.
   func failureAtExit() -> String? {
     guard let code = process.waitForExit(microseconds: timeoutMilliseconds * 1_000) else {
-      return "the child did not end after its last input"
+      return "your program did not end after its last input"
     }
     if code == 0 { return nil }
     let failure = process.describe(.ended(code: code))
@@ -161,16 +161,17 @@ extension LineProcess {
   fileprivate func describe(_ error: Failure) -> ChildFailure {
     let failure =
       switch error {
-      case .ended(nil): ChildFailure(.exited, "the child closed its standard output")
+      case .ended(nil): ChildFailure(.exited, "your program closed its standard output")
       case .ended(let code?) where code < 0:
-        ChildFailure(.exited, "the child was killed by signal \(-code)")
-      case .ended(let code?): ChildFailure(.exited, "the child exited with code \(code)")
+        ChildFailure(.exited, "your program was killed by signal \(-code)")
+      case .ended(let code?): ChildFailure(.exited, "your program exited with code \(code)")
       case .timedOut(let microseconds):
         ChildFailure(
-          .timedOut, "the child wrote no line for \(microseconds / 1_000) ms",
+          .timedOut, "your program wrote no line for \(microseconds / 1_000) ms",
           details: ["hint: it must flush each line; '--node-timeout' gives it more time"])
       case .lineTooLong:
-        ChildFailure(.invalid, "the child wrote a line of more than \(Self.maxLineBytes >> 20) MiB")
+        ChildFailure(
+          .invalid, "your program wrote a line of more than \(Self.maxLineBytes >> 20) MiB")
       }
     return terminate(after: failure)
   }
@@ -195,7 +196,7 @@ extension ChildFailure {
     let label = "\(name): "
     let column = (label + excerpt(Array(line[..<position]), around: position)).count
     self.init(
-      .invalid, "the child wrote an invalid \(name): \(error.message)",
+      .invalid, "your program wrote an invalid \(name): \(error.message)",
       details: [
         label + excerpt(line, around: position), String(repeating: " ", count: column) + "^",
       ]

@@ -82,7 +82,7 @@ final class Conversation {
   var abortText: String? {
     guard let failure, failure.isAbort else { return nil }
     let hang = child?.isProgram == true ? "is in a busy loop" : "did not answer in time"
-    let cause = failure.kind == .exited ? failure.summary : "the child \(hang)"
+    let cause = failure.kind == .exited ? failure.summary : "your program \(hang)"
     return "\(cause) (\(lastInputKind))"
   }
 
@@ -162,7 +162,8 @@ final class Conversation {
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
         }
         if let refusal = try field[12]?.string("\"refused\"") {
-          fail(ChildFailure(.invalid, "the child uses what Nocturne cannot simulate: \(refusal)"))
+          fail(
+            ChildFailure(.invalid, "your program uses what Nocturne cannot simulate: \(refusal)"))
           return nil
         }
         guard let question = try Question(choose: field[3], file: field[10], after: field[11])
@@ -243,7 +244,7 @@ final class Conversation {
         if second == output || Self.differOnlyInPartialStates(output, second) { continue }
         let failure = ChildFailure(
           .nondeterministic,
-          "the child is not deterministic: it replied differently when a second process repeated the run",
+          "your program is not deterministic: it replied differently when a second process repeated the run",
           input: input, output, second)
         return (index, other.process.terminate(after: failure))
       } catch {

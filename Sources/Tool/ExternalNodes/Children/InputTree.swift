@@ -185,7 +185,7 @@ struct InputTree {
       conversation.fail(
         ChildFailure(
           .nondeterministic,
-          "the child is not deterministic: it replied differently to the same inputs"
+          "your program is not deterministic: it replied differently to the same inputs"
             + (trustsDescriptions ? ", or its state description omits something" : ""),
           input: Self.line(step), step.effects, reply.effectBytes))
       return nil
@@ -254,7 +254,7 @@ struct InputTree {
     if hasSameChoices, isSameState, reply.effectBytes == step.effects { return true }
     var failure = ChildFailure(
       .invalid,
-      "the child's state description omits something: two states with one description behave differently",
+      "your program's state description omits something: two states with one description behave differently",
       input: Self.line(step), step.effects, reply.effectBytes)
     if reply.effectBytes == step.effects {
       failure.details.append(hasSameChoices ? "the next states differ" : "the choices differ")

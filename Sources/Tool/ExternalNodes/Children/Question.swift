@@ -36,8 +36,8 @@ enum Question {
 
   var refusal: WireError {
     switch self {
-    case .choice(let json, _): json.error("the child cannot choose on this input")
-    case .fileCall(let json, _): json.error("the child cannot use files on this input")
+    case .choice(let json, _): json.error("your program cannot choose on this input")
+    case .fileCall(let json, _): json.error("your program cannot use files on this input")
     }
   }
 

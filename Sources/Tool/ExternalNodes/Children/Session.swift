@@ -196,7 +196,7 @@ final class Session: @unchecked Sendable {
         return endRun(after: text, isBusyLoop: true, &context)
       }
       if isSearch, let reason = reply.undescribed {
-        return conversation.fail(ChildFailure(.undescribed, "the child \(reason.message)"))
+        return conversation.fail(ChildFailure(.undescribed, "your program \(reason.message)"))
       }
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
@@ -263,7 +263,9 @@ final class Session: @unchecked Sendable {
         }
       guard let reply else { return nil }
       do throws(WireError) {
-        if let panic = reply.panic { throw panic.error("the child panicked outside a node's step") }
+        if let panic = reply.panic {
+          throw panic.error("your program panicked outside a node's step")
+        }
         return try read(reply)
       } catch {
         conversation.fail(error, in: reply.line)
@@ -276,10 +278,10 @@ final class Session: @unchecked Sendable {
   func testMerges(maxExchanges: Int, shouldStop: () -> Bool) -> String {
     withConversation {
       guard tree.hasDescriptions else {
-        return "the child does not describe its state, so no states were merged"
+        return "your program does not describe its state, so no states were merged"
       }
       let trials = tree.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
-      return "the child's description of its state is complete"
+      return "your program's description of its state is complete"
         + (trials == 0 ? "" : "; a sample of merged states agrees")
     }
   }

@@ -76,11 +76,16 @@ struct ExternalMapping: SpecMapping {
       }
       if variables.isEmpty { continue }
       let fact = hello.facts[Int(label)]
-      guard data.allSatisfy({ $0.isText || $0.code <= Int32.max }) else {
+      guard data.allSatisfy({ $0.isText || Int32(exactly: Int64(bitPattern: $0.code)) != nil })
+      else {
         return spec.fail("a value of '\(fact.name)' does not fit the 32 bits of an integer in TLA+")
       }
       let values = data.map { datum -> TLAValue in
-        if case .text(let text) = datum { .string(text) } else { .int(Int(datum.code)) }
+        if case .text(let text) = datum {
+          .string(text)
+        } else {
+          .int(Int(truncatingIfNeeded: datum.code))
+        }
       }
       let element = values.count == 1 ? values[0] : .tuple(values)
       updates += variables.map {

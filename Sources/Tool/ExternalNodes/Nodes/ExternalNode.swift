@@ -10,6 +10,11 @@ enum ExternalNode: Forging {
   typealias S = External
 
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
+    if case .received(let message, _) = input, message.isReply, replica == nil,
+      message.body.json.parts.count > 2
+    {
+      context.measure(.errorAnswer)
+    }
     switch consume self {
     case .replica(var replica):
       replica.step(input, &context)

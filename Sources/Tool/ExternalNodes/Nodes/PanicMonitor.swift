@@ -23,7 +23,7 @@ struct PanicMonitor: Monitor {
   /// The place stands in brackets at the end. The kind is an exception's type, or else the first
   /// plain words. An abort has no values, so it stays whole.
   static func signature(of text: String) -> String {
-    if text.hasPrefix("the child ") { return text }
+    if text.hasPrefix("your program ") { return text }
     let start = text.hasSuffix(")") ? text.ranges(of: " (").last?.lowerBound : nil
     let place = start.map { text[$0...] }.flatMap { $0.contains(/:\d+\)$/) ? $0 : nil } ?? ""
     let words = text.dropLast(place.count).split(whereSeparator: \.isWhitespace)

@@ -262,7 +262,13 @@ extension JSON {
   /// Reads an integer, a boolean or a string.
   func factDatum() throws(WireError) -> FactDatum {
     if let boolean { return .number(boolean ? 1 : 0) }
-    guard isString else { return .number(try integer("a fact's value, unless it is a string,")) }
+    guard isString else {
+      let magnitude = JSON(trusting: bytes.drop { $0 == UInt8(ascii: "-") })
+      guard let number = magnitude.number, number <= Self.maxInteger else {
+        throw error("a fact's value must be a string, or an integer within ±\(Self.maxInteger)")
+      }
+      return FactDatum(magnitude.bytes.count < bytes.count ? -Int64(number) : Int64(number))
+    }
     let text = try string("a fact's value")
     // Different invalid strings would become equal.
     guard !text.unicodeScalars.contains("\u{FFFD}") else {

@@ -12,7 +12,9 @@ package struct CapacityReport: HasRequirements {
   package init(of outline: RunReport) { self.outline = outline }
 
   package var requirements: [Requirement] { cases.map(\.requirement) + gaps }
+  /// The whole report, with every load that was tried.
   package var text: String { blocks.text }
+
   package var html: String { blocks.html(title: title) }
 
   package var json: JSONObject {
@@ -22,43 +24,55 @@ package struct CapacityReport: HasRequirements {
     ]
   }
 
-  private var title: String {
-    "The capacity of " + ([outline.scenario] + outline.settings).joined(separator: ", ")
+  private var subject: String { ([outline.scenario] + outline.settings).joined(separator: ", ") }
+  private var title: String { "The capacity of " + subject }
+  private var reports: [CaseReport] { cases.compactMap { ($0.best ?? $0.probes.first)?.report } }
+
+  /// The answer on one screen. `command` repeats the search, without `--precision`.
+  package func summary(command: String) -> String {
+    var screen = Screen(outcome: outcome, subject: subject, gist: gaps.first?.reason ?? "")
+    screen.evidence = cases.flatMap { $0.answer(isWhole: cases.count == 1) }
+    screen.scope = scope + reports.map(\.faultScope).rows(assumingIn: 2)
+    if isMet, let widest = cases.compactMap(\.precision).max(), widest > 10 {
+      screen.ending = ["next: \(command) --precision \(Int(min(widest / 2, 10)))"]
+    } else {
+      screen.ending = cases.failedFirst { $0.requirement.result == .met }.compactMap(\.replay)
+        .prefix(1).map { "replay: " + $0 }
+    }
+    return screen.text
+  }
+
+  @Blocks private var scope: [Block] {
+    reports.defaultsRow
+    let unused = reports.flatMap { item in
+      item.figureChecks.filter { !item.latencyBounds.contains($0) }.map {
+        "'expect.\($0.name)'"
+      }
+    }
+    Block.list(
+      "not covered",
+      ["real hardware: all times follow from the scenario's delays and costs"]
+        + unused.withoutDuplicates, separator: "; ")
   }
 
   @Blocks private var blocks: [Block] {
     Block.chapter("answer", "") {
       Block.title(title)
-      gaps.map { Block.paragraph("UNDECIDED, because \($0.reason).", .unmet) }
-      cases.flatMap(\.answer)
+      gaps.map { Block.paragraph("INCONCLUSIVE, because \($0.reason).", .unmet) }
+      cases.flatMap { $0.answer(isWhole: true) }
+      Block.gap
+      scope
       Block.page {
         Block.columns { for item in cases.prefix(FullReport.maxCases) { item.plot } }
         Block.paragraph(outline.about, hanging: 0)
       }
     }
-    // The tables of several cases would push the answers off the screen.
-    if cases.count == 1 { loads } else { Block.page { loads } }
+    Block.chapter("loads", "Loads") { cases.map(\.table) }
     Block.chapter("again", "Reproduce") {
-      let reports = cases.compactMap(\.probes.first?.report)
-      let unused = reports.flatMap { item in
-        item.figureChecks.filter { !item.latencyBounds.contains($0) }.map(\.name)
-      }
-      Block.row("not used", unused.withoutDuplicates.joined(separator: ", "))
-      if cases.contains(where: { $0.best != nil }) {
-        Block.row(
-          "precision", "about 2 %; an overload below that shows only with a longer 'duration'")
-      }
       reports.map(\.faultScope).rows
       Block.gap
       Block.lines(cases.compactMap(\.replay).map { "replay: " + $0 })
-      Block.page {
-        Block.note("Times follow from the scenario's delays and costs, and not from hardware.")
-      }
     }
-  }
-
-  private var loads: Block {
-    .chapter("loads", "Loads") { cases.map(\.table) }
   }
 }
 
@@ -69,6 +83,9 @@ extension CaseCapacity: JSONRecord {
     return [
       "case": name, "seeds": range, "met": isMet, "perSecondMilli": best?.perSecondMilli,
       "limitedBy": bottleneck?.resource, "replay": replay, "loads": probes,
+      "intervalPerSecondMilli": interval.map {
+        [$0.lowerBound, $0.upperBound].map { UInt64(min($0 * 1_000, 9e15)) }
+      },
     ]
   }
 
@@ -82,25 +99,41 @@ extension CaseCapacity: JSONRecord {
     }.joined(separator: " and ")
   }
 
-  @Blocks fileprivate var answer: [Block] {
+  @Blocks fileprivate func answer(isWhole: Bool) -> [Block] {
     Block.gap
     if let failure {
       Block.paragraph("\(prefix)FAILED \(failure.clause).", .unmet)
     } else if requirement.result == .inconclusive {
       let known = best.map { " \($0.loadText) requests/s meet \(boundsText)." } ?? ""
-      Block.paragraph("\(prefix)UNDECIDED, because \(requirement.reason).\(known)", .unmet)
+      Block.paragraph("\(prefix)INCONCLUSIVE, because \(requirement.reason).\(known)", .unmet)
     } else if let best, let excess {
       Block.paragraph("\(prefix)\(best.loadText) requests/s with \(boundsText)", .met)
+      Block.row(
+        "interval", intervalText + ", from \(seeds.count, of: "seed") held for \(best.heldText)")
       Block.row("limited by", limitText(at: excess))
-      Block.row("beyond it", excess.clause)
+      if isWhole {
+        Block.row("beyond it", excess.clause)
+        best.report.timeRow
+      }
       if let lower = probes.last(where: { $0.rate < best.rate && !$0.status.isTolerable }) {
         Block.row("but below", lower.clause)
       }
-      Block.row("held for", best.heldText)
+      if best.report.load.errors > 0 { Block.row("requests", best.report.requestsText) }
       Block.row("events", eventsText(of: best.report))
     } else if let excess {
       Block.paragraph("\(prefix)NO LOAD meets \(boundsText): even \(excess.clause).", .unmet)
     }
+  }
+
+  private var intervalText: String {
+    guard let interval else { return "unknown with a single seed or a bound on a maximum" }
+    // Rounded outwards, to about three digits.
+    let scale: Double = interval.upperBound >= 200 ? 1 : interval.upperBound >= 10 ? 10 : 1_000
+    let low = Axis.format((interval.lowerBound * scale).rounded(.down) / scale)
+    let high =
+      interval.upperBound.isFinite
+      ? "to " + Axis.format((interval.upperBound * scale).rounded(.up) / scale) : "or more"
+    return "\(low) \(high) requests/s (95 % confidence)"
   }
 
   /// How the measured requests differ from what the reader may assume.
@@ -198,7 +231,6 @@ extension LoadProbe: JSONRecord {
     ]
   }
 
-  fileprivate var load: Double { Double(report.point.load) / 1e6 }
   fileprivate var loadText: String { Axis.format(load) }
   fileprivate var heldText: String { Axis.format(Double(held.microseconds) / 1e6) + " s" }
 

@@ -31,11 +31,17 @@ package struct LoadProbe {
   package let held: Ticks
   /// Whether ``report`` is from runs that are longer than the scenario's.
   package var isProlonged = false
+  /// The 95 % interval of the worst latency's excess over its bound, as a share of that bound. Nil
+  /// with a single seed.
+  package var margin: ClosedRange<Double>?
 
   package init(rate: UInt64, status: Status, report: CaseReport, command: String, held: Ticks) {
     (self.rate, self.status, self.report, self.command) = (rate, status, report, command)
     self.held = held
   }
+
+  /// The planned requests of all clients per second.
+  var load: Double { Double(report.point.load) / 1e6 }
 
   /// The planned requests of all clients per thousand seconds.
   var perSecondMilli: UInt64 { report.point.load / 1_000 }

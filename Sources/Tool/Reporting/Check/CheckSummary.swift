@@ -1,190 +1,260 @@
 import Outcomes
 import TemporalLogic
 
-/// The default output of `check`: the answer, a counterexample, and the scope of the search.
+/// The default output of `check`: what holds and against whom, or a counterexample.
 ///
 /// It fits on one screen, unless that would hide a case that failed or did not finish.
 public struct CheckSummary: Sendable {
-  private static let (maxSentences, minTraceLines, maxVerdictLines) = (3, 12, 4)
+  private static let (maxSentences, maxTraceLines, maxVerdictLines) = (3, 20, 4)
 
+  /// The failed cases, then the inconclusive ones, then the proofs, then the expected failures.
   private let cases: [ModelCheckReport]
-  private let pages: [String?]
+  private let page: String?
 
   /// `pages` is the path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
   public init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
-    (self.cases, self.pages) = (cases, pages ?? cases.map { _ in nil })
+    let order = Array(cases.indices).failedFirst { !cases[$0].violations.isEmpty }.sorted {
+      cases[$0].record.outcome > cases[$1].record.outcome
+    }
+    (self.cases, page) = (order.map { cases[$0] }, pages?[order[0]])
   }
 
   public var text: String {
-    let shown = worstFirst.first { cases[$0].violations.contains { $0.example != nil } }
-    let footer =
-      pages[shown ?? worstFirst[0]].map { [Block.line("More: --verbose, or \($0)")] } ?? []
-    let height = RunSummary.height - answer.height - footer.height - 1
-    let tableHeight = height - counterexample(height: Self.minTraceLines).height
-    let table =
-      cases.count == 1 ? searchSummary(height: tableHeight) : caseTable(height: tableHeight)
-    let trace = counterexample(height: max(height - table.height, Self.minTraceLines))
-    return (answer + trace + [.gap] + table + footer).text
+    let first = cases[0].record
+    let subject = ([first.model] + first.settings + ["\(cases.count) cases"]).joined(
+      separator: ", ")
+    return Screen(
+      outcome: first.outcome, subject: cases.count == 1 ? cases[0].subject : subject, gist: gist,
+      failures: failures, evidence: evidence, details: details, scope: scope, ending: ending,
+      report: page
+    ).text
   }
 
-  /// The indices of the failed cases, then of the undecided cases, then of the others.
-  private var worstFirst: [Int] {
-    [OverallResult.unmet, .inconclusive, .met].flatMap { outcome in
-      cases.indices.filter { cases[$0].record.outcome == outcome }
+  /// The cases whose failures are described. Among several, an expected failure gets one line.
+  private var described: [ModelCheckReport] {
+    cases.filter { cases.count == 1 || !$0.record.isMet }
+  }
+
+  /// The cases that are not only there to fail.
+  private var listed: [ModelCheckReport] {
+    cases.filter { cases.count == 1 || !$0.record.isMet || $0.violations.isEmpty }
+  }
+
+  private var gist: String {
+    let first = cases[0].record
+    if !first.isMet { return first.outcome == .unmet ? "" : first.unchecked.first?.reason ?? "" }
+    let proofs = cases.count { $0.violations.isEmpty && !$0.names(with: .holds).isEmpty }
+    if proofs > 0 {
+      return "\(proofs == 1 ? "a proof" : "\(proofs) proofs") for every run within the bounds below"
+    }
+    if cases[0].violations.isEmpty {
+      return "no property holds or is violated, so this proves nothing"
+    }
+    return cases.count == 1
+      ? "it shows the failure that is expected" : "each case fails as expected"
+  }
+
+  private var headlines: [Headline] {
+    if cases.count == 1 { return cases[0].notableResults }
+    return described.compactMap { item in
+      let name = item.record.caseName ?? ""
+      guard item.record.outcome == .inconclusive else {
+        return item.notableResults.first.map { ("In case \(name), \($0.sentence)", $0.replay) }
+      }
+      let sentences = ["Case \(name) is \(item.record.outcomeText)."] + item.hints.prefix(1)
+      return (sentences.joined(separator: " "), item.wholeCommand)
     }
   }
 
-  private var headline: String {
-    let worst = cases[worstFirst[0]]
-    if cases.count == 1 { return worst.headline }
-    let subject = [worst.record.model] + worst.record.settings + ["\(cases.count) cases"]
-    return subject.joined(separator: ", ") + ": " + worst.record.outcomeText
+  @Blocks private var failures: [Block] {
+    headlines.briefBlocks(atMost: Self.maxSentences)
+    let named = described.flatMap { $0.notableProperties.prefix(cases.count == 1 ? .max : 1) }
+    named.prefix(Self.maxSentences).map(\.name).withoutDuplicates.compactMap { name in
+      named.first { $0.name == name }?.meaning.brief
+    }
+    if headlines.isEmpty {
+      // After a pass, the first line has said what the first sentence would.
+      listed.flatMap { $0.noViolationSentences.dropFirst($0.record.isMet ? 1 : 0) }
+        .withoutDuplicates.map { Block.paragraph($0) }
+    }
   }
 
-  @Blocks private var answer: [Block] {
-    Block.title(headline)
-    Block.gap
-    let results =
-      cases.count == 1 ? cases[0].notableResults : worstFirst.compactMap(headline(ofCase:))
-    if results.isEmpty {
-      let sentences = cases.map(\.noViolationSentences)
-      let areSame = sentences.allSatisfy { $0 == sentences[0] }
-      (areSame ? sentences[0] : ["No violation was found."]).map { Block.paragraph($0) }
-      if !cases[0].record.isMet { Block.line("replay: " + cases[0].wholeCommand) }
-    } else {
-      results.briefBlocks(atMost: Self.maxSentences)
-      meanings
-      Block.lines(cases.compactMap(\.savedLine))
-    }
-    let mismatched = worstFirst.map { cases[$0] }.filter {
+  @Blocks private var evidence: [Block] {
+    let mismatched = described.filter {
       $0.violations.first?.name.hasPrefix(SpecResult.propertyPrefix) == true
     }
     if let spec = mismatched.lazy.compactMap(\.record.specs.firstMismatched).first {
-      Block.gap
       spec.mismatchRows(isBrief: true)
     }
+    if let trace = described.lazy.compactMap(counterexample).first { trace }
   }
 
-  /// The meanings of the properties that the answer names.
-  private var meanings: [Block] {
-    let named = worstFirst.flatMap {
-      cases[$0].notableProperties.prefix(cases.count == 1 ? .max : 1)
-    }
-    return named.prefix(Self.maxSentences).map(\.name).withoutDuplicates.compactMap { name in
-      named.first { $0.name == name }?.meaning.brief
-    }
-  }
-
-  private func headline(ofCase index: Int) -> Headline? {
-    let (document, name) = (cases[index], cases[index].record.caseName ?? "")
-    if document.record.outcome == .inconclusive {
-      let sentences = ["Case \(name) is \(document.record.outcomeText)."] + document.hints.prefix(1)
-      return (sentences.joined(separator: " "), document.wholeCommand)
-    }
-    return document.notableResults.first.map { ("In case \(name), \($0.sentence)", $0.replay) }
-  }
-
-  /// The most important counterexample, if there is one.
-  private func counterexample(height: Int) -> [Block] {
-    for document in worstFirst.map({ cases[$0] }) {
-      for property in document.violations {
-        guard let run = property.example else { continue }
-        let caseText = cases.count == 1 ? "" : " in case \(document.record.caseName ?? "")"
-        let location =
-          run.steps.isEmpty ? "in an initial state" : "on " + document.describeLength(of: run)
-        let title = [Block.gap, .paragraph("\(property.name) fails\(caseText) \(location)")]
-        return title + [.indented { Block.trace(run, height: height - title.height) }]
-      }
-    }
-    return []
-  }
-
-  /// The summary rows, premises and verdicts of a single case.
-  private func searchSummary(height: Int) -> [Block] {
-    let document = cases[0]
-    var rows = document.summaryRows
-    var others = document.otherProperties
-    let decided = document.record.properties.filter { $0.verdict != .vacuous }
-    for premise in Set(decided.compactMap(\.premise)).sorted() {
-      let names = decided.filter { $0.premise == premise }.map(\.name).joined(separator: ", ")
-      rows.append(.row("premise", "\(names): \(premise)"))
-    }
-    func list(_ verdict: Verdict, as label: String) {
-      let names = others.filter { $0.verdict == verdict }.map(\.name)
-      rows.append(.row(label, names.joined(separator: ", ")))
-      others.removeAll { $0.verdict == verdict }
-    }
-    let areMany = others.count > Self.maxVerdictLines && document.chosenProperties.isEmpty
-    if areMany || !document.violations.isEmpty { list(.inconclusive, as: "undecided") }
-    if areMany, document.violations.isEmpty {
-      list(.holds, as: "proved")
-      list(.vacuous, as: "unexercised")
-    }
-    let blocks =
-      rows.map(\.brief) + document.record.specs.coverageRows
-      + [.gap, .lines(document.notableProperties.map(\.verdictLine))]
-    if areMany || blocks.height + others.count > height { others.removeAll { !$0.isUndecided } }
-    return blocks + [.lines(others.map(\.verdictLine))]
-  }
-
-  /// A table with one row per case. If it exceeds `height`, passed cases are omitted.
-  @Blocks private func caseTable(height: Int) -> [Block] {
-    let count = max(height - notes.height - 4, cases.count { !$0.record.isMet })
-    Block.line("Cases")
-    Table(
-      worstFirst.prefix(count).sorted().map { cases[$0] },
-      [
-        .left("case") { $0.record.caseName ?? "" },
-        .left("met") { $0.record.isMet ? "yes" : $0.record.outcome == .unmet ? "NO" : "UNDECIDED" },
-        .count("states", \.record.counts.distinct),
-        .left("search") { Self.coverage(of: $0.record) },
-        .left("properties", \.verdictCounts),
-      ])
-    Block.indented { Block.more(cases.count - count, ", whose expectations are met") }
-    Block.gap
-    notes
-  }
-
-  /// The scope of the searches of all cases.
-  @Blocks private var notes: [Block] {
-    let unchecked = cases.flatMap(\.record.unexplored).withoutDuplicates.joined(separator: ", ")
-    if !unchecked.isEmpty { Block.paragraph("NOT checked in some or all cases: " + unchecked) }
-    Block.paragraph(largestBounds)
-    let byzantine = Set(cases.flatMap(\.record.byzantine)).sorted().joined(separator: ", ")
-    let fields = Set(cases.flatMap(\.record.withheld).map(\.field)).sorted().map {
-      $0.split(separator: ".").last ?? ""
-    }
-    let scope = [
-      byzantine.isEmpty ? nil : "Byzantine in some case: " + byzantine,
-      fields.isEmpty ? nil : "Limits that withheld steps: " + fields.joined(separator: ", "),
+  private func counterexample(of item: ModelCheckReport) -> [Block]? {
+    guard let property = item.violations.first(where: { $0.example != nil }),
+      let run = property.example
+    else { return nil }
+    let name = cases.count == 1 ? "" : " in case \(item.record.caseName ?? "")"
+    let place = run.steps.isEmpty ? "in an initial state" : "on " + item.describeLength(of: run)
+    return [
+      .gap, .paragraph("\(property.name) fails\(name) \(place)"),
+      run.drawing.isEmpty
+        ? .indented { Block.trace(run, height: Self.maxTraceLines) } : .lines(run.drawing),
     ]
-    Block.paragraph(scope.compactMap(\.self).joined(separator: ". "))
-    let decided = cases.flatMap(\.record.properties).filter { $0.verdict != .vacuous }
-    let premises = Set(decided.filter { $0.verdict != .violated }.map(\.premise))
-    if premises.count == 1, let premise = premises.first ?? nil {
-      Block.paragraph("Premise: " + premise)
-    } else if decided.contains(where: { $0.premise != nil }) {
-      Block.paragraph("Premises apply; see --verbose")
-    }
-    cases.map(\.record.faultScope).rows
-    SpecResult.totals(of: cases.map(\.record.specs)).coverageRows
   }
 
-  /// The largest value that any case gives each bound, and the number of cases with a prefix.
-  private var largestBounds: String {
-    let bounds = cases.flatMap(\.record.bounds).filter { $0.value > 0 }
-    if bounds.isEmpty { return "" }
+  @Blocks private func details(height: Int) -> [Block] {
+    if listed.count > 1 {
+      caseTable(rows: max(height - 4, described.count, 3))
+    } else if let only = listed.first {
+      Block.row("case", cases.count > 1 ? only.record.caseName ?? "" : "")
+      Block.list("holds", only.names(with: .holds), lines: 3)
+      Block.row(
+        "against",
+        (only.adversaries + [only.deliveryText].compactMap(\.self)).joined(separator: "; "))
+      Block.row("search", only.record.engine == .orders ? "" : only.searchText)
+      only.sizeRows.map(\.brief)
+    }
+    Block.expectedFailures(cases.dropFirst(listed.count).map { $0.violations.map(\.name) })
+  }
+
+  @Blocks private func caseTable(rows: Int) -> [Block] {
+    let shown = listed.prefix(rows)
+    let result: [Table.Column<ModelCheckReport>] =
+      described.isEmpty
+      ? [] : [.left("result") { $0.record.isMet ? "passed" : $0.record.outcome.word }]
+    let columns: [Table.Column<ModelCheckReport>] =
+      [.left("case") { $0.record.caseName }] + result + [
+        .left("against") {
+          $0.adversaries.isEmpty ? "no fault" : Text.list($0.adversaries, within: 36)
+        }
+      ]
+    let used = Table(shown, columns).renderLines(indent: 4).map(\.count).max() ?? 0
+    Table(
+      shown,
+      columns + [.left("holds") { Text.list($0.names(with: .holds), within: Text.width - used) }])
+    Block.indented { Block.more(listed.count - rows, ", which have passed") }
+    Block.gap
+  }
+
+  @Blocks private var scope: [Block] {
+    let records = (listed.isEmpty ? cases : listed).map(\.record)
+    // The limits of a search matter less once it has found a violation.
+    let lines = listed.count == 1 && listed[0].violations.isEmpty ? 2 : 1
+    let bounds = Self.boundsText(of: records)
+    Block.row("bounds", bounds.isEmpty ? "the model's own constants" : bounds)
+    SpecResult.totals(of: records.map(\.specs)).briefRows
+    described.map(\.record.faultScope).causeOfStall
+    let open = records.flatMap(\.properties).filter(\.isUndecided).map(\.name).withoutDuplicates
+    Block.list("not checked", open, lines: 1)
+    Block.list(
+      "not covered",
+      records.map(\.faultScope).untried + [
+        "larger bounds"
+      ], lines: lines)
+    Block.list(
+      "limits", records.flatMap(\.withheld).map(\.withheld).withoutDuplicates, separator: "; ",
+      lines: lines)
+    Block.list(
+      "vacuous",
+      (listed.first?.names(with: .vacuous) ?? []).filter { name in
+        !listed.contains { $0.names(with: .holds).contains(name) }
+      }, lines: 1)
+    let premises = records.flatMap(\.properties).filter {
+      $0.verdict != .vacuous && $0.verdict != .violated
+        && !records.flatMap(\.unexplored).contains($0.name)
+    }.compactMap(\.premise)
+    // A longer premise has a clause about its own property, such as why that is inconclusive.
+    let clauses = premises.sorted { $0.count > $1.count }.flatMap { $0.split(separator: "; ") }
+    Block.list(
+      "premise", clauses.map(String.init).withoutDuplicates, separator: "; ",
+      lines: open.isEmpty ? lines : 3)
+    records.map(\.faultScope).rows(assumingIn: lines)
+  }
+
+  /// The largest value that any case gives each bound, apart from the budgets of faults.
+  private static func boundsText(of records: [ModelCheckResult]) -> String {
+    let bounds = records.flatMap { record in
+      record.bounds.filter { record.fault(of: $0.name) == nil }
+    }
     let largest = bounds.map(\.name).withoutDuplicates.map { name in
       "\(name)=\(bounds.filter { $0.name == name }.map(\.value).max() ?? 0)"
     }
-    let scripted = cases.count { $0.record.prefix != nil }
-    return "Bounds, at most: " + largest.joined(separator: ", ")
+    let (text, scripted) = (largest.joined(separator: ", "), records.count { $0.prefix != nil })
+    guard records.count > 1 else {
+      return text
+        + (records[0].prefix.map {
+          "; only runs that begin with the prefix of \($0.steps, of: "scripted step")"
+        } ?? "")
+    }
+    return "at most " + text
       + (scripted > 0 ? "; \(scripted) of the cases start after a scripted prefix" : "")
   }
 
-  private static func coverage(of record: ModelCheckResult) -> String {
-    if record.isSkipped { return "not searched" }
-    return record.limit.map { "stopped: \($0)" } ?? (record.isComplete ? "complete" : "partial")
+  private var ending: [String] {
+    let first = cases[0]
+    let others = first.otherProperties
+    let showsAll = others.count <= Self.maxVerdictLines || !first.chosenProperties.isEmpty
+    let verdicts =
+      first.notableProperties
+      + (showsAll ? others.filter { first.violations.isEmpty || !$0.isUndecided } : [])
+    let command =
+      if first.record.outcome == .inconclusive,
+        first.record.limit != nil || !first.record.unexplored.isEmpty,
+        let hunt = first.huntCommand
+      {
+        "next: " + hunt
+      } else if !headlines.isEmpty || !first.record.isMet {
+        "replay: " + (headlines.first?.replay ?? first.wholeCommand)
+      } else {
+        "next: " + ((listed.isEmpty ? nil : first.huntCommand) ?? first.wholeCommand + " --verbose")
+      }
+    return (cases.count == 1 ? verdicts.map(\.verdictLine) : []) + described.compactMap(\.savedLine)
+      + [command]
+  }
+}
+
+extension ModelCheckResult {
+  /// The fault that a bound counts, in singular and plural; nil if the bound is no budget.
+  fileprivate func fault(of bound: String) -> (String, String)? {
+    let budgets = [
+      "drop": ("lost message", "lost messages"), "duplicate": ("duplicate", "duplicates"),
+      "crash": ("crash", "crashes"), "restart": ("restart", "restarts"),
+      "store": ("failed write", "failed writes"),
+    ]
+    return engine == .cluster ? budgets[bound] : nil
+  }
+}
+
+extension ModelCheckReport {
+  fileprivate func names(with verdict: Verdict) -> [String] {
+    record.properties.filter { $0.verdict == verdict }.failedFirst { $0.expected == nil }.map(
+      \.name)
+  }
+
+  /// The Byzantine nodes and the faults of the search.
+  fileprivate var adversaries: [String] {
+    if record.engine == .orders {
+      return [
+        "every order of the events"
+          + (record.orders.map { " (\($0 == .max ? "over " : "")\(commas: $0))" }
+            ?? ", as far as the search came")
+      ]
+    }
+    let faults = record.bounds.filter { $0.value > 0 }.compactMap { name, count in
+      record.fault(of: name).map { NumberFormat.pluralised(count, $0, $1) }
+    }
+    return
+      (record.byzantine.isEmpty ? [] : ["Byzantine " + record.byzantine.joined(separator: ", ")])
+      + faults
+  }
+
+  fileprivate var deliveryText: String? {
+    if record.coversAnyDelivery || record.network == "set" {
+      return "any loss, duplication and order of messages"
+    }
+    return record.network.map {
+      $0 == "fifo" ? "any delay of messages, on FIFO links" : "any order of messages"
+    }
   }
 }

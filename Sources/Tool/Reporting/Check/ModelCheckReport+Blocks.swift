@@ -85,7 +85,8 @@ extension ModelCheckReport {
   }
 
   var savedLine: String? {
-    saved.map { "saved: \($0.path), for 'nocturne run' and 'nocturne replay'" }
+    ledgerReplay != nil
+      ? nil : saved.map { "saved: \($0.path), for 'nocturne run' and 'nocturne replay'" }
   }
 
   private func evidence(for property: ModelCheckResult.CheckedProperty) -> [Block] {

@@ -12,6 +12,10 @@ public struct ModelCheckReport: Sendable {
   var canChooseProperty = true
   /// The counterexample that `--save` wrote, if any.
   public var saved: (property: String, path: String)?
+  /// The command that repeats the saved counterexample on the whole ledger.
+  package var ledgerReplay: String?
+  /// The command that hunts in the same case; nil for a model.
+  package var huntCommand: String?
   /// The CPU time of the search, in microseconds.
   public var cpuUs: UInt64 = 0
   /// The peak memory of the process.
@@ -22,7 +26,11 @@ public struct ModelCheckReport: Sendable {
   }
 
   /// The first line of a report: the subject, and whether its expectations are met.
-  public var headline: String { Text.printable(subject + ": " + record.outcomeText) }
+  public var headline: String {
+    Text.printable(
+      "\(record.outcome.word) \(subject)"
+        + (record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""))
+  }
 
   /// The model, the case and the settings.
   var subject: String {
@@ -83,10 +91,12 @@ public struct ModelCheckReport: Sendable {
       hints.append(Requirement.hint(forVacuous: unused.name, under: "check.expect"))
     }
     let fields = record.withheld.map(\.field)
-    if record.engine == .cluster, record.search == "bfs",
+    if [.cluster, .orders].contains(record.engine), record.search == "bfs",
       ![nil, "interrupt"].contains(record.limit)
     {
-      let field = record.growth?.causes.first.map { "'\($0.field)'" } ?? "the bounds"
+      let field =
+        record.growth?.causes.first.map { "'\($0.field)'" }
+        ?? (record.engine == .orders ? "the number of events" : "the bounds")
       hints.insert("The search is too large. Lower \(field), or raise the limit.", at: 0)
     } else if hints.isEmpty, record.isComplete, fields.contains("check.timers"),
       !fields.contains("check.heals"),
@@ -101,10 +111,10 @@ public struct ModelCheckReport: Sendable {
 
   private var noViolationSentence: String {
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
-      return "No property was exercised."
+      return "Every property is vacuous."
     }
     if let property = record.properties.first(where: { $0.doubt != nil }) {
-      return "\(property.name) is undecided: \(property.doubt ?? "")."
+      return "\(property.name) is inconclusive: \(property.doubt ?? "")."
     }
     if record.properties.contains(where: \.isUndecided) {
       return "No violation was found, but this is no proof."
@@ -124,6 +134,7 @@ public struct ModelCheckReport: Sendable {
 
   /// The command that repeats the search for one property.
   public func replayCommand(for property: String) -> String {
+    if let ledgerReplay, saved?.property == property { return ledgerReplay }
     guard canChooseProperty else { return command }
     // The panic may be in the mapping, which runs only with `--spec`.
     if property == "NoPanic", command.contains(" --spec") { return wholeCommand }
@@ -133,27 +144,12 @@ public struct ModelCheckReport: Sendable {
       + " --property \(ShellQuoting.quoted(property))"
   }
 
-  /// The number of properties by verdict, such as `1 violated, 11 proved, 5 not exercised`.
-  var verdictCounts: String {
-    let labels: [(Verdict, String)] = [
-      (.violated, "violated"), (.inconclusive, "undecided"),
-      (.holds, record.prefix == nil ? "proved" : "proved after the prefix"),
-      (.vacuous, "not exercised"),
-    ]
-    let parts = labels.compactMap { verdict, label in
-      let count = record.properties.count { $0.verdict == verdict }
-      return count == 0 ? nil : "\(count) \(label)"
-    }
-    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
-  }
-
   /// The rows of the summary table: verdict counts, bounds, search method and state counts.
   @Blocks var summaryRows: [Block] {
-    let counts = record.counts
     let bounds =
       record.bounds.map { "\($0.name)=\($0.value)" }
       + (record.network.map { ["network=\($0)"] } ?? [])
-    Block.row("properties", verdictCounts)
+    Block.row("properties", record.properties.map(\.verdict).countsText)
     Block.row("NOT checked", record.unexplored.joined(separator: ", "))
     if let (steps, items) = record.prefix {
       let length = "\(steps, of: "scripted step")"
@@ -162,8 +158,17 @@ public struct ModelCheckReport: Sendable {
     Block.row("bounds", bounds.joined(separator: ", "))
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
     [record.faultScope].rows
-    Block.rows("withheld", record.withheld.map { "\($0.field): \($0.withheld)" })
-    Block.rows("search", [searchText] + record.searchNotes)
+    Block.rows("limits", record.withheld.map { "\($0.field): \($0.withheld)" })
+    let delivery =
+      "; with any loss, duplication and order" + (record.prefix == nil ? "" : " after the prefix")
+    Block.rows(
+      "search", [searchText + (record.coversAnyDelivery ? delivery : "")] + record.searchNotes)
+    sizeRows
+  }
+
+  /// How far the search has come.
+  @Blocks var sizeRows: [Block] {
+    let counts = record.counts
     if record.search == "random" {
       // Random walks store no states.
       Block.row("steps", "\(commas: counts.generated)")
@@ -183,6 +188,9 @@ public struct ModelCheckReport: Sendable {
 
   /// Describes a counterexample's length, such as `a run of 8 steps; none is shorter`.
   func describeLength(of run: ExampleTrace) -> String {
+    if record.engine == .orders {
+      return "an order of \(run.steps.count, of: "event"); none is shorter"
+    }
     let scripted = record.prefix == nil ? "" : " (\(commas: run.prefixLength) scripted)"
     let length = "a run of \(run.steps.count, of: "step")\(scripted)"
     if let stem = run.stem {
@@ -195,7 +203,7 @@ public struct ModelCheckReport: Sendable {
       + (record.prefix == nil ? "; none is shorter" : "; none with this prefix is shorter")
   }
 
-  private var searchText: String {
+  var searchText: String {
     var text = record.search
     if !record.reductions.isEmpty {
       text += ", reduced by " + record.reductions.joined(separator: ", ")
@@ -204,9 +212,7 @@ public struct ModelCheckReport: Sendable {
     if let limit = record.limit {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
     }
-    guard record.coversAnyDelivery else { return text }
-    return text + "; with any loss, duplication and order"
-      + (record.prefix == nil ? "" : " after the prefix")
+    return text
   }
 }
 
@@ -226,10 +232,8 @@ extension ModelCheckResult.CheckedProperty {
   /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
   var verdictSentence: String {
     var text =
-      name
-      + (verdict == .violated
-        ? " is violated" : verdict == .holds ? " holds" : " was not exercised")
-    if let expected {
+      verdict.statement(about: name)
+    if let expected, expected != .holds || verdict != .violated {
       text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
     }
     if let explanation = example?.explanation { return "\(text): \(explanation)." }

@@ -74,16 +74,20 @@ extension FailurePage {
   /// The page of a simulated run.
   ///
   /// - Parameter omission: A sentence that says which steps `events` lacks; empty if none.
+  /// - Parameter violatingSteps: Set if `events` are not the simulator's, but a ledger's.
   package init(
     _ summary: PropertySummary, of item: CaseReport, subject: String, events: [TraceEntry],
-    omission: String, stall: Stall? = nil
+    omission: String, stall: Stall? = nil, violatingSteps: [UInt64]? = nil
   ) {
     let violation = summary.result.violation
     let mismatch = item.specs.first { $0.property == summary.name }?.mismatchRows(isBrief: false)
     let details = violation?.headline == nil ? nil : violation?.sentence
     var run = ExampleTrace(
-      events: events, violatingSteps: violation.map { $0.against.sorted() + [$0.step] } ?? [])
+      events: events,
+      violatingSteps: violatingSteps ?? violation.map { $0.against.sorted() + [$0.step] } ?? [])
     run.explanation = violation?.explanation
+    // Steps in the system's own terms show all that the drawing does.
+    let drawing = violatingSteps == nil ? violation?.drawing ?? [] : []
     // The file of a hunt expects its violation, but the reader does not.
     let verdict = summary.verdictSentence(runs: 1).replacing(
       ", as expected", with: "", maxReplacements: 1)
@@ -91,7 +95,7 @@ extension FailurePage {
       property: summary.name, subject: subject, verdict: verdict,
       evidence: [
         .meaning(summary.meaning, of: summary.name), .paragraph(stall?.sentence ?? ""),
-        .note(Text.abbreviatingHashes(details ?? "")), .lines(violation?.drawing ?? []),
+        .note(Text.abbreviatingHashes(details ?? "")), .lines(drawing),
       ]
         + (mismatch ?? []) + [.note(omission)],
       replay: summary.replay ?? item.replay, run: run.markingNamedFacts(), opening: stall?.step)

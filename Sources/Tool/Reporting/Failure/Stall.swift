@@ -10,7 +10,7 @@ package struct Stall {
   /// Returns nil if the result is no wait.
   package init?(_ result: MonitorResult) {
     obligation = result.violation?.explanation ?? result.obligation ?? ""
-    guard let match = obligation.firstMatch(of: /is (?:awaited|open) since step (\d+)/),
+    guard let match = obligation.firstMatch(of: /since step (\d+)/),
       let since = UInt64(match.1)
     else { return nil }
     step = max(since, 1)

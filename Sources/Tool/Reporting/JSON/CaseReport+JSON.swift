@@ -44,7 +44,7 @@ extension CaseReport: JSONRecord {
       "completed": load.completed, "rejected": load.rejected, "censored": load.unfinished,
       "perSecondMilli": perSecondMilli, "activeUs": measured.activeUs,
       "activePerSecondMilli": perSecondMilli, "limitedBy": bottleneck?.resource,
-      "window": window, "missed": load.missed,
+      "window": window, "missed": load.missed, "errors": load.errors,
     ]
   }
 

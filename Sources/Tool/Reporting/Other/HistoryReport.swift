@@ -43,7 +43,7 @@ package struct HistoryReport: HasRequirements {
     case .violated: "NOT linearizable"
     case .vacuous where check.operations == 0: "nothing to check, because no client has an entry"
     case .vacuous: "nothing to check, because no operation has succeeded"
-    default: "undecided after \(commas: check.steps) steps; raise --limit"
+    default: "inconclusive after \(commas: check.steps) steps; raise --limit"
     }
   }
 

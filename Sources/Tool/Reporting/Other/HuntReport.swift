@@ -94,7 +94,7 @@ public struct HuntReport: HasRequirements, Sendable {
       /// A fault that never had an effect.
       case fault = "faults"
 
-      fileprivate var title: String {
+      var title: String {
         switch self {
         case .progress: "pending after some runs, but not demanded, because their faults cannot end"
         case .leftOut: "left out, because the scenario expects them to fail"
@@ -132,7 +132,7 @@ public struct HuntReport: HasRequirements, Sendable {
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 
-    fileprivate func all(_ kind: Kind) -> [String] {
+    func all(_ kind: Kind) -> [String] {
       listed[kind, default: []].union(reached[kind] ?? []).sorted()
     }
   }
@@ -183,7 +183,7 @@ public struct HuntReport: HasRequirements, Sendable {
   public var requirements: [Requirement] {
     let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
     let reasons = [
-      isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "the child failed" },
+      isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "your program failed" },
       hasEnded ? nil : "no run came to its end",
     ]
     return violations.filter { $0.verdict != .inconclusive }.map {
@@ -219,110 +219,6 @@ public struct HuntReport: HasRequirements, Sendable {
     return json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
 
-  /// The summary for the terminal: the answer, each violation, and then what was tried.
-  public var text: String { blocks.text }
-
-  private var answer: String {
-    let time = cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
-    let work = "\(runs, of: "run")\(time ?? "")"
-    let names = violations.filter { $0.verdict != .inconclusive }.map(\.property).withoutDuplicates
-    return switch verdict {
-    case .violated: "\(names.joined(separator: ", ")) violated, in \(work)"
-    case .notFound: "no violation found in \(work); this is not a proof"
-    default: "UNDECIDED after \(work), because \(unchecked.first?.reason ?? "")"
-    }
-  }
-
-  @Blocks private var blocks: [Block] {
-    Block.title("\(scenario): \(answer)")
-    Block.gap
-    violations.flatMap(describe)
-    if violations.isEmpty {
-      let checked = coverage.all(.property).filter { !coverage.unreached(.property).contains($0) }
-      Block.paragraph(checked.isEmpty ? "" : "checked: " + checked.joined(separator: ", "))
-      Block.line(verdict.line(for: "all"))
-      Block.gap
-    }
-    faultScopes.rows
-    Block.row("progress", violations.isEmpty ? progress?.text ?? "" : "")
-    Block.gap
-    Table(
-      strategies,
-      [
-        .left("strategy", \.name), .count("runs", \.runs), .count("failed", \.failed),
-        .count("at a limit", \.reachedLimit), .count("refused", \.refused),
-      ])
-    skipped.map(\.reason).withoutDuplicates.map { reason in
-      let names = skipped.filter { $0.reason == reason }.map(\.name).joined(separator: ", ")
-      return Block.paragraph("not tried: \(names), because \(reason)")
-    }
-    if let firstRefusal { Block.paragraph("the first refusal: " + firstRefusal) }
-    unchecked.dropFirst(outcome == .unmet ? 0 : 1).map {
-      Block.paragraph("not checked: " + $0.reason)
-    }
-    Block.paragraph(ignoredFacts ?? "")
-    if violations.isEmpty { unreached }
-    if outcome != .unmet { limitsOfPauses }
-  }
-
-  @Blocks private var limitsOfPauses: [Block] {
-    if taskPauseRuns > 0 {
-      Block.paragraph(
-        "\(taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. From a drawn time "
-          + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
-          + "it can choose only the first 4 rounds of an operation, and the first of a select.")
-    }
-    Block.row("held back", describeSpins(at: Array(spinPlaces)))
-  }
-
-  @Blocks private func describe(_ violation: Violation) -> [Block] {
-    let place = coverage.all(.case).count > 1 ? ", in the case \(violation.caseName)" : ""
-    let first = "First in run \(commas: violation.firstRun) (\(violation.strategy)\(place))"
-    let shrunk = violation.shrinking.map {
-      let (before, after) = ($0.before.steps, $0.after.steps)
-      let size =
-        after < before
-        ? " Shrunk from \(commas: before) steps to \(commas: after)"
-        : " The saved run ends at step \(commas: after)"
-      return size + ($0.isIncomplete ? "; 'shrink' can go on from this file." : ".")
-    }
-    // Lines after the first are a drawing.
-    let parts = violation.explanation.split(separator: "\n").map(String.init)
-    Block.item(violation.verdict.line(for: violation.property)) {
-      Block.paragraph(Text.abbreviatingHashes(parts.first ?? ""), .bad, hanging: 0)
-      Block.indented { Block.lines(Array(parts.dropFirst()) + (violation.panic?.traceback ?? [])) }
-      Block.meaning(violation.meaning, of: violation.property)
-      Block.paragraph("\(first); \(violation.runs, of: "run") in all.\(shrunk ?? "")", hanging: 0)
-      if !violation.needs.isEmpty, violation.cause == nil {
-        Block.paragraph("This run needs \(violation.needs.joined(separator: " and ")).", hanging: 0)
-      }
-      Block.paragraph(violation.cause ?? "", hanging: 0)
-      if let reason = violation.replayFailure {
-        Block.paragraph("THE SAVED FILE DOES NOT REPEAT IT; please report this: " + reason, .bad)
-      }
-    }
-    if let replay = violation.replay { Block.line("replay: \(replay)") }
-    if let original = violation.original {
-      Block.line("to test a fix, run the unshrunk file: \(original)")
-    }
-    Block.gap
-  }
-
-  /// One paragraph for each kind of thing that no run has reached.
-  @Blocks private var unreached: [Block] {
-    let kinds = Coverage.Kind.allCases.filter { !coverage.unreached($0).isEmpty }
-    Block.gap
-    kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
-    if reduced.runs > 0 {
-      let changes =
-        reduced.changes.isEmpty ? "" : ", with " + reduced.changes.joined(separator: ", ")
-      Block.paragraph("\(reduced.runs, of: "run") checked only safety\(changes).")
-    }
-    if auditedRuns > 0 {
-      Block.paragraph("The files of \(auditedRuns, of: "run") passed the audit.")
-    }
-    if coverage.isMeasured, kinds.isEmpty {
-      Block.paragraph("Every property, fact and type of message was reached.")
-    }
-  }
+  /// The whole report, as `--verbose` prints it.
+  public var text: String { HuntSummary(self, isVerbose: true).text }
 }

@@ -47,6 +47,8 @@ public struct ShrinkReport: Sendable {
   public var isScripted: Bool
   public var before: FailingRunSize
   public var after: FailingRunSize
+  /// The number of an application's events in the scenario, if they explain the failure.
+  public var events: (before: UInt64, after: UInt64)?
   /// The number of smaller runs that were tried.
   public var candidates: Int
   /// The path of the output file, if one was written.
@@ -95,11 +97,14 @@ public struct ShrinkReport: Sendable {
   @Blocks private var blocks: [Block] {
     Block.title(
       "\(property) of \(scenario), \(caseName), seed \(seed): \(candidates, of: "candidate") tried")
+    let sizes = zip(before.counts, after.counts).map { ($0.name, $0.value, $1.value) }
     Table(
-      zip(before.counts, after.counts),
-      [.left("", \.0.name), .count("before", \.0.value), .count("after", \.1.value)])
-    [faultScope].rows
-    if isTooLongForSchedule {
+      (events.map { [("events", $0, $1)] } ?? []) + sizes,
+      [.left("", \.0), .count("before", \.1), .count("after", \.2)])
+    [faultScope].rows(assumingIn: 2)
+    if events != nil {
+      Block.lines([""] + explanation.laterLines + [""])
+    } else if isTooLongForSchedule {
       Block.paragraph("the run has too many steps for a schedule, so it is still a timed scenario")
     } else if !isScripted {
       Block.paragraph(

@@ -39,7 +39,7 @@ struct CaseTopics {
       Block.paragraph("expected \(property.expectation.detailedText): \(result)\(tla ?? "")")
       for failure in property.bySignature {
         evidence(for: failure).map { Block.paragraph($0) }
-        Block.indented { Block.lines(failure.result.violation?.drawing ?? []) }
+        Block.indented { Block.lines(failure.result.drawing) }
         if !failure.isExpected || failure.verdict == .violated, let replay = failure.replay,
           replay != item.replay
         {
@@ -56,11 +56,11 @@ struct CaseTopics {
 
   private func evidence(for property: PropertySummary) -> [String] {
     let seed = property.firstSeed.map { "seed \($0)" } ?? "no seed"
-    let (isOne, obligation) = (item.runs <= 1, property.result.obligation)
+    let (isOne, obligation) = (item.runs <= 1, property.result.obligation?.firstLine)
     switch property.verdict {
     case .holds: return []
-    case .presumablyHolds: return ["pending, not violated so far"]
-    case .vacuous: return ["not exercised"]
+    case .presumablyHolds: return ["not violated so far"]
+    case .vacuous: return ["no run has exercised it"]
     case .inconclusive, .notFound:
       if item.runs == 0 { return ["not checked"] }
       return [item.cause(of: property.result) + (isOne ? "" : " in \(seed)")]
@@ -133,6 +133,8 @@ struct CaseTopics {
       Block.stack {
         Block.gap
         phaseTable(requests: max(client.histogram.count, 1))
+        [item].defaultsRow
+        Block.row("busy", item.hardwareTexts.joined(separator: ", "))
         Block.gap
         Table(
           intervals, path: { path("intervalsUs/\($1.of.name)") },
@@ -184,7 +186,9 @@ struct CaseTopics {
           .count("unfinished", key: "censored", \.unfinished),
         ])
     }
-    if !item.refusals.isEmpty || load.missed > 0 { Block.row("requests", item.requestsText) }
+    if !item.refusals.isEmpty || load.missed + load.errors > 0 {
+      Block.row("requests", item.requestsText)
+    }
     Block.row("available", item.availabilityText ?? "")
     if item.decisions > 0 {
       let (sent, bytes) = (

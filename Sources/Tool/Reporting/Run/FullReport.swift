@@ -145,10 +145,9 @@ public struct FullReport {
   @Blocks private var answer: [Block] {
     let headlines = report.headlines(withAllFailures: true)
     if report.isMet {
-      Block.paragraph("All expectations are met: \(expectations).", .strong)
+      Block.paragraph("PASSED. All expectations are met: \(expectations).", .strong)
     } else {
-      let answer = report.outcome == .unmet ? "NOT all expectations are met" : report.conclusion
-      Block.paragraph(answer + (headlines.isEmpty ? "." : ":"), .strong)
+      Block.paragraph(report.outcomeText + (headlines.isEmpty ? "." : ":"), .strong)
     }
     if report.mismatches > 0 {
       let warning = "the second run of some seeds differs from the first; trust no figure."
@@ -159,7 +158,10 @@ public struct FullReport {
     headlines.blocks(
       atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength,
       first: report.isMet ? .met : .unmet)
-    Block.page { Block.paragraph(report.performanceSummary) }
+    Block.page {
+      Block.paragraph(report.performanceSummary)
+      report.cases.defaultsRow
+    }
     report.canaries.map(describe)
     if report.hasFailedFast {
       let reason = "because \(report.earlyEndReason); the report covers those that ran."
@@ -267,7 +269,7 @@ extension [CaseReport] {
   func overview(isOpen: Bool = true) -> Block {
     let stage = first { $0.load.offered > 0 }?.measured.clientLatency?.stage
     let columns: [Table.Column<CaseReport>] = [
-      .left("case", \.name), .left("met") { $0.isMet ? "yes" : "NO" },
+      .left("case", \.name), .left("result") { $0.isMet ? "passed" : $0.outcome.word },
       .count("hold") { $0.properties.count { $0.verdict == .holds } },
       .left("violated", \.violatedNamesText),
       .right("req/s") {

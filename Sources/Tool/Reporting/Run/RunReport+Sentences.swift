@@ -7,10 +7,10 @@ extension RunReport {
   var noViolationText: String {
     let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
     return !verdicts.isEmpty && verdicts.allSatisfy { $0 == .vacuous }
-      ? "No property was exercised, so this shows nothing about them." : "No property is violated."
+      ? "Every property is vacuous, so this shows nothing about them." : "No property is violated."
   }
 
-  /// The overall result in a few words, such as `all expectations are met`.
+  /// The overall result in a few words, such as `PASSED`.
   public var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
@@ -28,11 +28,12 @@ extension RunReport {
     return parts.joined(separator: ", ")
   }
 
-  /// One sentence and replay command per failure or violation. With several cases, only each case's
-  /// first property is listed, and failed cases come first.
+  /// One sentence and replay command per failure or violation. With several cases, only the first
+  /// property of each failed case is listed.
   var headlines: [Headline] { headlines(withAllFailures: false) }
 
-  /// The same. With `withAllFailures`, a failed case lists all its headlines.
+  /// The same. With `withAllFailures`, a failed case lists all its headlines, and expected
+  /// violations follow.
   func headlines(withAllFailures: Bool) -> [Headline] {
     let uncaught = canaries.filter { !$0.isCaught }.map {
       (
@@ -46,7 +47,7 @@ extension RunReport {
       + gaps.map { ($0.sentence, cases.first?.replay ?? "") }
     if cases.count == 1 { return general + cases[0].headlines }
     return general
-      + cases.failedFirst(isMet: \.isMet).flatMap { item in
+      + cases.failedFirst(isMet: \.isMet).filter { withAllFailures || !$0.isMet }.flatMap { item in
         let first = item.notable.first?.bySignature.count ?? 1
         return item.headlines.prefix(withAllFailures && !item.isMet ? .max : first).map {
           ("In case \(item.name), \($0.sentence.asClause)", $0.replay)
@@ -76,7 +77,7 @@ extension RunReport {
   }
 
   var earlyEndReason: String {
-    childFailure == nil ? "enough seeds had failed" : "the child failed"
+    childFailure == nil ? "enough seeds had failed" : "your program failed"
   }
 
   /// A description of the signature mode: real or ideal.

@@ -4,64 +4,106 @@ import TemporalLogic
 
 /// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.
 public struct RunSummary: Sendable {
-  /// The maximum number of lines, without a traceback.
-  public static let height = 40
-
   private static let maxStepLines = 10
 
   private let report: RunReport
   private let folder: String?
+  private let next: String?
 
-  /// Summarises `report`, which must have at least one case. `folder` holds the full results.
-  public init(_ report: RunReport, folder: String?) {
-    (self.report, self.folder) = (report, folder)
+  /// Summarises `report`, which must have at least one case.
+  ///
+  /// - Parameters:
+  ///   - folder: Holds the full results.
+  ///   - next: The command to go on with; nil for the one that replays a run.
+  public init(_ report: RunReport, folder: String?, next: String? = nil) {
+    (self.report, self.folder, self.next) = (report, folder, next)
   }
 
   public var text: String {
-    let (answer, footer) = (answer, footer)
-    // Ten lines are reserved for the metrics or the cases.
-    let closing = paper(height: Self.height - answer.height - footer.height - 10) + footer
-    // A traceback stays whole, even if the summary then needs more than one screen.
-    let hasPanic = report.cases.flatMap(\.properties).contains { !$0.failures.isEmpty }
-    let room = max(Self.height - closing.height, hasPanic ? answer.height + 8 : 0)
-    guard report.cases.count == 1 else {
-      return (answer + caseTable(rows: max(room - answer.height - 3, 1)) + closing).text
-    }
-    let metrics = metrics(of: report.cases[0]).map(\.brief)
-    return ([.group(.clipped(room), answer + metrics)] + closing).text
+    Screen(
+      outcome: report.outcome, subject: report.subject, gist: gist, failures: failures,
+      evidence: evidence, details: details, scope: scope, ending: ending, report: folder
+    ).text
   }
 
+  /// One line about a case, for a shard.
   public static func progressLine(for item: CaseReport) -> String {
-    Text.printable("\(item.name): \(item.isMet ? "met" : "NOT MET"); \(item.verdictCountsText)")
+    Text.printable("\(item.name): \(item.outcome.word); \(item.verdictCountsText)")
+  }
+
+  private var gist: String {
+    if report.mismatches > 0 { return report.conclusion }
+    if !report.isMet { return report.outcome == .unmet ? "" : report.unchecked.first?.reason ?? "" }
+    if report.cases.flatMap(\.specs).contains(where: \.isRefused) {
+      return "but a module is NOT checked"
+    }
+    guard report.cases.contains(where: { $0.mainFailure != nil }) else {
+      return String(report.noViolationText.lowercased().dropLast())
+    }
+    return report.cases.count > 1
+      ? "each case ends as the scenario expects" : "it shows the failure that the scenario expects"
   }
 
   /// The words that name a case, unless it is the only one.
   private func naming(_ words: String) -> String { report.cases.count > 1 ? words : "" }
 
-  @Blocks private var answer: [Block] {
-    Block.title("\(report.subject): \(report.conclusion)")
-    Block.gap
-    if report.headlines.isEmpty { Block.line(report.noViolationText) }
-    // Each signature is another bug, so they get more room.
-    let hasSignatures = report.cases.flatMap(\.properties).contains { $0.failures.count > 1 }
-    report.headlines.briefBlocks(atMost: hasSignatures ? 6 : 3)
-    let cases = report.cases.failedFirst(isMet: \.isMet)
+  /// Each signature is another bug, so they get more room.
+  private var maxHeadlines: Int {
+    report.cases.flatMap(\.properties).contains { $0.failures.count > 1 } ? 6 : 3
+  }
+
+  /// The cases whose failures are described. Among several, an expected failure gets one line.
+  private var described: [CaseReport] {
+    report.cases.filter { report.cases.count == 1 || !$0.isMet }
+  }
+
+  @Blocks private var failures: [Block] {
+    report.headlines.briefBlocks(atMost: maxHeadlines)
     meanings
-    if let drawing = cases.lazy.compactMap(firstDrawing).first { drawing }
-    let mismatched = cases.filter { $0.leadsWithMismatch || !$0.isMet }
-    if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
-      Block.gap
-      spec.mismatchRows(isBrief: true)
-    } else if let steps = cases.lazy.compactMap(lastSteps).first {
-      steps
-    }
     if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
     {
       Block.paragraph(naming("Case \(item.name): ") + text).brief
     }
     if report.hasFailedFast { Block.line("It ENDED EARLY, because \(report.earlyEndReason).") }
     if report.isInterrupted { Block.line("It was STOPPED before all runs were made.") }
-    Block.gap
+  }
+
+  @Blocks private var evidence: [Block] {
+    if let drawing = described.lazy.compactMap(firstDrawing).first { drawing }
+    let mismatched = described.filter { $0.leadsWithMismatch || !$0.isMet }
+    if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
+      Block.gap
+      spec.mismatchRows(isBrief: true)
+    } else if let steps = described.lazy.compactMap(lastSteps).first {
+      steps
+    }
+  }
+
+  private func details(height: Int) -> [Block] {
+    let (cases, paper) = (report.cases, paper(height: height / 2))
+    let room = height - paper.height
+    guard cases.count == 1 else {
+      let planted = cases.filter { $0.isMet && $0.mainFailure != nil }
+      let notes = [
+        .gap, .expectedFailures(planted.map { $0.notable.map(\.name) }), cases.defaultsRow,
+      ]
+      return caseTable(rows: max(room - notes.height - 3, 1)) + notes + paper
+    }
+    // The speed of a run that is wrong would only distract.
+    if cases[0].mainViolation != nil, !evidence.isEmpty { return [cases[0].faultsRow] + paper }
+    let holding = names(with: .presumablyHolds).map { $0 + " (presumably)" } + names(with: .holds)
+    return
+      ([.list("holds", holding, lines: 1)] + cases[0].figureRows + [
+        .row("signatures", cases[0].crypto.signs > 0 ? report.signaturesText : "")
+      ]).fitting(cases[0].mainViolation == nil ? max(room, 11) : room) + paper
+  }
+
+  /// The properties that have this verdict wherever they are checked. Expected ones come first.
+  private func names(with verdict: Verdict) -> [String] {
+    let all = report.cases.flatMap(\.properties).failedFirst { !$0.expectation.isExplicit }
+    return all.map(\.name).withoutDuplicates.filter { name in
+      all.allSatisfy { $0.name != name || $0.verdict == verdict }
+    }
   }
 
   /// The meanings of the properties that the first headlines name.
@@ -99,7 +141,13 @@ public struct RunSummary: Sendable {
   /// The first drawing of a violation in the case, with a title.
   private func firstDrawing(in item: CaseReport) -> Block? {
     for property in item.notable {
-      guard let drawing = property.result.violation?.drawing, !drawing.isEmpty else { continue }
+      let drawing = property.result.drawing
+      guard let first = drawing.first else { continue }
+      if first.hasSuffix(":"), property.failures.isEmpty {
+        // It has a title of its own, and belongs to the first sentence unless it says otherwise.
+        return .lines(
+          (property.name == item.notable.first?.name ? [] : ["About \(property.name):"]) + drawing)
+      }
       let title = property.failures.isEmpty ? "The conflict in" : "More about"
       return .section("\(title) \(property.name)\(naming(", case \(item.name)")):") {
         Block.indented { Block.lines(drawing) }
@@ -108,53 +156,12 @@ public struct RunSummary: Sendable {
     return nil
   }
 
-  @Blocks private func metrics(of item: CaseReport) -> [Block] {
-    Block.row("properties", item.verdictCountsText)
-    if !item.traps.isEmpty {
-      Block.row("seeds", "\(item.runs) ran to the end, \(item.traps.count) trapped")
-    }
-    if let first = item.measured.clientLatency, !first.all.isEmpty {
-      let others = (item.latencies + item.details).filter {
-        $0.stage != first.stage && !$0.all.isEmpty
-      }
-      Block.rows("latency", ([first] + others.prefix(6)).map(Self.describe))
-      let rate = NumberFormat.milliTo1Decimal(item.perSecondMilli)
-      Block.row("throughput", "\(rate) requests/s \(item.windowText)")
-    }
-    Block.row("limited by", item.bottleneckText ?? "")
-    if item.load.offered > 0 { Block.row("requests", item.requestsText) }
-    if item.rangeOverSeeds("availability")?.values.lowerBound != 1_000_000_000 {
-      Block.row("available", item.availabilityText ?? "")
-    }
-    Block.row("modes", item.modesText ?? "")
-    if item.counterTexts.count <= 2 {
-      item.counterTexts.map { Block.row("nodes", $0) }
-    } else {
-      Block.row("counters", item.counterTotalsText)
-    }
-    item.gaugeTexts.prefix(2).map { Block.row("gauge", $0) }
-    Block.row("messages", item.messagesText)
-    let faults = item.faults.map { "\($0.kind) \(commas: $0.effective) of \(commas: $0.injected)" }
-    Block.row("faults", faults.isEmpty ? "none" : faults.joined(separator: ", ") + " had an effect")
-    Block.row("longest gap", item.longestGapText ?? "")
-  }
-
-  private static func describe(_ latency: LatencyRecord) -> String {
-    let figures = [
-      ("mean", latency.mean), ("p50", latency.percentileIfEnoughSamples(.p50)),
-      ("p99", latency.percentileIfEnoughSamples(.p99)),
-      ("max", latency.all.max),
-    ]
-    let parts = figures.compactMap { name, value in
-      value.map { "\(name) \(latency.lowerBoundPrefix)\(NumberFormat.milliseconds($0))" }
-    }
-    return "\(latency.stage): " + parts.joined(separator: ", ")
-  }
-
-  /// A table of at most `rows` cases. Failed cases have priority.
+  /// A table of at most `rows` cases. Failed cases have priority, and expected failures the least.
   @Blocks private func caseTable(rows: Int) -> [Block] {
     let cases = report.cases
-    Array(cases.indices).failedFirst { cases[$0].isMet }.prefix(rows).sorted().map { cases[$0] }
+    Array(cases.indices).failedFirst { cases[$0].mainFailure != nil }.failedFirst {
+      cases[$0].isMet
+    }.prefix(rows).sorted().map { cases[$0] }
       .overview()
     Block.indented { Block.more(cases.count - rows, " cases") }
   }
@@ -168,7 +175,6 @@ public struct RunSummary: Sendable {
     }
     let fits = report.scaling
     let height = marks.isEmpty || fits.isEmpty ? height : height / 2
-    if report.cases.count > 1, marks.count + fits.count > 0 { Block.gap }
     Self.rows("paper", marks, height: height)
     if fits.count > 3 {
       // A table is shorter than many sentences.
@@ -190,15 +196,11 @@ public struct RunSummary: Sendable {
     return rows + [.indented(12) { Block.more(texts.count - rows.count) }]
   }
 
-  @Blocks private var footer: [Block] {
+  @Blocks private var scope: [Block] {
     let (cases, canaries) = (report.cases, report.canaries)
-    if cases.count > 1 { Block.gap }
-    cases.map(\.faultScope).rows
-    Block.row("progress", cases.progressText)
-    Block.row("ignored", cases.lazy.compactMap(\.measured.ignoredFactsText).first ?? "").brief
-    Block.row("held back", describeSpins(at: cases.flatMap(\.measured.spinPlaces))).brief
-    SpecResult.totals(of: cases.map(\.specs)).coverageRows
-    Block.row("signatures", report.signaturesText)
+    SpecResult.totals(
+      of: cases.filter { cases.count == 1 || !$0.isMet || $0.mainFailure == nil }.map(\.specs)
+    ).briefRows
     if !canaries.isEmpty {
       Block.row("canaries", "\(canaries.count(where: \.isCaught)) of \(canaries.count) caught")
     }
@@ -206,17 +208,30 @@ public struct RunSummary: Sendable {
       Block.row(
         "verified", "\(report.mismatches) of \(report.verified) runs differ in a second process")
     }
-    Block.gap
-    if cases.count == 1 {
-      Block.lines(cases[0].notable.prefix(4).map { $0.verdict.line(for: $0.name) })
+    cases.map(\.faultScope).causeOfStall
+    Block.row("not covered", "other seeds, and faults that the scenario does not list")
+    if described.allSatisfy({ $0.mainFailure == nil }) {
+      Block.list("vacuous", names(with: .vacuous), lines: 1)
+      Block.row("progress", cases.progressText)
     }
+    Block.row("ignored", cases.lazy.compactMap(\.measured.ignoredFactsText).first ?? "").brief
+    Block.row("held back", describeSpins(at: cases.flatMap(\.measured.spinPlaces))).brief
+    cases.map(\.faultScope).rows(assumingIn: 2)
+  }
+
+  private var ending: [String] {
+    let cases = report.cases
+    let verdicts =
+      cases.count > 1 ? [] : cases[0].notable.prefix(4).map { $0.verdict.line(for: $0.name) }
     // The digest of several cases is the hash of their digests, one per line.
     let digest =
       cases.count == 1
       ? cases[0].digest : SHA256.hash(cases.map { $0.digest + "\n" }.joined().utf8).hex
-    if !digest.isEmpty { Block.line("digest: \(digest)") }
-    if report.headlines.isEmpty { Block.line("replay: " + cases[0].replay) }
-    Block.line("More: --verbose" + (folder.map { ", or report.txt under \($0)" } ?? ""))
+    var replays = report.headlines.prefix(report.isMet ? 1 : maxHeadlines).map(\.replay)
+      .withoutDuplicates
+    if replays.isEmpty, next == nil { replays = [cases[0].replay] }
+    return verdicts + (digest.isEmpty ? [] : ["digest: \(digest)"])
+      + replays.map { "replay: " + $0 } + (next.map { ["next: " + $0] } ?? [])
   }
 }
 

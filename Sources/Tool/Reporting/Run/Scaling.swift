@@ -51,7 +51,7 @@ extension ScalingCurve {
         + "\(against), and has \(points.count)"
     }
     if let open = points.first(where: \.isUndecided) {
-      return "the scaling of \(title) is undecided: case \(open.caseName) ended too early"
+      return "the scaling of \(title) is inconclusive: case \(open.caseName) ended too early"
     }
     if let empty = points.first(where: { $0.milliValue ?? 0 == 0 }) {
       return "\(title) has no exponent: it has no positive value in case \(empty.caseName)"
@@ -69,7 +69,9 @@ extension [ScalingCurve] {
 
   /// The table of the fits, under its title.
   var table: Block {
-    let words: [ScalingCurve.Status: String] = [.met: "yes", .unmet: "NO", .undecided: "UNDECIDED"]
+    let words: [ScalingCurve.Status: String] = [
+      .met: "yes", .unmet: "NO", .undecided: "INCONCLUSIVE",
+    ]
     return .section("Scaling: the slope of a least-squares line on log-log axes") {
       Table(
         self,

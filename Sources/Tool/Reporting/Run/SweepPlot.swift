@@ -45,7 +45,13 @@ struct SweepPlot {
     func sortKey(_ item: CaseReport) -> UInt64 {
       isLoadSweep ? item.point.load : Self.sweptFieldValue(field, of: item)?.steps ?? 0
     }
-    for index in groups.indices { groups[index].cases.sort { sortKey($0) < sortKey($1) } }
+    for (index, group) in groups.enumerated() {
+      groups[index].cases.sort { sortKey($0) < sortKey($1) }
+      // A curve has the name of its cases, without the part in which they differ.
+      let names = group.cases.map { $0.name.split(separator: ",") }
+      let shared = names[0].filter { part in names.allSatisfy { $0.contains(part) } }
+      if !shared.isEmpty { groups[index].name = shared.joined(separator: ", ") }
+    }
   }
 
   private static func sweptFieldValue(_ field: String, of item: CaseReport) -> SweepPoint

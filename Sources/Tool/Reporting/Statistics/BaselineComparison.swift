@@ -31,6 +31,8 @@ public struct BaselineComparison: Sendable {
     var high = 1.0
     var p = 1.0
     var answer = ComparisonVerdict.tooFewSeeds
+    /// An estimate of the seeds that would decide it.
+    var seedsNeeded = 0
 
     /// Whether the metric is a rate, for which more is better.
     var isRate: Bool { figure == "throughput" }
@@ -104,7 +106,12 @@ public struct BaselineComparison: Sendable {
     )
     let margin = Double(percent) / 100
     // With too few pairs, even the smallest possible p-value is not significant.
-    if 2 / Double(1 << min(pairs.count, 30)) > level { return }
+    let fewest = (1...30).first { 2 / Double(1 << $0) <= level } ?? 30
+    // The interval shrinks with the root of the seeds. It must exclude the threshold, or 1.
+    let change = abs(row.ratio - 1)
+    let excess = (row.high - row.low) / max(change > margin ? change : margin - change, 0.002)
+    row.seedsNeeded = max(fewest, pairs.count + 1, Int(min(count * excess * excess, 1e6)))
+    if pairs.count < fewest { return }
     if row.p <= level, abs(row.ratio - 1) > margin {
       row.answer = (row.ratio > 1) == row.isRate ? .faster : .slower
     } else if row.low >= 1 - margin, row.high <= 1 + margin {
@@ -132,8 +139,16 @@ public struct BaselineComparison: Sendable {
       ])
     let title =
       "\(answerText): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
-    let reason = overridingAnswer.map { [$0.reason] } ?? []
+    let advice = seedsNeeded.map {
+      ["It needs about \(commas: $0) seeds, or more. Run both again with --seeds 1..\($0)."]
+    }
+    let reason = overridingAnswer.map { [$0.reason] } ?? advice ?? []
     return [Block.title(title), .lines(reason), .gap, .table(table)].text
+  }
+
+  private var seedsNeeded: Int? {
+    answer == .tooFewSeeds
+      ? rows.filter { $0.answer == .tooFewSeeds && $0.seeds > 0 }.map(\.seedsNeeded).max() : nil
   }
 
   private var answerText: String { overridingAnswer?.answer ?? answer.rawValue }
@@ -152,7 +167,7 @@ public struct BaselineComparison: Sendable {
     }
     let json: JSONObject = [
       "answer": answerText, "reason": (overridingAnswer?.reason).unlessNil,
-      "thresholdPercent": percent, "rows": rows,
+      "thresholdPercent": percent, "rows": rows, "seedsNeeded": seedsNeeded.unlessNil,
     ]
     return json.output(of: "report", exit: exit)
   }

@@ -17,6 +17,7 @@ extension CaseReport {
     case "workers": "its workers: all were busy \(share)"
     case Bottleneck.throttle:
       "the clients' own congestion control: \(node) held requests back \(share)"
+    case "store": "its stores: \(node) was busy \(share)"
     case "link": "its links: \(node) was in use \(share)"
     case _ where measured.clientResources.contains(resource):
       "its clients: all \(resource) of \(node) were full \(share)"

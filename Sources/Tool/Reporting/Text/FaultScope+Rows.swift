@@ -4,14 +4,24 @@ extension FaultScope: JSONRecord {}
 
 extension [FaultScope] {
   /// The fault model of the first case, and what some case adds to it or all cases leave out.
-  @Blocks var rows: [Block] {
-    let models = map(\.assumes).withoutDuplicates
-    Block.row("assumes", (models.first ?? "") + (models.count > 1 ? " (cases differ)" : ""))
-    Block.row("beyond that", flatMap(\.beyond).withoutDuplicates.joined(separator: ", "))
-    let untried = (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) }
-    }
-    Block.row(
-      "not tried", untried.isEmpty ? "" : untried.joined(separator: ", ") + "; see 'check.budgets'")
-    Block.row("the stall", compactMap(\.causeOfStall).first ?? "")
+  var rows: [Block] {
+    let budgets = untried.isEmpty ? "" : untried.joined(separator: ", ") + "; see 'check.budgets'"
+    return rows(assumingIn: .max) + [.row("not covered", budgets), causeOfStall]
   }
+
+  /// The fault model in so many lines, and the faults beyond it.
+  @Blocks func rows(assumingIn lines: Int) -> [Block] {
+    let models = map(\.assumes).withoutDuplicates
+    let text = (models.count > 1 ? "in the first case: " : "") + (models.first ?? "")
+    Block.list(
+      "assumes", text.split(separator: "; ").map(String.init), separator: "; ", lines: lines)
+    Block.row("beyond that", flatMap(\.beyond).withoutDuplicates.joined(separator: ", "))
+  }
+
+  /// The faults that the model allows, and that no case has.
+  var untried: [String] {
+    (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) } }
+  }
+
+  var causeOfStall: Block { .row("the stall", compactMap(\.causeOfStall).first ?? "") }
 }

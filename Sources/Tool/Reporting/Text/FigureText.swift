@@ -12,10 +12,10 @@ extension PaperFigure.Mark {
 }
 
 extension PaperFigureResult {
-  /// The mark with its reason; UNDECIDED or NOT CONFIRMED if the runs do not confirm it.
+  /// The mark with its reason; INCONCLUSIVE or NOT CONFIRMED if the runs do not confirm it.
   var markText: String {
     if let confirmedMark { return "\(confirmedMark.text): \(figure.why)" }
-    if check.isUndecided { return "UNDECIDED: the run ended too early" }
+    if check.isUndecided { return "INCONCLUSIVE: the run ended too early" }
     if check.value == nil { return "NOT CONFIRMED: the figure has no value" }
     return figure.mark == .contradicted
       ? "NOT CONFIRMED: the scenario expects every run to disagree with the paper"
@@ -48,7 +48,7 @@ extension MetricCheckResult {
       case (true, true): " Send more requests, or run more seeds."
       case (true, false): " No sample meets that."
       case (false, true):
-        " Unfinished requests leave that undecided: let the run last longer than the load."
+        " Unfinished requests leave that inconclusive: let the run last longer than the load."
       case (false, false): ""
       }
     let place = seed.map { " in seed \($0)" } ?? ""

@@ -12,14 +12,14 @@ extension ProgressBound {
     var parts: [String] = []
     if needed > .zero {
       parts.append(
-        "all that was awaited at \(durationText(duration)) came by \(durationText(needed)); "
-          + "the bound is \(endText)")
+        "the last wait ended at \(NumberFormat.seconds(needed.microseconds)); the bound is \(endText)"
+      )
     }
     if !steadyProperties.isEmpty {
       parts.append("\(steadyProperties.joined(separator: ", ")) held \(secondHalfText)")
     }
     return parts.isEmpty
-      ? "nothing was awaited at \(durationText(duration)); raise 'duration' to test later waits"
+      ? "no wait was open at \(durationText(duration)); raise 'duration' to test later waits"
       : parts.joined(separator: ". ")
   }
 }

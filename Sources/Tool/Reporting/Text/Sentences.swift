@@ -6,15 +6,18 @@ package import TemporalLogic
 
 extension Violation {
   /// The explanation without its drawing.
-  package var sentence: String { String(explanation.prefix { $0 != "\n" }) }
+  package var sentence: String { explanation.firstLine }
 
   /// The further lines of the explanation, such as a timeline. They must not be wrapped.
-  package var drawing: [String] {
-    explanation.split(separator: "\n").dropFirst().map { Text.printable(String($0)) }
-  }
+  package var drawing: [String] { explanation.laterLines }
 
   /// The headline or else the sentence, and then the lines of the drawing.
   package var brief: String { ([headline ?? sentence] + drawing).joined(separator: "\n") }
+}
+
+extension MonitorResult {
+  /// The drawing of the violation or the stall.
+  var drawing: [String] { violation?.drawing ?? obligation?.laterLines ?? [] }
 }
 
 extension PropertySummary {
@@ -36,27 +39,19 @@ extension PropertySummary {
 
   /// Describes the verdict, such as `Agreement is violated, as expected: replicas 1 and 3 …`.
   func verdictSentence(runs: UInt64) -> String {
-    var text =
-      switch verdict {
-      case .violated: "\(name) is violated"
-      case .presumablyViolated: "\(name) is still unmet at the end"
-      case .inconclusive, .notFound: "\(name) is undecided"
-      case .vacuous: "\(name) was not exercised"
-      case .presumablyHolds: "\(name) is not violated so far"
-      case .holds: "\(name) holds"
-      }
+    var text = verdict.statement(about: name)
     if verdict == .violated, runs > 1 {
       text += " in \(commas: violations) of \(commas: runs) seeds"
     }
     if isExpected {
       text += ", as expected"
-    } else if expectation.isExplicit {
+    } else if expectation.isExplicit, verdict != .violated || expectation.verdicts != [.holds] {
       text += ", but the scenario expects '\(expectation.detailedText)'"
     }
     if verdict == .vacuous, !isExpected, !expectation.isExplicit {
       return "\(text). " + Requirement.hint(forVacuous: name, under: "expect")
     }
-    let why = result.violation.map { $0.headline ?? $0.sentence } ?? result.obligation
+    let why = result.violation.map { $0.headline ?? $0.sentence } ?? result.obligation?.firstLine
     return text + (why.map { ": \($0)" } ?? "") + "."
   }
 }
@@ -88,16 +83,34 @@ extension VerdictExpectation {
 extension Verdict {
   /// The line that scripts search for: `verdict: NAME VERDICT`.
   package func line(for property: String) -> String { "verdict: \(property) \(rawValue)" }
+
+  /// Prose has the word of that line, so that a reader learns only one.
+  var word: String { rawValue.replacing("-", with: " ") }
+
+  /// Such as `Agreement is violated`.
+  func statement(about property: String) -> String {
+    "\(property) \([.holds, .presumablyHolds].contains(self) ? "" : "is ")\(word)"
+  }
+}
+
+extension [Verdict] {
+  /// The number of each verdict, such as `1 violated, 18 hold`.
+  var countsText: String {
+    let order: [Verdict] = [
+      .violated, .presumablyViolated, .inconclusive, .holds, .presumablyHolds, .vacuous,
+    ]
+    let parts = order.filter(contains).map { verdict in
+      NumberFormat.pluralised(
+        count { $0 == verdict }, verdict.word, verdict.word.replacing("holds", with: "hold"))
+    }
+    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
+  }
 }
 
 extension HasRequirements {
-  /// The overall result in a few words, such as `all expectations are met`.
+  /// The overall result, with its reason if it is inconclusive.
   var outcomeText: String {
-    switch outcome {
-    case .met: "all expectations are met"
-    case .unmet: "NOT as expected"
-    case .inconclusive: "UNDECIDED, because " + (unchecked.first?.reason ?? "")
-    }
+    outcome.word + (outcome == .inconclusive ? ", because " + (unchecked.first?.reason ?? "") : "")
   }
 }
 
@@ -105,13 +118,11 @@ extension HasRequirements {
 typealias Headline = (sentence: String, replay: String)
 
 extension [Headline] {
-  /// The first headlines for one screen. A command is not repeated.
-  @Blocks func briefBlocks(atMost count: Int) -> [Block] {
-    for (index, (sentence, replay)) in prefix(count).enumerated() {
-      Block.paragraph(Text.abbreviatingHashes(sentence)).brief
-      if index == 0 || replay != self[index - 1].replay { Block.line("replay: " + replay) }
-    }
-    Block.more(self.count - count, ".")
+  /// The sentences of the first headlines, for one screen.
+  func briefBlocks(atMost count: Int) -> [Block] {
+    prefix(count).map { Block.paragraph(Text.abbreviatingHashes($0.sentence)).brief } + [
+      .more(self.count - count, ".")
+    ]
   }
 
   /// The first headlines in full. Each command follows the last sentence that it belongs to.
@@ -183,7 +194,7 @@ extension CaseReport {
   /// The case's failures and violations, most important first, each with its replay command.
   var headlines: [Headline] {
     var sentences = traps.map { trap in
-      ("\(trap).".replacing("the child", with: "The child", maxReplacements: 1), trap.replay)
+      ("\(trap).".replacing("your program", with: "Your program", maxReplacements: 1), trap.replay)
     }
     if runs == 0, !traps.isEmpty { return sentences }
     if agreesWithRealSignatures == false {
@@ -209,21 +220,7 @@ extension CaseReport {
       + verdictSentences(true)
   }
 
-  /// The number of properties by verdict, such as `18 hold, 3 were not exercised`.
-  var verdictCountsText: String {
-    let words: [(Verdict, String, String)] = [
-      (.violated, "is violated", "are violated"),
-      (.presumablyViolated, "is unmet at the end", "are unmet at the end"),
-      (.inconclusive, "is undecided", "are undecided"), (.holds, "holds", "hold"),
-      (.presumablyHolds, "is pending", "are pending"),
-      (.vacuous, "was not exercised", "were not exercised"),
-    ]
-    let parts = words.compactMap { verdict, singular, plural in
-      let count = properties.count { $0.verdict == verdict }
-      return count == 0 ? nil : NumberFormat.pluralised(count, singular, plural)
-    }
-    return parts.isEmpty ? "none are checked" : parts.joined(separator: ", ")
-  }
+  var verdictCountsText: String { properties.map(\.verdict).countsText }
 
   /// The measurement window, such as `from 2 s to 60 s`.
   var windowText: String {
@@ -267,6 +264,7 @@ extension CaseReport {
       text += ", \(commas: load.rejected) refused"
       if !reasons.isEmpty { text += " (\(reasons.joined(separator: ", ")))" }
     }
+    if load.errors > 0 { text += ", \(load.errors, of: "error answer")" }
     if load.missed > 0 {
       text += ", \(commas: load.missed) missed by crashed clients"
     }

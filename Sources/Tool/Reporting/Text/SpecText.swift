@@ -52,6 +52,15 @@ extension [SpecResult] {
   /// One row of coverage for each module.
   var coverageRows: [Block] { Block.rows("spec", map(\.coverageText)) }
 
+  /// The same rows for one screen.
+  var briefRows: [Block] {
+    enumerated().map {
+      Block.list(
+        $0 == 0 ? "spec" : "", $1.coverageText.split(separator: "; ").map(String.init),
+        separator: "; ", lines: count > 1 ? 1 : 3)
+    }
+  }
+
   /// The coverage, and every mismatch in full.
   var detailedRows: [Block] { coverageRows + flatMap { $0.mismatchRows(isBrief: false) } }
 

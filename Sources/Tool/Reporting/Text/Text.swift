@@ -43,6 +43,15 @@ enum Text {
     return isEmpty ? lines : lines + [line]
   }
 
+  /// Joins the first items that fit in `columns`, and counts the others: `a, b +3`.
+  static func list(_ items: [String], within columns: Int) -> String {
+    func text(_ count: Int) -> String {
+      items.prefix(count).joined(separator: ", ")
+        + (count < items.count ? " +\(items.count - count)" : "")
+    }
+    return text((0...items.count).last { $0 <= 1 || text($0).count <= columns } ?? 0)
+  }
+
   /// Truncates `text` to `columns`, ending with an ellipsis.
   static func truncated(_ text: String, to columns: Int) -> String {
     text.count <= columns ? text : text.prefix(max(columns - 1, 0)) + "…"
@@ -83,6 +92,10 @@ enum Text {
 }
 
 extension String {
+  package var firstLine: String { String(prefix { $0 != "\n" }) }
+
+  var laterLines: [String] { split(separator: "\n").dropFirst().map { Text.printable(String($0)) } }
+
   /// The names and numbers in the text.
   var words: [String] { split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init) }
 }

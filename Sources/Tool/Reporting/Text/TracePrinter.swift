@@ -109,7 +109,10 @@ struct TracePrinter {
     let text = line + event.input(fitting: Text.width - line.count - ending.count) + ending
     return text.count <= Text.width
       ? [Text.printable(text)]
-      : Text.wrapped(String(text.dropFirst(line.count)), after: line, hanging: detailIndent)
+      : Text.wrapped(
+        String(text.dropFirst(line.count).replacing("← here", with: "←_here")), after: line,
+        hanging: detailIndent
+      ).map { $0.replacing("←_here", with: "← here") }
   }
 
   /// The event's log lines, facts and state changes.

@@ -8,13 +8,17 @@ package struct CapacitySearch {
   /// The range of the number of requests in one run.
   private static let requests: ClosedRange<UInt64> = 10...500_000
   /// The range of the number of seeds, unless the user has chosen them.
-  private static let seedCounts: ClosedRange<UInt64> = 3...200
+  private static let seedCounts: ClosedRange<UInt64> = 5...200
+  /// Without a wish of the user, an interval beyond ± so many percent gets longer runs, once.
+  private static let defaultPrecision = 25
 
   private let input: LoadedScenario
   private let jobs: Int?
   private let hasFixedSeeds: Bool
   /// Called after each load that was tried.
   package var onProbe: () -> Void = {}
+  /// The runs get longer until the interval is within ± so many percent.
+  package var precision: Int?
 
   package init(_ input: LoadedScenario, jobs: Int?, hasFixedSeeds: Bool) {
     (self.input, self.jobs, self.hasFixedSeeds) = (input, jobs, hasFixedSeeds)
@@ -23,18 +27,44 @@ package struct CapacitySearch {
   package func run() throws(RunFailure) -> CapacityReport {
     var report = CapacityReport(of: RunReport(input, input.seeds, []))
     for subject in try VariableLoad.all(in: input) where !Interrupt.isRequested {
-      report.cases.append(try search(subject))
+      let found = try narrow(subject)
+      report.cases.append(found)
+      if let precision, found.best != nil, found.precision ?? .infinity > Double(precision) {
+        let reason =
+          "the interval of case \(found.name) stays beyond ±\(precision) %; use more seeds"
+        report.gaps.append(Requirement("the precision", uncheckedBecause: reason))
+      }
     }
-    report.gaps = input.endChildren()
+    report.gaps += input.endChildren()
     if Interrupt.isRequested {
-      report.gaps.append(Requirement("the search", uncheckedBecause: "the search was stopped"))
+      report.gaps.insert(
+        Requirement("the search", uncheckedBecause: "the search was stopped"), at: 0)
     }
     return report
   }
 
+  /// Searches a case, and again with four times the time while its interval is too wide.
+  private func narrow(_ subject: VariableLoad) throws(RunFailure) -> CaseCapacity {
+    var subject = subject
+    var result = try search(subject, from: subject.rate)
+    while let best = result.best, let reached = result.precision,
+      reached > Double(precision ?? Self.defaultPrecision)
+        || precision == nil && best.hasThinGroups,
+      precision != nil || subject.addedTime == .zero,
+      best.rate * 8 <= subject.rate(for: Self.requests.upperBound)
+    {
+      subject.addedTime = subject.addedTime + subject.measuredTime * 3
+      let longer = try search(subject, from: best.rate)
+      if Interrupt.isRequested { break }
+      result = longer
+    }
+    return result
+  }
+
   /// Searches a case, and again with more seeds while only samples are lacking.
-  private func search(_ subject: VariableLoad) throws(RunFailure) -> CaseCapacity {
-    var (count, start) = (max(UInt64(input.seeds.count), Self.seedCounts.lowerBound), subject.rate)
+  private func search(_ subject: VariableLoad, from rate: UInt64) throws(RunFailure) -> CaseCapacity
+  {
+    var (count, start) = (max(UInt64(input.seeds.count), Self.seedCounts.lowerBound), rate)
     while true {
       let last = min(input.seeds.first + count, SeedRange.limit) - 1
       let seeds = hasFixedSeeds ? input.seeds : SeedRange(input.seeds.first, last)
@@ -92,11 +122,12 @@ package struct CapacitySearch {
     }
     guard let high = result.excessive.first?.rate else { return higher }
     if high * 100 > low * 102 { return (low + high) / 2 }
-    // A miss can be chance, so look a little further. The lower loads complete the plot.
-    let untried = [104...108, 65...85, 30...60].first { (percent: ClosedRange<UInt64>) in
+    // A miss can be chance, so look a little further. The other loads serve the interval.
+    let untried = [104...108, 86...96, 65...85, 30...60].first { (percent: ClosedRange<UInt64>) in
       !result.probes.contains { percent.contains($0.rate * 100 / low) }
     }
-    return untried.map { low * ($0.lowerBound + $0.upperBound) / 200 }
+    if let untried { return low * (untried.lowerBound + untried.upperBound) / 200 }
+    return highest.isSurelyTooHigh ? nil : higher
   }
 
   /// Rounds to three significant digits.
@@ -152,19 +183,35 @@ package struct CapacitySearch {
     throws(RunFailure) -> LoadProbe
   {
     let only = loaded.cases[0]
-    let sweep = ScenarioSweep(loaded, RunOptions(jobs: jobs))
+    var sweep = ScenarioSweep(loaded, RunOptions(jobs: jobs))
+    var groups = [Measurements](repeating: Measurements(), count: 10)
+    sweep.onRecord = { _, record in
+      var latencies = Measurements()
+      latencies.latencies = record.measured.latencies + record.measured.details
+      groups[Int(record.seed % 10)].merge(latencies)
+    }
     let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
     if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
     let system = loaded.system(of: only.scenario).variant(for: only.scenario)
-    return LoadProbe(
+    var probe = LoadProbe(
       rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
       command: CommandLineText.shellLine(loaded.source.runArguments(seeds)),
       held: only.scenario.fullLoadTime)
+    probe.margin = report.margin(groups: groups.map(\.latencies))
+    return probe
   }
 }
 
 extension Measurements {
   fileprivate var isSaturated: Bool {
     busy.contains { saturation(of: $0.name)?.percent ?? 0 >= 90 }
+  }
+}
+
+extension LoadProbe {
+  /// Whether the groups of seeds differ, but each has too few samples for a percentile of its own.
+  /// Their spread can then be small by chance.
+  fileprivate var hasThinGroups: Bool {
+    margin?.lowerBound != margin?.upperBound && report.samplePercent < 100 * min(report.runs, 10)
   }
 }

@@ -44,6 +44,33 @@ extension CaseReport {
     )
   }
 
+  /// Returns ``LoadProbe/margin``, given the latencies of each group of seeds.
+  func margin(groups: [[LatencyRecord]]) -> ClosedRange<Double>? {
+    let margins = latencyBounds.compactMap { bound -> ClosedRange<Double>? in
+      let (all, percentile) = samples(of: bound)
+      func figure(_ samples: Histogram) -> UInt64? {
+        if let percentile { return samples.value(at: percentile) }
+        // A maximum grows with the run, so it has no true value to enclose.
+        return bound.name.hasSuffix(".max")
+          ? nil : LatencyRecord(stage: "", histogram: samples).mean
+      }
+      let own = groups.joined().filter { bound.name.hasPrefix($0.stage + ".") }.compactMap {
+        figure($0.all)
+      }
+      guard let whole = figure(all), let error = Sectioning.error(of: whole, groups: own) else {
+        return nil
+      }
+      // A few runs tend to miss the rare long queue, and so look both fast and steady. With a
+      // symmetric interval, the capacity of an M/M/1 queue is below it in one case of ten.
+      let limit = Double(max(bound.limit.expected, 1))
+      return ((Double(whole) - error) / limit - 1)...((Double(whole) + 2 * error) / limit - 1)
+    }
+    guard margins.count == latencyBounds.count, let low = margins.map(\.lowerBound).max(),
+      let high = margins.map(\.upperBound).max()
+    else { return nil }
+    return low...high
+  }
+
   /// With few samples, their own percentile shows the search where to go.
   private func isMissed(_ bound: MetricCheckResult) -> Bool {
     let (samples, percentile) = samples(of: bound)

@@ -13,6 +13,8 @@ struct VariableLoad {
   private let original: ScenarioCase
   /// The labels of the axes of `sweep:` that only set a rate.
   private let rateAxes: [String]
+  /// By how much every run is longer than the scenario's.
+  var addedTime = Ticks.zero
 
   /// Returns the cases of a scenario. Those that differ only in their rate count as one.
   static func all(in input: LoadedScenario) throws(RunFailure) -> [Self] {
@@ -61,7 +63,7 @@ struct VariableLoad {
   /// For how long any group sends, after the warm-up.
   var measuredTime: Ticks {
     let start = groups.map(\.load.start).min() ?? .zero
-    return scenario.duration - shortestRest - max(start, scenario.warmup)
+    return scenario.duration + addedTime - shortestRest - max(start, scenario.warmup)
   }
 
   private var longestBound: Ticks? {
@@ -106,7 +108,8 @@ struct VariableLoad {
   /// Returns the rate at which a run has about so many requests.
   func rate(for requests: UInt64) -> UInt64 {
     let load = groups[0].load
-    let time = max((scenario.duration - load.start - (load.drainTime ?? .zero)).microseconds, 1_000)
+    let time = max(
+      (scenario.duration + addedTime - load.start - (load.drainTime ?? .zero)).microseconds, 1_000)
     let total = UInt128(requests) * UInt128(Self.millionSeconds.microseconds) / UInt128(time)
     return max(UInt64(clamping: total * UInt128(rate) / UInt128(max(original.point.load, rate))), 1)
   }
@@ -149,7 +152,7 @@ struct VariableLoad {
   func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool, longerBy extra: Ticks)
     throws(RunFailure) -> LoadedScenario
   {
-    var (source, own) = (input.source, settings(rate: rate, extra: extra))
+    var (source, own) = (input.source, settings(rate: rate, extra: addedTime + extra))
     if !isThrottled { own.append(Setting(key: "parameters.congestionControl", value: "false")) }
     source.settings = source.settings.filter { old in !own.contains { $0.key == old.key } } + own
     source.caseName = input.hasSingleCase ? nil : original.name

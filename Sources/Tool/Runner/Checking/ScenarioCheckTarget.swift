@@ -7,6 +7,8 @@ package import Outcomes
 package struct ScenarioCheckTarget: CheckTarget, Sendable {
   package let input: LoadedScenario
   package let arguments: [String]
+  /// The command that hunts in the same case; nil if it follows a schedule.
+  package let huntCommand: String?
   package private(set) var properties: [String] = []
   package let reductions: [CheckSettings.Reduction]
   package var warnings: [Diagnostic]
@@ -24,6 +26,9 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   /// The modules that are not checked, each with the reason.
   private var skippedSpecs: [SpecResult] = []
 
+  /// Set if the search runs only a ledger's application.
+  private let assumed: AssumedConsensus?
+
   private var scenario: Scenario { input.cases[0].scenario }
   private var system: SystemEntry { input.system(of: scenario).variant(for: scenario) }
 
@@ -35,14 +40,28 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
       preconditionFailure("loadForCheck adds a 'check:' section")
     }
     var arguments = [input.reference] + (input.hasSingleCase ? [] : ["--case", scenarioCase.name])
+    let hunted =
+      overrides.filter { !$0.key.hasPrefix("check") }.flatMap { ["--set", $0.argument] }
+      + (options.variant.map { ["--variant", $0] } ?? [])
+    huntCommand =
+      scenarioCase.scenario.schedule == nil
+      ? CommandLineText.shellLine(["hunt"] + arguments + hunted) : nil
     if !options.bounds.isEmpty { arguments += ["--bounds", options.boundsArgument] }
     arguments += overrides.flatMap { ["--set", $0.argument] }
     if let variant = options.variant { arguments += ["--variant", variant] }
     if options.checksSpecs { arguments.append("--spec") }
     let ignored = scenarioCase.diagnoseFieldsIgnored(by: check, overrides: overrides)
     if ignored.hasErrors { throw .diagnostics(ignored) }
+    assumed =
+      check.consensus == .assumed
+      ? input.system(of: scenarioCase.scenario).consensusNames.map(AssumedConsensus.init) : nil
+    if let subject = assumed?.obstacle(scenarioCase.scenario, check, options) {
+      throw AssumedConsensus.refusal(of: subject, arguments)
+    }
     (self.input, self.check, self.arguments) = (input, check, arguments)
-    (warnings, chosenProperties) = (input.warnings + ignored, options.properties)
+    (warnings, chosenProperties) = (
+      input.warnings + ignored + (assumed?.warnings(check, arguments) ?? []), options.properties
+    )
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     // An expected count or length is that of the plain search.
@@ -64,7 +83,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         "'\(input.reference)' lists no interchangeable nodes",
         hint: "list them under 'check:', as in 'symmetry: [replicas 1..3]'")
     }
-    try chooseSpecs(options)
+    if assumed == nil { try chooseSpecs(options) }
     properties = try chooseProperties(options)
     if !options.ignoresExpectations { try validateExpectations(options) }
   }
@@ -101,7 +120,9 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
 
   /// The properties that `--property` can name.
   private var knownProperties: [String] {
-    scenario.properties.filter { !system.schema.specProperties.contains($0) } + specProperties
+    scenario.properties.filter {
+      !(system.schema.specProperties + (assumed?.names ?? [])).contains($0)
+    } + specProperties
   }
 
   /// Reports each entry of `check.expect` that this search would skip.
@@ -165,13 +186,23 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   }
 
   package func startWalk() throws(ModelCheckError) -> any SteppableModel {
-    try system.walk(scenario, check, properties.filter { !specProperties.contains($0) })
+    if assumed != nil {
+      throw .unsupported(
+        "check.consensus", "a walk needs the replicas", hint: AssumedConsensus.hint)
+    }
+    return try system.walk(scenario, check, properties.filter { !specProperties.contains($0) })
   }
 
   package func addNameAndSettings(_ record: inout ModelCheckResult) {
     (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
-    (record.settings, record.faultScope) = (settings, scenario.faultScope(of: check))
+    record.settings = settings
+    let named = chosenProperties + scenario.namedProperties
+    for index in record.properties.indices {
+      record.properties[index].isNamed = named.contains(record.properties[index].name)
+    }
+    if let assumed { return assumed.addScope(of: scenario, check, to: &record) }
+    record.faultScope = scenario.faultScope(of: check)
     if record.coversAnyDelivery {
       // A message that the prefix has delivered does not come again.
       record.faultScope.untried.removeAll {
@@ -194,10 +225,6 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     }
     record.specs += skippedSpecs
     record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)
-    let named = chosenProperties + scenario.namedProperties
-    for index in record.properties.indices {
-      record.properties[index].isNamed = named.contains(record.properties[index].name)
-    }
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.

@@ -94,7 +94,7 @@ struct Hunt {
         vacuous.contains($0) && !isExcused($0)
       }
       return scenario.lackOfCorrectServers()
-        + unused.map { Requirement($0, uncheckedBecause: "\($0) was not exercised") }
+        + unused.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
         + faults.compactMap { $0.gap(after: runs) }.filter { !isExcused($0.subject) }
     }
     let loop = standstill.map { [Requirement("the run", uncheckedBecause: $0)] } ?? []

@@ -1,3 +1,4 @@
+import Reporting
 package import NocturneKit
 import Diagnostics
 import Outcomes
@@ -38,6 +39,7 @@ package struct CounterexampleExporter {
   package func scenarioYAML(_ script: ScriptedCounterexample, command: String, isShortest: Bool)
     throws(RunFailure) -> String
   {
+    if !script.events.isEmpty { return try scenarioYAML(ofEvents: script, command: command) }
     let property = script.property
     // A run that is pending only in a part of the loop must end there, in a second round.
     let loop = script.steps[(script.loopStart ?? script.steps.count)...]
@@ -63,7 +65,8 @@ package struct CounterexampleExporter {
       "\(origin) that "
         + (result.verdict == .violated ? "violates \(property):" : "leaves \(property) open:"),
       showsFailure(replay)
-        ? (result.violation?.explanation ?? result.obligation ?? "it is pending at the end") + "."
+        ? (result.violation?.explanation ?? result.obligation ?? "it is pending at the end")
+          .firstLine + "."
         : "only the infinite run violates it. For this finite part, 'run' says \(result.verdict.rawValue).",
       "It was found by a search of runs"
         + (isShortest ? ", in which none has fewer steps." : "; others may have fewer steps."),
@@ -78,6 +81,26 @@ package struct CounterexampleExporter {
       of: replay, header: ScenarioHeader.formatComment(header, origin: command), remarks: remarks,
       ending: script.isLiveness && loop.isEmpty ? "Nothing more has to happen:" : nil,
       expecting: property)
+  }
+
+  /// Returns a file in which the whole ledger gets the events in this order, and tests that it
+  /// fails. The file expects nothing, so it passes after a fix.
+  private func scenarioYAML(ofEvents script: ScriptedCounterexample, command: String)
+    throws(RunFailure) -> String
+  {
+    var saved = scenarioCase.scenario.submitting(script.events)
+    saved.prepareForSaving(name: [saved.name, script.property], seed: CheckOutcome.seed)
+    // The later events are missing, so other properties could wait for them in vain.
+    (saved.chosenProperties, saved.asksForCoverage) = ([script.property], false)
+    let header = ["\(origin) with its events in an order that violates \(script.property)."]
+    let text = ScenarioHeader.formatComment(header, origin: command) + saved.yaml
+    let result = try simulate(parse(text), nil).record.properties.first {
+      $0.name == script.property
+    }?.result
+    guard result?.verdict == (script.isLiveness ? .presumablyViolated : .violated) else {
+      throw failure("the whole ledger does not violate \(script.property)")
+    }
+    return text
   }
 
   /// Returns the scenario file for a path from `--explore`, which violates these properties.

@@ -10,7 +10,9 @@ enum ScenarioHeader {
   static func formatComment(_ lines: [String], drawing: [String] = [], origin command: String)
     -> String
   {
-    let conflict = drawing.isEmpty ? [] : ["The conflict:"] + drawing.map { "  " + $0 }
+    let conflict =
+      drawing.first?.hasSuffix(":") != false
+      ? drawing : ["The conflict:"] + drawing.map { "  " + $0 }
     let all = lines.flatMap(wrapToCommentWidth) + conflict + wrapToCommentWidth(origin) + [command]
     return all.map { "# \(printable($0))\n" }.joined() + "\n"
   }

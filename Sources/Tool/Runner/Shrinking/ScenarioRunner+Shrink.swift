@@ -75,6 +75,11 @@ extension ScenarioRunner {
       after: shrinker.best.size, candidates: shrinker.candidates,
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
+    if shrinker.best.outcome.narration != nil {
+      summary.events = (
+        UInt64(first.scenario.events.count), UInt64(shrinker.best.scenario.events.count)
+      )
+    }
     summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
     summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted
     let scenario = ShrunkScenario(

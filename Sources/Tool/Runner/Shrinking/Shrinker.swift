@@ -259,7 +259,8 @@ struct Shrinker {
     var edited = best.scenario
     edit(&edited)
     let old = best.scenario
-    guard let new = try? edited.reloaded(),
+    // A default can undo an edit, as the number of clients does if there are events.
+    guard let new = try? edited.reloaded(), new != old,
       !new.isLarger(than: old), !new.hasWorseLinks(than: old)
     else { return false }
     // The times of the run show which message is overdue. So the delays stay, for now.
@@ -290,6 +291,8 @@ struct Shrinker {
 
   /// Converts the run into a schedule over fault-free links. Returns false if the failure is lost.
   mutating func tryConvertToSchedule() -> Bool {
+    // An application's events say more than the replicas' steps.
+    if best.outcome.narration != nil { return false }
     // A schedule cannot keep to a link rule with times, to synchrony, or to the time of `healed`.
     if isTooLongForSchedule || best.scenario.faultModel.timing == .synchronous
       || best.scenario.links.contains(where: \.isTimed) || keepsTimeOfPhase

@@ -50,6 +50,15 @@ extension LoadedScenario {
     guard let first = try? run(scenarioCase, request), let journal = first.journal,
       first.record.properties.first?.result.violation?.step == violation?.step
     else { return nil }
+    let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
+    let subject = "\(scenarioCase.scenario.name)\(name), seed \(seed)"
+    if let run = first.narration {
+      let note =
+        "The replicas agree, so each step is one event. '--trace text' prints their messages."
+      return FailurePage(
+        property, of: item, subject: subject, events: run.events, omission: note,
+        violatingSteps: run.violatingSteps)
+    }
     let (end, limit) = (violation?.step ?? journal.history.count, UInt64(maxSteps))
     stall?.advance(in: first, until: violation?.microseconds)
     var omission = ""
@@ -71,10 +80,8 @@ extension LoadedScenario {
       omission = "The run has more than \(commas: limit) steps, so this page keeps \(omission)."
       if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }
     }
-    let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
     var page = FailurePage(
-      property, of: item, subject: "\(scenarioCase.scenario.name)\(name), seed \(seed)",
-      events: events, omission: omission, stall: stall)
+      property, of: item, subject: subject, events: events, omission: omission, stall: stall)
     page.isShort = !omission.isEmpty && maxSteps < Self.maxTracedSteps
     return page
   }
@@ -123,7 +130,7 @@ extension LoadedScenario {
     request.goal = .knownViolation
     let first = try run(scenarioCase, request)
     guard let violation = first.record.properties.first?.result.violation,
-      let history = first.journal?.history
+      let history = first.journal?.history, first.narration == nil
     else { return nil }
     // Some of the traced events had no effect, and are not shown.
     let traced = isLong ? Self.maxTracedSteps : 3 * CausalPast.maxSteps

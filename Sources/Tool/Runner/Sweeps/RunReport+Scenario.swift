@@ -36,6 +36,7 @@ extension CaseAggregator {
     meaning = { system.describe($0, scenarioCase.scenario.formulas)?.meaning }
     loadModel = scenarioCase.scenario.loadModelName
     faultScope = scenarioCase.scenario.faultScope
+    defaults = scenarioCase.defaultTimes.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     point = scenarioCase.point
     leadsWithMismatch = !system.checkedSpecs(for: scenarioCase.scenario, expectations: []).isEmpty
     self.keepsEverySeed = keepsEverySeed

@@ -11,5 +11,5 @@ cases:
   - name: correct
     expect: {OneIncident: holds, completed: 7, counters.discarded: 3}
   - name: planted-bug
-    set: {mutant: freesAnyIncident}
+    set: {mutant: freesAnyIncident, check.expect: {OneIncident: violated}}
     expect: {OneIncident: violated}

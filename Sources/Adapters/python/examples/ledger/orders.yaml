@@ -11,5 +11,5 @@ cases:
   - name: correct
     expect: {WithinLimits: holds, completed: 6, counters.discarded: 2}
   - name: planted-bug
-    set: {mutant: checksFirstPriceOnly}
+    set: {mutant: checksFirstPriceOnly, check.expect: {WithinLimits: violated}}
     expect: {WithinLimits: violated}

@@ -11,5 +11,5 @@ cases:
   - name: correct
     expect: {Consent: holds, completed: 7, counters.discarded: 3}
   - name: planted-bug
-    set: {mutant: authorKeepsAccess}
+    set: {mutant: authorKeepsAccess, check.expect: {Consent: violated}}
     expect: {Consent: violated}

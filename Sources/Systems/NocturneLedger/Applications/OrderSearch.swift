@@ -1,0 +1,226 @@
+import ModelChecking
+import NocturneKit
+import Outcomes
+
+/// Checks an application under each order that the ledger could give its events, breadth first.
+///
+/// It runs no replica. Within the fault model they agree on one order, so faults can only change
+/// that order and its times. A client has as many events in flight as it has lanes.
+struct OrderSearch {
+  /// The least time between two events. The whole ledger can repeat such times exactly.
+  private static let gap = Ticks.milliseconds(1)
+
+  private struct State {
+    /// For each client, the indices of the events that have no outcome yet.
+    var waiting: [[UInt32]]
+    var rows = ApplicationRows()
+    var monitors: EventMonitors
+    /// The first order that has led here.
+    var path: [(submitted: ClientEvent, folded: FoldedEvent)] = []
+    /// The number of orders that lead here.
+    var orders: UInt64 = 1
+
+    var encoding: [UInt8] {
+      var writer = CanonicalWriter()
+      writer.encode(waiting)
+      writer.encode(rows)
+      writer.encode(path.last?.submitted.time)
+      monitors.encodeState(into: &writer)
+      return writer.bytes
+    }
+  }
+
+  private let application: ApplicationSetup
+  private let clients: [ClientGroup]
+  private let request: ModelCheckRequest
+  private let properties: [Property<LedgerFact>]
+  private let checked: [Property<LedgerFact>]
+  private let eventCount, maxEvents: Int
+  /// The time at which each event is tried once more, to notice a deadline.
+  /// Nil if the scenario accepts the earliest times, by `clock: frozen`.
+  private let lateTime: Ticks?
+  /// The type of an event that has another outcome at that time.
+  private var timedType: String?
+
+  private var counts = ModelCheckResult.StateSpaceCounts()
+  private var limit: SearchLimits.Reason?
+  /// Nil unless the search is complete.
+  private var orders: UInt64?
+  private var exercised: [String] = []
+  private var failures: [Named<State>] = []
+
+  /// Runs the search.
+  init(
+    _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest,
+    of application: ApplicationSetup, _ properties: [Property<LedgerFact>]
+  ) {
+    (self.application, self.request, self.properties) = (application, request, properties)
+    clients = scenario.clientGroups.flatMap { Array(repeating: $0, count: $0.count) }
+    (checked, eventCount) = (properties.filter(\.isAboutEvents), scenario.events.count)
+    maxEvents =
+      check.statedFields.contains("commands") ? min(check.commands, eventCount) : eventCount
+    let isFrozen = check.statedFields.contains("clock") && check.clock == nil
+    lateTime = isFrozen ? nil : min(scenario.duration * scenario.settle, Ticks(1 << 52))
+    var level = [
+      State(
+        waiting: application.events.map { $0.indices.map(UInt32.init) },
+        monitors: EventMonitors(checked))
+    ]
+    (counts.initial, counts.generated) = (1, 1)
+    visit(level[0])
+    for _ in 0..<maxEvents {
+      guard let next = successors(of: level) else { return }
+      level = next
+    }
+    orders = level.reduce(0) { $0.saturatingSum(with: $1.orders) }
+    counts.deadlocks = level.count
+  }
+
+  /// The distinct states after one more event; nil if the search must end.
+  private mutating func successors(of level: [State]) -> [State]? {
+    var (next, indices, bytes) = ([State](), LookupTable<UInt64, Int>(), 0)
+    for state in level {
+      if failures.contains(where: { !request.expectedViolations.contains($0.name) }) { return nil }
+      limit = state.path.count + 1 < request.options.limits.depth ? reachedLimit : .depth
+      if limit != nil { return nil }
+      for successor in successors(of: state) {
+        counts.generated += 1
+        if let lateTime, timedType == nil, let (event, early) = successor.path.last,
+          fold(event, at: lateTime, in: state.rows)?.decision != early.decision
+        {
+          timedType = event.type
+        }
+        let encoding = successor.encoding
+        let index = indices.getOrInsert(Hashing.blake2b(encoding).factValue, next.count)
+        if index < next.count, next[index].encoding == encoding {
+          next[index].orders = next[index].orders.saturatingSum(with: state.orders)
+          continue
+        }
+        next.append(successor)
+        visit(successor)
+        // An estimate. The level before takes about as much again.
+        let (ofState, ofPath): (Int, Int) = (4_096 + 4 * encoding.count, 256 * counts.depth)
+        bytes += 2 * (ofState + ofPath + successor.monitors.bytes)
+      }
+      counts.frontierBytes = max(counts.frontierBytes, bytes)
+    }
+    return next
+  }
+
+  private var reachedLimit: SearchLimits.Reason? {
+    let limits = request.options.limits
+    limits.onProgress(counts.distinct)
+    if counts.distinct >= limits.states { return .states }
+    if counts.frontierBytes > limits.bytes { return .memory }
+    return limits.shouldStop() ? .time : nil
+  }
+
+  private func successors(of state: State) -> [State] {
+    state.waiting.indices.flatMap { client in
+      state.waiting[client].indices.prefix(clients[client].lanes).compactMap { position in
+        var next = state
+        let due = application.events[client][Int(next.waiting[client].remove(at: position))]
+        // The ledger's time is never 0.
+        let earliest = state.path.last.map { $0.submitted.time + Self.gap } ?? Ticks(1)
+        let time = max(clients[client].load.start + due.time, earliest)
+        guard let folded = fold(due, at: time, in: state.rows) else { return nil }
+        next.rows.apply(folded)
+        next.monitors.observe(folded)
+        next.path.append((due.moved(to: time), folded))
+        return next
+      }
+    }
+  }
+
+  private func fold(_ due: ClientEvent, at time: Ticks, in rows: ApplicationRows) -> FoldedEvent? {
+    let event = ApplicationEvent(
+      time: time.microseconds, client: due.client, session: due.session, type: due.type,
+      payload: due.payload)
+    return application.fold(event, value: { rows[$0] }, rows: { rows.sorted })
+  }
+
+  private mutating func visit(_ state: State) {
+    counts.distinct += 1
+    counts.depth = state.path.count + 1
+    for name in checked.map(\.name) where !failures.contains(where: { $0.name == name }) {
+      let verdict = state.monitors.result(of: name).verdict
+      if verdict != .vacuous, !exercised.contains(name) { exercised.append(name) }
+      // After the last event nothing changes, so what has not come will never come.
+      if verdict == .violated || verdict == .presumablyViolated && state.path.count == eventCount {
+        failures.append(Named(name, state))
+      }
+    }
+  }
+
+  // MARK: The result
+
+  var outcome: CheckOutcome {
+    var record = ModelCheckResult(
+      model: "", variant: request.variant, search: "bfs", workers: 1, isComplete: orders != nil,
+      limit: limit?.rawValue, counts: counts, collisionProbability: "0")
+    (record.engine, record.orders, record.exercised) = (.orders, orders, exercised)
+    record.bounds = [
+      ("events", maxEvents), ("clients", application.events.count { !$0.isEmpty }),
+      ("lanes", clients.map(\.lanes).max() ?? 1),
+    ]
+    record.properties = properties.map(result)
+    record.unexplored = properties.filter { !$0.isAboutEvents }.map(\.name)
+    record.addLimits([
+      .init(
+        field: "events",
+        withheld: "each event of the file comes once, as early as its order allows", hint: nil)
+    ])
+    if let timedType {
+      let hint = "add 'clock: frozen' under 'check:', and test later times with 'hunt'"
+      record.addLimits([
+        .init(
+          field: "check.clock", withheld: "a '\(timedType)' that comes later has another outcome",
+          hint: hint)
+      ])
+    }
+    if maxEvents < eventCount {
+      record.addLimits([
+        .init(
+          field: "check.commands",
+          withheld: "an order ends after \(maxEvents) of \(eventCount) events", hint: nil)
+      ])
+    }
+    let scripts = failures.filter { !$0.value.path.isEmpty }.map {
+      ScriptedCounterexample(
+        property: $0.name, events: $0.value.path.map(\.submitted),
+        isLiveness: $0.value.monitors.result(of: $0.name).violation == nil)
+    }
+    return CheckOutcome(record: record, scripts: scripts)
+  }
+
+  private func result(of property: Property<LedgerFact>) -> ModelCheckResult.CheckedProperty {
+    var result = ModelCheckResult.CheckedProperty(
+      name: property.name, about: property.meaning, verdict: .inconclusive, expected: nil,
+      example: nil)
+    if let state = failures.first(where: { $0.name == property.name })?.value {
+      var trace = EventStory(
+        state.path.map(\.folded), failure: state.monitors.result(of: property.name)
+      ).trace
+      trace.steps = state.path.map {
+        .init(
+          action: "\($0.submitted.client) \($0.submitted.type) \($0.submitted.payload.text)",
+          changes: $0.folded.writes.map { .init($0.key, $0.value?.text ?? "gone") })
+      }
+      (result.verdict, result.example) = (.violated, trace)
+    } else if !property.isAboutEvents {
+      result.premise =
+        "it has a time bound, or a fact or a parameter of the ledger, so the order of the events does not decide it; use 'hunt'"
+    } else if orders != nil, maxEvents == eventCount || property.formula?.isSafety != false {
+      result.verdict = exercised.contains(property.name) ? .holds : .vacuous
+    }
+    return result
+  }
+}
+
+extension FoldedEvent {
+  /// The outcome without its values, because many applications use the time only as a name.
+  fileprivate var decision: [String]? {
+    guard case .accepted = effect.result else { return effect.panic.map { _ in ["!"] } }
+    return effect.facts.map(\.name)
+  }
+}

@@ -1,0 +1,60 @@
+extension Command {
+  /// The examples with which its help opens: the arguments, and what they do.
+  var examples: KeyValuePairs<String, String> { Self.allExamples[self] ?? [:] }
+
+  private static let allExamples: [Command: KeyValuePairs<String, String>] = [
+    .run: [
+      "signed-vote": "a shipped scenario",
+      "my.yaml --node 'python3 node.py' --seeds 1..100": "your own nodes, with 100 seeds",
+      "noc-partition-heal --report": "a page with latency and throughput",
+    ],
+    .replay: [
+      "signed-vote --case broken --seed 2": "a failure, with its page",
+      "signed-vote --case broken --seed 2 --trace text": "every event of that run",
+    ],
+    .hunt: [
+      "hotstuff --set mutant=noLock": "find a planted bug",
+      "my.yaml --node 'python3 node.py' --time '10 min'": "hunt in your own nodes",
+    ],
+    .capacity: [
+      "three-limits --case slow-cores": "with the scenario's bound",
+      "my.yaml --latency final.p99=200ms --precision 5": "with your bound, to within 5 %",
+    ],
+    .check: [
+      "signed-vote --case correct": "a proof within bounds",
+      "signed-vote --case broken --save fork.yaml": "save a shortest counterexample",
+      "my.yaml --bounds crash=1,restart=1": "allow a crash and a restart",
+    ],
+    .spec: ["check Paxos.tla --config Small.cfg": "check a module, as TLC does"],
+    .ltl: [
+      "check 'G (sent -> F final)'": "look for mistakes in a formula",
+      "equivalent 'G F p' '!F G !p'": "compare two formulas",
+    ],
+    .history: ["check history.edn --model kv": "check a history of a key-value store"],
+    .ledger: ["friday --node 'python3 rooms.py'": "print what 'run --ledger friday' has written"],
+    .audit: ["friday --node 'python3 rooms.py'": "verify what 'run --ledger friday' has written"],
+    .report: [
+      "results/signed-vote --out vote.html": "make a page",
+      "new/my --compare old/my": "is the new version slower?",
+    ],
+    .merge: ["shard-1 shard-2": "join two folders of 'run --shard'"],
+    .results: ["list signed-vote": "the results of one scenario"],
+    .shrink: [
+      "signed-vote --case broken --seed 2 --out fork.yaml": "keep only the steps that matter"
+    ],
+    .claims: ["NOC-034 --run": "repeat the experiments for one claim"],
+    .list: [
+      "--scenarios": "what you can run",
+      "--propositions hotstuff": "the facts that a formula can use",
+    ],
+    .new: [
+      "system MyProtocol --language python": "start your own protocol",
+      "scenario my-vote --from signed-vote": "copy a shipped scenario",
+    ],
+    .explain: ["vacuous": "a word of the output", "Agreement": "a property, with its formula"],
+    .completion: ["bash": "print the script for your ~/.bashrc to source"],
+    .help: ["hunt": "the options of one command"],
+    .bench: ["--rounds 3": "run all benchmarks"],
+    .version: ["": "what to quote in a bug report"],
+  ]
+}
