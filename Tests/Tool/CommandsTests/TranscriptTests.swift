@@ -35,8 +35,8 @@ struct TranscriptTests {
     let console = CapturedConsole()
     let code = Command.main(words, console: console)
     // The folder of results depends on the environment.
-    var text = console.output.replacing(/--verbose, or .*((?:\/[^\/\n]+){4}\/report\.html)/) {
-      "--verbose, or results\($0.1)"
+    var text = console.output.replacing(/WORD', or .*((?:\/[^\/\n]+){4}\/report\.html)/) {
+      "WORD', or results\($0.1)"
     }
     let errors = console.errors.replacing(
       "page: " + ParsedArguments.defaultResultsFolder, with: "page: results")
