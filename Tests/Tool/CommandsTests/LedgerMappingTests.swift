@@ -17,7 +17,7 @@ struct LedgerMappingTests {
 
   @Test("The scenario noc-specs matches every action", .needsFullScale)
   func coverage() throws {
-    let text = try output("run", "noc-specs")
+    let text = try output("run", "noc-specs", "--verbose")
     for module in ["EventLedger", "Hysteresis"] {
       let row = try Regex(
         "\(module): [0-9,]+ of [0-9,]+ steps match; [^;]+; every action is covered")

@@ -132,6 +132,7 @@ public struct FullReport {
       Block.paragraph(report.about, hanging: 0)
       Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
       if cases.count > 1, listsCases { report.cases.overview(isOpen: cases.count <= 12) }
+      if cases.count > 1 { SpecResult.totals(of: report.cases.map(\.specs)).coverageRows }
     }
   }
 
