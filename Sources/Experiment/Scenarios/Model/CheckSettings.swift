@@ -15,7 +15,7 @@ public struct CheckSettings: Equatable, Sendable {
   /// The way in which a search covers more outcomes of a file system than it can try.
   enum FileCoverage: String, CaseIterable, Sendable { case sampled }
 
-  /// What a search of a ledger's application does about the protocol below it.
+  /// The treatment of the replicas' protocol in a search of a ledger's application.
   public enum Consensus: String, CaseIterable, Sendable { case assumed, explored }
 
   /// A bound on the number of timeouts at each node.

@@ -15,7 +15,7 @@ struct Screen {
   var evidence: [Block] = []
   /// Returns the figures that fit in so many lines. Only this part gives way to the others.
   var details: (_ height: Int) -> [Block] = { _ in [] }
-  /// What the answer does not cover, and what it assumes.
+  /// The answer's limits and assumptions.
   var scope: [Block] = []
   /// The lines for scripts, and then the command to go on.
   var ending: [String] = []

@@ -1,7 +1,7 @@
 import NocturneKit
 import Outcomes
 
-/// What it means for a search that it runs only a ledger's application, and not the replicas.
+/// The rules of a search that runs only a ledger's application, and not the replicas.
 struct AssumedConsensus {
   /// The properties and mutants of the ledger itself.
   let names: [String]
