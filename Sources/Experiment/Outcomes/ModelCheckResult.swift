@@ -211,7 +211,7 @@ extension ModelCheckResult: HasRequirements {
       return "the search ended at a violation"
     }
     if let limit = withheld.first(where: { $0.hint != nil }) {
-      return "'\(limit.field)' has narrowed the search"
+      return engine == .orders ? limit.withheld : "'\(limit.field)' has narrowed the search"
     }
     return isComplete ? "the bounds leave a property open" : "this search proves nothing"
   }

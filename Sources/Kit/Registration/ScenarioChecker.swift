@@ -214,6 +214,13 @@ struct ScenarioChecker<N: Node> {
       return
         "names 'healed', which a search never makes true; use 'hunt', or 'check.heals' and a formula without it"
     }
+    // The search for cycles reads one letter for each step, and a step can have several events.
+    if let formula = property.formula, !formula.isSafety, let projection = blueprint.projection,
+      case let ofEvents = projection.schema.propositions[projection.eventPropositions].map(\.name),
+      !ofEvents.isEmpty, formula.propositions.map(\.name).allSatisfy(ofEvents.contains)
+    {
+      return "waits for an application's events; use 'hunt', or leave out 'check.consensus'"
+    }
     return nil
   }
 }

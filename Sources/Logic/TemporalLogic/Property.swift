@@ -104,6 +104,11 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   /// Whether the formula compares something with a parameter of the run, such as the quorum.
   public var usesParameter: Bool { text.usesParameter }
 
+  /// The names of the facts whose fields the formula adds up.
+  public var summedPropositions: [String] {
+    text.atoms.flatMap(\.summedPatterns).map { schema.propositions[$0.proposition].name }
+  }
+
   /// Whether the formula has a time bound.
   public var hasTimeBound: Bool { text.bound != nil }
 

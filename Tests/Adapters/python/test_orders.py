@@ -22,6 +22,7 @@ class Account(Application):
         self.emit("left", state["place"], balance)
 serve(Account, "a")
 """
+WHOLE = {"consensus": "explored", "timers": 0, "clock": "frozen", "slowWrites": False}
 
 
 def balances(moves):
@@ -110,10 +111,9 @@ class OrderTests(test_end_to_end.ProgramTest):
         self.assertEqual(codes, {0, 1})
 
     def test_the_search_agrees_with_that_of_the_whole_ledger(self):
-        whole = {"consensus": "explored", "timers": 0, "clock": "frozen", "slowWrites": False}
         for name, events in self.samples(count("NOCTURNE_ORDERS", 21, 2), 2):
             code = int(bool(shortest_failure(name, orders(events, 1))))
-            for check in ({}, whole) if name != "Eventually" else ():
+            for check in ({}, WHOLE) if name != "Eventually" else ():
                 self.write(events, name, n=1, properties=[name], check=check)
                 self.nocturne(code, "check", "a.yaml")
 
@@ -141,6 +141,7 @@ class OrderTests(test_end_to_end.ProgramTest):
             (2, {"formulas": {"Few": "G (count i: booked(i) + quorum <= 4)"}}),
             (2, {"properties": ["S1", "Sum"], "requireCoverage": True}),
             (2, {"check": {"limits": {"states": 2}}}),
+            (2, {"formulas": {"Open": "F booked"}, "properties": ["Open"], "n": 1, "check": WHOLE}),
             (65, {"mutant": "skipExecutedCheck"}),
             (65, {"check": {"expect": {"Agreement": "holds"}}}),
         ):
@@ -155,11 +156,38 @@ class OrderTests(test_end_to_end.ProgramTest):
         self.assertNotIn("COMMIT", shown + next(self.folder.glob("results/a/pages/*")).read_text())
         self.assertRegex(self.nocturne(0, "shrink", "a.yaml", "--out", "s.yaml"), "events +12 +2")
 
-    def test_a_deadline_needs_a_word_on_the_clock(self):
-        for code, check in ((2, {}), (0, {"clock": "frozen"})):
-            self.write([(0, "x", 1)], check=check)
-            (self.folder / "a.py").write_text(APPLICATION.replace("< -3", "< event.time - 9000"))
+    def test_a_time_may_be_copied_but_not_computed_with(self):
+        for code, line, check in (
+            (0, 'state[f"id{event.time:020}"] = event.time', {}),
+            (2, 'if event.time > 9000: raise Discard("late")', {}),
+            (0, 'if event.time > 9000: raise Discard("late")', {"clock": "frozen"}),
+            (2, 'state["fee"] = event.time > 86400e6', {}),
+            (2, 'assert event.time - state.get("t", -999) > 500; state["t"] = event.time', {}),
+            (2, 'self.emit("booked", 9 + event.payload["id"], event.time)', {}),
+        ):
+            formulas = {"Small": "G (max a: booked(amount: a) < 9000)"}
+            self.write([(0, "x", 1), (1, "y", 1)], check=check, formulas=formulas)
+            timed = APPLICATION.replace("event):", "event):\n        " + line)
+            (self.folder / "a.py").write_text(timed)
             self.nocturne(code, "check", "a.yaml")
+
+    def test_a_sum_of_equal_facts_is_not_proved(self):
+        for code, name in ((2, "Sum"), (0, "Min")):
+            self.write([(0, "x", -1), (0, "y", -1)], name)
+            self.nocturne(code, "check", "a.yaml")
+
+    def test_a_missed_deadline_is_shown_as_events(self):
+        formulas = {"Soon": "G (booked(id: 0) -> F[<=1s] booked(id: 7))"}
+        self.write([(0, "x", 1)], n=1, formulas=formulas)
+        shown = self.nocturne(1, "run", "a.yaml")
+        self.assertRegex(shown, r"1 +\d+ ms +x +move")
+        self.assertNotIn("COMMIT", shown)
+
+    def test_capacity_counts_the_receipts_of_all_clients(self):
+        clients = {"load": {"rate": "9/s"}}
+        self.write([(0, "x", -4), (1, "y", -4)], n=1, clients=clients, formulas={})
+        shown = self.nocturne(0, "capacity", "a.yaml", "--seed", "1", "--latency", "final.p50=0.2s")
+        self.assertRegex(shown, r"discarded (\d+) of \1,")
 
     def test_a_stall_is_shown_as_events(self):
         self.write([(0, "x", -4)], "Eventually", n=1)

@@ -235,7 +235,7 @@ final class StatusTests {
     let expected = Self.vote.replacing("false}", with: "false}, expect: {Agreement: violated}")
     let rows: [(String, String, ExitCode, String)] = [
       (Self.vote, "", .unmet, "failed"), (expected, "", .unmet, "failed"),
-      (sound, "--case good", .inconclusive, "undecided"),
+      (sound, "--case good", .inconclusive, "inconclusive"),
     ]
     for (index, (text, options, exit, word)) in rows.enumerated() {
       try run(text, "--out @/\(index) \(options)")

@@ -97,6 +97,27 @@ enum StatePredicate: Equatable, Sendable {
     }
   }
 
+  /// The patterns that give a `sum` its numbers.
+  var summedPatterns: [FactPattern] {
+    switch self {
+    case .pattern, .increasing: []
+    case .comparison(let left, _, let right):
+      (left.parts + right.parts).flatMap { term -> [FactPattern] in
+        guard case .aggregate(let function, let query) = term.part else { return [] }
+        let inner = Self.exists(query)
+        return inner.summedPatterns
+          + inner.allPatterns.filter {
+            function == .sum && $0.arguments.map(\.variableIndex).contains(query.variables.first)
+          }
+      }
+    case .exists(let query):
+      query.literals.flatMap { literal -> [FactPattern] in
+        guard case .comparison(let left, let op, let right) = literal else { return [] }
+        return Self.comparison(left, op, right).summedPatterns
+      }
+    }
+  }
+
   /// Whether further facts cannot make it false. Decided by its syntax.
   var isMonotone: Bool {
     switch self {

@@ -2,9 +2,12 @@ import NocturneKit
 
 extension Property<LedgerFact> {
   /// Whether the order of the events decides it, whatever else the replicas do.
-  var isAboutEvents: Bool {
+  var isAboutEvents: Bool { usesOnlyEvents && formula?.hasTimeBound != true }
+
+  /// Whether it names no fact and no parameter of the ledger itself.
+  var usesOnlyEvents: Bool {
     guard let formula else { return name == PanicMonitor.property.name }
-    return !formula.hasTimeBound && !formula.usesParameter
+    return !formula.usesParameter
       && formula.propositions.allSatisfy {
         LedgerProjection.schema.propositionIndex(of: $0.name) == nil
       }
@@ -35,6 +38,10 @@ struct EventMonitors {
       formulas?.observe(fact, .latch, at: position)
     }
     formulas?.evaluateStep()
+  }
+
+  var verdicts: [Verdict] {
+    (formulaNames + [PanicMonitor.property.name]).map { result(of: $0).verdict }
   }
 
   /// The result if no further event comes.

@@ -23,17 +23,27 @@ struct EventNarrator: FailureNarrator {
   }
 
   func describe(_ result: inout MonitorResult, of property: Property<LedgerFact>) -> ExampleTrace? {
-    guard doReplicasAgree, property.isAboutEvents, !events.isEmpty else { return nil }
+    guard doReplicasAgree, property.usesOnlyEvents, !events.isEmpty else { return nil }
     // If an event was never ordered, the ledger may have caused the stall.
     if result.violation == nil, events.count < offered { return nil }
+    let isTimed = !property.isAboutEvents
+    let end = isTimed ? result.violation?.microseconds ?? .max : .max
+    let past = Array(events.prefix { $0.event.time <= end })
     var monitors = EventMonitors([property])
-    for event in events { monitors.observe(event) }
+    for event in past { monitors.observe(event) }
     let own = monitors.result(of: property.name)
-    guard own.verdict == result.verdict else { return nil }
-    let trace = EventStory(events, failure: own).trace
+    // Here time stops with the last event, so a missed deadline can still be pending.
+    guard own.verdict == result.verdict || isTimed && own.pendingSince != nil, !past.isEmpty else {
+      return nil
+    }
+    var story = EventStory(past, failure: own)
+    story.showsTimes = isTimed
+    var trace = story.trace
+    if isTimed { trace.explanation = result.violation?.explanation }
+    // A slow ledger can cause a wait too.
     let title =
       "The replicas agree on these events"
-      + (own.violation == nil ? ":" : ", so look at the application:")
+      + (own.violation == nil || isTimed ? ":" : ", so look at the application:")
     let drawing = "\n" + ([title] + trace.drawing).joined(separator: "\n")
     result.violation?.explanation = (trace.explanation ?? "") + drawing
     result.violation?.headline = nil

@@ -4,7 +4,7 @@ import Outcomes
 /// The events that have led to a failure of an application, for the terminal and the page.
 struct EventStory {
   /// The terminal shows at most so many events, keys of the state, and columns.
-  private static let (maxEvents, maxKeys, width) = (8, 4, 94)
+  private static let (maxEvents, maxKeys, width) = (8, 5, 94)
   /// A page begins with the state before the last so many events.
   private static let maxPageEvents = 1_000
 
@@ -14,6 +14,8 @@ struct EventStory {
   private let culprits: [Int]
   private let mark: String
   private let hasSessions: Bool
+  /// Whether the terminal shows the time of each event.
+  var showsTimes = false
   /// A sentence, and perhaps a traceback.
   private let explanation: [String]
 
@@ -83,7 +85,11 @@ struct EventStory {
 
   private var eventLines: [String] {
     let shown = shownIndices
-    let rows = shown.map { ["\($0 + 1)"] + heading(of: events[$0].event) }
+    let rows = shown.map { index in
+      let event = events[index].event
+      return ["\(index + 1)"] + (showsTimes ? ["\(event.time / 1_000) ms"] : [])
+        + heading(of: event)
+    }
     let starts = rows.map { row in
       row.indices.map { column in
         row[column]
@@ -111,9 +117,10 @@ struct EventStory {
   private func stateLines(_ state: ApplicationRows) -> [String] {
     let all = state.sorted
     let rows = all.filter { isInvolved($0.key) } + all.filter { !isInvolved($0.key) }
-    let more = rows.count > Self.maxKeys ? ["… and \(rows.count - Self.maxKeys) more"] : []
+    let shown = rows.count > Self.maxKeys ? Self.maxKeys - 1 : rows.count
+    let more = rows.count > shown ? ["… and \(rows.count - shown) more"] : []
     return [rows.isEmpty ? "The state is then empty." : "The state is then:"]
-      + (rows.prefix(Self.maxKeys).map(\.text) + more).map { "  " + $0.cut(to: Self.width) }
+      + (rows.prefix(shown).map(\.text) + more).map { "  " + $0.cut(to: Self.width) }
   }
 
   /// The session is left out if all events have the same.
@@ -139,11 +146,11 @@ struct ApplicationRows: Canonical {
 }
 
 extension FoldedEvent {
-  fileprivate var receipt: String? {
+  var receipt: String? {
     if case .discarded(let reason) = effect.result { "receipt: " + reason } else { nil }
   }
 
-  fileprivate var factTexts: [String] {
+  var factTexts: [String] {
     effect.facts.map {
       "+" + $0.name
         + ($0.values.isEmpty ? "" : "(\($0.values.map(\.description).joined(separator: ", ")))")
@@ -158,7 +165,7 @@ extension FoldedEvent {
 }
 
 extension ApplicationRow {
-  fileprivate var text: String { value.map { "\(key) = \($0.text)" } ?? "\(key) removed" }
+  var text: String { value.map { "\(key) = \($0.text)" } ?? "\(key) removed" }
 
   fileprivate func parts(depth: UInt8) -> [ValuePart] {
     value.map {

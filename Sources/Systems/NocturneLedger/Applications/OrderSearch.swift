@@ -15,6 +15,8 @@ struct OrderSearch {
     var waiting: [[UInt32]]
     var rows = ApplicationRows()
     var monitors: EventMonitors
+    /// Empty if the scenario accepts the earliest times, by `clock: frozen`.
+    var shifted: [ShiftedOrder]
     /// The first order that has led here.
     var path: [(submitted: ClientEvent, folded: FoldedEvent)] = []
     /// The number of orders that lead here.
@@ -36,12 +38,12 @@ struct OrderSearch {
   private let properties: [Property<LedgerFact>]
   private let checked: [Property<LedgerFact>]
   private let eventCount, maxEvents: Int
-  /// The time at which each event is tried once more, to notice a deadline.
-  /// Nil if the scenario accepts the earliest times, by `clock: frozen`.
-  private let lateTime: Ticks?
-  /// The type of an event that has another outcome at that time.
+  /// The facts that a formula adds up.
+  private let summed: [String]
+  /// The type of an event that has another result at another time.
   private var timedType: String?
-
+  /// One of `summed` that an order has emitted twice with equal fields.
+  private var repeatedFact: String?
   private var counts = ModelCheckResult.StateSpaceCounts()
   private var limit: SearchLimits.Reason?
   /// Nil unless the search is complete.
@@ -60,11 +62,13 @@ struct OrderSearch {
     maxEvents =
       check.statedFields.contains("commands") ? min(check.commands, eventCount) : eventCount
     let isFrozen = check.statedFields.contains("clock") && check.clock == nil
-    lateTime = isFrozen ? nil : min(scenario.duration * scenario.settle, Ticks(1 << 52))
+    summed = checked.flatMap { $0.formula?.summedPropositions ?? [] }
+    let monitors = EventMonitors(checked)
     var level = [
       State(
         waiting: application.events.map { $0.indices.map(UInt32.init) },
-        monitors: EventMonitors(checked))
+        monitors: monitors,
+        shifted: isFrozen ? [] : ShiftedOrder.samples(for: scenario, monitors))
     ]
     (counts.initial, counts.generated) = (1, 1)
     visit(level[0])
@@ -83,13 +87,9 @@ struct OrderSearch {
       if failures.contains(where: { !request.expectedViolations.contains($0.name) }) { return nil }
       limit = state.path.count + 1 < request.options.limits.depth ? reachedLimit : .depth
       if limit != nil { return nil }
-      for successor in successors(of: state) {
+      for var successor in successors(of: state) {
         counts.generated += 1
-        if let lateTime, timedType == nil, let (event, early) = successor.path.last,
-          fold(event, at: lateTime, in: state.rows)?.decision != early.decision
-        {
-          timedType = event.type
-        }
+        examineLastEvent(of: &successor)
         let encoding = successor.encoding
         let index = indices.getOrInsert(Hashing.blake2b(encoding).factValue, next.count)
         if index < next.count, next[index].encoding == encoding {
@@ -100,7 +100,7 @@ struct OrderSearch {
         visit(successor)
         // An estimate. The level before takes about as much again.
         let (ofState, ofPath): (Int, Int) = (4_096 + 4 * encoding.count, 256 * counts.depth)
-        bytes += 2 * (ofState + ofPath + successor.monitors.bytes)
+        bytes += 2 * (ofState + ofPath + successor.monitors.bytes) * (1 + successor.shifted.count)
       }
       counts.frontierBytes = max(counts.frontierBytes, bytes)
     }
@@ -120,10 +120,10 @@ struct OrderSearch {
       state.waiting[client].indices.prefix(clients[client].lanes).compactMap { position in
         var next = state
         let due = application.events[client][Int(next.waiting[client].remove(at: position))]
-        // The ledger's time is never 0.
-        let earliest = state.path.last.map { $0.submitted.time + Self.gap } ?? Ticks(1)
-        let time = max(clients[client].load.start + due.time, earliest)
-        guard let folded = fold(due, at: time, in: state.rows) else { return nil }
+        let earliest = state.path.last.map { $0.submitted.time + Self.gap } ?? .zero
+        // The ledger's time is never 0. All events are shifted, so that they keep their distances.
+        let time = max(clients[client].load.start + due.time + Ticks(1), earliest)
+        guard let folded = application.fold(due, at: time, in: state.rows) else { return nil }
         next.rows.apply(folded)
         next.monitors.observe(folded)
         next.path.append((due.moved(to: time), folded))
@@ -132,11 +132,20 @@ struct OrderSearch {
     }
   }
 
-  private func fold(_ due: ClientEvent, at time: Ticks, in rows: ApplicationRows) -> FoldedEvent? {
-    let event = ApplicationEvent(
-      time: time.microseconds, client: due.client, session: due.session, type: due.type,
-      payload: due.payload)
-    return application.fold(event, value: { rows[$0] }, rows: { rows.sorted })
+  /// Looks for the two things that would make a proof misleading.
+  private mutating func examineLastEvent(of state: inout State) {
+    guard let (event, folded) = state.path.last else { return }
+    for fact in folded.effect.facts where summed.contains(fact.name) {
+      if state.path.flatMap(\.folded.effect.facts).count(where: { $0 == fact }) > 1 {
+        repeatedFact = fact.name
+      }
+    }
+    guard timedType == nil, !state.shifted.isEmpty else { return }
+    let verdicts = state.monitors.verdicts
+    for index in state.shifted.indices
+    where !state.shifted[index].follows(event, folded, verdicts: verdicts, of: application) {
+      timedType = event.type
+    }
   }
 
   private mutating func visit(_ state: State) {
@@ -165,32 +174,34 @@ struct OrderSearch {
     ]
     record.properties = properties.map(result)
     record.unexplored = properties.filter { !$0.isAboutEvents }.map(\.name)
-    record.addLimits([
-      .init(
-        field: "events",
-        withheld: "each event of the file comes once, as early as its order allows", hint: nil)
-    ])
-    if let timedType {
-      let hint = "add 'clock: frozen' under 'check:', and test later times with 'hunt'"
-      record.addLimits([
-        .init(
-          field: "check.clock", withheld: "a '\(timedType)' that comes later has another outcome",
-          hint: hint)
-      ])
-    }
-    if maxEvents < eventCount {
-      record.addLimits([
-        .init(
-          field: "check.commands",
-          withheld: "an order ends after \(maxEvents) of \(eventCount) events", hint: nil)
-      ])
-    }
+    addLimits(to: &record)
     let scripts = failures.filter { !$0.value.path.isEmpty }.map {
       ScriptedCounterexample(
         property: $0.name, events: $0.value.path.map(\.submitted),
         isLiveness: $0.value.monitors.result(of: $0.name).violation == nil)
     }
     return CheckOutcome(record: record, scripts: scripts)
+  }
+
+  private func addLimits(to record: inout ModelCheckResult) {
+    func add(_ field: String, _ text: String, hint: String? = nil) {
+      record.addLimits([.init(field: field, withheld: text, hint: hint)])
+    }
+
+    if let timedType {
+      add(
+        "check.clock", "the result of '\(timedType)' depends on the times of the events",
+        hint: "add 'clock: frozen' under 'check:', and test other times with 'hunt'")
+    }
+    if let repeatedFact {
+      add(
+        "facts", "two facts '\(repeatedFact)' are equal, and 'sum' counts them once",
+        hint: "give that fact a field with an ID of its own")
+    }
+    add("events", "each event comes once, at its own time or 1 ms after the one before it")
+    if maxEvents < eventCount {
+      add("check.commands", "an order ends after \(maxEvents) of \(eventCount) events")
+    }
   }
 
   private func result(of property: Property<LedgerFact>) -> ModelCheckResult.CheckedProperty {
@@ -214,13 +225,5 @@ struct OrderSearch {
       result.verdict = exercised.contains(property.name) ? .holds : .vacuous
     }
     return result
-  }
-}
-
-extension FoldedEvent {
-  /// The outcome without its values, because many applications use the time only as a name.
-  fileprivate var decision: [String]? {
-    guard case .accepted = effect.result else { return effect.panic.map { _ in ["!"] } }
-    return effect.facts.map(\.name)
   }
 }

@@ -82,11 +82,12 @@ public final class ProgressBar: Sendable {
     // Floating point avoids overflow here, and affects only the display.
     let seconds = Double(max(1, elapsed)) / 1_000_000
     let perSecond = UInt64(Double(done) / seconds)
-    guard total > 0 else { return "\(unit) \(commas: done)  \(commas: perSecond)/s" }
+    let rate = perSecond > 0 ? "  \(commas: perSecond)/s" : ""
+    guard total > 0 else { return "\(unit) \(commas: done)" + rate }
     let share = min(1, Double(partsDone) / Double(parts) / Double(total))
     let left = share == 0 ? nil : UInt64(min(seconds * (1 - share) / share, 1e9))
     return "\(unit) \(commas: done)/\(commas: total)  \(Int(share * 100)) %"
-      + "  \(commas: perSecond)/s"
+      + rate
       + (left.map { "  \(Self.formatDuration($0)) left" } ?? "")
   }
 

@@ -65,7 +65,9 @@ struct ResultRow {
   static func text(of rows: [ResultRow]) -> String {
     if rows.isEmpty { return "path  met  seeds  violated\n" }
     let columns: [Table.Column<ResultRow>] = [
-      .left("path") { $0.path }, .left("met") { $0.met }, .left("seeds") { $0.seeds?.description },
+      .left("path") { $0.path },
+      .left("met") { $0.exit == .inconclusive ? "inconclusive" : $0.met },
+      .left("seeds") { $0.seeds?.description },
       .left("violated") { $0.violated },
     ]
     return [Block.lines(Table(rows, columns).renderLines(indent: 0))].text

@@ -24,7 +24,7 @@ extension Invocation {
     for text in arguments.stringValues(.latency) { selection.settings.append(try bound(text)) }
     let input = try LoadedScenario(selection, program.systems, command: "capacity")
     console.writeError(input.warnings.rendered)
-    let progress = ProgressBar(on: console, total: 0, unit: "loads")
+    let progress = ProgressBar(on: console, total: 0, unit: "loads tried")
     var search = CapacitySearch(
       input, jobs: arguments.intValue(.jobs), hasFixedSeeds: arguments.seeds != nil)
     search.precision = arguments.intValue(.precision)

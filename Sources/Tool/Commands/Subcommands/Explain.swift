@@ -53,7 +53,7 @@ extension Invocation {
             hint: DidYouMean.closestSpelling(to: code, among: names.withoutDuplicates).map {
               "did you mean '\($0)'?"
             }
-              ?? "'nocturne explain' lists the codes, and 'nocturne list --systems' the properties")
+              ?? "add '--node' for a name from your program; 'nocturne explain' lists the codes")
         )
         continue
       }

@@ -161,6 +161,11 @@ private struct LoadedResults {
     let pairs = ours.cases.filter { !$0.samples.isEmpty }.compactMap { item in
       theirs.cases.first { $0.name == item.name }.map { (item.name, item.samples, $0.samples) }
     }
+    let errors = [ours, theirs].map { $0.cases.reduce(0) { $0 + $1.load.errors } }
+    if errors != [0, 0] {
+      console.writeErrorLine(
+        "note: \(errors[0]) answers are errors, and \(errors[1]) in the baseline")
+    }
     var comparison = BaselineComparison(pairs, percent: arguments.intValue(.threshold) ?? 2)
     let exit: ExitCode =
       comparison.answer == .slower

@@ -122,6 +122,9 @@ extension CaseCapacity: JSONRecord {
       Block.row("events", eventsText(of: best.report))
     } else if let excess {
       Block.paragraph("\(prefix)NO LOAD meets \(boundsText): even \(excess.clause).", .unmet)
+      if excess.status == .slow, excess.report.load.errors > 0 {
+        Block.row("requests", excess.report.requestsText)
+      }
     }
   }
 
@@ -143,9 +146,12 @@ extension CaseCapacity: JSONRecord {
     let perClient = Int(load.offered / max(report.runs, 1)) / senders
     let sent = eventCounts.reduce(0) { $0 + min($1, perClient) }
     var parts = sent < total ? ["a run sends only about \(sent) of the \(total) events"] : []
-    if let discarded = report.measured.counters.first(where: { $0.name == "discarded" }) {
+    let discarded = report.measured.counters.filter { $0.name == "discarded" }.reduce(0) {
+      $0 + $1.value
+    }
+    if discarded > 0 {
       parts.append(
-        "the application discarded \(commas: discarded.value) of \(commas: load.offered), "
+        "the application discarded \(commas: discarded) of \(commas: load.offered), "
           + "which count as served")
     }
     return parts.joined(separator: "; ")

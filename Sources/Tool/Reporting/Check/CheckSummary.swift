@@ -45,8 +45,15 @@ public struct CheckSummary: Sendable {
     let first = cases[0].record
     if !first.isMet { return first.outcome == .unmet ? "" : first.unchecked.first?.reason ?? "" }
     let proofs = cases.count { $0.violations.isEmpty && !$0.names(with: .holds).isEmpty }
+    let (held, idle) = (cases.flatMap { $0.names(with: .holds) }, cases[0].names(with: .vacuous))
+    if held.withoutDuplicates == ["NoPanic"], !idle.isEmpty, cases[0].violations.isEmpty {
+      return "but only NoPanic is proved; the other properties are vacuous"
+    }
     if proofs > 0 {
-      return "\(proofs == 1 ? "a proof" : "\(proofs) proofs") for every run within the bounds below"
+      let isOfOrders = cases.allSatisfy { $0.record.engine == .orders }
+      return (proofs == 1 ? "a proof" : "\(proofs) proofs") + " for every "
+        + (isOfOrders
+          ? "order of these events, at their earliest times" : "run within the bounds below")
     }
     if cases[0].violations.isEmpty {
       return "no property holds or is violated, so this proves nothing"

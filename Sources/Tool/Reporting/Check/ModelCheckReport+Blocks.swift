@@ -34,7 +34,7 @@ extension ModelCheckReport {
         Block.gap
       }
       record.figures.table(title: "Expected figures", isOfSearch: true)
-      actions
+      if record.engine != .orders { actions }
     }
   }
 
@@ -98,7 +98,9 @@ extension ModelCheckReport {
       if let first, first.name != property.name, run.stem == first.example?.stem {
         return [.paragraph("the run that violates \(first.name)")]
       }
-      return [.paragraph(describeLength(of: run) + ":"), .indented { Block.trace(run) }]
+      let steps: Block =
+        record.engine == .orders ? .lines(run.drawing) : .indented { Block.trace(run) }
+      return [.paragraph(describeLength(of: run) + ":"), steps]
     case (_, let witness?): return [.paragraph("seen after \(witness.steps.count, of: "step")")]
     case (.violated, nil) where property.isAboutRuns: return [.paragraph("not reachable")]
     case (.vacuous, nil): return [.paragraph("none of its events happens within these bounds")]

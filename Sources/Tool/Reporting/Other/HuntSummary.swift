@@ -132,7 +132,7 @@ package struct HuntSummary {
     let counts = [
       (report.strategies.reduce(0) { $0 + $1.reachedLimit }, "ended at a limit"),
       (report.strategies.reduce(0) { $0 + $1.refused }, "had faults that the system refuses"),
-      (report.reduced.runs, "checked only safety"),
+      (report.progress == nil ? 0 : report.reduced.runs, "checked only safety"),
       (report.taskPauseRuns, "paused a task, but only at some places"),
     ]
     return counts.filter { $0.0 > 0 }.map { "\($0, of: "run") \($1)" }

@@ -135,10 +135,10 @@ public struct BaselineComparison: Sendable {
         .left("case", \.name), .left("figure", \.figure), .right("seeds") { "\($0.seeds)" },
         column("ms or /s") { [$0.value / 1_000] }, column("baseline") { [$0.baseline / 1_000] },
         column("ratio") { [$0.ratio] }, column("95 % interval") { [$0.low, $0.high] },
-        column("p") { [max($0.p, 0.001)] }, .left("answer", \.answer.rawValue),
+        column("p") { [max($0.p, 0.001)] }, .left("answer") { word($0.answer.rawValue) },
       ])
     let title =
-      "\(answerText): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
+      "\(word(answerText)): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
     let advice = seedsNeeded.map {
       ["It needs about \(commas: $0) seeds, or more. Run both again with --seeds 1..\($0)."]
     }
@@ -149,6 +149,11 @@ public struct BaselineComparison: Sendable {
   private var seedsNeeded: Int? {
     answer == .tooFewSeeds
       ? rows.filter { $0.answer == .tooFewSeeds && $0.seeds > 0 }.map(\.seedsNeeded).max() : nil
+  }
+
+  /// The text says "inconclusive", as that of every other command does. JSON keeps its own word.
+  private func word(_ answer: String) -> String {
+    answer == ComparisonVerdict.undecided.rawValue ? "inconclusive" : answer
   }
 
   private var answerText: String { overridingAnswer?.answer ?? answer.rawValue }

@@ -4,7 +4,7 @@ extension CaseReport {
   /// A description of the bottleneck; nil if the system keeps up with the load.
   var bottleneckText: String? {
     if let bottleneck { return describe(bottleneck) }
-    return measured.throughput.keepsUp == false
+    return measured.throughput.keepsUp == false && measured.load.errors == 0
       ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
   }
 

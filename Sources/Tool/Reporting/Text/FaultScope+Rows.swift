@@ -5,8 +5,7 @@ extension FaultScope: JSONRecord {}
 extension [FaultScope] {
   /// The fault model of the first case, and what some case adds to it or all cases leave out.
   var rows: [Block] {
-    let budgets = untried.isEmpty ? "" : untried.joined(separator: ", ") + "; see 'check.budgets'"
-    return rows(assumingIn: .max) + [.row("not covered", budgets), causeOfStall]
+    rows(assumingIn: .max) + [.row("not covered", untried.joined(separator: ", ")), causeOfStall]
   }
 
   /// The fault model in so many lines, and the faults beyond it.

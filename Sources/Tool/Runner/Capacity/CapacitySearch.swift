@@ -38,7 +38,7 @@ package struct CapacitySearch {
     report.gaps += input.endChildren()
     if Interrupt.isRequested {
       report.gaps.insert(
-        Requirement("the search", uncheckedBecause: "the search was stopped"), at: 0)
+        Requirement("the search", uncheckedBecause: "it was interrupted"), at: 0)
     }
     return report
   }

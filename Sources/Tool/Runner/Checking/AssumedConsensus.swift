@@ -49,7 +49,7 @@ struct AssumedConsensus {
     record.faultScope = FaultScope(
       assumes:
         "the ledger's agreement: the replicas execute all events in one order (PBFT has not run)")
-    record.faultScope.untried = ["other events", "later times", "dead or Byzantine clients"]
+    record.faultScope.untried = ["other events", "other times", "dead or Byzantine clients"]
     record.addLimits(
       scenario.unexploredFaults(in: check, reached: []).filter { $0.field == "draw" })
     let listed = scenario.namedProperties.filter { names.contains($0) && $0 != "Agreement" }

@@ -51,7 +51,8 @@ extension LoadedScenario {
   private func overridesForBounds(_ options: CheckOptions) throws(RunFailure) -> [Setting] {
     let budgets = ["drop", "duplicate", "crash", "restart", "store"]
     let known = ["commands", "timers", "views"] + budgets
-    let hint = "bounds: \(known.joined(separator: ", ")), each a count"
+    let hint =
+      "bounds: \(known.joined(separator: ", ")), each a count; '--set' changes others, such as n or clients.lanes"
     return try options.bounds.map { bound throws(RunFailure) in
       guard known.contains(bound.key), UInt(bound.value) != nil else {
         throw invalidBoundError(
