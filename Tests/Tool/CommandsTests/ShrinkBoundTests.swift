@@ -116,7 +116,7 @@ struct ShrinkBoundTests {
     ) { now.add(300_000_000, ordering: .relaxed).newValue }
     #expect(try command.shrinkAndReport() == .met)
     let lines = console.errors.split(separator: "\n")
-    #expect(lines.first?.hasPrefix("working: candidates 1 ") == true, "\(lines.prefix(1))")
+    #expect(lines.first == "working: candidates 1", "\(lines.prefix(1))")
     #expect(lines.dropFirst().first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
     // Three replicas would fork sooner, but they tolerate no Byzantine one.
     #expect(lines.last?.hasSuffix("4 nodes, 1 fault, 29 steps") == true)

@@ -50,7 +50,7 @@ final class StatusTests {
     let passes = [
       answers[0].output.contains("<testsuite") && !answers[0].output.contains("<failure"),
       answers[1].output.contains(#""met":true,"cases""#), answers[2].output.contains("PASSED"),
-      !call("results list --out @/r").output.contains(/\s(NO|undecided|DAMAGED)\s/),
+      !call("results list --out @/r").output.contains(/\s(NO|inconclusive|DAMAGED)\s/),
     ]
     #expect(passes.allSatisfy { $0 == (exit == .met) }, "\(passes)", sourceLocation: place)
   }
