@@ -14,6 +14,7 @@ BUGS = {
     "benor": {"alwaysFlips": "Agreement", "neverRelays": "Termination"},
     "chain": {"readsAnywhere": "Linearizable", "neverResends": "Answers"},
 }
+PROGRESS = {"Totality", "Termination", "Answers"}
 
 
 class TextbookTests(test_end_to_end.ProgramTest):
@@ -42,7 +43,8 @@ class TextbookTests(test_end_to_end.ProgramTest):
             with self.subTest(bug):
                 words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
                 text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
-                self.assertIn(f"{broken} violated", text)
+                verdict = "presumably-violated" if broken in PROGRESS else "violated"
+                self.assertIn(f"verdict: {broken} {verdict}", text)
                 # The shrunk file need not have fewer steps. Only the first one is `.original`.
                 self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
 
