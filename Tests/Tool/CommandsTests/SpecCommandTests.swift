@@ -42,7 +42,7 @@ struct SpecCommandTests {
       states      3 distinct, 4 generated, 1 initial, depth 3
       never taken Jump
       bounds      the model's own constants
-      not covered larger bounds
+      not covered crashes and other faults that the model leaves out, larger bounds
 
       verdict: Small holds
       verdict: NoDeadlock holds

@@ -33,13 +33,22 @@ package struct CapacityReport: HasRequirements {
     var screen = Screen(outcome: outcome, subject: subject, gist: gaps.first?.reason ?? "")
     screen.evidence = cases.flatMap { $0.answer(isWhole: cases.count == 1) }
     screen.scope = scope + reports.map(\.faultScope).rows(assumingIn: 2)
-    if isMet, let widest = cases.compactMap(\.precision).max(), widest > 10 {
-      screen.ending = ["next: \(command) --precision \(Int(min(widest / 2, 10)))"]
-    } else {
-      screen.ending = cases.failedFirst { $0.requirement.result == .met }.compactMap(\.replay)
-        .prefix(1).map { "replay: " + $0 }
-    }
+    screen.ending = ending(command: command)
     return screen.text
+  }
+
+  private func ending(command: String) -> [String] {
+    if isMet, let widest = cases.compactMap(\.precision).max(), widest > 10 {
+      return ["next: \(command) --precision \(Int(min(widest / 2, 10)))"]
+    }
+    let replay = cases.failedFirst { $0.requirement.result == .met }.compactMap(\.replay).first
+    let next =
+      if outcome == .inconclusive, gaps.first?.subject == "the search" {
+        "let the search end: " + command
+      } else if isMet {
+        "plan with the interval's lower end, once the scenario has your own delays and costs"
+      } else { String?.none }
+    return [replay.map { "replay: " + $0 }, next.map { "next: " + $0 }].compactMap(\.self)
   }
 
   @Blocks private var scope: [Block] {

@@ -154,11 +154,13 @@ public struct CheckSummary: Sendable {
     described.map(\.record.faultScope).causeOfStall
     let open = records.flatMap(\.properties).filter(\.isUndecided).map(\.name).withoutDuplicates
     Block.list("not checked", open, lines: 1)
+    // A model has no fault model. Its own steps decide which faults it covers.
+    let untried =
+      records[0].faultScope.assumes.isEmpty
+      ? ["crashes and other faults that the model leaves out"] : records.map(\.faultScope).untried
     Block.list(
       "not covered",
-      records.map(\.faultScope).untried + [
-        "larger bounds"
-      ], lines: lines)
+      untried + ["larger bounds"], lines: lines)
     Block.list(
       "limits", records.flatMap(\.withheld).map(\.withheld).withoutDuplicates, separator: "; ",
       lines: lines)
@@ -214,7 +216,9 @@ public struct CheckSummary: Sendable {
       } else if !headlines.isEmpty || !first.record.isMet {
         "replay: " + (headlines.first?.replay ?? first.wholeCommand)
       } else {
-        "next: " + ((listed.isEmpty ? nil : first.huntCommand) ?? first.wholeCommand + " --verbose")
+        "next: "
+          + ((listed.isEmpty ? nil : first.huntCommand ?? first.largerCommand) ?? first.wholeCommand
+            + " --verbose")
       }
     return (cases.count == 1 ? verdicts.map(\.verdictLine) : []) + described.compactMap(\.savedLine)
       + [command]

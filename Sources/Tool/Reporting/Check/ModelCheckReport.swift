@@ -16,6 +16,8 @@ public struct ModelCheckReport: Sendable {
   package var ledgerReplay: String?
   /// The command that hunts in the same case; nil for a model.
   package var huntCommand: String?
+  /// The command that checks the same model with one bound raised.
+  package var largerCommand: String?
   /// The CPU time of the search, in microseconds.
   public var cpuUs: UInt64 = 0
   /// The peak memory of the process.

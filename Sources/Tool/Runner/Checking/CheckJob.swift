@@ -60,9 +60,7 @@ package struct CheckJob {
   package func reportingTraps<Value>(_ body: () throws(RunFailure) -> Value) throws(RunFailure)
     -> Value
   {
-    let replay = ShellQuoting.commandLine(
-      CommandLineText.command(
-        ["check"] + arguments + options.properties.flatMap { ["--property", $0] }))
+    let replay = command(with: subject.arguments)
     if let result = Traps.runUnlessKnownToTrap(replay, { Result(catching: body) }) {
       return try result.get()
     }
@@ -93,8 +91,17 @@ package struct CheckJob {
     var document = ModelCheckReport(
       record, command: ShellQuoting.commandLine(CommandLineText.command(["check"] + arguments)))
     document.chosenProperties = options.properties
+    document.huntCommand = (subject as? ScenarioCheckTarget)?.huntCommand
+    document.largerCommand = (subject as? ModelCheckTarget)?.arguments(beyond: record).map {
+      command(with: $0)
+    }
     subject.addNameAndSettings(&document.record)
     return document
+  }
+
+  private func command(with target: [String]) -> String {
+    let properties = options.properties.flatMap { ["--property", $0] }
+    return CommandLineText.shellLine(["check"] + target + options.searchArguments + properties)
   }
 
   private func makeRequest() -> ModelCheckRequest {

@@ -28,7 +28,24 @@ struct ModelCheckTarget: CheckTarget {
     }
   }
 
-  var arguments: [String] {
+  var arguments: [String] { arguments(with: bounds) }
+
+  /// The arguments of a search, with its first bound raised by one; nil if none can grow.
+  func arguments(beyond record: ModelCheckResult) -> [String]? {
+    // A module's other constants, such as a quorum, must fit each other.
+    for (index, bound) in model.bounds.enumerated()
+    where model.engine != .tla || bound.name.hasPrefix("Max") {
+      guard let value = record.bounds.first(where: { $0.name == bound.name })?.value,
+        value < bound.range.upperBound
+      else { continue }
+      var larger = bounds
+      larger[index] = value + 1
+      return arguments(with: larger)
+    }
+    return nil
+  }
+
+  private func arguments(with bounds: [Int?]) -> [String] {
     let values = zip(model.bounds, bounds).compactMap { bound, value in
       value.map { "\(bound.name)=\($0)" }
     }.joined(separator: ",")
