@@ -27,6 +27,14 @@ RESULTS = Path(SCRATCH.name, "results")
 LONG_TAIL = "links.default.delay: {lognormal: {median: 25 ms, sigma: 1.5}}"
 # A hunt is killed if it needs more CPU seconds than this beyond its limit.
 GRACE = 10
+# The sets of faults on which the hunt is not tuned.
+UNSEEN = ["held-out", "reported"]
+# The harmless change to a node in Python: one more message, which nobody reads.
+ON_START = "def on_start(self, ctx: Context) -> None:"
+GREETING = f"""@message("VERSION")
+    def on_version(self, ctx, sender, body): pass
+    {ON_START}
+        ctx.send(ctx.others, "VERSION", 2)"""
 
 
 def read_tables(paths):
@@ -88,7 +96,7 @@ def process_tree(root):
     return {pid: sum(map(int, stats[pid][11:15])) / os.sysconf("SC_CLK_TCK") for pid in tree}
 
 
-def timed_hunt(words, folder, limit):
+def timed_hunt(words, folder, limit, waits_for_needs):
     """Returns the CPU seconds until the first failing run is saved, and the hunt's report."""
     shutil.rmtree(RESULTS, ignore_errors=True)
     seconds, is_timing = 0, True
@@ -100,7 +108,8 @@ def timed_hunt(words, folder, limit):
                 seconds = max(seconds, sum(tree.values()))
                 if seconds > limit or any(RESULTS.glob("*/hunt/*.yaml")):
                     is_timing = False
-                    process.send_signal(signal.SIGINT)  # It reports without shrinking.
+                    if seconds > limit or not waits_for_needs:
+                        process.send_signal(signal.SIGINT)
             elif sum(tree.values()) > limit + GRACE and seconds > limit:
                 for pid in tree:
                     with suppress(ProcessLookupError):
@@ -121,7 +130,7 @@ def hunt(options, fault):
     elif options.strategy:
         words += ["--strategy", options.strategy]
     folder = changed_copy(fault, fault.get("changes", []))
-    seconds, report = timed_hunt(words, folder, options.seconds)
+    seconds, report = timed_hunt(words, folder, options.seconds, waits_for_needs=options.keep)
     # A false alarm counts even if it comes late.
     if report["violations"] and (seconds <= options.seconds or options.correct):
         first = min(report["violations"], key=lambda each: each["firstRun"])
@@ -145,6 +154,9 @@ def hunt_all(options, faults):
             row(name, "", "", "", "**error:** " + " ".join(str(error).split()))
             continue
         found, total = found + bool(first), total + seconds
+        if first and options.keep:
+            options.keep.mkdir(exist_ok=True)
+            shutil.copy(first["original"], options.keep / f"{name}.yaml")
         outcome = (first["strategy"], first["property"]) if first else ("", "**not found**")
         row(name, f"{seconds:.1f}", runs, *outcome)
     row("**total**", f"{total:.1f}", "", "", f"**{found} of {len(faults)} found**")
@@ -179,23 +191,50 @@ def check_witnesses(program, faults):
         is_good = all(is_right for is_right, _ in runs)
         good += is_good
         # The output must not give away the faults that are held out.
-        if not is_good or fault["table"].parent.name != "held-out":
+        if not is_good or fault["table"].parent.name not in UNSEEN:
             row(name, fault["breaks"], *(text if ok else f"**wrong:** {text}" for ok, text in runs))
     row("**total**", "", "", f"**{good} of {len(faults)} are right**")
     return good == len(faults)
+
+
+def run_saved(program, fault, file, is_planted):
+    """Returns the exit code of a saved failure after a harmless change, and its further seeds."""
+    words = command(program, "run", {**fault, "scenario": file})
+    if not is_planted:
+        for key in re.findall(r"(?m)^[\w.]+", fault.get("set", "")):
+            words += ["--set", key + ("=none" if key == "mutant" else "=false")]
+    harmless = fault.get("harmless") or [[fault["node"].split()[-1], ON_START, GREETING]]
+    folder = changed_copy(fault, (fault.get("changes", []) if is_planted else []) + harmless)
+    report = read_report(subprocess.run(words, cwd=folder, capture_output=True, check=False).stdout)
+    return report["exit"], report["seeds"]["further"]
+
+
+def check_saved(program, faults, folder):
+    row("fault", "exit with the fault", "further seeds", "exit after the fix")
+    row("---", *["---:"] * 3)
+    files = [each for each in sorted(folder.resolve().glob("*.yaml")) if each.stem in faults]
+    failing = fixed = 0
+    for file in files:
+        planted, without = (run_saved(program, faults[file.stem], file, x) for x in (True, False))
+        failing, fixed = failing + (planted[0] == 1), fixed + (without[0] == 0)
+        row(file.stem, *planted, without[0])
+    row("**total**", f"**{failing} of {len(files)} fail**", "", f"**{fixed} pass**")
+    return failing >= 0.9 * len(files) and fixed == len(files) > 0
 
 
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
     add("program", type=os.path.abspath)
-    add("--set", choices=["tuning", "held-out", "all"], default="tuning")
+    add("--set", choices=["tuning", *UNSEEN, "all"], default="tuning")
     add("--only", default="", metavar="PATTERN", help="a regular expression for SYSTEM.FAULT")
     add("--seconds", type=float, default=60, help="the CPU time of each hunt (default: 60)")
     add("--seed", default="1", help="the seed of each hunt")
     add("--extra", type=Path, action="append", default=[], metavar="TABLE", help="a further table")
     add("--correct", action="store_true", help="hunt the systems without their faults")
+    add("--keep", type=Path, metavar="FOLDER", help="copy each saved failure there")
     add = parser.add_mutually_exclusive_group().add_argument
+    add("--saved", type=Path, metavar="FOLDER", help="run the failures of --keep on changed nodes")
     add("--strategy", help="only these strategies")
     add("--baseline", action="store_true", help="only seeds, with long-tailed delays")
     add("--witnesses", action="store_true", help="check the witnesses, and do not hunt")
@@ -214,6 +253,8 @@ def main():
     os.environ.update(PYTHONPATH=os.pathsep.join(filter(None, paths)), ROOT=str(ROOT))
     if options.witnesses:
         return check_witnesses(options.program, chosen)
+    if options.saved:
+        return check_saved(options.program, chosen, options.saved)
     return hunt_all(options, chosen)
 
 

@@ -214,7 +214,7 @@ def hunt(size=60):
         "hunt",
         f"""# Hunting the mutants
 
-Made by `{COMMAND}`. Each figure is the CPU seconds until the first violation, without shrinking{starts}.
+Made by `{COMMAND}`. Each figure is the CPU seconds until the first bug and its needs are known, without shrinking{starts}.
 The command for one start is `nocturne hunt SCENARIO --set mutant=NAME --seed START --fail-fast 1`; plain seeds add `--strategy seeds`.
 `> 10` means that nothing was found within a limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
 own. The ledger's mutants that act only after a fork are hunted in `noc-fork-faults`. Four mutants only make a system slow, so they

@@ -41,6 +41,8 @@ type Tuning struct {
 	Lemmas []string `json:"lemmas,omitempty"`
 	// ClientsNeedOnlyWeakQuorum says that a client needs to reach only f + 1 correct replicas.
 	ClientsNeedOnlyWeakQuorum bool `json:"clientsNeedOnlyWeakQuorum,omitempty"`
+	// Integers has the lowest and highest integer that a Byzantine node can send; by default 0 and 2^30.
+	Integers []int64 `json:"integers,omitempty"`
 }
 
 // A Spec is a TLA+ module with Init and Next, against which "--spec" checks every step.

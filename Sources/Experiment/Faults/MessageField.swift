@@ -51,6 +51,14 @@ struct MessageField {
     [self] + parts(in: bytes).flatMap { $0.descendants(in: bytes) }
   }
 
+  /// Returns a value inside this one that has the name with this number; for nil, this one.
+  func field(_ number: Int?, in bytes: [UInt8], _ random: inout RandomStream) -> MessageField {
+    guard let number else { return self }
+    let all = descendants(in: bytes).dropFirst()
+    let names = all.map(\.name).distinct()
+    return random.pick(all.filter { $0.name == names[number % names.count] }) ?? self
+  }
+
   private static let atoms =
     ([
       UInt64.self, UInt32.self, UInt16.self, UInt8.self, Bool.self, Digest.self, Signature.self,

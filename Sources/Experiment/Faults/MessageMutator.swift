@@ -6,7 +6,9 @@ public import Machine
 package protocol SelfMutatingMessage {
   /// Returns the canonical bytes after one small change, and the words for the trace; nil if there
   /// is nothing to change. It may take values from the `earlier` messages.
-  func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
+  ///
+  /// - Parameter field: As for ``MessageMutator/field``.
+  func mutated(field: Int?, using earlier: [any Labelled], _ random: inout RandomStream) -> (
     bytes: [UInt8], field: String?, how: String
   )?
 }
@@ -36,6 +38,8 @@ public struct MessageMutator<S: System>: Canonical {
   public var keepsOriginals = false
   /// Whether all messages of one type get the same kind of change.
   public var isSteady = false
+  /// The only field that is changed, counted from 0 and in a circle; nil for any change.
+  public var field: Int?
   /// The nodes to which it sends changed copies of what it receives. Its own messages then stay.
   public var relayReceivers: NodeSet?
   /// Replies to relayed messages are relayed too, so without a limit the run might never rest.
@@ -142,6 +146,7 @@ public struct MessageMutator<S: System>: Canonical {
   /// Returns a message with one random kind of change; nil if that change is not possible.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func drawChange(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
+    if field != nil { return changeField(of: message, &random) }
     switch random.randomBelow(10) {
     case 0: return changeType(of: message, &random)
     case 1: return renewOldMessage(like: message, &random)
@@ -161,9 +166,11 @@ public struct MessageMutator<S: System>: Canonical {
     let bytes = message.canonicalBytes
     let change =
       if let own = message as? any SelfMutatingMessage {
-        own.mutated(using: earlier.all, &random)
+        own.mutated(field: field, using: earlier.all, &random)
       } else {
-        mutate(MessageField(message, count: bytes.count), in: bytes, &random)
+        mutate(
+          MessageField(message, count: bytes.count).field(field, in: bytes, &random), in: bytes,
+          &random)
       }
     guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { return nil }
     return (changed, "'\(change.field ?? "a value")' \(change.how)")
@@ -264,6 +271,10 @@ public struct MessageMutator<S: System>: Canonical {
     if kind != Bool.self, random.randomBelow(5) == 0 {
       let isLargest = random.randomBelow(3) > 0
       for index in bytes.indices { bytes[index] = isLargest ? .max : 0 }
+      if kind is any SignedInteger.Type, random.randomBelow(2) == 0 {
+        bytes[bytes.startIndex] ^= 0x80
+        return isLargest ? "becomes the largest number" : "becomes the smallest number"
+      }
       return isLargest ? "has all bits set" : "becomes 0"
     }
     let step = field.value as? Bool ?? (random.randomBelow(2) == 0) ? -1 : 1

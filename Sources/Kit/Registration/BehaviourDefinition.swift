@@ -60,6 +60,8 @@ extension BehaviourDefinition {
         options: [
           .init("chance", .probability, "20 %", about: "the share of its messages that it changes"),
           typeOption("changes"),
+          .init(
+            "field", .count(0...1_000_000), "0", about: "the only field that it changes, from 1"),
           .init("to", .nodes, "[]", about: "who gets the changed message; drawn when empty"),
           .init(
             "keep", .boolean, "false", about: "sends three changed versions, and the original too"),
@@ -71,6 +73,7 @@ extension BehaviourDefinition {
         chance: options.probability("chance") ?? .never, label: label(options),
         to: options.nodes("to") ?? [], signs: signs)
       mutator.keepsOriginals = options.boolean("keep") == true
+      mutator.field = options.count("field").flatMap { $0 > 0 ? $0 - 1 : nil }
       mutator.isSteady = options.boolean("steady") == true
       mutator.relayReceivers = options.boolean("relay") == true ? NodeSet() : nil
       return .mutate(mutator)

@@ -93,7 +93,10 @@ struct SimulationSetup<N: Node> {
     plan.progress = request.progress
     plan.stream = request.stream
     plan.onEvent = request.onEvent
-    plan.stopsAtViolation = request.property != nil
+    // After its violation, a saved failure may keep the broken nodes busy for ever.
+    plan.stopsAtViolation =
+      request.property != nil
+      || scenario.bug.map { scenario.chosenProperties == [$0.property] } == true
     if let schedule = request.schedule { plan.schedule = schedule }
     plan.linkGuarantees = request.linkGuarantees
     let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)

@@ -4,6 +4,7 @@ public import Diagnostics
 public enum StoredResultDiagnostic: String, DiagnosticCode {
   case unreadableRecord = "unreadable-record"
   case otherResult = "other-result"
+  case noSavedBug = "no-saved-bug"
 
   public var explanation: Explanation {
     switch self {
@@ -13,6 +14,11 @@ public enum StoredResultDiagnostic: String, DiagnosticCode {
         "'replay', 'report', 'results' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
           + "The first line of run.txt is the command that makes it again.",
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
+    case .noSavedBug:
+      Explanation(
+        "A file in the folder of bugs cannot be used",
+        "The folder of 'run' or 'hunt --bugs' holds the unshrunk failures that hunts of one system have saved.",
+        example: "cp results/vote/hunt/*.original.yaml bugs/")
     case .otherResult:
       Explanation(
         "The replay differs from the recorded run",

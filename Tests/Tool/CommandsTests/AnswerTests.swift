@@ -36,7 +36,7 @@ struct AnswerTests {
     let files = [
       "Tree/Screen", "Run/RunSummary", "Run/CaseRows", "Run/CaseTopics", "Run/FullReport",
       "Check/CheckSummary", "Check/ModelCheckReport",
-      "Check/ModelCheckReport+Blocks", "Other/HuntSummary", "Capacity/CapacityReport",
+      "Check/ModelCheckReport+Blocks", "Hunt/HuntSummary", "Capacity/CapacityReport",
       "Text/FaultScope+Rows", "Text/SpecText",
     ]
     let labels = try files.flatMap {

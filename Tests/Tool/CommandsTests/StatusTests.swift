@@ -187,7 +187,9 @@ final class StatusTests {
       try run(sound, "--shard 1/1 --out @/s")
       try forge(path) {
         $0.content = .shard(
-          Shard(number: 1, count: count, sums: .init(repeating: CaseTotals(), count: cases)))
+          Shard(
+            part: .init(number: 1, count: count), sums: .init(repeating: CaseTotals(), count: cases)
+          ))
       }
       #expect(call("merge @/s --out @/r").exit == .badInput)
     }

@@ -46,6 +46,8 @@ class Tuning(NamedTuple):
     """The properties that only a hunt checks by default."""
     clients_need_only_weak_quorum: bool = False
     """Whether a request completes if its client reaches only f + 1 correct replicas."""
+    integers: tuple[int, int] | None = None
+    """The lowest and highest integer that a Byzantine node can send; by default 0 and 2**30."""
 
     def hello(self) -> dict[str, Any]:
         return {
@@ -54,6 +56,7 @@ class Tuning(NamedTuple):
             "primaryTimeouts": list(self.primary_timeouts),
             "lemmas": list(self.lemmas),
             "clientsNeedOnlyWeakQuorum": self.clients_need_only_weak_quorum,
+            **({"integers": list(self.integers)} if self.integers else {}),
         }
 
 

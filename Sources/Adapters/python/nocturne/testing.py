@@ -42,7 +42,7 @@ class Simulator:
         self.node = os.path.relpath(self.folder / node)
 
     def run(self, scenario: File, *words: str, violates: str = "", **options: Any) -> str:
-        """Simulates the scenario's seeds."""
+        """Simulates the scenario's seeds, or all saved failures of a folder."""
         __tracebackhide__ = True
         return self._demand("run", scenario, words, violates, options)
 
@@ -88,7 +88,11 @@ class Simulator:
         self, command: str, scenario: File, words: Sequence[str], **variables: str
     ) -> subprocess.CompletedProcess[str]:
         path = self.folder / scenario
-        name = os.path.relpath(path) if path.is_file() else os.fspath(scenario)
+        name = (
+            os.path.relpath(path)
+            if path.is_file() or any(path.glob("*.yaml"))
+            else os.fspath(scenario)
+        )
         node = shlex.join([*_python(self.node), self.node])
         if self.out:
             variables["NOCTURNE_RESULTS"] = os.fspath(self.out)

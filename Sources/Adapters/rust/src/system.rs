@@ -192,6 +192,9 @@ pub struct Tuning<'a> {
     pub lemmas: &'a [&'a str],
     /// Whether a client needs to reach only f + 1 correct replicas.
     pub clients_need_only_weak_quorum: bool,
+    /// The lowest and highest integer that a Byzantine node can send; by default 0 and 2^30.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub integers: Option<[i64; 2]>,
 }
 
 /// A TLA+ module with `Init` and `Next`, against which `--spec` checks every step.

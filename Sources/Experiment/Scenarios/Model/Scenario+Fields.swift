@@ -178,6 +178,8 @@ extension Scenario {
       .about("Figures that a paper states. The run verifies each mark."),
     Field("scaling", \.scaling, ScalingSettings.type, ifNil: "none")
       .about("The growth of figures over a sweep."),
+    Field("bug", \.bug, SavedBug.type, ifNil: "none")
+      .about("The bug that this run shows. A hunt writes it into each failure that it saves."),
   ]
 
   private static let mutantType: FieldType<String?> = FieldType<String>

@@ -85,6 +85,8 @@ public struct Scenario: Equatable, Sendable {
   var paperFigures = Verbatim<[PaperFigure]>([])
   /// The expected growth of figures over a sweep.
   public internal(set) var scaling: ScalingSettings?
+  /// The bug that this scenario shows, if a hunt has saved it.
+  public package(set) var bug: SavedBug?
 
   // MARK: The values that follow from the fields
 

@@ -73,7 +73,7 @@ extension Scenario {
   /// Removes the fields that do not affect a run, except `check:`.
   package mutating func removeExpectationsAndDraws() {
     (expected, paperFigures, scaling) = (Verbatim([]), Verbatim([]), nil)
-    (draw, canaries, variables) = ([], [], [])
+    (draw, canaries, variables, bug) = ([], [], [], nil)
   }
 
   package mutating func removeFormula(_ name: String) {

@@ -1,3 +1,4 @@
+import NocturneKit
 import Outcomes
 import Diagnostics
 import Host
@@ -168,7 +169,9 @@ struct CheckCommand {
       } else {
         let folder = Path.join(
           arguments.resultsFolder, FileName.percentEncoded(document.record.model) + "/orders")
-        path = try ChecksummedFile.saveFailure(text, of: found.property, in: folder).path
+        // The digest keeps different failures apart.
+        let name = "\(found.property)-\(Hashing.blake2b(Array(text.utf8)).hex.prefix(8))"
+        path = try ChecksummedFile.saveFailure(text, named: name, in: folder)
       }
     } catch { throw .file(error) }
     document.saved = (found.property, path)

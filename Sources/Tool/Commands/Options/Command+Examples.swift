@@ -7,6 +7,7 @@ extension Command {
       "signed-vote": "a shipped scenario",
       "my.yaml --node 'python3 node.py' --seeds 1..100": "your own nodes, with 100 seeds",
       "noc-partition-heal --report": "a page with latency and throughput",
+      "bugs --node 'python3 node.py'": "all failures that you have kept in a folder",
     ],
     .replay: [
       "signed-vote --case broken --seed 2": "a failure, with its page",
@@ -15,6 +16,8 @@ extension Command {
     .hunt: [
       "hotstuff --set mutant=noLock": "find a planted bug",
       "my.yaml --node 'python3 node.py' --time '10 min'": "hunt in your own nodes",
+      "my.yaml --bugs bugs --time '8 h' --seed 20270102 --shard 1/8":
+        "one machine of a nightly hunt",
     ],
     .capacity: [
       "three-limits --case slow-cores": "with the scenario's bound",
@@ -37,7 +40,7 @@ extension Command {
       "results/signed-vote --out vote.html": "make a page",
       "new/my --compare old/my": "is the new version slower?",
     ],
-    .merge: ["shard-1 shard-2": "join two folders of 'run --shard'"],
+    .merge: ["shard-1 shard-2": "join two folders of 'run --shard' or 'hunt --shard'"],
     .results: ["list signed-vote": "the results of one scenario"],
     .shrink: [
       "signed-vote --case broken --seed 2 --out fork.yaml": "keep only the steps that matter"

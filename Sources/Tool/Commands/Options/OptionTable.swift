@@ -10,7 +10,8 @@ import Runner
 public enum OptionTable {
   /// All options, in the order of the help.
   public static let all: [Option] = [
-    .seed, .seeds, .runs, .strategy, .latency, .precision, .jobs, .failFast, .variant, .case, .set,
+    .seed, .seeds, .runs, .strategy, .bugs, .latency, .precision, .jobs, .failFast, .variant, .case,
+    .set,
     .crypto,
     .spec,
     .node, .nodeTimeout, .verify, .each, .explain,
@@ -105,9 +106,9 @@ extension Option {
 
   public static let shard = valueOption(
     "shard", "I/N", .text, [.hunt, .run], excludes: ["verify", "emit", "report"],
-    "Make only the I-th of N parts of the runs; 'merge' joins the parts of 'run'")
+    "Make only the I-th of N parts of the runs; 'merge' joins the parts")
   public static let report = flag(
-    "report", [.run, .capacity, .merge], excludes: ["shard"],
+    "report", [.hunt, .run, .capacity, .merge], excludes: ["shard"],
     "Also write a page in HTML, with plots")
   public static let format = valueOption(
     "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
@@ -128,6 +129,10 @@ extension Option {
   public static let strategy = valueOption(
     "strategy", "NAMES", .words(HuntStrategy.allCases.map(\.rawValue)), [.hunt],
     "Use only these strategies (default: all)")
+
+  public static let bugs = valueOption(
+    "bugs", "DIR", .path, [.hunt],
+    "Run the saved failures in this folder first; those with 'known: true' do not fail the hunt")
 
   // MARK: Capacity
 

@@ -68,19 +68,16 @@ extension LoadedScenario {
 }
 
 extension ChecksummedFile {
-  /// Writes the scenario of a failure. Its name has a digest of the original run's, to keep
-  /// different failures apart.
+  /// Writes the scenario of a failure, and returns its path.
   static func saveFailure(
-    _ text: String, of property: String, original: String? = nil, suffix: String = ".yaml",
-    in folder: String
-  ) throws(FileError) -> (name: String, path: String) {
-    let name = "\(property)-\(Hashing.blake2b(Array((original ?? text).utf8)).hex.prefix(8))"
+    _ text: String, named name: String, suffix: String = ".yaml", in folder: String
+  ) throws(FileError) -> String {
     let path = Path.join(folder, FileName.percentEncoded(name) + suffix)
     if isUserCreatedOrEdited(path) {
       throw FileError("replace", path, reason: "somebody has changed it; move it, or use --out")
     }
     _ = try FileSystem.makeFolders(folder)
     try write(text, to: path)
-    return (name, path)
+    return path
   }
 }

@@ -31,9 +31,12 @@ extension LoadedScenario {
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.
-  init(_ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>) throws(RunFailure) {
+  init(
+    _ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>, command: String = "run"
+  ) throws(RunFailure) {
     let path = Path.join(folder, ResultFolder.recordFile)
-    try self.init(stored: plan.source, path: path, seeds: plan.outline.seeds, systems)
+    try self.init(
+      stored: plan.source, path: path, seeds: plan.outline.seeds, systems, command: command)
     guard RunPlan(self) == plan else { throw .damagedResultError(folder) }
   }
 }

@@ -1,3 +1,4 @@
+import Runner
 import Determinism
 import Outcomes
 import Reporting
@@ -28,7 +29,8 @@ struct ResultRow {
     func relative(_ path: String) -> String { String(path.trimmingPrefix(root).drop { $0 == "/" }) }
     let tree = ResultTree(root, console)
     var rows: [String: ResultRow] = [:]
-    for entry in tree.entries where entry.record == nil || entry.report != nil {
+    for entry in tree.entries where entry.record == nil || entry.report != nil || entry.hunt != nil
+    {
       if entry.isDamaged {
         console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
       }
@@ -47,7 +49,9 @@ struct ResultRow {
     }
     let exit = entry.report.map { ExitCode($0) } ?? document.exit.flatMap(ExitCode.init(rawValue:))
     let properties = document.cases?.first?.properties ?? document.properties ?? []
-    let violated = properties.filter { $0.verdict == "violated" }.map(\.name)
+    let violated =
+      entry.hunt?.record.state.report.violations.map(\.property).withoutDuplicates
+      ?? properties.filter { $0.verdict == "violated" }.map(\.name)
     return ResultRow(
       path: path, exit: exit ?? .badInput, seeds: document.seeds?.count,
       violated: violated.isEmpty ? nil : violated.joined(separator: " "))

@@ -34,7 +34,7 @@ struct ResultTree {
     }
     for case .plan(_, let results?)? in entries.map(\.record?.content) { listed.formUnion(results) }
     let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
-    for entry in entries where entry.report == nil {
+    for entry in entries where entry.report == nil && entry.hunt == nil {
       guard let record = entry.record else { continue }
       compareWithPlan(
         record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
@@ -108,6 +108,27 @@ struct ResultTree {
     }
   }
 
+  /// The results of hunts, unless `run` has results here too.
+  ///
+  /// - Throws: If a result is damaged, or if shards have not been merged.
+  func hunts(isLatestOnly: Bool) throws(RunFailure) -> [StoredHunt] {
+    func time(_ path: String) -> Double { FileSystem.modificationTime(of: path) ?? 0 }
+    let latest = entries.max { time($0.path) < time($1.path) }
+    let all =
+      isLatestOnly
+      ? [latest?.hunt].compactMap(\.self) : cases.isEmpty ? entries.compactMap(\.hunt) : []
+    if !all.isEmpty, let damaged = entries.first(where: \.isDamaged) {
+      throw .damagedResultError(damaged.path)
+    }
+    let whole = all.filter { $0.record.part == nil }
+    if let shard = all.first(where: { !whole.map(\.key).contains($0.key) }) {
+      throw .storedResultError(
+        shard.path, "the shards of this hunt are not merged",
+        hint: "run 'merge', and report the folder of its '--out'")
+    }
+    return whole
+  }
+
   /// Merges the cases into one run per scenario.
   ///
   /// - Parameter isLatestOnly: Whether to return only the run that was written last.
@@ -119,6 +140,9 @@ struct ResultTree {
     if entries.contains(where: { $0.record == nil }) {
       console.writeErrorLine(
         "note: the results of 'check' are left out; 'nocturne results list' shows them")
+    }
+    if let hunt = entries.compactMap(\.hunt).first, !isLatestOnly {
+      console.writeErrorLine("note: hunts are left out; name a folder such as '\(hunt.path)'")
     }
     let casesByName = Dictionary(grouping: cases) { $0.report.cases[0].name }
     var runs: [MergedRun] = []

@@ -58,10 +58,11 @@ struct ResultRecord: Canonical {
     /// The report of one case.
     case result(RunReport)
     case shard(Shard)
+    case hunt(HuntRecord)
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 10\n".utf8)
+  private static let magic = Array("nocturne record 11\n".utf8)
 
   var content: Content
   var plan: RunPlan
@@ -78,6 +79,7 @@ struct ResultRecord: Canonical {
     case .plan(let cases, _): return cases.count == record.plan.caseCount ? record : nil
     case .shard(let shard):
       return shard.matchesPlan(record.plan) && shard.sums.allSatisfy(\.isWellFormed) ? record : nil
+    case .hunt(let hunt): return hunt.part?.isInRange == false ? nil : record
     case .result(let report):
       guard report.cases.count == 1, report.cases[0].measured.isWellFormed else { return nil }
       return !report.isMet || report.runs == report.seeds.count ? record : nil

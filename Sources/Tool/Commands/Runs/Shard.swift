@@ -7,25 +7,39 @@ import Runner
 /// One machine's share of a seed sweep.
 @Canonical
 struct Shard: Canonical {
-  /// The shard's number, in `1...count`.
-  var number: Int
-  var count: Int
+  /// The value of `--shard`.
+  @Canonical
+  struct Part: Canonical {
+    /// In `1...count`.
+    var number: Int
+    var count: Int
+
+    var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
+    var text: String { "\(number)/\(count)" }
+    /// The name of its folder.
+    var name: String { "shard-\(number)-of-\(count)" }
+  }
+
+  var part: Part
   /// The digest of the code that made the results.
   var code = ""
   /// The results, by case.
   var sums: [CaseTotals] = []
-
-  var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
+  /// Whether it has ended early. Its violations stand, but `merge` needs all its seeds.
+  var isStopped = false
+  /// The command that repeats the first failure of a stopped shard.
+  var replay: String?
 
   /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
   func assignedSeeds(of seeds: SeedRange, case index: Int) -> SeedRange? {
-    seeds.shard((number + index) % count, of: count)
+    seeds.shard((part.number + index) % part.count, of: part.count)
   }
 
   /// Whether the shard has exactly its planned seeds. Only traps may end a case early.
   func matchesPlan(_ plan: RunPlan) -> Bool {
-    isInRange && sums.count == plan.caseCount
+    part.isInRange && sums.count == plan.caseCount
       && sums.enumerated().allSatisfy { index, sum in
+        if isStopped { return true }
         let seeds = sum.coveredSeeds
         guard let part = assignedSeeds(of: plan.outline.seeds, case: index) else {
           return seeds.isEmpty
@@ -36,7 +50,7 @@ struct Shard: Canonical {
   }
 }
 
-extension Shard {
+extension Shard.Part {
   /// Parses the value of `--shard`, such as `3/16`.
   init(parsing text: String, _ arguments: ParsedArguments) throws(RunFailure) {
     let numbers = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) ?? 0 }
@@ -49,20 +63,22 @@ extension Shard {
   }
 }
 
-extension LoadedScenario {
+/// This program, and the code that its children run.
+struct CodeIdentity {
+  private let nodes: [UInt8]
+
   /// Computed once for all scenarios, because the executable is large.
   private static let programDigest = Result { () throws(FileError) in
     Hashing.blake2b(try FileSystem.content(of: Subprocess.ownExecutable(), limit: 1 << 31)).bytes
   }
 
-  /// A digest of this program, and of the code that its children run.
-  func codeDigest() throws(RunFailure) -> String {
-    let program = try Self.programDigest.mapError(RunFailure.file).get()
-    do {
-      return Hashing.blake2b(program + (try host?.identifyCode() ?? [])).hex
-    } catch {
-      throw .childFailed(error)
-    }
+  /// Reads the children's code at once, because the user may edit it while they run.
+  init(_ input: LoadedScenario) throws(RunFailure) {
+    do { nodes = try input.host?.identifyCode() ?? [] } catch { throw .childFailed(error) }
+  }
+
+  func digest() throws(RunFailure) -> String {
+    Hashing.blake2b(try Self.programDigest.mapError(RunFailure.file).get() + nodes).hex
   }
 }
 
@@ -77,10 +93,17 @@ extension CaseReport {
 }
 
 extension ScenarioRun {
+  private func hasWholeShard(at path: String, code: String) -> Bool {
+    guard let record = StoredResult(Path.join(arguments.resultsFolder, path)).record,
+      case .shard(let shard) = record.content
+    else { return false }
+    return !shard.isStopped && shard.code == code && record.plan == plan
+  }
+
   /// Runs one shard, such as `3/16`, of every case, and saves the result for `merge`.
   func runAndSave(shard text: String) throws(RunFailure) -> ExitCode {
-    var shard = try Shard(parsing: text, arguments)
-    shard.code = try input.codeDigest()
+    var shard = Shard(part: try Shard.Part(parsing: text, arguments))
+    shard.code = try CodeIdentity(input).digest()
     // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
     if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
     let parts = input.cases.indices.map { shard.assignedSeeds(of: seeds, case: $0) }
@@ -89,30 +112,32 @@ extension ScenarioRun {
     var sweep = sweep
     sweep.onProgress = { progress.advance(by: $0) }
     for (scenarioCase, part) in zip(input.cases, parts) {
-      let totals = if let part { try sweep.runSeeds(part, of: scenarioCase) } else { CaseTotals() }
+      var totals = if let part { try sweep.runSeeds(part, of: scenarioCase) } else { CaseTotals() }
+      // A scheduler's signal reaches the user's program too, and that end is no bug.
+      if Interrupt.isRequested { totals.traps.removeAll { $0.child != nil } }
       shard.sums.append(totals)
     }
     progress.finish()
-    if Interrupt.isRequested {
-      console.writeErrorLine("interrupted: the shard was not written")
-      return .inconclusive
-    }
-    if let gap = input.endChildren().first {
-      console.writeErrorLine("the shard was not written, because \(gap.reason)")
-      return .inconclusive
-    }
-    let path =
-      "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/shard-\(shard.number)-of-\(shard.count)"
-    try write(
-      ResultFolder(
-        record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
-        settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
     let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }
-    if let failure = RunReport(input, seeds, reports).childFailure { throw .trap(failure) }
     let failed = reports.first { $0.hasDefinitelyFailed || $0.hasUnexpectedStall }
     if let failed {
       console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")
     }
+    if let reason = Interrupt.isRequested ? "it was interrupted" : input.endChildren().first?.reason
+    {
+      console.writeErrorLine("the shard must be repeated, because \(reason)")
+      (shard.isStopped, shard.replay) = (true, failed?.replay)
+    }
+    let path =
+      "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/\(shard.part.name)"
+    if !shard.isStopped || !hasWholeShard(at: path, code: shard.code) {
+      try write(
+        ResultFolder(
+          record: ResultRecord(content: .shard(shard), plan: plan).bytes, at: path,
+          settings: RunSettings(command: plan.command + ["--shard", text], settings: [])))
+    }
+    if let failure = RunReport(input, seeds, reports).childFailure { throw .trap(failure) }
+    if shard.isStopped { return failed == nil ? .inconclusive : .unmet }
     if !arguments.has(.quiet) {
       console.writeLine(
         "shard \(text): \(runs) runs in \(Path.join(arguments.resultsFolder, path)); 'nocturne merge' gives the verdicts"

@@ -5,10 +5,11 @@ import Runner
 
 extension Subcommand {
   static let merge = Subcommand(
-    summary: "Put the shards of a sweep together",
+    summary: "Put the shards of a sweep or a hunt together",
     details: """
       Finds what 'run --shard' wrote below the folders, and gives the output, the results and the exit code of one \
-      'run', byte for byte. The shards hold the scenario, so no other file is needed.
+      'run', byte for byte. For 'hunt --shard', it reports and shrinks each bug once. \
+      The shards hold the scenario, so no other file is needed.
       """,
     operands: Operands("FOLDER…", count: 1...Operands.many),
     action: catchingDamagedResults { call throws(RunFailure) in try call.mergeShards() })
@@ -19,20 +20,27 @@ private typealias FoundShard = (shard: Shard, plan: RunPlan, path: String)
 extension Invocation {
   /// Merges all shards under the given folders, scenario by scenario.
   fileprivate func mergeShards() throws(RunFailure) -> ExitCode {
-    var found: [FoundShard] = []
+    var (found, hunts) = ([FoundShard](), [StoredHunt]())
     for root in arguments.operands {
-      let before = found.count
+      let before = found.count + hunts.count
       for entry in StoredResult.loadAll(below: root, console) {
         if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
           throw .damagedResultError(entry.path)
         }
+        if let hunt = entry.hunt, hunt.record.part != nil { hunts.append(hunt) }
         guard let record = entry.record, case .shard(let shard) = record.content else { continue }
         found.append((shard, record.plan, entry.path))
       }
-      if found.count == before {
+      if found.count + hunts.count == before {
         throw .storedResultError(
           root, "there is no shard here", hint: "'nocturne run SCENARIO --shard 1/4' writes one")
       }
+    }
+    if let hunt = hunts.first {
+      if found.isEmpty { return try mergeHunts(hunts) }
+      throw .storedResultError(
+        hunt.path, "these folders hold shards of a hunt, and of a sweep",
+        hint: "merge each by itself")
     }
     let names = Set(found.map(\.plan.outline.scenario)).sorted()
     let sweeps = try names.map { name throws(RunFailure) in
@@ -47,37 +55,47 @@ extension Invocation {
 
   /// Adds up the shards of one scenario. A duplicated shard counts once.
   private func merge(_ found: [FoundShard]) throws(RunFailure) -> (LoadedScenario, [CaseTotals]) {
+    let stopped = found.filter { item in
+      found.allSatisfy { $0.shard.part != item.shard.part || $0.shard.isStopped }
+    }
+    if let (shard, plan, path) = stopped.first(where: { $0.shard.replay != nil }) ?? stopped.first {
+      throw .storedResultError(
+        path,
+        "this shard was stopped early" + (shard.replay.map { ", and has a failure: " + $0 } ?? ""),
+        hint: ShellQuoting.commandLine(plan.command + ["--shard", shard.part.text]))
+    }
+    let found = found.filter { !$0.shard.isStopped }
     let (first, plan, folder) = found[0]
-    var (sums, seen) = (first.sums, [first.number: first])
+    var (sums, seen) = (first.sums, [first.part.number: first])
     for (shard, other, path) in found.dropFirst() {
       guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
-        shard.count == first.count,
+        shard.part.count == first.part.count,
         other.source.caseName == plan.source.caseName, other.source.crypto == plan.source.crypto,
-        other.caseCount == plan.caseCount, seen[shard.number] ?? shard == shard
+        other.caseCount == plan.caseCount, seen[shard.part.number] ?? shard == shard
       else {
         throw .storedResultError(
           path, "this shard is of another sweep than '\(folder)'",
           hint: "all shards need the same options, scenario text and build; this one ran: "
             + ShellQuoting.commandLine(other.command))
       }
-      guard seen.updateValue(shard, forKey: shard.number) == nil else { continue }
+      guard seen.updateValue(shard, forKey: shard.part.number) == nil else { continue }
       for index in sums.indices { sums[index].merge(shard.sums[index]) }
     }
-    let missing = (1...first.count).filter { seen[$0] == nil }
+    let missing = (1...first.part.count).filter { seen[$0] == nil }
     if let number = missing.first {
       throw .storedResultError(
         Path.parent(of: folder),
-        "of \(first.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
-        hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.count)"]))
+        "of \(first.part.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
+        hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.part.count)"]))
     }
     let input = try LoadedScenario(plan, in: folder, program.systems)
-    let code = try input.codeDigest()
+    let code = try CodeIdentity(input).digest()
     if let other = found.first(where: { $0.shard.code != code }) {
       throw .storedResultError(
         other.path,
         "other code has made this shard: the program, the nodes or their arguments differ",
         hint: ShellQuoting.commandLine(
-          plan.command + ["--shard", "\(other.shard.number)/\(first.count)"]))
+          plan.command + ["--shard", "\(other.shard.part.number)/\(first.part.count)"]))
     }
     return (input, sums)
   }

@@ -8,7 +8,7 @@ extension Subcommand {
   static let report = Subcommand(
     summary: "Make a page of results, export their numbers, or compare them with others",
     details: """
-      RESULT is a folder that 'run' wrote, or one above it such as results/<scenario> if that holds one run of each \
+      RESULT is a folder that 'run', 'hunt' or 'merge' wrote, or one above it such as results/<scenario> if that holds one run of each \
       scenario. The name of a scenario stands for its latest result. The page goes to report.html unless --out says otherwise; other forms are printed. \
       The exit code is that of the run, and 2 if planned results are missing. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
@@ -21,6 +21,7 @@ extension Invocation {
   fileprivate func runReportCommand() throws(RunFailure) -> ExitCode {
     let form = try outputFormat()
     let results = try LoadedResults(arguments.operands, console)
+    if !results.hunts.isEmpty { return try report(results.hunts, as: form) }
     let report = results.report
     var (text, exit) = (ExportFormat(rawValue: form)?.render(report), ExitCode(report))
     if let name = arguments.stringValue(.compare) {
@@ -36,23 +37,40 @@ extension Invocation {
     } else if !report.isMet {
       console.writeErrorLine("\(report.scenario): \(report.conclusion)")
     }
-    if let text, !arguments.has(.out) {
-      console.write(text)
-      return exit
-    }
+    try deliver(text, orPage: results.makeHTMLReport(program.systems).html)
+    return exit
+  }
+
+  private func report(_ hunts: [StoredHunt], as form: String) throws(RunFailure) -> ExitCode {
+    let document = HuntDocument(hunts)
+    let exit = hunts.reduce(ExitCode.met) { $0.combined(with: ExitCode($1.record.state.report)) }
+    let text: String? =
+      switch arguments.has(.compare) ? "" : form {
+      case "html": nil
+      case "markdown": document.markdown
+      case "junit": document.junit
+      case "json": document.json.output(of: "report", exit: exit.rawValue) + "\n"
+      default: throw RunFailure.huntWithoutFigures(hunts[0])
+      }
+    try deliver(text, orPage: document.html)
+    return exit
+  }
+
+  /// Prints the text or writes it to `--out`. Without a text, it writes the page.
+  private func deliver(_ text: String?, orPage page: @autoclosure () -> String) throws(RunFailure) {
+    if let text, !arguments.has(.out) { return console.write(text) }
     let path = arguments.stringValue(.out) ?? "report.html"
     do throws(FileError) {
       // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
       if let text {
         try AtomicFile.write(text, to: path, existing: .refuse)
       } else {
-        try ChecksummedFile.writeHTML(page: results.makeHTMLReport(program.systems).html, at: path)
+        try ChecksummedFile.writeHTML(page: page(), at: path)
       }
     } catch {
       throw .file(error)
     }
     console.writeErrorLine("report: \(path)")
-    return exit
   }
 
   /// Returns the output format. The options and the file's extension must agree.
@@ -75,6 +93,8 @@ extension Invocation {
 /// Results read from their folders.
 private struct LoadedResults {
   private var runs: [ResultTree.MergedRun] = []
+  /// Either these or the runs are empty.
+  private(set) var hunts: [StoredHunt] = []
   let name: String
 
   init(_ roots: [String], _ console: any Console) throws(RunFailure) {
@@ -85,7 +105,11 @@ private struct LoadedResults {
     }) {
       let named = Path.join(ParsedArguments.defaultResultsFolder, FileName.percentEncoded(root))
       let isName = FileSystem.kind(of: root) == nil && FileSystem.kind(of: named) == .folder
-      let found = try ResultTree(isName ? named : root, console).mergedRuns(
+      let tree = ResultTree(isName ? named : root, console)
+      let hunted = try tree.hunts(isLatestOnly: isName)
+      hunts += hunted
+      if !hunted.isEmpty { continue }
+      let found = try tree.mergedRuns(
         console, isLatestOnly: isName)
       if found.allSatisfy(\.report.cases.isEmpty) {
         throw .storedResultError(
@@ -93,6 +117,10 @@ private struct LoadedResults {
           hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
       }
       for run in found { run.add(to: &runs) }
+    }
+    if let hunt = hunts.first, !runs.isEmpty {
+      throw .storedResultError(
+        hunt.path, "a report has either hunts or runs", hint: "make two reports")
     }
     for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
       console.writeErrorLine(
@@ -146,6 +174,7 @@ private struct LoadedResults {
   func compare(with baseline: LoadedResults, _ arguments: ParsedArguments, _ console: any Console)
     throws(RunFailure) -> (BaselineComparison, ExitCode)
   {
+    if let hunt = baseline.hunts.first { throw .huntWithoutFigures(hunt) }
     var (ours, theirs) = (report, baseline.report)
     guard ours.scenario == theirs.scenario else {
       throw .storedResultError(
@@ -214,5 +243,13 @@ private struct LoadedResults {
     }
     if !ours.isMet { return (ExitCode(ours), "The result is \(ours.conclusion).") }
     return doubt.map { (.inconclusive, $0) }
+  }
+}
+
+extension RunFailure {
+  fileprivate static func huntWithoutFigures(_ hunt: StoredHunt) -> Self {
+    .storedResultError(
+      hunt.path, "a hunt has no figures to export or to compare",
+      hint: "its formats are html, markdown, junit and json")
   }
 }

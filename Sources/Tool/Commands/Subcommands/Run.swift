@@ -8,7 +8,8 @@ extension Subcommand {
   static let run = Subcommand(
     summary: "Run scenarios and check their expectations",
     details: """
-      SCENARIO is the path of a scenario file, or its name under scenarios/. Results go to \
+      SCENARIO is the path of a scenario file, its name under scenarios/, or a folder of failures that hunts have saved. \
+      Without --seed or --seeds, such a failure tries further seeds too, and passes if it is marked as known. Results go to \
       results/<scenario>/<variant>/<case>/<seed>/.
       """,
     operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario)
@@ -17,7 +18,7 @@ extension Subcommand {
     var work = RunCommand(call)
     if work.checkResultsWritable() {
       for (position, word) in call.arguments.operands.enumerated() {
-        work.loadAndEnqueueScenario(word, at: position)
+        work.enqueueOperand(word, at: position)
       }
     }
     return work.runQueuedScenarios()
@@ -35,6 +36,10 @@ struct RunCommand {
   private var exit = ExitCode.met
   /// The path of each scenario, by name.
   private var files: [String: String] = [:]
+  /// The number of scenarios that the operands name.
+  private var plannedCount = 0
+  /// Whether an operand is a folder. One summary then covers all scenarios.
+  private var isSuite = false
 
   init(_ call: Invocation) {
     self.arguments = call.arguments
@@ -54,12 +59,33 @@ struct RunCommand {
     }
   }
 
+  /// Queues a scenario, or the saved failures of a folder.
+  mutating func enqueueOperand(_ word: String, at position: Int) {
+    let isFolder = ScenarioLocator.resolvePath(word) == nil && FileSystem.kind(of: word) == .folder
+    do throws(RunFailure) {
+      let paths = isFolder && arguments.exports.isEmpty ? try BugFolder.paths(in: word) : []
+      if paths.isEmpty { return loadAndEnqueueScenario(word, at: position, isInFolder: false) }
+      if arguments.has(.shard) {
+        throw .optionError(
+          .shard, arguments, OptionDiagnostic.conflicting,
+          "a folder of saved failures has no shards", hint: "give each machine a subfolder")
+      }
+      isSuite = true
+      for path in paths { loadAndEnqueueScenario(path, at: position, isInFolder: true) }
+    } catch {
+      printAndRecordFailure(error)
+    }
+  }
+
   /// Loads a scenario, saves its list of planned cases, and queues its run.
-  mutating func loadAndEnqueueScenario(_ word: String, at position: Int) {
+  private mutating func loadAndEnqueueScenario(_ word: String, at position: Int, isInFolder: Bool) {
+    plannedCount += 1
     do throws(RunFailure) {
       let input = try LoadedScenario(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
-      try enqueueScenario(input)
+      if isInFolder { try input.requireBug() }
+      let keepsSeeds = [.seed, .seeds, .emit, .shard].contains(where: arguments.has)
+      try enqueueScenario(keepsSeeds ? input : input.retested(jobs: arguments.intValue(.jobs)))
     } catch {
       printAndRecordFailure(error)
     }
@@ -95,6 +121,10 @@ struct RunCommand {
     where !diagnostics.contains(warning) {
       console.writeError([warning].rendered)
       diagnostics.append(warning)
+    }
+    if run.input.bug?.isKnown == true, report.isMet, report.cases[0].mainFailure == nil {
+      console.writeErrorLine(
+        "note: if you have fixed \(run.input.path), write 'known: false' there")
     }
     if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
     try run.writeResultFolders(report)
@@ -138,6 +168,8 @@ struct RunCommand {
       console.write(report.quietBlocks.text)
     } else if [.verbose, .explain, .each].contains(where: arguments.has) {
       console.write(FullReport(report).text)
+    } else if isSuite {
+      reports.append(report)
     } else {
       let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
       console.write(
@@ -169,6 +201,9 @@ struct RunCommand {
     if arguments.has(.json) {
       let document = RunJSONDocument(reports, exit: Int(exit.rawValue), diagnostics: diagnostics)
       console.writeLine(document.json(command: "run"))
+    } else if !reports.isEmpty {
+      let folders = arguments.operands.joined(separator: " ")
+      console.write(SuiteSummary(reports, in: folders, unusable: plannedCount - reports.count).text)
     }
     return exit
   }

@@ -196,13 +196,15 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
       separator: ": ")
   }
 
-  func mutated(using earlier: [any Labelled], _ random: inout RandomStream) -> (
+  func mutated(field: Int?, using earlier: [any Labelled], _ random: inout RandomStream) -> (
     bytes: [UInt8], field: String?, how: String
   )? {
     let others = earlier.compactMap { $0 as? Self }
     let alike = others.filter { $0.label == label }
     guard isOwn || isReply,
-      let change = body.mutated(using: others.map(\.body), alike: alike.map(\.body), &random)
+      let change = body.mutated(
+        field: field, integers: Hello.current.declared.integers, using: others.map(\.body),
+        alike: alike.map(\.body), &random)
     else { return nil }
     var changed = self
     changed.body = change.payload

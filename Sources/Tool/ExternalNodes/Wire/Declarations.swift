@@ -35,6 +35,8 @@ struct Declarations: Sendable {
   /// Whether traces show values as Python writes them.
   let isPython: Bool
   private let tuning: JSON?
+  /// The numbers that `mutate` may put into a message.
+  let integers: ClosedRange<Int128>
   private let assumptions: JSON?
 
   var propertiesWithDeadline: [String] { formulas.filter(\.hasDeadline).map(\.name) }
@@ -71,6 +73,7 @@ struct Declarations: Sendable {
         "no property uses the deadline", hint: "write 'F[<= within after healed]' in a property")
     }
     tuning = field[9]
+    integers = try tuning?["integers"].map(Self.range) ?? Payload.safeIntegers
     assumptions = field[12]
     isPython = try field[11]?.word("the notation", among: ["json", "python"]) == 1
     spec = try field[10].map { json throws(WireError) in try SpecDeclaration(json, facts: facts) }
@@ -122,12 +125,23 @@ struct Declarations: Sendable {
     do { try schema.assume(assumptions.text) } catch { throw assumptions.error(error.message) }
   }
 
+  private static func range(_ json: JSON) throws(WireError) -> ClosedRange<Int128> {
+    let ends = json.parts.compactMap { Int128($0.text) }
+    guard json.isList, json.parts.count == 2, ends.count == 2, ends[0] <= ends[1] else {
+      throw json.error("a range is a list of its lowest and its highest value")
+    }
+    return ends[0]...ends[1]
+  }
+
   /// Reads what a hunt may change, and checks it against the system's parameters.
   func addTuning(to schema: inout SystemSchema) throws(WireError) {
     guard let tuning else { return }
     let field = try tuning.fields(
       "\"tuning\"",
-      ["ranges", "resendTimeouts", "primaryTimeouts", "lemmas", "clientsNeedOnlyWeakQuorum"])
+      [
+        "ranges", "resendTimeouts", "primaryTimeouts", "lemmas", "clientsNeedOnlyWeakQuorum",
+        "integers",
+      ])
     func names(_ list: JSON?, _ what: String, among known: [String]) throws(WireError) -> [String] {
       try (list?.list("this field") ?? []).map { json throws(WireError) in
         known[try json.word(what, among: known)]
@@ -136,10 +150,8 @@ struct Declarations: Sendable {
     let counts = schema.parameters.filter { if case .count = $0.kind { true } else { false } }
     if let ranges = field[0], !ranges.isObject { throw ranges.error("this must be an object") }
     for (name, range) in field[0]?.members ?? [] {
-      let ends = range.parts.compactMap(\.number)
-      guard range.isList, range.parts.count == 2, ends.count == 2, ends[0] <= ends[1] else {
-        throw range.error("a range is a list of its lowest and its highest value")
-      }
+      _ = try Self.range(range)
+      let ends = try range.parts.map { end throws(WireError) in try end.integer("a count") }
       let index = try name.word("the integer parameter", among: counts.map(\.name))
       schema.tuning.ranges.append((counts[index].name, Int(ends[0])...Int(ends[1])))
     }

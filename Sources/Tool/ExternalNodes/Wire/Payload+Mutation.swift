@@ -2,25 +2,37 @@ import NocturneKit
 
 // Small changes to JSON, like those that `MessageMutator` makes to Swift values.
 extension Payload {
-  /// Returns a very small or large number. A correct node may repeat it as a round or in a fact, so
-  /// it stays within the wire protocol's limits for those.
-  private static func drawExtreme(_ random: inout RandomStream) -> Int {
-    let limit = random.pick([0, 1 << 16, 1 << 30]) ?? 0
+  /// The integers of a program that declares none. A correct node may repeat one as a round or in a
+  /// fact, so they stay within the wire protocol's limits for those.
+  static let safeIntegers: ClosedRange<Int128> = 0...1 << 30
+
+  private static func drawExtreme(in integers: ClosedRange<Int128>, _ random: inout RandomStream)
+    -> Int128
+  {
+    let limits = [integers.lowerBound, -1, 0, 1 << 16, 1 << 30, integers.upperBound]
+    let limit = random.pick(Set(limits.filter(integers.contains)).sorted()) ?? 0
     // The remainder often decides who leads.
-    return limit == 0 ? 0 : limit - Int(random.randomBelow(4))
+    return limit <= 0 ? limit : max(limit - Int128(random.randomBelow(4)), integers.lowerBound)
   }
 
   /// Makes one small change that keeps the body well-formed; nil if this attempt fails.
   ///
   /// - Parameters:
+  ///   - number: The only field to change, counted in a circle; nil for any.
+  ///   - integers: The numbers that the receiver can decode.
   ///   - earlier: The bodies of earlier messages.
   ///   - alike: Those of them that have this message's type.
-  func mutated(using earlier: [Payload], alike: [Payload], _ random: inout RandomStream) -> (
+  func mutated(
+    field number: Int? = nil, integers: ClosedRange<Int128> = safeIntegers,
+    using earlier: [Payload], alike: [Payload], _ random: inout RandomStream
+  ) -> (
     payload: Payload, field: String?, how: String
   )? {
     let all = Self.descendants(of: json).dropFirst(json.isObject ? 1 : 0)
     // The name comes first, so that a large certificate is not chosen more often than a round.
-    guard let name = random.pick(all.map(\.name).distinct()) else { return nil }
+    let names = all.map(\.name).distinct()
+    guard let drawn = random.pick(Array(names.indices)) else { return nil }
+    let name = names[(number ?? drawn) % names.count]
     // A list is as likely as all its items together.
     let (named, prefersWhole) = (all.filter { $0.name == name }, random.randomBelow(2) == 0)
     guard
@@ -29,7 +41,7 @@ extension Payload {
     let prefersOwn = random.randomBelow(4) < (field.value.isString ? 1 : 3)
     let areAlike = field.value.isNull || random.randomBelow(2) == 0
     let change =
-      (prefersOwn ? Self.changed(field, &random) : nil)
+      (prefersOwn ? Self.changed(field, within: integers, &random) : nil)
       ?? Self.earlierValue(for: field, in: areAlike ? alike : earlier, areAlike: areAlike, &random)
     guard let (text, how) = change, text != field.value.text else { return nil }
     var changed = bytes
@@ -39,14 +51,17 @@ extension Payload {
 
   private typealias Change = (text: String, how: String)
 
-  private static func changed(_ field: Leaf, _ random: inout RandomStream) -> Change? {
+  private static func changed(
+    _ field: Leaf, within integers: ClosedRange<Int128>, _ random: inout RandomStream
+  ) -> Change? {
     let value = field.value
     if let number = Int128(value.text), number.magnitude < UInt64.max {
       if random.randomBelow(3) == 0 {
-        let extreme = drawExtreme(&random)
+        let extreme = drawExtreme(in: integers, &random)
         return ("\(extreme)", "becomes \(extreme)")
       }
-      let isLess = number > 0 && random.randomBelow(2) == 0
+      let isLess =
+        number == integers.upperBound || number > integers.lowerBound && random.randomBelow(2) == 0
       return isLess ? ("\(number - 1)", "is one less") : ("\(number + 1)", "is one more")
     }
     if let flag = value.boolean { return ("\(!flag)", "is inverted") }

@@ -29,19 +29,17 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     case .junit:
       var suites = report.cases.map { Self.junitSuite($0, of: report) }
       let fits = report.scaling.map { ($0.title, $0.status == .met ? nil : $0.sentence) }
-      if !fits.isEmpty { suites.append(Self.junitSuite(report.scenario + ".scaling", fits)) }
+      if !fits.isEmpty { suites.append(JUnitSuite(report.scenario + ".scaling", fits)) }
       if !report.isMet {
         let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
-        suites.append(Self.junitSuite(report.scenario, [("status", report.conclusion)] + missing))
+        suites.append(JUnitSuite(report.scenario, [("status", report.conclusion)] + missing))
       }
-      return
-        ("<?xml version='1.0' encoding='UTF-8'?>\n<testsuites>\n\(suites)</testsuites>\n" as Markup)
-        .text
+      return suites.xml
     case .hlog: return HistogramLog.render(report)
     }
   }
 
-  private static func junitSuite(_ item: CaseReport, of report: RunReport) -> Markup {
+  private static func junitSuite(_ item: CaseReport, of report: RunReport) -> JUnitSuite {
     var tests: [(name: String, failure: String?)] = item.properties.map {
       ($0.name, $0.isExpected ? nil : "\($0.verdictSentence(runs: item.runs)) \($0.replay ?? "")")
     }
@@ -59,21 +57,9 @@ public enum ExportFormat: String, CaseIterable, Sendable {
     }
     let bounds = [describeSpins(at: item.measured.spinPlaces), [item].progressText]
     let note = bounds.filter { !$0.isEmpty }.joined(separator: ". ")
-    return junitSuite("\(report.scenario).\(item.name)", tests, note: note)
+    return JUnitSuite("\(report.scenario).\(item.name)", tests, note: note)
   }
 
-  private static func junitSuite(
-    _ name: String, _ tests: [(name: String, failure: String?)], note: String = ""
-  )
-    -> Markup
-  {
-    let output: Markup = note.isEmpty ? "" : "<system-out>\(note)</system-out>\n"
-    let cases = tests.map { test -> Markup in
-      "<testcase classname='\(name)' name='\(test.name)'>\(test.failure.map { "<failure message='\($0)'/>" as Markup } ?? "")</testcase>\n"
-    }
-    return
-      "<testsuite name='\(name)' tests='\(tests.count)' failures='\(tests.count { $0.failure != nil })' errors='0'>\n\(cases)\(output)</testsuite>\n"
-  }
 }
 
 /// HdrHistogram's log format 1.3, with histograms in encoding V2.

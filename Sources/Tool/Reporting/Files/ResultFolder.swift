@@ -35,6 +35,18 @@ public struct ResultFolder: Sendable {
     self.init(path, settings, [File(Self.recordFile, record)])
   }
 
+  /// Creates the folder for a result of `hunt`.
+  public init(
+    _ report: HuntReport, exit: Int, record: [UInt8], at path: String, settings: RunSettings
+  ) {
+    self.init(
+      path, settings,
+      [
+        File("result.json", report.json(exit: exit) + "\n"), File("report.txt", report.text),
+        File(Self.recordFile, record),
+      ])
+  }
+
   /// Returns the folder's path for a case and a range of seeds.
   public static func path(
     scenario: String, variant: String, caseName: String, changes: [String], from: UInt64, to: UInt64

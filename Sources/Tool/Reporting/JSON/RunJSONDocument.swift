@@ -41,7 +41,7 @@ extension RunReport {
   fileprivate func json(isMet: Bool) -> JSONObject {
     let seeds: JSONObject = [
       "from": seeds.first, "to": seeds.last, "count": runs, "verified": verified,
-      "mismatches": mismatches,
+      "mismatches": mismatches, "further": furtherSeeds.unlessNil,
     ]
     return [
       "scenario": scenario, "scenarioDigest": scenarioDigest, "variant": variant, "crypto": crypto,

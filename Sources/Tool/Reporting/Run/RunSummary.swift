@@ -41,7 +41,10 @@ public struct RunSummary: Sendable {
       return String(report.noViolationText.lowercased().dropLast())
     }
     return report.cases.count > 1
-      ? "each case ends as the scenario expects" : "it shows the failure that the scenario expects"
+      ? "each case ends as the scenario expects"
+      : report.furtherSeeds != nil
+        ? "it still shows its bug, which is marked as known"
+        : "it shows the failure that the scenario expects"
   }
 
   /// The words that name a case, unless it is the only one.
@@ -209,6 +212,14 @@ public struct RunSummary: Sendable {
         "verified", "\(report.mismatches) of \(report.verified) runs differ in a second process")
     }
     cases.map(\.faultScope).causeOfStall
+    if let count = report.furtherSeeds, count > 0 {
+      let (own, further) = ("the file's own seed passes", "\(count, of: "further seed")")
+      Block.row(
+        "seeds tried",
+        cases[0].mainFailure == nil
+          ? "\(own), and its bug is in none of \(further)"
+          : "\(own); the failure came after \(further)")
+    }
     Block.row("not covered", "other seeds, and faults that the scenario does not list")
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)

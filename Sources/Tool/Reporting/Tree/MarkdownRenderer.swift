@@ -11,7 +11,7 @@ extension Block {
     switch self {
     case .title(let text): ["**\(Self.escape(text))**"]
     case .paragraph(let text, _, _): [Self.escape(text)]
-    case .row(let label, let text): ["- " + Self.escape("\(label): \(text)")]
+    case .row(let label, let text): text.isEmpty ? [] : ["- " + Self.escape("\(label): \(text)")]
     // Unlike a fence, an indented block of code cannot be closed by its content.
     case .lines, .trace: [String([Block.indented(4) { self }].text.dropLast())]
     case .table(let table): [Self.render(table)]

@@ -33,6 +33,42 @@ extension FaultGenerator {
       to: nodes)
   }
 
+  /// Changes one field in all messages of one type. The runs go through all types and fields.
+  ///
+  /// Every other run takes all types at once, so that a short hunt reaches the last field too.
+  mutating func mutateNextField() {
+    let mayUseClient = scenario.allowances.contains {
+      $0.group.role == .clients && $0.byzantine > 0
+    }
+    let single = schema.messages.indices.map { UInt8($0) }.filter {
+      mayUseClient || profile.messageTypes.contains($0) || !profile.clientTypes.contains($0)
+    }
+    let types: [UInt8?] = turn.isMultiple(of: 2) || single.isEmpty ? [nil] : single
+    let (type, field) = (
+      types[turn / 2 % types.count], 1 + turn / 2 / types.count % Self.fieldCycle
+    )
+    if let type, mayUseClient, profile.clientTypes.contains(type),
+      !profile.messageTypes.contains(type) || chance(50)
+    {
+      return addByzantineClient(changing: type, field: field)
+    }
+    // Only an attack that never ends can stall a run.
+    let chances = [("keep", 75), ("steady", demandsProgress ? 80 : 20), ("relay", 35)]
+    let flags = chances.filter { chance($1) }.map(\.0)
+    add(
+      chance(75) ? "mutate" : "tamper", of: type, field: field, percent: 100, flags: flags,
+      to: attackers())
+    // Only a leader sends some types.
+    if edited.rounds.isEmpty, chance(60) { edited.rounds = drawLeaders() }
+    // Correct nodes that miss each other's messages ask the attacker for them.
+    guard !byzantine.isEmpty, !profile.messageTypes.contains(where: { $0 == type }), chance(70)
+    else { return }
+    cutLink(among: servers.filter { !byzantine.contains($0) })
+  }
+
+  /// A multiple of most numbers of fields, because `mutate` counts those in a circle.
+  private static let fieldCycle = 840
+
   /// Lets the Byzantine replicas send forgeries out of turn, or in place of their messages.
   mutating func addForgeries(to byzantine: [NodeID]) {
     if chance(40) { add("equivocate", to: byzantine) }
@@ -50,7 +86,8 @@ extension FaultGenerator {
   }
 
   private mutating func add(
-    _ name: String, of type: UInt8? = nil, percent: Int? = nil, flags: [String] = [],
+    _ name: String, of type: UInt8? = nil, field: Int? = nil, percent: Int? = nil,
+    flags: [String] = [],
     to nodes: [NodeID]
   ) {
     guard !nodes.isEmpty,
@@ -61,14 +98,17 @@ extension FaultGenerator {
     var added = behaviour(name)
     for flag in flags { added.options.set(flag, to: .boolean(true)) }
     if let type { added.options.set("type", to: .word(schema.messages[Int(type)])) }
+    if let field { added.options.set("field", to: .count(field)) }
     if let percent { added.options.set("chance", to: .probability(Probability(percent: percent))) }
     add(Fault(.byzantine([added]), of: NodeSet(nodes)))
   }
 
   /// Lets the last client send changed requests.
-  mutating func addByzantineClient() {
+  mutating func addByzantineClient(changing type: UInt8? = nil, field: Int? = nil) {
     let (count, correct) = (addedCount, scenario.clientNodes.subtracting(edited.byzantineNodes))
-    add(chance(70) ? "mutate" : "tamper", percent: pick([30, 100]), to: correct.suffix(1))
+    add(
+      chance(70) ? "mutate" : "tamper", of: type, field: field, percent: pick([30, 100]),
+      to: correct.suffix(1))
     guard addedCount > count else { return }
     // The scenario's own formulas may rely on the facts of all clients too.
     leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))

@@ -5,22 +5,26 @@ extension FaultGenerator {
 
   /// Adds a few requests of the operator. Some follow the one before closely, so that they overlap.
   mutating func addOperatorRequests() {
-    var rule = OperatorRule()
+    var time = Ticks.zero
     for index in 0...below(6) {
-      let isClose = index > 0 && chance(40)
-      rule.time = isClose ? rule.time + drawDuration() : drawTime()
-      rule.kind = UInt8(below(schema.operatorRequests.count))
-      rule.member = schema.operatorRequests[Int(rule.kind)].namesMember ? pick(servers) : nil
-      rule.receivers = chance(70) ? nil : someServers()
-      // Only a spare can be added, so spares must not be rare among the members.
-      if rule.member != nil, !scenario.spares.isEmpty, chance(40) {
-        rule.member = pick(Array(scenario.spares))
-      }
-      guard rule.time < min(stabilisation, scenario.duration),
-        !edited.operatorRules.contains(where: { ($0.kind, $0.time) == (rule.kind, rule.time) })
-      else { continue }
-      edited.operatorRules.append(rule)
+      time = index > 0 && chance(40) ? time + drawDuration() : drawTime()
+      addOperatorRequest(
+        below(schema.operatorRequests.count), at: time, to: chance(70) ? nil : someServers())
     }
+  }
+
+  /// - Parameter receivers: Nil for all servers.
+  mutating func addOperatorRequest(_ kind: Int, at time: Ticks, to receivers: NodeSet?) {
+    var rule = OperatorRule()
+    (rule.kind, rule.time, rule.receivers) = (UInt8(kind), time, receivers)
+    if schema.operatorRequests[kind].namesMember {
+      // Only a spare can be added, so spares must not be rare among the members.
+      rule.member = pick(!scenario.spares.isEmpty && chance(40) ? Array(scenario.spares) : servers)
+    }
+    guard time < min(stabilisation, scenario.duration),
+      !edited.operatorRules.contains(where: { ($0.kind, $0.time) == (rule.kind, time) })
+    else { return }
+    edited.operatorRules.append(rule)
   }
 
   /// A long outage, after which every timeout has backed off and much history is missing.
@@ -47,6 +51,9 @@ extension FaultGenerator {
     if chance(60) { silence(byzantine, from: end) }
   }
 
+  /// Begins the names of the rules that ``slowDownForGood()`` adds.
+  static let slowLinksName = "asynchrony"
+
   /// Under asynchrony no delay is too long, even after the faults. The run grows with the delays.
   mutating func slowDownForGood() {
     guard scenario.faultModel.timing == .asynchronous, mayLengthen else { return }
@@ -55,7 +62,7 @@ extension FaultGenerator {
     var rule = LinkRule(from: allNodes, to: allNodes)
     rule.jitter = Self.uniformDelay(
       from: chance(50) ? .zero : median * (factor / 2), to: median * factor)
-    edited.linkRules.append(Named("slow\(edited.linkRules.count)", rule))
+    edited.linkRules.append(Named(Self.slowLinksName + "\(edited.linkRules.count)", rule))
     edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
   }
 

@@ -43,6 +43,31 @@ extension FaultGenerator {
     }
   }
 
+  /// The same in each of the first rounds, with a new sender each time. The last one stays unheard.
+  mutating func muteOneSenderInEach(of count: UInt64) {
+    guard scenario.rounds.isEmpty else { return }
+    edited.rounds = drawLeaders()
+    for round in rounds.lowerBound..<rounds.lowerBound + count {
+      let leader = edited.rounds.first { $0.rounds.contains(round) }?.leader
+      let (node, isLast) = (
+        (chance(50) ? leader : nil) ?? pick(servers), round + 1 == rounds.lowerBound + count
+      )
+      var deaf = servers.filter { $0 != node }
+      random.shuffle(&deaf)
+      if !isLast { deaf.removeLast(below(max(deaf.count, 1))) }
+      addRule(round, [[node], deaf], isOneWay: true, isEndless: isLast)
+    }
+  }
+
+  /// Nobody hears the leader of the first rounds, so their work is left to a single later one.
+  mutating func muteLeader(ofFirst count: UInt64) {
+    let correct = servers.filter { !twins.contains($0) }
+    guard scenario.rounds.isEmpty, !correct.isEmpty else { return }
+    let (node, first) = (pick(correct), rounds.lowerBound...rounds.lowerBound + count - 1)
+    if schema.implements.contains(.leaders) { edited.rounds = [RoundRule(first, leader: node)] }
+    for round in first { addRule(round, [[node], servers.filter { $0 != node }], isOneWay: true) }
+  }
+
   /// Lets a quorum finish one round, while the others and some of its own members miss the result.
   ///
   /// Some types of message pass. In Tendermint, for example, a timer starts only after a quorum of

@@ -147,7 +147,7 @@ extension FaultGenerator {
     edited.stores[store].value.delay.sampler.quantile(at: .max) == 0
   }
 
-  private var stores: [StoreID] { edited.stores.indices.map { StoreID(UInt8($0)) } }
+  var stores: [StoreID] { edited.stores.indices.map { StoreID(UInt8($0)) } }
 
   private var endOfFaults: Ticks { min(stabilisation, edited.duration) }
 }

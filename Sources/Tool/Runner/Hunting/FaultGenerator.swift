@@ -21,6 +21,8 @@ struct FaultGenerator {
   var timeBound: [String] = []
   /// False if a property may depend on the time at which the liveness phase begins.
   var mayMovePhase = true
+  /// Grows by one with each run of a recipe, so that a source can go through a list.
+  var turn = 0
   var addedCount = 0
   var refusals: [Refusal] = []
   /// The reason why no further replica may be Byzantine.

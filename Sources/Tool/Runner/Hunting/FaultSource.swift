@@ -11,6 +11,8 @@ enum FaultSource: Sendable {
   case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
   case survivingWrites, crashAmongFileCalls
   case taskPauses, races, failovers
+  case cutLink, forgetfulVoters, laggard, sleepingLeader, thinRounds, shortTimeouts
+  case diskStall, powerLoss, oldCopies, nextField
 }
 
 extension FaultGenerator {
@@ -35,19 +37,23 @@ extension FaultGenerator {
         (!schema.tuning.resendTimeouts.isEmpty, "the system does not name its resend timeouts")
       case .operatorRequests: (!schema.operatorRequests.isEmpty, "the system has no operator")
       case .triggers, .leaderFaults: (!profile.events.isEmpty, "the system has no events")
-      case .manyRounds: (profile.rounds.count > 1, "the scenario has only one round")
+      case .forgetfulVoters, .cutLink, .laggard:
+        (!profile.messageTypes.isEmpty, "the servers send each other nothing")
+      case .manyRounds, .thinRounds: (profile.rounds.count > 1, "the scenario has only one round")
       case .roundsOfTwins: (!twins.isEmpty, "the run has no twins")
       case .weakQuorum:
         (schema.tuning.clientsNeedOnlyWeakQuorum && scenario.hasNoFaults, "clients need a quorum")
       case .twins: (!schema.hasConnections, "the system has connections")
-      case .mutations:
+      case .mutations, .nextField:
         (hasMutate || byzantine.isEmpty, "the system's nodes do not conform to 'Forging'")
       case .byzantineClient: (hasMutate && !scenario.clientNodes.isEmpty, "no client can forge")
       case .byzantineOthers: (!furtherRoles.isEmpty, "the system has no further role")
-      case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts:
+      case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts, .diskStall:
         (!scenario.stores.isEmpty, "the system has no store and no files")
       case .crashAmongFileCalls: (hasFiles, "the system has no files")
-      case .failovers where profile.leaderEvents.isEmpty: (false, "the scenario shows no leader")
+      case .failovers where profile.leaderEvents.isEmpty,
+        .sleepingLeader where profile.leaderEvents.isEmpty:
+        (false, "the scenario shows no leader")
       case .taskPauses, .races, .failovers:
         (schema.implements.contains(.tasks), "the system has no tasks")
       default: (true, "")
@@ -99,6 +105,17 @@ extension FaultGenerator {
     case .taskPauses: addTaskPauses()
     case .races: addRaces()
     case .failovers: addFailovers()
+    case .cutLink:
+      cutLink(among: servers, from: chance(50) ? .zero : drawTime(), pick([.symmetric, .oneWay]))
+    case .forgetfulVoters: addForgetfulVoters()
+    case .laggard: addLaggard()
+    case .sleepingLeader: addSleepingLeader()
+    case .thinRounds: addThinRounds()
+    case .shortTimeouts: shortenTimeouts()
+    case .diskStall: addDiskStall()
+    case .oldCopies: addOldCopies()
+    case .powerLoss: addPowerLoss()
+    case .nextField: mutateNextField()
     }
   }
 }

@@ -89,9 +89,31 @@ struct HuntRecipe: Sendable {
     Self(
       strategy: .deaths, shares: (5, 0), needs: [.deaths],
       choices: [[.outages: 40], [.behavioursOfFewer: 30], [.deaths: 100], [.delays: 40]],
-      common: [.operatorRequests: 0]),
+      common: [.operatorRequests: 0, .thinkingClients: 50]),
     Self(strategy: .calm, shares: (2, 0), needs: [.calm], choices: [[.calm: 100]], common: nil),
+    Self(
+      strategy: .mutations, shares: (4, 3), needs: [.nextField],
+      choices: [[.nextField: 100], [.thinRounds: 30]], common: nil),
+    story(.forgetfulVoters, shares: (0, 3), after: [.twins: 40, .behaviours: 30]),
+    story(.laggard, shares: (1, 1)),
+    story(.sleepingLeader, shares: (1, 3)),
+    story(.thinRounds, shares: (0, 6), after: [.twins: 40]),
+    story(.cutLink, shares: (1, 1)),
+    story(.shortTimeouts, shares: (0, 1)),
+    story(.oldCopies, shares: (0, 3)),
+    story(.diskStall, shares: (1, 1)),
+    story(.powerLoss, shares: (1, 1)),
   ]
+
+  /// Most runs of a story have no other fault, because that would spoil it.
+  private static func story(
+    _ source: FaultSource, shares: (UInt64, UInt64), after first: Choice = [.thinkingClients: 30]
+  ) -> Self {
+    Self(
+      strategy: .stories, shares: shares, needs: [source],
+      choices: [first, [source: 100], [.reordering: 15, .duplicates: 5, .loss: 5]],
+      common: nil)
+  }
 
   /// A restart would rescue a node that an error has left stuck, so errors also come alone.
   private static func storage(needs: [FaultSource]) -> Self {

@@ -9,6 +9,10 @@ final class HuntSimulator {
   /// The events of all simulations so far.
   private(set) var work: UInt64 = 0
   var maxEventsInDuration = UInt64.max
+  /// If set, only this property is checked.
+  var property: String?
+  /// Raises the number of further seeds in the saved files.
+  var furtherSeeds = 0
   private let input: LoadedScenario
   private let caseName: String
   /// The properties whose verdicts do not count.
@@ -30,9 +34,14 @@ final class HuntSimulator {
     }
   }
 
+  func request(for scenario: Scenario, seed: UInt64) -> RunRequest {
+    RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+  }
+
   func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64) -> HuntedRun {
-    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+    var request = request(for: scenario, seed: seed)
     (request.cutsKnownHangsShort, request.maxEventsInDuration) = (true, maxEventsInDuration)
+    request.property = property
     if leftOut.isEmpty { request.goal = .firstFailure }
     return read(attempt(scenario, request), of: scenario, request, strategy)
   }
@@ -41,24 +50,17 @@ final class HuntSimulator {
     _ result: Result<RunOutcome, RunError>?, of scenario: Scenario, _ request: RunRequest,
     _ strategy: HuntStrategy
   ) -> HuntedRun {
-    var scenario = scenario
-    if case .success(let outcome) = result, outcome.record.ending == .eventLimit {
-      // The saved file must not run on for far longer.
-      scenario.limits.events = min(scenario.limits.events, request.maxEventsInDuration)
-    }
     var run = HuntedRun(strategy: strategy, scenario: scenario)
     guard let result else {
-      run.violations = [.trap(yaml(of: scenario, request))]
+      run.violations = [saving(.trap, of: scenario, request)]
       return run
     }
     if case .failure(.child(let failure)) = result {
-      run.childFailure = failure
-      run.violations = [
-        HuntReport.Violation(
-          property: HuntReport.trapProperty,
-          verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
-          explanation: "\(failure)", scenario: yaml(of: scenario, request))
-      ]
+      let violation = HuntReport.Violation(
+        property: HuntReport.trapProperty,
+        verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
+        explanation: "\(failure)")
+      (run.childFailure, run.violations) = (failure, [saving(violation, of: scenario, request)])
     }
     run.record = try? result.get().record
     run.record?.properties.removeAll { leftOut.contains($0.name) }
@@ -66,29 +68,16 @@ final class HuntSimulator {
     if let reason = run.busyWait {
       var doubt = HuntReport.Violation(
         property: "NoPanic", verdict: .inconclusive,
-        explanation: reason + ". If it does, let the loop sleep or block.",
-        scenario: yaml(of: scenario, request))
+        explanation: reason + ". If it does, let the loop sleep or block.")
       doubt.signature = "a busy loop in a pause"
-      run.violations.append(doubt)
+      run.violations.append(saving(doubt, of: scenario, request))
     }
     work += run.record?.work ?? 0
-    for property in run.record?.properties ?? [] {
-      let result = property.result
-      guard [.violated, .presumablyViolated].contains(result.verdict) else { continue }
-      // A run goes on while another property is pending. The saved file has only this one.
-      let time = Ticks(result.violation?.microseconds ?? 0)
-      let needsTime = time > scenario.duration && !violates(scenario, property.name, request)
-      let saved = needsTime ? scenario.lasting(until: time) : scenario
-      var violation = HuntReport.Violation(
-        property: property.name, verdict: result.verdict,
-        explanation: result.violation?.brief ?? result.obligation ?? "",
-        scenario: yaml(of: saved, request, checking: property.name))
-      (violation.signature, violation.seed) = (result.violation?.signature, request.seed)
-      if saved.duration > scenario.duration, !violates(saved, property.name, request) {
-        // The duration has shifted the load. With all its properties, the file is the same run.
-        (violation.scenario, violation.seed) = (yaml(of: scenario, request), nil)
-      }
+    for property in run.record?.properties ?? []
+    where [.violated, .presumablyViolated].contains(property.result.verdict) {
+      let (violation, saved) = violation(of: property.name, property.result, in: scenario, request)
       run.violations.append(violation)
+      run.savedScenarios[property.name] = saved
     }
     if run.violations.isEmpty, let record = run.record, record.progress?.isMet == false {
       run.undecided = record.properties.filter {
@@ -98,37 +87,42 @@ final class HuntSimulator {
     return run
   }
 
+  private func violation(
+    of property: String, _ result: MonitorResult, in scenario: Scenario, _ request: RunRequest
+  ) -> (HuntReport.Violation, saved: Scenario) {
+    var violation = HuntReport.Violation(
+      property: property, verdict: result.verdict,
+      explanation: result.violation?.brief ?? result.obligation ?? "")
+    (violation.signature, violation.seed) = (result.violation?.signature, request.seed)
+    let demand = input.system(of: scenario).variant(for: scenario).demand(scenario, property)
+    violation.needs = scenario.kindsOfFault(forProgress: demand.isLiveness).map(\.rawValue)
+    // A run goes on while another property is pending. The saved file has only this one.
+    let time = Ticks(result.violation?.microseconds ?? 0)
+    let needsTime =
+      request.property == nil && time > scenario.duration && !violates(scenario, property, request)
+    var saved = needsTime ? scenario.lasting(until: time) : scenario
+    if saved.duration > scenario.duration, !violates(saved, property, request) {
+      // The duration has shifted the load. With all its properties, the file is the same run.
+      (saved, violation.seed) = (scenario, nil)
+    }
+    return (saving(violation, of: saved, request), saved)
+  }
+
+  /// Repeats a run, and returns the step of its panic with the log.
+  func panickingStep(in scenario: Scenario, seed: UInt64) -> TraceEntry? {
+    var request = request(for: scenario, seed: seed)
+    (request.property, request.cutsKnownHangsShort) = ("NoPanic", true)
+    let results = try? attempt(scenario, request)?.get().record.properties
+    guard let step = results?.compactMap(\.result.violation).first?.step else { return nil }
+    (request.captured, request.keptEvents) = (1..<step + 1, [step])
+    return try? attempt(scenario, request)?.get().captured.last
+  }
+
   private func violates(_ scenario: Scenario, _ property: String, _ request: RunRequest) -> Bool {
     var request = request
     (request.property, request.maxEventsInDuration) = (property, .max)
     let results = (try? attempt(scenario, request)?.get())?.record.properties
     return results?.first { $0.name == property }?.result.verdict == .violated
-  }
-
-  /// Finds the kinds of fault that a run needs in order to violate a property of progress.
-  ///
-  /// - Parameter known: The earlier failures. Their needs are tried first, which takes fewer runs.
-  /// - Returns: The stall with its needs, and the traps that the milder runs have met.
-  func classify(_ stall: HuntReport.Violation, in scenario: Scenario, known: [HuntReport.Violation])
-    -> [HuntReport.Violation]
-  {
-    var (classified, traps) = (stall, [HuntReport.Violation]())
-    let suspects = known.filter { $0.title == stall.title }.map {
-      $0.needs.compactMap(StallIngredient.init)
-    }
-    let needs = StallIngredient.needed(in: scenario, suspects: suspects) { milder in
-      guard let seed = stall.seed, !Interrupt.isRequested else { return false }
-      let run = simulate(milder, .seeds, seed: seed)
-      if run.record == nil, run.childFailure == nil { traps += run.violations }
-      let again = run.violations.first {
-        ($0.property, $0.verdict) == (stall.property, stall.verdict)
-      }
-      // The whole run may show a known stall too, and would then shrink to that one.
-      if let again, !suspects.isEmpty { classified = again }
-      return again != nil
-    }
-    classified.needs = needs.map(\.rawValue)
-    return [classified] + traps.prefix(1)
   }
 
   /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
@@ -150,35 +144,46 @@ final class HuntSimulator {
     guard violations.isEmpty else { return violations }
     guard case .files(let files) = (try? result?.get())?.exported else { return nil }
     guard let failure = auditor.failure(files) else { return [] }
-    let test = "The run passes, but 'audit' refuses the files of 'run --\(export.name)'."
-    return [
-      HuntReport.Violation(
-        property: HuntReport.auditProperty, verdict: .violated, explanation: failure,
-        scenario: yaml(of: scenario, request, remark: test))
-    ]
+    let violation = HuntReport.Violation(
+      property: HuntReport.auditProperty, verdict: .violated, explanation: failure)
+    let remark = "The run passes, but 'audit' refuses the files of 'run --\(export.name)'."
+    return [saving(violation, of: scenario, request, remark: remark)]
   }
 
-  /// The text of a scenario file that repeats a run. It expects no violation, so it tests a fix.
-  func yaml(
-    of scenario: Scenario, _ request: RunRequest, checking property: String? = nil,
-    remark: String = "It fails until the bug is fixed."
-  ) -> String {
-    var saved = scenario
+  private static let howToUse =
+    "'nocturne run' tries its seed, and then further seeds with the same faults. It fails if one of "
+    + "them shows the bug. A pass does not prove a fix: changed code may need other faults."
+
+  /// Gives a failure its name, and the text of its file. That expects no violation, to test a fix.
+  func saving(
+    _ failure: HuntReport.Violation, of scenario: Scenario, _ request: RunRequest,
+    remark: String = howToUse
+  ) -> HuntReport.Violation {
+    var (failure, saved) = (failure, scenario)
     saved.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : caseName], seed: request.seed)
-    saved.chosenCrypto = request.crypto
-    if let property { saved.chosenProperties = [property] }
-    saved.asksForCoverage = false
-    return "# A run that 'nocturne hunt' found, before shrinking. \(remark)\n\n" + saved.yaml
+    (saved.chosenCrypto, saved.asksForCoverage) = (request.crypto, false)
+    if failure.seed != nil { saved.chosenProperties = [failure.property] }
+    failure.lastingSignature = LastingSignature.of(failure.signature ?? "") {
+      panickingStep(in: scenario, seed: request.seed)?.log ?? []
+    }
+    var bug = SavedBug(
+      property: failure.property, panic: failure.lastingSignature,
+      needs: failure.needs.compactMap(SavedBug.Need.init))
+    bug.furtherSeeds = max(bug.furtherSeeds, furtherSeeds)
+    saved.bug = bug
+    let digest = Hashing.blake2b(Array(saved.yaml.utf8)).hex.prefix(8)
+    (saved.name, failure.name) = (
+      "\(saved.name.prefix(48))-\(digest)", "\(failure.property)-\(digest)"
+    )
+    let header = ScenarioHeader.wrapToCommentWidth(
+      "A run that 'nocturne hunt' found, before shrinking. " + remark)
+    failure.scenario = header.map { "# \($0)\n" }.joined() + "\n" + saved.yaml
+    return failure
   }
 }
 
 extension HuntReport.Violation {
-  /// - Parameter scenario: The text of the run's file; nil if its fields cannot be drawn.
-  static func trap(_ scenario: String?) -> Self {
-    Self(
-      property: HuntReport.trapProperty, verdict: .violated,
-      explanation: "a node trapped",
-      scenario: scenario)
-  }
+  static let trap = Self(
+    property: HuntReport.trapProperty, verdict: .violated, explanation: "a node trapped")
 }

@@ -94,10 +94,10 @@ struct HuntedCase: Sendable {
     profile = RunProfile(first, scenario, schema)
     listedFaults = scenario.requiresCoverage ? first?.record.listedFaults.map(\.name) ?? [] : []
     if first == nil {
-      let text = (try? plain.samplingRandomFields(seed: request.seed)).map {
-        simulator(label: "").yaml(of: $0.scenario, request)
+      let trap = (try? plain.samplingRandomFields(seed: request.seed)).map {
+        simulator(label: "").saving(.trap, of: $0.scenario, request)
       }
-      (recipes, trappedRun) = ([.asWritten], Run(strategy: .seeds, violations: [.trap(text)]))
+      (recipes, trappedRun) = ([.asWritten], Run(strategy: .seeds, violations: [trap ?? .trap]))
       return
     }
     chooseRecipes(of: wanted)
@@ -138,8 +138,8 @@ struct HuntedCase: Sendable {
     guard strategies.contains(.mutations), let hello = try? JSON(parsing: schema.hello),
       hello["application"] == nil
     else { return [] }
-    let values = Named(
-      "malformed bodies, new words, numbers outside 0..2^30", "'mutate' makes none")
+    let numbers = hello["tuning"]?["integers"] == nil ? ", numbers outside 0..2^30" : ""
+    let values = Named("malformed bodies, new words" + numbers, "'mutate' makes none")
     let signatures = Named("new signatures on changed messages", "the node has no 'resign'")
     return hello["resigns"]?.boolean == true ? [values] : [values, signatures]
   }
@@ -174,7 +174,9 @@ struct HuntedCase: Sendable {
   /// Makes one run. The arguments decide everything in it.
   ///
   /// - Parameter label: Identifies the run after a trap.
-  func run(_ recipe: HuntRecipe, isReduced: Bool = false, seed: UInt64, label: String) -> Run {
+  func run(
+    _ recipe: HuntRecipe, isReduced: Bool = false, seed: UInt64, turn: UInt64 = 0, label: String
+  ) -> Run {
     let (strategy, reduced) = (recipe.strategy, isReduced ? reduced : nil)
     let (profile, simulator) = (reduced?.profile ?? profile, simulator(label: label))
     let written: Scenario
@@ -185,7 +187,7 @@ struct HuntedCase: Sendable {
       scenario = written
       if strategy != .seeds {
         let generator = addFaults(
-          of: recipe, to: written, profile, isReduced: isReduced, seed: seed)
+          of: recipe, to: written, profile, isReduced: isReduced, seed: seed, turn: turn)
         (scenario, untried) = (try generator.edited.validated(), generator.refusals)
       }
     } catch {
@@ -267,10 +269,11 @@ struct HuntedCase: Sendable {
   }
 
   private func addFaults(
-    of recipe: HuntRecipe, to drawn: Scenario, _ profile: RunProfile, isReduced: Bool, seed: UInt64
+    of recipe: HuntRecipe, to drawn: Scenario, _ profile: RunProfile, isReduced: Bool, seed: UInt64,
+    turn: UInt64
   ) -> FaultGenerator {
     var generator = makeGenerator(drawn, profile, seed: seed)
-    generator.demandsProgress = !isReduced
+    (generator.demandsProgress, generator.turn) = (!isReduced, Int(turn))
     generator.addFaults(of: recipe)
     // A formula like `G F p` may hold only as long as requests come.
     if drawn.properties.contains(where: { demands[$0]?.isEndless == true }) {
@@ -281,10 +284,7 @@ struct HuntedCase: Sendable {
     return generator
   }
 
-  func meaning(of property: String) -> String {
-    let scenario = scenarioCase.scenario
-    return input.system(of: scenario).describe(property, scenario.formulas)?.meaning ?? ""
-  }
+  func meaning(of property: String) -> String { input.meaning(of: property, in: scenarioCase) }
 }
 
 extension LoadedScenario {

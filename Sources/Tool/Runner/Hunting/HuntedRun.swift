@@ -12,6 +12,8 @@ struct HuntedRun: Sendable {
   /// The properties that were pending at the end of a run whose faults cannot end.
   var undemanded: [String] = []
   var violations: [HuntReport.Violation] = []
+  /// For each violated property, the scenario of its file.
+  var savedScenarios: [String: Scenario] = [:]
   /// The drawn faults that were refused or cut short.
   var untried: [FaultGenerator.Refusal] = []
   var childFailure: RuntimeFailure?
@@ -30,6 +32,9 @@ struct HuntedRun: Sendable {
   var work: UInt64 = 0
   /// The signature of a panic that has ended the attack of a Byzantine node.
   var byzantinePanic: String?
+
+  /// Whether a node has trapped, or the user's program has failed.
+  var isBroken: Bool { record == nil && !violations.isEmpty }
 
   func result(of property: String) -> MonitorResult? {
     record?.properties.first { $0.name == property }?.result

@@ -1,3 +1,4 @@
+import Reporting
 import Simulation
 import NocturneKit
 import Outcomes
@@ -12,6 +13,10 @@ struct RunProfile: Sendable {
   private(set) var times: [UInt64] = [0]
   /// The last of `times` at which a client's message arrived; nil without clients.
   private(set) var endOfLoad: Ticks?
+  /// The time until the system works: until its first answer, or else its last type of message.
+  private(set) var startup = Ticks.zero
+  /// The types of message that clients have sent.
+  private(set) var clientTypes: [UInt8] = []
   /// The phases of a round: the message types between servers, in the order of first arrival.
   private(set) var messageTypes: [UInt8] = []
   private(set) var rounds: ClosedRange<UInt64> = 0...0
@@ -46,6 +51,13 @@ struct RunProfile: Sendable {
       servers.contains($0.node) && servers.contains($0.from ?? "")
         && schema.messages.contains($0.label)
     }
+    let answer = trace.first { clients.contains($0.node) && servers.contains($0.from ?? "") }
+    let firsts = schema.messages.compactMap { type in exchanged.first { $0.label == type } }
+    startup = Ticks(answer?.microseconds ?? firsts.map(\.microseconds).max() ?? 0)
+    clientTypes =
+      trace.filter { clients.contains($0.from ?? "") }.compactMap {
+        schema.messages.firstIndex(of: $0.label).map { UInt8($0) }
+      }.withoutDuplicates
     let numbered = exchanged.filter { $0.view > 0 || $0.slot > 0 }
     for entry in numbered.isEmpty ? exchanged : numbered {
       let label = UInt8(schema.messages.firstIndex(of: entry.label) ?? 0)
@@ -69,14 +81,20 @@ struct RunProfile: Sendable {
       return (.write(store.name), max(UInt64(traced), estimate))
     }
     events += writes
+    findLeaderEvents(in: exchanged, serverCount: servers.count, schema)
+  }
+
+  private mutating func findLeaderEvents(
+    in exchanged: [TraceEntry], serverCount: Int, _ schema: SystemSchema
+  ) {
     leaderEvents = events.filter { event in
       guard case .message(let label) = event.kind else {
-        return event.count > 0 && event.count < servers.count
+        return event.count > 0 && event.count < serverCount
       }
       let sent = exchanged.filter { $0.label == schema.messages[Int(label)] }
       let senders = Set(
         sent.filter { ($0.view, $0.slot) == (sent[0].view, sent[0].slot) }.map(\.from))
-      return !sent.isEmpty && senders.count * 2 <= servers.count
+      return !sent.isEmpty && senders.count * 2 <= serverCount
     }
   }
 }

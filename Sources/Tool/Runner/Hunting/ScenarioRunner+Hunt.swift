@@ -20,9 +20,10 @@ public struct HuntOptions: Sendable {
   /// This process makes only the runs `number`, `number + count` and so on, counted from 1.
   /// It shares the work among the strategies by its own runs.
   public var shard: (number: UInt64, count: UInt64) = (1, 1)
-  /// Receives each distinct failure as soon as it is found.
-  public var onViolation: (@Sendable (HuntReport.Violation) -> Void)?
-
+  /// Whether the user is waiting. After each bug, the hunt then makes only as many runs again.
+  package var endsSoonAfterBug = false
+  /// The saved failures, which run first.
+  package var bugs: BugFolder?
   /// Checks the files of a sample of the runs, if the system has this export.
   package var auditor: Auditor?
 
@@ -37,7 +38,7 @@ public struct HuntOptions: Sendable {
 extension ScenarioRunner {
   /// Searches for violations with all strategies, as `nocturne hunt` does. It writes no file.
   ///
-  /// - Returns: One unshrunk run for each property and signature, and the work that was done.
+  /// - Returns: One unshrunk run for each bug, and the work that was done.
   /// - Throws: ``RunFailure`` if the scenario is invalid.
   /// - Precondition: `options` has a strategy, at least one job, and a shard from 1 to its count.
   public func hunt(
@@ -46,36 +47,72 @@ extension ScenarioRunner {
   ) throws(RunFailure) -> HuntReport {
     let selection = try ScenarioSelection(
       scenario, caseName, nil, overrides, nil, checksSpecs: false)
-    return try hunt(load(selection, command: "hunt"), options: options)
+    return try hunt(load(selection, command: "hunt"), options: options).report
   }
 
-  package func hunt(_ input: LoadedScenario, options: HuntOptions) throws(RunFailure) -> HuntReport
-  {
+  /// Makes a hunt, or the rest of one.
+  ///
+  /// - Parameters:
+  ///   - earlier: A state that `onBatch` has received in a hunt with the same input and options.
+  ///   - onBug: Receives a failure as soon as it is found. A milder run may replace it later.
+  ///   - onBatch: Receives each state from which the hunt can resume.
+  package func hunt(
+    _ input: LoadedScenario, options: HuntOptions, from earlier: HuntState? = nil,
+    onBug: @escaping (HuntReport.Violation) -> Void = { _ in },
+    onBatch: (HuntState) -> Void = { _ in }
+  ) throws(RunFailure) -> HuntState {
     let cpu = ProcessClock.cpuMicroseconds
     var hunt = try Hunt(input, options)
+    (hunt.state, hunt.onBug) = (earlier ?? hunt.state, onBug)
+    onBatch(hunt.state)
+    options.bugs?.retest(&hunt.state, options)
     // The preparation must not use up a short hunt's time.
-    let start = ProcessClock.elapsedMicroseconds
+    let (start, used) = (ProcessClock.elapsedMicroseconds, hunt.state.milliseconds)
+    let elapsed: @Sendable () -> UInt64 = {
+      used + (ProcessClock.elapsedMicroseconds - start) / 1_000
+    }
     // After a trap, the program starts again. It must then get as far as before, however slowly.
-    let isRepeat = Traps.knownLabels.contains { !$0.hasSuffix(ReducedScenario.labelSuffix) }
-    let limit = isRepeat ? nil : options.maxMilliseconds
-    let elapsed: @Sendable () -> UInt64 = { (ProcessClock.elapsedMicroseconds - start) / 1_000 }
+    let limit = hunt.trappedRun == nil ? options.maxMilliseconds : nil
     let host = input.host
     let isOver: @Sendable () -> Bool = {
       Interrupt.isRequested || elapsed() >= limit ?? .max || host?.failure != nil
     }
     while !isOver(), hunt.runNextBatch(shouldStop: isOver) {
       if let runs = options.runs {
-        progress?(hunt.report.runs, runs / options.shard.count)
+        progress?(hunt.state.report.runs, runs / options.shard.count)
       } else {
+        hunt.state.milliseconds = elapsed()
         progress?(elapsed(), limit ?? 0)
       }
+      // An interrupt leaves holes in a batch.
+      if !Interrupt.isRequested, host?.failure == nil { onBatch(hunt.state) }
     }
-    var report = hunt.report
-    if options.runs == nil { report.cpuUs = ProcessClock.cpuMicroseconds - cpu }
-    for index in report.violations.indices { confirm(&report.violations[index], of: input) }
-    report.gaps = hunt.gaps + input.endChildren()
-    report.isInterrupted = Interrupt.isRequested
-    return report
+    if options.runs == nil, earlier == nil {
+      hunt.state.report.cpuUs = ProcessClock.cpuMicroseconds - cpu
+    }
+    return conclude(hunt, of: input, confirms: options.shard.count == 1)
+  }
+
+  /// Completes the report of a hunt whose shards have been merged into one state.
+  package func conclude(_ merged: HuntState, of input: LoadedScenario, options: HuntOptions)
+    throws(RunFailure) -> HuntState
+  {
+    var hunt = try Hunt(input, options)
+    hunt.state = merged
+    hunt.state.report.violations.sort { $0.firstRun < $1.firstRun }
+    return conclude(hunt, of: input, confirms: true)
+  }
+
+  private func conclude(_ hunt: Hunt, of input: LoadedScenario, confirms: Bool) -> HuntState {
+    var state = hunt.state
+    for index in state.report.violations.indices where confirms && !Interrupt.isRequested {
+      confirm(&state.report.violations[index], of: input)
+    }
+    for gap in input.endChildren() where !Interrupt.isRequested { state.doubt(gap) }
+    (state.report.gaps, state.report.isInterrupted) = (
+      state.gaps(in: hunt.cases), Interrupt.isRequested
+    )
+    return state
   }
 
   /// Replays the file of a failure, and looks for the cause of a stall.
@@ -84,20 +121,11 @@ extension ScenarioRunner {
     do {
       let saved = try replay(text, seed: seed, of: input, showing: violation.property)
       violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
-      violation.panic = violation.property == "NoPanic" ? try? saved.panickingStep(seed: seed) : nil
+      guard violation.property == "NoPanic" else { return }
+      violation.panic = saved.simulator(for: "panic").panickingStep(
+        in: saved.cases[0].scenario, seed: seed)
     } catch {
       violation.replayFailure = error.reason
     }
-  }
-}
-
-extension LoadedScenario {
-  fileprivate func panickingStep(seed: UInt64) throws(RunFailure) -> TraceEntry? {
-    var request = RunRequest(seed: seed, crypto: cases[0].scenario.crypto)
-    (request.property, request.cutsKnownHangsShort) = ("NoPanic", true)
-    let results = try run(cases[0], request).record.properties
-    guard let step = results.compactMap(\.result.violation).first?.step else { return nil }
-    (request.captured, request.keptEvents) = (1..<step + 1, [step])
-    return try run(cases[0], request).captured.last
   }
 }

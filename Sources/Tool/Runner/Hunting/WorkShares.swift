@@ -11,26 +11,48 @@ struct WorkShares: Sendable {
     /// Whether it uses the case's ``ReducedScenario``.
     let isReduced: Bool
     fileprivate let share: UInt64
+    /// The work that its first run is expected to take.
+    fileprivate let estimate: UInt64
+  }
+
+  /// The part that changes during a hunt. The lists have one element for each arm.
+  @Canonical
+  struct Counts: Canonical {
     /// The runs so far and their work. The first is an estimate.
-    fileprivate var runs: UInt64 = 1
-    fileprivate var work: UInt64
+    fileprivate var runs: [UInt64]
+    fileprivate var work: [UInt64]
+    fileprivate var weights: [UInt64] = []
+    fileprivate var allRuns: UInt64 = 0
+    /// The weights change only after fixed numbers of runs, whatever the number of threads is.
+    fileprivate(set) var runsUntilUpdate: UInt64 = 0
+
+    /// Returns the arm for each of the next runs, and the number of that arm's earlier runs.
+    func drawArms(for seeds: [UInt64]) -> [(arm: Int, turn: UInt64)] {
+      var runs = runs
+      return seeds.map { seed in
+        var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
+        var (rest, index) = (random.randomBelow(weights.reduce(0, +)), 0)
+        while rest >= weights[index] { (rest, index) = (rest - weights[index], index + 1) }
+        defer { runs[index] += 1 }
+        return (index, runs[index] - 1)
+      }
+    }
   }
 
   /// The cost of preparing a run, in events.
   private static let workOfStart: UInt64 = 50
 
   private(set) var arms: [Arm] = []
-  private var weights: [UInt64] = []
-  private var runs: UInt64 = 0
-  /// The weights change only after fixed numbers of runs, whatever the number of threads is.
-  private(set) var runsUntilUpdate: UInt64 = 0
 
   init(_ cases: [HuntedCase]) {
     for (index, hunted) in cases.enumerated() {
       // Reduced runs would only look for panics, which the others do too.
       let hasSafety = hunted.checks.safety
       let kinds = hunted.recipes.flatMap {
-        [($0, false, $0.shares.whole), ($0, true, hasSafety ? $0.shares.reduced : 0)]
+        [
+          ($0, false, max($0.shares.whole, hasSafety ? 0 : 1)),
+          ($0, true, hasSafety ? $0.shares.reduced : 0),
+        ]
       }
       let total = kinds.reduce(0) { $0 + $1.2 }
       for (recipe, isReduced, share) in kinds where share > 0 {
@@ -38,40 +60,41 @@ struct WorkShares: Sendable {
           Arm(
             caseIndex: index, recipe: recipe, isReduced: isReduced,
             share: (share << 40) / total,
-            work: hunted.profile.eventCount + Self.workOfStart))
+            estimate: hunted.profile.eventCount + Self.workOfStart))
       }
     }
-    update()
   }
 
-  /// Returns the index of the arm for the run with this seed.
-  func arm(for seed: UInt64) -> Int {
-    var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
-    var (rest, index) = (random.randomBelow(weights.reduce(0, +)), 0)
-    while rest >= weights[index] { (rest, index) = (rest - weights[index], index + 1) }
-    return index
+  /// The counts before the first run.
+  var start: Counts {
+    var counts = Counts(runs: arms.map { _ in 1 }, work: arms.map(\.estimate))
+    update(&counts)
+    return counts
   }
 
   /// Counts a run. Without an arm, its work does not count.
-  mutating func count(_ work: UInt64, for arm: Int?) {
+  func count(_ work: UInt64, for arm: Int?, in counts: inout Counts) {
     if let arm {
-      arms[arm].runs += 1
-      arms[arm].work += work + Self.workOfStart
+      counts.runs[arm] += 1
+      // Very short runs would soon repeat themselves, and crowd out the others.
+      counts.work[arm] += max(work + Self.workOfStart, arms[arm].estimate / 2)
     }
-    (runs, runsUntilUpdate) = (runs + 1, runsUntilUpdate - 1)
-    if runsUntilUpdate == 0 { update() }
+    counts.allRuns += 1
+    counts.runsUntilUpdate -= 1
+    if counts.runsUntilUpdate == 0 { update(&counts) }
   }
 
-  private mutating func update() {
-    runsUntilUpdate = max(32, runs / 4)
+  private func update(_ counts: inout Counts) {
+    counts.runsUntilUpdate = max(32, counts.allRuns / 4)
     // Each arm gets the runs that bring it to its share of the work that will have been done.
-    let done = arms.reduce(0) { $0 + $1.work }
-    let planned = UInt128(done + done * runsUntilUpdate / (runs + UInt64(arms.count)))
+    let done = UInt128(counts.work.reduce(0, +))
+    let planned =
+      done + done * UInt128(counts.runsUntilUpdate) / UInt128(counts.allRuns + UInt64(arms.count))
     let total = UInt128(arms.reduce(0) { $0 + $1.share })
-    weights = arms.map { arm in
-      let due = UInt64(planned * UInt128(arm.share) / total)
+    counts.weights = arms.indices.map { index in
+      let (due, work) = (UInt64(planned * UInt128(arms[index].share) / total), counts.work[index])
       // One very long run must not shut an arm out.
-      return max(due - min(due, arm.work), due / 16) << 10 / (arm.work / arm.runs) + 1
+      return max(due - min(due, work), due / 16) << 10 / (work / counts.runs[index]) + 1
     }
   }
 }

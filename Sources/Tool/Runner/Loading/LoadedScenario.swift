@@ -9,7 +9,11 @@ package struct LoadedScenario: Sendable {
   /// The scenario's name in replay commands.
   package var reference: String { source.reference }
   /// The selected seeds, by default those in the file.
-  package let seeds: SeedRange
+  package internal(set) var seeds: SeedRange
+  /// For a saved failure, the number of seeds that were tried after its own.
+  var furtherSeeds: Int?
+  /// The property of the known bug that its seed shows, if any.
+  var excusedProperty: String?
   package let path: String
   /// The chosen cases, at least one, in the order of the file.
   package let cases: [ScenarioCase]
@@ -58,9 +62,10 @@ package struct LoadedScenario: Sendable {
 
   /// Loads a stored scenario. No file is opened: `path` appears only in diagnostics.
   package init(
-    stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: Registry<SystemEntry>
+    stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: Registry<SystemEntry>,
+    command: String = "run"
   ) throws(RunFailure) {
-    try self.init(source, path: path, seeds: seeds, command: "run", systems) { name in
+    try self.init(source, path: path, seeds: seeds, command: command, systems) { name in
       source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
     }
   }
@@ -119,6 +124,12 @@ package struct LoadedScenario: Sendable {
       RunDiagnostic.manyCases, at: 2,
       "'\(reference)' has \(cases.count) cases: choose one with --case",
       hint: cases.map(\.name).joined(separator: ", "))
+  }
+
+  /// The description or the formula of a property; empty if it has none.
+  func meaning(of property: String, in scenarioCase: ScenarioCase) -> String {
+    let scenario = scenarioCase.scenario
+    return system(of: scenario).describe(property, scenario.formulas)?.meaning ?? ""
   }
 
   package func cryptoMode(of scenario: Scenario) -> CryptoMode { crypto ?? scenario.crypto }

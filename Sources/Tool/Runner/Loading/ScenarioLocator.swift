@@ -74,7 +74,10 @@ package enum ScenarioLocator {
         isResult
         ? "it holds results; 'nocturne replay' repeats them, and its run.txt holds the command"
         : "name the file of a scenario"
-      return ("'\(word)' is a folder, not a scenario", hint)
+      let isEmpty = !isResult && scenarioFiles(in: word).isEmpty
+      return (
+        "'\(word)' is a folder, not a scenario" + (isEmpty ? ", and it holds none" : ""), hint
+      )
     case .other:
       return ("'\(word)' is a device or a pipe, not a file", "name the file of a scenario")
     case nil where paths(named: word).count > 1:

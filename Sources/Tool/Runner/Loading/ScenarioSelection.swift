@@ -76,7 +76,13 @@ package struct ScenarioSource: Canonical {
 
   /// The arguments of the `run` command for these seeds.
   package func runArguments(_ seeds: SeedRange) -> [String] {
-    var words = ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
+    ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]
+      + selectingArguments
+  }
+
+  /// The options that choose the case, and override its fields.
+  package var selectingArguments: [String] {
+    var words: [String] = []
     if let caseName { words += ["--case", caseName] }
     if let crypto { words += ["--crypto", crypto] }
     if checksSpecs { words.append("--spec") }

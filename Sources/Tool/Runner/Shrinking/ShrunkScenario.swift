@@ -30,7 +30,8 @@ struct ShrunkScenario {
   /// The scenario without its schedule and expectations.
   private var saved: Scenario {
     var saved = run.scenario
-    saved.prepareForSaving(name: [saved.name, caseName, property, "\(seed)"], seed: run.seed)
+    let details = input.bug == nil ? [caseName, property, "\(seed)"] : ["shrunk"]
+    saved.prepareForSaving(name: [saved.name] + details, seed: run.seed)
     saved.chosenProperties = [property]
     saved.asksForCoverage =
       (run.steps != nil || saved.faultCount == 0) && (saved.liveness == nil || demandsProgress)

@@ -6,9 +6,10 @@ extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
   ///
   /// With `isWholeSweep`, some seed must inject each listed fault and exercise each named property.
+  /// `excused` is the property of a known bug, which may be violated.
   package init(
     _ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool,
-    isWholeSweep: Bool = false
+    isWholeSweep: Bool = false, excusing excused: String? = nil
   ) {
     var expectations = CaseExpectations()
     expectations.gaps = scenarioCase.scenario.lackOfCorrectServers()
@@ -28,6 +29,10 @@ extension CaseAggregator {
       case .figure(let unit, let bound):
         expectations.figures.append((expectation.subject, unit.rawValue, bound))
       }
+    }
+    if let excused {
+      expectations.properties.append(
+        (excused, VerdictExpectation([.violated, .presumablyViolated], steps: nil)))
     }
     expectations.paper = scenarioCase.scenario.paper
     self.init(

@@ -52,7 +52,8 @@ extension ScenarioRunner {
   ) throws -> RunReport {
     let selection = try ScenarioSelection(
       scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
-    var sweep = ScenarioSweep(try load(selection, command: "run"), options)
+    let input = try load(selection, command: "run")
+    var sweep = ScenarioSweep(seeds == nil ? input.retested(jobs: options.jobs) : input, options)
     if let progress {
       let thousandths = Mutex<UInt64>(0)
       sweep.onProgress = { [total = sweep.runCount] step in

@@ -34,6 +34,7 @@ package struct ScenarioSweep {
   /// Runs the scenario. If shards have already run its seeds, pass their totals, one per case.
   package func runAllCases(shardTotals: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
+    report.furtherSeeds = input.furtherSeeds
     for (index, scenarioCase) in input.cases.enumerated() {
       let sum =
         if let shardTotals { shardTotals[index] } else { try runSeeds(seeds, of: scenarioCase) }
@@ -87,7 +88,8 @@ package struct ScenarioSweep {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
       // One seed out of many only repeats a run.
-      isWholeSweep: sum.runs >= max(seeds.count, min(scenarioCase.scenario.seeds.count, 2)))
+      isWholeSweep: sum.runs >= max(seeds.count, min(scenarioCase.scenario.seeds.count, 2)),
+      excusing: input.excusedProperty)
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }

@@ -3,7 +3,7 @@
 Source: Bracha, "Asynchronous Byzantine Agreement Protocols" (1987), section 2.
 """
 
-from nocturne import Context, Fact, Message, Mutant, Node, Property, message, serve
+from nocturne import Context, Fact, Message, Mutant, Node, Property, Tuning, message, serve
 
 SENDER = 0
 VALUES = (0, 1)
@@ -79,4 +79,5 @@ if __name__ == "__main__":
             ),
         ],
         mutants=[Mutant("joinsTooEarly", "Integrity"), Mutant("neverJoins", "Totality")],
+        tuning=Tuning(integers=(-(2**63), 2**63 - 1)),
     )

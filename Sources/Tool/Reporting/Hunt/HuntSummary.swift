@@ -6,21 +6,19 @@ package struct HuntSummary {
   private let report: HuntReport
   private let isVerbose: Bool
   private let next: String?
-  /// The case and the overrides, for the first line.
-  package var settings: [String] = []
 
-  /// - Parameter next: The command to go on with if nothing was found.
+  /// - Parameter next: The command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
     (self.report, self.isVerbose, self.next) = (report, isVerbose, next)
   }
 
-  private var violations: [HuntReport.Violation] { report.violations }
+  private var violations: [HuntReport.Violation] { report.unaccepted }
   private var coverage: HuntReport.Coverage { report.coverage }
+  var subject: String { ([report.scenario] + report.settings).joined(separator: ", ") }
 
   package var text: String {
-    var screen = Screen(
-      outcome: report.outcome, subject: ([report.scenario] + settings).joined(separator: ", "),
-      gist: gist)
+    var screen = Screen(outcome: report.outcome, subject: subject, gist: gist)
+    if report.bugFolder != nil { screen.failures = BugTable(report).blocks(isWhole: isVerbose) }
     screen.evidence = violations.enumerated().flatMap {
       describe($1, isWhole: $0 == 0 || isVerbose)
     }
@@ -30,12 +28,39 @@ package struct HuntSummary {
     return screen.text
   }
 
-  private var gist: String {
+  /// The whole report, for a page or for Markdown. `command` repeats the hunt.
+  @Blocks func document(command: String, id: String) -> [Block] {
+    Block.chapter("answer" + id, "") {
+      Block.title("A hunt in " + subject)
+      Block.paragraph("\(report.outcome.word): \(gist).", report.isMet ? .met : .unmet)
+      BugTable(report).blocks(isWhole: true)
+      Block.line(command)
+    }
+    if !report.violations.isEmpty {
+      Block.chapter("bugs" + id, "Bugs") {
+        for bug in report.violations.failedFirst(isMet: { report.status(of: $0) == .known }) {
+          let status = report.status(of: bug)
+          Block.section("\(bug.title) (\(status.rawValue))", isOpen: status != .known) {
+            describe(bug, isWhole: true)
+            Block.lines(
+              [bug.replay.map { "replay: " + $0 }, bug.original.map { "regression test: " + $0 }]
+                .compactMap(\.self))
+          }
+        }
+      }
+    }
+    Block.chapter("scope" + id, "What was tried, and what was never reached") { fullScope }
+  }
+
+  var gist: String {
     let time = report.cpuUs.map { " (\(NumberFormat.milliTo1Decimal($0 / 1_000)) CPU s)" }
     let work = "\(report.runs, of: "run")\(time ?? "")"
+    let count = violations.count { $0.verdict != .inconclusive }
+    let known = report.violations.count - violations.count
     return switch report.outcome {
     case .unmet:
-      "\(violations.count { $0.verdict != .inconclusive }, of: "failure") found in \(work)"
+      "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")
+    case .met where known > 0: "only \(known, of: "known bug") found in \(work)"
     case .met: "no violation found in \(work); this is not a proof"
     case .inconclusive: "after \(work), \(report.unchecked.first?.reason ?? "")"
     }
@@ -44,14 +69,14 @@ package struct HuntSummary {
   @Blocks private func describe(_ violation: HuntReport.Violation, isWhole: Bool) -> [Block] {
     let statement = violation.verdict.statement(about: violation.property)
     Block.paragraph(Text.abbreviatingHashes("\(statement): \(violation.explanation.firstLine)."))
-    Block.meaning(violation.meaning, of: violation.property)
+    if isWhole || violations.first(where: { $0.property == violation.property }) == violation {
+      Block.meaning(violation.meaning, of: violation.property)
+    }
     Block.indented {
       Block.lines(violation.explanation.laterLines + (violation.panic?.traceback ?? []))
     }
+    Block.paragraph(violation.needsSentence)
     if isWhole { Block.paragraph(history(of: violation)) }
-    if violation.needs.count > (violation.cause == nil ? 0 : 1) {
-      Block.paragraph("This run needs \(violation.needs.joined(separator: " and ")).")
-    }
     Block.paragraph(violation.cause ?? "")
     if let reason = violation.replayFailure {
       Block.paragraph("THE SAVED FILE DOES NOT REPEAT IT; please report this: " + reason)
@@ -61,30 +86,29 @@ package struct HuntSummary {
 
   /// How the failure was found and shrunk.
   private func history(of violation: HuntReport.Violation) -> String {
+    if violation.firstRun == 0 { return "Only a saved file shows it." }
     let place = coverage.all(.case).count > 1 ? ", in the case \(violation.caseName)" : ""
-    let first =
-      "First in run \(commas: violation.firstRun) (strategy \(violation.strategy)\(place)); "
+    return "First in run \(commas: violation.firstRun) (strategy \(violation.strategy)\(place)); "
       + NumberFormat.pluralised(violation.runs, "run fails", "runs fail") + " like this."
-    guard let shrunk = violation.shrinking else { return first }
-    let (before, after) = shrunk.events ?? (shrunk.before.steps, shrunk.after.steps)
-    let size =
-      after < before
-      ? " Shrunk from \(before, of: shrunk.events == nil ? "step" : "event") to \(commas: after)."
-      : ""
-    return first + size + (shrunk.isIncomplete ? " 'shrink' can go on from the saved file." : "")
+      + violation.shrinking
   }
 
   private var ending: [String] {
-    if violations.isEmpty {
-      return [report.verdict.line(for: "all")] + (next.map { ["next: " + $0] } ?? [])
-    }
-    let originals = violations.prefix(isVerbose ? .max : 1).compactMap(\.original)
-    return violations.map { $0.verdict.line(for: $0.property) }
-      + violations.compactMap(\.replay).map { "replay: " + $0 }
-      + originals.map { "to test a fix, run the unshrunk file: " + $0 }
+    let verdicts = report.violations.map { $0.verdict.line(for: $0.property) }.withoutDuplicates
+    let originals = violations.filter { $0.file == nil }.compactMap(\.original)
+    let advice =
+      report.bugFolder.map { "to keep it, copy this file to \($0): " }
+      ?? "to test a fix, run the unshrunk file: "
+    var lines = verdicts.isEmpty ? [report.verdict.line(for: "all")] : verdicts
+    lines += violations.compactMap(\.replay).map { "replay: " + $0 }
+    lines += originals.prefix(isVerbose || report.bugFolder != nil ? .max : 1).map { advice + $0 }
+    return lines + (next.map { ["next: " + $0] } ?? [])
   }
 
   // MARK: What was tried
+
+  private static let hiddenBugs =
+    "other bugs of the same property with these needs, or more; hunt again after the fix"
 
   private var checked: [String] {
     coverage.all(.property).filter { !coverage.unreached(.property).contains($0) }
@@ -102,16 +126,16 @@ package struct HuntSummary {
     if violations.isEmpty {
       Block.list("checked", checked)
       Block.list("strategies", report.strategies.filter { $0.runs > $0.refused }.map(\.name))
-      let gaps = gaps
+      let gaps = (report.violations.isEmpty ? [] : [Self.hiddenBugs]) + gaps
       Block.rows(
         "not covered", gaps.isEmpty ? ["faults that no run has drawn"] : Array(gaps.prefix(6)))
       Block.indented(12) { Block.more(gaps.count - 6) }
       Block.list("limits", limits, separator: "; ")
       Block.row("progress", report.progress?.text ?? "")
-      Block.row("held back", describeSpins(at: Array(report.spinPlaces)))
+      Block.row("held back", describeSpins(at: report.spinPlaces))
     } else {
       Block.row(
-        "not covered", "rarer bugs, and those that this failure hides; hunt again after the fix")
+        "not covered", Self.hiddenBugs)
     }
     Block.list("not checked", uncheckedReasons, separator: "; ")
     Block.row("ignored", report.ignoredFacts ?? "")
@@ -132,7 +156,7 @@ package struct HuntSummary {
     let counts = [
       (report.strategies.reduce(0) { $0 + $1.reachedLimit }, "ended at a limit"),
       (report.strategies.reduce(0) { $0 + $1.refused }, "had faults that the system refuses"),
-      (report.progress == nil ? 0 : report.reduced.runs, "checked only safety"),
+      (report.progress == nil ? 0 : report.reducedRuns, "checked only safety"),
       (report.taskPauseRuns, "paused a task, but only at some places"),
     ]
     return counts.filter { $0.0 > 0 }.map { "\($0, of: "run") \($1)" }
@@ -156,7 +180,8 @@ package struct HuntSummary {
     if let refusal = report.firstRefusal { Block.paragraph("the first refusal: " + refusal) }
     uncheckedReasons.map { Block.paragraph("not checked: " + $0) }
     Block.paragraph(report.ignoredFacts ?? "")
-    if violations.isEmpty { unreached }
+    if !report.violations.isEmpty { Block.paragraph("not covered: " + Self.hiddenBugs) }
+    unreached
     if report.outcome != .unmet { limitsOfPauses }
   }
 
@@ -167,7 +192,7 @@ package struct HuntSummary {
           + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
           + "it can choose only the first 4 rounds of an operation, and the first of a select.")
     }
-    Block.row("held back", describeSpins(at: Array(report.spinPlaces)))
+    Block.row("held back", describeSpins(at: report.spinPlaces))
   }
 
   /// One paragraph for each kind of thing that no run has reached.
@@ -175,11 +200,11 @@ package struct HuntSummary {
     let kinds = unreachedKinds
     Block.gap
     kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
-    if report.reduced.runs > 0 {
+    if report.reducedRuns > 0 {
       let changes =
-        report.reduced.changes.isEmpty
-        ? "" : ", with " + report.reduced.changes.joined(separator: ", ")
-      Block.paragraph("\(report.reduced.runs, of: "run") checked only safety\(changes).")
+        report.reductions.isEmpty
+        ? "" : ", with " + report.reductions.joined(separator: ", ")
+      Block.paragraph("\(report.reducedRuns, of: "run") checked only safety\(changes).")
     }
     if report.auditedRuns > 0 {
       Block.paragraph("The files of \(report.auditedRuns, of: "run") passed the audit.")

@@ -1,0 +1,49 @@
+/// The `bug:` section, which makes a run that a hunt has saved into a regression test.
+///
+/// The property, the panic and the needs together identify the bug.
+public struct SavedBug: Hashable, Sendable {
+  /// A kind of fault that a bug may need.
+  public enum Need: String, CaseIterable, Sendable {
+    case byzantine = "a Byzantine node"
+    case death = "a dead node"
+    case restart = "a restart"
+    case store = "a store fault"
+    case clock = "a wrong clock"
+    case request = "a request of the operator"
+    case duplicate = "a duplicate"
+    case loss = "a lost message"
+    case delay = "a delay"
+    /// Stands for both in a violation of safety, which cannot tell them apart.
+    case lossOrDelay = "a lost or late message"
+  }
+
+  public package(set) var property = ""
+  /// The kind and the place of a panic; empty for another failure.
+  public package(set) var panic = ""
+  public package(set) var needs: [Need] = []
+  /// The number of seeds that are tried if the file's own seed passes.
+  public package(set) var furtherSeeds = 100
+  /// Whether the user has accepted the bug, so that it does not fail a build.
+  public var isKnown: Bool { mark == true }
+  private var mark: Bool?
+
+  private init() {}
+
+  /// Creates a section that has `known: false`, so that the user sees where the mark goes.
+  package init(property: String, panic: String?, needs: [Need]) {
+    (self.property, self.panic, self.needs, mark) = (property, panic ?? "", needs, false)
+  }
+
+  static let type = FieldType.mapping("a saved bug", Self()) {
+    Field("property", \.property, .textWithMaxLength(200), .required)
+      .about("The property that the bug violates.")
+    Field("panic", \.panic, .textWithMaxLength(4_000), .described("none"))
+      .about("The kind and the place of its panic.")
+    Field("needs", \.needs, .list(of: .enumKeyword("kind of fault")))
+      .about("The kinds of fault that it needs.")
+    Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
+      .about("How many other seeds are tried if the file's own seed passes.")
+    Field("known", \.mark, .boolean, ifNil: "false")
+      .about("Whether you have accepted the bug, so that it does not fail the build.")
+  }
+}

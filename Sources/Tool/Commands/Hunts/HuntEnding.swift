@@ -1,0 +1,114 @@
+import Host
+import NocturneKit
+import Outcomes
+import Reporting
+import Runner
+
+/// The last steps of `hunt` and of `merge`: shrinking the bugs, saving the result and printing it.
+struct HuntEnding {
+  private let call: Invocation
+  private var hunts: [StoredHunt] = []
+  private var diagnostics: [Diagnostic] = []
+  private var exit = ExitCode.met
+
+  init(_ call: Invocation) { self.call = call }
+
+  private var arguments: ParsedArguments { call.arguments }
+  private var console: any Console { call.console }
+
+  /// - Parameter next: The command to go on with.
+  mutating func finish(_ found: StoredHunt, of input: LoadedScenario, next: String?) {
+    var (hunt, report) = (found, found.record.state.report)
+    let (root, settings, part) = (arguments.resultsFolder, hunt.record.settings, hunt.record.part)
+    let folder = Path.join(root, StoredHunt.failuresFolder(hunt.plan, settings, part))
+    diagnostics += input.warnings
+    for index in report.violations.indices {
+      // Other shards have probably found the same bug, so `merge` shrinks it.
+      let shrinks = part == nil && report.status(of: report.violations[index]) != .known
+      do throws(FileError) {
+        try report.violations[index].saveOriginal(in: folder)
+        if shrinks { try shrink(&report.violations[index], budget: settings.budget, in: folder) }
+      } catch {
+        // The run must not be lost, so it is printed instead.
+        record(.file(error))
+        console.writeError(report.violations[index].scenario ?? "")
+      }
+    }
+    let inShrinking = input.host?.failure.flatMap { $0.isHangOrNondeterminism ? $0 : nil }
+    if let failure = report.childFailure ?? inShrinking { record(.trap(failure)) }
+    (hunt.record.state.report, exit) = (report, exit.combined(with: ExitCode(report)))
+    hunts.append(hunt)
+    do throws(FileError) {
+      let page = try hunt.write(below: root) + ".html"
+      if arguments.has(.report) {
+        try ChecksummedFile.writeHTML(page: HuntDocument([hunt]).html, at: page)
+        console.writeErrorLine("report: " + page)
+      }
+    } catch { record(.file(error)) }
+    if arguments.has(.json) { return }
+    console.write(HuntSummary(report, isVerbose: arguments.has(.verbose), next: next).text)
+    for bug in report.unaccepted where bug.seed != nil && part == nil && !Interrupt.isRequested {
+      if let file = bug.saved {
+        FailurePage.save(beside: file, call.program.systems, arguments, console)
+      }
+    }
+  }
+
+  /// Prints the JSON document, if it is wanted.
+  func close() -> ExitCode {
+    if arguments.has(.json) {
+      console.writeLine(
+        HuntDocument(hunts).json.output(of: "hunt", exit: exit.rawValue, diagnostics: diagnostics))
+    }
+    return exit
+  }
+
+  private mutating func record(_ failure: RunFailure) {
+    let printed = failure.writeDiagnostics(console)
+    (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
+  }
+
+  private func shrink(_ bug: inout HuntReport.Violation, budget: Int, in folder: String)
+    throws(FileError)
+  {
+    guard let original = bug.saved, bug.seed != nil, budget > 1, !Interrupt.isRequested else {
+      return
+    }
+    let progress = ProgressBar(
+      on: console, total: UInt64(budget), unit: "candidates for \(bug.property)")
+    var runner = ScenarioRunner(systems: call.program.systems)
+    (runner.progress, runner.onWarnings) = ({ done, _ in progress.setProgress(done) }, { _ in })
+    let shrunk = try? runner.shrink(
+      original, options: ShrinkOptions(property: bug.property, budget: budget))
+    progress.finish()
+    guard let shrunk, shrunk.summary.replayFailure == nil else { return }
+    try bug.save(shrunk.scenario, suffix: ScenarioLocator.suffix, in: folder)
+    bug.record(shrunk.summary)
+  }
+}
+
+extension HuntDocument {
+  init(_ hunts: [StoredHunt]) {
+    self.init(hunts.map { ($0.record.state.report, ShellQuoting.commandLine($0.record.command)) })
+  }
+}
+
+extension HuntReport.Violation {
+  /// Saves the run before shrinking, unless it comes from a file.
+  mutating func saveOriginal(in folder: String) throws(FileError) {
+    guard let scenario else { return }
+    try save(scenario, suffix: BugFolder.originalSuffix, in: folder)
+    original = saved
+  }
+
+  fileprivate mutating func save(_ text: String, suffix: String, in folder: String)
+    throws(FileError)
+  {
+    let path = try ChecksummedFile.saveFailure(text, named: name, suffix: suffix, in: folder)
+    (saved, replay) = (path, CommandLineText.shellLine(["run", path]))
+    guard property == HuntReport.auditProperty else { return }
+    replay = [["run", path, "--ledger", name], ["audit", name]].map {
+      CommandLineText.shellLine($0)
+    }.joined(separator: " && ")
+  }
+}

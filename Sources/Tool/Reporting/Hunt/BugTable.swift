@@ -1,0 +1,67 @@
+import TemporalLogic
+
+/// The bugs of a hunt and of its folder, one in each row, the most urgent first.
+struct BugTable {
+  struct Row {
+    let status: HuntReport.Status
+    let property: String
+    let panic: String
+    let needs: [String]
+    /// Nil if it is no longer found.
+    var bug: HuntReport.Violation?
+
+    var title: String { property + (panic.isEmpty ? "" : ": " + panic) }
+    var needsText: String { needs.phrase }
+  }
+
+  let rows: [Row]
+  private let report: HuntReport
+
+  init(_ report: HuntReport) {
+    let found = report.violations.filter { $0.verdict != .inconclusive }.map {
+      Row(
+        status: report.status(of: $0), property: $0.property, panic: $0.lastingSignature,
+        needs: $0.needs, bug: $0)
+    }
+    let gone = report.noLongerFound.map {
+      Row(status: .noLongerFound, property: $0.property, panic: $0.signature, needs: $0.needs)
+    }
+    rows = HuntReport.Status.allCases.flatMap { status in
+      (found + gone).filter { $0.status == status }
+    }
+    self.report = report
+  }
+
+  /// - Parameter isWhole: Whether to list all fixed bugs, of which a folder may have hundreds.
+  @Blocks func blocks(isWhole: Bool) -> [Block] {
+    let shown = rows.prefix(isWhole ? .max : rows.count { $0.bug != nil } + 3)
+    let columns: [Table.Column<Row>] = [
+      .left("status", \.status.rawValue),
+      .left("bug") { isWhole ? $0.title : $0.bug?.title ?? Text.truncated($0.title, to: 40) },
+      .left("needs", \.needsText),
+      .count("failing runs") { $0.bug?.runs ?? 0 },
+      .right("first in run") {
+        $0.bug.flatMap { $0.firstRun > 0 ? "\(commas: $0.firstRun)" : nil }
+      },
+    ]
+    if !rows.isEmpty { Table(shown, columns).whenTooWide(.dropColumns) }
+    Block.indented { Block.more(rows.count - shown.count, " that are no longer found") }
+    Block.gap
+    for file in report.noLongerFound where file.isKnown {
+      Block.paragraph(
+        "If you have fixed \(file.path), write 'known: false' there. Its return then fails the build."
+      )
+    }
+  }
+}
+
+extension HuntReport.Violation {
+  /// Empty if the hunt could not find out the needs.
+  var needsSentence: String {
+    seed == nil ? "" : "This run needs \(needs.phrase)."
+  }
+}
+
+extension [String] {
+  fileprivate var phrase: String { isEmpty ? "no fault" : joined(separator: " and ") }
+}

@@ -1,0 +1,135 @@
+public import Determinism
+public import Diagnostics
+public import Outcomes
+public import TemporalLogic
+
+/// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
+@Canonical
+public struct HuntReport: HasRequirements, Canonical {
+  /// The runs of one strategy.
+  @Canonical
+  public struct Strategy: Canonical, JSONRecord {
+    public let name: String
+    public var runs: UInt64 = 0
+    public var failed: UInt64 = 0
+    /// The runs that a limit ended early.
+    public var reachedLimit: UInt64 = 0
+    /// The runs that were not made, because the system does not accept their faults.
+    public var refused: UInt64 = 0
+
+    package init(name: String) { self.name = name }
+  }
+
+  /// A strategy or a fault that the hunt has left out.
+  @Canonical
+  public struct Skipped: Canonical {
+    public let name: String
+    public let reason: String
+  }
+
+  /// The name under which a trap in a node is reported.
+  public static let trapProperty = "NoTrap"
+  /// The name under which a failed audit is reported.
+  public static let auditProperty = "Audit"
+
+  public let scenario: String
+  /// The case and the overrides of the command line.
+  public var settings: [String] = []
+  /// The folder of `--bugs`, if any.
+  public var bugFolder: String?
+  /// Those of its files that have been run.
+  public var bugFiles: [BugFile] = []
+  /// The fault model of each case.
+  public var faultScopes: [FaultScope] = []
+  public var strategies: [Strategy] = []
+  /// The strategies that cannot be used for the scenario, and the faults that it refuses.
+  public private(set) var skipped: [Skipped] = []
+  /// In the order in which they were found.
+  public var violations: [Violation] = []
+  /// The reason for the first refused run.
+  public var firstRefusal: String?
+  public var coverage = Coverage()
+  /// The runs that met a pending property only after their duration.
+  public var continuedRuns: UInt64 = 0
+  /// The runs that have demanded no progress.
+  public var reducedRuns: UInt64 = 0
+  /// The fields that were smaller in those runs.
+  public var reductions: [String] = []
+  /// The runs whose files were audited.
+  public var auditedRuns: UInt64 = 0
+  /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
+  /// the report is always the same.
+  public var cpuUs: UInt64?
+  public var isInterrupted = false
+  /// The things that the scenario asks for, and that no run has checked.
+  public var gaps: [Requirement] = []
+  /// Says which nodes a faulty store has taken out of the properties.
+  public var ignoredFacts: String?
+  /// The runs to which the hunt has added the pause of a single task, such as a goroutine.
+  public var taskPauseRuns: UInt64 = 0
+  /// The places at which a task seemed to spin, and had to wait for a paused one.
+  public var spinPlaces: [String] = []
+  /// The bound on progress of the run that came closest to it.
+  public var progress: ProgressBound?
+  /// The failure of the child process of `--node` that ended the hunt.
+  public var childFailure: RuntimeFailure?
+
+  package init(scenario: String) { self.scenario = scenario }
+
+  public var runs: UInt64 { strategies.reduce(0) { $0 + $1.runs } }
+
+  package mutating func skip(_ name: String, because reason: String) {
+    if skipped.allSatisfy({ $0.name != name }) {
+      skipped.append(Skipped(name: name, reason: reason))
+    }
+  }
+
+  public var requirements: [Requirement] {
+    let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
+    let reasons = [
+      isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "your program failed" },
+      hasEnded ? nil : "no run came to its end",
+    ]
+    return unaccepted.filter { $0.verdict != .inconclusive }.map {
+      Requirement($0.title, isMet: false)
+    }
+      + reasons.compactMap { $0.map { Requirement("the hunt", uncheckedBecause: $0) } } + gaps
+  }
+
+  /// `violated`, also by a known bug, or `notFound`; `inconclusive` if something was not checked.
+  public var verdict: Verdict {
+    violations.contains { $0.verdict != .inconclusive }
+      ? .violated : isMet ? .notFound : .inconclusive
+  }
+
+  /// Renders the JSON document.
+  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
+    json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
+  }
+
+  package var json: JSONObject {
+    let violations = violations.jsonObjects {
+      [
+        "property": $0.property, "verdict": $0.verdict.rawValue, "explanation": $0.explanation,
+        "runs": $0.runs, "firstRun": $0.firstRun, "strategy": $0.strategy, "case": $0.caseName,
+        "steps": $0.steps, "saved": $0.saved, "original": $0.original,
+        "replay": $0.replay, "signature": $0.signature, "cause": $0.cause, "needs": $0.needs,
+        "replayFailure": $0.replayFailure.unlessNil, "status": status(of: $0).rawValue,
+      ]
+    }
+    return [
+      "scenario": scenario, "verdict": verdict.rawValue, "runs": runs, "violations": violations,
+      "strategies": strategies, "firstRefusal": firstRefusal,
+      "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
+      "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
+      "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
+      "faultModel": faultScopes.first, "reducedRuns": reducedRuns, "auditedRuns": auditedRuns,
+      "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
+      "spinPlaces": spinPlaces.sorted().unlessEmpty, "progress": progress.map(\.json).unlessNil,
+      "noLongerFound": noLongerFound.map(\.path).only(if: bugFolder != nil),
+    ]
+  }
+
+  /// The whole report, as `--verbose` prints it.
+  public var text: String { HuntSummary(self, isVerbose: true).text }
+}

@@ -1,0 +1,80 @@
+public import Determinism
+package import Outcomes
+public import TemporalLogic
+
+extension HuntReport {
+  /// A bug, and a run that shows it. Its property, signature and needs identify it.
+  @Canonical
+  public struct Violation: Canonical {
+    public let property: String
+    /// Either `violated` or `presumablyViolated`.
+    public let verdict: Verdict
+    /// The kind and the place of a panic, an abort or a hang.
+    public var signature: String?
+    /// The signature in a form that outlasts edits, as a saved file has it; empty without one.
+    package var lastingSignature = ""
+    public var explanation: String
+    /// The description or the formula of the property; empty if it has none.
+    public var meaning = ""
+    /// The step that has panicked, with its log.
+    package var panic: TraceEntry?
+    /// The text of a scenario file that repeats the run; nil if its fields cannot be drawn.
+    public var scenario: String?
+    /// The seed of that file; nil if a run with only this property cannot show it, as for a trap.
+    public var seed: UInt64?
+    /// For a stall, the fault that it needs, and the assumption that excludes this fault.
+    public var cause: String?
+    /// The kinds of fault without which the run passes.
+    public var needs: [String] = []
+    /// The reason why the file does not repeat the failure. That is a fault of Nocturne.
+    public var replayFailure: String?
+    /// The number of runs that violate the property.
+    public var runs: UInt64 = 1
+    /// The number of the first of them, from 1; 0 if only a saved file has shown the bug.
+    public var firstRun: UInt64 = 0
+    public var strategy = ""
+    public var caseName = ""
+    /// The property and a digest of the run, for the names of its files.
+    public var name = ""
+    /// The file of `--bugs` that has shown it, if any.
+    public var file: String?
+    /// The path of the saved scenario.
+    public var saved: String?
+    /// The path of the run as it was found. Unlike a schedule, it passes after a fix.
+    public var original: String?
+    /// The command that repeats the run.
+    public var replay: String?
+    /// The steps of the shrunk run, if there is one.
+    public private(set) var steps: UInt64?
+    /// The result of shrinking, in sentences.
+    private(set) var shrinking = ""
+
+    /// The property and the signature.
+    package var title: String { property + (signature.map { ": " + $0 } ?? "") }
+
+    /// Whether another run may show the same failure, because it has all that this one needs.
+    package func explains(_ other: Self) -> Bool {
+      title == other.title && needs.allSatisfy(other.needs.contains)
+    }
+
+    /// Adds the runs that another record of this bug has counted.
+    mutating func count(_ other: Self) {
+      runs += other.runs
+      guard other.firstRun > 0, firstRun == 0 || other.firstRun < firstRun else { return }
+      (firstRun, strategy, caseName) = (other.firstRun, other.strategy, other.caseName)
+    }
+
+    package mutating func record(_ shrunk: ShrinkReport) {
+      (steps, explanation) = (shrunk.after.steps, shrunk.explanation)
+      let (before, after) = shrunk.events ?? (shrunk.before.steps, shrunk.after.steps)
+      let unit = shrunk.events == nil ? "step" : "event"
+      if after < before { shrinking = " Shrunk from \(before, of: unit) to \(commas: after)." }
+      if shrunk.isIncomplete { shrinking += " 'shrink' can go on from the saved file." }
+    }
+
+    package init(property: String, verdict: Verdict, explanation: String) {
+      (self.property, self.verdict, self.explanation) = (property, verdict, explanation)
+    }
+  }
+
+}

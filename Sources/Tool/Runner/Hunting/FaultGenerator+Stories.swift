@@ -1,0 +1,134 @@
+import NocturneKit
+
+// Classic schedules. Each needs a few faults in the right order, which independent draws almost
+// never give. Their times follow from the first run.
+extension FaultGenerator {
+  /// A guess at the time in which the system chooses a leader and serves a request.
+  private var startup: Ticks { min(max(profile.startup, hop * 4), scenario.duration) }
+  private var instant: Ticks { Ticks(hop.microseconds / 20) }
+
+  private mutating func draw(percent range: ClosedRange<Int>, of time: Ticks) -> Ticks {
+    Ticks(time.microseconds / 100) * UInt64(range.lowerBound + below(range.count))
+  }
+
+  /// Lets the run last until this time. A run that checks only safety also ends then.
+  private mutating func end(at time: Ticks) {
+    guard mayLengthen else { return }
+    if time > edited.duration { return edited.lengthen(by: time - edited.duration) }
+    var shorter = edited
+    shorter.duration = time
+    if !demandsProgress, scenario.hasNoFaults, (try? shorter.validated()) != nil {
+      edited = shorter
+    }
+  }
+
+  /// Two servers cannot reach each other, so each may lead. Returns the others, which hear both.
+  @discardableResult
+  mutating func cutLink(
+    among servers: [NodeID], from start: Ticks = .zero, _ shape: Partition.Shape = .symmetric
+  ) -> NodeSet {
+    var nodes = servers
+    random.shuffle(&nodes)
+    let other = Fault.Separation(from: [NodeSet(nodes.dropFirst().prefix(1))], shape)
+    add(Fault(.partition(other), of: NodeSet(nodes.prefix(1)), from: start, until: edited.duration))
+    return NodeSet(nodes.dropFirst(2))
+  }
+
+  /// The servers that two quorums share restart after each message of one type.
+  mutating func addForgetfulVoters() {
+    let type = profile.messageTypes[turn % profile.messageTypes.count]
+    end(at: startup * pick([2, 2, 4]))
+    add(
+      Fault(
+        .crash, of: cutLink(among: servers), after: .init(.message(type), nth: 1...8), for: instant)
+    )
+  }
+
+  /// A server is away while the others work, catches up, and then restarts.
+  mutating func addLaggard() {
+    let (node, back) = (pick(servers), draw(percent: 150...300, of: startup))
+    let again = back + draw(percent: 200...2_000, of: hop)
+    end(at: again + hop * 12)
+    guard addOutage(of: [node], from: draw(percent: 0...50, of: back), until: back) else { return }
+    addRestart(of: [node], at: again, for: instant)
+    guard !schema.operatorRequests.isEmpty else { return }
+    addOperatorRequest(
+      turn % schema.operatorRequests.count, at: back - hop * pick([1, 4]), to: nil)
+  }
+
+  /// The leader works, is away until its successor has worked too, and returns.
+  mutating func addSleepingLeader() {
+    var trigger = Fault.Trigger(pick(profile.leaderEvents).kind)
+    trigger.delay = draw(percent: 0...120, of: startup)
+    let length = draw(percent: 120...250, of: max(startup, drawTimeout()))
+    end(at: startup + trigger.delay + length + hop * 12)
+    let effects = (chance(50) ? [.pause()] : []) + drawOutages(.init(from: [scenario.serverNodes]))
+    _ = effects.contains { add(Fault($0, of: scenario.serverNodes, after: trigger, for: length)) }
+  }
+
+  /// In each of the first rounds, some servers miss one sender. The last one stays unheard.
+  mutating func addThinRounds() {
+    let count = 2 + UInt64(below(5))
+    end(at: max(scenario.duration, drawTimeout() * (count + 4)))
+    if chance(twins.isEmpty ? 10 : 40) {
+      muteLeader(ofFirst: count)
+    } else {
+      muteOneSenderInEach(of: count)
+    }
+  }
+
+  /// Makes every message about as slow as a timeout.
+  ///
+  /// That is like shorter timeouts, but it keeps their proportions, on which a lease may rely.
+  mutating func shortenTimeouts() {
+    let delay = draw(percent: 15...100, of: drawTimeout())
+    var slow = Reordering(chance: .always, by: delay)
+    slow.upTo = delay * 2
+    guard addToAllLinks(.reorder(slow)), mayLengthen else { return }
+    edited.lengthen(by: min(delay * 16, scenario.duration * 4))
+  }
+
+  /// Copies of messages arrive timeouts late, while one server after the other is away.
+  mutating func addOldCopies() {
+    let timeout = min(drawTimeout(), Ticks(scenario.duration.microseconds / 8))
+    var late = Reordering(
+      chance: Probability(percent: pick([30, 50])), by: Ticks(timeout.microseconds / 2))
+    late.upTo = timeout * 4
+    guard addToAllLinks(.duplicate(.always)), addToAllLinks(.reorder(late)) else { return }
+    var time = drawTime()
+    for node in servers.prefix(3) {
+      let length = draw(percent: 200...400, of: timeout)
+      end(at: max(time + length + timeout * 2, edited.duration))
+      addOutage(of: [node], from: time, until: time + length)
+      time = time + length + draw(percent: 0...200, of: timeout)
+    }
+  }
+
+  /// Some disks hang while their nodes go on. The nodes then crash with those writes pending.
+  mutating func addDiskStall() {
+    let (nodes, start) = (chance(30) ? scenario.serverNodes : someServers(), drawStartOfStory())
+    let length = hop * 2 * logUniform(upTo: 8)
+    end(at: start + length * 3 + startup * 2)
+    for store in stores {
+      add(
+        Fault(
+          .store(.delay, of: store, by: length), of: nodes, from: start, until: start + length * 2))
+    }
+    addRestart(of: nodes, at: start + length - instant, for: pick([instant, length]))
+  }
+
+  /// All servers crash at once. Some may return late, so that the others must do without them.
+  mutating func addPowerLoss() {
+    let (time, late) = (drawStartOfStory(), chance(50) ? someServers() : [])
+    let absence = late.isEmpty ? .zero : max(startup, drawTimeout()) * 2
+    end(at: time + absence + startup * 2)
+    addRestart(of: scenario.serverNodes.subtracting(late), at: time, for: instant)
+    addRestart(of: late, at: time, for: absence)
+  }
+
+  /// The time of an early event, so that the run stays short.
+  private mutating func drawStartOfStory() -> Ticks {
+    let end = (startup * 3).microseconds
+    return Ticks(pick(profile.times.filter { $0 <= end }) + 1)
+  }
+}

@@ -1,0 +1,169 @@
+import Host
+public import NocturneKit
+package import Outcomes
+package import Reporting
+import Simulation
+
+/// All that a hunt has learnt so far. It can be saved, resumed, and merged with other shards.
+@Canonical
+public struct HuntState: Canonical {
+  /// The faults that a case lists, and its runs that had them all.
+  @Canonical
+  struct OwnFaults: Canonical {
+    var runs: UInt64 = 0
+    var faults: [ListedFault] = []
+  }
+
+  package var report: HuntReport
+  /// The number of the next run.
+  var next: UInt64
+  /// The wall-clock time of the runs so far.
+  package internal(set) var milliseconds: UInt64 = 0
+  var work: WorkShares.Counts
+  /// The runs that have shown a bug which is not known.
+  var failedRuns: UInt64 = 0
+  /// By case.
+  private var listed: [OwnFaults]
+  /// For each subject, the first reason why a run has left it unchecked.
+  private var doubts: [Requirement] = []
+  /// The properties that were still pending when the scenario's `limits` ended a run.
+  private var undecided: [String] = []
+  /// Whether a run that demands progress has come to its end.
+  private var hasEndedWholeRun = false
+
+  init(_ report: HuntReport, next: UInt64, work: WorkShares.Counts, caseCount: Int) {
+    (self.report, self.next, self.work) = (report, next, work)
+    listed = Array(repeating: OwnFaults(), count: caseCount)
+  }
+
+  package mutating func doubt(_ gap: Requirement?) {
+    if let gap, doubts.allSatisfy({ $0.subject != gap.subject }) { doubts.append(gap) }
+  }
+
+  /// Adds the runs of another shard of the same hunt.
+  package mutating func merge(_ other: Self) {
+    report.merge(other.report)
+    for (index, own) in zip(listed.indices, other.listed) {
+      listed[index].runs += own.runs
+      ListedFault.merge(own.faults, into: &listed[index].faults)
+    }
+    for gap in other.doubts { doubt(gap) }
+    undecided = (undecided + other.undecided).withoutDuplicates
+    hasEndedWholeRun = hasEndedWholeRun || other.hasEndedWholeRun
+  }
+
+  /// The things that the scenario asks for, and that no run has checked.
+  func gaps(in cases: [HuntedCase]) -> [Requirement] {
+    let vacuous = report.coverage.unreached(.property)
+    let all = zip(cases, listed).flatMap { hunted, own -> [Requirement] in
+      let scenario = hunted.scenarioCase.scenario
+      func isExcused(_ subject: String) -> Bool {
+        scenario.expectations.contains {
+          $0.verdicts?.contains(.vacuous) != false && ($0.subject + ".").hasPrefix(subject + ".")
+        }
+      }
+      // `--spec` takes every module of a system, and a scenario need not reach them all.
+      let idleSpecs = hunted.specs.allSatisfy(vacuous.contains) ? hunted.specs : []
+      let unused = (scenario.namedProperties + idleSpecs).filter {
+        vacuous.contains($0) && !isExcused($0)
+      }
+      return scenario.lackOfCorrectServers()
+        + unused.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
+        + own.faults.compactMap { $0.gap(after: own.runs) }.filter { !isExcused($0.subject) }
+    }
+    let open = undecided.map {
+      Requirement(
+        $0,
+        uncheckedBecause:
+          Interrupt.isRequested
+          ? "\($0) was still pending at the interrupt"
+          : "\($0) was still pending when a run reached a limit; raise 'limits', or lower 'settle'")
+    }
+    let lacksProgress =
+      !hasEndedWholeRun && report.reducedRuns > 0
+      && cases.contains(where: \.checks.progress)
+    let progress = Requirement(
+      "progress", uncheckedBecause: "no run that demands progress came to its end")
+    return (doubts + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
+  }
+
+  /// Lists the strategies, and everything that the runs should reach.
+  mutating func listTargets(of hunted: HuntedCase, among cases: [HuntedCase]) {
+    for strategy in hunted.strategies
+    where !report.strategies.contains(where: { $0.name == strategy.rawValue }) {
+      report.strategies.append(.init(name: strategy.rawValue))
+    }
+    for skipped in hunted.skipped
+    where !cases.contains(where: { $0.strategies.contains { $0.rawValue == skipped.name } }) {
+      report.skip(skipped.name, because: skipped.value)
+    }
+    let (scenario, schema) = (hunted.scenarioCase.scenario, hunted.schema)
+    report.coverage.add(.case, [hunted.scenarioCase.name], areReached: false)
+    report.coverage.add(
+      .checked, schema.properties.filter { !schema.publishedProperties.contains($0) },
+      areReached: false)
+    report.coverage.add(.checked, scenario.properties, areReached: true)
+    report.coverage.add(.property, hunted.specs, areReached: false)
+    report.coverage.add(.leftOut, hunted.leftOut, areReached: false)
+    report.coverage.add(
+      .property, scenario.properties.filter { !hunted.leftOut.contains($0) }, areReached: false)
+    report.coverage.add(.fact, schema.emittedFacts.flatMap(schema.formulaNames), areReached: false)
+    report.coverage.add(.message, hunted.schema.messages, areReached: false)
+    report.coverage.add(.fault, hunted.allowedFaults.map(\.name), areReached: false)
+    if scenario.faultModel.isByzantine {
+      report.coverage.add(
+        .behaviour, schema.behaviours.filter(\.isAvailable).map(\.name), areReached: false)
+    }
+    report.reductions =
+      (report.reductions + (hunted.reduced?.changes ?? [])).withoutDuplicates
+  }
+
+  mutating func countCoverage(of run: HuntedRun, _ hunted: HuntedCase, at index: Int) {
+    if run.refusal == nil {
+      report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
+    }
+    report.coverage.add(.omitted, run.omitted, areReached: false)
+    if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
+    for gap in [run.gapAfterByzantinePanic, run.gapAfterPause, run.doubt] { doubt(gap) }
+    if run.gapAfterPause != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
+    if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
+      report.taskPauseRuns += 1
+    }
+    if run.isReduced { report.reducedRuns += 1 }
+    if run.isAudited { report.auditedRuns += 1 }
+    for refusal in run.untried { report.skip(refusal.name, because: refusal.value) }
+    report.coverage.add(.property, run.undecided, areReached: true)
+    undecided += run.undecided.filter { !undecided.contains($0) }
+    report.coverage.add(.progress, run.undemanded, areReached: false)
+    guard let record = run.record else { return }
+    if !run.isReduced, record.ending.limit == nil { hasEndedWholeRun = true }
+    // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
+    let own = record.listedFaults.filter { hunted.listedFaults.contains($0.name) }
+    ListedFault.merge(own, into: &listed[index].faults)
+    if own.count >= hunted.listedFaults.count { listed[index].runs += 1 }
+    doubt(record.standstill.map { Requirement("the run", uncheckedBecause: $0) })
+    report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
+    report.spinPlaces = (report.spinPlaces + record.spinPlaces).withoutDuplicates
+    if record.progress?.needed ?? .zero > .zero { report.continuedRuns += 1 }
+    report.progress = ProgressBound.merging([report.progress, record.progress])
+    report.coverage.isMeasured = true
+    let decided = record.properties.filter {
+      ![.vacuous, .inconclusive].contains($0.result.verdict)
+    }
+    // Other parameters can make further properties apply.
+    report.coverage.add(.checked, decided.map(\.name), areReached: true)
+    report.coverage.add(.property, decided.map(\.name), areReached: true)
+    let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
+    for names in facts.map({ hunted.schema.formulaNames(of: $0.0) }) {
+      report.coverage.add(.fact, names, areReached: true)
+      if names.count > 1 { report.coverage.add(.uncounted, names, areReached: false) }
+    }
+    report.coverage.add(.message, record.messages.byType.map(\.label), areReached: true)
+    let behaviours = run.scenario?.byzantine.flatMap(\.behaviours) ?? []
+    report.coverage.add(.behaviour, behaviours.map(\.kind), areReached: true)
+    for fault in record.faults {
+      report.coverage.add(.fault, [fault.kind], areReached: fault.effective > 0)
+    }
+  }
+
+}
