@@ -129,7 +129,7 @@ struct FieldEffectTests {
   /// Fields that name, select or check runs. The tests of cases, draws and commands cover them.
   private static let outsideRuns = [
     "name", "about", "seeds", "draw", "canary", "check", "cases", "sweep", "expect", "paper",
-    "scaling", "requireCoverage", "assumes",
+    "scaling", "requireCoverage", "assumes", "bug",
   ]
 
   private static func overrides(_ text: String) -> [CommandLineOverride] {

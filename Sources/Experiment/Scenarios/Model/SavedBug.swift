@@ -13,7 +13,7 @@ public struct SavedBug: Hashable, Sendable {
     case duplicate = "a duplicate"
     case loss = "a lost message"
     case delay = "a delay"
-    /// Stands for both in a violation of safety, which cannot tell them apart.
+    /// Stands for both in a violation of safety, which cannot distinguish them.
     case lossOrDelay = "a lost or late message"
   }
 

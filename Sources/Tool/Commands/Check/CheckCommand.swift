@@ -66,6 +66,7 @@ struct CheckCommand {
         failures.append(error)
         continue
       }
+      documents[index].huntCommand = (job.subject as? ScenarioCheckTarget)?.huntCommand
       // The verdict is printed even if a file cannot be written.
       do { try save(counterexamples, of: job, &documents[index]) } catch { failures.append(error) }
       let writer = writers[index]

@@ -53,10 +53,11 @@ final class HuntJournal {
   private func resumePoint(of stored: StoredHunt) throws(RunFailure) -> HuntState? {
     // A finished shard resumes at its end, so that a user can submit all shards again.
     let isReusable = part != nil && stored.record.state.report.childFailure == nil
-    guard let state = stored.record.resumePoint ?? (isReusable ? stored.record.state : nil) else {
+    guard var state = stored.record.resumePoint ?? (isReusable ? stored.record.state : nil) else {
       return nil
     }
     guard let change = stored.change(to: plan, settings, code: try code.digest()) else {
+      state.report.cpuUs = nil
       console.writeErrorLine("note: resuming after \(state.report.runs) runs, from \(stored.path)")
       return state
     }

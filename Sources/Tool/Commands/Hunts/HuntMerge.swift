@@ -77,7 +77,11 @@ extension Invocation {
           "--out", arguments.operands[0],
         ])
     }
-    return (whole, input, next)
+    let folder = Path.join(arguments.resultsFolder, whole.key)
+    return (
+      whole, input,
+      next ?? (arguments.has(.report) ? nil : CommandLineText.shellLine(["report", folder]))
+    )
   }
 }
 

@@ -125,7 +125,7 @@ extension ScenarioRun {
     }
     if let reason = Interrupt.isRequested ? "it was interrupted" : input.endChildren().first?.reason
     {
-      console.writeErrorLine("the shard must be repeated, because \(reason)")
+      console.writeErrorLine("this run of the shard cannot be merged, because \(reason)")
       (shard.isStopped, shard.replay) = (true, failed?.replay)
     }
     let path =

@@ -1,7 +1,7 @@
 import NocturneKit
 
 extension Scenario {
-  /// The kinds of fault that it has. Only progress can tell a lost message from a late one.
+  /// The kinds of fault that it has. Only progress distinguishes a lost message from a late one.
   func kindsOfFault(forProgress: Bool) -> [SavedBug.Need] {
     SavedBug.Need.allCases.filter { removing($0, forProgress: forProgress) != nil }
   }

@@ -91,7 +91,6 @@ package struct CheckJob {
     var document = ModelCheckReport(
       record, command: ShellQuoting.commandLine(CommandLineText.command(["check"] + arguments)))
     document.chosenProperties = options.properties
-    document.huntCommand = (subject as? ScenarioCheckTarget)?.huntCommand
     document.largerCommand = (subject as? ModelCheckTarget)?.arguments(beyond: record).map {
       command(with: $0)
     }
