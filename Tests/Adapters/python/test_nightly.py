@@ -129,6 +129,7 @@ class StoredHuntTests(NightlyTest):
         results = self.folder.glob("results/*/shards/*/shard*/result.json")
         return sum(json.loads(each.read_text())["runs"] for each in results)
 
+    @slow
     def test_a_resumed_hunt_ends_like_an_undisturbed_one(self):
         # The file lets the test keep a hunt slow, without changing its code.
         pause = "__import__('time').sleep(0.02 * __import__('os').path.exists('slow'))"

@@ -102,7 +102,8 @@ class UncheckedTests(NodeTest):
         self.write(JOB, "n: 2", after="time.sleep(600)")
         self.unchecked("did not end", "run", "n.yaml", "--node-timeout", "2 s")
         self.assertIn(
-            "not written", self.text(2, "run", "n.yaml", "--shard", "1/1", "--node-timeout", "2 s")
+            "cannot be merged",
+            self.text(2, "run", "n.yaml", "--shard", "1/1", "--node-timeout", "2 s"),
         )
 
     def test_a_formula_that_is_never_exercised(self):

@@ -85,6 +85,19 @@ struct HuntTests {
     }
   }
 
+  @Test("A hunt that resumes from a saved state ends like an undisturbed one")
+  func resuming() throws {
+    let selection = try ScenarioSelection(
+      "signed-vote", "broken", nil, ["byzantine": "[]"], nil, checksSpecs: false)
+    let (input, options) = (try runner.load(selection, command: "hunt"), HuntOptions(runs: runs))
+    var saved: [[UInt8]] = []
+    let whole = try runner.hunt(
+      input, options: options, onBatch: { saved.append($0.canonicalBytes) })
+    let middle = try HuntState(canonicalBytes: saved[saved.count / 2])
+    try #require((1..<runs).contains(middle.report.runs) && !whole.report.violations.isEmpty)
+    #expect(try runner.hunt(input, options: options, from: middle) == whole)
+  }
+
   @Test("A sample of the ledgers is audited, and a failed audit is a violation")
   func audit() throws {
     let folder = try TemporaryFolder()
