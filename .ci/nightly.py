@@ -132,6 +132,7 @@ def main(program):
         Path("bugs").mkdir()
         Path("nocturne").symlink_to(program)
         os.environ.update(PATH=f"{folder}:{os.environ['PATH']}:/usr/sbin", HUNT_TIME="12 s")
+        os.environ["PYTHONPATH"] = str(ROOT / "Sources/Adapters/python")
         shell("actionlint hunt.yml")
         start_slurm(folder, stack)
         second_night(first_night())

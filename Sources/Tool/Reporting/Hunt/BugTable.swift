@@ -37,14 +37,14 @@ struct BugTable {
     let shown = rows.prefix(isWhole ? .max : rows.count { $0.bug != nil } + 3)
     let columns: [Table.Column<Row>] = [
       .left("status", \.status.rawValue),
-      .left("bug") { isWhole ? $0.title : $0.bug?.title ?? Text.truncated($0.title, to: 40) },
+      .left("bug") { isWhole ? $0.title : Text.truncated($0.bug?.title ?? $0.title, to: 40) },
       .left("needs", \.needsText),
       .count("failing runs") { $0.bug?.runs ?? 0 },
       .right("first in run") {
         $0.bug.flatMap { $0.firstRun > 0 ? "\(commas: $0.firstRun)" : nil }
       },
     ]
-    if !rows.isEmpty { Table(shown, columns).whenTooWide(.dropColumns) }
+    if !rows.isEmpty { Table(shown, columns).whenTooWide(isWhole ? .keep : .dropColumns) }
     Block.indented { Block.more(rows.count - shown.count, " that are no longer found") }
     Block.gap
     for file in report.noLongerFound where file.isKnown {

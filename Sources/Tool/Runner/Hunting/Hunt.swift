@@ -112,11 +112,15 @@ struct Hunt {
       return (caseIndex, run, written == nil ? draws[index].arm : nil)
     }
     for result in runs where state.next <= last {
-      // A scheduler's signal reaches the user's program too, and that end is no bug.
-      if let (index, run, arm) = result, run.childFailure == nil || !Interrupt.isRequested {
+      if let (index, run, arm) = result {
+        let before = state
         shares.count(run.work, for: arm, in: &state.work)
         state.countCoverage(of: run, cases[index], at: index)
         countResult(of: run, cases[index])
+        // The signal may reach this process a little later than the user's program.
+        if run.record?.isSpoiledByInterrupt ?? (run.childFailure != nil && Interrupt.isRequested) {
+          state = before
+        }
       }
       state.next += options.shard.count
     }

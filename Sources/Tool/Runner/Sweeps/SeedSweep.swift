@@ -1,3 +1,4 @@
+import TemporalLogic
 package import NocturneKit
 import Host
 package import Outcomes
@@ -46,7 +47,7 @@ package struct SeedSweep: Sendable {
         // A failed child ends the sweep, because each further failure might take a whole timeout.
         if case .failure(.trap(let failure)) = result { return traps + [failure] }
         if let record = try result.get() {
-          if body(record) { failures += 1 }
+          if !record.isSpoiledByInterrupt, body(record) { failures += 1 }
         } else {
           traps.append(run.locateTrap(seed: seeds.first + ran, crypto: crypto))
           failures += 1
@@ -84,5 +85,16 @@ package struct SeedSweep: Sendable {
       if case .failure = result { hasFailed.store(true, ordering: .relaxed) }
       return result
     }
+  }
+}
+
+extension RunRecord {
+  /// Whether the signal that stops this command seems to have ended the user's program in this run.
+  /// A scheduler sends it to all processes of a job, and that is no bug.
+  var isSpoiledByInterrupt: Bool {
+    Interrupt.isRequested
+      && properties.contains {
+        $0.result.violation?.signature?.starts(with: /your program (was killed|exited)/) == true
+      }
   }
 }
