@@ -55,6 +55,8 @@ extension Simulator {
     record.ending = ending
     record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }
     (record.properties, record.specs) = (verdicts(at: end, ending), nodes.specResults)
+    // The violation is the run's answer, so the other properties are no open questions.
+    if ending == .violation { record.properties.removeAll { $0.result.verdict == .inconclusive } }
     if ending == .eventLimit { record.measured.standstill = describeStandstill() }
     let faults = plan.faults
     let declared = faults.coalitions.reduce(NodeSet(faults.twins.map(\.node))) { $0.union($1) }

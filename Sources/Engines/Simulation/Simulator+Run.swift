@@ -54,6 +54,8 @@ extension Simulator {
     return true
   }
 
+  func stopAtViolation() { (exceededLimit, eventBudget) = (exceededLimit ?? .violation, 0) }
+
   var eventsInThisInstant: UInt64 { max(recorder.events, instant.firstEvent) - instant.firstEvent }
 
   /// Returns the reason why the run ends although the event queue is not empty.

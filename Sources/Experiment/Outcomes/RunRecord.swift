@@ -49,6 +49,8 @@ public struct RunRecord: HasMeasurements {
     case memoryLimit = "memory-limit"
     /// The process that hosts the nodes aborted, or did not finish a step.
     case nodeFailure = "node-failure"
+    /// A property was violated, and the run was planned to stop there.
+    case violation
 
     /// The key under `limits:` that stopped the run; nil if it ended normally.
     public var limit: String? {
@@ -56,12 +58,12 @@ public struct RunRecord: HasMeasurements {
       case .eventLimit: "events"
       case .memoryLimit: "memory"
       case .timeLimit: "virtualTime"
-      case .quiet, .duration, .schedule, .nodeFailure: nil
+      case .quiet, .duration, .schedule, .nodeFailure, .violation: nil
       }
     }
 
     /// Whether the run was cut short. Pending properties are then inconclusive.
-    public var reachedLimit: Bool { limit != nil || self == .nodeFailure }
+    public var reachedLimit: Bool { limit != nil || self == .nodeFailure || self == .violation }
   }
 }
 

@@ -77,11 +77,15 @@ class BugFolderTests(NightlyTest):
         self.keep("--fail-fast", "1")
         (file,) = (self.folder / "bugs").iterdir()
         file = file.rename(file.with_suffix(".yml"))
-        for text in [file.read_text().partition("\nbug:")[0], "<<<<<<< HEAD\n", ""]:
+        whole = file.read_text()
+        cut = [whole.rpartition(start)[0] for start in ("\nbug:", "\n  known:")]
+        for text in [*cut, "<<<<<<< HEAD\n", ""]:
             file.write_text(text)
             self.assertIn(f"bugs/{file.name}:", self.text(65, *HUNT, "--bugs", "bugs"))
             self.text(65, "run", "bugs")
             self.assertEqual(file.read_text(), text)
+        file.with_suffix(".original.yaml").write_text(whole)
+        self.assertIn(f"bugs/{file.name}:", self.text(65, "run", "bugs"))
 
     def test_further_seeds_agree_with_a_plain_sweep(self):
         self.keep()

@@ -70,6 +70,7 @@ struct EndingTests {
     #expect(run(10, false).record.ending == .eventLimit)
     #expect(run(10, false).record.events == 10)
     #expect(run(10, false).log(0).last == "100: 2 from 1")
+    #expect(run(12, true).record.ending == .violation)
     #expect(run(12, true).record.events == 11)
     #expect(run(12, true).log(0).last == "100: 3 from 1")
   }

@@ -27,7 +27,7 @@ struct SpecMonitors<N: Node> {
       guard var mismatch = monitors[index].mismatch else { continue }
       (mismatch.seed, mismatch.step) = (simulator.plan.seed, simulator.recorder.events)
       (results[index].firstMismatch, mismatchTimes[index]) = (mismatch, simulator.now)
-      if canEndRun, simulator.plan.stopsAtViolation { simulator.eventBudget = 0 }
+      if canEndRun, simulator.plan.stopsAtViolation { simulator.stopAtViolation() }
     }
   }
 

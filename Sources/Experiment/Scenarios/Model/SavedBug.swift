@@ -24,14 +24,12 @@ public struct SavedBug: Hashable, Sendable {
   /// The number of seeds that are tried if the file's own seed passes.
   public package(set) var furtherSeeds = 100
   /// Whether the user has accepted the bug, so that it does not fail a build.
-  public var isKnown: Bool { mark == true }
-  private var mark: Bool?
+  public private(set) var isKnown = false
 
   private init() {}
 
-  /// Creates a section that has `known: false`, so that the user sees where the mark goes.
   package init(property: String, panic: String?, needs: [Need]) {
-    (self.property, self.panic, self.needs, mark) = (property, panic ?? "", needs, false)
+    (self.property, self.panic, self.needs) = (property, panic ?? "", needs)
   }
 
   static let type = FieldType.mapping("a saved bug", Self()) {
@@ -43,7 +41,8 @@ public struct SavedBug: Hashable, Sendable {
       .about("The kinds of fault that it needs.")
     Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
       .about("How many other seeds are tried if the file's own seed passes.")
-    Field("known", \.mark, .boolean, ifNil: "false")
+    // The last line of a saved file. Because it is required, a file that is cut off is refused.
+    Field("known", \.isKnown, .boolean, .required)
       .about("Whether you have accepted the bug, so that it does not fail the build.")
   }
 }

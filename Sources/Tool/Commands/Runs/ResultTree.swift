@@ -85,7 +85,7 @@ struct ResultTree {
     } else if !results.contains(where: {
       $0.plan.identity == plan.identity && $0.plan.name == plan.name
     }) {
-      report.missing = ["the shards are not merged"]
+      report.missing = ["'\(plan.name)' (its shards are not merged)"]
     }
     if !report.isComplete { gaps.append(MergedRun(report: report, plan: plan, path: path)) }
   }

@@ -63,7 +63,8 @@ struct RunCommand {
   mutating func enqueueOperand(_ word: String, at position: Int) {
     let isFolder = ScenarioLocator.resolvePath(word) == nil && FileSystem.kind(of: word) == .folder
     do throws(RunFailure) {
-      let paths = isFolder && arguments.exports.isEmpty ? try BugFolder.paths(in: word) : []
+      let paths =
+        isFolder && arguments.exports.isEmpty ? try BugFolder.paths(in: word, systems) : []
       if paths.isEmpty { return loadAndEnqueueScenario(word, at: position, isInFolder: false) }
       if arguments.has(.shard) {
         throw .optionError(

@@ -328,6 +328,7 @@ extension CaseReport {
         case .timeLimit: "at the limit on virtual time"
         case .memoryLimit: "at the limit on memory"
         case .nodeFailure: "when a node aborted or hung"
+        case .violation: "at the violation"
         }
       return endings.count == 1 ? reason : "\(commas: count.runs) \(reason)"
     }

@@ -14,18 +14,24 @@ package struct BugFolder: Sendable {
   /// The paths of the YAML files in a folder, at any depth.
   ///
   /// A shrunk run beside its original is left out, because it lists the steps of the old code.
-  package static func paths(in folder: String) throws(RunFailure) -> [String] {
+  ///
+  /// - Throws: If the folder cannot be read, or if a file that is left out is no valid scenario.
+  package static func paths(in folder: String, _ systems: Registry<SystemEntry>)
+    throws(RunFailure) -> [String]
+  {
     let names: [String]
     do { names = try FileSystem.entryNames(in: folder) } catch { throw .file(error) }
     var found: [String] = []
     for name in names where !name.hasPrefix(".") {
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path, followsLink: false) == .folder {
-        found += try paths(in: path)
-      } else if let stem = name.wholeMatch(of: /(.*)\.ya?ml/)?.1,
-        !names.contains(stem + originalSuffix)
-      {
-        found.append(path)
+        found += try paths(in: path, systems)
+      } else if let stem = name.wholeMatch(of: /(.*)\.ya?ml/)?.1 {
+        if names.contains(stem + originalSuffix) {
+          _ = try LoadedScenario(ScenarioSelection(path), systems, command: "replay")
+        } else {
+          found.append(path)
+        }
       }
     }
     return found
@@ -34,7 +40,7 @@ package struct BugFolder: Sendable {
   /// - Throws: If a file is no saved failure of a system that `hunted` has.
   package init(_ path: String, for hunted: LoadedScenario) throws(RunFailure) {
     self.path = path
-    files = try Self.paths(in: path).map { file throws(RunFailure) in
+    files = try Self.paths(in: path, hunted.systems).map { file throws(RunFailure) in
       let input = try LoadedScenario(ScenarioSelection(file), hunted.systems, command: "replay")
       let bug = try input.requireBug()
       let system = input.cases[0].scenario.system

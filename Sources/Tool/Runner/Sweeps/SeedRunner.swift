@@ -49,13 +49,6 @@ package struct SeedRunner: Sendable {
       case .child(let failure): throw .trap(failure)
       }
     }
-    // A saved failure ends at its violation, which the simulator reports as a limit.
-    if drawn.scenario.bug != nil, outcome.record.ending == .eventLimit,
-      outcome.record.properties.contains(where: { $0.result.verdict == .violated })
-    {
-      outcome.record.ending = .duration
-      outcome.record.properties.removeAll { $0.result.verdict == .inconclusive }
-    }
     outcome.record.drawn = drawn.drawn.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     if let phase = drawn.scenario.liveness, phase.isDeadlineComputed {
       outcome.record.computed = [
