@@ -15,10 +15,17 @@ public protocol Node: Canonical {
   ///
   /// A client names its open requests here, so that a property need not demand their completion.
   var factsWhenStopped: [S.Fact] { get }
+
+  /// Returns the node's operating system if only its process crashes now. Nil by default.
+  ///
+  /// The result takes the node's place, and gets the next start. Until then, it gets its own timers
+  /// and the messages of ``System/isForKernel(_:)``. The model checker does not call this.
+  func kernelAfterCrash(_ context: inout Context<S>) -> Self?
 }
 
 extension Node {
   public var factsWhenStopped: [S.Fact] { [] }
+  public func kernelAfterCrash(_ context: inout Context<S>) -> Self? { nil }
 }
 
 /// An event that a node handles in one step.

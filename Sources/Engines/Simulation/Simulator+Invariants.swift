@@ -14,7 +14,7 @@ extension Simulator {
     }
     precondition(!host.isRunning && host.busyCores == 0, "a node that is down does no work")
     precondition(host.inputQueue.count == 0, "a crash loses the waiting inputs")
-    precondition(timers.active[index].isEmpty, "a crash cancels the timers")
+    precondition(host.hasKernel || timers.active[index].isEmpty, "a crash cancels the timers")
   }
 
   func assertInvariants(isAtRest: Bool) {

@@ -91,7 +91,7 @@ extension Simulator {
 
   /// Records an input and passes it to its node, or queues it until the node is ready.
   func handleOrQueueInput(_ entry: EventQueue.Entry) {
-    if !canHandleInput(entry.to) { return queueInput(entry) }
+    if !canHandleInput(entry.to), !isForKernel(entry) { return queueInput(entry) }
     switch EventClass(order: entry.order) {
     case .delivery:
       if hasConnections, !takeFromConnection(entry) { return }
@@ -116,6 +116,13 @@ extension Simulator {
   @inline(__always)
   func canHandleInput(_ host: UInt16) -> Bool {
     hosts[Int(host)].blockedBy.rawValue == 0
+  }
+
+  /// Whether the operating system of a crashed node takes this input.
+  private func isForKernel(_ entry: EventQueue.Entry) -> Bool {
+    let (host, kind) = (Int(entry.to), EventClass(order: entry.order))
+    guard hosts[host].hasKernel, hosts[host].blockedBy.contains(.down) else { return false }
+    return kind == .timer || kind == .delivery && nodes.isForKernel(message: entry.slot)
   }
 
   /// Queues an input for a busy or paused node. Drops it if the node is down.

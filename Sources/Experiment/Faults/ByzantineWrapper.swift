@@ -34,6 +34,13 @@ public struct ByzantineWrapper<N: Forging>: Node {
 
   public var factsWhenStopped: [N.S.Fact] { node.factsWhenStopped }
 
+  /// A Byzantine node crashes in silence, so that its behaviours start anew.
+  @_semantics("optimize.sil.specialize.generic.never")
+  public func kernelAfterCrash(_ context: inout Context<N.S>) -> Self? {
+    guard behaviours.isEmpty, let kernel = node.kernelAfterCrash(&context) else { return nil }
+    return Self(kernel, colluders: colluders)
+  }
+
   // These loops use indices, because a closure would get a copy of each behaviour.
   @inlinable
   func hasActiveBehaviour(_ context: borrowing Context<N.S>) -> Bool {

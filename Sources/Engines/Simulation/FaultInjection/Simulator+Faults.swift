@@ -220,10 +220,11 @@ extension Simulator {
     return nodesDown(among: limit.nodes.subtracting([node])).count < limit.count
   }
 
-  /// Crashes a node. Only its durable records survive.
+  /// Crashes a node. Only its durable records survive, and perhaps its operating system.
   func crashNode(_ host: Int, isForGood: Bool) {
     let wasUp = !hosts[host].blockedBy.contains(.down)
     recordFaultEvent(.crash, host: host)
+    if wasUp { nodes.nodeWillCrash(host, self) }
     if isForGood { stopForGood(host, isCrash: true) }
     nodes.observe(.crash, of: host, self)
     nodes.evaluateFormulas(self)
@@ -240,7 +241,7 @@ extension Simulator {
     meter.nodes[host].modes.interrupt(by: .down, at: now)
     for store in stores[host].indices { stores[host][store].crash(at: now, &tally) }
     while let entry = hosts[host].inputQueue.popFirst() { discardInput(entry) }
-    nodes.resetState(of: host, identity: hosts[host].identity)
+    nodes.resetState(of: host, self)
     // A new incarnation cancels pending writes and steps.
     hosts[host].incarnation += 1
     closeConnections(of: host)

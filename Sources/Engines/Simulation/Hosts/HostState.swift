@@ -19,6 +19,8 @@ struct HostState {
   var blockedBy: BlockingReasons = .down
   /// Whether the node has handled its start. A pause can delay that.
   var isRunning = false
+  /// While the node is down: whether its operating system has outlived the crash.
+  var hasKernel = false
   /// After a crash, the label of the fact by which the node will say that it has recovered.
   var recoveryFact: UInt8?
   var cores: UInt16

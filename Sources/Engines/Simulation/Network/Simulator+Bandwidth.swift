@@ -63,7 +63,7 @@ extension Simulator {
     let ready = transfer.firstByte.microseconds < now ? .init(Ticks(now)) : transfer.firstByte
     // A node that is down does not start to receive.
     if !isScripted, transfer.downlink == nil,
-      hosts[transfer.receiver].blockedBy.contains(.down),
+      hosts[transfer.receiver].blockedBy.contains(.down), !hosts[transfer.receiver].hasKernel,
       bandwidth.uplinkAndDownlinkRates(from: transfer.sender, to: transfer.receiver).downlink > 0
     {
       transfer.interruption = (ready, true)

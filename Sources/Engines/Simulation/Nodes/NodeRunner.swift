@@ -27,8 +27,11 @@ protocol NodeRunner: AnyObject {
   func setOperatorTimers(of host: Int, _ simulator: Simulator)
   /// Lets a node learn at once of the start or the end of a task's pause.
   func setTimer(for pause: TaskPause, of host: Int, _ simulator: Simulator)
-  /// Puts a host's node into its initial state.
-  func resetState(of host: Int, identity: NodeID)
+  /// Asks a node whether its operating system outlives the crash. `resetState` must follow.
+  func nodeWillCrash(_ host: Int, _ simulator: Simulator)
+  /// Replaces a host's node by its operating system, or else by its initial state.
+  func resetState(of host: Int, _ simulator: Simulator)
+  func isForKernel(message index: UInt32) -> Bool
   func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter)
 
   func message(at index: UInt32) -> any Labelled

@@ -147,7 +147,7 @@ extension SimulatedNodes {
   ///   - due: The due time of the step's input, in microseconds. A queued input is overdue.
   ///   - step: The step's event number.
   @inline(never)
-  private func performEffects(of host: Int, due: UInt64, step: UInt64, _ simulator: Simulator) {
+  func performEffects(of host: Int, due: UInt64, step: UInt64, _ simulator: Simulator) {
     let count = context.count
     if count == 0 { return }
     for position in 0..<count {

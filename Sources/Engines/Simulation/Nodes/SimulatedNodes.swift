@@ -31,6 +31,8 @@ final class SimulatedNodes<N: Node> {
 
   /// The value of `factsWhenStopped` at each host's latest crash. It may stop for good while down.
   var factsAtCrash = OrderedMap<Int, [S.Fact]>()
+  /// During a crash, what is left of the node. Its effects wait in the context.
+  private var kernel: N?
   var monitors: PropertyMonitors<S.Fact>
   var specs: SpecMonitors<N>
   /// Whether the next step is traced, or checked against a specification.
@@ -84,10 +86,23 @@ extension SimulatedNodes: NodeRunner {
     specs.observe(.crash(node), simulator)
   }
 
-  func resetState(of host: Int, identity: NodeID) {
-    factsAtCrash[host] = states[host].factsWhenStopped
-    states[host] = cluster.members[Int(identity.index)].node
+  func nodeWillCrash(_ host: Int, _ simulator: Simulator) {
+    beginStep(of: host, simulator)
+    context.logLines = []
+    kernel = states[host].kernelAfterCrash(&context)
+    simulator.addToTrace(log: context.logLines.take() ?? [], of: host)
+    // The kernel still sends what the steps in progress have written, so their facts count.
+    if kernel != nil { simulator.checkFacts(of: host, before: .max) }
   }
+
+  func resetState(of host: Int, _ simulator: Simulator) {
+    factsAtCrash[host] = states[host].factsWhenStopped
+    simulator.hosts[host].hasKernel = kernel != nil
+    states[host] = kernel.take() ?? cluster.members[Int(simulator.hosts[host].identity.index)].node
+    performEffects(of: host, due: simulator.now, step: simulator.recorder.events, simulator)
+  }
+
+  func isForKernel(message index: UInt32) -> Bool { S.isForKernel(storedMessage(index)) }
 
   func encodeState(of host: Int, forDigest: Bool, into writer: inout CanonicalWriter) {
     guard forDigest, let digest = driver.digestState else { return writer.encode(states[host]) }
