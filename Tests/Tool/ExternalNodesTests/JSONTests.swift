@@ -42,9 +42,11 @@ struct JSONTests {
   }
 
   @Test func refusesUnknownAndRepeatedFields() throws {
-    #expect(try parse(#"{"b":1}"#).fields("it", ["a", "b"]).map { $0?.number } == [nil, 1])
+    enum Key: String, CaseIterable { case a, b }
+    let field = try parse(#"{"b":1}"#).fields("it", Key.self)
+    #expect(field[.a] == nil && field[.b]?.number == 1)
     for text in [#"{"c":1}"#, #"{"a":1,"a":2}"#, "[]"] {
-      #expect(throws: WireError.self) { try parse(text).fields("it", ["a", "b"]) }
+      #expect(throws: WireError.self) { try parse(text).fields("it", Key.self) }
     }
   }
 }

@@ -20,8 +20,9 @@ public struct ClientEvent: Equatable, Sendable {
 
   private init(_ bytes: [UInt8], after first: ClientEvent?) throws(WireError) {
     line = try JSON(parsing: bytes)
-    let field = try line.fields("an event", ["time", "client", "session", "type", "payload"])
-    guard let time = field[0], let client = field[1], let type = field[3] else {
+    enum Key: String, CaseIterable { case time, client, session, type, payload }
+    let field = try line.fields("an event", Key.self)
+    guard let time = field[.time], let client = field[.client], let type = field[.type] else {
       throw line.error(#"an event needs "time", "client" and "type""#)
     }
     let duration =
@@ -34,9 +35,9 @@ public struct ClientEvent: Equatable, Sendable {
         hint: #"write the seconds since the start, as in 0.25, or a duration, as in "250 ms""#)
     }
     self.client = try Self.readClient(client, after: first)
-    session = try Self.readName(field[2] ?? JSON("main"), "a session")
+    session = try Self.readName(field[.session] ?? JSON("main"), "a session")
     self.type = try Self.readName(type, "a type")
-    payload = field[4] ?? JSON(object: [])
+    payload = field[.payload] ?? JSON(object: [])
     if payload.bytes.count > Self.maxPayloadBytes {
       throw payload.error("a payload has at most 63 KiB", hint: "split the event")
     }

@@ -111,20 +111,33 @@ public struct JSON: Hashable, Sendable {
     return stride(from: 0, to: parts.count, by: 2).map { (parts[$0], parts[$0 + 1]) }
   }
 
-  /// Returns the values of an object's fields, in the order of `names`. Refuses any other field.
-  package func fields(_ what: String, _ names: [StaticString]) throws(WireError) -> [JSON?] {
+  /// Returns the values of an object's fields. Refuses a field that is no case of `Key`.
+  package func fields<Key>(_ what: String, _: Key.Type) throws(WireError) -> Fields<Key> {
     guard isObject else { throw error("\(what) must be an object") }
-    var values = [JSON?](repeating: nil, count: names.count)
-    for (key, value) in members {
-      guard let index = names.firstIndex(where: key.isString) else {
-        throw key.error(
-          "\(what) has no field \(key.text)",
-          hint: "its fields are " + names.map(\.description).joined(separator: ", "))
+    var fields = Fields<Key>()
+    for (name, value) in members {
+      let text = String(decoding: name.bytes.dropFirst().dropLast(), as: UTF8.self)
+      guard Key(rawValue: text) != nil else {
+        throw name.error(
+          "\(what) has no field \(name.text)",
+          hint: "its fields are " + Key.allCases.map(\.rawValue).joined(separator: ", "))
       }
-      guard values[index] == nil else { throw key.error("the field \(key.text) stands twice") }
-      values[index] = value
+      if fields.values.contains(where: { $0.name == text }) {
+        throw name.error("the field \(name.text) stands twice")
+      }
+      fields.values.append((text, value))
     }
-    return values
+    return fields
+  }
+
+  /// The fields of an object, by the cases of an enum.
+  package struct Fields<Key: CaseIterable & RawRepresentable<String>> {
+    fileprivate var values: [(name: String, value: JSON)] = []
+
+    package subscript(key: Key) -> JSON? {
+      let name = key.rawValue
+      return values.first { $0.name == name }?.value
+    }
   }
 }
 

@@ -67,14 +67,15 @@ enum ApplicationReply {
       guard value.isObject else { throw value.error("the views must be an object") }
       self = .views(value.members.map { Named($0.stringValue ?? "", $1) })
     default:
-      let field = try value.fields("\"accept\"", ["writes", "facts"])
-      let writes = try Self.readNamedLists(field[0])
+      enum Key: String, CaseIterable { case writes, facts }
+      let field = try value.fields("\"accept\"", Key.self)
+      let writes = try Self.readNamedLists(field[.writes])
       if writes.contains(where: { $0.value.count > 1 }) {
         throw value.error("a write is a key, and at most one value")
       }
       self = .accept(
         writes.map { ApplicationRow(key: $0.name, value: $0.value.first) },
-        facts: try Self.readNamedLists(field[1]).map { fact throws(WireError) in
+        facts: try Self.readNamedLists(field[.facts]).map { fact throws(WireError) in
           Named(fact.name, try fact.value.map { json throws(WireError) in try json.factDatum() })
         })
     }

@@ -151,30 +151,32 @@ final class Conversation {
     while let line = exchange(input, isTaped: isTaped) {
       do throws(WireError) {
         let json = try JSON(parsing: line)
-        let field = try json.fields(
-          "a reply",
-          [
-            "seq", "do", "state", "choose", "panic", "result", "operation", "readClock",
-            "undescribed", "abstraction", "file", "after", "refused",
-          ])
-        guard field[0]?.number == sequenceNumber else {
-          throw (field[0] ?? json).error(
+        enum Key: String, CaseIterable {
+          case seq, `do`, state, choose, panic, result, operation
+          case readClock, undescribed, abstraction, file, after, refused
+        }
+        let field = try json.fields("a reply", Key.self)
+        guard field[.seq]?.number == sequenceNumber else {
+          throw (field[.seq] ?? json).error(
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
         }
-        if let refusal = try field[12]?.string("\"refused\"") {
+        if let refusal = try field[.refused]?.string("\"refused\"") {
           fail(
             ChildFailure(.invalid, "your program uses what Nocturne cannot simulate: \(refusal)"))
           return nil
         }
-        guard let question = try Question(choose: field[3], file: field[10], after: field[11])
+        guard
+          let question = try Question(
+            choose: field[.choose], file: field[.file], after: field[.after])
         else {
-          if let flag = field[7], flag.boolean == nil {
+          if let flag = field[.readClock], flag.boolean == nil {
             throw flag.error("\"readClock\" must be true or false")
           }
           return Reply(
-            line: line, effects: field[1], state: field[2], undescribed: field[8], panic: field[4],
-            result: field[5], operation: field[6], abstraction: field[9],
-            readsClock: field[7]?.boolean ?? true)
+            line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
+            panic: field[.panic],
+            result: field[.result], operation: field[.operation], abstraction: field[.abstraction],
+            readsClock: field[.readClock]?.boolean ?? true)
         }
         questions += 1
         guard questions <= Self.maxQuestions else {

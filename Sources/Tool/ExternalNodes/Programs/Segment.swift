@@ -40,9 +40,10 @@ struct Segment {
 extension Segment {
   /// Throws if a fault has spoiled the body.
   init(_ kind: Kind, _ body: Payload) throws(WireError) {
-    let field = try body.json.fields("a segment", ["from", "to", "number", "port", "bytes"])
-    self.init(kind: kind, from: field[0]?.number ?? 0, to: field[1]?.number ?? 0)
-    (number, port) = (field[2]?.number ?? 0, field[3]?.number ?? 0)
-    bytes = try field[4]?.hexadecimalBytes() ?? []
+    enum Key: String, CaseIterable { case from, to, number, port, bytes }
+    let field = try body.json.fields("a segment", Key.self)
+    self.init(kind: kind, from: field[.from]?.number ?? 0, to: field[.to]?.number ?? 0)
+    (number, port) = (field[.number]?.number ?? 0, field[.port]?.number ?? 0)
+    bytes = try field[.bytes]?.hexadecimalBytes() ?? []
   }
 }

@@ -14,10 +14,6 @@ struct Declarations: Sendable {
     var hasDeadline: Bool { text.text.contains(/\bwithin\b/) }
   }
 
-  static let fieldNames: [StaticString] = [
-    "implements", "properties", "mutants", "costs", "counters", "gauges", "stages", "phases",
-    "deadline", "tuning", "spec", "notation", "assumes",
-  ]
   private static let ownProperties = [PanicMonitor.name, "Linearizable"]
 
   let settings: [Setting]
@@ -41,9 +37,11 @@ struct Declarations: Sendable {
 
   var propertiesWithDeadline: [String] { formulas.filter(\.hasDeadline).map(\.name) }
 
-  /// - Parameter field: The hello's values for ``fieldNames``.
-  init(_ field: [JSON?], facts: [Proposition], clients: Hello.Clients?) throws(WireError) {
-    settings = try (field[0]?.list("\"implements\"") ?? []).map { json throws(WireError) in
+  init(_ field: JSON.Fields<Hello.Key>, facts: [Proposition], clients: Hello.Clients?)
+    throws(WireError)
+  {
+    settings = try (field[.implements]?.list("\"implements\"") ?? []).map {
+      json throws(WireError) in
       let setting = Setting.allCases[
         try json.word("the setting", among: Setting.allCases.map(\.rawValue))]
       guard setting != .payload || clients.map({ $0.model != .own }) == true else {
@@ -51,55 +49,61 @@ struct Declarations: Sendable {
       }
       return setting
     }
-    formulas = try Hello.readEach(field[1], taken: Self.ownProperties, Self.readFormula)
-    mutants = try Hello.readEach(field[2], taken: ["none"]) { json throws(WireError) in
-      let field = try json.fields("a mutant", ["name", "breaks"])
-      let name = field[0] ?? json
-      return (name, .init(try name.identifier(), breaks: try (field[1] ?? json).identifier()))
+    formulas = try Hello.readEach(field[.properties], taken: Self.ownProperties, Self.readFormula)
+    mutants = try Hello.readEach(field[.mutants], taken: ["none"]) { json throws(WireError) in
+      enum Key: String, CaseIterable { case name, breaks }
+      let field = try json.fields("a mutant", Key.self)
+      let name = field[.name] ?? json
+      return (name, .init(try name.identifier(), breaks: try (field[.breaks] ?? json).identifier()))
     }
-    costs = try Hello.readEach(field[3], Self.readCost)
-    (counters, gauges) = (try Hello.readNames(field[4]), try Hello.readNames(field[5]))
-    stages = try Hello.readNames(field[6], taken: ["reply", "consensus"])
-    phases = try Hello.readNames(field[7])
-    if let json = field[7], !phases.isEmpty, phases.count < 2 || clients == nil {
+    costs = try Hello.readEach(field[.costs], Self.readCost)
+    (counters, gauges) = (
+      try Hello.readNames(field[.counters]), try Hello.readNames(field[.gauges])
+    )
+    stages = try Hello.readNames(field[.stages], taken: ["reply", "consensus"])
+    phases = try Hello.readNames(field[.phases])
+    if let json = field[.phases], !phases.isEmpty, phases.count < 2 || clients == nil {
       throw json.error("the phases divide a client's latency, so they need clients and two names")
     }
-    deadline = try field[8].map { json throws(WireError) in
+    deadline = try field[.deadline].map { json throws(WireError) in
       Ticks(max(1, try json.integer("the deadline")))
     }
     // Otherwise a scenario could set `liveness.within`, and nothing would check it.
-    if let json = field[8], !formulas.contains(where: \.hasDeadline) {
+    if let json = field[.deadline], !formulas.contains(where: \.hasDeadline) {
       throw json.error(
         "no property uses the deadline", hint: "write 'F[<= within after healed]' in a property")
     }
-    tuning = field[9]
+    tuning = field[.tuning]
     integers = try tuning?["integers"].map(Self.range) ?? Payload.safeIntegers
-    assumptions = field[12]
-    isPython = try field[11]?.word("the notation", among: ["json", "python"]) == 1
-    spec = try field[10].map { json throws(WireError) in try SpecDeclaration(json, facts: facts) }
+    assumptions = field[.assumes]
+    isPython = try field[.notation]?.word("the notation", among: ["json", "python"]) == 1
+    spec = try field[.spec].map { json throws(WireError) in try SpecDeclaration(json, facts: facts)
+    }
   }
 
   private static func readFormula(_ json: JSON) throws(WireError) -> (JSON, Formula) {
-    let field = try json.fields("a property", ["name", "formula", "about"])
-    guard let name = field[0], let text = field[1] else {
+    enum Key: String, CaseIterable { case name, formula, about }
+    let field = try json.fields("a property", Key.self)
+    guard let name = field[.name], let text = field[.formula] else {
       throw json.error("a property needs \"name\" and \"formula\"")
     }
-    let about = try field[2]?.string("\"about\"") ?? ""
+    let about = try field[.about]?.string("\"about\"") ?? ""
     return (name, Formula(name: try name.identifier(), about: about, text: text))
   }
 
   private static func readCost(_ json: JSON) throws(WireError) -> (
     JSON, (Tag, SystemSchema.Operation)
   ) {
-    let field = try json.fields("a cost", ["name", "default", "about"])
-    let name = field[0] ?? json
+    enum Key: String, CaseIterable { case name, `default`, about }
+    let field = try json.fields("a cost", Key.self)
+    let name = field[.name] ?? json
     guard let tag = Tag(parsing: try name.identifier()) else {
       throw name.error("the name of a cost has at most 8 characters")
     }
     let operation = SystemSchema.Operation(
       "work.\(tag)",
-      defaultCost: "\(try field[1]?.integer("the default", upTo: 60_000_000) ?? 0) us",
-      about: try field[2]?.string("\"about\"") ?? "")
+      defaultCost: "\(try field[.default]?.integer("the default", upTo: 60_000_000) ?? 0) us",
+      about: try field[.about]?.string("\"about\"") ?? "")
     return (name, (tag, operation))
   }
 
@@ -136,29 +140,31 @@ struct Declarations: Sendable {
   /// Reads what a hunt may change, and checks it against the system's parameters.
   func addTuning(to schema: inout SystemSchema) throws(WireError) {
     guard let tuning else { return }
-    let field = try tuning.fields(
-      "\"tuning\"",
-      [
-        "ranges", "resendTimeouts", "primaryTimeouts", "lemmas", "clientsNeedOnlyWeakQuorum",
-        "integers",
-      ])
+    enum Key: String, CaseIterable {
+      case ranges, resendTimeouts, primaryTimeouts, lemmas, clientsNeedOnlyWeakQuorum, integers
+    }
+    let field = try tuning.fields("\"tuning\"", Key.self)
     func names(_ list: JSON?, _ what: String, among known: [String]) throws(WireError) -> [String] {
       try (list?.list("this field") ?? []).map { json throws(WireError) in
         known[try json.word(what, among: known)]
       }
     }
     let counts = schema.parameters.filter { if case .count = $0.kind { true } else { false } }
-    if let ranges = field[0], !ranges.isObject { throw ranges.error("this must be an object") }
-    for (name, range) in field[0]?.members ?? [] {
+    if let ranges = field[.ranges], !ranges.isObject {
+      throw ranges.error("this must be an object")
+    }
+    for (name, range) in field[.ranges]?.members ?? [] {
       _ = try Self.range(range)
       let ends = try range.parts.map { end throws(WireError) in try end.integer("a count") }
       let index = try name.word("the integer parameter", among: counts.map(\.name))
       schema.tuning.ranges.append((counts[index].name, Int(ends[0])...Int(ends[1])))
     }
     let durations = schema.parameters.filter { $0.kind == .duration }.map(\.name)
-    schema.tuning.resendTimeouts = try names(field[1], "the duration", among: durations)
-    schema.tuning.primaryTimeouts = try names(field[2], "the duration", among: durations)
-    schema.tuning.lemmas = try names(field[3], "the property", among: formulas.map(\.name))
-    schema.tuning.clientsNeedOnlyWeakQuorum = try field[4]?.flag() ?? false
+    schema.tuning.resendTimeouts = try names(
+      field[.resendTimeouts], "the duration", among: durations)
+    schema.tuning.primaryTimeouts = try names(
+      field[.primaryTimeouts], "the duration", among: durations)
+    schema.tuning.lemmas = try names(field[.lemmas], "the property", among: formulas.map(\.name))
+    schema.tuning.clientsNeedOnlyWeakQuorum = try field[.clientsNeedOnlyWeakQuorum]?.flag() ?? false
   }
 }

@@ -17,6 +17,19 @@ final class Hello: Sendable {
     let sendsOnce: Bool
   }
 
+  /// The fields of a hello. ``Declarations`` reads those from `implements` on.
+  enum Key: String, CaseIterable {
+    case nocturne, name, application, about, faultModel, messages, timers
+    case stores, facts, parameters, clients, connections, `operator`, files
+    case resigns, program, seeded, implements, properties, mutants, costs
+    case counters, gauges, stages, phases, deadline, tuning, spec
+    case notation, assumes
+  }
+
+  private enum ApplicationKey: String, CaseIterable {
+    case nocturne, application, facts, properties, mutants
+  }
+
   static let version: UInt64 = 1
   /// A label is one byte, and Nocturne adds a few names of its own.
   private static let maxNames = 250
@@ -71,50 +84,47 @@ final class Hello: Sendable {
     let json = try Self.readVersion(line)
     isApplication = json["application"] != nil
     if isApplication {
-      _ = try json.fields(
-        "an application's hello", ["nocturne", "application", "facts", "properties", "mutants"])
+      _ = try json.fields("an application's hello", ApplicationKey.self)
     }
-    let field = try json.fields(
-      "the hello",
-      [
-        "nocturne", isApplication ? "application" : "name", "about", "faultModel", "messages",
-        "timers", "stores", "facts",
-        "parameters", "clients", "connections", "operator", "files", "resigns", "program", "seeded",
-      ] + Declarations.fieldNames)
-    name = try (field[1] ?? json).string("the system's name")
+    let field = try json.fields("the hello", Key.self)
+    let nameField = field[.application] ?? field[.name] ?? json
+    name = try nameField.string("the system's name")
     guard !name.isEmpty,
       name.utf8.allSatisfy({ $0.isDigit || $0 == 0x2D || (0x61...0x7A).contains($0) })
     else {
-      throw (field[1] ?? json).error("a system's name has lower-case letters, digits and dashes")
+      throw nameField.error("a system's name has lower-case letters, digits and dashes")
     }
-    about = try field[2]?.string("\"about\"") ?? "Nodes in a child process"
-    let model = try field[3]?.word("the fault model", among: ["byzantine", "crash"])
+    about = try field[.about]?.string("\"about\"") ?? "Nodes in a child process"
+    let model = try field[.faultModel]?.word("the fault model", among: ["byzantine", "crash"])
     faultModel = model == 1 ? .crash : .byzantine
-    clients = try field[9].map(Self.readClients)
+    clients = try field[.clients].map(Self.readClients)
     let hasClients = clients != nil
-    hasConnections = try field[10]?.flag() ?? false
+    hasConnections = try field[.connections]?.flag() ?? false
     let added =
       (hasClients ? Self.clientMessages : [])
       + (hasConnections ? ConnectionEvent.allCases.map { "\($0)" } : [])
-    isProgram = try field[14]?.word("the kind of program", among: ["spawned", "forked"]) != nil
-    isSeeded = try field[15]?.flag() ?? false
+    isProgram =
+      try field[.program]?.word("the kind of program", among: ["spawned", "forked"]) != nil
+    isSeeded = try field[.seeded]?.flag() ?? false
     let (segments, resend) = isProgram ? (Segment.labels, [StreamEnd.timerName]) : ([], [])
-    messages = try Self.readNames(field[4], taken: added + segments) + segments
+    messages = try Self.readNames(field[.messages], taken: added + segments) + segments
     messageLabels = messages + added
     let addedTimers =
       (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
       + (isProgram ? [External.Timer.taskPauseName] : [])
-    timers = try Self.readNames(field[5], taken: addedTimers + resend) + resend
-    operatorRequests = try Self.readEach(field[11], taken: timers + addedTimers, Self.readRequest)
-    hasFiles = try field[12]?.flag() ?? false
-    resigns = try field[13]?.flag() ?? false
-    stores = try Self.readNames(field[6], taken: hasFiles ? [SystemSchema.fileStore] : [])
-    facts = try Self.readEach(field[7], taken: External.Fact.ownNames + ["healed"], Self.readFact)
+    timers = try Self.readNames(field[.timers], taken: addedTimers + resend) + resend
+    operatorRequests = try Self.readEach(
+      field[.operator], taken: timers + addedTimers, Self.readRequest)
+    hasFiles = try field[.files]?.flag() ?? false
+    resigns = try field[.resigns]?.flag() ?? false
+    stores = try Self.readNames(field[.stores], taken: hasFiles ? [SystemSchema.fileStore] : [])
+    facts = try Self.readEach(
+      field[.facts], taken: External.Fact.ownNames + ["healed"], Self.readFact)
     parameters = try Self.readEach(
-      field[8],
+      field[.parameters],
       taken: (hasClients ? Self.clientParameters : []) + (hasFiles ? [SystemSchema.powerLoss] : []),
       Self.readParameter)
-    declared = try Declarations(Array(field[16...]), facts: facts, clients: clients)
+    declared = try Declarations(field, facts: facts, clients: clients)
     try checkCombinations(json)
   }
 
@@ -179,19 +189,21 @@ final class Hello: Sendable {
   }
 
   private static func readRequest(_ json: JSON) throws(WireError) -> (JSON, OperatorRequest.Kind) {
-    let field = try json.fields("an operator's request", ["name", "member"])
-    let name = field[0] ?? json
-    return (name, .init(try name.identifier(), namesMember: try field[1]?.flag() ?? false))
+    enum Key: String, CaseIterable { case name, member }
+    let field = try json.fields("an operator's request", Key.self)
+    let name = field[.name] ?? json
+    return (name, .init(try name.identifier(), namesMember: try field[.member]?.flag() ?? false))
   }
 
   private static func readFact(_ json: JSON) throws(WireError) -> (JSON, Proposition) {
-    let field = try json.fields("a fact", ["name", "fields", "lifetime"])
-    let (name, names) = (field[0] ?? json, try readNames(field[1]))
+    enum Key: String, CaseIterable { case name, fields, lifetime }
+    let field = try json.fields("a fact", Key.self)
+    let (name, names) = (field[.name] ?? json, try readNames(field[.fields]))
     guard names.count <= FactValues.maxCount else {
       throw json.error("a fact has at most \(FactValues.maxCount) fields")
     }
     let lifetimes: [Proposition.Lifetime] = [.latched, .pulsed, .revocable, .durable]
-    let lifetime = try field[2]?.word("the lifetime", among: lifetimes.map(\.rawValue)) ?? 0
+    let lifetime = try field[.lifetime]?.word("the lifetime", among: lifetimes.map(\.rawValue)) ?? 0
     return (
       name,
       Proposition(
@@ -203,8 +215,9 @@ final class Hello: Sendable {
   private static func readParameter(_ json: JSON) throws(WireError) -> (
     JSON, SystemSchema.Parameter
   ) {
-    let field = try json.fields("a parameter", ["name", "type", "default", "about"])
-    guard let name = field[0], let type = field[1], let value = field[2] else {
+    enum Key: String, CaseIterable { case name, type, `default`, about }
+    let field = try json.fields("a parameter", Key.self)
+    guard let name = field[.name], let type = field[.type], let value = field[.default] else {
       throw json.error("a parameter needs \"name\", \"type\" and \"default\"")
     }
     let (kind, text): (ParameterKind, String)
@@ -221,29 +234,29 @@ final class Hello: Sendable {
       default: (kind, text) = (.duration, Ticks(try value.integer("the default")).description)
       }
     }
-    let about = try field[3]?.string("\"about\"") ?? ""
+    let about = try field[.about]?.string("\"about\"") ?? ""
     return (name, .init(try name.identifier(), kind, text, about: about))
   }
 
   private static func readClients(_ json: JSON) throws(WireError) -> Clients {
-    let field = try json.fields(
-      "\"clients\"", ["model", "operations", "initial", "askAll", "once"])
-    let asksAll = try field[3]?.flag() ?? false
-    let once = try field[4]?.flag() ?? false
+    enum Key: String, CaseIterable { case model, operations, initial, askAll, once }
+    let field = try json.fields("\"clients\"", Key.self)
+    let asksAll = try field[.askAll]?.flag() ?? false
+    let once = try field[.once]?.flag() ?? false
     let models = Clients.Model.allCases
-    let model = models[try (field[0] ?? json).word("the model", among: models.map(\.rawValue))]
+    let model = models[try (field[.model] ?? json).word("the model", among: models.map(\.rawValue))]
     guard model == .own else {
-      if let extra = field[1] ?? field[2] {
+      if let extra = field[.operations] ?? field[.initial] {
         throw extra.error("only the model \"own\" has this field")
       }
       return Clients(
         model: model, operations: ["read", "write", "cas"], initial: .null, asksAll: asksAll,
         sendsOnce: once)
     }
-    let operations = try readNames(field[1])
+    let operations = try readNames(field[.operations])
     guard !operations.isEmpty else { throw json.error("the model \"own\" needs \"operations\"") }
     return Clients(
-      model: model, operations: operations, initial: field[2].map(Payload.init) ?? .null,
+      model: model, operations: operations, initial: field[.initial].map(Payload.init) ?? .null,
       asksAll: asksAll, sendsOnce: once)
   }
 }

@@ -36,20 +36,22 @@ struct SpecDeclaration: Sendable {
   }
 
   init(_ json: JSON, facts: [Proposition]) throws(WireError) {
-    let field = try json.fields("\"spec\"", ["modules", "invariants", "constants", "variables"])
-    modules = try (field[0]?.list("\"modules\"") ?? []).map { module throws(WireError) in
-      let field = try module.fields("a module", ["file", "text"])
+    enum Key: String, CaseIterable { case modules, invariants, constants, variables }
+    let field = try json.fields("\"spec\"", Key.self)
+    modules = try (field[.modules]?.list("\"modules\"") ?? []).map { module throws(WireError) in
+      enum Key: String, CaseIterable { case file, text }
+      let field = try module.fields("a module", Key.self)
       return SourceText(
-        name: try (field[0] ?? module).string("the module's file"),
-        text: try (field[1] ?? module).string("the module's text"))
+        name: try (field[.file] ?? module).string("the module's file"),
+        text: try (field[.text] ?? module).string("the module's text"))
     }
     guard !modules.isEmpty else { throw json.error("\"spec\" needs a module") }
-    invariants = try Hello.readNames(field[1])
-    constants = try Self.members(of: field[2]).map { name, value throws(WireError) in
+    invariants = try Hello.readNames(field[.invariants])
+    constants = try Self.members(of: field[.constants]).map { name, value throws(WireError) in
       if let word = value.onlyMember(named: "$scenario") { return (name, .scenario(word)) }
       return (name, .value(try TLAValue(value)))
     }
-    variables = try Self.members(of: field[3]).map { name, source throws(WireError) in
+    variables = try Self.members(of: field[.variables]).map { name, source throws(WireError) in
       if let initial = source.onlyMember(named: "initial") {
         return (name, .state(initial: try TLAValue(initial)))
       }
