@@ -60,8 +60,25 @@ use_library() {
   export GO111MODULE=off GOFLAGS= CGO_ENABLED=0 GOPATH="$build/gopath:$build/$1/usr/share/gocode"
 }
 
+# use_server NAME PACKAGE MAIN: builds a server from its package of sources, and this folder's client.
+use_server() {
+  local packages=()
+  mkdir -p "$build"
+  if [ ! -d "$build/$1-sources" ]; then
+    find_packages
+    mapfile -t packages < <(apt-cache "${apt[@]}" depends --recurse --important "$2" | grep '^golang-.*-dev$')
+  fi
+  use_library "$1-sources" "${packages[@]}"
+  [ -f "$build/$1-server" ] || echo "building $1; the first time takes a few minutes" >&2
+  "$program" build "$3" --out "$build/$1-server" -- -ldflags=-w >/dev/null
+  (cd "$here" && "$program" build . --out "$build/$1-client" -- -ldflags=-w >/dev/null)
+}
+
+# `--node` and `--role` split their values into words as a shell does.
+quoted() { echo "'${1//\'/\'\\\'\'}'"; }
+
 # run_with NODE ARGUMENTS…: becomes Nocturne, with this program as its nodes.
 run_with() {
   export NOCTURNE_PROGRAM=$0
-  exec "$program" --node "'${1//\'/\'\\\'\'}'" "${@:2}"
+  exec "$program" --node "$(quoted "$1")" "${@:2}"
 }

@@ -24,6 +24,7 @@ type Context struct {
 	neighbours []int
 	spares     []int
 	ticket     uint64
+	hosts      []string
 	server     *server
 }
 
@@ -202,6 +203,9 @@ func appendList(b []byte, first string, rest ...any) []byte {
 	return append(b, ']')
 }
 
+// verbatim is JSON that the adapter has written, so it needs no check.
+type verbatim []byte
+
 // appendJSON writes the most frequent types without reflection. It panics if the value has no
 // JSON form.
 func appendJSON(b []byte, value any) []byte {
@@ -214,6 +218,8 @@ func appendJSON(b []byte, value any) []byte {
 		return strconv.AppendUint(b, value, 10)
 	case string:
 		return appendString(b, value)
+	case verbatim:
+		return append(b, value...)
 	}
 	text, err := json.Marshal(value)
 	if err != nil {

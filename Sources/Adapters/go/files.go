@@ -27,11 +27,16 @@ type FileStatus struct {
 // maxChunk is the most bytes of one read or write on the wire.
 const maxChunk = 1 << 20
 
-var fileErrors = map[string]syscall.Errno{
+var errorNumbers = map[string]syscall.Errno{
 	"ENOENT": syscall.ENOENT, "EEXIST": syscall.EEXIST, "ENOTDIR": syscall.ENOTDIR,
 	"EISDIR": syscall.EISDIR, "ENOTEMPTY": syscall.ENOTEMPTY, "ENAMETOOLONG": syscall.ENAMETOOLONG,
 	"EBADF": syscall.EBADF, "EINVAL": syscall.EINVAL, "EBUSY": syscall.EBUSY,
 	"EPERM": syscall.EPERM, "EFBIG": syscall.EFBIG, "EAGAIN": syscall.EAGAIN, "EIO": syscall.EIO,
+	"EINPROGRESS": syscall.EINPROGRESS, "EALREADY": syscall.EALREADY, "EISCONN": syscall.EISCONN,
+	"ENOTCONN": syscall.ENOTCONN, "ECONNREFUSED": syscall.ECONNREFUSED, "ECONNRESET": syscall.ECONNRESET,
+	"ETIMEDOUT": syscall.ETIMEDOUT, "EPIPE": syscall.EPIPE, "EADDRINUSE": syscall.EADDRINUSE,
+	"EADDRNOTAVAIL": syscall.EADDRNOTAVAIL, "EDESTADDRREQ": syscall.EDESTADDRREQ, "EMSGSIZE": syscall.EMSGSIZE,
+	"EOPNOTSUPP": syscall.EOPNOTSUPP,
 }
 
 // OpenFile is os.OpenFile on the node's files. The System must set Files.
@@ -141,20 +146,13 @@ func fileResult[T any](c *Context, name string, values ...any) (result T, err er
 		defer func() { <-p.disk }()
 	}
 	question := fmt.Appendf(nil, `{"seq":%d,"after":%d,"file":`, s.seq, s.effectCount)
-	answer := decode[fileAnswer](s.ask(append(appendList(question, name, values...), '}')))
+	answer := parseLine(s.ask(append(appendList(question, name, values...), '}')))
 	c.ticket += answer.Tickets
 	if answer.Waits {
 		s.program.awaitWrite()
 	}
 	if answer.Error != "" {
-		return result, &fs.PathError{Op: name, Path: fmt.Sprint(values[0]), Err: fileErrors[answer.Error]}
+		return result, &fs.PathError{Op: name, Path: fmt.Sprint(values[0]), Err: errorNumbers[answer.Error]}
 	}
 	return decode[T](answer.Result), nil
-}
-
-type fileAnswer struct {
-	Result  JSON
-	Error   string
-	Tickets uint64
-	Waits   bool
 }

@@ -4,7 +4,6 @@ package nocturne
 
 import (
 	"fmt"
-	"os"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -15,6 +14,9 @@ import (
 
 // The folder "build" adds runtime.Sim and syscall.SimKernel to the standard library.
 const hasOverlay = true
+
+// realCall marks a trap of syscall.RawSyscall6 that is not simulated.
+const realCall = syscall.SimReal
 
 // simulateRuntime sets the clocks and the randomness for one step.
 func simulateRuntime(me int, seed uint64, in *line) {
@@ -33,14 +35,20 @@ type kernel struct {
 	ctx     *Context
 	network network
 	files   fileTable
+	machine machine
 	tasks   tasks
+	// lastOutput has each goroutine's latest write to the standard streams.
+	lastOutput map[uint64]string
 	// wake is the monotonic time for which wakeTimer is set, or 0.
 	wake int64
 }
 
 func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
-	k.network = network{ctx: ctx, streams: map[int]*socket{}}
+	k.network = network{ctx: ctx}
+	k.machine = machine{ctx: ctx, texts: map[int]*strings.Reader{}}
+	k.lastOutput = map[uint64]string{}
+	syscall.SimLog = func(text string) { k.lastOutput[runtime.Sim.Goroutine()] = text }
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}
@@ -61,10 +69,11 @@ func (k *kernel) take(in *line) bool {
 	case in.In == "timer" && in.Name == wakeTimer.Name:
 		k.wake = 0
 	case in.In == "resume":
-	case in.In == "stream":
-		k.network.receiveStream(in)
-	case in.In == "message" && in.Type == datagramType:
-		k.network.receiveDatagram(in)
+	case in.In == "sigterm":
+		k.ctx.server.program.isStopping = true
+		go syscall.Kill(0, syscall.SIGTERM)
+	case in.In == "sockets":
+		k.network.take(in.News)
 	default:
 		return false
 	}
@@ -81,6 +90,7 @@ func (k *kernel) runUntilIdle() {
 		k.tasks.visits = map[*place]int{}
 	}
 	next := runtime.Sim.RunUntilIdle()
+	k.network.endStep()
 	if next == 0 && k.wake != 0 {
 		k.ctx.CancelTimer(wakeTimer)
 	} else if next != k.wake {
@@ -114,15 +124,14 @@ func (c call) string(index int) string {
 
 func (k *kernel) perform(c call) (int, syscall.Errno) {
 	const copyFileRange, openProcess, accessAt2 = 326, 434, 439
+	if result, isDone := k.machine.perform(c); isDone {
+		return result, 0
+	}
 	switch c.Trap {
 	case syscall.SYS_SOCKET:
 		return k.network.open(c.int(0), c.int(1)&0xf, c.int(2))
 	case syscall.SYS_IOCTL:
 		return 0, syscall.ENOTTY
-	case syscall.SYS_OPENAT:
-		if c.string(1) == os.DevNull {
-			return nullDevice, 0
-		}
 	case syscall.SYS_PIPE2:
 		if !isCalledBy("internal/poll.") {
 			k.ctx.refuse("a pipe")
@@ -134,29 +143,23 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		if command := c.int(1); syscall.F_GETFD <= command && command <= syscall.F_SETFL {
 			return 0, 0
 		}
-	case syscall.SYS_GETCWD:
-		return copy(c.bytes(0), "/node\x00"), 0
-	case syscall.SYS_UNAME:
-		for i, letter := range fmt.Sprint("replica", k.ctx.Me) {
-			(*syscall.Utsname)(c.Pointers[0]).Nodename[i] = int8(letter)
-		}
+	case syscall.SYS_MMAP:
+		return k.files.mapFile(c)
+	case syscall.SYS_MUNMAP:
+		k.files.unmap(c.int(0))
 		return 0, 0
+	case syscall.SYS_EXIT_GROUP:
+		k.exit(c.int(0))
+	case syscall.SYS_KILL:
+		return 0, k.signal(c.int(0), syscall.Signal(c.int(1)))
 	case syscall.SimFork:
 		k.ctx.refuse("another process")
-	}
-	if c.int(0) == nullDevice && c.Trap == syscall.SYS_WRITE {
-		return c.int(2), 0
-	} else if c.int(0) == nullDevice {
-		return 0, 0
 	}
 	if index := c.int(0) - runtime.SimFirstSocket; 0 <= index && index < len(k.network.sockets) {
 		return k.network.perform(k.network.sockets[index], c)
 	}
 	return k.files.perform(c)
 }
-
-// nullDevice is the descriptor of every open /dev/null.
-const nullDevice = runtime.SimFirstSocket - 1
 
 func isCalledBy(prefix string) bool {
 	callers := make([]uintptr, 16)
@@ -186,7 +189,20 @@ func (c *Context) refuseCall(trap uintptr) (int, syscall.Errno) {
 // refuse ends the command, because its verdicts would not be those of the real program.
 func (c *Context) refuse(format string, values ...any) {
 	debug.PrintStack()
-	reply := fmt.Appendf(nil, `{"seq":%d,"refused":`, c.server.seq)
-	c.server.write(append(appendString(reply, fmt.Sprintf(format, values...)), '}'))
-	os.Exit(1)
+	c.endProcess(appendString([]byte(`"refused":`), fmt.Sprintf(format, values...)))
+}
+
+// endProcess writes a last reply with these fields.
+func (c *Context) endProcess(fields []byte) {
+	c.server.write(fmt.Appendf(nil, `{"seq":%d,%s}`, c.server.seq, fields))
+	realSyscall(syscall.SYS_EXIT_GROUP, 1)
+}
+
+func realSyscall(trap uintptr, values ...int) (int, syscall.Errno) {
+	var v [6]uintptr
+	for i, value := range values {
+		v[i] = uintptr(value)
+	}
+	result, _, err := syscall.RawSyscall6(realCall|trap, v[0], v[1], v[2], v[3], v[4], v[5])
+	return int(result), err
 }

@@ -15,10 +15,15 @@ import (
 type fileTable struct {
 	ctx  *Context
 	open map[int]*openFile
+	// mappings is in the order of their addresses.
+	mappings []*mapping
 }
 
 type openFile struct {
-	path string
+	path  string
+	flags int
+	// inode is 0 until a mapping needs it.
+	inode int64
 	// unlisted has the names that a folder's reader has not got yet. It is nil before the first read.
 	unlisted []string
 }
@@ -71,8 +76,7 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_OPENAT:
 		return t.openPath(t.path(c, 0), c.int(2))
 	case syscall.SYS_CLOSE:
-		delete(t.open, descriptor)
-		return t.do("close", descriptor)
+		return t.close(descriptor)
 	case syscall.SYS_READ, syscall.SYS_PREAD64, syscall.SYS_WRITE, syscall.SYS_PWRITE64:
 		return t.transfer(c)
 	case syscall.SYS_LSEEK:
@@ -83,14 +87,14 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 		position, err := t.ctx.File(Descriptor(descriptor)).Seek(int64(c.int(1)), c.int(2))
 		return int(position), errno(err)
 	case syscall.SYS_FTRUNCATE:
-		return t.do("ftruncate", descriptor, c.int(1))
+		return t.truncate(descriptor, c.int(1))
 	case syscall.SYS_TRUNCATE:
-		opened, err := t.do("open", c.string(0), []string{"write"})
+		opened, err := t.openPath(c.string(0), syscall.O_WRONLY)
 		if err != 0 {
 			return 0, err
 		}
-		defer t.do("close", opened)
-		return t.do("ftruncate", opened, c.int(1))
+		defer t.close(opened)
+		return t.truncate(opened, c.int(1))
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
 		return t.do("fsync", descriptor)
 	case syscall.SYS_FLOCK:
@@ -115,7 +119,7 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_READLINKAT:
 		return 0, syscall.EINVAL
 	case syscall.SYS_FALLOCATE:
-		return 0, syscall.ENOTSUP
+		return t.allocate(descriptor, c.int(1), c.int(2)+c.int(3))
 	case syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FADVISE64:
 		return 0, 0 // The files have no permissions and no times.
 	}
@@ -130,9 +134,36 @@ func (t *fileTable) openPath(path string, flags int) (int, syscall.Errno) {
 	}
 	descriptor, err := t.do("open", path, words)
 	if err == 0 {
-		t.open[descriptor] = &openFile{path: path}
+		t.open[descriptor] = &openFile{path: path, flags: flags}
+		if flags&syscall.O_TRUNC != 0 {
+			t.follow(descriptor, 0, t.load)
+		}
 	}
 	return descriptor, err
+}
+
+func (t *fileTable) close(descriptor int) (int, syscall.Errno) {
+	delete(t.open, descriptor)
+	return t.do("close", descriptor)
+}
+
+func (t *fileTable) truncate(descriptor, length int) (int, syscall.Errno) {
+	_, err := t.do("ftruncate", descriptor, length)
+	t.follow(descriptor, err, func(m *mapping) { m.truncate(length) })
+	return 0, err
+}
+
+// allocate is fallocate(2) on a disk that is never full.
+func (t *fileTable) allocate(descriptor, mode, end int) (int, syscall.Errno) {
+	const keepSize = 1
+	if mode > keepSize {
+		return 0, syscall.ENOTSUP
+	}
+	status, err := fileResult[FileStatus](t.ctx, "fstat", descriptor)
+	if err != nil || mode == keepSize || int64(end) <= status.Size {
+		return 0, errno(err)
+	}
+	return t.truncate(descriptor, end)
 }
 
 func (t *fileTable) transfer(c call) (int, syscall.Errno) {
@@ -147,6 +178,7 @@ func (t *fileTable) transfer(c call) (int, syscall.Errno) {
 	if c.Trap == syscall.SYS_WRITE || c.Trap == syscall.SYS_PWRITE64 {
 		values[1] = hex.EncodeToString(buffer)
 		_, err := t.do("write", values...)
+		t.follow(c.int(0), err, func(m *mapping) { m.write(buffer, t.placeOfWrite(c, len(buffer))) })
 		return len(buffer), err
 	}
 	text, err := fileResult[string](t.ctx, "read", values...)

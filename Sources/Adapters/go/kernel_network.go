@@ -4,81 +4,118 @@ package nocturne
 
 import (
 	"encoding/hex"
-	"encoding/json"
+	"fmt"
 	"math/bits"
+	"net/netip"
 	"runtime"
 	"syscall"
 	"unsafe"
 )
 
-// A network has a program's TCP and UDP sockets. No call blocks, so package net waits as always.
+// A network turns the system calls of package net into calls of Nocturne's sockets. No call
+// blocks, so package net waits as always.
 type network struct {
 	ctx *Context
-	// sockets is indexed by descriptor, from the first one. A closed one leaves nil.
+	// sockets is indexed by number. A closed one leaves nil.
 	sockets []*socket
-	// streams is indexed by the number on the wire.
-	streams           map[int]*socket
-	dialled, lastPort int
+	// unanswered has the calls that Nocturne has not got yet, each with a comma before it.
+	unanswered []byte
 }
 
-type endpoint struct{ replica, port int }
+// A socket has the latest news, less what the program has read and written since.
+type socket socketNews
 
-type socket struct {
-	// descriptor is 0 until a connection is accepted.
-	descriptor, port, stream         int
-	isDatagram, isBound, isListening bool
-	// peer has the port 0 until the socket is connected.
-	peer                endpoint
-	backlog             []*socket
-	datagrams           []datagram
-	unread              []byte
-	isAtEnd, isShutDown bool
-	err                 syscall.Errno
+// The bits of socketNews.events.
+const canRead, canWrite = 1, 2
+
+// socketOptions has those with an effect, by level and number.
+var socketOptions = map[[2]int]string{
+	{syscall.SOL_SOCKET, syscall.SO_REUSEADDR}:  "SO_REUSEADDR",
+	{syscall.SOL_SOCKET, 15}:                    "SO_REUSEPORT",
+	{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}:  "SO_KEEPALIVE",
+	{syscall.SOL_SOCKET, syscall.SO_LINGER}:     "SO_LINGER",
+	{syscall.SOL_SOCKET, syscall.SO_SNDBUF}:     "SO_SNDBUF",
+	{syscall.SOL_SOCKET, syscall.SO_RCVBUF}:     "SO_RCVBUF",
+	{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}: "TCP_KEEPIDLE",
 }
 
-type datagram struct {
-	sender endpoint
-	bytes  []byte
+// post makes a call that cannot fail, and does not wait for it.
+func (n *network) post(name string, values ...any) {
+	n.unanswered = appendList(append(n.unanswered, ','), name, values...)
 }
 
-// datagramBody is a datagram on the wire. From and To are ports.
-type datagramBody struct {
-	From  int    `json:"from"`
-	To    int    `json:"to"`
-	Bytes string `json:"bytes"`
+func (n *network) endStep() {
+	if len(n.unanswered) > 0 {
+		n.ctx.do("sockets", n.takeCalls())
+	}
 }
 
-const firstFreePort, freePorts, maxDatagram = 32768, 28000, 65507
+func (n *network) takeCalls() verbatim {
+	list := append(n.unanswered, ']')
+	list[0], n.unanswered = '[', list[:0]
+	return list
+}
 
-var streamErrors = map[string]syscall.Errno{
-	"ECONNREFUSED": syscall.ECONNREFUSED, "ECONNRESET": syscall.ECONNRESET,
-	"ETIMEDOUT": syscall.ETIMEDOUT,
+// ask makes a call, and returns its result.
+func (n *network) ask(name string, values ...any) (JSON, syscall.Errno) {
+	n.post(name, values...)
+	s := n.ctx.server
+	answer := parseLine(s.ask(fmt.Appendf(nil, `{"seq":%d,"sockets":%s}`, s.seq, n.takeCalls())))
+	if answer.Refused != "" {
+		n.ctx.refuse("%s", answer.Refused)
+	}
+	n.take(answer.News)
+	return answer.Result, errorNumbers[answer.Error]
+}
+
+func (n *network) do(name string, values ...any) (int, syscall.Errno) {
+	_, err := n.ask(name, values...)
+	return 0, err
+}
+
+func (n *network) take(list newsList) {
+	for _, news := range list {
+		s := n.sockets[news.number]
+		if news.events&^s.events != 0 || len(news.bytes) > 0 {
+			runtime.Sim.Wake(runtime.SimFirstSocket + s.number)
+		}
+		s.events, s.room, s.bytes = news.events, news.room, append(s.bytes, news.bytes...)
+	}
 }
 
 func (n *network) open(family, kind, protocol int) (int, syscall.Errno) {
+	name := map[int]string{syscall.SOCK_STREAM: "tcp", syscall.SOCK_DGRAM: "udp"}[kind]
 	switch {
 	case family == syscall.AF_INET6, family == syscall.AF_NETLINK:
 		return 0, syscall.EAFNOSUPPORT
-	case family != syscall.AF_INET, kind != syscall.SOCK_STREAM && kind != syscall.SOCK_DGRAM:
+	case family != syscall.AF_INET, name == "":
 		n.ctx.refuse("a socket that is neither TCP nor UDP")
 	case protocol > syscall.IPPROTO_UDP:
 		return 0, syscall.EPROTONOSUPPORT
 	}
-	return n.add(&socket{isDatagram: kind == syscall.SOCK_DGRAM})
+	return n.add(func(number int) syscall.Errno {
+		n.post("open", number, name)
+		return 0
+	})
 }
 
-func (n *network) add(s *socket) (int, syscall.Errno) {
-	index := 0
-	for index < len(n.sockets) && n.sockets[index] != nil {
-		index++
+// add gives a new socket the lowest free number, and returns its descriptor.
+func (n *network) add(create func(number int) syscall.Errno) (int, syscall.Errno) {
+	number := 0
+	for number < len(n.sockets) && n.sockets[number] != nil {
+		number++
 	}
-	if index == runtime.SimMaxSockets {
+	if number == runtime.SimMaxSockets {
 		return 0, syscall.EMFILE
-	} else if index == len(n.sockets) {
+	} else if number == len(n.sockets) {
 		n.sockets = append(n.sockets, nil)
 	}
-	n.sockets[index], s.descriptor = s, runtime.SimFirstSocket+index
-	return s.descriptor, 0
+	n.sockets[number] = &socket{number: number, events: canRead | canWrite}
+	err := create(number)
+	if err != 0 {
+		n.sockets[number] = nil
+	}
+	return runtime.SimFirstSocket + number, err
 }
 
 func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
@@ -87,215 +124,124 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 	}
 	switch c.Trap {
 	case syscall.SYS_READ, syscall.SYS_RECVFROM:
-		return s.read(c)
-	case syscall.SYS_WRITE:
-		return n.write(s, c.bytes(1), s.peer)
-	case syscall.SYS_SENDTO:
-		return n.write(s, c.bytes(1), n.endpoint(c, 4))
+		return n.read(s, c)
+	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
+		if c.Pointers[4] == nil {
+			return n.write(s, c.bytes(1))
+		}
+		return n.write(s, c.bytes(1), c.address(4))
 	case syscall.SYS_WRITEV:
 		var all []byte
 		for _, part := range unsafe.Slice((*syscall.Iovec)(c.Pointers[1]), c.int(2)) {
 			all = append(all, unsafe.Slice(part.Base, part.Len)...)
 		}
-		return n.write(s, all, s.peer)
+		return n.write(s, all)
 	case syscall.SYS_BIND:
-		return 0, n.bind(s, n.endpoint(c, 1))
+		return n.do("bind", s.number, c.address(1))
 	case syscall.SYS_LISTEN:
-		s.isListening = true
-		n.ctx.do("stream", "listen", s.port)
+		return n.do("listen", s.number)
 	case syscall.SYS_ACCEPT4:
-		if len(s.backlog) == 0 {
-			return 0, syscall.EAGAIN
-		}
-		accepted := s.backlog[0]
-		s.backlog = s.backlog[1:]
-		accepted.peer.store(c, 1)
-		return n.add(accepted)
+		return n.add(func(number int) syscall.Errno { return n.askForAddress(c, "accept", s.number, number) })
 	case syscall.SYS_CONNECT:
-		return 0, n.connect(s, n.endpoint(c, 1))
-	case syscall.SYS_GETSOCKNAME:
-		endpoint{n.ctx.Me, s.port}.store(c, 1)
-	case syscall.SYS_GETPEERNAME:
-		if s.peer.port == 0 {
-			return 0, syscall.ENOTCONN
+		if c.address(1) == "127.0.0.1:53" {
+			n.ctx.refuse("DNS; the only host names are localhost and those of the nodes")
 		}
-		s.peer.store(c, 1)
+		return n.do("connect", s.number, c.address(1))
+	case syscall.SYS_GETSOCKNAME:
+		return 0, n.askForAddress(c, "getsockname", s.number)
+	case syscall.SYS_GETPEERNAME:
+		return 0, n.askForAddress(c, "getpeername", s.number)
 	case syscall.SYS_GETSOCKOPT:
 		if c.int(1) == syscall.SOL_SOCKET && c.int(2) == syscall.SO_ERROR {
-			*(*int32)(c.Pointers[3]) = int32(s.err)
+			_, err := n.ask("error", s.number)
+			*(*int32)(c.Pointers[3]) = int32(err)
 		}
+		return 0, 0
 	case syscall.SYS_SETSOCKOPT:
-		isKeepAlive := c.int(1) == syscall.SOL_SOCKET && c.int(2) == syscall.SO_KEEPALIVE
-		if isKeepAlive && s.stream != 0 && *(*int32)(c.Pointers[3]) != 0 {
-			n.ctx.do("stream", "keepalive", s.stream)
-		}
+		return n.setOption(s, c)
 	case syscall.SYS_SHUTDOWN:
-		n.shutDown(s, c.int(1))
+		return n.do("shutdown", s.number, []string{"read", "write", "both"}[c.int(1)])
 	case syscall.SYS_CLOSE:
-		n.sockets[s.descriptor-runtime.SimFirstSocket] = nil
-		n.close(s)
-	default:
-		return n.ctx.refuseCall(c.Trap)
+		n.sockets[s.number] = nil
+		n.post("close", s.number)
+		return 0, 0
 	}
-	return 0, 0
+	return n.ctx.refuseCall(c.Trap)
 }
 
-// endpoint reads an address of a call.
-func (n *network) endpoint(c call, index int) endpoint {
-	address := *(*syscall.RawSockaddrInet4)(c.Pointers[index])
-	ip, port := address.Addr, int(bits.ReverseBytes16(address.Port))
-	replica := int(ip[2])<<8 + int(ip[3]) - 1
-	switch {
-	case ip[0] == 127 && port == 53:
-		n.ctx.refuse("DNS; take the addresses from nocturne.Address")
-	case ip[0] == 127, ip == [4]byte{}:
-		replica = n.ctx.Me
-	case ip[0] != 10 || ip[1] != 0 || replica < 0 || replica >= n.ctx.N:
-		n.ctx.refuse("the real address %d.%d.%d.%d; use nocturne.Address", ip[0], ip[1], ip[2], ip[3])
+func (n *network) askForAddress(c call, name string, values ...any) syscall.Errno {
+	result, err := n.ask(name, values...)
+	if err == 0 {
+		c.setAddress(1, decode[string](result))
 	}
-	return endpoint{replica, port}
+	return err
 }
 
-// store writes the address that a call asks for, if it does.
-func (e endpoint) store(c call, index int) {
-	if c.Pointers[index] != nil {
-		*(*syscall.RawSockaddrInet4)(c.Pointers[index]) = syscall.RawSockaddrInet4{
-			Family: syscall.AF_INET, Port: bits.ReverseBytes16(uint16(e.port)),
-			Addr: [4]byte{10, 0, byte((e.replica + 1) >> 8), byte(e.replica + 1)},
-		}
+func (n *network) setOption(s *socket, c call) (int, syscall.Errno) {
+	name := socketOptions[[2]int{c.int(1), c.int(2)}]
+	if name == "" {
+		return 0, 0
 	}
+	value := int(*(*uint32)(c.Pointers[3]))
+	if name == "SO_LINGER" && *(*syscall.Linger)(c.Pointers[3]) == (syscall.Linger{Onoff: 1}) {
+		value = 0
+	} else if name == "SO_LINGER" {
+		value = 1
+	}
+	return n.do("setsockopt", s.number, name, value)
 }
 
-func (n *network) boundTo(port int, isDatagram bool) *socket {
-	for _, s := range n.sockets {
-		if s != nil && s.isBound && s.port == port && s.isDatagram == isDatagram {
-			return s
-		}
+func (n *network) read(s *socket, c call) (int, syscall.Errno) {
+	if flags := c.int(3) &^ syscall.MSG_DONTWAIT; flags != 0 {
+		n.ctx.refuse("the flags %#x to read a socket", flags)
 	}
-	return nil
-}
-
-func (n *network) bind(s *socket, at endpoint) syscall.Errno {
-	if at.replica != n.ctx.Me {
-		return syscall.EADDRNOTAVAIL
-	} else if n.boundTo(at.port, s.isDatagram) != nil {
-		return syscall.EADDRINUSE
-	}
-	for at.port == 0 || n.boundTo(at.port, s.isDatagram) != nil {
-		n.lastPort++
-		at.port = firstFreePort + n.lastPort%freePorts
-	}
-	s.port, s.isBound = at.port, true
-	return 0
-}
-
-func (n *network) connect(s *socket, to endpoint) syscall.Errno {
-	if !s.isBound {
-		n.bind(s, endpoint{n.ctx.Me, 0})
-	}
-	if s.isDatagram {
-		s.peer = to
-		return 0
-	}
-	s.stream = 2*n.dialled + 1
-	n.dialled++
-	n.streams[s.stream] = s
-	n.ctx.do("stream", "dial", s.stream, to.replica, to.port)
-	return syscall.EINPROGRESS
-}
-
-func (s *socket) read(c call) (int, syscall.Errno) {
-	switch {
-	case len(s.datagrams) > 0:
-		first := s.datagrams[0]
-		s.datagrams = s.datagrams[1:]
-		first.sender.store(c, 4)
-		return copy(c.bytes(1), first.bytes), 0
-	case len(s.unread) > 0, s.isAtEnd:
-		count := copy(c.bytes(1), s.unread)
-		s.unread = s.unread[count:]
+	if len(s.bytes) > 0 {
+		count := copy(c.bytes(1), s.bytes)
+		s.bytes = s.bytes[count:]
+		n.post("consume", s.number, count)
 		return count, 0
-	case s.err != 0:
-		return 0, s.err
+	} else if s.events&canRead == 0 {
+		return 0, syscall.EAGAIN
 	}
-	return 0, syscall.EAGAIN
+	result, err := n.ask("recv", s.number)
+	if err != 0 || string(result) == "null" {
+		return 0, err
+	}
+	datagram := decode[[2]string](result)
+	bytes, _ := hex.DecodeString(datagram[0])
+	c.setAddress(4, datagram[1])
+	return copy(c.bytes(1), bytes), 0
 }
 
-func (n *network) write(s *socket, bytes []byte, to endpoint) (int, syscall.Errno) {
-	switch {
-	case s.err != 0, s.isShutDown:
-		return 0, syscall.EPIPE
-	case to.port == 0:
-		return 0, syscall.EDESTADDRREQ
-	case !s.isDatagram:
-		n.ctx.do("stream", "write", s.stream, hex.EncodeToString(bytes))
-	case len(bytes) > maxDatagram:
-		return 0, syscall.EMSGSIZE
-	default:
-		const headerBytes = 28
-		body := datagramBody{s.port, to.port, hex.EncodeToString(bytes)}
-		n.ctx.Send(to.replica, Message{Type: datagramType, Body: body, Size: uint64(headerBytes + len(bytes))})
+func (n *network) write(s *socket, bytes []byte, address ...any) (int, syscall.Errno) {
+	if s.events&canWrite == 0 {
+		return 0, syscall.EAGAIN
+	} else if len(bytes) > maxChunk {
+		bytes = bytes[:maxChunk]
 	}
-	return len(bytes), 0
+	values := append([]any{s.number, hex.EncodeToString(bytes)}, address...)
+	if len(bytes) < s.room && len(n.unanswered) < maxChunk {
+		s.room -= len(bytes)
+		n.post("send", values...)
+		return len(bytes), 0
+	}
+	result, err := n.ask("send", values...)
+	if err != 0 {
+		return 0, err
+	}
+	return decode[int](result), 0
 }
 
-func (n *network) shutDown(s *socket, how int) {
-	if how != syscall.SHUT_RD {
-		s.isShutDown = true
-		n.ctx.do("stream", "shutdown", s.stream)
-	}
-	if how != syscall.SHUT_WR {
-		s.isAtEnd = true
-		s.wake()
-	}
+func (c call) address(index int) string {
+	raw := *(*syscall.RawSockaddrInet4)(c.Pointers[index])
+	return netip.AddrPortFrom(netip.AddrFrom4(raw.Addr), bits.ReverseBytes16(raw.Port)).String()
 }
 
-func (n *network) close(s *socket) {
-	if s.isListening {
-		n.ctx.do("stream", "unlisten", s.port)
-	} else if s.stream != 0 {
-		n.ctx.do("stream", "close", s.stream)
-		delete(n.streams, s.stream)
-	}
-	for _, waiting := range s.backlog {
-		n.close(waiting)
-	}
-}
-
-func (s *socket) wake() {
-	if s.descriptor != 0 {
-		runtime.Sim.Wake(s.descriptor)
-	}
-}
-
-func (n *network) receiveStream(in *line) {
-	s := n.streams[in.Stream]
-	if s == nil {
-		peer := endpoint{in.From, firstFreePort + in.Stream/2%freePorts}
-		s = &socket{port: in.Port, stream: in.Stream, peer: peer}
-		n.streams[in.Stream] = s
-		listener := n.boundTo(in.Port, false)
-		listener.backlog = append(listener.backlog, s)
-		listener.wake()
-	} else if in.Port != 0 {
-		s.peer = endpoint{in.From, in.Port}
-	}
-	bytes, _ := hex.DecodeString(in.Bytes)
-	s.unread = append(s.unread, bytes...)
-	s.isAtEnd, s.err = s.isAtEnd || in.End == "EOF", streamErrors[in.End]
-	s.wake()
-}
-
-// receiveDatagram drops a body that a fault has spoiled, as a checksum would.
-func (n *network) receiveDatagram(in *line) {
-	var body datagramBody
-	if json.Unmarshal(in.Body, &body) != nil {
-		return
-	}
-	bytes, err := hex.DecodeString(body.Bytes)
-	s, sender := n.boundTo(body.To, true), endpoint{in.From, body.From}
-	if err == nil && s != nil && (s.peer.port == 0 || s.peer == sender) {
-		s.datagrams = append(s.datagrams, datagram{sender, bytes})
-		s.wake()
+// setAddress writes the address that a call asks for, if it does.
+func (c call) setAddress(index int, text string) {
+	if address := netip.MustParseAddrPort(text); c.Pointers[index] != nil {
+		*(*syscall.RawSockaddrInet4)(c.Pointers[index]) = syscall.RawSockaddrInet4{
+			Family: syscall.AF_INET, Port: bits.ReverseBytes16(address.Port()), Addr: address.Addr().As4(),
+		}
 	}
 }

@@ -4,7 +4,7 @@ package nocturne
 
 // A plain "go build" has the real runtime. It can host step functions, and refuses a program.
 
-const hasOverlay = false
+const hasOverlay, realCall = false, 0
 
 func simulateRuntime(int, uint64, *line) {}
 func hasReadTime() bool                  { return false }

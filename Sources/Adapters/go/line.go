@@ -2,24 +2,49 @@ package nocturne
 
 import (
 	"bytes"
+	"encoding/hex"
 	"strconv"
 )
 
-// line has the fields of all inputs. The guide "The wire protocol" defines them.
+// line has the fields of all inputs and answers. The guide "The wire protocol" defines them.
 type line struct {
-	Seq, ID, Now, Ticket, Key, Of, Request, Number       uint64
-	Monotonic, Round, Slot, Size, Seed, Task             uint64
-	Me, N, F, Quorum, From, Client, Member, Stream, Port int
-	In, Type, Name, Mutant, Bytes, End                   string
-	Body, Operation, State                               JSON
-	Clients                                              *int
-	Leaders                                              [][3]uint64
-	Neighbours, Spares                                   []int
-	Describe, Abstract, Pauses                           bool
-	Drop                                                 []uint64
-	Parameters                                           map[string]JSON
-	Durable                                              []Record
-	Seen                                                 []Received
+	Seq, ID, Now, Ticket, Key, Of, Request, Number    uint64
+	Monotonic, Round, Slot, Size, Seed, Task, Tickets uint64
+	Me, N, F, Quorum, From, Client, Member            int
+	In, Type, Name, Mutant, Error, Refused            string
+	Body, Operation, State, Result                    JSON
+	Clients                                           *int
+	Leaders                                           [][3]uint64
+	Neighbours, Spares                                []int
+	Describe, Abstract, Pauses, Waits                 bool
+	Drop                                              []uint64
+	Parameters                                        map[string]JSON
+	Durable                                           []Record
+	Hosts                                             []string
+	Seen                                              []Received
+	News                                              newsList
+}
+
+// socketNews is the state of a socket, with the bytes that have arrived.
+type socketNews struct {
+	number, events, room int
+	bytes                []byte
+}
+
+type newsList []socketNews
+
+// UnmarshalJSON reads lists of three numbers and a hexadecimal string.
+func (list *newsList) UnmarshalJSON(text []byte) (err error) {
+	for parts := bytes.Split(text, []byte(",")); len(parts) >= 4 && err == nil; parts = parts[4:] {
+		digits := bytes.Trim(parts[3], `"]`)
+		news := socketNews{bytes: make([]byte, len(digits)/2)}
+		setNumber(&news.number, bytes.TrimLeft(parts[0], "["))
+		setNumber(&news.events, parts[1])
+		setNumber(&news.room, parts[2])
+		_, err = hex.Decode(news.bytes, digits)
+		*list = append(*list, news)
+	}
+	return err
 }
 
 // input converts a line after the start.
@@ -103,10 +128,18 @@ func (in *line) set(name, value []byte) (ok bool) {
 		return setNumber(&in.Of, value)
 	case `"from"`:
 		return setNumber(&in.From, value)
-	case `"stream"`:
-		return setNumber(&in.Stream, value)
-	case `"bytes"`:
-		return setName(&in.Bytes, value)
+	case `"tickets"`:
+		return setNumber(&in.Tickets, value)
+	case `"news"`:
+		return in.News.UnmarshalJSON(value) == nil
+	case `"error"`:
+		return setName(&in.Error, value)
+	case `"waits"`:
+		in.Waits = string(value) == "true"
+		return true
+	case `"result"`:
+		in.Result = append(JSON(nil), value...)
+		return true
 	case `"in"`:
 		return setName(&in.In, value)
 	case `"type"`:

@@ -38,7 +38,7 @@ func (p rawPipe) call(trap uintptr, b []byte) int {
 		return 0
 	}
 	n, _, err := syscall.RawSyscall6(
-		trap, p.descriptor, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
+		realCall|trap, p.descriptor, uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)), 0, 0, 0)
 	if err != 0 {
 		return 0
 	}

@@ -2,6 +2,7 @@ package nocturne
 
 import (
 	"fmt"
+	"os"
 	"syscall"
 )
 
@@ -22,11 +23,9 @@ type Program struct {
 	// disk is full during a file call, and written ends that call's wait.
 	disk, written chan struct{}
 	kernel        kernel
-	hasBegun      bool
+	// isStopping is true after SIGTERM. The program then ends when Run returns.
+	hasBegun, isStopping bool
 }
-
-// datagramType is the message that carries UDP.
-const datagramType = "UDP"
 
 // wakeTimer stands for the first of the runtime's timers.
 var wakeTimer = Timer{Name: "wake"}
@@ -34,6 +33,15 @@ var wakeTimer = Timer{Name: "wake"}
 // Address returns "host:port" for package net. Replica 0 has the host 10.0.0.1.
 func Address(replica, port int) string {
 	return fmt.Sprintf("10.0.%d.%d:%d", (replica+1)>>8, (replica+1)&255, port)
+}
+
+// Hosts returns the host names of the replicas, and then those of the clients that run a program.
+func (c *Context) Hosts() []string {
+	names := append([]string(nil), c.hosts...)
+	for len(names) < c.N {
+		names = append(names, fmt.Sprint("replica", len(names)))
+	}
+	return names
 }
 
 // Next waits for the next input, such as a Request, an OperatorRequest or a Received.
@@ -79,11 +87,11 @@ func (s *server) stepProgram(ctx *Context, in *line) bool {
 	}
 	if !p.hasBegun {
 		p.hasBegun = true
-		go s.system.Run(p)
-		// A packet that comes this early must find the sockets that the start opens.
-		if in.In == "stream" || in.In == "message" {
-			p.kernel.runUntilIdle()
-		}
+		go func() {
+			if s.system.Run(p); p.isStopping {
+				os.Exit(0)
+			}
+		}()
 	}
 	switch {
 	case in.In == "start":

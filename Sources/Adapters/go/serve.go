@@ -89,7 +89,6 @@ func hello(system System) []byte {
 			fail("a System with Run needs a simulated runtime: build it with 'go run nocturne/build'")
 		}
 		kind = "spawned"
-		system.Messages = append([]string{datagramType}, system.Messages...)
 		system.Timers = append([]string{wakeTimer.Name}, system.Timers...)
 		system.Implements = append([]string{"tasks"}, system.Implements...)
 	}
@@ -199,7 +198,7 @@ func (s *server) step(in *line) Node {
 		s.instances[in.ID] = &instance{seed: in.Seed, context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
 			clients: in.Clients, mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
-			spares: in.Spares,
+			spares: in.Spares, hosts: in.Hosts,
 		}}
 	}
 	it := s.instances[in.ID]

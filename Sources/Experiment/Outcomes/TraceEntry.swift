@@ -72,6 +72,9 @@ public struct TraceEntry: Canonical {
   /// The end of a fact that a handler has emitted, but that counts only after a blocking write.
   public static let heldSuffix = ", once a write is durable"
 
+  /// The start of a log line by which Nocturne reports the start or the end of a program.
+  public static let processPrefix = "process: "
+
   /// A sentence on the files that a restart has found damaged, from the lines that `Volume` logs.
   public var powerLossText: String? {
     let losses = log.drop { $0 != "files: power loss" }.dropFirst().prefix { $0.hasPrefix("lost:") }

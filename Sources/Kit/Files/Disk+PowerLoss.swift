@@ -20,7 +20,7 @@ extension Disk {
   func describe(_ loss: PowerLoss) -> [String] {
     var after = self
     after.apply(.powerLoss(loss))
-    var lines = unsyncedNames.dropFirst(loss.keptNames).map(\.description)
+    var lines = unsyncedNames.dropFirst(loss.keptNames).map { $0.description(in: cache) }
     for file in loss.files.keys {
       let (old, new, name) = (cache[file], after.cache[file], after.cache.name(of: file))
       if old.length != new.length {

@@ -30,7 +30,7 @@ public struct FileChange: Canonical {
   /// The text for a trace. `tree` is the state before the change.
   func description(in tree: FileTree) -> String {
     switch kind {
-    case .name(let change): change.description
+    case .name(let change): change.description(in: tree)
     case .write(let file, let offset, let bytes):
       "write bytes \(offset)..<\(offset + bytes.count) of '\(tree.name(of: file))'"
     case .resize(let file, let length): "set the length of '\(tree.name(of: file))' to \(length)"
@@ -49,9 +49,9 @@ struct NameChange: Canonical {
 
   func concerns(_ other: Inode) -> Bool { [inode, old?.folder, new?.folder].contains(other) }
 
-  var description: String {
+  func description(in tree: FileTree) -> String {
     (old == nil ? "create " : new == nil ? "remove " : "rename ")
-      + [old, new].compactMap { $0.map { "'\($0.text)'" } }.joined(separator: " to ")
+      + [old, new].compactMap { $0.map { "'\(tree.path(of: $0))'" } }.joined(separator: " to ")
   }
 }
 

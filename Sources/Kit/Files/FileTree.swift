@@ -102,8 +102,21 @@ struct FileTree: Canonical {
     }
   }
 
-  /// The last part of a path to an inode, for traces.
+  /// A path to an inode, for traces. Below the current folder, it is relative.
   func name(of inode: Inode) -> String {
-    inode == .home ? "." : names.first { $0.value == inode }?.key.text ?? "inode \(inode.number)"
+    if inode == .home || inode == .root { return inode == .home ? "." : "/" }
+    return names.first { $0.value == inode }.map { path(of: $0.key) } ?? "inode \(inode.number)"
+  }
+
+  func path(of entry: FolderEntry) -> String {
+    var (path, folder) = (entry.text, entry.folder)
+    // Bit rot can put a folder into itself.
+    for _ in names where folder != .home {
+      guard let parent = names.first(where: { $0.value == folder })?.key else {
+        return (folder == .root ? "/" : "…/") + path
+      }
+      (path, folder) = (parent.text + "/" + path, parent.folder)
+    }
+    return path
   }
 }

@@ -15,18 +15,18 @@ package struct Volume: Canonical {
   }
 
   package let store: StoreID
-  private let hasProcessCrashes: Bool
-  private let hasPowerLoss: Bool
+  /// Whether the files need no store, and so meet none of its faults.
+  private var isInMemory: Bool { store == Self.noStore }
+  package static var noStore: StoreID { StoreID(.max) }
+  private let crashKinds: CrashKinds
   private(set) var tree = FileTree()
   var openFiles: [OpenFile] = []
   /// The latest listing of each folder. Its names keep their order, as on a real file system.
   var listings = OrderedMap<Inode, [FolderEntry]>()
   private var changes: [FileChange] = []
 
-  package init(store: StoreID, hasProcessCrashes: Bool, hasPowerLoss: Bool) {
-    self.store = store
-    self.hasProcessCrashes = hasProcessCrashes
-    self.hasPowerLoss = hasPowerLoss
+  package init(store: StoreID, crashKinds: CrashKinds) {
+    (self.store, self.crashKinds) = (store, crashKinds)
   }
 
   /// Removes the new changes. Each must reach the store before any later effect of the node.
@@ -35,12 +35,18 @@ package struct Volume: Canonical {
     return changes
   }
 
-  /// Starts from a store's records. Nothing has seen the last crash yet, so its kind is chosen now.
-  package mutating func mount<S>(_ log: [FileChange], _ context: inout Context<S>) {
+  /// Starts from a store's records.
+  ///
+  /// - Parameter image: The records of the files that the node has had from the beginning.
+  /// - Parameter afterPowerLoss: Nil if nothing has seen the last crash. Its kind is then chosen.
+  package mutating func mount<S>(
+    _ log: [FileChange], on image: [FileChange] = [], afterPowerLoss: Bool? = nil,
+    _ context: inout Context<S>
+  ) {
     var disk = Disk()
-    for change in log where change.isValid { disk.apply(change.kind) }
-    if hasPowerLoss, disk.canLoseChanges,
-      !hasProcessCrashes || context.choose(weights: [1, 2]) == 1
+    for change in image + log where change.isValid { disk.apply(change.kind) }
+    if crashKinds.hasPowerLoss, disk.canLoseChanges,
+      afterPowerLoss ?? crashKinds.choosesPowerLoss(&context)
     {
       let loss = disk.choosePowerLoss(&context)
       context.log("files: power loss")
@@ -49,12 +55,15 @@ package struct Volume: Canonical {
       changes.append(FileChange(kind: .powerLoss(loss)))
     } else if !log.isEmpty {
       context.log(
-        hasPowerLoss && !disk.canLoseChanges
+        crashKinds.hasPowerLoss && !disk.canLoseChanges
           ? "files: all was synced, so neither a process crash nor a power loss loses anything"
           : "files: process crash, which keeps the page cache")
     }
     (tree, openFiles, listings) = (disk.cache, [], OrderedMap())
   }
+
+  /// Closes all descriptors, because their process has ended.
+  package mutating func closeAll() { openFiles = [] }
 
   package mutating func perform<S>(_ call: FileCall, _ context: inout Context<S>)
     throws(FileFailure) -> FileResult
@@ -89,6 +98,7 @@ package struct Volume: Canonical {
 
   /// Makes a change, unless the store fails.
   mutating func make<S>(_ kind: FileChange.Kind, _ context: inout Context<S>) throws(FileFailure) {
+    if isInMemory { return tree.apply(kind) }
     let (change, outcome) = (FileChange(kind: kind), context.outcomeOfWrite(to: store))
     let note = outcome == .stored ? "" : outcome == .failed ? ": EIO" : ": EIO, but it is done"
     context.log("files: " + change.description(in: tree) + note)
@@ -105,5 +115,20 @@ package struct Volume: Canonical {
     .status(
       inode: inode.number, isFolder: inode.isFolder, length: tree[inode].length,
       links: tree.names.count { $0.value == inode })
+  }
+}
+
+/// The kinds of crash that a fault model allows.
+@Canonical
+package struct CrashKinds: Canonical {
+  let hasProcessCrashes: Bool
+  let hasPowerLoss: Bool
+
+  package init(hasProcessCrashes: Bool, hasPowerLoss: Bool) {
+    (self.hasProcessCrashes, self.hasPowerLoss) = (hasProcessCrashes, hasPowerLoss)
+  }
+
+  package func choosesPowerLoss<S>(_ context: inout Context<S>) -> Bool {
+    hasPowerLoss && (!hasProcessCrashes || context.choose(weights: [1, 2]) == 1)
   }
 }

@@ -72,11 +72,17 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   }
 }
 
+extension CrashKinds {
+  package init(_ model: FaultModel) {
+    self.init(
+      hasProcessCrashes: model.storage.contains(.processCrash),
+      hasPowerLoss: model.storage.contains(.powerLoss))
+  }
+}
+
 extension Volume {
   package init(_ model: FaultModel, store: StoreID) {
-    self.init(
-      store: store, hasProcessCrashes: model.storage.contains(.processCrash),
-      hasPowerLoss: model.storage.contains(.powerLoss))
+    self.init(store: store, crashKinds: CrashKinds(model))
   }
 
   package mutating func writeChanges<S: SystemWithFiles>(

@@ -31,6 +31,8 @@ public enum AtomicFile {
   }
 
   /// Writes a folder. The paths of `files` are relative to it. `.replace` deletes all old content.
+  ///
+  /// A path that ends in a slash makes a folder.
   public static func writeFolder(
     _ files: [(path: String, bytes: [UInt8])], to folder: String,
     existing: OverwritePolicy = .replace
@@ -38,7 +40,9 @@ public enum AtomicFile {
     try withTemporaryFile(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
       for file in files {
         let path = Path.join(unfinished.path, file.path)
-        try FileSystem.makeFolders(Path.parent(of: path))
+        let isFolder = path.hasSuffix("/")
+        try FileSystem.makeFolders(isFolder ? String(path.dropLast()) : Path.parent(of: path))
+        if isFolder { continue }
         try createAndSyncFile(path, holding: file.bytes, named: Path.join(folder, file.path))
         try FileSystem.synchronise(folder: Path.parent(of: path))
       }

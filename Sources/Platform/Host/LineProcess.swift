@@ -21,6 +21,8 @@ public final class LineProcess {
   /// The maximum length of a line of output.
   public static let maxLineBytes = 16 << 20
   private static let maxErrorBytes = 16_384
+  /// The start of the note in ``recentErrors``.
+  package static let gapMark = "… "
 
   /// The end of what the child has written to its standard error.
   public private(set) var errorTail: [UInt8] = []
@@ -31,7 +33,8 @@ public final class LineProcess {
   public var recentErrors: [UInt8] {
     let rest = recentErrorBytes - errorHead.count
     if rest <= errorTail.count { return errorHead + errorTail.suffix(rest) }
-    return errorHead + Array("\n… \(rest - errorTail.count) bytes are left out …\n".utf8)
+    return errorHead
+      + Array("\n\(Self.gapMark)\(rest - errorTail.count) bytes are left out …\n".utf8)
       + errorTail
   }
 

@@ -5,36 +5,38 @@ import Outcomes
 import Runner
 
 extension Command {
-  /// Moves a leading `--node COMMAND` after the subcommand, or drops it if the subcommand has no
-  /// such option. So a launcher script can always put it first.
+  /// Moves a leading `--node` and its `--role`s after the subcommand, or drops them if that has no
+  /// such option. So a launcher script can always put them first.
   static func movingLeadingNodeOption(_ words: [String]) -> [String] {
-    guard words.count >= 2, words[0] == "--\(Option.node.name)" else { return words }
-    var rest = Array(words[2...])
+    let end = leadingNodeWords(of: words)
+    var rest = Array(words[end...])
     if let command = rest.first.flatMap(Command.init), Option.node.commands.contains(command) {
-      rest.insert(contentsOf: words[..<2], at: rest.firstIndex(of: "--") ?? rest.count)
+      rest.insert(contentsOf: words[..<end], at: rest.firstIndex(of: "--") ?? rest.count)
     }
     return rest
+  }
+
+  private static func leadingNodeWords(of words: [String]) -> Int {
+    var end = 0
+    while end + 1 < words.count, words[end] == "--" + (end == 0 ? Option.node : .role).name {
+      end += 2
+    }
+    return end
   }
 
   /// Performs a command with the child's system in place of the program's own.
   static func runWithChild(
     _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isOwnCommandLine: Bool
   ) -> ExitCode {
-    let (text, timeout) = (arguments.stringValue(.node) ?? "", arguments.uint64Value(.nodeTimeout))
-    guard isOwnCommandLine, let command = NodeCommand(text, timeoutMilliseconds: timeout ?? 10_000)
-    else {
-      return RunFailure.optionError(
-        .node, arguments, OptionDiagnostic.badValue,
-        isOwnCommandLine
-          ? "the command is empty, or a quote does not end"
-          : "only a command line can start a program",
-        hint: "write, for example, --node 'python3 protocol.py'"
-      ).printError(arguments, console)
+    let command: NodeCommand
+    do { command = try NodeCommand(arguments, isOwnCommandLine: isOwnCommandLine) } catch {
+      return error.printError(arguments, console)
     }
     CommandLineText.setNodeOptions(
-      ["--node", text] + (timeout.map { ["--node-timeout", "\($0)ms"] } ?? []),
-      isAddedByLauncher: CommandLine.arguments[1] == "--node"
-        && CommandLineText.program != "nocturne")
+      arguments.words(of: .node) + arguments.words(of: .role)
+        + (arguments.uint64Value(.nodeTimeout).map { ["--node-timeout", "\($0)ms"] } ?? []),
+      launcherWords: CommandLineText.program == "nocturne"
+        ? 0 : leadingNodeWords(of: Array(CommandLine.arguments.dropFirst())))
     let external: any NodeHost
     var hosted: Program
     do throws(ChildFailure) {
@@ -65,5 +67,33 @@ extension Command {
     }
     for gap in gaps { console.writeErrorLine("warning: \(gap.reason)") }
     return gaps.isEmpty ? .met : .inconclusive
+  }
+}
+
+extension NodeCommand {
+  fileprivate init(_ arguments: ParsedArguments, isOwnCommandLine: Bool) throws(RunFailure) {
+    let timeout = arguments.uint64Value(.nodeTimeout) ?? 10_000
+    guard isOwnCommandLine,
+      let command = NodeCommand(arguments.stringValue(.node) ?? "", timeoutMilliseconds: timeout)
+    else {
+      throw .optionError(
+        .node, arguments, OptionDiagnostic.badValue,
+        isOwnCommandLine
+          ? "the command is empty, or a quote does not end"
+          : "only a command line can start a program",
+        hint: "write, for example, --node 'python3 protocol.py'")
+    }
+    self = command
+    for text in arguments.stringValues(.role) {
+      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+      guard parts.count == 2, !roles.contains(where: { $0.name == parts[0] }),
+        let own = NodeCommand(parts[1], timeoutMilliseconds: timeout)
+      else {
+        throw .optionError(
+          .role, arguments, OptionDiagnostic.badValue, "each role needs its name and one command",
+          hint: "write, for example, --role etcd=./etcd")
+      }
+      roles.append((parts[0], own))
+    }
   }
 }

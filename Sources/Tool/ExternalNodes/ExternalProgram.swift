@@ -46,7 +46,7 @@ package final class ExternalProgram: NodeHost {
     startMicroseconds = started.microseconds
     started.hello.makeCurrent()
     do {
-      declared = try ExternalSystem(Hello.current)
+      declared = try ExternalSystem(Hello.current, roleCommands: command.roles.map(\.name))
     } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }

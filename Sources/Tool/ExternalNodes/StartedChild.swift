@@ -19,6 +19,15 @@ package struct StartedChild {
     do { hello = try Hello(child.hello) } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
+    for role in command.roles {
+      // As a node, so that a server's initialisation cannot touch the real machine.
+      let probe = try Child(role.command, environment: ["NOCTURNE_NODE": "1 0 0 0"])
+      if hello.isProgram, probe.isProgram { continue }
+      throw ChildFailure(
+        .invalid,
+        "'--node' and '--role \(role.name)' must both be programs, and not step functions",
+        details: ["hint: build a server with 'nocturne build'"])
+    }
   }
 }
 
@@ -42,6 +51,7 @@ extension NodeCommand {
       return [Array(name.utf8), content ?? []]
     }
     let hello = try Child(self, environment: ["NOCTURNE_IDENTIFY": "1"]).hello
-    return (parts + [hello]).flatMap { Hashing.blake2b($0).bytes }
+    let others = try roles.map { role throws(ChildFailure) in try role.command.identifyCode() }
+    return (parts + [hello] + others).flatMap { Hashing.blake2b($0).bytes }
   }
 }

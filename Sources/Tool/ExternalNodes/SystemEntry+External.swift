@@ -10,7 +10,7 @@ struct ExternalSystem: Sendable {
   private let spec: SpecBinding?
 
   /// - Precondition: The hello is the current one.
-  init(_ hello: Hello) throws(WireError) {
+  init(_ hello: Hello, roleCommands: [String] = []) throws(WireError) {
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.usesLivenessPhase).map(\.name)
@@ -18,6 +18,7 @@ struct ExternalSystem: Sendable {
     try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
     try hello.declared.spec?.checkConstants(schema.parameters)
+    if hello.isProgram { schema.addRoles(hello, commands: roleCommands) }
     self.schema = schema
   }
 
@@ -39,7 +40,8 @@ struct ExternalSystem: Sendable {
         scenario, session ?? Session(Conversation(playing: []), scenario, isSearch: false),
         isByzantine: schema.faultModel.isByzantine)
     }
-    let entry = SystemEntry(schema, blueprint.withProjection(ExternalProjection.self))
+    var entry = SystemEntry(schema, blueprint.withProjection(ExternalProjection.self))
+    if hello.hasFiles { entry = entry.withExport(.files) }
     return spec.map(entry.withSpec) ?? entry
   }
 
@@ -50,7 +52,7 @@ struct ExternalSystem: Sendable {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
     session.pausedTasks.complete(&outcome.record.measured, of: scenario)
-    if let reason = session.pausedTasks.hiddenLoop, session.firstPanic == nil {
+    if let reason = session.pausedTasks.hiddenLoop ?? session.logDoubt, session.firstPanic == nil {
       outcome.record.leavePanicUndecided(reason)
     }
     return outcome
@@ -115,6 +117,18 @@ extension SystemSchema {
     }
   }
 
+  fileprivate mutating func addRoles(_ hello: Hello, commands: [String]) {
+    implements.append(.roles)
+    check = { [check] scenario in
+      do throws(NodeRole.Mistake) {
+        try NodeRole.validate(scenario, hello, commands: commands)
+        return check(scenario)
+      } catch {
+        return [error.error]
+      }
+    }
+  }
+
   private mutating func add(_ declared: Declarations) {
     (mutants, operations) = (declared.mutants, declared.costs.map(\.operation))
     (counters, gauges, stages) = (declared.counters, declared.gauges, declared.stages)
@@ -146,19 +160,33 @@ extension Cluster<ExternalNode> {
     self.init(
       (0..<scenario.cluster.replicas).map {
         Member(
-          group: "replica", index: $0, node: .replica(ExternalReplica(session)),
+          group: "replica", index: $0, node: .replica(ExternalReplica(session, node: NodeID($0))),
           stores: hello.storeLabels)
       })
-    guard hello.clients != nil else { return }
+    let programs = session.roles.indices.dropFirst(members.count).map {
+      ExternalReplica(session, node: NodeID($0))
+    }
+    guard hello.clients != nil else {
+      members += programs.enumerated().map {
+        Member(group: "client", index: $0, node: .replica($1))
+      }
+      return
+    }
     for (index, var configuration) in ClientConfiguration.all(in: scenario).enumerated() {
-      if !isByzantine { configuration.matchingReplies = 1 }
+      let program = programs.dropFirst(index).first
+      if let program { configuration.replicas = [program.node] }
+      if !isByzantine || program != nil { configuration.matchingReplies = 1 }
       // Each client starts with another replica. Otherwise no client would see a stale read.
       let first = index % configuration.replicas.count
       configuration.replicas = Array(
         configuration.replicas[first...] + configuration.replicas[..<first])
       let client = Client(configuration, workload: ExternalWorkload(session, scenario))
       let node: ExternalNode =
-        hello.clients?.sendsOnce == true ? .attemptingClient(.init(client)) : .client(client)
+        if let program {
+          .clientProgram(ClientProgram(program: program, load: .init(client)))
+        } else {
+          hello.clients?.sendsOnce == true ? .attemptingClient(.init(client)) : .client(client)
+        }
       members.append(Member(group: "client", index: index, node: node))
     }
   }

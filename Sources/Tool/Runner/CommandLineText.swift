@@ -11,17 +11,17 @@ package struct CommandLineText {
   /// The options that name this process's child program, such as `--node 'python3 vote.py'`.
   package static var nodeOptions: [String] { node.withLock(\.words) }
 
-  private static let node = Mutex<(words: [String], isAddedByLauncher: Bool)>(([], false))
+  private static let node = Mutex<(words: [String], launcherWords: Int)>(([], 0))
 
-  /// - Parameter isAddedByLauncher: Whether `program` is a script that adds `--node` itself.
-  package static func setNodeOptions(_ words: [String], isAddedByLauncher: Bool) {
-    node.withLock { $0 = (words, isAddedByLauncher) }
+  /// - Parameter launcherWords: How many of the first words `program` adds itself, as a script.
+  package static func setNodeOptions(_ words: [String], launcherWords: Int) {
+    node.withLock { $0 = (words, launcherWords) }
   }
 
   /// The command that a user types to run this program, and its child, with these arguments.
   package static func command(_ arguments: [String]) -> [String] {
     [program] + arguments
-      + node.withLock { Array($0.words.dropFirst($0.isAddedByLauncher ? 2 : 0)) }
+      + node.withLock { Array($0.words.dropFirst($0.launcherWords)) }
   }
 
   /// The same command as one line for a shell.

@@ -208,7 +208,7 @@ class ProgramTests(unittest.TestCase):
             ("write", "a real write to escaped"),
             ("exec", "another process"),
             ("pipe", "a pipe"),
-            ("mmap", "syscall.mmap"),
+            ("mmap", "an mmap that is not a read-only view"),
         ]:
             self.assertIn("cannot simulate: " + name, self.nocturne(65, program, "run"))
 

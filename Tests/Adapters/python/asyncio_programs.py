@@ -56,6 +56,30 @@ async def reset(node):
     node.emit("done", node.me)
 
 
+async def transfer(node):
+    """Two streams share a link. The word is the most seconds that their 600 kB may take."""
+    data = bytes(range(250)) * 1_200
+
+    def answer(reader, writer):
+        writer.write(data)
+        writer.close()
+
+    async def download():
+        reader, _writer = await asyncio.open_connection("replica0", 80)
+        assert await reader.read() == data
+
+    await asyncio.start_server(answer, port=80)
+    if node.me == 1:
+        await asyncio.wait_for(asyncio.gather(download(), download()), float(WORD))
+
+
+async def everyday(node):
+    import everyday_files
+
+    assert everyday_files.work() == WORD
+    node.emit("done", node.me)
+
+
 async def datagrams(node):
     loop, other = asyncio.get_running_loop(), address(1 - node.me, 53)
     transport, peer = await loop.create_datagram_endpoint(Peer, address(node.me, 53))
@@ -146,7 +170,7 @@ serve(
     properties=[Property("Done", "F[<= 1s] (done(replica: 0) && done(replica: 1))", "both end")],
     messages=["NOTE"],
     stores=["log"],
-    files=NAME == "files",
+    files=NAME in ("files", "everyday"),
     clients="register" if NAME == "register" else None,
     once=NAME == "register",
 )

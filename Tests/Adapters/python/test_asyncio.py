@@ -1,8 +1,10 @@
 """Asyncio programs as nodes. It needs NOCTURNE."""
 
 import compileall
+import graphlib
 import json
 import os
+import re
 import shlex
 import shutil
 import signal
@@ -12,7 +14,8 @@ import unittest
 from pathlib import Path
 from subprocess import PIPE, Popen
 
-from support import ADAPTER, run
+import everyday_files
+from support import ADAPTER, run, slow
 
 PROGRAMS = Path(__file__).resolve().with_name("asyncio_programs.py")
 START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1}
@@ -60,6 +63,34 @@ class AsyncioTests(unittest.TestCase):
 
     def test_streams_survive_loss(self):
         self.expect(0, "echo", "--seeds", "1..2", "--set", "links.default.loss=1 %")
+
+    def test_a_transfer_takes_at_most_a_fifth_more_than_its_link_needs(self):
+        words = ["--set", "properties=[NoPanic]", "--set", "duration=100 s", "--set"]
+        for kilobits, delay in [(100, 5), (2_000, 400), (100_000, 20)]:
+            link = f"links.default={{delay: {delay} ms, bandwidth: {kilobits} kbit/s}}"
+            seconds = 600 * 8 / kilobits + 4 * delay / 1_000
+            self.expect(0, "transfer", *words, link, word=str(1.2 * seconds))
+        link = "links.default={delay: {uniform: [1 ms, 50 ms]}, loss: 20 %, duplicate: 10 %}"
+        self.expect(0, "transfer", *words, link, "--seeds", "1..4", word="30")
+
+    def test_everyday_file_work_is_that_of_linux(self):
+        self.expect(0, "everyday", word=everyday_files.work())
+
+    @slow
+    def test_aiohttp_and_httpx(self):
+        install = [sys.executable, "-m", "pip", "install", "--target", self.compiled]
+        self.assertEqual(run([*install, "aiohttp==3.14.5", "httpx==0.29.0"]).returncode, 0)
+        self.expect(0, "-", "--verify", file=PROGRAMS.with_name("web_program.py"))
+
+    def test_no_modules_of_the_adapter_import_each_other(self):
+        imports = {}
+        for file in (ADAPTER / "nocturne").glob("*.py"):
+            code = re.sub(r"(?s)if TYPE_CHECKING:.*?\n\n", "", file.read_text())
+            found = re.findall(r"from \.(\w*) import (.*)", code)
+            imports[file.stem] = [
+                each for one, names in found for each in (one or names).split(", ")
+            ]
+        graphlib.TopologicalSorter(imports).prepare()
 
     def test_a_crash_resets_a_stream(self):
         self.expect(0, "reset", "--set", "crashes=[{node: replica 1, at: 90 ms, restart: 99 ms}]")
@@ -109,17 +140,20 @@ class AsyncioTests(unittest.TestCase):
     def test_the_real_world_is_refused(self):
         cases = {
             "asyncio.open_connection('example.org', 80)": "DNS for example.org",
-            "asyncio.open_connection('192.0.2.1', 80)": "the real address",
             "asyncio.open_connection(*address(0, 80), ssl=True)": "TLS",
             "__import__('_socket').socket()": "a real socket",
             "__import__('threading').Thread().start()": "threads",
             "asyncio.to_thread(time.sleep, 1)": "a job of an executor",
             "__import__('logging').FileHandler('log')": "this open",
-            "__import__('socket').create_connection(address(1, 80))": "a blocking socket",
             "os.system('true')": "a subprocess",
             "open('data', 'w')": "files=True",
         }
         self.expect_replies("refused", cases)
+        for code, name in [
+            ("asyncio.open_connection('192.0.2.1', 80)", "the real address"),
+            ("__import__('socket').create_connection(address(1, 80))", "a blocking socket"),
+        ]:
+            self.assertIn(name, self.expect(65, "evaluate", word=code))
 
     def test_nodes_cannot_share_what_an_import_has_drawn(self):
         (self.folder / "library.py").write_text("import uuid\nID = str(uuid.uuid4())")

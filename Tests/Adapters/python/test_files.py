@@ -9,6 +9,7 @@ import types
 import unittest
 from pathlib import Path
 
+import everyday_files
 import random_file_calls
 import support  # noqa: F401 (finds the adapter)
 from nocturne import sandbox
@@ -63,6 +64,13 @@ class FileTests(unittest.TestCase):
             expected = random_file_calls.results(self.folder, seed, module.NAMES)
             self.assertEqual(module.results(".", seed, module.NAMES), expected)
 
+    def test_everyday_work_agrees_with_real_files(self):
+        module = sys.modules["everyday"] = types.ModuleType("everyday")
+        exec(Path(everyday_files.__file__).read_text(), vars(module))
+        sandbox(module)
+        self.context()
+        self.assertEqual(module.work(), everyday_files.work())
+
     def test_hidden_clocks_folders_and_synchronous_writes(self):
         module = sys.modules["hidden"] = types.ModuleType("hidden")
         exec(HIDDEN, vars(module))
@@ -95,7 +103,7 @@ class FileTests(unittest.TestCase):
         self.assertIs(pickle.loads(pickle.dumps(time.monotonic)), time.monotonic)
         for value in (module.Path("a"), module.datetime.datetime(2020, 1, 1)):
             self.assertEqual(pickle.loads(pickle.dumps(value)), value)
-        for reach in ((module.Path("a") / "b").chmod, module.HOME.resolve):
+        for reach in ((module.Path("a") / "b").symlink_to, module.HOME.owner):
             with self.assertRaisesRegex(NotImplementedError, "the sandbox has no"):
                 reach()
 

@@ -13,7 +13,8 @@ private enum Bare: System {
 /// One life of a process, with the log of all its lives.
 private struct Life: ~Copyable {
   var context: Context<Bare>
-  var volume = Volume(store: StoreID(0), hasProcessCrashes: false, hasPowerLoss: true)
+  var volume = Volume(
+    store: StoreID(0), crashKinds: CrashKinds(hasProcessCrashes: false, hasPowerLoss: true))
   var log: [FileChange]
 
   init(after log: [FileChange] = [], _ choices: ChoiceSource = .randomPerNode(seed: 0, nodes: 1)) {

@@ -23,7 +23,9 @@ struct FieldEffectTests {
   private static let regions = "regions={replicas: [eu-west-1, eu-west-2], clients: eu-west-1}"
 
   /// No shipped system has these fields. The adapters' tests show their effect.
-  private static let ofChildren = ["spares", "operator", "pauses.0.task", "triggers.0.task"]
+  private static let ofChildren = [
+    "spares", "roles", "operator", "pauses.0.task", "triggers.0.task",
+  ]
 
   /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.
   private static let probes: [(context: String, values: String)] = [

@@ -64,7 +64,8 @@ struct ScenarioReferenceTests {
     var schema = try #require(Systems.all.schemas[named: "signed-vote"])
     schema.name = "my-store"
     schema.hasConnections = true
-    schema.implements += [.spares, .tasks]
+    schema.implements += [.spares, .tasks, .roles]
+    schema.emittedFacts += ["elected", "ready"]
     schema.operatorRequests = [
       OperatorRequest.Kind("add", namesMember: true), OperatorRequest.Kind("snapshot"),
     ]

@@ -28,6 +28,10 @@ func systemCall(function, lastValues string) edit {
 		"if sim.IsProgram { return simCall(trap, a1, a2, a3, "+lastValues+") }")
 }
 
+// rawCall begins RawSyscall6, through which the adapter makes its real calls.
+const rawCall = "if sim.IsProgram && trap&SimReal == 0 { return simCall(trap, a1, a2, a3, a4, a5, a6) }; " +
+	"trap &^= SimReal;"
+
 // givingWay lets another goroutine go first, before each function whose name matches.
 func givingWay(file, functions, state string) edit {
 	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield();"}
@@ -39,6 +43,8 @@ func givingWayAtFile(file, methods string) edit {
 	change.replacement = "$0 if f != nil && f.file != nil && f.pfd.Sysfd > 2 { sim.Yield() };"
 	return change
 }
+
+const mapMethods = `\(m \*Map\) [A-Z]\w+`
 
 // atomicNames matches the functions that atomicFunctions changes. The runtime calls some others.
 const atomicNames = `Load\w+|(?:Store|Add|Swap|CompareAndSwap)(?:Int|Uint)\d\d`
@@ -63,9 +69,11 @@ func atomicFunctions(file string) (edits []edit) {
 }
 
 var commonEdits = append(atomicFunctions("doc.go"), []edit{
-	before("runtime/runtime1.go", "args", "simStart(c, v)"),
-	// The environment and the processor's AES instructions would change the order of maps.
-	inProgram("runtime1.go", "goenvs_unix", "envs = []string{}; return"),
+	before("runtime/runtime1.go", "args", "argc, argv = c, v; simStart()"),
+	// The real environment and the processor's AES instructions would change the order of maps.
+	inProgram("runtime1.go", "goenvs_unix", `envs = simWords("NOCTURNE_ENVIRONMENT="); return`),
+	inProgram("env_posix.go", "gogetenv", `return ""`),
+	inProgram("runtime1.go", "goargs", "if simArguments() { return }"),
 	before("runtime/alg.go", "alginit",
 		"for i := range hashkey { key := uint64(i); hashkey[i] = uintptr(simNext(&key) | 1) }; return"),
 	{"os/tempfile.go", `(return .*)\b(fastrand|runtime_rand)\(\)`, "${1}sim.RandomOr(uint64($2()))"},
@@ -98,7 +106,6 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	givingWay("sync/cond.go", `\(c \*Cond\) [A-Z]\w+`, "sim"),
 	givingWay("sync/waitgroup.go", `\(wg \*WaitGroup\) [A-Z]\w+`, "sim"),
 	givingWay("sync/once.go", `\(o \*Once\) Do`, "sim"),
-	givingWay("sync/map.go", `\(m \*Map\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/type.go", `\(x \*[^)]+\) [A-Z]\w+`, "sim"),
 	givingWay("sync/atomic/value.go", `\(v \*Value\) \w+`, "sim"),
 	givingWay("net/net.go", `\(c \*conn\) (?:Read|Write|Close|Set\w*Deadline)`, "sim"),
@@ -121,10 +128,15 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("time/time.go", "Since", "if sim.Wall != 0 { return Now().Sub(t) }"),
 	before("time/time.go", "Until", "if sim.Wall != 0 { return t.Sub(Now()) }"),
 
-	// The operating system. Only RawSyscall6 stays real, for the pipes to Nocturne.
+	// The operating system.
 	systemCall("Syscall", "0, 0, 0"),
 	systemCall("Syscall6", "a4, a5, a6"),
 	systemCall("RawSyscall", "0, 0, 0"),
+	before("os/proc.go", "Exit", "if sim.IsProgram { syscall.Syscall(syscall.SYS_EXIT_GROUP, uintptr(code), 0, 0) }"),
+	before("os/signal/signal_unix.go", "init",
+		"syscall.SimSignal = func(s syscall.Signal) bool { process(s); return handlers.ref[s] > 0 || Ignored(s) }"),
+	before("net/interface_linux.go", "interfaceTable", "if sim.IsProgram { return simInterfaces(ifindex), nil }"),
+	before("net/interface_linux.go", "interfaceAddrTable", "if sim.IsProgram { return simAddresses(ifi), nil }"),
 	before("syscall/exec_unix.go", "forkExec",
 		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOSYS }"),
 	// Otherwise a program that is not found would pass for the reason.
@@ -148,6 +160,13 @@ var releases = map[string]release{
 	"go1.19": {
 		[]edit{
 			inProgram("os_linux.go", "getproccount", "return 1"),
+			{"runtime/internal/syscall/syscall_linux.go", ` syscall.RawSyscall6\n`, " syscall.realSyscall6\n"},
+			{
+				"syscall/syscall_linux.go", `// definition.\n\nfunc RawSyscall6(.*)`,
+				"//go:uintptrkeepalive\n//go:nosplit\nfunc RawSyscall6$1 { " + rawCall +
+					" return realSyscall6(trap, a1, a2, a3, a4, a5, a6) }; func realSyscall6$1",
+			},
+			givingWay("sync/map.go", mapMethods, "sim"),
 			before("runtime/stubs.go", "fastrand", "if Sim.Seed != 0 { return uint32(Sim.Seed) }"),
 			before("runtime/stubs.go", "fastrand64", "if Sim.Seed != 0 { return Sim.Seed }"),
 		}, `
@@ -155,9 +174,18 @@ var releases = map[string]release{
 		func simNextTimer(p *p) int64 { return nobarrierWakeTime(p) }
 		func simUnblock(poll *pollDesc, mode int32) *g { return netpollunblock(poll, mode, true) }`,
 	},
-	"go1.26": {
+	"go1.24": recentRelease("getproccount", "sync/hashtriemap.go"),
+	"go1.25": recentRelease("getCPUCount", "sync/hashtriemap.go"),
+	"go1.26": recentRelease("getCPUCount", "sync/map.go"),
+}
+
+// recentRelease takes the function that counts the processors, and the file of sync.Map.
+func recentRelease(processorCount, mapFile string) release {
+	return release{
 		append(atomicFunctions("doc_64.go"),
-			inProgram("os_linux.go", "getCPUCount", "return 1"),
+			inProgram("os_linux.go", processorCount, "return 1"),
+			before("syscall/syscall_linux.go", "RawSyscall6", rawCall),
+			givingWay(mapFile, mapMethods, "sim"),
 			inProgram("vgetrandom_linux.go", "vgetrandomInit", "return"),
 			inProgram("rand.go", "bootstrapRand", "return 1"),
 			before("runtime/rand.go", "rand", "if Sim.Seed != 0 { return Sim.Seed }"),
@@ -170,7 +198,7 @@ var releases = map[string]release{
 			var change int32
 			return netpollunblock(poll, mode, true, &change)
 		}`,
-	},
+	}
 }
 
 // seededSource gives a package a sequence in place of the runtime's constant.

@@ -62,16 +62,26 @@ func build(arguments []string) error {
 		return err
 	}
 	defer os.RemoveAll(folder)
-	overlay, err := writeOverlay(filepath.Join(tool.GOROOT, "src"), folder, chosen)
+	os.Setenv("CGO_ENABLED", "0")
+	arguments = withOwnFlags(arguments)
+	var added map[string]string
+	if len(arguments) > 4 && arguments[0] == withAdapter {
+		if tool.GOROOT, err = provideAdapter(arguments[1], tool.GOROOT, folder); err != nil {
+			return err
+		}
+		if added, err = serverFiles(arguments[4:]); err != nil {
+			return err
+		}
+		arguments = append([]string{"-buildvcs=false"}, arguments[2:]...)
+	}
+	overlay, err := writeOverlay(filepath.Join(tool.GOROOT, "src"), folder, chosen, added)
 	if err != nil {
 		return err
 	}
 	// Without -trimpath, the folder's name would move the program's addresses.
 	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
 	flags = append(flags, "-gcflags=all="+noIntrinsics, "-gcflags=std=")
-	command := goCommand(append(flags, withOwnFlags(arguments)...)...)
-	command.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if command.Run() != nil {
+	if goCommand(append(flags, arguments...)...).Run() != nil {
 		return errors.New("the build has failed (if a package needs cgo: C code cannot be simulated)")
 	}
 	return nil
@@ -116,7 +126,7 @@ func findRelease(version, platform string) (release, error) {
 func changedFiles(source string, chosen release) (map[string]string, error) {
 	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
 	files["runtime/nocturne.s"] = framePointer
-	for _, name := range []string{"runtime", "syscall"} {
+	for _, name := range []string{"runtime", "syscall", "net"} {
 		text, _ := additions.ReadFile("overlay/" + name + ".go")
 		files[name+"/nocturne.go"] = strings.TrimPrefix(string(text), "//go:build ignore")
 	}
@@ -134,7 +144,7 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 			return nil, fmt.Errorf("%s of this Go has no single place like %s", change.file, pattern)
 		}
 		files[change.file] = pattern.ReplaceAllString(text, change.replacement)
-		if folder := path.Dir(change.file); folder != "runtime" {
+		if folder := path.Dir(change.file); !strings.HasPrefix(folder, "runtime") {
 			files[folder+"/nocturne_link.go"] = "package " + path.Base(strings.TrimSuffix(folder, "/v2")) +
 				"\nimport \"runtime\"\nvar sim = &runtime.Sim\n"
 		}
@@ -143,15 +153,21 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 }
 
 // writeOverlay puts the changed files into a folder, and returns the path for -overlay.
-func writeOverlay(source, folder string, chosen release) (string, error) {
+func writeOverlay(source, folder string, chosen release, added map[string]string) (string, error) {
 	files, err := changedFiles(source, chosen)
 	if err != nil {
 		return "", err
 	}
+	for name, text := range added {
+		files[name] = text
+	}
 	replacements := map[string]string{}
 	for name, text := range files {
-		target := filepath.Join(folder, strings.ReplaceAll(name, "/", "-"))
-		replacements[filepath.Join(source, name)] = target
+		target := filepath.Join(folder, fmt.Sprint(len(replacements), "-", filepath.Base(name)))
+		if !filepath.IsAbs(name) {
+			name = filepath.Join(source, name)
+		}
+		replacements[name] = target
 		if err := os.WriteFile(target, []byte(text), 0o644); err != nil {
 			return "", err
 		}

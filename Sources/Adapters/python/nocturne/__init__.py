@@ -14,7 +14,7 @@ from ._context import MILLISECOND, SECOND, Context
 from ._declarations import Cost, FromScenario, Mutant, Property, Spec, Tuning
 from ._program import OperatorRequest, Program, Received, Request, address
 from ._quorums import Certificate, Tally, verify_certificate
-from ._server import serve
+from ._serve import serve
 from ._system import Fact, Message, Model, Node, Parameter, message, operator, timer
 
 __all__ = [

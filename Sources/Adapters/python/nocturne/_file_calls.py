@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
+import errno
 import fcntl
 import fnmatch
-import glob
 import itertools
 import os
 import pathlib
-import shutil
 import stat
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from types import ModuleType
 from typing import Any
 
-from ._files import HOME, Path, _refuse
-from ._surroundings import _files
+from ._files import Path, _error, _files, _refuse
+from ._holders import HOME
 
 _LOCKS = {fcntl.LOCK_UN: [], fcntl.LOCK_SH: ["shared"], fcntl.LOCK_EX: ["exclusive"]}
 
@@ -68,45 +68,92 @@ def _truncate(path: Path | int, length: int) -> None:
         file.truncate(length)
 
 
-def _unused_path(suffix: str = "", prefix: str = "tmp", dir: Path | None = None) -> str:
-    names = (f"{prefix or ''}{number}{suffix or ''}" for number in itertools.count())
-    paths = (os.path.join("/tmp" if dir is None else dir, name) for name in names)
-    return next(path for path in paths if not _exists(path))
+class _Entry:
+    """As `os.DirEntry`."""
+
+    def __init__(self, folder: Any, name: Any) -> None:
+        self.name, self.path = name, os.path.join(folder, name)
+
+    def __fspath__(self) -> Any:
+        return self.path
+
+    def is_dir(self, follow_symlinks: bool = True) -> bool:
+        return _files().is_folder(self.path)
+
+    def is_file(self, follow_symlinks: bool = True) -> bool:
+        return _files().exists(self.path)
+
+    def is_symlink(self) -> bool:
+        return False
+
+    is_junction = is_symlink
+
+    def stat(self, follow_symlinks: bool = True) -> os.stat_result:
+        return _stat(self.path)
 
 
-def _make_temporary_folder(*values: Any, **options: Any) -> str:
-    path = _unused_path(*values, **options)
-    _files().make_folder(path, parents=False)
-    return path
+class _Listing(Iterator[_Entry]):
+    """The result of `os.scandir`."""
+
+    def __init__(self, folder: Any) -> None:
+        self.entries = (_Entry(folder, name) for name in _list(folder))
+
+    def __next__(self) -> _Entry:
+        return next(self.entries)
+
+    def __enter__(self) -> Any:
+        return self
+
+    def close(self, *error: object) -> None:
+        self.entries.close()
+
+    __exit__ = close
 
 
-def _make_temporary(*values: Any, text: bool = False, **options: Any) -> tuple[int, str]:
-    path = _unused_path(*values, **options)
-    return _files()._open(path, os.O_CREAT | os.O_RDWR), _absolute(path)
+def _require(path: Path | int) -> None:
+    """The files have no permissions and no times, so a change to those only needs the file."""
+    _files()._status(path)
 
 
-def _glob(pathname: str) -> list[str]:
-    folder, name = os.path.split(pathname)
-    if not glob.has_magic(pathname):
-        return [pathname] if _exists(pathname) else []
-    if glob.has_magic(folder):
-        _refuse("glob with a pattern for the folder")
-    names = _files().listdir(folder or ".") if _files().is_folder(folder or ".") else []
-    visible = [each for each in names if name.startswith(".") or not each.startswith(".")]
-    return [os.path.join(folder, each) for each in fnmatch.filter(visible, name)]
+def _read_link(path: Path) -> None:
+    _require(path)
+    raise _error(errno.EINVAL, path)
+
+
+def _disk_status(path: Path | int) -> os.statvfs_result:
+    """A disk of 8 GiB that is never full."""
+    _require(path)
+    return os.statvfs_result((4096, 4096, *[2 << 20] * 6, 0, 255))
+
+
+def keep_to_plain_calls(shutil: ModuleType, tempfile: ModuleType) -> None:
+    """Turns off the shortcuts of these two modules that only a real file system has."""
+    shortcuts = [
+        "_use_fd_functions",
+        "_USE_CP_SENDFILE",
+        "_USE_CP_COPY_FILE_RANGE",
+        "_HAS_FCOPYFILE",
+    ]
+    vars(shutil).update(dict.fromkeys(shortcuts, False), _rmtree_impl=shutil._rmtree_unsafe)
+    vars(tempfile).update(tempdir="/tmp", _O_TMPFILE_WORKS=False)
+    # Random names would be a choice that `check` cannot make.
+    vars(tempfile)["_get_candidate_names"] = lambda: map(str, itertools.count())
+
+
+def _glob_path(folder: pathlib.Path, pattern: str) -> Iterator[pathlib.Path]:
+    first, _, rest = pattern.partition("/")
+    if not first:
+        yield folder
+    elif folder.is_dir():
+        if first == "**":
+            yield from _glob_path(folder, rest)
+        for path in folder.iterdir():
+            if fnmatch.fnmatchcase(path.name, first):
+                yield from _glob_path(path, pattern if first == "**" else rest)
 
 
 def _rename(src: Path, dst: Path) -> None:
     _files().rename(src, dst)
-
-
-def _move(old: Path, new: Path) -> Path:
-    if _files().is_folder(new):
-        new = os.path.join(new, os.path.basename(os.path.normpath(old)))
-        if _exists(new):
-            raise shutil.Error(f"Destination path '{new}' already exists")
-    _rename(old, new)
-    return new
 
 
 def _remove(path: Path) -> None:
@@ -148,6 +195,13 @@ _OS_FUNCTIONS: dict[str, Callable[..., Any]] = {
     "makedirs": lambda name, mode=0, exist_ok=False: _files().make_folder(name, exist_ok),
     "rmdir": lambda path: _files().remove_folder(path),
     "listdir": _list,
+    "scandir": lambda path=".": _Listing(path),
+    **dict.fromkeys(["chmod", "fchmod"], lambda path, mode: _require(path)),
+    "utime": lambda path, times=None, ns=None: _require(path),
+    "access": lambda path, mode: _exists(path),
+    "readlink": _read_link,
+    "listxattr": lambda path: [],
+    "statvfs": _disk_status,
     "getcwd": lambda: HOME,
     "open": lambda path, flags, mode=0: _files()._open(path, flags),
     "close": lambda fd: _files()._on("close", fd),

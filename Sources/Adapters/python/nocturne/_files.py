@@ -9,16 +9,15 @@ import operator
 import os
 import posixpath
 from collections.abc import Callable
-from typing import IO, TYPE_CHECKING, Any, Union
+from typing import IO, Any, Union
 
-if TYPE_CHECKING:
-    from ._context import Context
+from ._context import Context
+from ._surroundings import _node, _refusal
 
 Path = Union[str, "os.PathLike[str]"]
 # Takes a call and the number of the step's effects so far. Returns the answer.
 Backend = Callable[[list[Any], int], dict[str, Any]]
 
-HOME = "/node"
 FLAGS = {
     "create": os.O_CREAT,
     "exclusive": os.O_EXCL,
@@ -57,9 +56,11 @@ def _error(number: int, *path: object) -> OSError:
 
 
 def _refuse(name: str) -> None:
-    from ._surroundings import _refusal  # That module imports this one.
-
     _refusal(name)()
+
+
+def _files() -> Files:
+    return _node().files
 
 
 def _name(path: Path) -> str:

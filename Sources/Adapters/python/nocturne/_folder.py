@@ -12,7 +12,8 @@ import tempfile
 import weakref
 from typing import Any
 
-from ._files import ACCESS, FLAGS, HOME, ORIGINS, Path
+from ._files import ACCESS, FLAGS, ORIGINS, Path
+from ._holders import HOME
 
 _LOCKS = {(): fcntl.LOCK_UN, ("shared",): fcntl.LOCK_SH, ("exclusive",): fcntl.LOCK_EX}
 

@@ -14,8 +14,8 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import CellType, FrameType, FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
-from ._files import HOME
-
+# The current folder of each node.
+HOME = "/node"
 # These modules of Python run code that the sandbox cannot see, and that can read the clock.
 _OPAQUE = ("ctypes", "sqlite3")
 _STANDARD_FOLDER = sysconfig.get_path("stdlib")
@@ -56,7 +56,8 @@ def is_installed(path: object) -> bool:
     """Whether the path is in a folder of modules, where packages keep their constant data."""
     own = (HOME, "/tmp")  # Each node has these two.
     folders = tuple(each + "/" for each in sys.path if os.path.isabs(each) and each not in own)
-    return isinstance(path, (str, os.PathLike)) and f"{os.fsdecode(path)}/".startswith(folders)
+    name = os.fsdecode(path) if isinstance(path, (str, os.PathLike)) else ""
+    return f"{os.path.normpath(name)}/".startswith(folders)
 
 
 def foreign_importer() -> list[str]:

@@ -6,9 +6,11 @@ import asyncio
 import fcntl
 import gc
 import io
+import mimetypes
 import mmap
 import os
 import select
+import shutil
 import socket
 import sys
 import tempfile
@@ -17,13 +19,13 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from . import _patches, _surroundings
-from ._file_calls import OS_FILE_CALLS
+from ._file_calls import OS_FILE_CALLS, keep_to_plain_calls
 from ._hashes import draw_hashes
 from ._holders import imports_of, is_installed, is_standard, package_of, replace_everywhere
 from ._loop import Future, Task
 from ._program import ProgramSystem
 from ._sandbox import _DIVERTED, _REPLACED, _Dependencies
-from ._sockets import Socket, getaddrinfo, numeric_host, refusing
+from ._sockets import Poll, Socket, getaddrinfo, numeric_host, refusing, select_at_once
 from ._surroundings import _Diverted, _refuse, early_draws, guard, trusted_packages
 
 _REFUSED_EVENTS = {
@@ -32,29 +34,14 @@ _REFUSED_EVENTS = {
     **dict.fromkeys(["os.fork", "os.forkpty", "os.exec", "os.posix_spawn"], "a subprocess"),
     **dict.fromkeys(["os.system", "subprocess.Popen"], "a subprocess"),
     **dict.fromkeys(["os.kill", "os.killpg"], "a signal"),
-    **{f"os.{name}": f"os.{name}" for name in ("chdir", "chmod", "chown", "symlink", "utime")},
+    **{f"os.{name}": f"os.{name}" for name in ("chdir", "chown", "symlink")},
 }
 # These have no audit event.
-_REFUSED_CALLS = {
-    os: [
-        "access",
-        "getrandom",
-        "mkfifo",
-        "mknod",
-        "pipe",
-        "posix_fallocate",
-        "readv",
-        "sendfile",
-        "statvfs",
-        "sync",
-        "writev",
-    ],
-    select: ["poll"],
-}
-_FILE_CALLS = {
-    os: OS_FILE_CALLS,
-    **{module: _REPLACED[module] for module in (io, fcntl, tempfile)},
-}
+_REFUSED_CALLS = [
+    *("getrandom", "mkfifo", "mknod", "pipe", "posix_fallocate"),
+    *("readv", "sendfile", "sync", "writev"),
+]
+_FILE_CALLS = {os: OS_FILE_CALLS, io: _REPLACED[io], fcntl: _REPLACED[fcntl]}
 
 
 def isolate(system: ProgramSystem) -> str | None:
@@ -64,6 +51,9 @@ def isolate(system: ProgramSystem) -> str | None:
     if obstacle := _find_obstacle(system):
         return obstacle
     sys.dont_write_bytecode = True  # A later node must import in the same way as the first.
+    keep_to_plain_calls(shutil, tempfile)
+    mimetypes.knownfiles = []  # Those of the real machine.
+    mimetypes.init()
     sys.addaudithook(_audit)
     guard(("__main__.",), _DIVERTED)
     del _surroundings._watched[:], _surroundings._states[:]  # Each node has its own generators.
@@ -77,6 +67,9 @@ def isolate(system: ProgramSystem) -> str | None:
 def _find_obstacle(system: ProgramSystem) -> str | None:
     """All nodes would share what the top levels have made."""
     way = "before main; do that, or the import that does it, inside main"
+    for generator, state, importer in _surroundings.unseeded:
+        if generator.getstate() != state:
+            early_draws.update(importer)
     if early_draws:
         return f"random numbers that {min(early_draws)} draws {way}"
     if threading.active_count() > 1:
@@ -91,12 +84,13 @@ def _find_obstacle(system: ProgramSystem) -> str | None:
 def _stand_ins(has_files: bool) -> Iterator[tuple[Any, Callable[..., Any]]]:
     yield socket.getaddrinfo, getaddrinfo
     yield socket.gethostbyname, numeric_host
-    yield socket.gethostname, lambda: Socket.network.host
+    yield socket.gethostname, lambda: Socket.network.host_name
     yield asyncio.as_completed, _starting_in_order(asyncio.as_completed.__call__)  # type: ignore[operator]
     yield os.getpid, _REPLACED[os]["getpid"]
-    for module, names in _REFUSED_CALLS.items():
-        for name in filter(vars(module).get, names):
-            yield getattr(module, name), refusing(f"{module.__name__}.{name}")
+    yield select.poll, Poll
+    yield select.select, select_at_once
+    for name in filter(vars(os).get, _REFUSED_CALLS):
+        yield getattr(os, name), refusing(f"os.{name}")
     for module, calls in _FILE_CALLS.items():
         for name, simulated in calls.items():
             real = getattr(module, name, None)
@@ -114,9 +108,9 @@ def _starting_in_order(real: Any) -> Callable[..., Any]:
 def _file_call(name: str, real: Any, simulated: Any, has_files: bool) -> Callable[..., Any]:
     def call(*values: Any, **options: Any) -> Any:
         path = values[0] if values else ""
-        if name in ("open", "stat", "lstat", "listdir") and is_installed(path):
+        if name in ("open", "stat", "lstat", "listdir", "scandir") and is_installed(path):
             return real(*values, **options)  # The audit refuses a write.
-        if not has_files and name not in ("getcwd", "gettempdir"):
+        if not has_files and name != "getcwd":
             _refuse(f"a real file ({name} {path}); pass files=True to serve")
         return simulated(*values, **options)
 

@@ -7,6 +7,7 @@ import contextlib
 import gc
 import os
 import random
+import sys
 import traceback
 from collections.abc import Callable, Iterator
 from typing import Any, NoReturn
@@ -15,8 +16,8 @@ from . import _context, _surroundings
 from ._context import to_json
 from ._holders import is_standard
 from ._loop import Loop
-from ._program import DATAGRAM, WAKE, Main, Program
-from ._server import Server, _decode, _report
+from ._program import WAKE, Main, Program
+from ._server import Server, _decode, _report, mount
 from ._sockets import Network
 from ._surroundings import Surroundings, _monotonic_clock, _refuse
 
@@ -28,17 +29,27 @@ class Kernel(Surroundings):
         start = self.read()
         self.node = node = Program(server.system, server.choose, start)
         node._effects, node._surroundings = [], self
-        node._mount(self.call_files)
+        mount(node, self.call_files)
         # Two generators, because `random.seed` must not change `os.urandom`.
         self.random = random.Random(start["seed"])
         random.seed(self.random.getrandbits(64))
-        self.network = Network(node)
+        for generator, *_ in _surroundings.unseeded:
+            generator.seed(self.random.getrandbits(64))
+        for name in [each for each in os.environ if each.lower().endswith("_proxy")]:
+            del os.environ[name]  # No node can reach the real machine's proxy.
+        if role := start.get("role"):
+            sys.argv += role["args"][1:]
+            # Not `putenv`, which would also reach the real loader and the C library.
+            variables = [each.encode().split(b"=", 1) for each in role["environment"]]
+            vars(os.environ)["_data"].clear()
+            vars(os.environ)["_data"].update(variables)
+        self.network = Network(node, self.call_sockets)
         self.loop = Loop(self)
         asyncio.set_event_loop(self.loop)
         node._loop, node._inputs, node._pending = self.loop, asyncio.Queue(), {}
         # The monotonic time for which the timer is set.
         self.wake: int | None = None
-        self.is_writing = False
+        self.is_writing = self.is_stopping = False
 
     def run(self, main: Main) -> NoReturn:
         _context.current, _surroundings.is_program = self.node, True
@@ -52,6 +63,8 @@ class Kernel(Surroundings):
     async def watch(self, main: Main) -> None:
         try:
             await main(self.node)
+            if self.is_stopping:
+                sys.exit()
         except BaseException as error:  # noqa: BLE001
             self.panic(error)
 
@@ -59,7 +72,7 @@ class Kernel(Surroundings):
         if not (line := self.server.read()):
             os._exit(0)
         given: dict[str, Any] = _decode(line.decode())[0]
-        self.server.seq = given["seq"]
+        self.server.seq = given.get("seq", self.server.seq)
         return given
 
     def reply(self, field: str, value: str) -> None:
@@ -75,9 +88,13 @@ class Kernel(Surroundings):
         self.wake = until
         self.end_step(node)
         with _without_finalizers():
-            self.reply("do", f"[{','.join(node._effects or ())}]")
+            self.reply("do", self.take_effects())
             node._input, node._effects, node._writes = self.read(), [], 0
             self.take(node._input)
+
+    def take_effects(self) -> str:
+        self.network.end_step()
+        return f"[{','.join(self.node._effects or ())}]"
 
     def take(self, given: dict[str, Any]) -> None:
         kind = given["in"]
@@ -85,12 +102,18 @@ class Kernel(Surroundings):
             self.wake = None
         elif kind == "written":
             self.is_writing = False
-        elif kind == "stream":
-            self.network.receive_stream(given)
-        elif kind == "message" and given["type"] == DATAGRAM:
-            self.network.receive_datagram(given["from"], given["body"])
-        else:
+        elif kind == "sockets":
+            self.network.take(given["news"])
+        elif kind == "sigterm":
+            self.is_stopping = True
+            self.loop.call_soon(self.loop.terminate)
+        elif kind not in ("pause", "resume"):  # Those are for the roles in Go.
             self.node._take(given)
+
+    def call_sockets(self, calls: str) -> dict[str, Any]:
+        with _without_finalizers():
+            self.reply("sockets", calls)
+            return self.read()
 
     def call_files(self, call: list[Any], after: int) -> dict[str, Any]:
         while self.is_writing:  # A job of the executor has the disk.
@@ -125,7 +148,12 @@ class Kernel(Surroundings):
         os._exit(1)
 
     def panic(self, error: BaseException) -> NoReturn:
-        self.reply("panic", to_json(_report(_without_plumbing(error))))
+        is_wanted = self.is_stopping and isinstance(error, SystemExit)
+        text = to_json("" if is_wanted else _report(_without_plumbing(error)))
+        if isinstance(error, SystemExit):
+            code = error.code if isinstance(error.code, int) else error.code is not None
+            text += f',"exit":{code % 256},"do":{self.take_effects()}'
+        self.reply("panic", text)
         os._exit(1)
 
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import functools
 import gc
 import selectors
+import signal
 import threading
 import weakref
 from asyncio.selector_events import BaseSelectorEventLoop
@@ -13,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 from ._context import MILLISECOND, SECOND
-from ._sockets import Socket, refusing
+from ._sockets import refusing
 from ._surroundings import _change_built_in, _monotonic_clock, _refuse
 
 if TYPE_CHECKING:
@@ -58,9 +60,8 @@ class _Selector(selectors.SelectSelector):
         return self.ready()
 
     def ready(self) -> list[tuple[selectors.SelectorKey, int]]:
-        sockets: dict[int, Socket] = self.kernel.network.sockets
-        keys = (key for key in self.get_map().values() if key.fd in sockets)
-        return [(key, events) for key in keys if (events := key.events & sockets[key.fd].events())]
+        network, keys = self.kernel.network, self.get_map().values()
+        return [(key, events) for key in keys if (events := key.events & network.events(key.fd))]
 
 
 class Loop(BaseSelectorEventLoop):
@@ -71,6 +72,7 @@ class Loop(BaseSelectorEventLoop):
         self._kernel, self._clock_resolution = kernel, 1e-9
         self._jobs: deque[tuple[Future, Any, tuple[Any, ...]]] = deque()
         self._failed: list[weakref.ref[asyncio.Future[Any]]] = []
+        self._handlers: dict[int, Any] = {}
         self.is_in_job = False
         # For each lock that the job has taken, whether it is still held.
         self._job_locks: list[Any] = []
@@ -167,11 +169,26 @@ class Loop(BaseSelectorEventLoop):
                 future.set_exception(error)
         self.is_in_job = False
 
+    def add_signal_handler(self, sig: int, callback: Any, *args: Any) -> None:  # type: ignore[override]
+        self._handlers[sig] = functools.partial(callback, *args)
+
+    def remove_signal_handler(self, sig: int) -> bool:
+        return self._handlers.pop(sig, None) is not None
+
+    def terminate(self) -> None:
+        """Handles SIGTERM."""
+        plain = signal.getsignal(signal.SIGTERM)
+        if handler := self._handlers.get(signal.SIGTERM):
+            handler()
+        elif callable(plain):
+            plain(signal.SIGTERM, None)
+        elif plain != signal.SIG_IGN:
+            self._kernel.panic(SystemExit(128 + signal.SIGTERM))
+
     def _ignore(self, *values: Any, **options: Any) -> Any:
-        """No thread and no signal ever wakes the loop."""
+        """No thread ever wakes the loop."""
 
     _make_self_pipe = _close_self_pipe = _write_to_self = _ignore
-    add_signal_handler = remove_signal_handler = _ignore  # type: ignore[assignment]
     _make_ssl_transport = start_tls = refusing("TLS")
     subprocess_exec = subprocess_shell = refusing("a subprocess")
     connect_read_pipe = connect_write_pipe = refusing("a pipe")

@@ -6,8 +6,8 @@ import errno
 import mmap
 from typing import Any
 
-from ._files import RawFile, _error, _refuse
-from ._surroundings import _files, _refusal
+from ._files import RawFile, _error, _files, _refuse
+from ._surroundings import _refusal
 
 
 class Mapping:

@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
 Main = Callable[["Program"], Coroutine[Any, Any, object]]
 
-DATAGRAM = "UDP"
 # This timer stands for the first of the event loop's timers.
 WAKE = "wake"
 
@@ -58,6 +57,11 @@ class Program(Context):
     _loop: asyncio.AbstractEventLoop
     _inputs: asyncio.Queue[Request | OperatorRequest | Received]
     _pending: dict[int, asyncio.Future[bool]]
+
+    @property
+    def hosts(self) -> list[str]:
+        """The host names of the replicas, and then those of the clients that run a program."""
+        return list(self._start.get("hosts") or (f"replica{index}" for index in range(self.n)))
 
     async def next(self) -> Request | OperatorRequest | Received:
         """Waits for the next request or message."""
@@ -123,10 +127,10 @@ class ProgramSystem(System):
 
         if not iscoroutinefunction(main):
             raise TypeError("serve needs a subclass of Node, or an `async def main(node)`")
-        if isinstance(messages, str) or DATAGRAM in messages:
-            raise TypeError(f"messages is a list of names other than {DATAGRAM}")
+        if isinstance(messages, str):
+            raise TypeError("messages is a list of names")
         super().__init__(_NoHandlers, facts, stores, clients)
         self.main: Main = main
-        self.messages = dict.fromkeys([*map(_check_name, messages), DATAGRAM], "")
+        self.messages = dict.fromkeys(map(_check_name, messages), "")
         self.timers = {WAKE: ""}
         self.operator = [{"name": name, "member": member} for name, member in operator.items()]

@@ -33,22 +33,19 @@ from ._file_calls import (
     _absolute,
     _exists,
     _flock,
-    _glob,
-    _make_temporary,
-    _make_temporary_folder,
-    _move,
+    _glob_path,
     _move_path,
     _open,
     _refusing_options,
     _unlink_path,
-    _unused_path,
+    keep_to_plain_calls,
 )
-from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
+from ._files import _files
+from ._holders import HOME, imports_of, is_compiled, is_foreign, modules_of, package_of
 from ._mapping import Mapping
 from ._patches import set_attribute, set_item
 from ._surroundings import (
     _drawing,
-    _files,
     _generator,
     _import_module,
     _monotonic_clock,
@@ -111,6 +108,14 @@ _Path = _with_refusals(
     mkdir=lambda path, mode=0, parents=False, exist_ok=False: _files().make_folder(
         path, exist_ok, parents
     ),
+    glob=_glob_path,
+    rglob=lambda path, pattern: _glob_path(path, "**/" + pattern),
+    touch=lambda path, mode=0, exist_ok=True: _open(path, "ab" if exist_ok else "xb").close(),
+    chmod=OS_FILE_CALLS["chmod"],
+    is_symlink=lambda path: False,
+    cwd=classmethod(lambda cls: cls(HOME)),
+    absolute=lambda path: type(path)(HOME, path),
+    resolve=_refusing_options("resolve", lambda path: type(path)(_absolute(path))),
     rmdir=lambda path: _files().remove_folder(path),
 )
 
@@ -132,7 +137,9 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
     },
     random: {name: _drawing(name) for name in random.__all__ if name.islower()},
     os.path: {
-        "exists": _exists,
+        **dict.fromkeys(["exists", "lexists"], _exists),
+        "islink": lambda path: False,
+        "samefile": lambda one, other: _files()._status(one) == _files()._status(other),
         "isfile": lambda path: _files().exists(path),
         "isdir": lambda path: _files().is_folder(path),
         **dict.fromkeys(["abspath", "realpath"], _refusing_options("realpath", _absolute)),
@@ -144,17 +151,8 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         "urandom": lambda count: _generator().randbytes(count),
         "getpid": lambda: 1_000 + _node().me,
     },
-    tempfile: {
-        **{name: _refusal(f"tempfile.{name}") for name in tempfile.__all__ if "Temporary" in name},
-        "mkstemp": _make_temporary,
-        "mkdtemp": _make_temporary_folder,
-        "mktemp": _unused_path,
-        "gettempdir": lambda: "/tmp",
-    },
     # The locks of `lockf` belong to a process, and no other process has a node's files.
     fcntl: {"flock": _flock, "lockf": lambda *values: None},
-    glob: {"glob": _refusing_options("glob", _glob)},
-    shutil: {"move": _move},
     mmap: {"mmap": Mapping},
     io: {"open": _open},
 }
@@ -162,7 +160,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
 _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
     *("splitdrive", "commonpath", "commonprefix", "normcase"),
-    *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "copyfileobj", "text_encoding"),
+    *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "text_encoding"),
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
     *((time, name, each) for name, each in _REPLACED[time].items()),
@@ -192,15 +190,33 @@ class _StandIn(ModuleType):
         super().__init__(module.__name__)
         for name, value in vars(module).items():
             is_class = isinstance(value, type) and value not in _DANGEROUS_CLASSES
-            # What these three modules import is not theirs to replace. `guard` covers the rest.
-            is_safe = (
-                module in (pathlib, tempfile, glob)
-                or is_class
-                or not callable(value)
-                or name in _HARMLESS
-            )
+            # What pathlib imports is not its own to replace. `guard` covers the rest.
+            is_safe = module is pathlib or is_class or not callable(value) or name in _HARMLESS
             setattr(self, name, value if is_safe else _refusal(f"{module.__name__}.{name}"))
         vars(self).update(_REPLACED[module])
+
+
+def _make_stand_ins() -> dict[ModuleType, ModuleType]:
+    """The modules that only combine the calls of `os` run their own code on its stand-in."""
+    stand_ins: dict[ModuleType, ModuleType] = {each: _StandIn(each) for each in _REPLACED}
+    names = vars(stand_ins[os])
+    names["path"] = stand_ins[os.path]
+    for name in filter(names.get, ["walk", "_walk"]):
+        walk = getattr(os, name)
+        names[name] = FunctionType(walk.__code__, names, name, walk.__defaults__)
+
+    def import_stand_in(*values: Any) -> ModuleType:
+        module = importlib.__import__(*values)
+        return stand_ins.get(module, module)
+
+    own = {**vars(builtins), "open": _open, "__import__": import_stand_in}
+    for module in (glob, shutil, tempfile):
+        copy = stand_ins[module] = ModuleType(module.__name__)
+        vars(copy)["__builtins__"] = own
+        exec(vars(module)["__loader__"].get_code(module.__name__), vars(copy))  # noqa: S102
+    vars(stand_ins[shutil]).update(Error=shutil.Error, SameFileError=shutil.SameFileError)
+    keep_to_plain_calls(stand_ins[shutil], stand_ins[tempfile])
+    return stand_ins
 
 
 class _Dependencies:
@@ -241,8 +257,7 @@ def install(libraries: list[str], trusted: list[str]) -> None:
             importlib.import_module(name)
     dependencies = _Dependencies(libraries, trusted)
     trusted_packages.update(dependencies.trusted)
-    stand_ins = {module: _StandIn(module) for module in _REPLACED}
-    vars(stand_ins[os])["path"] = stand_ins[os.path]
+    stand_ins = _make_stand_ins()
     # By identity, so that `from time import monotonic as now` is found too.
     replacements: dict[int, Any] = {id(builtins.open): _open}
     for module, stand_in in stand_ins.items():

@@ -1,28 +1,37 @@
-"""TCP and UDP sockets that never block, on the streams and messages of the wire protocol."""
+"""Python's sockets, on the socket calls of the wire protocol. Nocturne keeps their state."""
 
 from __future__ import annotations
 
 import errno
 import itertools
+import re
+import select
 import socket
-from collections import deque
-from collections.abc import Iterable
+import struct
+import weakref
+from collections.abc import Callable, Iterable
 from selectors import EVENT_READ, EVENT_WRITE
 from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from typing import Any
 
-from ._context import Context, to_json
-from ._files import _error
-from ._program import DATAGRAM, address
+from ._context import to_json
+from ._files import _CHUNK, _error
+from ._program import Program, address
 from ._surroundings import _refuse
 
 _RealSocket = socket.socket
 _ANY, _LOOPBACK = "0.0.0.0", "127.0.0.1"
-_FREE_PORTS = range(32768, 61000)
 # Far from the descriptors of the machine and of the files.
 _FIRST_DESCRIPTOR = 1 << 30
-_MAX_DATAGRAM, _HEADER_BYTES = 65507, 28
 _PROTOCOLS = {SOCK_STREAM: socket.IPPROTO_TCP, SOCK_DGRAM: socket.IPPROTO_UDP}
+# The options that have an effect, by level and number.
+_OPTIONS = {
+    (SOL_SOCKET if name.startswith("SO_") else socket.IPPROTO_TCP, getattr(socket, name, -1)): name
+    for name in [
+        *("SO_REUSEADDR", "SO_REUSEPORT", "SO_KEEPALIVE", "SO_LINGER"),
+        *("SO_SNDBUF", "SO_RCVBUF", "TCP_KEEPIDLE"),
+    ]
+}
 
 
 def refusing(what: str) -> Any:
@@ -31,9 +40,10 @@ def refusing(what: str) -> Any:
 
 def numeric_host(host: str | bytes) -> str:
     name = host.decode() if isinstance(host, bytes) else host
-    name = {"": _ANY, "localhost": _LOOPBACK}.get(name, name)
-    if not name.replace(".", "").isdigit():
-        _refuse(f"{'IPv6' if ':' in name else 'DNS'} for {name}; use nocturne.address")
+    name = Socket.network.addresses.get(name.lower(), name)
+    if not re.fullmatch(r"\d+(\.\d+){3}", name):
+        kind = "IPv6" if ":" in name else "DNS"
+        _refuse(f"{kind} for {name}; the only host names are localhost and those of the nodes")
     return name
 
 
@@ -49,70 +59,109 @@ def getaddrinfo(
     ]
 
 
-class Network:
-    """All sockets of this process."""
+def _to_wire(place: tuple[str, int]) -> str:
+    if not 0 <= place[1] < 2**16:
+        raise OverflowError("port must be 0-65535.")
+    return f"{numeric_host(place[0])}:{place[1]:d}"
 
-    def __init__(self, ctx: Context) -> None:
-        self.ctx, self.host = ctx, address(ctx.me, 0)[0]
-        self.replicas = {address(replica, 0)[0]: replica for replica in range(ctx.n)}
-        self.replicas.update({_ANY: ctx.me, _LOOPBACK: ctx.me})
-        # By descriptor, by the number on the wire, and by type and port.
-        self.sockets: dict[int, Socket] = {}
-        self.streams: dict[int, Socket] = {}
-        self.bound: dict[tuple[int, int], Socket] = {}
-        self.descriptors, self.dials = itertools.count(_FIRST_DESCRIPTOR), itertools.count(1, 2)
-        self.ports = itertools.cycle(_FREE_PORTS)
+
+def _from_wire(text: str) -> tuple[str, int]:
+    host, port = text.split(":")
+    return host, int(port)
+
+
+class Network:
+    """All sockets of this process. `exchange` sends some calls, and returns the answer."""
+
+    def __init__(self, node: Program, exchange: Callable[[str], dict[str, Any]]) -> None:
+        self.node, self.exchange, self.host_name = node, exchange, node.hosts[node.me]
+        self.addresses = {name.lower(): address(i, 0)[0] for i, name in enumerate(node.hosts)}
+        self.addresses.update({"": _ANY, "localhost": _LOOPBACK, "<broadcast>": "255.255.255.255"})
+        self.sockets: weakref.WeakValueDictionary[int, Socket] = weakref.WeakValueDictionary()
+        self.descriptors = itertools.count(_FIRST_DESCRIPTOR)
+        # The calls that Nocturne has not got yet, and the bytes that they write.
+        self.unanswered: list[tuple[Any, ...]] = []
+        self.unsent = 0
         Socket.network = self
 
-    def do(self, *effect: Any) -> None:
-        self.ctx._add(to_json(["stream", *effect]))
+    def post(self, *call: Any) -> None:
+        """Makes a call that cannot fail, and does not wait for it."""
+        self.unanswered.append(call)
 
-    def replica_at(self, host: str) -> int:
-        if numeric_host(host) not in self.replicas:
-            _refuse(f"the real address {host}; use nocturne.address")
-        return self.replicas[numeric_host(host)]
+    def take_calls(self, *last: Any) -> str:
+        calls, self.unanswered, self.unsent = self.unanswered, [], 0
+        return to_json([*calls, *last])
 
-    def receiver(self, kind: int, port: int, sender: int) -> Socket | None:
-        found = self.bound.get((kind, port))
-        if found and found.host == _LOOPBACK and sender != self.ctx.me:
-            _refuse(f"another replica's call to {_LOOPBACK}:{port}; bind to nocturne.address")
-        return found
+    def end_step(self) -> None:
+        if self.unanswered:
+            self.node._add(f'["sockets",{self.take_calls()}]')
 
-    def receive_stream(self, given: dict[str, Any]) -> None:
-        if "port" in given and given["stream"] % 2 == 0:
-            self.admit(given["stream"], given["from"], given["port"])
-        if own := self.streams.get(given["stream"]):
-            own.is_open |= "port" in given
-            own.unread += bytes.fromhex(given.get("bytes", ""))
-            own.is_at_end |= "end" in given
-            if given.get("end", "EOF") != "EOF":
-                own.error, own.is_shut_down = getattr(errno, given["end"]), True
+    def ask(self, *call: Any) -> Any:
+        answer = self.exchange(self.take_calls(call))
+        if "refused" in answer:
+            _refuse(answer["refused"])
+        self.take(answer["news"])
+        if "error" in answer:
+            raise _error(getattr(errno, answer["error"]))
+        return answer["result"]
 
-    def admit(self, stream: int, sender: int, port: int) -> None:
-        if listener := self.receiver(SOCK_STREAM, port, sender):
-            own = self.streams[stream] = Socket(proto=listener.proto)
-            own.stream, own.host, own.port = stream, self.host, port
-            own.peer = address(sender, _FREE_PORTS[stream // 2 % len(_FREE_PORTS)])
-            own.options.update(listener.options)
-            own.keep_alive()
-            listener.arrivals.append((own, own.peer))
-        else:
-            self.do("close", stream)
+    def take(self, news: list[Any]) -> None:
+        for descriptor, events, room, data in news:
+            if own := self.sockets.get(descriptor):
+                own._events, own._room = events, room
+                own._unread += bytes.fromhex(data)
 
-    def receive_datagram(self, sender: int, body: Any) -> None:
-        try:
-            data, source = bytes.fromhex(body["bytes"]), address(sender, int(body["from"]))
-            own = self.receiver(SOCK_DGRAM, body["to"], sender)
-        except (LookupError, TypeError, ValueError):
-            return  # A fault has spoiled it, which a checksum would notice.
-        if own and own.peer in (None, source):
-            own.arrivals.append((data, source))
+    def events(self, descriptor: int) -> int:
+        """Those of the module `selectors`, which are also the bits on the wire."""
+        own = self.sockets.get(descriptor)
+        return own._events | EVENT_READ * bool(own._unread) if own else 0
+
+
+def _descriptor(file: Any) -> int:
+    descriptor: int = file if isinstance(file, int) else file.fileno()
+    if descriptor not in Socket.network.sockets:
+        _refuse("a wait for a real descriptor")
+    return descriptor
+
+
+def select_at_once(readers: Any, writers: Any, errors: Any, timeout: float | None = None) -> Any:
+    """As `select.select`. A pool asks in this way whether an idle connection has ended."""
+    ready = [
+        [each for each in files if Socket.network.events(_descriptor(each)) & event]
+        for files, event in [(readers, EVENT_READ), (writers, EVENT_WRITE)]
+    ]
+    if timeout != 0 and not any(ready):
+        _refuse("a select or poll that waits; use the sockets of asyncio")
+    return *ready, []
+
+
+class Poll:
+    """As `select.poll`."""
+
+    def __init__(self) -> None:
+        self.masks: dict[int, int] = {}
+
+    def register(self, fd: Any, eventmask: int = select.POLLIN | select.POLLOUT) -> None:
+        self.masks[_descriptor(fd)] = eventmask
+
+    modify = register
+
+    def unregister(self, fd: Any) -> None:
+        del self.masks[_descriptor(fd)]
+
+    def poll(self, timeout: float | None = None) -> list[tuple[int, int]]:
+        bits = select.POLLIN, select.POLLOUT
+        readers, writers = ([fd for fd, mask in self.masks.items() if mask & bit] for bit in bits)
+        ready = list(zip(bits, select_at_once(readers, writers, [], timeout)))
+        events = {fd: sum(bit for bit, found in ready if fd in found) for fd in self.masks}
+        return [each for each in events.items() if each[1]]
 
 
 class Socket:
-    """As `socket.socket`. Its buffers have no limit."""
+    """As `socket.socket`. A call that would block is refused."""
 
     network: Network
+    _descriptor = -1
 
     def __init__(
         self, family: int = AF_INET, type: int = SOCK_STREAM, proto: int = 0, fileno: Any = None
@@ -121,18 +170,17 @@ class Socket:
             raise _error(errno.EAFNOSUPPORT)
         if family != AF_INET or type not in _PROTOCOLS or fileno is not None:
             _refuse("a real socket")
-        self.family, self.type, self.proto = family, type, proto
-        self.descriptor = next(self.network.descriptors)
-        self.network.sockets[self.descriptor] = self
-        self.host, self.port, self.error = _ANY, 0, 0
-        self.stream: int | None = None
-        self.peer: tuple[str, int] | None = None
+        self._register(type, proto)
+        self.network.post("open", self._descriptor, "udp" if type == SOCK_DGRAM else "tcp")
+
+    def _register(self, type: int, proto: int) -> None:
+        self.family, self.type, self.proto = AF_INET, type, proto
+        self._descriptor = next(self.network.descriptors)
+        self.network.sockets[self._descriptor] = self
         self.timeout: float | None = None
-        self.options: dict[tuple[int, int], Any] = {}
-        self.unread = bytearray()
-        # Datagrams or new connections, each with its sender.
-        self.arrivals: deque[tuple[Any, Any]] = deque()
-        self.is_listening = self.is_open = self.is_at_end = self.is_shut_down = False
+        self._options: dict[tuple[int, int], Any] = {}
+        # The latest news, less what the program has read and written since.
+        self._events, self._room, self._unread = EVENT_READ | EVENT_WRITE, 0, bytearray()
 
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_") or not hasattr(_RealSocket, name):
@@ -142,16 +190,31 @@ class Socket:
     def __enter__(self) -> Any:
         return self
 
-    def __exit__(self, *error: object) -> None:
-        self.close()
+    def close(self, *error: object) -> None:
+        if self._descriptor >= 0:
+            self.network.post("close", self._descriptor)
+            self._forget()
 
-    def events(self) -> int:
-        can_read = bool(self.unread or self.arrivals or self.is_at_end)
-        can_write = self.type == SOCK_DGRAM or self.is_open or self.is_at_end
-        return EVENT_READ * can_read | EVENT_WRITE * can_write
+    __exit__ = __del__ = close
+
+    def _forget(self) -> None:
+        self.network.sockets.pop(self._descriptor, None)
+        self._descriptor, self._room, self._unread = -1, 0, bytearray()
+
+    def _ask(self, name: str, *values: Any, needs: int = 0) -> Any:
+        if self._descriptor < 0:
+            raise _error(errno.EBADF)
+        try:
+            if needs & ~self._events:
+                raise _error(errno.EAGAIN)
+            return self.network.ask(name, self._descriptor, *values)
+        except BlockingIOError:
+            if self.timeout != 0:
+                _refuse("a blocking socket; use those of asyncio")
+            raise
 
     def fileno(self) -> int:
-        return self.descriptor
+        return self._descriptor
 
     def setblocking(self, flag: bool) -> None:
         self.timeout = None if flag else 0
@@ -162,73 +225,55 @@ class Socket:
     def gettimeout(self) -> float | None:
         return self.timeout
 
+    def set_inheritable(self, inheritable: bool) -> None:
+        """There is no other process."""
+
     def getsockname(self) -> tuple[str, int]:
-        return self.host, self.port
+        return _from_wire(self._ask("getsockname"))
 
     def getpeername(self) -> tuple[str, int]:
-        if self.peer is None:
-            raise _error(errno.ENOTCONN)
-        return self.peer
+        return _from_wire(self._ask("getpeername"))
 
     def getsockopt(self, level: int, option: int) -> Any:
         if (level, option) == (SOL_SOCKET, socket.SO_ERROR):
-            return self.error
-        if (level, option) not in self.options:
+            try:
+                return self._ask("error") or 0
+            except OSError as error:
+                return error.errno
+        if (level, option) not in self._options:
             _refuse(f"the default of the socket option {option}")
-        return self.options[level, option]
+        return self._options[level, option]
 
     def setsockopt(self, level: int, option: int, value: Any) -> None:
-        self.options[level, option] = value
-        if option == socket.SO_KEEPALIVE:
-            self.keep_alive()
-
-    def keep_alive(self) -> None:
-        if self.stream is not None and self.options.get((SOL_SOCKET, socket.SO_KEEPALIVE)):
-            self.network.do("keepalive", self.stream)
+        self._options[level, option] = value
+        if name := _OPTIONS.get((level, option)):
+            if name == "SO_LINGER":
+                value = struct.unpack("ii", value) != (1, 0)
+            elif not isinstance(value, int):
+                (value,) = struct.unpack("i", value)
+            self._ask("setsockopt", name, value % 2**32)
 
     def bind(self, place: tuple[str, int]) -> None:
-        network, (host, port) = self.network, place
-        if network.replica_at(host) != network.ctx.me:
-            raise _error(errno.EADDRNOTAVAIL)
-        if (self.type, port) in network.bound:
-            raise _error(errno.EADDRINUSE)
-        while port == 0 or (self.type, port) in network.bound:
-            port = next(network.ports)
-        self.host, self.port = numeric_host(host), port
-        network.bound[self.type, port] = self
+        self._ask("bind", _to_wire(place))
 
     def listen(self, backlog: int = 0) -> None:
-        self._need_port()
-        if not self.is_listening:
-            self.network.do("listen", self.port)
-        self.is_listening = True
+        self._ask("listen")
 
-    def accept(self) -> tuple[Any, Any]:
-        if not self.arrivals:
-            raise self._would_block()
-        return self.arrivals.popleft()
+    def accept(self) -> tuple[Socket, tuple[str, int]]:
+        new = Socket.__new__(Socket)
+        new._register(self.type, self.proto)
+        new._options.update(self._options)
+        try:
+            return new, _from_wire(self._ask("accept", new._descriptor, needs=EVENT_READ))
+        except OSError:
+            new._forget()
+            raise
 
     def connect(self, place: tuple[str, int]) -> None:
-        network, replica = self.network, self.network.replica_at(place[0])
-        self._need_port()
-        self.host, self.peer = network.host, address(replica, place[1])
-        if self.type == SOCK_STREAM:
-            self.stream = next(network.dials)
-            network.streams[self.stream] = self
-            network.do("dial", self.stream, replica, place[1])
-            self.keep_alive()
-            raise self._would_block(errno.EINPROGRESS)
+        self._ask("connect", _to_wire(place))
 
-    def recv(self, count: int) -> bytes:
-        if self.type == SOCK_DGRAM:
-            return self.recvfrom(count)[0]
-        if not self.unread and self.error:
-            raise _error(self.error)
-        if not self.unread and not self.is_at_end:
-            raise self._would_block()
-        data = bytes(self.unread[:count])
-        del self.unread[:count]
-        return data
+    def recv(self, count: int, flags: int = 0) -> bytes:
+        return self.recvfrom(count, flags)[0]
 
     def recv_into(self, buffer: Any, count: int = 0) -> int:
         view = memoryview(buffer).cast("B")
@@ -236,63 +281,32 @@ class Socket:
         view[: len(data)] = data
         return len(data)
 
-    def recvfrom(self, count: int) -> tuple[bytes, Any]:
-        data, sender = self.accept()
-        return data[:count], sender
+    def recvfrom(self, count: int, flags: int = 0) -> tuple[bytes, Any]:
+        if flags:
+            _refuse(f"the flags {flags:#x} to read a socket")
+        if self._unread:
+            data = bytes(self._unread[:count])
+            del self._unread[:count]
+            self.network.post("consume", self._descriptor, len(data))
+            return data, None
+        if datagram := self._ask("recv", needs=EVENT_READ):
+            return bytes.fromhex(datagram[0])[:count], _from_wire(datagram[1])
+        return b"", None
 
     def send(self, data: Any) -> int:
-        if self.type == SOCK_DGRAM:
-            return self.sendto(data, self.getpeername())
-        if self.is_shut_down or self.stream is None:
-            raise _error(self.error or errno.EPIPE)
-        if not self.is_open:
-            raise self._would_block()
-        if data := bytes(data):
-            self.network.do("write", self.stream, data.hex())
-        return len(data)
+        part = bytes(memoryview(data).cast("B")[:_CHUNK])
+        if len(part) >= self._room or self.network.unsent >= _CHUNK:
+            return int(self._ask("send", part.hex(), needs=EVENT_WRITE))
+        self._room -= len(part)
+        self.network.unsent += len(part)
+        self.network.post("send", self._descriptor, part.hex())
+        return len(part)
 
     def sendmsg(self, buffers: Iterable[Any]) -> int:
         return self.send(b"".join(buffers))
 
     def sendto(self, data: Any, place: tuple[str, int]) -> int:
-        if len(data := bytes(data)) > _MAX_DATAGRAM:
-            raise _error(errno.EMSGSIZE)
-        self._need_port()
-        replica = self.network.replica_at(place[0])
-        body = {"from": self.port, "to": place[1], "bytes": data.hex()}
-        self.network.ctx.send(replica, DATAGRAM, body, size=_HEADER_BYTES + len(data))
-        return len(data)
+        return int(self._ask("send", bytes(data)[:_CHUNK].hex(), _to_wire(place)))
 
     def shutdown(self, how: int) -> None:
-        if not self.is_open or self.error:
-            raise _error(errno.ENOTCONN)
-        if how != socket.SHUT_RD and not self.is_shut_down:
-            self.is_shut_down = True
-            self.network.do("shutdown", self.stream)
-        self.is_at_end |= how != socket.SHUT_WR
-
-    def close(self) -> None:
-        network = self.network
-        if not network.sockets.pop(self.descriptor, None):
-            return
-        if network.bound.get((self.type, self.port)) is self:
-            del network.bound[self.type, self.port]
-        if self.is_listening:
-            network.do("unlisten", self.port)
-            while self.arrivals:
-                self.accept()[0].close()
-        elif self.stream is not None:
-            network.do("close", self.stream)
-            del network.streams[self.stream]
-        self.descriptor, self.stream, self.error = -1, None, errno.EBADF
-
-    def _need_port(self) -> None:
-        if self.descriptor < 0:
-            raise _error(errno.EBADF)
-        if not self.port:
-            self.bind((_ANY, 0))
-
-    def _would_block(self, number: int = errno.EAGAIN) -> OSError:
-        if self.timeout != 0:
-            _refuse("a blocking socket; use those of asyncio")
-        return _error(number)
+        self._ask("shutdown", ["read", "write", "both"][how])

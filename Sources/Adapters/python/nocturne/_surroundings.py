@@ -21,7 +21,6 @@ from typing import Any, cast
 
 from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
-from ._files import Files
 from ._holders import foreign_importer, is_called_by_program, is_installed, replace_everywhere
 
 # `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
@@ -47,6 +46,8 @@ imported_inside: set[str] = set()
 # The modules whose top levels have drawn random numbers, and the packages in any `trusted`.
 early_draws: set[str] = set()
 trusted_packages: set[str] = set()
+# The generators that top levels have made without a seed, each with its first state and its module.
+unseeded: list[tuple[random.Random, object, list[str]]] = []
 # Whether this process is one node. Then all its code counts as a library.
 is_program = False
 
@@ -119,10 +120,6 @@ def _context_of_handler() -> Context | None:
                 return cast(Context, value)
         frame = frame.f_back
     return None
-
-
-def _files() -> Files:
-    return _node().files
 
 
 def _surroundings() -> Surroundings:
@@ -355,8 +352,12 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
         real_seed = random.Random.seed
 
         def seed(self: random.Random, a: Any = None, version: int = 2) -> None:
-            is_ours = a is None and (is_importing() or _is_in_library())
-            real_seed(self, _generator().getrandbits(64) if is_ours else a, version)
+            if a is None and is_importing():
+                real_seed(self, _imports[-1].random.getrandbits(64))
+                unseeded.append((self, self.getstate(), foreign_importer()))
+            else:
+                is_ours = a is None and _is_in_library()
+                real_seed(self, _generator().getrandbits(64) if is_ours else a, version)
 
         random.Random.seed = seed  # type: ignore[method-assign]
         _context.make_surroundings = Surroundings

@@ -18,7 +18,8 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from ._declarations import Mutant, Property
-from ._server import _cause, _code_digest, _take_standard_streams
+from ._serve import _code_digest, _take_standard_streams
+from ._server import _cause
 from ._system import Fact
 
 __all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "State", "serve"]

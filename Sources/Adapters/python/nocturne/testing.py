@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple, Union
 
-from . import _context, _patches, _server
+from . import _context, _patches, _serve, _server
 from ._context import Context
 from ._folder import RealFolder
 from ._system import Node, System
@@ -164,14 +164,14 @@ def _load(file: File) -> _Served:
     folder, arguments = os.path.dirname(os.path.abspath(file)), sys.argv
     if folder not in sys.path:
         sys.path.insert(0, folder)
-    _server.intercept, sys.argv = stop, [os.fspath(file)]
+    _serve.intercept, sys.argv = stop, [os.fspath(file)]
     try:
         runpy.run_path(os.path.abspath(file), run_name="__main__")
     except _Served as served:
         _patches.install_all()
         return served
     finally:
-        _server.intercept, sys.argv = None, arguments
+        _serve.intercept, sys.argv = None, arguments
     raise ValueError(f"{file} does not call serve")
 
 
@@ -253,7 +253,7 @@ class TestContext(Context):
         self._effects = []
         _context.current = self
         if served.system.has_files:
-            self._mount(RealFolder(folder))
+            _server.mount(self, RealFolder(folder))
 
     def close(self) -> None:
         """Gives the sandboxed libraries the real files, clock and random numbers again."""

@@ -320,6 +320,7 @@ extension Simulator {
   private func beginPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
     recordFaultEvent(.beginPartition, host: nil)
+    addToTrace(partition)
     tally[.partition].injected += 1
     let healed = isInLivenessPhase ? plan.livenessPhase?.nodes ?? [] : []
     if partition.sides.contains(where: { !$0.subtracting(healed).isEmpty }) {
@@ -337,6 +338,7 @@ extension Simulator {
   private func endPartition(_ position: Int) {
     let partition = plan.faults.partitions[position]
     recordFaultEvent(.endPartition, host: nil)
+    addToTrace(partition)
     network.setPartition(partition, isActive: false)
     partitionsWithoutDrops.removeAll { $0 == position }
     releaseHeldMessages()

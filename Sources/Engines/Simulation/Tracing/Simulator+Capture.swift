@@ -90,6 +90,14 @@ extension Simulator {
     captured[index].setLog(lines, isCorrect: hosts[host].isCorrect)
   }
 
+  func addToTrace(_ partition: Partition) {
+    guard let index = traceIndex(ofEvent: recorder.events) else { return }
+    let sides = partition.sides.map {
+      $0.map { name(ofHost: Int($0.index)) }.joined(separator: ", ")
+    }
+    captured[index].values = " " + sides.joined(separator: " | ")
+  }
+
   func addToTrace(specActions: [String]) {
     if let index = traceIndex(ofEvent: recorder.events) {
       captured[index].specActions += specActions

@@ -35,7 +35,8 @@ extension Scenario {
         switch group.role {
         case .replicas: faultModel.replicas
         case .clients: faultModel.clients
-        default: faultModel.others.first { $0.name == group.plural }?.value ?? .init()
+        default:
+          faultModel.others.first { $0.name == group.plural }?.value ?? .init(recovers: false)
         }
       func number(_ bound: FaultModel.Bound) -> Int {
         switch bound {

@@ -67,6 +67,8 @@ extension Scenario {
       .about("Variables. Use `$name` in any field; `sweep:` and `--set` can override them."),
     Field("parameters", \.parameters, Parameters.ofSystem, .text("{}"))
       .about("The system's own parameters."),
+    Field("roles", \.roles, ProgramRole.all, .described("none"))
+      .about("The programs of the nodes, with their arguments and files."),
     Field("clients", \.clients, ClientGroup.type)
       .about("The clients and their load, in a system that has them."),
   ]

@@ -27,6 +27,7 @@ public struct Scenario: Equatable, Sendable {
   var variables: [Named<String>] = []
   /// The system's own parameters, in the order of its schema.
   public package(set) var parameters = Parameters()
+  package var roles: [Named<ProgramRole>] = []
   package var clients = ClientGroup()
   /// The events that the clients submit, in the order of their lines; none for a generated load.
   public package(set) var events: [ClientEvent] = []

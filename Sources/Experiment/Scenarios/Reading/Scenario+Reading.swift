@@ -32,6 +32,7 @@ extension Scenario {
         noun: "system", known: context.systemNames, code: .unknownSystem)
     }
     Self.countClientsOfEvents(in: &tree, context)
+    Self.countNodesOfRoles(in: &tree, context)
     ScenarioNames.declare(in: tree, context)
     let mapping = Self.mapping(for: context.system)
     guard let scenario = mapping.read(tree, context) else { return nil }

@@ -70,8 +70,13 @@ struct ScenarioNames: Equatable, Sendable {
   private static func makeGroups(_ outline: Scenario, _ tree: YAMLNode, _ context: ParseContext)
     -> [NodeGroup]
   {
-    var first = 0
-    return context.system.groups.map { group in
+    var (first, groups) = (0, context.system.groups)
+    // Without Nocturne's load, the programs of the clients decide for themselves what to do.
+    let programs = ProgramRole.peek(in: tree, context).nodeCount(ofClients: true)
+    if programs > 0, !context.system.hasNodeGroup(.clients) {
+      groups.append(.init("client", "clients", count: .fixed(programs)))
+    }
+    return groups.map { group in
       let (count, node): (Int, YAMLNode?) =
         switch group.count {
         case .fixed(let count): (count, nil)

@@ -16,6 +16,7 @@ struct ScenarioValidator {
     checkNodeClasses()
     checkClientGroupNames()
     checkEvents()
+    checkRoles()
     checkWarmup()
     checkByzantineCount()
     checkAssumptions()

@@ -122,6 +122,8 @@ extension SystemSchema {
     case events
     /// `task` under `pauses` and `triggers`. The system has a timer for each `TaskPause`.
     case tasks
+    /// `roles`. The nodes are programs in child processes.
+    case roles
   }
 
   /// A role of nodes, such as replica or client.

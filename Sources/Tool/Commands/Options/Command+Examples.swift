@@ -54,6 +54,10 @@ extension Command {
       "system MyProtocol --language python": "start your own protocol",
       "scenario my-vote --from signed-vote": "copy a shipped scenario",
     ],
+    .build: [
+      "./cmd/server --out server": "an unmodified server",
+      ". --out server -- -tags netgo": "with flags for 'go build'",
+    ],
     .explain: ["vacuous": "a word of the output", "Agreement": "a property, with its formula"],
     .completion: ["bash": "print the script for your ~/.bashrc to source"],
     .help: ["hunt": "the options of one command"],

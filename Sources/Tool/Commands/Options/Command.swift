@@ -2,7 +2,7 @@
 public enum Command: String, CaseIterable, Sendable {
   case run, replay, hunt, capacity, check, spec, ltl, history, ledger, audit, report, merge,
     results, shrink
-  case claims, list, new, explain, bench, completion, help, version
+  case claims, list, new, build, explain, bench, completion, help, version
 
   /// The command's help text and implementation. A program that lacks the command has `help`.
   func subcommand(in program: Program) -> Subcommand {
@@ -11,6 +11,7 @@ public enum Command: String, CaseIterable, Sendable {
     case .explain: .explain
     case .help: .help
     case .new: .new
+    case .build: .build
     case .version: .version
     case .run: .run
     case .replay: .replay

@@ -14,8 +14,8 @@ public enum OptionTable {
     .set,
     .crypto,
     .spec,
-    .node, .nodeTimeout, .verify, .each, .explain,
-    .until, .only, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .node, .role, .nodeTimeout, .verify, .each, .explain,
+    .until, .only, .files, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
     .config, .library, .simulate, .noDeadlock, .model, .initial, .limit,
@@ -68,6 +68,9 @@ extension Option {
     "node", "COMMAND", .text, nodeCommands,
     "Use the nodes or the ledger's application of this program, in any language; it is split into words, and no shell runs it"
   )
+  public static let role = repeatableOption(
+    "role", "NAME=COMMAND", .text, nodeCommands,
+    "With --node: the program of this role of the scenario (default: that of --node)")
   public static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
     "With --node: how long the program may take for one reply (default: 10 s)")
@@ -86,6 +89,9 @@ extension Option {
   public static let only = repeatableOption(
     "only", "NODE", .text, [.replay],
     "With --until: show the state of this node only, such as 'replica 1'")
+  public static let files = valueOption(
+    "files", "DIR", .path, [.replay],
+    "Write the nodes' files, at the end or after --until, to a new folder")
   public static let trace = valueOption(
     "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
     "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
@@ -94,8 +100,11 @@ extension Option {
     "Check nothing, and print 'digests', 'marks', or the events A..B")
   public static let out = valueOption(
     "out", "PATH", .path,
-    [.hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results],
-    "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink' and 'report' the file to write"
+    [
+      .hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results,
+      .build,
+    ],
+    "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink', 'report' and 'build' the file to write"
   )
   public static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],

@@ -2,7 +2,7 @@ import Host
 import NocturneKit
 import Runner
 
-/// The folder into which `run` writes a system's `RunExport`.
+/// The folder into which `run` or `replay` writes a system's `RunExport`.
 struct ExportFolder {
   let option: Option
   let path: String
@@ -28,7 +28,7 @@ struct ExportFolder {
           + "'\(scenario.variant.text)'", hint: "leave out '--\(name)'")
     }
     self.export = export
-    guard input.seeds.count == 1 else {
+    guard input.seeds.count == 1 || arguments.command == .replay else {
       throw refuse(
         OptionDiagnostic.idle,
         "'--\(name)' needs one seed, but '\(input.reference)' runs \(input.seeds)",
@@ -38,15 +38,16 @@ struct ExportFolder {
     guard kind == nil || kind == .folder && (try? FileSystem.entryNames(in: path)) == [] else {
       throw refuse(
         UsageDiagnostic.occupied, "'\(path)' exists, and is not an empty folder",
-        hint: "a \(name) never replaces files; name a new folder")
+        hint: "'--\(name)' replaces nothing; name a new folder")
     }
     do { try AtomicFile.checkWritable(folder: path) } catch { throw .file(error) }
   }
 
   /// Runs the seed again, and writes the folder whole or not at all.
-  func write() throws(RunFailure) {
+  func write(seed: UInt64? = nil) throws(RunFailure) {
     var request = RunRequest(
-      seed: input.seeds.first, crypto: input.cryptoMode(of: input.cases[0].scenario))
+      seed: seed ?? input.seeds.first, crypto: input.cryptoMode(of: input.cases[0].scenario))
+    request.until = arguments.uint64Value(.until)
     request.export = export
     switch try input.run(input.cases[0], request).exported {
     case .files(let files):

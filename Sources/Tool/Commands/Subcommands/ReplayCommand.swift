@@ -45,6 +45,7 @@ private struct ReplayCommand {
     let seed =
       arguments.uint64Value(.seed) ?? record?.chooseSeed(console)
       ?? scenarioCase.scenario.seeds.first
+    if arguments.has(.files) { return try writeFiles(seed: seed) }
     let step = arguments.uint64Value(.until)
     let writer = Mutex(TraceWriter(form ?? .text))
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
@@ -89,6 +90,13 @@ private struct ReplayCommand {
       }
     }
     return exit
+  }
+
+  private func writeFiles(seed: UInt64) throws(RunFailure) -> ExitCode {
+    let folder = try ExportFolder(.files, input, arguments)
+    try folder.write(seed: seed)
+    console.writeLine("made \(folder.path), with one folder for each node")
+    return .met
   }
 
   private func makeReport(of run: RunRecord, _ scenarioCase: ScenarioCase) throws(RunFailure)

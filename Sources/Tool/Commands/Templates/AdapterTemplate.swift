@@ -52,11 +52,14 @@ extension Template {
 
       """
     let node = shipped("\(source)/examples/signedvote/main.go")
-    let adapter = ["", "/build", "/build/overlay"].flatMap {
-      copies(of: source + $0, to: "adapter" + $0)
-    }
     let rest = commonFiles(program: program, node: "main.go", start: start, ignoring: ".build/")
-    return Template(files: [("main.go", node), ("go.mod", manifest)] + rest + adapter)
+    return Template(files: [("main.go", node), ("go.mod", manifest)] + rest + goAdapter)
+  }
+
+  static var goAdapter: [(path: String, text: String)] {
+    ["", "/build", "/build/overlay"].flatMap {
+      copies(of: "Sources/Adapters/go" + $0, to: "adapter" + $0)
+    }
   }
 
   /// The signed vote in Rust. The parameter is that of ``pythonSystem(program:)``.

@@ -5,6 +5,8 @@ import Outcomes
 /// The command of `--node`, and how long its child may take for a reply.
 package struct NodeCommand: Sendable {
   var words: [String]
+  /// The commands of `--role`. The other roles run this command.
+  package var roles: [(name: String, command: NodeCommand)] = []
   let timeoutMilliseconds: UInt64
 
   /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.
@@ -79,6 +81,7 @@ final class Child: @unchecked Sendable {
   private let firstProcess: LineProcess
   /// Nil if the first process hosts the nodes.
   private let nodes: NodeProcesses?
+  private let isSpawned: Bool
   let isProgram: Bool
   private let timeoutMilliseconds: UInt64
 
@@ -87,7 +90,8 @@ final class Child: @unchecked Sendable {
     (firstProcess, hello) = try command.start(environment)
     let program = (try? JSON(parsing: hello))?["program"]
     isProgram = program != nil
-    nodes = program?.isString("spawned") == true ? NodeProcesses(command) : nil
+    isSpawned = program?.isString("spawned") == true
+    nodes = isSpawned || !command.roles.isEmpty ? NodeProcesses(command, spawnsAll: isSpawned) : nil
   }
 
   /// The process that has got the latest input.
@@ -95,14 +99,15 @@ final class Child: @unchecked Sendable {
 
   /// Frees instances that will get no more inputs.
   func drop(_ instances: [Int]) {
-    if let nodes { nodes.end(instances) } else { droppedInstances += instances }
+    nodes?.end(instances)
+    if !isSpawned { droppedInstances += instances }
   }
 
   /// Sends one JSON object, and returns the child's next line.
   func exchange(_ input: [UInt8], shouldStop: () -> Bool) throws(ChildFailure) -> [UInt8] {
     try nodes?.select(for: input)
     var line = input
-    if let first = droppedInstances.first {
+    if let first = droppedInstances.first, nodes?.current == nil {
       line.removeLast()
       line.add(",\"drop\":[", first)
       for instance in droppedInstances.dropFirst() { line.add(",", instance) }
@@ -124,9 +129,6 @@ final class Child: @unchecked Sendable {
       throw failure
     }
   }
-
-  /// The lines that the child wrote to its standard error during the last exchange.
-  var recentErrorLines: [String] { lines(of: process.recentErrors) }
 
   /// Waits for the child to end, after its input was closed. Returns its error, if it has one.
   ///

@@ -6,10 +6,16 @@ import Outcomes
 ///
 /// A node's step cannot throw. So the first failure is kept, and all later inputs get no reply.
 final class Conversation {
-  /// An input line, and the child's next line.
-  typealias Exchange = (input: [UInt8], output: [UInt8])
+  /// An input line, the child's next line, and its standard error between them.
+  typealias Exchange = (input: [UInt8], output: [UInt8], log: [UInt8])
   /// A failure, and the index of its exchange.
   typealias Difference = (index: Int, failure: ChildFailure)
+
+  /// The fields of the child's lines after its hello.
+  enum Key: String, CaseIterable {
+    case seq, `do`, state, choose, panic, result, operation
+    case readClock, undescribed, abstraction, file, after, sockets, refused, exit
+  }
 
   /// The last line of a step. Its values point into `line`.
   struct Reply {
@@ -18,12 +24,14 @@ final class Conversation {
     var state: JSON?
     /// The reason why the child cannot describe the state.
     var undescribed: JSON?
-    let panic: JSON?
+    var panic: JSON?
     var result: JSON?
     var operation: JSON?
     var abstraction: JSON?
     /// Whether the node may have read its clock. It is true unless the reply denies it.
     let readsClock: Bool
+    /// Nil unless the program has ended itself.
+    var exitCode: Int?
   }
 
   private static let maxQuestions = 100_000
@@ -34,8 +42,8 @@ final class Conversation {
   private(set) var tape: [Exchange] = []
   private(set) var exchangeCount = 0
   private(set) var failure: ChildFailure?
-  /// The child's standard error during the last step, as lines.
-  var log: [String] = []
+  /// The child's standard error during the last step.
+  var log: [UInt8] = []
 
   /// Once this is true, a slow step counts as timed out.
   var shouldStop: () -> Bool = { false }
@@ -151,10 +159,6 @@ final class Conversation {
     while let line = exchange(input, isTaped: isTaped) {
       do throws(WireError) {
         let json = try JSON(parsing: line)
-        enum Key: String, CaseIterable {
-          case seq, `do`, state, choose, panic, result, operation
-          case readClock, undescribed, abstraction, file, after, refused
-        }
         let field = try json.fields("a reply", Key.self)
         guard field[.seq]?.number == sequenceNumber else {
           throw (field[.seq] ?? json).error(
@@ -165,21 +169,21 @@ final class Conversation {
             ChildFailure(.invalid, "your program uses what Nocturne cannot simulate: \(refusal)"))
           return nil
         }
-        guard
-          let question = try Question(
-            choose: field[.choose], file: field[.file], after: field[.after])
-        else {
+        guard let question = try Question(field) else {
           if let flag = field[.readClock], flag.boolean == nil {
             throw flag.error("\"readClock\" must be true or false")
           }
           return Reply(
             line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
-            panic: field[.panic],
-            result: field[.result], operation: field[.operation], abstraction: field[.abstraction],
-            readsClock: field[.readClock]?.boolean ?? true)
+            panic: field[.panic], result: field[.result], operation: field[.operation],
+            abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
+            exitCode: field[.exit]?.intValue)
         }
         questions += 1
         guard questions <= Self.maxQuestions else {
+          if field[.sockets] != nil {
+            return Reply(panic: "your program is in a busy loop of socket calls")
+          }
           throw json.error("the step makes more than \(Self.maxQuestions) choices or file calls")
         }
         input = try answer(question)
@@ -195,14 +199,16 @@ final class Conversation {
     exchangeCount += 1
     guard let child else {
       if script.isEmpty { failure = ChildFailure(.exited, "the tape has ended") }
+      log += script.first?.log ?? []
       return script.popFirst()?.output
     }
     do {
       let output = try child.exchange(input, shouldStop: shouldStop)
-      log += child.recentErrorLines
-      tapeBytesLeft -= input.count + output.count + 100
+      let errors = child.process.recentErrors
+      log += errors
+      tapeBytesLeft -= input.count + output.count + errors.count + 100
       if isTaped {
-        tape.append((input, output))
+        tape.append((input, output, errors))
         tapedInstanceCount = instanceCount
       }
       return output
@@ -236,7 +242,7 @@ final class Conversation {
   }
 
   private func repeatTape(in other: Child, _ shouldStop: () -> Bool) -> Difference? {
-    for (index, (input, output)) in tape.enumerated() {
+    for (index, (input, output, _)) in tape.enumerated() {
       if shouldStop() {
         other.process.terminate()
         return nil

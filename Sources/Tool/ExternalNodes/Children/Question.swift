@@ -2,21 +2,28 @@ import Scenarios
 
 /// A line that a child writes during a step. The step goes on when the child has the answer.
 enum Question {
+  enum SystemCall {
+    /// `after` is the number of the step's effects so far.
+    case file(JSON, after: Int)
+    case sockets(JSON)
+  }
+
   case choice(JSON, options: Int)
-  /// `after` is the number of the step's effects so far.
-  case fileCall(JSON, after: Int)
+  case call(SystemCall)
 
   /// Returns the line that answers a question, or throws to refuse it.
   typealias Responder = (Question) throws(WireError) -> [UInt8]
 
-  /// Reads the fields `choose`, `file` and `after`; nil if the line is a step's reply.
-  init?(choose: JSON?, file: JSON?, after: JSON?) throws(WireError) {
-    if let file {
-      guard let after, choose == nil else {
+  /// Returns nil if the line is a step's reply.
+  init?(_ field: JSON.Fields<Conversation.Key>) throws(WireError) {
+    if let calls = field[.sockets] {
+      self = .call(.sockets(calls))
+    } else if let file = field[.file] {
+      guard let after = field[.after], field[.choose] == nil else {
         throw file.error("a file call has the fields \"seq\", \"file\" and \"after\"")
       }
-      self = .fileCall(file, after: Int(try after.integer("\"after\"")))
-    } else if let choose {
+      self = .call(.file(file, after: Int(try after.integer("\"after\""))))
+    } else if let choose = field[.choose] {
       guard let options = choose.number, options > 0 else {
         throw choose.error("a choice needs a positive number of options")
       }
@@ -37,15 +44,16 @@ enum Question {
   var refusal: WireError {
     switch self {
     case .choice(let json, _): json.error("your program cannot choose on this input")
-    case .fileCall(let json, _): json.error("your program cannot use files on this input")
+    case .call(.sockets(let json)): json.error("your program cannot use sockets on this input")
+    case .call(.file(let json, _)): json.error("your program cannot use files on this input")
     }
   }
 
   /// Equal questions have equal bytes.
   var bytes: [UInt8] {
     switch self {
-    case .choice(let json, _): Array(json.bytes)
-    case .fileCall(let json, let after): Array(json.bytes) + "\(after)".utf8
+    case .choice(let json, _), .call(.sockets(let json)): Array(json.bytes)
+    case .call(.file(let json, let after)): Array(json.bytes) + "\(after)".utf8
     }
   }
 }

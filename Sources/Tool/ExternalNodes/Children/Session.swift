@@ -31,7 +31,10 @@ final class Session: @unchecked Sendable {
   /// Whether each reply must have the node's part of the variables of the TLA+ module.
   let abstracts: Bool
   /// The files of a node before its start; nil if the system has none.
-  let volume: Volume?
+  private let volume: Volume?
+  /// The role of each node that runs a program; empty if the scenario has none.
+  let roles: [NodeRole]
+  let crashKinds: CrashKinds
   /// Called once, as soon as the child has failed.
   private let onFailure: @Sendable (ChildFailure) -> Void
   private let describes: Bool
@@ -51,6 +54,7 @@ final class Session: @unchecked Sendable {
   private var tree: InputTree
   private var panic: (text: String, exchangesBefore: Int)?
   private var panickedNodes = NodeSet()
+  private var logWatcher: LogWatcher
   private var aborted = false
   private var tasks = PausedTasks()
   private var busyNode: NodeID?
@@ -95,33 +99,26 @@ final class Session: @unchecked Sendable {
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes,
       fieldConstraints: fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
     volume = hello.hasFiles ? Volume(scenario.faultModel, store: hello.fileStore) : nil
+    crashKinds = CrashKinds(scenario.faultModel)
     let declared = hello.declared
     neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
     abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
-    var fields: [UInt8] = []
-    if hello.clients != nil { fields.add(",\"clients\":", scenario.clientNodes.count) }
-    if let mutant = scenario.mutant { fields.add(",\"mutant\":", name: mutant) }
-    let leaders = scenario.rounds.compactMap { rule in
-      rule.leader.map { [rule.rounds.lowerBound, rule.rounds.upperBound, UInt64($0.index)] }
-    }
-    if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
-    if !scenario.spares.isEmpty { fields += ",\"spares\":\(scenario.spares.map(\.index))".utf8 }
-    fields.add(",\"n\":", scenario.cluster.replicas)
-    fields.add(",\"f\":", scenario.cluster.faults)
-    fields.add(",\"quorum\":", scenario.cluster.quorum)
-    let values = hello.parameters.map { parameter in
-      let text =
-        switch scenario.parameters[parameter.name] {
-        case .count(let number): "\(number)"
-        case .duration(let time): "\(min(time.microseconds, JSON.maxInteger))"
-        case .boolean(let flag): "\(flag)"
-        case .word(let word): "\"\(word)\""
-        default: "null"
-        }
-      return "\"\(parameter.name)\":\(text)"
-    }
-    configuration = fields + ",\"parameters\":{\(values.joined(separator: ","))}".utf8
+    // Validation has seen any mistake.
+    roles = (try? NodeRole.all(in: scenario, hello)) ?? []
+    logWatcher = LogWatcher(roles)
+    configuration = WireInput.Start.configuration(of: scenario, hello, hosts: roles.map(\.host))
   }
+
+  /// The files of a node before its start. A client never restarts, so it needs no store.
+  func volume(of node: NodeID) -> Volume? {
+    node.index < reader.replicaCount
+      ? volume : Volume(store: Volume.noStore, crashKinds: crashKinds)
+  }
+
+  /// Whether some node has emitted a fact for which a role waits.
+  func hasSeen(_ fact: String) -> Bool { withConversation { !logWatcher.awaited.contains(fact) } }
+
+  var logDoubt: String? { withConversation { logWatcher.doubt } }
 
   /// The seed for a node that starts now; nil if it gets none.
   func drawSeed(_ context: inout Context<External>) -> UInt64? {
@@ -132,9 +129,10 @@ final class Session: @unchecked Sendable {
     return 1 + Fingerprint.hash64(parts.canonicalBytes, seed: seed) >> 12
   }
 
-  func makeStreams(for node: NodeID, seed: UInt64) -> Streams {
-    Streams(
-      seed: seed, canTimeOut: !hasReliableLinks, resetsUnknownStreams: !byzantine.contains(node))
+  func makeSockets(for node: NodeID, seed: UInt64) -> SocketTable {
+    SocketTable(
+      of: node, hostCount: max(reader.replicaCount, roles.count), seed: seed,
+      canTimeOut: !hasReliableLinks, resetsUnknownStreams: !byzantine.contains(node))
   }
 
   /// Returns false for the network's duplicate of a request that is sent only once.
@@ -151,11 +149,12 @@ final class Session: @unchecked Sendable {
   /// Sends one input to a node, and updates its `handle`. `body` reads the reply.
   ///
   /// - Parameter chooses: If false, the answer to each of the child's choices is 0.
+  /// - Parameter perform: Returns the line that answers a call.
   func step(
     _ handle: inout StateHandle, _ fields: [UInt8], _ context: inout Context<External>,
-    files: inout ExternalFiles, chooses: Bool = true,
-    body: (Conversation.Reply, [ExternalFiles.Change], inout Context<External>) throws(WireError) ->
-      Void
+    chooses: Bool, mayExit: (Int) -> Bool,
+    perform: (Question.SystemCall, inout Context<External>) throws(WireError) -> [UInt8],
+    body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
       let (node, hadFailed) = (context.me, conversation.failure != nil)
@@ -165,7 +164,7 @@ final class Session: @unchecked Sendable {
         case .choice(let json, let count):
           Question.answer(
             choosing: chooses ? try Self.choose(json, count, isExplored, &context) : 0)
-        case .fileCall(let json, let after): try files.answer(json, after: after, &context)
+        case .call(let call): try perform(call, &context)
         }
       }
       let reply: Conversation.Reply?
@@ -187,7 +186,7 @@ final class Session: @unchecked Sendable {
         handle = StateHandle(index: instance, key: .init(high: 0, low: hash))
       }
       defer { if conversation.failure != nil { context.discardScriptedAnswers() } }
-      guard let reply else {
+      guard let reply = reply?.allowingExit(if: mayExit) else {
         if !hadFailed, !isExplored { reportAbort(&context) }
         return
       }
@@ -204,10 +203,28 @@ final class Session: @unchecked Sendable {
         notePanic(text, of: node)
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
-      for line in conversation.log { context.log(line) }
-      do throws(WireError) { try body(reply, files.changes, &context) } catch {
-        conversation.fail(error, in: reply.line)
+      accept(reply, &context, body)
+    }
+  }
+
+  private func accept(
+    _ reply: Conversation.Reply, _ context: inout Context<External>,
+    _ body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
+  ) {
+    var log = conversation.log
+    if let code = reply.exitCode {
+      log += "\n\(TraceEntry.processPrefix)exited with code \(code)\n".utf8
+    }
+    for line in log.split(separator: 0x0A) { context.log(String(decoding: line, as: UTF8.self)) }
+    var line = reply.line
+    do throws(WireError) {
+      try body(reply, &context)
+      for effect in logWatcher.effects(of: log, at: context.me, beside: reply.effects) {
+        line = Array(effect.bytes)
+        try reader.perform(effect, &context)
       }
+    } catch {
+      conversation.fail(error, in: line)
     }
   }
 
@@ -309,6 +326,13 @@ extension Conversation.Reply {
     let line = Array("\"\(plain)\"".utf8)
     guard let json = try? JSON(parsing: line) else { return nil }
     self.init(line: line, panic: json, readsClock: false)
+  }
+
+  /// Makes an exit either a panic, or the end of an ordinary step.
+  fileprivate func allowingExit(if isAllowed: (Int) -> Bool) -> Self {
+    var reply = self
+    if exitCode.map(isAllowed) == true { reply.panic = nil } else { reply.exitCode = nil }
+    return reply
   }
 
   var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }

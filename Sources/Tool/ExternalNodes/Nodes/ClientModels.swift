@@ -31,9 +31,7 @@ private struct ChildModel: SequentialModel {
   let initialState: Payload
 
   func apply(_ operation: Payload, to state: Payload) -> (state: Payload, result: Payload) {
-    var line: [UInt8] = []
-    line.add(",\"in\":\"apply\",\"state\":", state)
-    line.add(",\"operation\":", operation)
+    let line = WireInput.apply(state: state, operation: operation).fields(Hello.current)
     let next = session?.ask(at: nil, line) { reply throws(WireError) in
       (
         Payload(try reply.require(reply.state, "state")),

@@ -132,6 +132,8 @@ enum External: ClientSystem {
 
   static func declaredSize(of message: Message) -> UInt32 { message.size }
 
+  static func isForKernel(_ message: Message) -> Bool { Packet.kind(of: message) != nil }
+
   static func endsRun(_ fact: Fact) -> Bool {
     if case .panicked(_, let endsRun) = fact { endsRun } else { false }
   }
@@ -190,6 +192,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
   var isReply: Bool { label == Hello.current.messages.count + 1 && Hello.current.clients != nil }
 
   var traceDescription: String? {
+    if let packet = Packet(self) { return packet.summary }
     guard isRequest || isReply else { return isOwn ? body.fieldsText : "" }
     let parts = body.json.parts.dropFirst(isRequest ? 1 : 0)
     return (parts.prefix(1) + parts.dropFirst().suffix(1)).map { Payload($0).fieldsText }.joined(

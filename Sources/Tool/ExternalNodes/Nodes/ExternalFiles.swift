@@ -54,3 +54,19 @@ struct ExternalFiles {
     return line
   }
 }
+
+extension RunExport {
+  /// One folder for each node, which stands for its `/`.
+  static let files = RunExport("files", about: "") { nodes, _ in
+    var all: [(path: String, bytes: [UInt8])] = []
+    for node in nodes {
+      guard let program = (node.state as? ExternalNode)?.program else { continue }
+      guard let files = program.files(durable: node.records as? [External.Record] ?? []) else {
+        return .unavailable(
+          reason: "a node has more than 1 GiB of files", hint: "take an earlier step")
+      }
+      all += files
+    }
+    return .files(all)
+  }
+}

@@ -6,6 +6,7 @@ enum ExternalNode: Forging {
   case replica(ExternalReplica)
   case client(Client<ExternalWorkload>)
   case attemptingClient(AttemptingClient)
+  case clientProgram(ClientProgram)
 
   typealias S = External
 
@@ -26,6 +27,9 @@ enum ExternalNode: Forging {
     case .attemptingClient(var node):
       if !node.client.workload.session.hasFailed { node.step(input, &context) }
       self = .attemptingClient(node)
+    case .clientProgram(var node):
+      if !node.load.client.workload.session.hasFailed { node.step(input, &context) }
+      self = .clientProgram(node)
     }
   }
 
@@ -34,7 +38,17 @@ enum ExternalNode: Forging {
     case .replica: []
     case .client(let client): client.factsWhenStopped
     case .attemptingClient(let node): node.client.factsWhenStopped
+    case .clientProgram(let node): node.load.client.factsWhenStopped
     }
+  }
+
+  func kernelAfterCrash(_ context: inout Context<External>) -> Self? {
+    program?.kernelAfterCrash(&context).map(Self.replica)
+  }
+
+  /// The part of the node that is in a child process.
+  var program: ExternalReplica? {
+    if case .clientProgram(let node) = self { node.program } else { replica }
   }
 
   private var replica: ExternalReplica? {

@@ -17,19 +17,45 @@ struct ExternalReplica: Node {
   private var volume: Volume?
   /// Nil unless the node is a program that has started.
   private var system: OperatingSystem?
+  /// Whether the program has got SIGTERM.
+  private var isStopping = false
+  let node: NodeID
 
-  init(_ session: Session) { (self.session, volume) = (session, session.volume) }
+  init(_ session: Session, node: NodeID) {
+    (self.session, self.node, volume) = (session, node, session.volume(of: node))
+  }
+
+  var isRunning: Bool { handle.index != nil }
+  private var role: NodeRole? { session.roles.dropFirst(Int(node.index)).first }
 
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
     step(input, &context, chooses: true)
+    if !hasPanicked { system?.sockets.flush(&context) }
+  }
+
+  /// Chooses the kind of a program's crash. Its peers notice that at once, and its files later.
+  func kernelAfterCrash(_ context: inout Context<External>) -> Self? {
+    guard !hasPanicked, var sockets = system?.sockets else { return nil }
+    if session.crashKinds.choosesPowerLoss(&context) {
+      context.log(TraceEntry.processPrefix + "power loss, which closes no connection")
+      return nil
+    }
+    context.log(TraceEntry.processPrefix + "killed, which closes its connections")
+    sockets.closeAll()
+    sockets.flush(&context)
+    var kernel = Self(session, node: node)
+    kernel.system = OperatingSystem(sockets: sockets)
+    return kernel
   }
 
   private mutating func step(_ input: Input<S>, _ context: inout Context<S>, chooses: Bool) {
-    if case .start = input { self = Self(session) }
+    if case .start = input {
+      let kernel = isRunning ? nil : system
+      self = Self(session, node: node)
+      system = kernel
+    }
     if hasPanicked || barrier.beginStep(input, retryTimer: .retryWrite, &context) { return }
-    // A Byzantine wrapper may have withheld the start.
-    let hasStarted = if case .start = input { true } else { handle.index != nil }
-    guard hasStarted, var fields = prepare(input, &context) else {
+    guard var fields = prepare(input, &context)?.fields(session.hello) else {
       return barrier.endStep(&context)
     }
     addClockAndTicket(to: &fields, context)
@@ -39,30 +65,106 @@ struct ExternalReplica: Node {
     next.state = nil
     // Their lists would otherwise be copied at each change.
     (barrier, system) = (WriteBarrier(), nil)
-    session.step(&moved, fields, &context, files: &files, chooses: chooses) {
-      reply, changes, context throws(WireError) in
-      try next.take(reply, changes, &context)
+    var hasExited = false
+    session.step(&moved, fields, &context, chooses: chooses, mayExit: mayExit) {
+      call, context throws(WireError) in
+      switch call {
+      case .file(let json, let after): return try files.answer(json, after: after, &context)
+      case .sockets(let json):
+        if let line = try next.system?.sockets.answer(json) { return line }
+        throw json.error("only a program has sockets")
+      }
+    } body: { reply, context throws(WireError) in
+      hasExited = reply.exitCode != nil
+      try next.take(reply, files.changes, &context)
     }
     (next.handle, next.volume) = (moved, files.volume)
     self = next
+    if hasExited { endProcess(&context) }
   }
 
-  /// Does Nocturne's part for an input. Returns the fields of the child's line, if it gets one.
-  private mutating func prepare(_ input: Input<S>, _ context: inout Context<S>) -> [UInt8]? {
-    if case .replaced(let fields) = system?.handle(input, &context) { return fields }
-    guard var fields = fields(of: input, at: context.me) else { return nil }
-    guard case .start(let durable) = input else { return fields }
-    volume?.mount(durable.compactMap(S.change), &context)
-    let seed = session.drawSeed(&context)
-    if let seed { fields.add(",\"seed\":", seed) }
-    if let seed, session.hello.isProgram {
-      system = OperatingSystem(streams: session.makeStreams(for: context.me, seed: seed))
+  /// Whether an exit with this code is no panic.
+  private func mayExit(with code: Int) -> Bool {
+    if role?.settings.restartDelay != nil { return true }
+    return isStopping ? [0, 128 + 15].contains(code) : role?.settings.isClient == true && code == 0
+  }
+
+  private mutating func endProcess(_ context: inout Context<S>) {
+    (handle.index, isStopping) = (nil, false)
+    system?.sockets.closeAll()
+    volume?.closeAll()
+    if let delay = role?.settings.restartDelay {
+      context.setTimer(session.hello.launchTimer, after: delay)
+    }
+  }
+
+  /// Does Nocturne's part for an input. Returns the child's input, if it gets one.
+  private mutating func prepare(_ input: Input<S>, _ context: inout Context<S>) -> WireInput? {
+    switch input {
+    case .start(let durable):
+      recover(from: durable, &context)
+      return launch(with: durable, &context)
+    case .timerFired(let timer) where system != nil && timer == session.hello.launchTimer:
+      return isRunning ? nil : launch(with: [], &context)
+    case .timerFired(.request(let request)) where session.hello.isStop(request):
+      guard isRunning, request.member == node else { return nil }
+      context.log(TraceEntry.processPrefix + "SIGTERM")
+      isStopping = true
+      return .sigterm
+    default:
+      let handling = system?.handle(input, &context)
+      // The program may have ended, or a Byzantine wrapper may have withheld the start.
+      guard isRunning else { return nil }
+      return if case .replaced(let other) = handling { other } else { translate(input) }
+    }
+  }
+
+  private mutating func recover(from durable: [S.Record], _ context: inout Context<S>) {
+    let (isProgram, image) = (session.hello.isProgram, role?.image ?? [])
+    let wasPowerLoss = isProgram ? system == nil : nil
+    volume?.mount(durable.compactMap(S.change), on: image, afterPowerLoss: wasPowerLoss, &context)
+    if isProgram, let seed = session.drawSeed(&context) {
+      system = system ?? OperatingSystem(sockets: session.makeSockets(for: node, seed: seed))
       let changes = volume?.takeChanges() ?? []
       system?.write(changes, &context)
     } else {
       volume?.writeChanges(through: &barrier, &context)
     }
-    return fields
+  }
+
+  private func launch(with durable: [S.Record], _ context: inout Context<S>) -> WireInput? {
+    if let fact = role?.settings.awaitedFact, !session.hasSeen(fact) {
+      context.setTimer(session.hello.launchTimer, after: .milliseconds(100))
+      return nil
+    }
+    if let role { context.log(TraceEntry.processPrefix + "starts on \(role.host)") }
+    return .start(
+      WireInput.Start(
+        me: context.me, configuration: session.configuration,
+        mayPause: session.pausedAtStart.contains(context.me),
+        neighbours: session.neighbours.dropFirst(Int(context.me.index)).first, durable: durable,
+        seed: session.drawSeed(&context), role: role))
+  }
+
+  /// The files that the node's program sees, or saw before its crash; nil if they are too large.
+  func files(durable: [S.Record]) -> [(path: String, bytes: [UInt8])]? {
+    var volume = volume
+    if !isRunning, volume?.store != Volume.noStore {
+      var scratch = Self.scratchContext(for: node)
+      volume?.mount(
+        durable.compactMap(S.change), on: role?.image ?? [], afterPowerLoss: false, &scratch)
+    }
+    let folder = role?.host ?? "replica\(node.index)"
+    return volume?.allFiles(maxBytes: 1 << 30)?.map { (folder + $0.path, $0.bytes) }
+  }
+
+  /// A context whose effects nobody performs.
+  private static func scratchContext(for node: NodeID) -> Context<S> {
+    var scratch = Context<S>(
+      cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
+      choices: .scripted(answers: [], alternatives: []))
+    scratch.beginStep(as: node, at: .zero, key: nil, nextTicket: 0)
+    return scratch
   }
 
   private mutating func take(
@@ -81,7 +183,7 @@ struct ExternalReplica: Node {
     let effects = try reply.require(reply.effects, "do")
     if var own = system.take() {
       defer { system = own }
-      try session.reader.perform(effects, &own.streams, &context)
+      try session.reader.perform(effects, &own.sockets, &context)
       return own.write(changes.map(\.change), &context)
     }
     try session.reader.perform(effects, changes, &barrier, &context)
@@ -99,58 +201,29 @@ struct ExternalReplica: Node {
     abstraction = Payload(json)
   }
 
-  /// Returns the fields of an input's line; nil if a replica does not take this input.
-  private func fields(of input: Input<External>, at me: NodeID) -> [UInt8]? {
-    var (line, hello) = ([UInt8](), session.hello)
-    line.reserveCapacity(160)
+  /// Returns nil if a running replica does not take this input.
+  private func translate(_ input: Input<External>) -> WireInput? {
     switch input {
-    case .start(let durable):
-      line.add(",\"in\":\"start\",\"me\":", me.index)
-      line += session.configuration
-      if session.pausedAtStart.contains(me) { line.add(",\"pauses\":true") }
-      if !session.neighbours.isEmpty {
-        line += ",\"neighbours\":\(session.neighbours[Int(me.index)].map(\.index))".utf8
-      }
-      line.add(",\"durable\":[")
-      for (index, record) in durable.filter({ $0.label < hello.stores.count }).enumerated() {
-        line.add(index == 0 ? "{\"store\":" : ",{\"store\":", name: hello.stores[Int(record.label)])
-        line.add(",\"record\":", record.body)
-        line.add("}")
-      }
-      line.add("]")
-    case .received(let message, let sender) where message.label < hello.messages.count:
-      line.add(",\"in\":\"message\",\"from\":", sender.index)
-      line.add(",\"type\":", name: hello.messages[Int(message.label)])
-      line.add(",\"body\":", message.body)
+    case .received(let message, let sender) where message.label < session.hello.messages.count:
+      return .message(message, from: sender)
     case .received(let message, let peer) where !message.isRequest && !message.isReply:
-      if peer == me || peer.index >= session.reader.replicaCount { return nil }
-      line.add(",\"in\":", name: message.labelText)
-      line.add(",\"from\":", peer.index)
+      if peer == node || peer.index >= session.reader.replicaCount { return nil }
+      return .connection(message, peer: peer)
     case .received(let message, _):
       let parts = message.body.json.parts.map(Payload.init)
       guard message.isRequest, parts.count == 3, session.admits(request: parts[1]) else {
         return nil
       }
-      line.add(",\"in\":\"request\",\"client\":", parts[0])
-      line.add(",\"request\":", parts[1])
-      line.add(",\"operation\":", parts[2])
-    case .timerFired(.node(let label, let key)):
-      line.add(",\"in\":\"timer\",\"name\":", name: hello.timers[Int(label)])
-      line.add(",\"key\":", key)
-    case .timerFired(.request(let request)):
-      line.add(
-        ",\"in\":\"operator\",\"name\":", name: hello.operatorRequests[Int(request.kind)].name)
-      if let member = request.member { line.add(",\"member\":", member.index) }
+      return .request(client: parts[0], number: parts[1], operation: parts[2])
+    case .timerFired(.node(let label, let key)): return .timer(label: label, key: key)
+    case .timerFired(.request(let request)): return .operatorRequest(request)
     case .timerFired(.taskPause(let pause)):
       session.note(pause, at: handle)
-      line.add(",\"in\":", name: pause.task == nil ? "resume" : "pause")
-      line.add(",\"key\":", pause.id)
-      if let task = pause.task { line.add(",\"task\":", task) }
-    case .timerFired(.client), .timerFired(.retryWrite): return nil
-    case .stored(let ticket): line.add(",\"in\":\"stored\",\"of\":", ticket.number)
-    case .storeFailed(let ticket): line.add(",\"in\":\"storeFailed\",\"of\":", ticket.number)
+      return .taskPause(pause)
+    case .start, .timerFired(.client), .timerFired(.retryWrite): return nil
+    case .stored(let ticket): return .stored(ticket)
+    case .storeFailed(let ticket): return .storeFailed(ticket)
     }
-    return line
   }
 
   /// This does not count as a reading of the clock. The reply says whether the node has read it.
@@ -165,40 +238,20 @@ struct ExternalReplica: Node {
   // MARK: Forging
 
   func signableMessages(given observed: [S.Message], _ context: inout Context<S>) -> [S.Message] {
-    var line = Array(",\"in\":\"forge\",\"seen\":[".utf8)
-    for (index, message) in observed.filter(\.isOwn).enumerated() {
-      line.add(index == 0 ? "{" : ",{")
-      line += Self.fields(of: message)
-      line.add("}")
-    }
-    line.add("]")
-    return askForMessages(line, &context)
+    askForMessages(.forge(seen: observed.filter(\.isOwn)), &context)
   }
 
-  private static func fields(of message: S.Message) -> [UInt8] {
-    var line: [UInt8] = []
-    line.add("\"type\":", name: message.labelText)
-    line.add(",\"body\":", message.body)
-    line.add(",\"round\":", message.view)
-    line.add(",\"slot\":", message.slot)
-    if message.size > 0 { line.add(",\"size\":", message.size) }
-    return line
-  }
-
-  private func askForMessages(_ fields: [UInt8], _ context: inout Context<S>) -> [S.Message] {
+  private func askForMessages(_ input: WireInput, _ context: inout Context<S>) -> [S.Message] {
     if session.hello.isProgram { return [] }
     var node = self
     if handle.index == nil {
       // The engines also ask a node that has not started. Its start must have no effect.
-      var scratch = Context<External>(
-        cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
-        choices: .scripted(answers: [], alternatives: []))
-      scratch.beginStep(as: context.me, at: .zero, key: nil, nextTicket: 0)
+      var scratch = Self.scratchContext(for: context.me)
       if context.isExploring { scratch.beginExploring() }
       node.step(.start(durable: []), &scratch, chooses: false)
     }
     guard !node.hasPanicked, node.handle.index != nil else { return [] }
-    var line = fields
+    var line = input.fields(session.hello)
     addClockAndTicket(to: &line, context)
     defer { if session.hasFailed { context.discardScriptedAnswers() } }
     return session.ask(at: node.handle, line) { reply throws(WireError) in
@@ -214,7 +267,7 @@ struct ExternalReplica: Node {
   ) -> S.Message? {
     guard changed.isOwn else { return original.isReply && changed.isReply ? changed : nil }
     if session.hello.resigns {
-      return askForMessages(",\"in\":\"resign\",".utf8 + Self.fields(of: changed), &context).first
+      return askForMessages(.resign(changed), &context).first
     }
     guard original.body.mayBeSigned else { return changed }
     let candidates = signableMessages(given: observed, &context).filter {

@@ -32,8 +32,7 @@ struct ExternalWorkload: Workload {
     var line: [UInt8] = []
     let operation: Payload
     if session.hello.clients?.model == .own {
-      line.add(",\"in\":\"generate\",\"name\":", name: name)
-      line.add(",\"number\":", number)
+      line = WireInput.generate(name: name, number: number).fields(session.hello)
       let generated = session.ask(at: nil, line) { reply throws(WireError) in
         Payload(try reply.require(reply.operation, "operation"))
       }

@@ -21,9 +21,15 @@ struct PanicMonitor: Monitor {
   /// The kind and the place of a panic, without the values that differ from run to run.
   ///
   /// The place stands in brackets at the end. The kind is an exception's type, or else the first
-  /// plain words. An abort has no values, so it stays whole.
+  /// plain words. An abort has no values, so it stays whole. An exit keeps the plain words of its
+  /// fatal message.
   static func signature(of text: String) -> String {
     if text.hasPrefix("your program ") { return text }
+    if let exit = text.prefixMatch(of: #/the program exited with code \d+: /#) {
+      let words = text[exit.range.upperBound...].split { $0.isWhitespace || "\",:".contains($0) }
+      return exit.output
+        + words.filter { $0.allSatisfy(\.isLetter) }.prefix(16).joined(separator: " ")
+    }
     let start = text.hasSuffix(")") ? text.ranges(of: " (").last?.lowerBound : nil
     let place = start.map { text[$0...] }.flatMap { $0.contains(/:\d+\)$/) ? $0 : nil } ?? ""
     let words = text.dropLast(place.count).split(whereSeparator: \.isWhitespace)

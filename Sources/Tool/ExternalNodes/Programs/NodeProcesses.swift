@@ -7,12 +7,16 @@ import Outcomes
 /// It learns everything from the lines, so it can also repeat the tape of another child.
 final class NodeProcesses {
   private let command: NodeCommand
+  /// False if the first process forks the nodes that have no command of their own.
+  private let spawnsAll: Bool
   private var processes: [Int: LineProcess] = [:]
   /// The process that has got the latest input; nil if that input was not for a node.
   private(set) var current: LineProcess?
   private var sequenceNumber = 0
 
-  init(_ command: NodeCommand) { self.command = command }
+  init(_ command: NodeCommand, spawnsAll: Bool) {
+    (self.command, self.spawnsAll) = (command, spawnsAll)
+  }
 
   deinit { end(Array(processes.keys)) }
 
@@ -32,12 +36,24 @@ final class NodeProcesses {
     guard members[1].key.isString("id"), let instance = members[1].value.intValue else { return }
     if members[2].value.isString("start") {
       if let crashed = input["replaces"]?.intValue { end([crashed]) }
-      // Libraries draw random numbers and read the clock before they could read a line.
-      let values = ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
-      processes[instance] = try command.start(["NOCTURNE_NODE": values.joined(separator: " ")])
-        .process
+      processes[instance] = try start(input)
     }
     current = processes[instance]
+  }
+
+  private func start(_ input: JSON) throws(ChildFailure) -> LineProcess? {
+    let name = input["role"]?["args"]?.parts.first?.stringValue
+    let own = command.roles.first { $0.name == name }?.command
+    guard own != nil || spawnsAll else { return nil }
+    // Libraries use all this before they could read a line.
+    let values = ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
+    var environment = ["NOCTURNE_NODE": values.joined(separator: " ")]
+    for (key, list) in input["role"]?.members ?? [] {
+      let words = list.parts.compactMap(\.stringValue).map { $0 + "\0" }.joined()
+      let variable = key.isString("args") ? "NOCTURNE_ARGS" : "NOCTURNE_ENVIRONMENT"
+      environment[variable] = hexadecimalText(Array(words.utf8))
+    }
+    return try (own ?? command).start(environment).process
   }
 
   /// Returns the reply that stands for the end of the current process; nil for other failures.
@@ -68,7 +84,7 @@ final class NodeProcesses {
 
   /// The first place in a Go stack that is not in the runtime or the adapter, in brackets.
   private static func place(inStack lines: ArraySlice<Substring>) -> String {
-    let internals = ["runtime/", "internal/", "sync/", "log/", "nocturne@"]
+    let internals = ["runtime/", "internal/", "sync/", "log/", "nocturne@", "nocturne/"]
     let frame = lines.first { line in
       line.first?.isWhitespace == true && line.contains(/\.go:\d/)
         && !internals.contains(where: line.drop(while: \.isWhitespace).hasPrefix)

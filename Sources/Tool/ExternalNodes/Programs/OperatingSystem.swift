@@ -1,42 +1,43 @@
 import NocturneKit
 
-/// The work that goes on beside a program: its byte streams, and the writes of its files.
+/// The work that goes on beside a program: its sockets, and the writes of its files.
 struct OperatingSystem {
   /// The handling of an input.
   enum Handling {
     case passedOn
-    /// The program gets an input with these fields instead, or none.
-    case replaced([UInt8]?)
+    /// The program gets this input instead, or none.
+    case replaced(WireInput?)
   }
 
-  var streams: Streams
+  var sockets: SocketTable
   /// The changes of files that are not stored yet. The first one is being written.
   private var changes: [FileChange] = []
   private var awaited: WriteTicket?
 
-  init(streams: Streams) { self.streams = streams }
+  init(sockets: SocketTable) { self.sockets = sockets }
 
   var isWriting: Bool { awaited != nil }
 
   mutating func handle(_ input: Input<External>, _ context: inout Context<External>) -> Handling {
     switch input {
-    case .received(let message, let peer):
-      guard let kind = Segment.kind(of: message) else { return .passedOn }
-      guard let segment = try? Segment(kind, message.body) else { return .replaced(nil) }
-      return .replaced(streams.receive(segment, from: peer, &context))
+    case .received(let message, let peer) where Packet.kind(of: message) != nil:
+      if let packet = Packet(message) {
+        sockets.receive(packet, from: peer, at: context.monotonicNow)
+      }
     case .timerFired(.node(let label, let key)) where label == Hello.current.timers.count - 1:
-      return .replaced(streams.handleTimer(of: key, &context))
+      sockets.handleTimer(ofStream: Int(key), at: context.monotonicNow)
     case .stored(let ticket) where ticket == awaited:
       changes.removeFirst()
       writeFirstChange(&context)
-      return .replaced(isWriting ? nil : Array(",\"in\":\"written\"".utf8))
+      return .replaced(isWriting ? nil : .written)
     case .storeFailed(let ticket) where ticket == awaited:
       // The call has already got its result, which includes the faults of the disk.
       context.setTimer(.retryWrite, after: .milliseconds(10))
     case .timerFired(.retryWrite): writeFirstChange(&context)
     default: return .passedOn
     }
-    return .replaced(nil)
+    let news = sockets.takeNews()
+    return .replaced(news.isEmpty ? nil : .sockets(news))
   }
 
   mutating func write(_ new: [FileChange], _ context: inout Context<External>) {

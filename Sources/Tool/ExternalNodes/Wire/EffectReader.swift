@@ -16,7 +16,7 @@ struct EffectReader {
     ("work", 1...2, "time or cost, times?"), ("forge", 2...5, "type, body, round?, slot?, size?"),
     ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
     ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
-    ("stream", 2...4, "action, value…"), ("fail", 3...3, "client, request, outcome"),
+    ("sockets", 1...1, "calls"), ("fail", 3...3, "client, request, outcome"),
     ("paused", 1...1, "task"), ("spinning", 1...1, "place"),
   ]
   private static let names = forms.map(\.name)
@@ -60,12 +60,12 @@ struct EffectReader {
   }
 
   /// Performs the effects of a program, which never wait for a write.
-  func perform(_ effects: JSON, _ streams: inout Streams, _ context: inout Context<External>)
+  func perform(_ effects: JSON, _ sockets: inout SocketTable, _ context: inout Context<External>)
     throws(WireError)
   {
     for effect in try effects.list("\"do\"") {
       switch try split(effect) {
-      case ("stream", let values): try streams.perform(values, replicaCount: replicaCount, &context)
+      case ("sockets", let values): try sockets.performUnanswered(values[0].list("the calls"))
       case ("paused", _): context.measure(.taskPaused)
       case ("spinning", let values): _ = try values[0].string("the place")
       case ("write", let values):
@@ -75,6 +75,12 @@ struct EffectReader {
       case (let name, let values): try perform(name, values, effect, &context)
       }
     }
+  }
+
+  /// Performs one effect that needs neither a store nor a socket.
+  func perform(_ effect: JSON, _ context: inout Context<External>) throws(WireError) {
+    let (name, values) = try split(effect)
+    try perform(name, values, effect, &context)
   }
 
   private func perform(
@@ -113,7 +119,7 @@ struct EffectReader {
       let number = try values[1].integer("the request")
       context.send(
         .reply(to: number, .null, outcome: Payload(values[2])), to: try client(values[0]))
-    case "stream", "paused", "spinning": throw effect.error("only a program has this effect")
+    case "sockets", "paused", "spinning": throw effect.error("only a program has this effect")
     case "work":
       let times = try values.dropFirst().first?.integer("the count", upTo: 1 << 20) ?? 1
       guard values[0].isString else {

@@ -4,26 +4,20 @@ extension FileCall {
   /// The most bytes that one `read` gives, so that the answer fits into a line.
   private static let maxReadBytes = 1 << 20
 
-  /// Each call's name and its values.
-  private static let forms = [
-    ["open", "path", "flags"], ["close", "descriptor"], ["dup", "descriptor"],
-    ["read", "descriptor", "count", "offset?"], ["write", "descriptor", "bytes", "offset?"],
-    ["lseek", "descriptor", "distance", "origin"], ["ftruncate", "descriptor", "length"],
-    ["fsync", "descriptor"], ["flock", "descriptor", "kind?"], ["stat", "path"],
-    ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
-    ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
-    ["mwrite", "descriptor", "bytes", "offset"],
-  ]
-  private static let names = forms.map { $0[0] }
+  private static let forms = CallForms(
+    "file call",
+    [
+      ["open", "path", "flags"], ["close", "descriptor"], ["dup", "descriptor"],
+      ["read", "descriptor", "count", "offset?"], ["write", "descriptor", "bytes", "offset?"],
+      ["lseek", "descriptor", "distance", "origin"], ["ftruncate", "descriptor", "length"],
+      ["fsync", "descriptor"], ["flock", "descriptor", "kind?"], ["stat", "path"],
+      ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
+      ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
+      ["mwrite", "descriptor", "bytes", "offset"],
+    ])
 
   init(_ json: JSON) throws(WireError) {
-    let parts = try json.list("a file call")
-    let form = Self.forms[try (parts.first ?? json).word("the file call", among: Self.names)]
-    guard (form.count { !$0.hasSuffix("?") }...form.count).contains(parts.count) else {
-      throw json.error(
-        "the file call has the wrong number of values",
-        hint: "write [\"\(form[0])\", \(form.dropFirst().joined(separator: ", "))]")
-    }
+    let (form, parts) = try Self.forms.read(json)
     func path(_ index: Int) throws(WireError) -> String { try parts[index].string("a path") }
     func number(_ index: Int) throws(WireError) -> Int {
       if let number = Int(parts[index].text) { return number }

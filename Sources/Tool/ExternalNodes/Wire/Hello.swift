@@ -54,7 +54,7 @@ final class Hello: Sendable {
   let hasFiles: Bool
   /// Whether the child takes the input `resign`.
   let resigns: Bool
-  /// Whether each node is a process that runs until it is idle. The names of the byte streams then
+  /// Whether each node is a process that runs until it is idle. The names of the sockets then
   /// stand at the end of `messages` and `timers`.
   let isProgram: Bool
   /// Whether a run's `start` has a seed, even if the nodes are no programs.
@@ -67,6 +67,13 @@ final class Hello: Sendable {
 
   var fileStore: StoreID { StoreID(UInt8(stores.count)) }
   var storeLabels: [String] { hasFiles ? stores + [SystemSchema.fileStore] : stores }
+
+  /// Only a program has it.
+  var launchTimer: External.Timer { .node(label: UInt8(timers.count - 2), key: 0) }
+
+  func isStop(_ request: OperatorRequest) -> Bool {
+    isProgram && request.kind == operatorRequests.count - 1
+  }
 
   private static let registered = Mutex<Hello?>(nil)
 
@@ -106,15 +113,23 @@ final class Hello: Sendable {
     isProgram =
       try field[.program]?.word("the kind of program", among: ["spawned", "forked"]) != nil
     isSeeded = try field[.seeded]?.flag() ?? false
-    let (segments, resend) = isProgram ? (Segment.labels, [StreamEnd.timerName]) : ([], [])
-    messages = try Self.readNames(field[.messages], taken: added + segments) + segments
+    if isProgram, let old = field[.messages]?.parts.first(where: { $0.isString("UDP") }) {
+      throw old.error(
+        "Nocturne uses the name 'UDP' itself",
+        hint:
+          "if your adapter is from an older version, take the one that 'nocturne new system' makes")
+    }
+    let (packets, resend) =
+      isProgram ? (Packet.labels, [NodeRole.timerName, StreamEnd.timerName]) : ([], [])
+    messages = try Self.readNames(field[.messages], taken: added + packets) + packets
     messageLabels = messages + added
     let addedTimers =
       (hasClients ? ClientTimer.labels : []) + [External.Timer.retryWriteName]
-      + (isProgram ? [External.Timer.taskPauseName] : [])
+      + (isProgram ? [External.Timer.taskPauseName, ProgramRole.stopRequest] : [])
     timers = try Self.readNames(field[.timers], taken: addedTimers + resend) + resend
-    operatorRequests = try Self.readEach(
-      field[.operator], taken: timers + addedTimers, Self.readRequest)
+    operatorRequests =
+      try Self.readEach(field[.operator], taken: timers + addedTimers, Self.readRequest)
+      + (isProgram ? [.init(ProgramRole.stopRequest, namesMember: true)] : [])
     hasFiles = try field[.files]?.flag() ?? false
     resigns = try field[.resigns]?.flag() ?? false
     stores = try Self.readNames(field[.stores], taken: hasFiles ? [SystemSchema.fileStore] : [])

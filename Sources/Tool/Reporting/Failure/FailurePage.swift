@@ -11,6 +11,8 @@ package struct FailurePage {
   package let property: String
   /// Whether another page of the same run can have more steps.
   package var isShort = false
+  /// Whether the page shows a ``ServerLog`` in place of the steps.
+  package var isLog = false
   private let subject: String
   private let verdict: String
   private let evidence: [Block]
@@ -23,6 +25,22 @@ package struct FailurePage {
   private static let staticSteps = 40
 
   package var html: String {
+    let answer = Block.chapter("answer", "") {
+      Block.title(subject)
+      Block.paragraph(Text.abbreviatingHashes(verdict), .unmet)
+      evidence
+      if !isLog { conflict }
+      Block.line(replay)
+    }
+    let (end, script) =
+      isLog ? (ServerLog(run.events).markup(violating: run.violatingSteps), "none") : viewer
+    let policy =
+      "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src '\(script)'"
+    return [answer].html(title: "\(property): \(subject)", policy: policy, end: end)
+  }
+
+  /// The steps with their script, and the name of that script in a content security policy.
+  private var viewer: (Markup, String) {
     let files = embeddedFiles()
     func text(_ suffix: String) -> String {
       files.filter { $0.path.hasSuffix(suffix) }.map(\.text).joined()
@@ -30,21 +48,12 @@ package struct FailurePage {
     // A browser refuses every script but this one, should any text escape its quoting.
     let script = text(".js")
     let hash = HistogramLog.base64(Array(SHA256.hash(script.utf8)))
-    let policy =
-      "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'sha256-\(hash)'"
     let data = ViewerData(run, opening: opening).json.jsonText().replacing("<", with: "\\u003c")
     var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"
     end += "<style>\(Markup(stringLiteral: text(".css")))</style>"
     end += "<script type='application/json' id='run'>\(Markup(stringLiteral: data))</script>"
     end += "<script>\(Markup(stringLiteral: script))</script>"
-    let answer = Block.chapter("answer", "") {
-      Block.title(subject)
-      Block.paragraph(Text.abbreviatingHashes(verdict), .unmet)
-      evidence
-      conflict
-      Block.line(replay)
-    }
-    return [answer].html(title: "\(property): \(subject)", policy: policy, end: end)
+    return (end, "sha256-" + hash)
   }
 
   /// The steps that emitted the facts that conflict.

@@ -48,7 +48,7 @@ public struct SpaceTimeDiagram: Figure {
 
   /// Draws the causal history of a violation; nil if it was not computed.
   public init?(_ property: PropertySummary) {
-    guard let past = property.past else { return nil }
+    guard let past = property.past, ServerLog(past) == nil else { return nil }
     self.init(past.steps, violating: past.violating, caption: property.verdictSentence(runs: 1))
   }
 

@@ -4,6 +4,8 @@ public import Outcomes
 public enum TraceFormat: String, CaseIterable, Sendable {
   /// One human-readable line per event.
   case text
+  /// Only faults, facts and log lines.
+  case log
   /// One line of JSON per event.
   case jsonl
   /// A space-time diagram of the violation, or else of the last events.
@@ -42,6 +44,7 @@ public struct TraceWriter: Sendable {
     let head = hasBegun ? "" : frame.head
     switch form {
     case .text: return TraceFormatter.plainText(entries)
+    case .log: return ServerLog(entries).texts.map { $0 + "\n" }.joined()
     case .jsonl: return TraceFormatter.jsonLines(entries)
     case .svg:
       last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
@@ -63,7 +66,7 @@ public struct TraceWriter: Sendable {
 
   private var frame: (head: String, tail: String) {
     switch form {
-    case .text, .jsonl, .svg: ("", "")
+    case .text, .log, .jsonl, .svg: ("", "")
     case .perfetto:
       (
         #"{"traceEvents":[{"ph":"M","pid":1,"name":"process_name","args":{"name":"cluster"}}"#,

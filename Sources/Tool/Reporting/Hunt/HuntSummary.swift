@@ -94,7 +94,9 @@ package struct HuntSummary {
   }
 
   private var ending: [String] {
-    let verdicts = report.violations.map { $0.verdict.line(for: $0.property) }.withoutDuplicates
+    let shown = violations.map { $0.verdict.line(for: $0.property) }
+    let all = report.violations.map { $0.verdict.line(for: $0.property) }.withoutDuplicates
+    let verdicts = shown + all.filter { !shown.contains($0) }
     let originals = violations.filter { $0.file == nil }.compactMap(\.original)
     let advice =
       report.bugFolder.map { "to keep it, copy this file to \($0): " }

@@ -46,7 +46,9 @@ struct CaseTopics {
           Block.line(replay)
         }
       }
-      if let past = property.past {
+      if let log = ServerLog(property.past) {
+        Block.lines(log.texts)
+      } else if let past = property.past {
         Block.paragraph(past.title)
         let steps = past.steps.preferringFacts(in: property.result.violation?.explanation ?? "")
         Block.trace(ExampleTrace(events: steps, violatingSteps: past.violating))

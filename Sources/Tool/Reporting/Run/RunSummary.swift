@@ -120,6 +120,10 @@ public struct RunSummary: Sendable {
 
   /// The steps that conflict, and as many of their last causes as fit in a few lines.
   private func lastSteps(of item: CaseReport) -> [Block]? {
+    if let past = item.mainViolation?.past, let log = ServerLog(past) {
+      let title = "The last faults (!), facts (>) and log lines; 'replay --trace log' prints all:"
+      return [.gap, .paragraph(title), .lines(log.summary(violating: past.violating).texts), .gap]
+    }
     guard let property = item.mainViolation, let past = property.past,
       let violation = property.result.violation, violation.drawing.isEmpty
     else { return nil }

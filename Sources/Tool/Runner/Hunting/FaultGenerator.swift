@@ -32,6 +32,12 @@ struct FaultGenerator {
     _ scenario: Scenario, _ schema: SystemSchema, _ profile: RunProfile, drawnFields: [String],
     random: RandomStream
   ) {
+    var schema = schema
+    // Otherwise it would stop servers for good, beyond the fault model.
+    let stops = scenario.roles.contains { !$0.value.isClient && $0.value.restartDelay == nil }
+    if schema.implements.contains(.roles), scenario.roles.isEmpty || stops {
+      schema.operatorRequests.removeAll { $0.name == ProgramRole.stopRequest }
+    }
     (edited, self.scenario, self.schema) = (scenario, scenario, schema)
     (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
     servers = Array(scenario.serverNodes)

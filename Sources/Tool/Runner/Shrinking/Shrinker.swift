@@ -64,7 +64,7 @@ struct Shrinker {
     lacksProgress =
       runner.verdict == .presumablyViolated || scenario.schedule == nil && demand.isLiveness
     keepsTimeOfPhase = demand.needsLivenessPhase
-    isProgram = system?.schema.implements.contains(.tasks) == true
+    isProgram = system?.schema.implements.contains(.roles) == true
     networks = ReliableLinks.candidates(for: scenario)
     self.runner = runner
     self.runner.bound(by: run)

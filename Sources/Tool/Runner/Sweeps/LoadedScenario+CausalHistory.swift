@@ -59,6 +59,12 @@ extension LoadedScenario {
         property, of: item, subject: subject, events: run.events, omission: note,
         violatingSteps: run.violatingSteps)
     }
+    if request.keptEvents == nil {
+      var page = FailurePage(
+        property, of: item, subject: subject, events: first.captured, omission: "")
+      page.isLog = true
+      return page
+    }
     let (end, limit) = (violation?.step ?? journal.history.count, UInt64(maxSteps))
     stall?.advance(in: first, until: violation?.microseconds)
     var omission = ""
@@ -132,6 +138,9 @@ extension LoadedScenario {
     guard let violation = first.record.properties.first?.result.violation,
       let history = first.journal?.history, first.narration == nil
     else { return nil }
+    if request.keptEvents == nil {
+      return ServerLog.past(first.captured, of: violation, isLong: isLong)
+    }
     // Some of the traced events had no effect, and are not shown.
     let traced = isLong ? Self.maxTracedSteps : 3 * CausalPast.maxSteps
     let wanted = CausalPast.eventsToTrace(history, violation, atMost: traced)
@@ -149,6 +158,8 @@ extension LoadedScenario {
       seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep
     )
     (request.property, request.isJournalled, request.keptEvents) = (property, true, [])
+    // The logs of whole servers say more than their packets, and need every event.
+    if !scenarioCase.scenario.roles.isEmpty { request.keptEvents = nil }
     request.maxEvents = Self.maxExplainedStep - 1
     return request
   }

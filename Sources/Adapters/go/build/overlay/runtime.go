@@ -6,6 +6,8 @@ package runtime
 type SimState struct {
 	// IsProgram is true in the process of one node. It has one thread, which nothing preempts.
 	IsProgram bool
+	// Me is the index of that node.
+	Me uint64
 	// Wall is the simulated time in nanoseconds. With 0, package time uses the real clocks.
 	Wall, Monotonic int64
 	HasReadClock    bool
@@ -36,27 +38,63 @@ const (
 	simEpoch       = 1_700_000_000e9
 )
 
-// simStart reads NOCTURNE_NODE: the seed, the replica and its two clocks. There is no heap yet.
-func simStart(count int32, values **byte) {
-	const prefix = "NOCTURNE_NODE="
-	Sim.SetSeed(1)
-	for i := count + 1; argv_index(values, i) != nil; i++ {
-		text := gostringnocopy(argv_index(values, i))
-		if len(text) < len(prefix) || text[:len(prefix)] != prefix {
-			continue
+// simVariable returns the value of a real variable, whose name and "=" are given. It needs no heap.
+func simVariable(prefix string) string {
+	for i := argc + 1; argv_index(argv, i) != nil; i++ {
+		if text := gostringnocopy(argv_index(argv, i)); len(text) >= len(prefix) && text[:len(prefix)] == prefix {
+			return text[len(prefix):]
 		}
-		var numbers [4]uint64
-		for at, field := len(prefix), 0; at < len(text); at++ {
-			if text[at] == ' ' {
-				field++
-			} else if field < len(numbers) {
-				numbers[field] = numbers[field]*10 + uint64(text[at]-'0')
-			}
-		}
-		Sim.IsProgram = true
-		Sim.SetSeed(numbers[0])
-		Sim.SetClocks(numbers[1], numbers[2], numbers[3])
 	}
+	return ""
+}
+
+// simStart reads NOCTURNE_NODE: the seed, the node and its two clocks.
+func simStart() {
+	Sim.SetSeed(1)
+	text := simVariable("NOCTURNE_NODE=")
+	if text == "" {
+		return
+	}
+	var numbers [4]uint64
+	for at, field := 0, 0; at < len(text); at++ {
+		if text[at] == ' ' {
+			field++
+		} else if field < len(numbers) {
+			numbers[field] = numbers[field]*10 + uint64(text[at]-'0')
+		}
+	}
+	Sim.IsProgram, Sim.Me = true, numbers[1]
+	Sim.SetSeed(numbers[0])
+	Sim.SetClocks(numbers[1], numbers[2], numbers[3])
+}
+
+// simWords decodes a variable with hexadecimal words, each of which ends in a zero byte.
+func simWords(prefix string) []string {
+	words, word := []string{}, []byte{}
+	digit := func(letter byte) byte { return letter&15 + 9*(letter>>6) }
+	for text := simVariable(prefix); len(text) > 1; text = text[2:] {
+		if next := digit(text[0])<<4 | digit(text[1]); next != 0 {
+			word = append(word, next)
+		} else {
+			words, word = append(words, string(word)), word[:0]
+		}
+	}
+	return words
+}
+
+// simArguments gives the program its role's name, the real arguments, and then those of the role.
+// Without a role, it reports false.
+func simArguments() bool {
+	words := simWords("NOCTURNE_ARGS=")
+	if len(words) == 0 {
+		return false
+	}
+	argslice = []string{words[0]}
+	for i := int32(1); i < argc; i++ {
+		argslice = append(argslice, gostringnocopy(argv_index(argv, i)))
+	}
+	argslice = append(argslice, words[1:]...)
+	return true
 }
 
 // SetSeed starts all sequences of random numbers anew.
@@ -83,6 +121,9 @@ func (s *SimState) Now(real func() (int64, int32, int64)) (int64, int32, int64) 
 	s.HasReadClock = true
 	return s.Wall / 1e9, int32(s.Wall % 1e9), s.Monotonic
 }
+
+// Goroutine returns the number of its caller.
+func (s *SimState) Goroutine() uint64 { return uint64(getg().goid) }
 
 // RandomOr returns the next random number for a package. Without a seed, it keeps the real one.
 func (s *SimState) RandomOr(real uint64) uint64 {

@@ -16,6 +16,16 @@ type SimCall struct {
 // SimKernel performs the calls, once the node has started.
 var SimKernel func(SimCall) (int, Errno)
 
+// SimLog gets each write to the standard streams.
+var SimLog func(string)
+
+// SimSignal delivers a signal, and reports whether the program handles it. It is nil in a program
+// without package os/signal.
+var SimSignal func(Signal) bool
+
+// SimReal marks a trap of RawSyscall6 that is not simulated.
+const SimReal = 1 << 29
+
 // SimFork is the trap that stands for the start of another process.
 const SimFork = SYS_EXECVE
 
@@ -41,7 +51,10 @@ func simPerform(call SimCall) (int, Errno) {
 	const getRandom = 318
 	switch first := call.Values[0]; {
 	case call.Trap == SYS_WRITE && (first == 1 || first == 2):
-		count, _, err := RawSyscall6(SYS_WRITE, 2, uintptr(call.Pointers[1]), call.Values[2], 0, 0, 0)
+		count, _, err := RawSyscall6(SimReal|SYS_WRITE, 2, uintptr(call.Pointers[1]), call.Values[2], 0, 0, 0)
+		if SimLog != nil && err == 0 {
+			SimLog(string(unsafe.Slice((*byte)(call.Pointers[1]), count)))
+		}
 		return int(count), err
 	case call.Trap == SYS_READ && first == 0:
 		return 0, 0

@@ -1,0 +1,95 @@
+package import Determinism
+import Diagnostics
+
+/// An entry of `roles:`: some nodes that run one program. It never names the executable, so that a
+/// scenario from a stranger is safe to run.
+package struct ProgramRole: Hashable, Sendable {
+  package var count = 1
+  package var isClient = false
+  package var arguments: [String] = []
+  package var environment: [Named<String>] = []
+  package var files: [Named<String>] = []
+  /// For each fact, the pattern of the log lines that emit it.
+  package var facts: [Named<String>] = []
+  /// The fact for which the program's start waits.
+  package var awaitedFact: String?
+  package var restartDelay: Ticks?
+
+  /// The operator's request that every system of programs has.
+  package static let stopRequest = "sigterm"
+
+  private static let text = FieldType<String>.textWithMaxLength(1 << 20)
+
+  static let all = FieldType<[Named<Self>]>.dictionary(from: "names of roles", to: type)
+
+  private static let type = FieldType.mapping("a role", Self()) {
+    Field("count", \.count, .integerInRange(1...100)).about("How many nodes have this role.")
+    Field("client", \.isClient, .boolean)
+      .about("Whether its nodes are the clients. Those of the other roles are the replicas.")
+    Field("args", \.arguments, .list(of: text, maxCount: 1_000)).about("The program's arguments.")
+    Field("environment", \.environment, .dictionary(from: "names of variables", to: text))
+      .about("Its environment variables.")
+    Field("files", \.files, .dictionary(from: "paths", to: text) { _, _ in true })
+      .about("The texts of the files that each node has at first.")
+    Field(
+      "facts", \.facts,
+      .dictionary(from: "facts", to: text) {
+        $1.validateKey($0, "fact", among: $1.system.emittedFacts, .unknownWord)
+      }
+    )
+    .about("Each log line that contains the pattern emits the fact.")
+    Field(
+      "after", \.awaitedFact,
+      .nameDeclaredBySystem("fact", .unknownWord) { $0.system.emittedFacts },
+      ifNil: "at once"
+    )
+    .about("The program starts when some node has emitted this fact.")
+    Field("restart", \.restartDelay, .positiveDuration, ifNil: "never")
+      .about("The program starts again so long after it exits. An exit is then no failure.")
+  }
+
+  /// Returns the roles of a tree, before the scenario is read. Errors are reported later.
+  static func peek(in tree: YAMLNode, _ context: ParseContext) -> [Named<Self>] {
+    guard let node = tree["roles"], context.system.implements.contains(.roles) else { return [] }
+    return context.withoutReporting { context.parseValue(all, node) } ?? []
+  }
+}
+
+extension [Named<ProgramRole>] {
+  package func nodeCount(ofClients: Bool) -> Int {
+    filter { $0.value.isClient == ofClients }.reduce(0) { $0 + $1.value.count }
+  }
+}
+
+extension Scenario {
+  /// Lets `n` and `clients.count` default to the counts of the roles.
+  static func countNodesOfRoles(in tree: inout YAMLNode, _ context: ParseContext) {
+    let roles = ProgramRole.peek(in: tree, context)
+    let countsClients = context.system.hasNodeGroup(.clients) && tree["clients"]?["groups"] == nil
+    for path in [["n"]] + (countsClients ? [["clients", "count"]] : []) {
+      let total = roles.nodeCount(ofClients: path != ["n"])
+      guard total > 0, tree.descendant(path[...]) == nil else { continue }
+      var count = YAMLNode.scalar("\(total)")
+      count.location = (tree["roles"] ?? tree).location
+      try? tree.setValue(count, at: path[...], keyLocation: ParseContext.noLocation)
+    }
+  }
+}
+
+extension ScenarioValidator {
+  func checkRoles() {
+    if scenario.roles.isEmpty || context.hasErrors || context.system.isUnknown { return }
+    guard context.system.implements.contains(.roles) else {
+      return section.reject([\.roles], "in \(context.system.title), whose nodes are no programs")
+    }
+    for group in scenario.groups {
+      let count = scenario.roles.nodeCount(ofClients: group.role != .replicas)
+      if count == group.count || count == 0 && group.role == .clients { continue }
+      section.report(
+        .outOfRange, at: \.roles,
+        "the roles have \(count) \(group.plural), but the scenario has \(group.count)",
+        hint: count == 0
+          ? "add a role without 'client'" : "leave out 'n' and 'clients.count'; the roles set them")
+    }
+  }
+}

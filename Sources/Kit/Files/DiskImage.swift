@@ -1,0 +1,51 @@
+import Determinism
+
+/// The files that a node has before its first start. They are all synced.
+package struct DiskImage {
+  package private(set) var changes: [FileChange] = []
+  private var tree = FileTree()
+
+  package init() {}
+
+  /// Adds a new file, and the folders above it.
+  package mutating func add(_ bytes: [UInt8], at path: String) throws(FileFailure) {
+    for slash in path.indices.dropFirst() where path[slash] == "/" {
+      let place = try tree.find(String(path[..<slash]))
+      if place.inode == nil { _ = try create(at: place, isFolder: true) }
+    }
+    let file = try create(at: tree.find(path), isFolder: false)
+    changes += [.write(file, offset: 0, bytes: bytes), .sync(file)].map(FileChange.init(kind:))
+  }
+
+  private mutating func create(at place: FileTree.Place, isFolder: Bool) throws(FileFailure)
+    -> Inode
+  {
+    guard place.inode == nil else { throw .exists }
+    let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
+    let change = NameChange(inode: inode, new: place.entry)
+    tree.apply(change)
+    changes.append(FileChange(kind: .name(change)))
+    return inode
+  }
+}
+
+extension Volume {
+  /// Returns all files by their paths from `/`; nil if they have more than `maxBytes`.
+  ///
+  /// The path of a folder ends in a slash.
+  package func allFiles(maxBytes: Int) -> [(path: String, bytes: [UInt8])]? {
+    var files: [(path: String, bytes: [UInt8])] = []
+    var (pending, room, names) = ([("/", Inode.root)], maxBytes, tree.names)
+    while let (path, inode) = pending.popLast() {
+      room -= tree[inode].length
+      if room < 0 { return nil }
+      files.append((path, tree[inode].read(0..<tree[inode].length)))
+      // Bit rot can make a cycle, or a name that leads out of its folder.
+      for entry in tree.entries(in: inode) where entry.text != ".." && !entry.name.contains(0x2F) {
+        guard let child = names.remove(entry) else { continue }
+        pending.append((path + entry.text + (child.isFolder ? "/" : ""), child))
+      }
+    }
+    return files
+  }
+}

@@ -1,0 +1,89 @@
+import Host
+import NocturneKit
+
+/// A text to look for in log lines, such as `became leader at term {term}`.
+///
+/// A field of the fact in braces takes one word. The fact's other fields get the node's index.
+struct LogPattern: Sendable {
+  private let fact: Proposition
+  /// The text before the first field.
+  private let start: [UInt8]
+  /// The index of each field, and the text after it.
+  private var gaps: [(field: Int, text: [UInt8])] = []
+
+  /// Returns nil if the pattern names a field that the fact lacks, or does not begin with text.
+  init?(_ text: String, for name: String, among facts: [Proposition]) {
+    guard let fact = facts.first(where: { $0.name == name }) else { return nil }
+    self.fact = fact
+    let matches = text.matches(of: /\{(\w+)\}/)
+    let ends = matches.map(\.range.lowerBound) + [text.endIndex]
+    start = Array(text[..<ends[0]].utf8)
+    if start.isEmpty { return nil }
+    for (match, end) in zip(matches, ends.dropFirst()) {
+      guard let field = fact.fields.firstIndex(where: { $0.name == match.1 }) else { return nil }
+      gaps.append((field, Array(text[match.range.upperBound..<end].utf8)))
+    }
+  }
+
+  /// Returns the effect that emits the fact, as an adapter would write it; nil without a match.
+  func effect(of line: [UInt8], at node: NodeID) -> JSON? {
+    for index in line.indices where line[index] == start[0] && line[index...].starts(with: start) {
+      guard let values = values(in: line[(index + start.count)...], at: node) else { continue }
+      return JSON(list: [JSON("fact"), JSON(fact.name)] + values)
+    }
+    return nil
+  }
+
+  private func values(in text: ArraySlice<UInt8>, at node: NodeID) -> [JSON]? {
+    var (rest, values) = (text, fact.fields.map { _ in JSON(Int(node.index)) })
+    for (field, next) in gaps {
+      let word = rest.prefix { $0 > 0x20 && !"\"',;()[]{}".utf8.contains($0) }
+      let ends = word.indices.filter { !".:!".utf8.contains(word[$0]) }.map { $0 + 1 }
+      guard let end = ends.last(where: { rest[$0...].starts(with: next) }) else { return nil }
+      let number = JSON(trusting: word[..<end]).number
+      values[field] =
+        number.map { JSON(Int($0)) } ?? JSON(String(decoding: word[..<end], as: UTF8.self))
+      rest = rest[(end + next.count)...]
+    }
+    return values
+  }
+}
+
+/// Turns the log lines of a run into facts, and notices the facts for which a role waits.
+struct LogWatcher {
+  private let patterns: [[LogPattern]]
+  private(set) var awaited: [String]
+  /// The last line of each node, until it is complete.
+  private var unfinished = OrderedMap<NodeID, [UInt8]>()
+  /// Says why a fact may be missing.
+  private(set) var doubt: String?
+
+  init(_ roles: [NodeRole]) {
+    (patterns, awaited) = (roles.map(\.patterns), roles.compactMap(\.settings.awaitedFact))
+  }
+
+  /// - Parameter others: The effects that the program has had itself.
+  mutating func effects(of log: [UInt8], at node: NodeID, beside others: JSON?) -> [JSON] {
+    guard node.index < patterns.count else { return [] }
+    let found = patterns[Int(node.index)].isEmpty || log.isEmpty ? [] : match(log, at: node)
+    if awaited.isEmpty { return found }
+    for parts in (found + (others?.parts ?? [])).map(\.parts)
+    where parts.count > 1 && parts[0].isString("fact") {
+      awaited.removeAll { $0 == parts[1].stringValue }
+    }
+    return found
+  }
+
+  private mutating func match(_ log: [UInt8], at node: NodeID) -> [JSON] {
+    var lines = ((unfinished[node] ?? []) + log).split(
+      separator: 0x0A, omittingEmptySubsequences: false)
+    unfinished[node] = Array(lines.removeLast().suffix(1 << 16))
+    if let gap = lines.firstIndex(where: { $0.starts(with: LineProcess.gapMark.utf8) }) {
+      doubt = "a program has logged over 32 KiB at once, so a fact may be missing"
+      lines.removeSubrange(max(gap - 1, 0)...gap)
+    }
+    return lines.flatMap { line in
+      patterns[Int(node.index)].compactMap { $0.effect(of: Array(line), at: node) }
+    }
+  }
+}

@@ -1,0 +1,291 @@
+import NocturneKit
+
+/// The sockets of one machine, from its start to its power loss.
+struct SocketTable {
+  private static let freePorts: ClosedRange<UInt16> = 32_768...60_999
+  private static let maxDatagramBytes = 65_507
+
+  private let me: NodeID
+  /// The number of nodes that have an address.
+  private let hostCount: Int
+  /// False on reliable links, where no partition may cost data.
+  private let canTimeOut: Bool
+  /// False for a twin, which would otherwise reset the streams of the other copy.
+  private let resetsUnknownStreams: Bool
+  private var random: RandomStream
+  private var sockets: [Socket] = []
+  private var lastPort = freePorts.lowerBound
+  /// The packets of this step that belong to no stream.
+  private var outbox: [(packet: Packet, receiver: NodeID)] = []
+
+  init(of me: NodeID, hostCount: Int, seed: UInt64, canTimeOut: Bool, resetsUnknownStreams: Bool) {
+    (self.me, self.hostCount) = (me, hostCount)
+    (self.canTimeOut, self.resetsUnknownStreams) = (canTimeOut, resetsUnknownStreams)
+    random = RandomStream(seed: seed, name: "streams", index: 0)
+  }
+
+  /// Returns what has changed for the program, and in any case the state of `socket`.
+  mutating func takeNews(with socket: Int? = nil) -> [SocketNews] {
+    sockets.indices.filter { sockets[$0].isTouched }.compactMap {
+      sockets[$0].takeNews(always: sockets[$0].number == socket)
+    }
+  }
+
+  /// Sends the packets of a step. So one segment can carry several writes and an acknowledgement.
+  mutating func flush(_ context: inout Context<External>) {
+    for (packet, receiver) in outbox { context.send(packet.message, to: receiver) }
+    outbox = []
+    var gone: [Int] = []
+    for index in sockets.indices where sockets[index].isTouched {
+      let options = sockets[index].options
+      sockets[index].stream?.flush(options, &random, &context)
+      sockets[index].isTouched = false
+      if sockets[index].isGone { gone.append(index) }
+    }
+    for index in gone.reversed() { sockets.remove(at: index) }
+  }
+
+  /// Closes all sockets, because their process has ended.
+  mutating func closeAll() {
+    for index in sockets.indices {
+      sockets[index].close()
+      sockets[index].stream?.forgetTimer()
+    }
+  }
+
+  private mutating func touchFirst(where isWanted: (borrowing Socket) -> Bool) -> Int? {
+    guard let index = sockets.indices.first(where: { isWanted(sockets[$0]) }) else { return nil }
+    sockets[index].isTouched = true
+    return index
+  }
+
+  // MARK: The program's calls
+
+  /// Names the part of the real world that a call needs; nil if it can be simulated.
+  func obstacle(to call: SocketCall, on number: Int) -> String? {
+    var socket: Socket? { sockets.first { $0.number == number } }
+    let target: Endpoint? =
+      switch call {
+      case .bind(let local) where local.address.isBroadcastOrMulticast: local
+      // A program may connect a UDP socket only to learn its own address.
+      case .connect(let peer) where socket?.isDatagram == false: peer
+      case .send(_, let peer) where socket?.isDatagram == true: peer ?? socket?.peer
+      default: nil
+      }
+    guard let address = target?.address, node(at: address) == nil else { return nil }
+    return address.isBroadcastOrMulticast
+      ? "broadcast or multicast to \(address)"
+      : "the real address \(address); replica 0 is 10.0.0.1"
+  }
+
+  /// Returns the call's result, if it has one.
+  mutating func perform(_ call: SocketCall, on number: Int) throws(SocketError) -> JSON? {
+    guard let index = touchFirst(where: { $0.number == number }) else {
+      guard case .open(let isDatagram) = call else { throw .badSocket }
+      sockets.append(Socket(isDatagram: isDatagram, number: number))
+      return nil
+    }
+    switch call {
+    case .open: throw .badSocket
+    case .bind(let endpoint): try bind(index, to: endpoint)
+    case .listen: try listen(index)
+    case .connect(let endpoint): try connect(index, to: endpoint)
+    case .accept(let new): return try accept(index, as: new)?.json
+    case .send(let bytes, let peer) where sockets[index].isDatagram:
+      try sendDatagram(bytes, from: index, to: peer ?? sockets[index].peer)
+      return JSON(bytes.count)
+    case .send(let bytes, _): return JSON(try sockets[index].write(bytes))
+    case .consume(let count): sockets[index].stream?.incoming.consume(count)
+    case .receive where sockets[index].isDatagram:
+      try sockets[index].reportError()
+      guard let (sender, bytes) = sockets[index].datagrams.popFirst() else { throw .wouldBlock }
+      return JSON(list: [Payload(hexadecimal: bytes).json, sender.json])
+    case .receive: try sockets[index].readEnd()
+    case .shutDown(let reading, _) where sockets[index].backlog != nil:
+      if reading { stopListening(index) }
+    case .shutDown(let reading, let writing):
+      try sockets[index].shutDown(reading: reading, writing: writing)
+    case .close:
+      stopListening(index)
+      sockets[index].close()
+    case .localAddress: return sockets[index].local.json
+    case .peerAddress: return try sockets[index].peerAddress().json
+    case .takeError: try sockets[index].reportError()
+    case .setOption(let name, let value): sockets[index].options.set(name, to: value)
+    }
+    return nil
+  }
+
+  private func node(at address: IPAddress) -> NodeID? {
+    address == .any || address.isLoopback ? me : address.node(among: hostCount)
+  }
+
+  private mutating func bind(_ index: Int, to wanted: Endpoint) throws(SocketError) {
+    guard node(at: wanted.address) == me else { throw .foreignAddress }
+    guard sockets[index].local.port == 0 else { throw .invalid }
+    var endpoint = wanted
+    for _ in Self.freePorts {
+      if endpoint.port != 0 { break }
+      lastPort = lastPort < Self.freePorts.upperBound ? lastPort + 1 : Self.freePorts.lowerBound
+      if !sockets.contains(where: { $0.local.port == lastPort }) { endpoint.port = lastPort }
+    }
+    try claim(endpoint, for: index)
+  }
+
+  private mutating func claim(_ endpoint: Endpoint, for index: Int) throws(SocketError) {
+    let isTaken = sockets.indices.contains {
+      $0 != index && sockets[index].conflicts(with: sockets[$0], at: endpoint)
+    }
+    if isTaken || endpoint.port == 0 { throw .addressInUse }
+    sockets[index].local = endpoint
+  }
+
+  private mutating func listen(_ index: Int) throws(SocketError) {
+    if sockets[index].isDatagram { throw .unsupported }
+    if sockets[index].stream != nil { throw .invalid }
+    if sockets[index].backlog != nil { return }
+    if sockets[index].local.port == 0 { try bind(index, to: Endpoint()) }
+    try claim(sockets[index].local, for: index)
+    sockets[index].backlog = []
+  }
+
+  private mutating func stopListening(_ index: Int) {
+    guard sockets[index].backlog.take() != nil else { return }
+    for other in sockets.indices where sockets[other].listener == sockets[index].number {
+      sockets[other].close()
+    }
+  }
+
+  private mutating func accept(_ index: Int, as number: Int) throws(SocketError) -> Endpoint? {
+    guard let backlog = sockets[index].backlog else { throw .invalid }
+    if sockets.contains(where: { $0.number == number }) { throw .badSocket }
+    guard let name = backlog.first, let new = touchFirst(where: { $0.stream?.name == name }) else {
+      throw .wouldBlock
+    }
+    sockets[index].backlog?.removeFirst()
+    (sockets[new].number, sockets[new].listener) = (number, nil)
+    return sockets[new].peer
+  }
+
+  /// Returns the two addresses of a socket's packets. It binds the socket if needed.
+  private mutating func route(from index: Int, to peer: Endpoint) throws(SocketError)
+    -> (source: Endpoint, destination: Endpoint)
+  {
+    if sockets[index].local.port == 0 { try bind(index, to: Endpoint()) }
+    var (source, destination) = (sockets[index].local, peer)
+    if destination.address == .any { destination.address = .loopback }
+    if source.address == .any {
+      source.address = destination.address.isLoopback ? .loopback : IPAddress(of: me)
+    }
+    if source.address.isLoopback, node(at: destination.address) != me { throw .invalid }
+    return (source, destination)
+  }
+
+  private mutating func connect(_ index: Int, to peer: Endpoint) throws(SocketError) {
+    if sockets[index].stream?.isOpening == true { throw .alreadyConnecting }
+    // After a failed attempt, the socket can make another.
+    if sockets[index].backlog != nil || sockets[index].stream?.remote ?? 0 != 0 {
+      throw .alreadyConnected
+    }
+    try sockets[index].reportError()
+    let route = try route(from: index, to: peer)
+    (sockets[index].local, sockets[index].peer) = (route.source, route.destination)
+    guard !sockets[index].isDatagram, let receiver = node(at: peer.address) else { return }
+    let stream = makeStream(to: receiver, handshake: Packet(kind: .open, route: route))
+    sockets[index].stream = stream
+    throw .inProgress
+  }
+
+  private mutating func makeStream(to peer: NodeID, handshake: Packet) -> StreamEnd {
+    StreamEnd(name: 1 + Int(random.randomBelow(1 << 40)), peer: peer, handshake: handshake)
+  }
+
+  private mutating func sendDatagram(_ bytes: [UInt8], from index: Int, to peer: Endpoint?)
+    throws(SocketError)
+  {
+    guard let peer, let receiver = node(at: peer.address) else { throw .noDestination }
+    guard bytes.count <= Self.maxDatagramBytes else { throw .tooLong }
+    try sockets[index].reportError()
+    let packet = Packet(kind: .datagram, route: try route(from: index, to: peer), bytes: bytes)
+    outbox.append((packet, receiver))
+  }
+
+  // MARK: The network's inputs
+
+  mutating func receive(_ packet: Packet, from sender: NodeID, at now: Ticks) {
+    guard let (source, destination) = packet.route else {
+      return receiveSegment(packet, from: sender, at: now)
+    }
+    // A Byzantine node can neither take another address, nor reach the loopback.
+    guard
+      sender == me
+        || source.address == IPAddress(of: sender) && destination.address == IPAddress(of: me)
+    else { return }
+    let found = receiver(from: source, at: destination, isDatagram: packet.kind != .open)
+    if let found { sockets[found].isTouched = true }
+    switch (packet.kind, found) {
+    case (.open, _) where sockets.contains(where: { $0.stream?.remote == packet.from }): break
+    case (.open, nil): reset(packet, of: sender)
+    case (.open, let index?):
+      var new = Socket(isDatagram: false, number: nil)
+      (new.listener, new.options) = (sockets[index].number, sockets[index].options)
+      (new.local, new.peer) = (destination, source)
+      new.stream = makeStream(to: sender, handshake: Packet(kind: .accept))
+      new.receive(packet, at: now)
+      sockets.append(new)
+    case (.datagram, let index?): sockets[index].datagrams.append((source, packet.bytes))
+    case (.datagram, nil):
+      outbox.append((Packet(kind: .unreachable, route: (destination, source)), sender))
+    case (.unreachable, let index?) where sockets[index].peer != nil:
+      sockets[index].error = .refused
+    default: break
+    }
+  }
+
+  /// Finds the listener or the UDP socket with the most exact address.
+  private func receiver(from source: Endpoint, at destination: Endpoint, isDatagram: Bool) -> Int? {
+    let ranks = sockets.map { socket -> Int in
+      guard isDatagram ? socket.isDatagram : socket.backlog != nil,
+        socket.local.covers(destination), socket.peer ?? source == source
+      else { return 0 }
+      return socket.peer != nil ? 3 : socket.local.address != .any ? 2 : 1
+    }
+    guard let highest = ranks.max(), highest > 0 else { return nil }
+    let best = ranks.indices.filter { ranks[$0] == highest }
+    return sockets[best[0]].options.reusesPort ? best[Int(source.port) % best.count] : best.last
+  }
+
+  private mutating func receiveSegment(_ segment: Packet, from sender: NodeID, at now: Ticks) {
+    guard
+      let index = touchFirst(where: { $0.stream?.isReceiver(of: segment, from: sender) == true })
+    else {
+      if resetsUnknownStreams, ![.ack, .reset].contains(segment.kind) {
+        reset(segment, of: sender)
+      }
+      return
+    }
+    changeStream(index) { $0.receive(segment, at: now) }
+  }
+
+  mutating func handleTimer(ofStream name: Int, at now: Ticks) {
+    guard let index = touchFirst(where: { $0.stream?.name == name }) else { return }
+    changeStream(index) { [canTimeOut] in
+      $0.error = $0.stream?.handleTimer(at: now, canTimeOut: canTimeOut)
+    }
+  }
+
+  /// If the change ends the handshake of an incoming stream, that waits for `accept`, or goes.
+  private mutating func changeStream(_ index: Int, _ change: (inout Socket) -> Void) {
+    let listener = sockets[index].stream?.isOpening == true ? sockets[index].listener : nil
+    change(&sockets[index])
+    guard let listener, let stream = sockets[index].stream, !stream.isOpening else { return }
+    guard !stream.isBroken, let owner = touchFirst(where: { $0.number == listener }) else {
+      return sockets[index].close()
+    }
+    sockets[owner].backlog?.append(stream.name)
+  }
+
+  private mutating func reset(_ segment: Packet, of sender: NodeID) {
+    outbox.append((Packet(kind: .reset, from: segment.to, to: segment.from), sender))
+  }
+}

@@ -1,0 +1,48 @@
+import NocturneKit
+
+extension SocketTable {
+  /// Performs a list of calls that get no answer. The adapter must know that each succeeds.
+  mutating func performUnanswered(_ calls: some Sequence<JSON>) throws(WireError) {
+    for json in calls {
+      let (call, socket) = try SocketCall.read(json)
+      do { _ = try perform(call, on: socket) } catch {
+        throw json.error("this call has no answer, but it fails with \(error.rawValue)")
+      }
+    }
+  }
+
+  /// Performs a list of calls, and returns the line that answers the last one.
+  mutating func answer(_ list: JSON) throws(WireError) -> [UInt8] {
+    let calls = try list.list("\"sockets\"")
+    try performUnanswered(calls.dropLast())
+    let (call, socket) = try SocketCall.read(calls.last ?? list)
+    var line: [UInt8] = []
+    do throws(SocketError) {
+      if let obstacle = obstacle(to: call, on: socket) {
+        line.add("{\"refused\":", name: obstacle)
+      } else {
+        let result = try perform(call, on: socket)
+        line.add("{\"result\":", result.map { Payload($0) } ?? .null)
+      }
+    } catch {
+      line.add("{\"error\":", name: error.rawValue)
+    }
+    line.add(news: takeNews(with: socket))
+    line.add("}")
+    return line
+  }
+}
+
+extension [UInt8] {
+  mutating func add(news: [SocketNews]) {
+    add(",\"news\":[")
+    for (index, item) in news.enumerated() {
+      add(index == 0 ? "[" : ",[", item.socket)
+      add(",", (item.canRead ? 1 : 0) + (item.canWrite ? 2 : 0))
+      add(",", item.room)
+      add(",", Payload(hexadecimal: item.bytes))
+      add("]")
+    }
+    add("]")
+  }
+}
