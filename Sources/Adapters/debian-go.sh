@@ -14,7 +14,7 @@ fail() {
 # unpack NAME PACKAGES…: puts the files of the packages, without their dependencies, into $build/NAME.
 unpack() {
   [ ! -d "$build/$1" ] || return 0
-  echo "unpacking ${*:2}" >&2
+  echo "unpacking Debian's packages into $build/$1" >&2
   local folder package
   folder=$(mktemp -d "$build/download.XXXXXX")
   (cd "$folder" && apt-get "${apt[@]}" download "${@:2}" >"$build/apt.log" 2>&1) || fail "$(cat "$build/apt.log")"
@@ -66,7 +66,9 @@ use_server() {
   mkdir -p "$build"
   if [ ! -d "$build/$1-sources" ]; then
     find_packages
-    mapfile -t packages < <(apt-cache "${apt[@]}" depends --recurse --important "$2" | grep '^golang-.*-dev$')
+    # What apt would install on an empty machine: it takes only one of two alternatives.
+    mapfile -t packages < <(apt-get "${apt[@]}" -o Dir::State::status=/dev/null --simulate --no-install-recommends install "$2" |
+      awk '$1 == "Inst" && $2 ~ /^golang-.*-dev$/ { print $2 }')
   fi
   use_library "$1-sources" "${packages[@]}"
   [ -f "$build/$1-server" ] || echo "building $1; the first time takes a few minutes" >&2

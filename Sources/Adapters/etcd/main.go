@@ -20,13 +20,15 @@ func main() {
 			{Name: "elected", Fields: []string{"replica", "term"}},
 			{Name: "fell", Fields: []string{"revision", "earlier"}},
 			{Name: "skipped", Fields: []string{"revision", "expected"}},
+			{Name: "missed", Fields: []string{"compacted"}},
 			{Name: "late", Fields: []string{"revision", "progress"}},
 		},
 		Properties: []nocturne.Property{
 			{Name: "OneLeader", Formula: "forall t: G (count r: elected(replica: r, term: t) <= 1)", About: "A term has at most one leader."},
-			{Name: "RevisionNeverFalls", Formula: "G !fell", About: "No answer has a lower revision than an earlier one."},
-			{Name: "WatchReliable", Formula: "G !skipped", About: "A watch gets each event once, in order."},
-			{Name: "WatchBookmarks", Formula: "G !late", About: "A progress notice comes after all events up to its revision."},
+			{Name: "RevisionNeverFalls", Formula: "forall r: G !fell(revision: r)", About: "No answer has a lower revision than an earlier one."},
+			{Name: "WatchReliable", Formula: "forall r: G !skipped(expected: r)", About: "A watch gets each event once, in order."},
+			{Name: "WatchResumable", Formula: "forall r: G !missed(compacted: r)", About: "A watch can begin at the revision of a compaction."},
+			{Name: "WatchBookmarks", Formula: "forall r: G !late(revision: r)", About: "A progress notice comes after all events up to its revision."},
 		},
 		Parameters: []nocturne.Parameter{
 			{Name: "timeout", Default: time.Second, About: "of a call"},
@@ -42,10 +44,12 @@ type client struct {
 	members []*clientv3.Client
 	// revision is the highest one in an answer so far.
 	revision int64
+	// compactions has each revision up to which this client has asked to compact.
+	compactions map[int64]bool
 }
 
 func run(node *nocturne.Program) {
-	c := &client{Program: node}
+	c := &client{Program: node, compactions: map[int64]bool{}}
 	for _, host := range node.Hosts()[:node.N] {
 		member, err := clientv3.NewFromURL(host + ":2379")
 		if err != nil {

@@ -14,6 +14,7 @@ func (c *client) deleteAndCompact() {
 		c.commit(clientv3.OpDelete("scratch"))
 		if c.Choose(2) == 0 {
 			ctx, cancel := c.withTimeout()
+			c.compactions[c.revision] = true
 			c.anyMember().Compact(ctx, c.revision)
 			cancel()
 		}
@@ -43,7 +44,9 @@ func (c *client) watch(member *clientv3.Client, next int64) int64 {
 		}
 		for _, event := range answer.Events {
 			revision := event.Kv.ModRevision
-			if revision != next {
+			if revision == next+1 && c.compactions[next] {
+				c.Emit("missed", next)
+			} else if revision != next {
 				c.Emit("skipped", revision, next)
 			}
 			if revision <= progress {

@@ -46,9 +46,13 @@ type kernel struct {
 func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
 	k.network = network{ctx: ctx}
-	k.machine = machine{ctx: ctx, texts: map[int]*strings.Reader{}}
+	k.machine = machine{ctx: ctx, devices: map[int]*device{}}
 	k.lastOutput = map[uint64]string{}
-	syscall.SimLog = func(text string) { k.lastOutput[runtime.Sim.Goroutine()] = text }
+	syscall.SimLog = func(text string) {
+		if text = strings.TrimSpace(text); text != "" {
+			k.lastOutput[runtime.Sim.Goroutine()] = text
+		}
+	}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}
@@ -70,7 +74,6 @@ func (k *kernel) take(in *line) bool {
 		k.wake = 0
 	case in.In == "resume":
 	case in.In == "sigterm":
-		k.ctx.server.program.isStopping = true
 		go syscall.Kill(0, syscall.SIGTERM)
 	case in.In == "sockets":
 		k.network.take(in.News)
@@ -133,7 +136,9 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_IOCTL:
 		return 0, syscall.ENOTTY
 	case syscall.SYS_PIPE2:
-		if !isCalledBy("internal/poll.") {
+		if isCalledBy("os/exec.") {
+			k.ctx.refuse("another process")
+		} else if !isCalledBy("internal/poll.") {
 			k.ctx.refuse("a pipe")
 		}
 		return 0, syscall.ENOSYS // Package net then copies without splice.
@@ -149,7 +154,7 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		k.files.unmap(c.int(0))
 		return 0, 0
 	case syscall.SYS_EXIT_GROUP:
-		k.exit(c.int(0))
+		k.exit(c.int(0) & 0xff)
 	case syscall.SYS_KILL:
 		return 0, k.signal(c.int(0), syscall.Signal(c.int(1)))
 	case syscall.SimFork:
@@ -188,7 +193,12 @@ func (c *Context) refuseCall(trap uintptr) (int, syscall.Errno) {
 
 // refuse ends the command, because its verdicts would not be those of the real program.
 func (c *Context) refuse(format string, values ...any) {
-	debug.PrintStack()
+	// A frame has two lines. The caller's begin after those of the adapter and of its hook.
+	lines := strings.SplitAfter(string(debug.Stack()), "\n")
+	for len(lines) > 3 && (strings.Contains(lines[2], "nocturne") || strings.Contains(lines[2], "runtime/debug")) {
+		lines = lines[2:]
+	}
+	print(strings.Join(lines[1:], ""))
 	c.endProcess(appendString([]byte(`"refused":`), fmt.Sprintf(format, values...)))
 }
 

@@ -4,7 +4,6 @@ package nocturne
 
 import (
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"syscall"
@@ -14,8 +13,14 @@ import (
 // A machine answers what a server asks about its host. The answers are the same on all real hosts.
 type machine struct {
 	ctx *Context
-	// texts has the open files that are not on the node's disk, by descriptor.
-	texts map[int]*strings.Reader
+	// devices has the open ones, by descriptor.
+	devices map[int]*device
+}
+
+// A device is a file that is not on the node's disk.
+type device struct {
+	unread          string
+	isRandom, isLog bool
 }
 
 // machineBytes is the size of the memory, and of the disk.
@@ -54,40 +59,52 @@ func (m *machine) perform(c call) (result int, isDone bool) {
 	case syscall.SYS_OPENAT:
 		return m.open(c.string(1))
 	default:
-		return m.useText(c)
+		return m.useDevice(c)
 	}
 	return 0, true
 }
 
 func (m *machine) open(path string) (descriptor int, exists bool) {
-	text := ""
-	if path == "/etc/hosts" {
-		text = "127.0.0.1 localhost\n"
+	var opened device
+	switch path {
+	case "/etc/hosts":
+		opened.unread = "127.0.0.1 localhost\n"
 		for node, name := range m.ctx.Hosts() {
-			text += fmt.Sprintln(strings.TrimSuffix(Address(node, 0), ":0"), name)
+			opened.unread += fmt.Sprintln(strings.TrimSuffix(Address(node, 0), ":0"), name)
 		}
-	} else if path != os.DevNull {
+	case "/dev/random", "/dev/urandom":
+		opened.isRandom = true
+	case "/dev/stdout", "/dev/stderr":
+		opened.isLog = true
+	case "/dev/null":
+	default:
 		return 0, false
 	}
-	for descriptor = runtime.SimFirstSocket - 1; m.texts[descriptor] != nil; {
+	for descriptor = runtime.SimFirstSocket - 1; m.devices[descriptor] != nil; {
 		descriptor--
 	}
-	m.texts[descriptor] = strings.NewReader(text)
+	m.devices[descriptor] = &opened
 	return descriptor, true
 }
 
-func (m *machine) useText(c call) (result int, isOpen bool) {
-	text := m.texts[c.int(0)]
-	if text == nil || c.Trap == syscall.SYS_IOCTL {
+func (m *machine) useDevice(c call) (result int, isOpen bool) {
+	d := m.devices[c.int(0)]
+	switch {
+	case d == nil || c.Trap == syscall.SYS_IOCTL:
 		return 0, false
-	}
-	switch c.Trap {
-	case syscall.SYS_READ:
-		result, _ = text.Read(c.bytes(1))
-	case syscall.SYS_WRITE:
+	case c.Trap == syscall.SYS_READ && d.isRandom:
+		for ; result < c.int(2); result++ {
+			c.bytes(1)[result] = byte(runtime.Sim.RandomOr(0))
+		}
+	case c.Trap == syscall.SYS_READ:
+		result = copy(c.bytes(1), d.unread)
+		d.unread = d.unread[result:]
+	case c.Trap == syscall.SYS_WRITE && d.isLog:
+		result, _ = syscall.Write(syscall.Stderr, c.bytes(1))
+	case c.Trap == syscall.SYS_WRITE:
 		result = c.int(2)
-	case syscall.SYS_CLOSE:
-		delete(m.texts, c.int(0))
+	case c.Trap == syscall.SYS_CLOSE:
+		delete(m.devices, c.int(0))
 	}
 	return result, true
 }

@@ -8,6 +8,7 @@ import (
 	"math/bits"
 	"net/netip"
 	"runtime"
+	"strings"
 	"syscall"
 	"unsafe"
 )
@@ -20,6 +21,8 @@ type network struct {
 	sockets []*socket
 	// unanswered has the calls that Nocturne has not got yet, each with a comma before it.
 	unanswered []byte
+	// resolver is about to send a DNS query. That has the name for the refusal.
+	resolver *socket
 }
 
 // A socket has the latest news, less what the program has read and written since.
@@ -30,13 +33,15 @@ const canRead, canWrite = 1, 2
 
 // socketOptions has those with an effect, by level and number.
 var socketOptions = map[[2]int]string{
-	{syscall.SOL_SOCKET, syscall.SO_REUSEADDR}:  "SO_REUSEADDR",
-	{syscall.SOL_SOCKET, 15}:                    "SO_REUSEPORT",
-	{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}:  "SO_KEEPALIVE",
-	{syscall.SOL_SOCKET, syscall.SO_LINGER}:     "SO_LINGER",
-	{syscall.SOL_SOCKET, syscall.SO_SNDBUF}:     "SO_SNDBUF",
-	{syscall.SOL_SOCKET, syscall.SO_RCVBUF}:     "SO_RCVBUF",
-	{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}: "TCP_KEEPIDLE",
+	{syscall.SOL_SOCKET, syscall.SO_REUSEADDR}:   "SO_REUSEADDR",
+	{syscall.SOL_SOCKET, 15}:                     "SO_REUSEPORT",
+	{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}:   "SO_KEEPALIVE",
+	{syscall.SOL_SOCKET, syscall.SO_LINGER}:      "SO_LINGER",
+	{syscall.SOL_SOCKET, syscall.SO_SNDBUF}:      "SO_SNDBUF",
+	{syscall.SOL_SOCKET, syscall.SO_RCVBUF}:      "SO_RCVBUF",
+	{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}:  "TCP_KEEPIDLE",
+	{syscall.IPPROTO_TCP, syscall.TCP_KEEPINTVL}: "TCP_KEEPINTVL",
+	{syscall.IPPROTO_TCP, syscall.TCP_KEEPCNT}:   "TCP_KEEPCNT",
 }
 
 // post makes a call that cannot fail, and does not wait for it.
@@ -88,6 +93,8 @@ func (n *network) open(family, kind, protocol int) (int, syscall.Errno) {
 	switch {
 	case family == syscall.AF_INET6, family == syscall.AF_NETLINK:
 		return 0, syscall.EAFNOSUPPORT
+	case family == syscall.AF_UNIX:
+		n.ctx.refuse("a Unix socket")
 	case family != syscall.AF_INET, name == "":
 		n.ctx.refuse("a socket that is neither TCP nor UDP")
 	case protocol > syscall.IPPROTO_UDP:
@@ -126,6 +133,9 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 	case syscall.SYS_READ, syscall.SYS_RECVFROM:
 		return n.read(s, c)
 	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
+		if s == n.resolver {
+			n.ctx.refuse("DNS for %s, which is neither localhost nor a node", queriedName(c.bytes(1)))
+		}
 		if c.Pointers[4] == nil {
 			return n.write(s, c.bytes(1))
 		}
@@ -144,7 +154,7 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 		return n.add(func(number int) syscall.Errno { return n.askForAddress(c, "accept", s.number, number) })
 	case syscall.SYS_CONNECT:
 		if c.address(1) == "127.0.0.1:53" {
-			n.ctx.refuse("DNS; the only host names are localhost and those of the nodes")
+			n.resolver = s
 		}
 		return n.do("connect", s.number, c.address(1))
 	case syscall.SYS_GETSOCKNAME:
@@ -167,6 +177,15 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 		return 0, 0
 	}
 	return n.ctx.refuseCall(c.Trap)
+}
+
+// queriedName reads the labels after the header of a query (RFC 1035, §4.1).
+func queriedName(query []byte) string {
+	var labels []string
+	for at := 12; at < len(query) && query[at] > 0 && at+int(query[at]) < len(query); at += 1 + int(query[at]) {
+		labels = append(labels, string(query[at+1:][:query[at]]))
+	}
+	return strings.Join(labels, ".")
 }
 
 func (n *network) askForAddress(c call, name string, values ...any) syscall.Errno {

@@ -38,7 +38,7 @@ func (k *kernel) signal(process int, number syscall.Signal) syscall.Errno {
 // exit quotes its caller's last message, as that of log.Fatal. Nocturne decides whether it is a panic.
 func (k *kernel) exit(code int) {
 	text := fmt.Sprint("the program exited with code ", code)
-	message, _, _ := strings.Cut(strings.TrimSpace(k.lastOutput[runtime.Sim.Goroutine()]), "\n")
+	message, _, _ := strings.Cut(k.lastOutput[runtime.Sim.Goroutine()], "\n")
 	if code != 0 && message != "" {
 		text += ": " + message
 	}

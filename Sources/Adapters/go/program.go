@@ -23,8 +23,7 @@ type Program struct {
 	// disk is full during a file call, and written ends that call's wait.
 	disk, written chan struct{}
 	kernel        kernel
-	// isStopping is true after SIGTERM. The program then ends when Run returns.
-	hasBegun, isStopping bool
+	hasBegun      bool
 }
 
 // wakeTimer stands for the first of the runtime's timers.
@@ -88,7 +87,8 @@ func (s *server) stepProgram(ctx *Context, in *line) bool {
 	if !p.hasBegun {
 		p.hasBegun = true
 		go func() {
-			if s.system.Run(p); p.isStopping {
+			s.system.Run(p)
+			if hasRole := len(p.hosts) > 0; hasRole {
 				os.Exit(0)
 			}
 		}()

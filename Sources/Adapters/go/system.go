@@ -76,7 +76,7 @@ type System struct {
 	// New makes a node, at the start and after each crash. Its first input is Start.
 	New func(ctx *Context) Node `json:"-"`
 	// Run takes the place of New, and makes each node a process. It is that node's main function,
-	// at the start and after each crash. Its goroutines go on if it returns.
+	// at the start and after each crash. If it returns, a role exits; other nodes go on.
 	Run func(node *Program) `json:"-"`
 
 	// Omit leaves types ("log.Logger") and fields ("raft.raft.tick") out of the description of a

@@ -17,13 +17,18 @@ public struct ListedFault: Canonical {
     (self.name, self.kind, self.path, self.isInjected) = (name, kind, path, isInjected)
   }
 
+  /// The kind of an entry that is no fault, but must occur like one.
+  package static let awaitedFact = "fact"
+
   /// A drawn fault must be injected only if this many runs have drawn it.
   private static let minDraws: UInt64 = 10
 
   /// Returns nil unless the fault was asked for in all of `total` runs or in many, and never came.
   public func gap(after total: UInt64) -> Requirement? {
     if isInjected || runs < min(total, Self.minDraws) { return nil }
-    return Requirement("faults.\(kind)", uncheckedBecause: "\(name) was never injected", path: path)
+    let (subject, verb) =
+      kind == Self.awaitedFact ? (path, "emitted") : ("faults.\(kind)", "injected")
+    return Requirement(subject, uncheckedBecause: "\(name) was never \(verb)", path: path)
   }
 
   /// Gives it the number that it has in the file, after a draw has removed items of its list.

@@ -40,7 +40,6 @@ extension Disk {
       }
       lines += lost.map { "bytes \($0) of '\(name)' are \($1 ? "zeros" : "old data")" }
     }
-    if lines.count > 12 { lines[11...] = ["\(lines.count - 11) more"] }
     return lines.isEmpty ? ["nothing"] : lines
   }
 }

@@ -51,7 +51,7 @@ struct ExternalSystem: Sendable {
   {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
-    session.pausedTasks.complete(&outcome.record.measured, of: scenario)
+    session.complete(&outcome.record.measured, of: scenario)
     if let reason = session.pausedTasks.hiddenLoop ?? session.logDoubt, session.firstPanic == nil {
       outcome.record.leavePanicUndecided(reason)
     }

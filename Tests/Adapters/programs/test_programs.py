@@ -204,7 +204,7 @@ class ProgramTests(unittest.TestCase):
     def test_the_real_world_is_refused_by_name(self):
         for program, name in [
             ("internet", "the real address 192.0.2.1"),
-            ("dns", "DNS"),
+            ("dns", "DNS for example"),
             ("write", "a real write to escaped"),
             ("exec", "another process"),
             ("pipe", "a pipe"),

@@ -123,7 +123,7 @@ class AsyncioTests(unittest.TestCase):
             "asyncio.create_task(fail_in_cycle())": "KeyError: False (asyncio_programs.py:",
             "asyncio.get_running_loop().run_in_executor(None, int, 'x') and None": "ValueError",
             "sys.exit(3)": "SystemExit: 3 (",
-            "os._exit(3)": "exited with code 3",
+            "os._exit(3)": "SystemExit: 3",
         }
         self.expect_replies("panic", cases)
 

@@ -3,7 +3,7 @@
 import random
 
 import test_verdicts
-from support import count
+from support import count, slow
 
 # Replica 0 asks the others until enough have answered, or until it gives up.
 POLL = """
@@ -95,6 +95,7 @@ class DownLimitTests(test_verdicts.NodeTest):
         fields += "crashes: [{node: replica 0, at: 10 ms, restart: 20 ms}]\n"
         self.write(DISKLESS, FIELDS + fields, CRASH_MODEL)
 
+    @slow
     def test_a_diskless_protocol_needs_the_limit_and_its_fact(self):
         hunt = ("hunt", "n.yaml", "--runs", "150", "--fail-fast", "1", "--budget", "1")
         self.assertIn("≤ 1 down or recovering", self.text(0, *hunt))

@@ -90,6 +90,7 @@ class SignatureTests(test_verdicts.NodeTest):
         [panic] = [each for each in document["cases"][0]["properties"] if each["name"] == "NoPanic"]
         return panic.get("signatures", [])
 
+    @slow
     def test_a_sweep_lists_each_failure(self):
         self.write(FATES, "n: 2\nseeds: 1..24\n" + NEVER_BAD)
         found = self.signatures(self.json(1, "run", "n.yaml", "--out", "o", *TIMEOUT))

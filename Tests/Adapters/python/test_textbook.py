@@ -48,6 +48,7 @@ class TextbookTests(test_end_to_end.ProgramTest):
                 # The shrunk file need not have fewer steps. Only the first one is `.original`.
                 self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
 
+    @slow
     def test_the_first_bug_of_each_protocol_is_found_and_shrunk(self):
         self.finds_and_shrinks(0)
 

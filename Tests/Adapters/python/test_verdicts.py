@@ -6,7 +6,7 @@ import sys
 import textwrap
 
 import test_end_to_end
-from support import run
+from support import run, slow
 from test_end_to_end import PROGRAM
 
 HEAD = """
@@ -98,6 +98,7 @@ class UncheckedTests(NodeTest):
         for words in [["run"], ["check"], ["hunt", "--runs", "5"]]:
             self.unchecked("P is vacuous", words[0], "n.yaml", *words[1:])
 
+    @slow
     def test_a_child_that_does_not_end(self):
         self.write(JOB, "n: 2", after="time.sleep(600)")
         self.unchecked("did not end", "run", "n.yaml", "--node-timeout", "2 s")

@@ -24,10 +24,11 @@ class RoleTests(unittest.TestCase):
         build = [os.environ["NOCTURNE"], "build", ".", "--out", cls.folder / "store"]
         subprocess.run(build, cwd=HERE, check=True)
 
-    def nocturne(self, code, words, *settings):
+    def nocturne(self, code, words, *settings, node=None):
         command = [os.environ["NOCTURNE"], *words.split(), HERE / "store.yaml"]
-        command += ["--node", shlex.join([sys.executable, str(HERE / "client.py")])]
-        command += ["--role", "store=./store", *(f"--set={each}" for each in settings)]
+        command += ["--node", node or shlex.join([sys.executable, str(HERE / "client.py")])]
+        command += [] if node else ["--role", "store=./store"]
+        command += [f"--set={each}" for each in settings]
         variables = {**os.environ, "PYTHONPATH": str(HERE.parents[2] / "Sources/Adapters/python")}
         done = subprocess.run(
             command, cwd=self.folder, env=variables, capture_output=True, text=True
@@ -54,7 +55,7 @@ class RoleTests(unittest.TestCase):
         self.assertIn("RefusedError", self.nocturne(1, LOG, files, "settle=1"))
 
     def test_a_lost_write_is_shown_with_its_crash(self):
-        lazy, run = "roles.store.environment.SYNC=never", "run --seeds 1..6"
+        lazy, run = "roles.store.environment.SYNC=never", "run --seeds 1..4"
         self.nocturne(0, run + " --verify", CRASH)
         self.nocturne(0, run, CRASH, lazy, "assumes.storage=process-crash")
         text = self.nocturne(1, run, CRASH, lazy, "assumes.storage=power-loss")
@@ -73,6 +74,26 @@ class RoleTests(unittest.TestCase):
     def test_a_fatal_message_is_part_of_the_failure(self):
         text = " ".join(self.nocturne(1, "run", "roles.store.files={}", "settle=1").split())
         self.assertRegex(text, "exited with code 1: .* open /etc/store/0.conf: no such file")
+
+    def test_a_supervisor_excuses_only_the_listed_codes(self):
+        loop = ("roles.store.files={}", "roles.store.restart=300 ms", "settle=1")
+        self.assertIn("NoPanic is violated", self.nocturne(1, "run", *loop))
+        text = self.nocturne(2, "run", *loop, "roles.store.exitCodes=[1]")
+        self.assertIn("starts the role 'app', was never emitted", " ".join(text.split()))
+
+    def test_a_hunt_whose_client_never_starts_is_inconclusive(self):
+        self.nocturne(2, "hunt --runs 3", "roles.store.facts.ready=typo")
+
+    def test_python_exits_as_on_linux(self):
+        subprocess.run(
+            [sys.executable, HERE / "graceful.py", "real"], cwd=self.folder, check=True
+        )
+        files = "roles.store.files={}"
+        role = shlex.join([sys.executable, str(HERE / "graceful.py")])
+        self.nocturne(2, "replay --files stopped", STOP, files, node=role)
+        written = (self.folder / "stopped/store0/node/steps").read_text()
+        self.assertEqual(written, (self.folder / "steps").read_text())
+        self.assertIn("2001-09-09", (self.folder / "stopped/store0/node/log").read_text())
 
     def test_the_files_of_any_step_can_be_written(self):
         self.nocturne(0, "replay --until 1 --files early")

@@ -161,11 +161,11 @@ def _remove(path: Path) -> None:
 
 
 def _stat(path: Path | int) -> os.stat_result:
-    """The times are 0."""
+    """All times are the start of the run. A ZIP file could not hold 0."""
     found = _files()._status(path)
     mode = (stat.S_IFDIR if found["folder"] else stat.S_IFREG) | 0o700
-    fields = (mode, found["inode"], 0, found["links"], 0, 0, found["size"], 0, 0, 0)
-    times = {f"st_{kind}time_ns": 0 for kind in "amc"}
+    fields = (mode, found["inode"], 0, found["links"], 0, 0, found["size"], *[10**9] * 3)
+    times = {f"st_{kind}time_ns": 10**18 for kind in "amc"}
     blocks = {"st_blksize": 4096, "st_blocks": (found["size"] + 511) // 512}
     return os.stat_result(fields, {**times, **blocks})
 

@@ -11,6 +11,7 @@ import sys
 import time
 import traceback
 from collections.abc import Callable
+from os import _exit  # The kernel replaces the one in `os`.
 from typing import Any, NoReturn
 
 from ._context import to_json
@@ -115,7 +116,7 @@ class Relay(Server):
         except BaseException:  # noqa: BLE001
             traceback.print_exc()
         finally:
-            os._exit(1)
+            _exit(1)
 
     def end(self, *instances: Any) -> None:
         for instance in instances:

@@ -53,11 +53,19 @@ def is_standard(path: str) -> bool:
 
 
 def is_installed(path: object) -> bool:
-    """Whether the path is in a folder of modules, where packages keep their constant data."""
-    own = (HOME, "/tmp")  # Each node has these two.
-    folders = tuple(each + "/" for each in sys.path if os.path.isabs(each) and each not in own)
+    """Whether the path is in a package, or where those are installed. They keep constant data there.
+
+    The folder of the script does not count, because a scenario could name a secret in it.
+    """
     name = os.fsdecode(path) if isinstance(path, (str, os.PathLike)) else ""
-    return f"{os.path.normpath(name)}/".startswith(folders)
+    name = os.path.normpath(name) + "/"
+    own = (HOME, "/tmp")  # Each node has these two.
+    for folder in sys.path:
+        if os.path.isabs(folder) and folder not in own and name.startswith(folder + "/"):
+            package = name[len(folder) + 1 :].partition("/")[0]
+            if "-packages" in folder or is_standard(folder) or package in sys.modules:
+                return True
+    return False
 
 
 def foreign_importer() -> list[str]:

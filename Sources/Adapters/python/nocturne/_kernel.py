@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+import atexit
 import contextlib
 import gc
+import io
 import os
 import random
+import signal
 import sys
 import traceback
 from collections.abc import Callable, Iterator
+from os import _exit
 from typing import Any, NoReturn
 
 from . import _context, _surroundings
@@ -49,28 +53,47 @@ class Kernel(Surroundings):
         node._loop, node._inputs, node._pending = self.loop, asyncio.Queue(), {}
         # The monotonic time for which the timer is set.
         self.wake: int | None = None
-        self.is_writing = self.is_stopping = False
+        self.is_writing = self.is_exiting = False
 
     def run(self, main: Main) -> NoReturn:
         _context.current, _surroundings.is_program = self.node, True
+        os._exit = lambda status: self.panic(SystemExit(status))
         try:
-            task = self.loop.create_task(self.watch(main))  # noqa: F841 (keeps the task alive)
-            self.loop.run_forever()
-            raise SystemExit("the program has stopped its event loop")
+            try:
+                task = self.loop.create_task(self.watch(main))  # noqa: F841 (keeps the task alive)
+                self.loop.run_forever()
+                raise SystemExit("the program has stopped its event loop")
+            except SystemExit:
+                self.clean_up()
+                raise
         except BaseException as error:  # noqa: BLE001
             self.panic(error)
 
     async def watch(self, main: Main) -> None:
         try:
             await main(self.node)
-            if self.is_stopping:
-                sys.exit()
-        except BaseException as error:  # noqa: BLE001
+        except BaseException as error:
+            if self.is_exiting or isinstance(error, SystemExit):
+                raise
             self.panic(error)
+        if "role" in self.node._start and not self.is_exiting:
+            sys.exit(0)
+
+    def clean_up(self) -> None:
+        """Does what `asyncio.run` and the interpreter do before an exit."""
+        self.is_exiting, self.loop.is_in_job = True, False
+        if tasks := asyncio.all_tasks(self.loop):
+            for task in tasks:
+                task.cancel()
+            self.loop.run_until_complete(asyncio.wait(tasks))
+        atexit._run_exitfuncs()
+        for file in [each for each in gc.get_objects() if issubclass(type(each), io.IOBase)]:
+            with contextlib.suppress(OSError, ValueError):
+                file.flush()
 
     def read(self) -> dict[str, Any]:
         if not (line := self.server.read()):
-            os._exit(0)
+            _exit(0)
         given: dict[str, Any] = _decode(line.decode())[0]
         self.server.seq = given.get("seq", self.server.seq)
         return given
@@ -105,7 +128,6 @@ class Kernel(Surroundings):
         elif kind == "sockets":
             self.network.take(given["news"])
         elif kind == "sigterm":
-            self.is_stopping = True
             self.loop.call_soon(self.loop.terminate)
         elif kind not in ("pause", "resume"):  # Those are for the roles in Go.
             self.node._take(given)
@@ -145,16 +167,18 @@ class Kernel(Surroundings):
         frames = [each for each in traceback.extract_stack() if _is_users(each.filename)]
         traceback.print_list(frames[1:])  # The first one calls `serve`.
         self.reply("refused", to_json(str(error)))
-        os._exit(1)
+        _exit(1)
 
     def panic(self, error: BaseException) -> NoReturn:
-        is_wanted = self.is_stopping and isinstance(error, SystemExit)
-        text = to_json("" if is_wanted else _report(_without_plumbing(error)))
+        if isinstance(error, SystemExit) and error.code in (None, 0, 128 + signal.SIGTERM):
+            text = to_json(f"the program exited with code {error.code or 0}")
+        else:
+            text = to_json(_report(_without_plumbing(error)))
         if isinstance(error, SystemExit):
             code = error.code if isinstance(error.code, int) else error.code is not None
             text += f',"exit":{code % 256},"do":{self.take_effects()}'
         self.reply("panic", text)
-        os._exit(1)
+        _exit(1)
 
 
 @contextlib.contextmanager

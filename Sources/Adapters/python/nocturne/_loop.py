@@ -113,6 +113,8 @@ class Loop(BaseSelectorEventLoop):
         error = context.get("exception")
         # A correct program gets these two from asyncio's own streams.
         is_unread_reset = isinstance(error, OSError) and type(context.get("future")) is Future
+        if isinstance(error, SystemExit):  # It has already ended the loop.
+            return
         if error is not None and not is_unread_reset and type(error) is not asyncio.CancelledError:
             self._kernel.panic(error)
         super().call_exception_handler(context)

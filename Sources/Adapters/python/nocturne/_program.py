@@ -49,7 +49,7 @@ class Received(NamedTuple):
 
 
 class Program(Context):
-    """The argument of `main`. The node is a process of its own, and goes on if `main` returns.
+    """The argument of `main`. The node is a process. If `main` returns, a role exits; others go on.
 
     The event loop, sockets, clocks, random numbers and files are simulated.
     """

@@ -29,7 +29,7 @@ _OPTIONS = {
     (SOL_SOCKET if name.startswith("SO_") else socket.IPPROTO_TCP, getattr(socket, name, -1)): name
     for name in [
         *("SO_REUSEADDR", "SO_REUSEPORT", "SO_KEEPALIVE", "SO_LINGER"),
-        *("SO_SNDBUF", "SO_RCVBUF", "TCP_KEEPIDLE"),
+        *("SO_SNDBUF", "SO_RCVBUF", "TCP_KEEPIDLE", "TCP_KEEPINTVL", "TCP_KEEPCNT"),
     ]
 }
 

@@ -167,7 +167,10 @@ def importing() -> Iterator[None]:
 def _wall_clock() -> int:
     if _imports:
         return _EPOCH + _imports[-1].count_reading()
-    return _EPOCH + _node().now + _surroundings().count_reading()
+    # Turning the log on must not change a run.
+    is_for_log = is_program and not is_called_by_program(("logging.",))
+    own = _surroundings()
+    return _EPOCH + _node().now + (own.elapsed if is_for_log else own.count_reading())
 
 
 def _monotonic_clock() -> int:
@@ -223,10 +226,10 @@ def _refusal(name: str, way: str = "turn off what calls it") -> Callable[..., An
 def _is_in_library(but_not_through: tuple[str, ...] = ("logging.", "pdb.")) -> bool:
     """Whether a sandboxed library has made the current call, in a step.
 
-    By default, log lines do not count: turning the log on must not change a run.
+    By default, a step function's log lines do not count: turning them on must not change a run.
     """
     if is_program:
-        return is_called_by_program(but_not_through)
+        return is_called_by_program(_TOOLS)
     frame: FrameType | None = sys._getframe() if _context.current else None
     while frame:
         module = str(frame.f_globals.get("__name__")) + "."

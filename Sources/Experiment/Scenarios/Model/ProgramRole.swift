@@ -14,6 +14,7 @@ package struct ProgramRole: Hashable, Sendable {
   /// The fact for which the program's start waits.
   package var awaitedFact: String?
   package var restartDelay: Ticks?
+  package var exitCodes: [Int] = []
 
   /// The operator's request that every system of programs has.
   package static let stopRequest = "sigterm"
@@ -45,7 +46,9 @@ package struct ProgramRole: Hashable, Sendable {
     )
     .about("The program starts when some node has emitted this fact.")
     Field("restart", \.restartDelay, .positiveDuration, ifNil: "never")
-      .about("The program starts again so long after it exits. An exit is then no failure.")
+      .about("The program starts again so long after an exit that is no failure.")
+    Field("exitCodes", \.exitCodes, .list(of: .integerInRange(0...255)))
+      .about("An exit with one of these codes is no failure.")
   }
 
   /// Returns the roles of a tree, before the scenario is read. Errors are reported later.

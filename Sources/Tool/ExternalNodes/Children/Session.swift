@@ -55,6 +55,7 @@ final class Session: @unchecked Sendable {
   private var panic: (text: String, exchangesBefore: Int)?
   private var panickedNodes = NodeSet()
   private var logWatcher: LogWatcher
+  private var signals: UInt64 = 0
   private var aborted = false
   private var tasks = PausedTasks()
   private var busyNode: NodeID?
@@ -117,6 +118,14 @@ final class Session: @unchecked Sendable {
 
   /// Whether some node has emitted a fact for which a role waits.
   func hasSeen(_ fact: String) -> Bool { withConversation { !logWatcher.awaited.contains(fact) } }
+
+  func countSignal() { withConversation { signals += 1 } }
+
+  /// Adds what only the programs show, so that a run without it does not count as checked.
+  func complete(_ measured: inout Measurements, of scenario: Scenario) {
+    pausedTasks.complete(&measured, of: scenario)
+    scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
+  }
 
   var logDoubt: String? { withConversation { logWatcher.doubt } }
 

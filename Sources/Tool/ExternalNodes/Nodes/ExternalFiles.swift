@@ -37,7 +37,9 @@ struct ExternalFiles {
       throw json.error("\"after\" must not decrease during a step")
     }
     guard var files = volume.take() else {
-      throw json.error("the system has no files", hint: "add \"files\":true to the hello")
+      throw json.error(
+        "the system has no files",
+        hint: "declare them in the program of '--node': \"files\":true in its hello")
     }
     var line: [UInt8] = []
     do {

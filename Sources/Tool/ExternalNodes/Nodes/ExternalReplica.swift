@@ -85,8 +85,9 @@ struct ExternalReplica: Node {
 
   /// Whether an exit with this code is no panic.
   private func mayExit(with code: Int) -> Bool {
-    if role?.settings.restartDelay != nil { return true }
-    return isStopping ? [0, 128 + 15].contains(code) : role?.settings.isClient == true && code == 0
+    guard let role = role?.settings else { return false }
+    let usual = isStopping ? [0, 128 + 15] : role.isClient || role.restartDelay != nil ? [0] : []
+    return (usual + role.exitCodes).contains(code)
   }
 
   private mutating func endProcess(_ context: inout Context<S>) {
@@ -109,6 +110,7 @@ struct ExternalReplica: Node {
     case .timerFired(.request(let request)) where session.hello.isStop(request):
       guard isRunning, request.member == node else { return nil }
       context.log(TraceEntry.processPrefix + "SIGTERM")
+      session.countSignal()
       isStopping = true
       return .sigterm
     default:

@@ -3,7 +3,8 @@ import NocturneKit
 
 /// A text to look for in log lines, such as `became leader at term {term}`.
 ///
-/// A field of the fact in braces takes one word. The fact's other fields get the node's index.
+/// A field of the fact in braces takes one word, without its quotes or brackets. The fact's other
+/// fields get the node's index.
 struct LogPattern: Sendable {
   private let fact: Proposition
   /// The text before the first field.
@@ -37,13 +38,21 @@ struct LogPattern: Sendable {
   private func values(in text: ArraySlice<UInt8>, at node: NodeID) -> [JSON]? {
     var (rest, values) = (text, fact.fields.map { _ in JSON(Int(node.index)) })
     for (field, next) in gaps {
+      rest = rest.drop { " \"'([".utf8.contains($0) }
       let word = rest.prefix { $0 > 0x20 && !"\"',;()[]{}".utf8.contains($0) }
       let ends = word.indices.filter { !".:!".utf8.contains(word[$0]) }.map { $0 + 1 }
-      guard let end = ends.last(where: { rest[$0...].starts(with: next) }) else { return nil }
+      func following(_ end: Int) -> ArraySlice<UInt8>? {
+        [rest[end...], rest[end...].drop { "\"')]".utf8.contains($0) }].first {
+          $0.starts(with: next)
+        }
+      }
+      guard let end = ends.last(where: { following($0) != nil }), let after = following(end) else {
+        return nil
+      }
       let number = JSON(trusting: word[..<end]).number
       values[field] =
         number.map { JSON(Int($0)) } ?? JSON(String(decoding: word[..<end], as: UTF8.self))
-      rest = rest[(end + next.count)...]
+      rest = after.dropFirst(next.count)
     }
     return values
   }

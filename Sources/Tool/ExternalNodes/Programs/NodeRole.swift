@@ -1,4 +1,5 @@
 import NocturneKit
+import Outcomes
 
 /// A role of the scenario, with the values of one of its nodes filled in.
 struct NodeRole: Sendable {
@@ -119,5 +120,25 @@ struct NodeRole: Sendable {
           hint: "write 'clients.load: {model: closed}', or give it a 'start' in place of 'after'")
       }
     }
+  }
+}
+
+extension Scenario {
+  /// Adds the signals that a run has delivered, and the facts for which its roles have waited.
+  func addRoles(to measured: inout Measurements, signals: UInt64, hasSeen: (String) -> Bool) {
+    for role in roles {
+      guard let fact = role.value.awaitedFact else { continue }
+      measured.listedFaults.append(
+        ListedFault(
+          "the fact '\(fact)', which starts the role '\(role.name)',",
+          kind: ListedFault.awaitedFact,
+          path: "roles.\(role.name).after", isInjected: hasSeen(fact)))
+    }
+    guard operatorRequests.contains(where: Hello.current.isStop) else { return }
+    let kind = ProgramRole.stopRequest
+    measured.faults.append(
+      FaultStatistics(kind: kind, requested: signals, injected: signals, effective: signals))
+    measured.listedFaults.append(
+      ListedFault("SIGTERM", kind: kind, path: "operator", isInjected: signals > 0))
   }
 }

@@ -86,6 +86,8 @@ struct SocketOptions {
     case reusePort = "SO_REUSEPORT"
     case keepAlive = "SO_KEEPALIVE"
     case keepIdle = "TCP_KEEPIDLE"
+    case keepInterval = "TCP_KEEPINTVL"
+    case keepCount = "TCP_KEEPCNT"
     case linger = "SO_LINGER"
     case sendBuffer = "SO_SNDBUF"
     case receiveBuffer = "SO_RCVBUF"
@@ -96,6 +98,7 @@ struct SocketOptions {
 
   var (reusesAddress, reusesPort, keepsAlive, resetsAtClose) = (false, false, false, false)
   var idleTime = Ticks.seconds(7_200)
+  var probes: (seconds: UInt64, count: UInt64) = (75, 9)
   var sendBuffer = bufferSizes.upperBound
   var receiveBuffer = bufferSizes.upperBound
 
@@ -107,6 +110,8 @@ struct SocketOptions {
     case .reusePort: reusesPort = value != 0
     case .keepAlive: keepsAlive = value != 0
     case .keepIdle: idleTime = .seconds(UInt64(max(value, 1)))
+    case .keepInterval: probes.seconds = UInt64(min(max(value, 1), 32_767))
+    case .keepCount: probes.count = UInt64(min(max(value, 1), 127))
     case .linger: resetsAtClose = value == 0
     case .sendBuffer: sendBuffer = size
     case .receiveBuffer: receiveBuffer = size

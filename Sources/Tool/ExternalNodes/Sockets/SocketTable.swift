@@ -270,7 +270,8 @@ struct SocketTable {
   mutating func handleTimer(ofStream name: Int, at now: Ticks) {
     guard let index = touchFirst(where: { $0.stream?.name == name }) else { return }
     changeStream(index) { [canTimeOut] in
-      $0.error = $0.stream?.handleTimer(at: now, canTimeOut: canTimeOut)
+      let options = $0.options
+      $0.error = $0.stream?.handleTimer(at: now, options, canTimeOut: canTimeOut)
     }
   }
 

@@ -57,8 +57,11 @@ struct StreamEnd {
   }
 
   /// Returns the same. The times are about those of Linux.
-  mutating func handleTimer(at now: Ticks, canTimeOut: Bool) -> SocketError? {
-    let limit = Ticks.seconds(isOpening || outgoing.byteCount == 0 ? 127 : 924)
+  mutating func handleTimer(at now: Ticks, _ options: SocketOptions, canTimeOut: Bool)
+    -> SocketError?
+  {
+    let ofProbes = options.probes.seconds * options.probes.count
+    let limit = Ticks.seconds(isOpening ? 127 : outgoing.byteCount == 0 ? ofProbes : 924)
     if canTimeOut, let unanswered, now - unanswered.time >= limit {
       isBroken = true
       return .timedOut

@@ -34,7 +34,7 @@ package struct ServerLog {
     let faults = all.filter { lines(of: $0).contains { $0.kind == .fault } }
     let kept = Set((faults.suffix(12) + all.suffix(8)).map(\.step) + past.violating)
     past.steps = all.filter { isLong || kept.contains($0.step) }.map { event in
-      var event = event
+      var event = isLong ? event : event.keepingLosses(3)
       if routineActions.contains(event.action) { event.action = folded }
       return event
     }
@@ -65,18 +65,22 @@ package struct ServerLog {
 
   /// The last faults, the facts of the violation, and the last lines.
   func summary(violating: [UInt64]) -> ServerLog {
-    let faults = lines.indices.filter { lines[$0].kind == .fault }.suffix(14)
-    // The start of a panic says more than the end of its stack.
-    let last = lines.indices.filter { lines[$0].event.step == lines.last?.event.step }
+    let faults = lines.indices.filter { lines[$0].kind == .fault }.suffix(15)
     let isPanic = lines.last?.event.traceback.isEmpty == false
-    let cause = last.first { isPanic && lines[$0].text.contains(/^(panic|fatal error):/) }
-    let end = cause.map { lines.indices[max($0 - 3, 0)...].prefix(11) } ?? lines.indices.suffix(6)
+    let last = lines.map { isPanic && $0.event.step == lines.last?.event.step ? $0.text : "" }
+    let end = Self.startOfPanic(in: last) ?? lines.indices.suffix(6)
     var short = self
     short.lines = lines.indices.filter {
       faults.contains($0) || end.contains($0)
         || lines[$0].kind == .fact && violating.contains(lines[$0].event.step)
     }.map { lines[$0] }
     return short
+  }
+
+  /// In Go, the start of a panic says more than the end of its stack.
+  static func startOfPanic(in lines: [String]) -> Range<Int>? {
+    lines.firstIndex { $0.contains(/^(log: )?(panic|fatal error):/) }
+      .map { lines.indices[max($0 - 3, 0)...].prefix(11) }
   }
 
   /// One text for each line. `!` marks a fault, and `>` a fact.

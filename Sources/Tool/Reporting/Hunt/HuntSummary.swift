@@ -73,7 +73,9 @@ package struct HuntSummary {
       Block.meaning(violation.meaning, of: violation.property)
     }
     Block.indented {
-      Block.lines(violation.explanation.laterLines + (violation.panic?.traceback ?? []))
+      let stack = violation.panic?.traceback ?? []
+      let shown = isVerbose ? nil : ServerLog.startOfPanic(in: stack)
+      Block.lines(violation.explanation.laterLines + stack[shown ?? stack.indices])
     }
     Block.paragraph(violation.needsSentence)
     if isWhole { Block.paragraph(history(of: violation)) }

@@ -68,7 +68,12 @@ extension HuntReport {
       (steps, explanation) = (shrunk.after.steps, shrunk.explanation)
       let (before, after) = shrunk.events ?? (shrunk.before.steps, shrunk.after.steps)
       let unit = shrunk.events == nil ? "step" : "event"
-      if after < before { shrinking = " Shrunk from \(before, of: unit) to \(commas: after)." }
+      let faults = (before: shrunk.before.faults, after: shrunk.after.faults)
+      if shrunk.isTooLongForSchedule, faults.after < faults.before {
+        shrinking = " Shrunk from \(faults.before, of: "fault") to \(commas: faults.after)."
+      } else if after < before {
+        shrinking = " Shrunk from \(before, of: unit) to \(commas: after)."
+      }
       if shrunk.isIncomplete { shrinking += " 'shrink' can go on from the saved file." }
     }
 

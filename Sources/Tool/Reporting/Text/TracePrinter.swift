@@ -193,7 +193,17 @@ extension StateChange {
 }
 
 extension TraceEntry {
-  var logLines: [String] { log.map { "log: " + $0 } }
+  var logLines: [String] { keepingLosses(12).log.map { "log: " + $0 } }
+
+  /// The step with at most so many lines about what a power loss has taken.
+  func keepingLosses(_ count: Int) -> Self {
+    let losses = log.indices.filter { log[$0].hasPrefix("lost: ") }
+    guard losses.count > count else { return self }
+    var short = self
+    for index in losses[count...].reversed() { short.log.remove(at: index) }
+    short.log[losses[count - 1]] = "lost: \(losses.count - count + 1) more"
+    return short
+  }
 
   /// The log lines of a step that has panicked. A Byzantine node has no fact that says so.
   var traceback: [String] {

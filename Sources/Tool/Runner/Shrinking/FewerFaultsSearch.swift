@@ -35,6 +35,13 @@ struct FewerFaultsSearch {
     }
   }
 
+  /// Prepares the scenario without this one of its `faults`.
+  init(of scenario: Scenario, without fault: Int) {
+    var reduced = scenario
+    reduced.faults = scenario.faults.enumerated().filter { $0.offset != fault }.map(\.element)
+    scenarios = [reduced]
+  }
+
   /// Returns the first run that violates the property.
   func findFailingRun(_ runner: inout CandidateRunner) -> FailingRun? {
     for edited in scenarios {

@@ -109,7 +109,11 @@ struct Shrinker {
     }
     let isStillLong = best.size.steps > max(100, first.size.steps / 4)
     if isFinished, isStillLong, !lacksProgress, first.steps == nil { tryScheduleFirst() }
-    if isFinished, best.faultCount > 0 { searchOtherSeeds() }
+    if isFinished, isTooLongForSchedule {
+      removeFaultsWithOtherSeeds()
+    } else if isFinished, best.faultCount > 0 {
+      searchOtherSeeds()
+    }
     best = runner.limitingLength(of: best)
   }
 
@@ -151,6 +155,14 @@ struct Shrinker {
     else { return }
     (best, runner.links) = (simpler, shrinker.runner.links)
     isFinished = shrinker.isFinished
+  }
+
+  /// The faults explain a program's failure, and its steps do not. So the run may get longer.
+  private mutating func removeFaultsWithOtherSeeds() {
+    for index in best.scenario.faults.indices.reversed() {
+      best = FewerFaultsSearch(of: best.scenario, without: index).findFailingRun(&runner) ?? best
+    }
+    (runner.seed, isFinished) = (best.seed, runner.canContinue)
   }
 
   private mutating func runAllPasses() {
