@@ -166,6 +166,9 @@ def lines_of(text):
 
 def passes(document, options):
     text = document.read_text()
+    if "\n$ cd examples" in text and not options.installed:
+        print("skipped ", os.path.relpath(document), "(it needs an installed program)")
+        return True
     with tempfile.TemporaryDirectory() as scratch:
         try:
             new = STEP.sub(Reader(document, Path(scratch).resolve(), options).follow, text)

@@ -21,12 +21,18 @@ package struct StartedChild {
     }
     for role in command.roles {
       // As a node, so that a server's initialisation cannot touch the real machine.
-      let probe = try Child(role.command, environment: ["NOCTURNE_NODE": "1 0 0 0"])
-      if hello.isProgram, probe.isProgram { continue }
-      throw ChildFailure(
-        .invalid,
-        "'--node' and '--role \(role.name)' must both be programs, and not step functions",
-        details: ["hint: build a server with 'nocturne build'"])
+      do throws(ChildFailure) {
+        let probe = try Child(role.command, environment: ["NOCTURNE_NODE": "1 0 0 0"])
+        if hello.isProgram, probe.isProgram { continue }
+        throw ChildFailure(
+          .invalid,
+          "'--node' and '--role \(role.name)' must both be programs, and not step functions")
+      } catch {
+        var failure = error
+        failure.details.append(
+          "hint: make the program of '--role \(role.name)' with 'nocturne build'")
+        throw failure
+      }
     }
   }
 }

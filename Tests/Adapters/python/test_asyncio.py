@@ -144,7 +144,7 @@ class AsyncioTests(unittest.TestCase):
             "__import__('_socket').socket()": "a real socket",
             "__import__('threading').Thread().start()": "threads",
             "asyncio.to_thread(time.sleep, 1)": "a job of an executor",
-            "__import__('logging').FileHandler('log')": "this open",
+            "__import__('logging').FileHandler('log')": "open /node/log",
             "os.system('true')": "a subprocess",
             "open('data', 'w')": "files=True",
         }

@@ -19,7 +19,7 @@ async def work(steps):
 async def main(node):
     logging.basicConfig(filename="log", format="%(asctime)s")
     logging.error("")
-    steps = open("steps", "w")
+    sys.stdout = steps = open("steps", "w")  # Python flushes it.
     atexit.register(steps.write, "at exit\n")
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, sys.exit)
     if node:

@@ -76,21 +76,18 @@ class RoleTests(unittest.TestCase):
         self.assertRegex(text, "exited with code 1: .* open /etc/store/0.conf: no such file")
 
     def test_a_supervisor_excuses_only_the_listed_codes(self):
-        loop = ("roles.store.files={}", "roles.store.restart=300 ms", "settle=1")
+        loop = ("roles.store.files={}", "roles.store.restart=300 ms", "formulas=off")
         self.assertIn("NoPanic is violated", self.nocturne(1, "run", *loop))
         text = self.nocturne(2, "run", *loop, "roles.store.exitCodes=[1]")
         self.assertIn("starts the role 'app', was never emitted", " ".join(text.split()))
 
     def test_a_hunt_whose_client_never_starts_is_inconclusive(self):
-        self.nocturne(2, "hunt --runs 3", "roles.store.facts.ready=typo")
+        self.nocturne(2, "hunt --runs 3", "roles.store.facts.ready=typo", "formulas=off")
 
     def test_python_exits_as_on_linux(self):
-        subprocess.run(
-            [sys.executable, HERE / "graceful.py", "real"], cwd=self.folder, check=True
-        )
-        files = "roles.store.files={}"
+        subprocess.run([sys.executable, HERE / "graceful.py", "real"], cwd=self.folder, check=True)
         role = shlex.join([sys.executable, str(HERE / "graceful.py")])
-        self.nocturne(2, "replay --files stopped", STOP, files, node=role)
+        self.nocturne(0, "replay --files stopped", STOP, "formulas=off", node=role)
         written = (self.folder / "stopped/store0/node/steps").read_text()
         self.assertEqual(written, (self.folder / "steps").read_text())
         self.assertIn("2001-09-09", (self.folder / "stopped/store0/node/log").read_text())

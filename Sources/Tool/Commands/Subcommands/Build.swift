@@ -20,7 +20,8 @@ extension Invocation {
   private static let script = """
     command -v go >/dev/null ||
       { echo "error: go was not found; on Debian: sudo apt-get install golang-go" >&2; exit 1; }
-    [ ! -d "$2" ] || { echo "error: '$2' is a folder; give --out the name of a file" >&2; exit 1; }
+    [ ! -d "$2" ] && [ "${2%/}" = "$2" ] ||
+      { echo "error: '$2' is a folder; give --out the name of a file" >&2; exit 1; }
     (cd "$0" && GO111MODULE=on GOFLAGS= GOWORK=off go build -trimpath -buildvcs=false -o tool ./build &&
       rm go.mod) &&
       exec "$0/tool" -adapter "$0" "$@"

@@ -38,7 +38,7 @@ struct LogPattern: Sendable {
   private func values(in text: ArraySlice<UInt8>, at node: NodeID) -> [JSON]? {
     var (rest, values) = (text, fact.fields.map { _ in JSON(Int(node.index)) })
     for (field, next) in gaps {
-      rest = rest.drop { " \"'([".utf8.contains($0) }
+      rest = rest.drop { " \t\"'([".utf8.contains($0) }
       let word = rest.prefix { $0 > 0x20 && !"\"',;()[]{}".utf8.contains($0) }
       let ends = word.indices.filter { !".:!".utf8.contains(word[$0]) }.map { $0 + 1 }
       func following(_ end: Int) -> ArraySlice<UInt8>? {

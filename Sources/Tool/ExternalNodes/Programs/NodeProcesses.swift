@@ -53,12 +53,7 @@ final class NodeProcesses {
       let variable = key.isString("args") ? "NOCTURNE_ARGS" : "NOCTURNE_ENVIRONMENT"
       environment[variable] = hexadecimalText(Array(words.utf8))
     }
-    do { return try (own ?? command).start(environment).process } catch {
-      guard let name, own != nil else { throw error }
-      var failure = error
-      failure.details.append("hint: make the program of the role '\(name)' with 'nocturne build'")
-      throw failure
-    }
+    return try (own ?? command).start(environment).process
   }
 
   /// Returns the reply that stands for the end of the current process; nil for other failures.

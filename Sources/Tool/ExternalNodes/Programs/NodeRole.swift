@@ -134,10 +134,11 @@ extension Scenario {
           kind: ListedFault.awaitedFact,
           path: "roles.\(role.name).after", isInjected: hasSeen(fact)))
     }
-    guard operatorRequests.contains(where: Hello.current.isStop) else { return }
+    let sent = UInt64(operatorRequests.count(where: Hello.current.isStop))
+    if sent == 0 { return }
     let kind = ProgramRole.stopRequest
     measured.faults.append(
-      FaultStatistics(kind: kind, requested: signals, injected: signals, effective: signals))
+      FaultStatistics(kind: kind, requested: sent, injected: sent, effective: signals))
     measured.listedFaults.append(
       ListedFault("SIGTERM", kind: kind, path: "operator", isInjected: signals > 0))
   }

@@ -119,6 +119,8 @@ struct Shrinker {
 
   private mutating func shrinkToFixedPoint() {
     runAllPasses()
+    // The faults explain a program's failure, and its steps do not. So its run may get longer.
+    if isTooLongForSchedule { return }
     if isFinished, best.size.steps > first.size.steps {
       // The simpler scenario needs more steps to fail. Restart, and reject runs longer than the
       // original.
@@ -157,7 +159,7 @@ struct Shrinker {
     isFinished = shrinker.isFinished
   }
 
-  /// The faults explain a program's failure, and its steps do not. So the run may get longer.
+  /// Any change moves all later events, so one seed cannot show that a fault is needed.
   private mutating func removeFaultsWithOtherSeeds() {
     for index in best.scenario.faults.indices.reversed() {
       best = FewerFaultsSearch(of: best.scenario, without: index).findFailingRun(&runner) ?? best
