@@ -53,7 +53,7 @@ def is_standard(path: str) -> bool:
 
 
 def is_installed(path: object) -> bool:
-    """Whether the path is in a package, or where those are installed. They keep constant data there.
+    """Whether the path is in a package, with its constant data, or where packages are installed.
 
     The folder of the script does not count, because a scenario could name a secret in it.
     """
