@@ -52,6 +52,7 @@ var programs = map[string]func(node){
 	"failed":       func(n node) { register(n, nocturne.Failed) },
 	"panic":        func(node) { go func() { map[int]int(nil)[0]++ }() },
 	"exit":         func(node) { os.Exit(3) },
+	"clock":        func(n node) { n.Emit("saw", time.Now().Nanosecond()) },
 	"busy":         spin,
 	"internet":     func(node) { net.Dial("tcp", "192.0.2.1:80") },
 	"dns":          func(node) { net.Dial("tcp", "example.org:80") },

@@ -67,6 +67,10 @@ class ProgramTests(unittest.TestCase):
         self.nocturne(0, "datagrams", "run")
         self.nocturne(1, "datagrams", "run", "--set", "links.default.loss=100 %")
 
+    def test_nodes_that_seed_with_the_time_get_different_seeds(self):
+        differ = 'formulas.Live="F (count v: saw(value: v) >= 2)"'
+        self.nocturne(0, "clock", "run", "--set", differ, "--seeds", "1..3")
+
     def test_the_null_device_needs_no_files(self):
         self.nocturne(0, "null", "run")
 

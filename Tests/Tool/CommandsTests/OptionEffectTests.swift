@@ -102,10 +102,10 @@ struct OptionEffectTests {
     }
   }
 
-  @Test("Every command with options is walked, except the one that measures time")
+  @Test("Every command with options is walked, unless it measures time or needs Go")
   func coverage() {
     for command in Command.allCases
-    where Program.shipped.options(of: command).count > 1 && command != .bench {
+    where Program.shipped.options(of: command).count > 1 && ![.bench, .build].contains(command) {
       #expect(Self.lines.contains { $0.hasPrefix(command.rawValue + " ") }, "\(command)")
     }
   }

@@ -20,6 +20,10 @@ type SimState struct {
 	// InterruptsAlways is false if Interrupt is needed only while other goroutines are ready.
 	InterruptsAlways bool
 
+	// nanoseconds is the part of a program's wall clock below 1 µs. It differs between the nodes,
+	// because many seed a generator with the time, and would then draw the same timeouts for ever.
+	nanoseconds int64
+
 	wantsCollection  bool
 	random, schedule uint64
 	idler            guintptr
@@ -64,6 +68,7 @@ func simStart() {
 		}
 	}
 	Sim.IsProgram, Sim.Me = true, numbers[1]
+	Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
 	Sim.SetSeed(numbers[0])
 	Sim.SetClocks(numbers[1], numbers[2], numbers[3])
 }
@@ -109,7 +114,7 @@ func (s *SimState) SetClocks(me, now, monotonic uint64) {
 	if monotonic == 0 {
 		monotonic = now + 1e12
 	}
-	s.Wall, s.Monotonic = simEpoch+int64(now)*1000, int64(monotonic+me*1e9)*1000
+	s.Wall, s.Monotonic = simEpoch+int64(now)*1000+s.nanoseconds, int64(monotonic+me*1e9)*1000
 	s.HasReadClock = false
 }
 
