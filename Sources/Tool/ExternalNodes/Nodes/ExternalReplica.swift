@@ -86,8 +86,9 @@ struct ExternalReplica: Node {
   /// Whether an exit with this code is no panic.
   private func mayExit(with code: Int) -> Bool {
     guard let role = role?.settings else { return false }
-    let usual = isStopping ? [0, 128 + 15] : role.isClient || role.restartDelay != nil ? [0] : []
-    return (usual + role.exitCodes).contains(code)
+    let expected =
+      isStopping ? [0, 128 + 15] : role.isClient || role.restartDelay != nil ? [0] : []
+    return (expected + role.exitCodes).contains(code)
   }
 
   private mutating func endProcess(_ context: inout Context<S>) {
