@@ -110,7 +110,7 @@ class ProgramTests(unittest.TestCase):
                 self.nocturne(0, program, "run", *words)
                 text = self.nocturne(2, program, "run", *words, "--set", pause)
                 self.assertRegex(text, r"replica 0 is in a busy loop \(\w+.go:\d+\)")
-        text = self.nocturne(2, "busyWait 0", "hunt", "--runs", "60", "--node-timeout", "1 s")
+        text = self.nocturne(2, "busyWait 0", "hunt", *QUICK_HUNT, "--node-timeout", "1 s")
         self.assertIn("replay: nocturne run", text)
 
     def test_a_pause_that_outlasts_the_run_hides_no_busy_loop(self):

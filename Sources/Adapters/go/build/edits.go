@@ -73,6 +73,8 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	// The real environment and the processor's AES instructions would change the order of maps.
 	inProgram("runtime1.go", "goenvs_unix", `envs = simWords("NOCTURNE_ENVIRONMENT="); return`),
 	inProgram("env_posix.go", "gogetenv", `return ""`),
+	// A copy of the real GODEBUG would move the heap's addresses.
+	{"runtime/proc.go", `gostring(?:nocopy)?(\(p\)\[len\(prefix\):\])`, "gostringnocopy$1"},
 	inProgram("runtime1.go", "goargs", "if simArguments() { return }"),
 	before("runtime/alg.go", "alginit",
 		"for i := range hashkey { key := uint64(i); hashkey[i] = uintptr(simNext(&key) | 1) }; return"),
