@@ -43,7 +43,7 @@ extension Invocation {
     let total = options.runs.map { $0 / options.shard.count } ?? options.maxMilliseconds ?? 0
     let progress =
       options.runs == nil
-      ? ProgressBar(on: console, total: total / 1_000, unit: "s", parts: 1_000)
+      ? ProgressBar(on: console, total: total / 1_000, unit: "seconds", parts: 1_000)
       : ProgressBar(on: console, total: total, unit: "runs")
     var runner = ScenarioRunner(systems: program.systems)
     runner.progress = { done, _ in progress.setProgress(done) }
