@@ -35,7 +35,7 @@ seed_corpus() {
       printf '%s\n' '{"nocturne":1,"name":"fuzz","messages":["A"],"timers":["t"],"stores":["s"],"facts":[{"name":"f","fields":["x"],"lifetime":"revocable"}],"parameters":[{"name":"p","type":"integer","default":1}],"clients":{"model":"kv"}}' \
         '"do":[["send",[0,1],"A",{"k":[1,"sig:00"]},1,2],["timer","t",5,1],["cancel","t"],["write","s",1],["work",3]],"state":1}' \
         '"do":[["forge","A",2]]}' '"choose":2}' '"do":[["fact","f",1],["retract","f",1],["truncate","s",0],["reply",2,1,null]]}' \
-        '"panic":"E: x (a.py:1)"}' '"operation":1}' '"state":[],"result":0}' >"$corpus/example"
+        '"panic":{"text":"E: x","type":"E","frames":[["f","+1"]]}}' '"operation":1}' '"state":[],"result":0}' >"$corpus/example"
       ;;
     tla) cp Tests/Fixtures/SpecSeeds/* "$corpus/" ;;
     history)

@@ -18,6 +18,6 @@ properties: [NoPanic]
 requireCoverage: false
 bug:
   property: NoPanic
-  panic: "runtime error: slice bounds out of range (raft.go: github.com/nats-io/nats-server/server.decodePeerState)"
+  panic: "runtime error slice bounds out of range in server.decodePeerState (+16) < server.readPeerState (+5) < server.(*jetStream).setupMetaGroup (+26)"
   needs: [a restart]
   known: false

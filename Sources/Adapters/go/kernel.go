@@ -37,8 +37,6 @@ type kernel struct {
 	files   fileTable
 	machine machine
 	tasks   tasks
-	// lastOutput has each goroutine's latest write to the standard streams.
-	lastOutput map[uint64]string
 	// wake is the monotonic time for which wakeTimer is set, or 0.
 	wake int64
 }
@@ -47,12 +45,6 @@ func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
 	k.network = network{ctx: ctx}
 	k.machine = machine{ctx: ctx, devices: map[int]*device{}}
-	k.lastOutput = map[uint64]string{}
-	syscall.SimLog = func(text string) {
-		if text = strings.TrimSpace(text); text != "" {
-			k.lastOutput[runtime.Sim.Goroutine()] = text
-		}
-	}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}

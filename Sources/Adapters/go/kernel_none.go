@@ -7,6 +7,7 @@ package nocturne
 const hasOverlay, realCall = false, 0
 
 func simulateRuntime(int, uint64, *line) {}
+func watchProcess(*server)               {}
 func hasReadTime() bool                  { return false }
 
 type kernel struct{}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"strconv"
 	"strings"
 	"syscall"
 )
@@ -35,14 +36,68 @@ func (k *kernel) signal(process int, number syscall.Signal) syscall.Errno {
 	return 0
 }
 
-// exit quotes its caller's last message, as that of log.Fatal. Nocturne decides whether it is a panic.
+// exit ends a program. Nocturne decides whether that is a panic.
 func (k *kernel) exit(code int) {
+	k.network.endStep()
+	fields := fmt.Appendf(nil, `"do":[%s],`, k.ctx.server.effects)
+	k.ctx.endProcess(appendExit(fields, code))
+}
+
+// appendExit quotes its caller's last message, as that of log.Fatal.
+func appendExit(b []byte, code int) []byte {
 	text := fmt.Sprint("the program exited with code ", code)
-	message, _, _ := strings.Cut(k.lastOutput[runtime.Sim.Goroutine()], "\n")
+	kind := fmt.Sprint("exit ", code)
+	message, _, _ := strings.Cut(lastOutput[runtime.Sim.Goroutine()], "\n")
 	if code != 0 && message != "" {
 		text += ": " + message
+		kind += ": " + wordsOf(message)
 	}
-	k.network.endStep()
-	fields := fmt.Appendf(nil, `"exit":%d,"do":[%s],"panic":`, code, k.ctx.server.effects)
-	k.ctx.endProcess(appendString(fields, text))
+	return appendPanic(fmt.Appendf(b, `"exit":%d,`, code), text, kind)
+}
+
+// lastOutput has each goroutine's latest write to the standard streams.
+var lastOutput map[uint64]string
+
+// answering is the server that owes a reply, or nil.
+var answering *server
+
+// watchProcess lets an end of the process become this server's reply.
+func watchProcess(s *server) {
+	answering = s
+	if s == nil {
+		runtime.Sim.Watch(nil)
+		return
+	}
+	// Step functions share their process, so an earlier message may be that of another node.
+	if !runtime.Sim.IsProgram {
+		lastOutput = nil
+	}
+	syscall.SimLog = noteOutput
+	runtime.Sim.Watch(lastReply)
+}
+
+func noteOutput(text string) {
+	if text = strings.TrimSpace(text); text != "" {
+		if lastOutput == nil {
+			lastOutput = map[uint64]string{}
+		}
+		lastOutput[runtime.Sim.Goroutine()] = text
+	}
+}
+
+// lastReply returns the line for a fatal error, a panic that nobody recovers, or a step function's exit.
+func lastReply(cause any, callers []uintptr) []byte {
+	b := append(strconv.AppendUint([]byte(`{"seq":`), answering.seq, 10), ',')
+	if code, isExit := cause.(runtime.SimExit); isExit {
+		return append(appendExit(b, int(code)&0xff), "}\n"...)
+	}
+	// A role may be allowed to exit with code 2, but never to panic.
+	if !runtime.Sim.IsProgram {
+		b = append(b, `"exit":2,`...)
+	}
+	text, isText := cause.(string)
+	if !isText {
+		text = fmt.Sprint(cause)
+	}
+	return append(appendPanicAt(b, text, wordsOf(text), callers), "}\n"...)
 }

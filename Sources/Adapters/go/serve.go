@@ -6,11 +6,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -121,14 +119,17 @@ func (s *server) ask(question []byte) (answer []byte) {
 
 // answer appends the fields of the reply to b.
 func (s *server) answer(b []byte, in *line) (reply []byte) {
+	watchProcess(s)
 	defer func() {
+		watchProcess(nil)
 		cause := recover()
 		if _, isFailure := cause.(failure); isFailure {
 			panic(cause)
 		} else if reply == nil { // In Go 1.19, the cause of a panic can be nil.
 			fmt.Fprintf(s.log, "panic: %v\n%s", cause, debug.Stack())
 			delete(s.instances, in.ID)
-			reply = appendString(append(b, `,"panic":`...), fmt.Sprint(cause)+panicPlace())
+			text := fmt.Sprint(cause)
+			reply = appendPanic(append(b, ','), text, wordsOf(text))
 			if in.Describe && !s.readClock && !hasReadTime() {
 				reply = append(reply, `,"readClock":false`...)
 			}
@@ -169,21 +170,6 @@ func (s *server) appendState(b []byte, node Node) []byte {
 		b = appendString(append(b, `,"undescribed":`...), gap)
 	}
 	return b
-}
-
-// panicPlace returns the file and the line that have begun the current panic, as " (node.go:4)".
-// It skips the runtime and the loggers, which panic on behalf of their callers.
-func panicPlace() string {
-	callers := make([]uintptr, 32)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
-	for {
-		frame, more := frames.Next()
-		if !strings.HasPrefix(frame.Function, "runtime.") && !strings.Contains(frame.Function, ".Panic") {
-			return fmt.Sprintf(" (%s:%d)", filepath.Base(frame.File), frame.Line)
-		} else if !more {
-			return ""
-		}
-	}
 }
 
 // codeDigest returns a hash of this program.

@@ -61,7 +61,8 @@ func TestParameters(t *testing.T) {
 		`{"about":"","default":3,"name":"i","type":"integer"},` +
 		`{"about":"","default":1000,"name":"d","type":"duration"},` +
 		`{"about":"","default":"x","name":"w","type":["x","y"]}]}` + "\n" +
-		`{"seq":1,"panic":"false 4 2ms y (serve_test.go:50)"}` + "\n"
+		`{"seq":1,"panic":{"type":"false y","frames":[["nocturne.TestParameters.func1","+1"],` +
+		`["nocturne.stepFunc.Step","+0"]],"text":"false 4 2ms y (serve_test.go:50)"}}` + "\n"
 	if err := serve(system, strings.NewReader(input), &out, io.Discard); err != nil || out.String() != want {
 		t.Errorf("error %v, output %s", err, &out)
 	}
@@ -177,7 +178,9 @@ func TestPanicDropsTheEffectsAndGoesOn(t *testing.T) {
 		ctx.Work(time.Duration(ctx.All()[ctx.Me+2]))
 	})
 	expectReplies(t, system, []string{start, `{"seq":2,"id":2,"in":"start","n":3}`},
-		`{"seq":1,"panic":"runtime error: index out of range [3] with length 3 (serve_test.go:177)"}`,
+		`{"seq":1,"panic":{"type":"runtime error index out of range with length","frames":[`+
+			`["nocturne.TestPanicDropsTheEffectsAndGoesOn.func1","+2"],["nocturne.stepFunc.Step","+0"]],`+
+			`"text":"runtime error: index out of range [3] with length 3 (serve_test.go:178)"}}`,
 		`{"seq":2,"do":[["fact","f"],["work",0]]}`)
 }
 

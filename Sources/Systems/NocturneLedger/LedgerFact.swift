@@ -65,7 +65,7 @@ public enum LedgerFact: Labelled {
   /// The facts that the application has emitted for one event.
   case application([ApplicationFact])
   /// The application has failed on an event.
-  indirect case panicked(String)
+  indirect case panicked(PanicReport)
   /// The application has accepted or discarded an event. Only reports use it.
   indirect case folded(FoldedEvent)
 

@@ -167,7 +167,7 @@ package final class ExternalProgram: NodeHost {
       let event = event(ofExchange: index, in: conversation, scenario, request)
       throw .child(remember(RuntimeFailure(seed: request.seed, event: event, child: failure)))
     }
-    guard let (text, index) = session.firstPanic else { return try result.get() }
+    guard let (panic, index) = session.firstPanic else { return try result.get() }
     // The panic is the reason why a later step of the schedule cannot happen, so stop before that.
     if case .failure(.schedule(let error)) = result,
       let steps = (request.schedule ?? scenario.schedule)?.steps, error.step < steps.count
@@ -177,13 +177,13 @@ package final class ExternalProgram: NodeHost {
       return try run(scenario, shorter)
     }
     var outcome = try result.get()
-    outcome.panic = PanicMonitor.signature(of: text)
+    outcome.panic = panic.signature
     outcome.hasOnlyByzantinePanics = session.hasOnlyByzantinePanics
-    if let reason = Self.excuse(for: text, in: session, conversation.failure, scenario) {
+    if let reason = Self.excuse(for: panic.text, in: session, conversation.failure, scenario) {
       outcome.record.leavePanicUndecided(reason)
       return outcome
     }
-    outcome.record.addUnseenPanic(text, isByzantine: session.hasOnlyByzantinePanics) {
+    outcome.record.addUnseenPanic(panic, isByzantine: session.hasOnlyByzantinePanics) {
       event(ofExchange: index, in: conversation, scenario, request)
     }
     if var abort = conversation.failure, index == conversation.exchangeCount - 1 {
@@ -237,8 +237,8 @@ package final class ExternalProgram: NodeHost {
   {
     try Self.refusePrograms()
     var request = request
-    if !request.properties.contains(PanicMonitor.name) {
-      request.properties.append(PanicMonitor.name)
+    if !request.properties.contains(Panic.property) {
+      request.properties.append(Panic.property)
     }
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch {
@@ -284,8 +284,8 @@ package final class ExternalProgram: NodeHost {
     var record = outcome.record
     record.gaps += gaps
     record.completePanicVerdict(
-      isExpected: check.expectations.contains { $0.subject == PanicMonitor.name },
-      firstPanic: session.firstPanic?.text)
+      isExpected: check.expectations.contains { $0.subject == Panic.property },
+      firstPanic: session.firstPanic?.report.text)
     for (index, property) in record.properties.enumerated()
     where property.verdict != .violated && !record.unexplored.contains(property.name) {
       record.properties[index].addPremise(premise)

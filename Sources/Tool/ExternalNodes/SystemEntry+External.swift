@@ -31,7 +31,7 @@ struct ExternalSystem: Sendable {
     let hello = Hello.current
     let others = (hello.clients.map { [.linearizable($0, session)] } ?? []) + properties
     let blueprint = Blueprint<ExternalNode>(
-      properties: [Property(PanicMonitor.name, PanicMonitor.summary) { PanicMonitor() }] + others,
+      properties: [Property(Panic.property, PanicMonitor.summary) { PanicMonitor() }] + others,
       formulas: [panicFormula] + others,
       requestTimer: hello.clients.map { _ in .client(.due) },
       behaviours: [.equivocate] + BehaviourDefinition.common
@@ -66,7 +66,7 @@ extension SystemSchema {
     (faultModel, parameters, stores) = (
       hello.faultModel, hello.parameters, hello.stores.map { .init($0) }
     )
-    (implements, usesCryptography, requiredProperties) = ([.quorum], false, [PanicMonitor.name])
+    (implements, usesCryptography, requiredProperties) = ([.quorum], false, [Panic.property])
     hasConnections = hello.hasConnections
     defaults = [Named("crypto", "ideal")]
     add(hello.declared)

@@ -51,6 +51,7 @@ var programs = map[string]func(node){
 	"unknown":      func(n node) { register(n, nocturne.Unknown) },
 	"failed":       func(n node) { register(n, nocturne.Failed) },
 	"panic":        func(node) { go func() { map[int]int(nil)[0]++ }() },
+	"failures":     func(n node) { fail(n.Context) },
 	"exit":         func(node) { os.Exit(3) },
 	"clock":        func(n node) { n.Emit("saw", time.Now().Nanosecond()) },
 	"busy":         spin,
@@ -77,6 +78,9 @@ func main() {
 	}
 	if name == "unknown" || name == "failed" {
 		system.Clients = &nocturne.Clients{Model: "register", Once: true}
+	}
+	if name == "failingSteps" {
+		system.New = func(*nocturne.Context) nocturne.Node { return failingNode{} }
 	}
 	nocturne.Main(system)
 }

@@ -205,6 +205,28 @@ class ProgramTests(unittest.TestCase):
             with suppress(OSError):
                 self.assertNotEqual((process / "exe").readlink(), self.node)
 
+    def test_each_way_to_fail_has_its_own_signature(self):
+        for program in ("failures", "failingSteps"):
+            words = ("--seeds", "1..50", "--set", "n=1", "--quiet")
+            text = self.nocturne(1, program, "run", *SAFE, *words)
+            found = re.findall(r"failure: (.*?) in (\S+) .*? seeds, first", text)
+            self.assertCountEqual(
+                found,
+                [
+                    ("wal damaged", "main.must[...]"),
+                    ("wal damaged", "main.must[...]"),
+                    ("exit 1: record is short", "main.fail"),
+                    ("exit 1: record is damaged", "main.fail"),
+                    ("entry is missing", "main.fail"),
+                    ("exit 3", "main.fail"),
+                    ("fatal error sync unlock of unlocked mutex", "main.fail"),
+                    ("fatal error stack overflow", "main.recurse"),
+                    ("fatal error out of memory", "main.fail"),
+                    ("runtime error index out of range with length", "main.fail"),
+                ],
+            )
+            self.assertIn("exit 3 in main.fail (+12) < ", text)
+
     def test_the_real_world_is_refused_by_name(self):
         for program, name in [
             ("internet", "the real address 192.0.2.1"),

@@ -59,7 +59,8 @@ class AsyncioTests(unittest.TestCase):
         replies = result.stdout.splitlines()[1:]
         self.assertEqual(len(replies), len(cases), result.stderr)
         for reply, text in zip(replies, cases.values()):
-            self.assertIn(text, json.loads(reply).get(field, ""), reply)
+            value = json.loads(reply).get(field, "")
+            self.assertIn(text, value["text"] if field == "panic" else value, reply)
 
     def test_streams_survive_loss(self):
         self.expect(0, "echo", "--seeds", "1..2", "--set", "links.default.loss=1 %")

@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 import shlex
 import sys
 import textwrap
@@ -129,6 +130,17 @@ class LedgerTests(test_end_to_end.ProgramTest):
         ):
             self.write(fold, fields="properties: [Agreement]")
             self.assertIn(words, " ".join(self.nocturne(1, "run", "a.yaml").split()))
+
+    def test_a_panic_is_known_by_its_statement_and_not_by_its_event(self):
+        def signature(fold, events):
+            self.write(fold, events, "n: 1")
+            return re.search(
+                "failure: (.*): 1 seeds", self.nocturne(1, "run", "a.yaml", "--quiet")
+            )[1]
+
+        first = signature("state[event.client]", line(0))
+        self.assertRegex(first, r"^KeyError in \S*fold \(state\[event.client\]\)$")
+        self.assertEqual(signature("pass\nstate[event.client]  # moved", line(0, "bob")), first)
 
     def test_a_discarded_event_has_no_facts(self):
         formula = 'formulas: {One: "G (count w: owns(w) <= 1)"}'

@@ -192,9 +192,10 @@ class StepTests(unittest.TestCase):
         for text, misuse in misuses.items():
             with self.subTest(text):
                 (reply,), errors, _ = converse(starting(misuse), START)
-                self.assertIn(text, reply["panic"])
+                self.assertIn(text, reply["panic"]["text"])
                 self.assertIn(
-                    f"(test_server.py:{misuse.__code__.co_firstlineno} from ", reply["panic"]
+                    f"(test_server.py:{misuse.__code__.co_firstlineno} from ",
+                    reply["panic"]["text"],
                 )
                 self.assertNotIn("nocturne/_", errors)
 
@@ -203,14 +204,14 @@ class StepTests(unittest.TestCase):
             def on_ping(self, ctx, sender, body):
                 ctx.durable("wal")
 
-        self.assertIn("only on_start", converse(Late, START, ping())[0][1]["panic"])
+        self.assertIn("only on_start", converse(Late, START, ping())[0][1]["panic"]["text"])
 
     def test_a_node_cannot_act_for_another(self):
         contexts = []
         node = starting(lambda ctx: (contexts.append(ctx), contexts[0].work(1)))
         replies, _, _ = converse(node, START, {**START, "id": 2})
         self.assertEqual(replies[0]["do"], [["work", 1]])
-        self.assertIn("only this node's handlers", replies[1]["panic"])
+        self.assertIn("only this node's handlers", replies[1]["panic"]["text"])
 
     def test_a_panic_has_a_stable_text_and_the_child_goes_on(self):
         def act(ctx):
@@ -222,7 +223,8 @@ class StepTests(unittest.TestCase):
         line = act.__code__.co_firstlineno + 3
         caller = starting(act).on_start.__code__.co_firstlineno
         text = f"ValueError: (<object object>, {{...}} (test_server.py:{line} from test_server.py:{caller})"
-        self.assertEqual(replies, [{"seq": 1, "panic": text}, {"seq": 2, "do": [["work", 1]]}])
+        self.assertEqual(replies[0]["panic"]["text"], text)
+        self.assertEqual(replies[1], {"seq": 2, "do": [["work", 1]]})
         self.assertIn('raise ValueError(object(), {"a", "b"})', errors)
 
     def test_forging(self):
@@ -233,7 +235,9 @@ class StepTests(unittest.TestCase):
             lambda _, ctx, seen: ctx.choose(2),
             lambda _, ctx, seen: ctx.send(0, "PING"),
         ):
-            self.assertIn("RuntimeError", converse(forging(misuse), START, forge)[0][1]["panic"])
+            self.assertIn(
+                "RuntimeError", converse(forging(misuse), START, forge)[0][1]["panic"]["text"]
+            )
         with self.assertRaisesRegex(SystemExit, "must not change the node"):
             node = forging(lambda self, ctx, seen: self.log.append(1) or [])
             converse(node, {**START, "describe": True}, forge)

@@ -1,7 +1,6 @@
 """A failure keeps its identity in sweeps, hunts and shrinking."""
 
 import os
-import re
 
 import test_verdicts
 from support import count, slow
@@ -81,6 +80,24 @@ HELPER = """
         if ctx.choose(2): self.need("one")
         self.need("two")
 """
+# Each pair of these failures differs in one respect, and the number is part of no signature.
+LOOKALIKES = """
+    def look_up(self, way, number):
+        if way == 0: return {}[number]
+        return {}[-number]
+    def on_start(self, ctx):
+        way, number = ctx.choose(6), ctx.choose(1000)
+        try:
+            if way < 2: self.look_up(way, number)
+        except KeyError:
+            raise RuntimeError(number)
+        if way == 2:
+            assert False
+        if way == 3:
+            assert False
+        raise [ValueError, IndexError][way - 4](
+            number)
+"""
 NEVER_BAD = 'formulas: {P: "G !bad"}\n'
 TIMEOUT = ["--node-timeout", "2 s"]
 
@@ -95,10 +112,11 @@ class SignatureTests(test_verdicts.NodeTest):
         self.write(FATES, "n: 2\nseeds: 1..24\n" + NEVER_BAD)
         found = self.signatures(self.json(1, "run", "n.yaml", "--out", "o", *TIMEOUT))
         self.assertEqual(
-            sorted(re.sub(r"\d+\)", "N)", each["signature"]) for each in found),
+            sorted(each["signature"] for each in found),
             [
-                "KeyError (n.py:N)",
-                "KeyError (n.py:N)",
+                "KeyError in N.tick (if self.fate == 0: raise KeyError(ctx.choose(1000)))",
+                "KeyError in N.tick (if self.fate == 1: raise KeyError("
+                r'"\x1b[31manother\u2028place"))',
                 "your program did not answer in time (timer tick)",
                 "your program was killed by signal 6 (timer tick)",
             ],
@@ -164,9 +182,24 @@ class SignatureTests(test_verdicts.NodeTest):
             )
 
     def test_the_caller_of_a_helper_and_of_exit_is_part_of_the_place(self):
-        for statement in ["raise KeyError(why)", "raise SystemExit(why)"]:
+        for statement in ["raise KeyError(why)", "raise SystemExit(why)", "os._exit(3)"]:
             self.write(HELPER.replace("FAIL", statement), "n: 1\nseeds: 1..10\n")
             self.assertEqual(len(self.signatures(self.json(1, "run", "n.yaml"))), 2)
+
+    def test_signatures_differ_between_bugs_and_outlast_edits(self):
+        def found(code):
+            self.write(code, "n: 1\nseeds: 1..40\n")
+            return {each["signature"] for each in self.signatures(self.json(1, "run", "n.yaml"))}
+
+        before = found(LOOKALIKES)
+        self.assertEqual(len(before), 6, before)
+        self.assertEqual(found(LOOKALIKES.replace("\n", "  # (a comment\n\n")), before)
+
+    def test_a_long_signature_fits_and_keeps_its_end(self):
+        need = "    def need(self, why): raise KeyError('%s')\n" % ("x" * 5000)
+        self.write(HELPER.replace("    def need(self, why): FAIL\n", need), "n: 1\nseeds: 1..10\n")
+        found = self.signatures(self.json(1, "run", "n.yaml"))
+        self.assertEqual([len(each["signature"]) < 4000 for each in found], [True, True])
 
     def test_a_panic_explains_an_impossible_step(self):
         steps = "schedule: [{timer: {node: replica 0, name: tick}}, {timer: {node: replica 0, name: tick}}]"

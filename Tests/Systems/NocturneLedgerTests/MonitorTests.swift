@@ -210,7 +210,8 @@ struct MonitorTests {
         .delivered(client: 1, session: Name(known: "s"), sequence: 3, event: .zero),
         .snapshot(replica: 1, slot: 2), .abandoned(command: .zero),
         .declined(.init(client: Self.key, lane: 1, number: 2, command: .zero)),
-        .application([ApplicationFact(name: "sold", values: ["a", -1])]), .panicked("b"),
+        .application([ApplicationFact(name: "sold", values: ["a", -1])]),
+        .panicked(PanicReport(Panic("b"))),
         .folded(
           FoldedEvent(
             event: ApplicationEvent(

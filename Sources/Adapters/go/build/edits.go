@@ -130,11 +130,18 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("time/time.go", "Since", "if sim.Wall != 0 { return Now().Sub(t) }"),
 	before("time/time.go", "Until", "if sim.Wall != 0 { return t.Sub(Now()) }"),
 
+	// The end of the process.
+	before("runtime/panic.go", "preprintpanics", "simNoteEnd(p.arg)"),
+	{"runtime/panic.go", everywhere + `(?m)^func (?:throw|fatal)\(s string\) \{$`, "$0 if Sim.lastReply != nil { Sim.noteFatal(s) }"},
+	{"runtime/panic.go", `return docrash\n`, "simWriteLastLine(); $0"},
+	before("runtime/mcache.go", "(c *mcache) allocLarge", "simRefuseHuge(size)"),
+	before("syscall/syscall_unix.go", "Write", "if fd == 2 && !sim.IsProgram && SimLog != nil { SimLog(string(p)) }"),
+
 	// The operating system.
 	systemCall("Syscall", "0, 0, 0"),
 	systemCall("Syscall6", "a4, a5, a6"),
 	systemCall("RawSyscall", "0, 0, 0"),
-	before("os/proc.go", "Exit", "if sim.IsProgram { syscall.Syscall(syscall.SYS_EXIT_GROUP, uintptr(code), 0, 0) }"),
+	before("os/proc.go", "Exit", "if sim.IsProgram { syscall.Syscall(syscall.SYS_EXIT_GROUP, uintptr(code), 0, 0) }; sim.Exit(code)"),
 	before("os/signal/signal_unix.go", "init",
 		"syscall.SimSignal = func(s syscall.Signal) bool { process(s); return handlers.ref[s] > 0 || Ignored(s) }"),
 	before("net/interface_linux.go", "interfaceTable", "if sim.IsProgram { return simInterfaces(ifindex), nil }"),

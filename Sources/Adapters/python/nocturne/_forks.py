@@ -94,8 +94,8 @@ class Relay(Server):
         if (reply := fork.source.readline()).endswith(b"\n"):
             return reply[:-1].decode()
         code = self.forks.pop(self.current).end()
-        how = f"exited with code {code}" if code >= 0 else f"got the signal {-code}"
-        return f'{{"seq":{self.seq},"panic":"Exit: the program {how}"}}'
+        how = f"exited with code {code}" if code >= 0 else f"was killed by signal {-code}"
+        return f'{{"seq":{self.seq},"panic":"the program {how}"}}'
 
     def start(self) -> None:
         self.end(self.current)

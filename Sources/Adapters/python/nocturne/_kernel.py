@@ -18,8 +18,8 @@ from typing import Any, NoReturn
 
 from . import _context, _surroundings
 from ._context import to_json
-from ._holders import is_standard
 from ._loop import Loop
+from ._panics import is_users, panic_of
 from ._program import WAKE, Main, Program
 from ._server import Server, _decode, _report, mount
 from ._sockets import Network
@@ -164,20 +164,21 @@ class Kernel(Surroundings):
 
     def refuse(self, error: Exception) -> NoReturn:
         """Ends at once, so that the program cannot catch it."""
-        frames = [each for each in traceback.extract_stack() if _is_users(each.filename)]
+        frames = [each for each in traceback.extract_stack() if is_users(each.filename)]
         traceback.print_list(frames[1:])  # The first one calls `serve`.
         self.reply("refused", to_json(str(error)))
         _exit(1)
 
     def panic(self, error: BaseException) -> NoReturn:
         if isinstance(error, SystemExit) and error.code in (None, 0, 128 + signal.SIGTERM):
-            text = to_json(f"the program exited with code {error.code or 0}")
+            text = f"the program exited with code {error.code or 0}"
         else:
-            text = to_json(_report(_without_plumbing(error)))
+            text = _report(_without_plumbing(error))
+        fields = to_json(panic_of(error, text))
         if isinstance(error, SystemExit):
             code = error.code if isinstance(error.code, int) else error.code is not None
-            text += f',"exit":{code % 256},"do":{self.take_effects()}'
-        self.reply("panic", text)
+            fields += f',"exit":{code % 256},"do":{self.take_effects()}'
+        self.reply("panic", fields)
         _exit(1)
 
 
@@ -191,15 +192,11 @@ def _without_finalizers() -> Iterator[None]:
         gc.enable()
 
 
-def _is_users(path: str) -> bool:
-    return not is_standard(path) and os.path.dirname(path) != os.path.dirname(__file__)
-
-
 def _without_plumbing(error: BaseException) -> BaseException:
     """Leaves only the program's frames. A place in asyncio would be the same for many bugs."""
     places, place = [], error.__traceback__
     while place:
-        if _is_users(place.tb_frame.f_code.co_filename):
+        if is_users(place.tb_frame.f_code.co_filename):
             places.append(place)
         place = place.tb_next
     for outer in reversed(places):

@@ -152,6 +152,7 @@ def _host(system: System, hello: str) -> None:
         server: Server = Relay(system, read, write)
     else:
         server = Server(system, read, write)
+        server.report_exits()
     try:
         write(hello)
         server.run()

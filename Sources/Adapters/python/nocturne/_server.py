@@ -7,7 +7,7 @@ import os
 import re
 import sys
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NoReturn
 
 from . import _context
 from ._context import Context, to_json
@@ -85,7 +85,7 @@ class Server:
             if not self.catches or isinstance(error, SystemExit) and _is_ours(error):
                 raise
             unread = ',"readClock":false' if given.get("describe") and not ctx._read_clock else ""
-            return f'"panic":{to_json(_report(error))}{unread}'
+            return _panic(error) + unread
         finally:
             ctx._effects = _context.current = None
         fields = f'"do":[{",".join(effects)}]'
@@ -93,8 +93,7 @@ class Server:
             try:
                 variables = {name: to_tla(value) for name, value in node.abstraction().items()}
             except Exception as error:  # noqa: BLE001
-                text = f"abstraction() must return the variables by name: {_report(error)}"
-                return f'"panic":{to_json(text)}'
+                return _panic(error, "abstraction() must return the variables by name: ")
             fields += f',"abstraction":{to_json(variables)}'
         if is_question or given.get("describe"):
             fields += ',"readClock":true' if ctx._read_clock else ',"readClock":false'
@@ -147,6 +146,21 @@ class Server:
             return f'"state":{to_json(applied[0])},"result":{to_json(applied[1])}'
         sys.exit(f"error: this adapter does not know the input {kind!r}")
 
+    def report_exits(self) -> None:
+        """Lets `os._exit` in a step send its frames first."""
+        real_exit, process = os._exit, os.getpid()
+
+        def report_and_exit(status: int) -> NoReturn:
+            if _context.current and os.getpid() == process:
+                from ._panics import panic_of
+
+                code = status % 256
+                panic = panic_of(SystemExit(code), f"your program exited with code {code}")
+                self.write(f'{{"seq":{self.seq},"exit":{code},"panic":{to_json(panic)}}}')
+            real_exit(status)
+
+        os._exit = report_and_exit
+
     def choose(self, count: int) -> int:
         return int(self.ask(f'"choose":{count}')["chosen"])
 
@@ -169,17 +183,18 @@ def _is_ours(error: BaseException) -> bool:
     return place is not None and place.tb_frame.f_code.co_filename == __file__
 
 
-def _cause(error: BaseException) -> tuple[BaseException | None, str]:
-    """The error that led to this one, and the line that Python prints between the two."""
-    if error.__cause__ or error.__suppress_context__:
-        link = "The above exception was the direct cause of the following exception:"
-        return error.__cause__, link
-    return error.__context__, "During handling of the above exception, another exception occurred:"
+def _panic(error: BaseException, prefix: str = "") -> str:
+    """The field of the reply."""
+    from ._panics import panic_of  # Slow to import, and most children never need it.
+
+    return f'"panic":{to_json(panic_of(error, prefix + _report(error)))}'
 
 
 def _report(error: BaseException) -> str:
     """Prints the user's part of the traceback. Returns a text that is equal in every process."""
-    import traceback  # Slow to import, and most children never need it.
+    import traceback
+
+    from ._panics import cause_of
 
     frames = traceback.extract_tb(error.__traceback__)
     ours = [os.path.dirname(frame.filename) == os.path.dirname(__file__) for frame in frames]
@@ -187,14 +202,14 @@ def _report(error: BaseException) -> str:
         del frames[0], ours[0]
     # The frames below a call of the context are ours, or belong to `json`.
     del frames[ours.index(True) if True in ours else len(frames) :]
-    cause, link = _cause(error)
+    cause, link = cause_of(error)
     if cause:
         traceback.print_exception(type(cause), cause, cause.__traceback__)
         sys.stderr.write(link + "\n")
     summary = "".join(traceback.format_exception_only(type(error), error))
     sys.stderr.write("Traceback (most recent call last):\n" + "".join(frames.format()) + summary)
     # Addresses, and the order within a set, differ between processes.
-    text = re.sub(r" at 0x[0-9a-fA-F]+", "", summary.splitlines()[0])
+    text = re.sub(r" at 0x[0-9a-fA-F]+", "", summary.splitlines()[0] if frames else summary.strip())
     text = re.sub(r"\{.*", "{...}", text)
     # One helper can raise for many bugs, so its caller belongs to the place.
     places = [f"{os.path.basename(frame.filename)}:{frame.lineno}" for frame in frames[:-3:-1]]

@@ -18,8 +18,8 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from ._declarations import Mutant, Property
+from ._panics import cause_of, panic_of
 from ._serve import _code_digest, _take_standard_streams
-from ._server import _cause
 from ._system import Fact
 
 __all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "State", "serve"]
@@ -263,7 +263,7 @@ def _describe(error: BaseException | None) -> str:
             if each.filename != __file__
         ]
         link = "caused by " if error.__cause__ else "while handling "
-        error = _cause(error)[0]
+        error = cause_of(error)[0]
     return "\n".join(lines)
 
 
@@ -274,7 +274,7 @@ def _reply(application: Application, given: Mapping[str, Any], state: State) -> 
         reply = _encode(_perform(application, given, state))
         reply.encode()
     except Exception as error:  # noqa: BLE001
-        reply = _encode({"panic": _describe(error)})
+        reply = _encode({"panic": panic_of(error, _describe(error))})
     for name, text in _memory(application).items():
         if before.get(name) != text:
             _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"

@@ -7,6 +7,7 @@
 mod context;
 mod describe;
 mod files;
+mod panics;
 mod serve;
 mod system;
 mod wire;

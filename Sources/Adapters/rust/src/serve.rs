@@ -2,12 +2,12 @@
 
 use crate::context::{Context, Settings, Step};
 use crate::wire::{decode, digest, fail, parse, Failure, Wire};
-use crate::{Message, Model, Node, System};
+use crate::{panics, Message, Model, Node, System};
 use serde_json::{json, Value};
 use std::io::{self, BufRead, Write};
 use std::os::{raw::c_int, unix::io::AsFd};
 use std::panic::{self, AssertUnwindSafe};
-use std::{any::Any, cell::Cell, collections::HashMap, env, fs, mem, rc::Rc, sync::Once};
+use std::{collections::HashMap, env, fs, mem, rc::Rc};
 
 /// Hosts the system's nodes until standard input ends.
 ///
@@ -33,7 +33,7 @@ pub fn serve_on<N: Node>(
     input: impl BufRead + 'static,
     output: impl Write + 'static,
 ) -> io::Result<()> {
-    record_panic_places();
+    panics::record_stacks();
     let mut instances = Instances::<N>::new();
     let mut ctx = Context {
         wire: Wire { input: Box::new(input), output: Box::new(output) },
@@ -93,7 +93,11 @@ fn answer_for_node<N: Node>(instances: &mut Instances<N>, ctx: &mut Context, lin
     if ctx.step.describe {
         // A panic here is no fault of the step: a run must be the same with and without a trace.
         let state = panic::catch_unwind(AssertUnwindSafe(|| node.state()));
-        match state.unwrap_or_else(|cause| Err(serde::ser::Error::custom(panic_text(&*cause)))) {
+        let state = state.unwrap_or_else(|cause| {
+            let text: String = decode(&panics::describe(&*cause)["text"]);
+            Err(serde::ser::Error::custom(text))
+        });
+        match state {
             Ok(state) => reply["state"] = state,
             Err(why) => reply["undescribed"] = format!("cannot describe the state: {why}").into(),
         }
@@ -118,31 +122,6 @@ fn answer_for_model(system: &System, mut line: Value) -> Value {
 fn catch(answer: impl FnOnce() -> Value) -> io::Result<Value> {
     panic::catch_unwind(AssertUnwindSafe(answer)).or_else(|cause| match cause.downcast_ref() {
         Some(Failure(reason)) => Err(io::Error::new(io::ErrorKind::Other, reason.as_str())),
-        None => Ok(json!({ "panic": panic_text(&*cause) })),
+        None => Ok(json!({ "panic": panics::describe(&*cause) })),
     })
-}
-
-thread_local! {
-    /// The place of the last panic, as ` (node.rs:4)`.
-    static PANIC_PLACE: Cell<String> = Cell::default();
-}
-
-fn record_panic_places() {
-    static ONCE: Once = Once::new();
-    ONCE.call_once(|| {
-        let print = panic::take_hook();
-        panic::set_hook(Box::new(move |info| {
-            if let Some(place) = info.location() {
-                let file = place.file().rsplit('/').next().unwrap_or_default();
-                PANIC_PLACE.with(|last| last.set(format!(" ({file}:{})", place.line())));
-            }
-            print(info);
-        }));
-    });
-}
-
-fn panic_text(cause: &(dyn Any + Send)) -> String {
-    let formatted = cause.downcast_ref::<String>().map(String::as_str);
-    let message = formatted.or_else(|| cause.downcast_ref().copied()).unwrap_or("a panic");
-    format!("{message}{}", PANIC_PLACE.with(Cell::take))
 }

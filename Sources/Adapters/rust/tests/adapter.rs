@@ -23,6 +23,8 @@ impl Node for Probe {
                 "clock" => ctx.work(ctx.monotonic()),
                 "choose" => assert_eq!(ctx.choose(3), 2),
                 "panic" => (4..6).for_each(|client| ctx.reply(client, 1, ())),
+                "first" => require(false), // This comment is no part of the signature.
+                "second" => require(false),
                 _ => {}
             }
         }
@@ -44,6 +46,11 @@ impl Node for Probe {
     fn abstraction(&self) -> Value {
         json!({ "steps": set([self.0.len()]) })
     }
+}
+
+#[inline(never)]
+fn require(condition: bool) {
+    assert!(condition, "entry {} is missing", 7);
 }
 
 fn start(id: u64) -> Value {
@@ -194,6 +201,21 @@ fn a_panic_names_its_caller_and_drops_the_effects() {
     let lines = [timer("panic"), start(2)];
     assert!(replies("panic", &lines)[0].to_string().contains("no such client (adapter.rs:"));
     assert_eq!(replies("do", &lines), json!([null, []]));
+}
+
+#[test]
+fn a_panic_has_its_words_and_the_frames_of_the_user() {
+    let [first, second] =
+        ["first", "second"].map(|name| replies("panic", &[timer(name)])[0].take());
+    assert_eq!(first["type"], "entry is missing");
+    assert_eq!(first["frames"][0][1], r#"assert!(condition, "entry {} is missing", 7);"#);
+    assert_eq!(first["frames"][0], second["frames"][0]);
+    if cfg!(has_backtrace) {
+        assert_ne!(first["frames"], second["frames"]);
+        let frames = first["frames"].as_array().unwrap();
+        assert_eq!(frames.last().unwrap()[0], "<adapter::Probe as nocturne::Node>::step");
+        assert!(!first["frames"].to_string().contains("comment"));
+    }
 }
 
 #[test]

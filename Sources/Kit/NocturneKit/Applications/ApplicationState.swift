@@ -44,7 +44,7 @@ public struct ApplicationState {
     let first = fold(event, application)
     if first == fold(event, application) { return first }
     return ApplicationEffect(
-      panic: "it is not deterministic: the same event and state gave two results", on: event)
+      panic: Panic("it is not deterministic: the same event and state gave two results"), on: event)
   }
 
   private func fold(_ event: ApplicationEvent, _ application: any LedgerApplication.Type)
@@ -57,8 +57,11 @@ public struct ApplicationState {
       return ApplicationEffect(result: .accepted(state.changes.map(\.value)), facts: state.facts)
     } catch let discard as Discard {
       return ApplicationEffect(result: .discarded(discard.reason))
+    } catch let error as ApplicationError {
+      return ApplicationEffect(panic: error.panic, on: event)
     } catch {
-      return ApplicationEffect(panic: "\(error)", on: event)
+      // Swift's errors have no frames, and two types can have cases of the same name.
+      return ApplicationEffect(panic: Panic("\(type(of: error)): \(error)"), on: event)
     }
   }
 }
@@ -111,17 +114,16 @@ package struct ApplicationEffect: Canonical {
 
   package let result: Result
   package var facts: [ApplicationFact] = []
-  /// The application's error, followed by a line with the event.
-  package var panic: String?
+  /// The application's error. Its text ends in a line with the event.
+  package var panic: PanicReport?
 }
 
 extension ApplicationEffect {
   /// Discards the event, so that the replicas stay in agreement.
-  fileprivate init(panic: String, on event: ApplicationEvent) {
-    self.init(
-      result: .discarded("the application panicked"),
-      panic:
-        "\(panic)\nevent: \(event.type) \(event.payload.text.prefix(200)) of client \(event.client)"
-    )
+  fileprivate init(panic: Panic, on event: ApplicationEvent) {
+    var report = PanicReport(panic)
+    report.text +=
+      "\nevent: \(event.type) \(event.payload.text.prefix(200)) of client \(event.client)"
+    self.init(result: .discarded("the application panicked"), panic: report)
   }
 }

@@ -89,10 +89,17 @@ public struct ApplicationProperty: Sendable {
 
 /// A mistake in an application or in its declarations.
 public struct ApplicationError: Error, CustomStringConvertible {
-  public let description: String
+  package let panic: Panic
   public let hint: String?
 
+  public var description: String { panic.text }
+
   package init(_ description: String, hint: String? = nil) {
-    (self.description, self.hint) = (description, hint)
+    self.init(Panic(description), hint: hint)
+  }
+
+  package init(_ panic: Panic, hint: String? = nil) {
+    self.panic = panic
+    self.hint = hint
   }
 }

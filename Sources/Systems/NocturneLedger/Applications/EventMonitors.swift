@@ -6,7 +6,7 @@ extension Property<LedgerFact> {
 
   /// Whether it names no fact and no parameter of the ledger itself.
   var usesOnlyEvents: Bool {
-    guard let formula else { return name == PanicMonitor.property.name }
+    guard let formula else { return name == Panic.property }
     return !formula.usesParameter
       && formula.propositions.allSatisfy {
         LedgerProjection.schema.propositionIndex(of: $0.name) == nil
@@ -41,7 +41,7 @@ struct EventMonitors {
   }
 
   var verdicts: [Verdict] {
-    (formulaNames + [PanicMonitor.property.name]).map { result(of: $0).verdict }
+    (formulaNames + [Panic.property]).map { result(of: $0).verdict }
   }
 
   /// The result if no further event comes.

@@ -45,7 +45,7 @@ struct EventStory {
         action: heading(of: folded.event).joined(separator: " "), node: "ledger",
         label: folded.event.type)
       (entry.facts, entry.note) = (folded.factTexts, folded.receipt ?? "")
-      entry.log = folded.effect.panic?.split(separator: "\n").map(String.init) ?? []
+      entry.log = folded.effect.panic?.text.split(separator: "\n").map(String.init) ?? []
       entry.changes = folded.writes.map { row in
         var change = StateChange(row.key, before: rows[row.key]?.text, after: row.value?.text)
         (change.keys, change.value) = ([row.key], row.parts(depth: 0))

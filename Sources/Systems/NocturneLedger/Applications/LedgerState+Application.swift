@@ -46,7 +46,8 @@ struct ApplicationSetup: Sendable {
       guard let refusal = fieldConstraints.refusal(of: fact.values, in: first + index) else {
         continue
       }
-      (effect.facts, effect.panic) = ([], refusal)
+      effect.facts = []
+      effect.panic = PanicReport(Panic(refusal))
     }
     return FoldedEvent(event: event, effect: effect, reads: readsAll ? nil : keys)
   }

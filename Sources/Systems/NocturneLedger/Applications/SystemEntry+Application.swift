@@ -14,7 +14,7 @@ extension SystemEntry {
     try requireNew("mutant", Application.mutants.map(\.name), schema.mutants.map(\.name))
     try requireNew(
       "property", Application.properties.map(\.name),
-      Ledger.properties.map(\.name) + [PanicMonitor.property.name])
+      Ledger.properties.map(\.name) + [Panic.property])
     if let fact = Application.facts.first(where: { $0.lifetime != .latched }) {
       throw ApplicationError(
         "the fact '\(fact.name)' must be latched, because each replica emits it at another time")
@@ -27,7 +27,7 @@ extension SystemEntry {
     schema.renamedFacts.insert(Named("application", Application.facts.map(\.name)), at: 0)
     schema.operations.append(.init("work.fold", about: "the application's work for one event"))
     schema.counters += ["accepted", "discarded"]
-    schema.requiredProperties = [PanicMonitor.property.name]
+    schema.requiredProperties = [Panic.property]
     schema.check = { [check = schema.check] scenario in
       guard scenario.events.isEmpty else { return check(scenario) }
       return [.init("system", "the application gets no events", hint: "add 'events: FILE.jsonl'")]
@@ -131,15 +131,15 @@ struct PanicMonitor: Monitor, SearchMonitor {
 
   static var property: Property<LedgerFact> {
     var property = Property<LedgerFact>(
-      "NoPanic", "The application accepts or discards each event, and never fails."
+      Panic.property, "The application accepts or discards each event, and never fails."
     ) { Self() }
     property.makeSearchMonitor = { Self() }
     return property
   }
 
   func observe(_ fact: LedgerFact, _ change: FactChange, at moment: RunPosition) -> Violation? {
-    guard case .panicked(let text) = fact else { return nil }
-    return Violation(at: moment, "the application panicked: \(text)")
+    guard case .panicked(let panic) = fact else { return nil }
+    return panic.violation(at: moment, "the application panicked: \(panic.text)")
   }
 
   func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }

@@ -49,7 +49,7 @@ extension AuditedState {
         payload: own.payload)
       let effect = applicationState.effect(of: event, in: code)
       if let panic = effect.panic {
-        application.defect = "The application panics: \(panic)"
+        application.defect = "The application panics: \(panic.text)"
       } else if effect.result != stored {
         application.defect = """
           The application gives another result for '\(event.type)' of client \(client).

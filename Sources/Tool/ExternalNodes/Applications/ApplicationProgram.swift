@@ -176,8 +176,8 @@ package final class ApplicationProgram: NodeHost {
     throws(ModelCheckError) -> CheckOutcome
   {
     var request = request
-    if !request.properties.contains(PanicMonitor.name) {
-      request.properties.append(PanicMonitor.name)
+    if !request.properties.contains(Panic.property) {
+      request.properties.append(Panic.property)
     }
     let result = Result { () throws(ModelCheckError) in try entry.explore(scenario, check, request)
     }

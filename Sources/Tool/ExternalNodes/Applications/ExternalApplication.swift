@@ -23,7 +23,7 @@ enum ExternalApplication: LedgerApplication {
     let input = JSON(object: [("in", JSON("fold")), ("event", fields)] + mutant)
     switch try ApplicationProgram.current.call(input, state) {
     case .discard(let reason): throw Discard(reason)
-    case .panic(let text): throw ApplicationError(text)
+    case .panic(let panic): throw ApplicationError(panic)
     case .accept(let rows, let facts):
       for row in rows { state[row.key] = row.value }
       for fact in facts { state.emit(fact.name, fact.value) }
@@ -34,7 +34,7 @@ enum ExternalApplication: LedgerApplication {
   static func views(of state: ApplicationState) throws -> [Named<JSON>] {
     switch try ApplicationProgram.current.call(JSON(object: [("in", JSON("views"))]), state) {
     case .views(let views): return views
-    case .panic(let text): throw ApplicationError(text)
+    case .panic(let panic): throw ApplicationError(panic)
     default: throw ApplicationError("this is no reply to \"views\"")
     }
   }
@@ -47,7 +47,7 @@ enum ApplicationReply {
   case accept([ApplicationRow], facts: [Named<[FactDatum]>])
   case discard(String)
   case views([Named<JSON>])
-  case panic(String)
+  case panic(Panic)
   /// The adapter has seen why another replica would not repeat the call.
   case nondeterministic(String)
 
@@ -61,7 +61,7 @@ enum ApplicationReply {
     switch key.stringValue {
     case "get": self = value.isNull ? .getAll : .get(try value.string("a key"))
     case "discard": self = .discard(try value.string("the reason"))
-    case "panic": self = .panic(try value.string("the panic"))
+    case "panic": self = .panic(try Panic(wire: value))
     case "nondeterministic": self = .nondeterministic(try value.string("the cause"))
     case "views":
       guard value.isObject else { throw value.error("the views must be an object") }

@@ -24,7 +24,7 @@ final class Conversation {
     var state: JSON?
     /// The reason why the child cannot describe the state.
     var undescribed: JSON?
-    var panic: JSON?
+    var panic: (json: JSON, report: PanicReport)?
     var result: JSON?
     var operation: JSON?
     var abstraction: JSON?
@@ -64,6 +64,8 @@ final class Conversation {
   private var tapeBytesLeft: Int
   private var sequenceNumber: UInt64 = 0
   private var lastInput: [UInt8] = []
+  /// The panic that the child has sent as it exited in the latest step.
+  private var lastWords: PanicReport?
   private var liveInstances: Set<Int> = []
   private var instanceCount = 0
   /// The highest instance number on the tape.
@@ -87,11 +89,12 @@ final class Conversation {
   }
 
   /// Describes an exit or a hang in the latest step; nil after any other failure.
-  var abortText: String? {
+  var abort: PanicReport? {
     guard let failure, failure.isAbort else { return nil }
+    if let lastWords { return lastWords }
     let hang = child?.isProgram == true ? "is in a busy loop" : "did not answer in time"
     let cause = failure.kind == .exited ? failure.summary : "your program \(hang)"
-    return "\(cause) (\(lastInputKind))"
+    return PanicReport(Panic("\(cause) (\(lastInputKind))"))
   }
 
   /// Goes on after an abort with a new child, which has no instances. Returns false if it cannot.
@@ -100,6 +103,7 @@ final class Conversation {
   func replaceChild() -> Bool {
     guard failure?.isAbort == true, !shouldStop(), let next = startChild?() else { return false }
     (child, failure, liveInstances, tapeBytesLeft) = (next, nil, [], 0)
+    lastWords = nil
     tape.removeSubrange(tapeBeforeStep.length...)
     tapedInstanceCount = tapeBeforeStep.instanceCount
     return true
@@ -173,16 +177,27 @@ final class Conversation {
           if let flag = field[.readClock], flag.boolean == nil {
             throw flag.error("\"readClock\" must be true or false")
           }
+          let panic = try field[.panic].map { json throws(WireError) in
+            (json: json, report: PanicReport(ofNode: try Panic(wire: json)))
+          }
+          // The exit of a child that hosts all nodes is the end of them all.
+          if let panic, let code = field[.exit]?.intValue, child?.isProgram == false {
+            lastWords = panic.report
+            fail(ChildFailure(.exited, "your program exited with code \(code)"))
+            failure?.details.insert("input: " + excerpt(lastInput), at: 0)
+            return nil
+          }
           return Reply(
             line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
-            panic: field[.panic], result: field[.result], operation: field[.operation],
+            panic: panic, result: field[.result], operation: field[.operation],
             abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
             exitCode: field[.exit]?.intValue)
         }
         questions += 1
         guard questions <= Self.maxQuestions else {
           if field[.sockets] != nil {
-            return Reply(panic: "your program is in a busy loop of socket calls")
+            return Reply(
+              abort: PanicReport(Panic("your program is in a busy loop of socket calls")))
           }
           throw json.error("the step makes more than \(Self.maxQuestions) choices or file calls")
         }

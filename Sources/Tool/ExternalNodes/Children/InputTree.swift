@@ -117,20 +117,20 @@ struct InputTree {
   /// Repeats a step in which the child has aborted, in a new child. Returns a panic if that aborts
   /// too. Otherwise no trace would show the abort, so the conversation fails.
   private mutating func confirmAbort(in step: Step) -> Conversation.Reply? {
-    guard let first = conversation.failure, let text = conversation.abortText,
+    guard let first = conversation.failure, let abort = conversation.abort,
       conversation.replaceChild()
     else { return nil }
     live = [:]
-    if !aborts.contains(text) {
+    if !aborts.contains(abort.signature) {
       guard let instance = takeInstance(at: step.parent) else { return nil }
       guard repeatStep(step, at: instance, describes: false) == nil else {
         conversation.fail(first)
         return nil
       }
       guard conversation.replaceChild() else { return nil }
-      aborts.append(text)
+      aborts.append(abort.signature)
     }
-    return Conversation.Reply(panic: text)
+    return Conversation.Reply(abort: abort)
   }
 
   /// Sends an input that does not change the instance.

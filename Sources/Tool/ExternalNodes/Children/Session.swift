@@ -52,7 +52,7 @@ final class Session: @unchecked Sendable {
   private var deliveredRequests: Set<Payload> = []
   /// The steps of the explored nodes.
   private var tree: InputTree
-  private var panic: (text: String, exchangesBefore: Int)?
+  private var panic: (report: PanicReport, exchangesBefore: Int)?
   private var panickedNodes = NodeSet()
   private var logWatcher: LogWatcher
   private var signals: UInt64 = 0
@@ -67,7 +67,7 @@ final class Session: @unchecked Sendable {
 
   /// The first panic in a run, or of a Byzantine node in a search: no engine checks its facts.
   /// That of a correct node goes before any of a Byzantine one.
-  var firstPanic: (text: String, exchangesBefore: Int)? { withConversation { panic } }
+  var firstPanic: (report: PanicReport, exchangesBefore: Int)? { withConversation { panic } }
 
   /// Whether all panics were in Byzantine nodes.
   var hasOnlyByzantinePanics: Bool {
@@ -199,17 +199,19 @@ final class Session: @unchecked Sendable {
         if !hadFailed, !isExplored { reportAbort(&context) }
         return
       }
-      if conversation.isInPause, let text = reply.panicText, text.hasPrefix(NodeProcesses.outOfHeap)
+      if conversation.isInPause, let report = reply.panic?.report,
+        report.text.hasPrefix(NodeProcesses.outOfHeap)
       {
-        return endRun(after: text, isBusyLoop: true, &context)
+        return endRun(after: report, isBusyLoop: true, &context)
       }
       if isSearch, let reason = reply.undescribed {
-        return conversation.fail(ChildFailure(.undescribed, "your program \(reason.message)"))
+        let text = reason.stringValue ?? reason.text
+        return conversation.fail(ChildFailure(.undescribed, "your program \(text)"))
       }
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
-      if isSearch ? byzantine.contains(node) : !isExplored, let text = reply.panicText {
-        notePanic(text, of: node)
+      if isSearch ? byzantine.contains(node) : !isExplored, let report = reply.panic?.report {
+        notePanic(report, of: node)
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
       accept(reply, &context, body)
@@ -251,26 +253,26 @@ final class Session: @unchecked Sendable {
     return context.choose(count)
   }
 
-  private func notePanic(_ text: String, of node: NodeID) {
+  private func notePanic(_ report: PanicReport, of node: NodeID) {
     if panic == nil || !byzantine.contains(node) && panickedNodes.subtracting(byzantine).isEmpty {
-      panic = (text, conversation.exchangeCount - 1)
+      panic = (report, conversation.exchangeCount - 1)
     }
     panickedNodes.insert(node)
   }
 
   /// Turns an exit or a hang in the latest step into a panic that ends the run.
   private func reportAbort(_ context: inout Context<External>) {
-    guard let text = conversation.abortText else { return }
+    guard let report = conversation.abort else { return }
     aborted = true
-    endRun(after: text, isBusyLoop: conversation.failure?.kind == .timedOut, &context)
+    endRun(after: report, isBusyLoop: conversation.failure?.kind == .timedOut, &context)
   }
 
   private func endRun(
-    after text: String, isBusyLoop: Bool, _ context: inout Context<External>
+    after report: PanicReport, isBusyLoop: Bool, _ context: inout Context<External>
   ) {
     if panic == nil, isBusyLoop, conversation.isInPause { busyNode = context.me }
-    notePanic(text, of: context.me)
-    context.observe(.panicked(text, endsRun: true))
+    notePanic(report, of: context.me)
+    context.observe(.panicked(report, endsRun: true))
   }
 
   /// Sends an input that changes no instance, and returns what `read` finds in the reply.
@@ -290,7 +292,7 @@ final class Session: @unchecked Sendable {
       guard let reply else { return nil }
       do throws(WireError) {
         if let panic = reply.panic {
-          throw panic.error("your program panicked outside a node's step")
+          throw panic.json.error("your program panicked outside a node's step")
         }
         return try read(reply)
       } catch {
@@ -330,11 +332,9 @@ final class Session: @unchecked Sendable {
 
 extension Conversation.Reply {
   /// The reply that stands for an abort.
-  init?(panic text: String) {
-    let plain = text.filter { $0 >= " " && $0 != "\"" && $0 != "\\" }
-    let line = Array("\"\(plain)\"".utf8)
-    guard let json = try? JSON(parsing: line) else { return nil }
-    self.init(line: line, panic: json, readsClock: false)
+  init(abort report: PanicReport) {
+    let json = JSON(report.signature)
+    self.init(line: Array(json.bytes), panic: (json, report), readsClock: false)
   }
 
   /// Makes an exit either a panic, or the end of an ordinary step.
@@ -344,14 +344,7 @@ extension Conversation.Reply {
     return reply
   }
 
-  var effectBytes: [UInt8] { Array((panic ?? effects)?.bytes ?? []) }
-
-  var panicText: String? { panic.map { Self.shortened($0.message) } }
-
-  /// Leaves out the middle of a long text, because a panic ends with its place.
-  private static func shortened(_ text: String) -> String {
-    text.count <= 300 ? text : text.prefix(220) + "…" + text.suffix(80)
-  }
+  var effectBytes: [UInt8] { Array((panic?.json ?? effects)?.bytes ?? []) }
 
   /// Returns a field that this kind of reply must have.
   func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {
@@ -360,9 +353,4 @@ extension Conversation.Reply {
     }
     return field
   }
-}
-
-extension JSON {
-  /// A string's content, or else the value as it is written.
-  fileprivate var message: String { (try? string("")) ?? text }
 }

@@ -91,7 +91,7 @@ enum External: ClientSystem {
   enum Fact: Labelled, CustomStringConvertible {
     case declared(label: UInt8, values: [FactDatum])
     /// `endsRun` is true if the child has exited or hung.
-    case panicked(String, endsRun: Bool)
+    case panicked(PanicReport, endsRun: Bool)
     /// A client has sent a request.
     case invoked(request: UInt64, operation: Payload)
     case answered(request: UInt64, operation: Payload, result: Payload)
@@ -117,7 +117,7 @@ enum External: ClientSystem {
       case .declared(let label, let values):
         let fields = zip(Hello.current.facts[Int(label)].fields, values).map { "\($0.name): \($1)" }
         return labelText + (fields.isEmpty ? "" : "(\(fields.joined(separator: ", ")))")
-      case .panicked(let text, _): return "panicked(\(text))"
+      case .panicked(let panic, _): return "panicked(\(panic.text))"
       case .failed(let attempt): return "failed(request: \(attempt))"
       case .abandoned(let request): return "abandoned(request: \(request))"
       case .invoked(let request, let value), .answered(let request, _, let value):

@@ -178,10 +178,10 @@ struct ExternalReplica: Node {
   {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
-    if let text = reply.panicText {
+    if let panic = reply.panic?.report {
       // The panic must not wait, and the node releases nothing any more.
       (hasPanicked, barrier) = (true, WriteBarrier())
-      return context.observe(.panicked(text, endsRun: false))
+      return context.observe(.panicked(panic, endsRun: false))
     }
     let effects = try reply.require(reply.effects, "do")
     if var own = system.take() {

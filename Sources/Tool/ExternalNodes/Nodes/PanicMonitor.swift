@@ -3,47 +3,23 @@ import Outcomes
 
 /// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
 struct PanicMonitor: Monitor {
-  static let name = "NoPanic"
   static let summary = "The code of a node never throws or panics."
 
   func observe(_ fact: External.Fact, _ change: FactChange, at moment: RunPosition) -> Violation? {
-    guard case .panicked(let text, _) = fact else { return nil }
-    return Self.violation(text, of: "node \(moment.node)", at: moment)
+    guard case .panicked(let panic, _) = fact else { return nil }
+    return Self.violation(panic, of: "node \(moment.node)", at: moment)
   }
 
-  static func violation(_ text: String, of node: String, at moment: RunPosition) -> Violation {
-    let line = String(text.map { $0.isNewline ? " " : $0 })
-    var violation = Violation(at: moment, "\(node) panicked: \(line)")
-    violation.signature = signature(of: line)
-    return violation
-  }
-
-  /// The kind and the place of a panic, without the values that differ from run to run.
-  ///
-  /// The place stands in brackets at the end. The kind is an exception's type, or else the first
-  /// plain words. An abort has no values, so it stays whole. An exit keeps the plain words of its
-  /// fatal message.
-  static func signature(of text: String) -> String {
-    if text.hasPrefix("your program ") { return text }
-    if let exit = text.prefixMatch(of: #/the program exited with code \d+: /#) {
-      let words = text[exit.range.upperBound...].split { $0.isWhitespace || "\",:".contains($0) }
-      return exit.output
-        + words.filter { $0.allSatisfy(\.isLetter) }.prefix(16).joined(separator: " ")
-    }
-    let start = text.hasSuffix(")") ? text.ranges(of: " (").last?.lowerBound : nil
-    let place = start.map { text[$0...] }.flatMap { $0.contains(/:\d+\)$/) ? $0 : nil } ?? ""
-    let words = text.dropLast(place.count).split(whereSeparator: \.isWhitespace)
-    if let type = words.first, words.count == 1 || type.hasSuffix(":") {
-      return String(type.prefix { $0 != ":" } + place)
-    }
-    let plain = words.filter { $0.allSatisfy { $0.isLetter || ":,".contains($0) } }
-    return plain.prefix(8).joined(separator: " ") + place
+  static func violation(_ panic: PanicReport, of node: String, at moment: RunPosition) -> Violation
+  {
+    panic.violation(at: moment, "\(node) panicked: \(PanicReport.line(panic.text))")
   }
 
   func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.holds) }
 
   /// The property in the form that a search needs.
   static var formula: Property<External.Fact> {
+    let name = Panic.property
     let text = SourceText(name: name, text: "/// \(summary)\nproperty \(name) = G !panicked\n")
     return PropertyFile<ExternalProjection>(text).property(name)
   }
@@ -60,8 +36,10 @@ extension Scenario {
 
 extension RunRecord {
   /// Makes `NoPanic` violated if its monitor has missed a panic, such as that of a Byzantine node.
-  mutating func addUnseenPanic(_ text: String, isByzantine: Bool, at findEvent: () -> TraceEntry?) {
-    guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }),
+  mutating func addUnseenPanic(
+    _ panic: PanicReport, isByzantine: Bool, at findEvent: () -> TraceEntry?
+  ) {
+    guard let index = properties.firstIndex(where: { $0.name == Panic.property }),
       properties[index].result.verdict != .violated
     else { return }
     let event = findEvent()
@@ -71,19 +49,19 @@ extension RunRecord {
       node: 0)
     let node = (isByzantine ? "Byzantine " : "") + (event?.node ?? "node")
     properties[index].result = MonitorResult(
-      .violated, violation: PanicMonitor.violation(text, of: node, at: moment))
+      .violated, violation: PanicMonitor.violation(panic, of: node, at: moment))
   }
 
   /// Leaves `NoPanic` undecided, because a fault may have caused a panic that shows no bug.
   mutating func leavePanicUndecided(_ reason: String) {
-    for index in properties.indices where properties[index].name == PanicMonitor.name {
+    for index in properties.indices where properties[index].name == Panic.property {
       properties[index].result = MonitorResult(.inconclusive, obligation: reason)
     }
   }
 
   /// Adds the evidence for an abort to the violation of `NoPanic`, as further lines.
   mutating func addEvidence(of abort: ChildFailure) {
-    for index in properties.indices where properties[index].name == PanicMonitor.name {
+    for index in properties.indices where properties[index].name == Panic.property {
       // The input has sequence numbers, and the trace shows it better.
       properties[index].result.violation?.explanation +=
         abort.details.dropFirst().map { "\n" + $0 }.joined()
@@ -97,7 +75,7 @@ extension ModelCheckResult {
   /// - Parameter isExpected: Whether the scenario expects a verdict of it.
   /// - Parameter firstPanic: The text of the first panic of a Byzantine node.
   mutating func completePanicVerdict(isExpected: Bool, firstPanic: String?) {
-    guard let index = properties.firstIndex(where: { $0.name == PanicMonitor.name }) else { return }
+    guard let index = properties.firstIndex(where: { $0.name == Panic.property }) else { return }
     var property = properties[index]
     // Without a panic the search calls the formula vacuous, but here that means that it holds.
     switch property.verdict {

@@ -58,34 +58,23 @@ final class NodeProcesses {
 
   /// Returns the reply that stands for the end of the current process; nil for other failures.
   func reply(after failure: LineProcess.Failure) -> [UInt8]? {
-    guard let current, case .ended(let code?) = failure else { return nil }
-    let lines = String(decoding: current.recentErrors, as: UTF8.self).split(separator: "\n")
+    guard current != nil, case .ended(let code?) = failure else { return nil }
     let ending = code < 0 ? "was killed by signal \(-code)" : "exited with code \(code)"
-    let text = Self.goPanic(in: lines) ?? "the program \(ending)"
+    let text = "the program \(ending)"
     return Array(JSON(object: [("seq", JSON(sequenceNumber)), ("panic", JSON(text))]).bytes)
-  }
-
-  /// Reads the cause and the place from Go's last words. No adapter can catch a goroutine's panic.
-  private static func goPanic(in lines: [Substring]) -> String? {
-    let start = lines.lastIndex { $0.hasPrefix("panic: ") || $0.hasPrefix("fatal error: ") }
-    guard let start else { return nil }
-    return lines[start].trimmingPrefix("panic: ") + place(inStack: lines[start...])
   }
 
   /// The start of the panic with which the Go adapter ends a busy loop that allocates.
   static let outOfHeap = "fatal error: the program has allocated 2 GiB"
 
   /// Returns ` (main.go:7)` from such a panic or from the details of a hang; or else nothing.
+  ///
+  /// It is only a hint for the reader: where a signal finds a loop differs from run to run.
   static func placeOfBusyLoop(_ panic: String, _ details: [String]) -> String {
     if let place = panic.firstMatch(of: /\s\([^()]+\.go:\d+\)$/) { return String(place.output) }
-    let lines = details.flatMap { $0.split(separator: "\n") }
-    return place(inStack: lines.drop { !$0.contains("[running") && !$0.contains("[runnable") })
-  }
-
-  /// The first place in a Go stack that is not in the runtime or the adapter, in brackets.
-  private static func place(inStack lines: ArraySlice<Substring>) -> String {
     let internals = ["runtime/", "internal/", "sync/", "log/", "nocturne@", "nocturne/"]
-    let frame = lines.first { line in
+    let lines = details.flatMap { $0.split(separator: "\n") }
+    let frame = lines.drop { !$0.contains("[running") && !$0.contains("[runnable") }.first { line in
       line.first?.isWhitespace == true && line.contains(/\.go:\d/)
         && !internals.contains(where: line.drop(while: \.isWhitespace).hasPrefix)
     }

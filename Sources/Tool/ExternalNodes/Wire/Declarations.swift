@@ -14,7 +14,7 @@ struct Declarations: Sendable {
     var hasDeadline: Bool { text.text.contains(/\bwithin\b/) }
   }
 
-  private static let ownProperties = [PanicMonitor.name, "Linearizable"]
+  private static let ownProperties = [Panic.property, "Linearizable"]
 
   let settings: [Setting]
   let formulas: [Formula]

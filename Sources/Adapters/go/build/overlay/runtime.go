@@ -2,6 +2,8 @@
 
 package runtime
 
+import "unsafe"
+
 // SimState is the part of the runtime that Nocturne's adapter controls.
 type SimState struct {
 	// IsProgram is true in the process of one node. It has one thread, which nothing preempts.
@@ -24,11 +26,18 @@ type SimState struct {
 	// because many seed a generator with the time, and would then draw the same timeouts for ever.
 	nanoseconds int64
 
+	// lastReply is the adapter's, and lastLine is its result. See Watch.
+	lastReply func(cause any, callers []uintptr) []byte
+	lastLine  []byte
+	// noteFatal is simNoteFatal. A direct call would have write barriers where the runtime forbids them.
+	noteFatal func(message string)
+
 	wantsCollection  bool
 	random, schedule uint64
 	idler            guintptr
 	nextTimer        int64
 	isCollecting     bool
+	isEnding         bool
 	polls            [SimMaxSockets]*pollDesc
 }
 
@@ -232,10 +241,69 @@ func simDefersCollection() bool {
 	if !Sim.IsProgram || Sim.isCollecting {
 		return false
 	}
-	if simHeapBytes() > 2*gcController.heapMarked+2<<30 {
+	if !Sim.isEnding && simHeapBytes() > 2*gcController.heapMarked+2<<30 {
 		throw("the program has allocated 2 GiB without waiting, as in a busy loop")
 	}
 	return true
+}
+
+// SimExit is the code of os.Exit, as the cause of a process's end.
+type SimExit int
+
+// Watch sets the function that makes the last line of standard output, if the process ends now.
+// For a fatal error, it may run on the scheduler's stack.
+func (s *SimState) Watch(lastReply func(cause any, callers []uintptr) []byte) {
+	s.lastReply, s.noteFatal = lastReply, simNoteFatal
+}
+
+// Exit is called by os.Exit, unless the process is a program.
+func (s *SimState) Exit(code int) {
+	simNoteEnd(SimExit(code))
+	simWriteLastLine()
+}
+
+func simNoteFatal(message string) {
+	// Inside the allocator, a signal handler or a lock of the runtime, the adapter cannot run.
+	if g := getg(); g.m.locks == 0 && g.m.mallocing == 0 && g.m.curg != nil && g != g.m.gsignal {
+		simNoteEnd("fatal error: " + message)
+	}
+}
+
+func simNoteEnd(cause any) {
+	lastReply := Sim.lastReply
+	if lastReply == nil {
+		return
+	}
+	// No other goroutine may go first, and a second failure gets no line. Nor may the heap's size
+	// cause one.
+	Sim.lastReply, Sim.Interrupt, Sim.isEnding = nil, nil, true
+	stack := make([]uintptr, 64)
+	if g := getg(); g == g.m.curg {
+		stack = stack[:callers(1, stack)]
+	} else {
+		stack = stack[:gcallers(g.m.curg, 0, stack)]
+	}
+	Sim.lastLine = lastReply(cause, stack)
+}
+
+// simWriteLastLine comes after the stack trace, so that the trace is in the log of the step.
+func simWriteLastLine() {
+	for rest := Sim.lastLine; len(rest) > 0; {
+		count := write(1, unsafe.Pointer(&rest[0]), int32(len(rest)))
+		if count <= 0 {
+			return
+		}
+		rest = rest[count:]
+	}
+}
+
+// simRefuseHuge fails before the allocator takes its locks. A damaged length often leads here.
+func simRefuseHuge(size uintptr) {
+	if m := getg().m; size > 8<<30 && Sim.lastReply != nil {
+		m.mallocing = 0
+		m.locks--
+		throw("out of memory")
+	}
 }
 
 // simWatch takes the place of epoll. It refuses files, as epoll does.
