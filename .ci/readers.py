@@ -93,7 +93,7 @@ def histogram():
 def junit():
     import junitparser
 
-    assert len(list(junitparser.JUnitXml.fromstring(export("junit").encode()))) == 5
+    assert len(list(junitparser.JUnitXml.fromstring(export("junit").encode()))) == 6
 
 
 def itf():

@@ -33,6 +33,9 @@ public struct PropertySummary: Canonical {
     self.result = result
   }
 
+  /// Whether it is violated or has stalled, expected or not.
+  package var hasFailed: Bool { verdict == .violated || verdict == .presumablyViolated }
+
   /// Whether the verdict is what the scenario expects.
   public var isExpected: Bool { expectation.isMet(by: result) }
 }

@@ -55,6 +55,11 @@ public struct RunReport: HasRequirements, Canonical {
   /// Whether all planned work has a result.
   public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
 
+  /// Whether a saved failure still shows a bug that the user has marked as known.
+  package var showsKnownBug: Bool {
+    furtherSeeds != nil && cases.flatMap(\.properties).contains { $0.hasFailed && $0.isExpected }
+  }
+
   /// The first run in which the child process of `--node` failed.
   public var childFailure: RuntimeFailure? { cases.flatMap(\.traps).first { $0.child != nil } }
   public var requirements: [Requirement] {

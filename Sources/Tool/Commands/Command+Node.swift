@@ -63,9 +63,12 @@ extension Command {
     if let failure = external.failure,
       failure.isHangOrNondeterminism || arguments.command != .shrink
     {
-      return RunFailure.trap(failure).writeDiagnostics(console).exit
+      return RunFailure.trap(failure).record(arguments, console).exit
     }
-    for gap in gaps { console.writeErrorLine("warning: \(gap.reason)") }
+    for gap in gaps {
+      console.writeErrorLine("warning: \(gap.reason)")
+      UnfinishedCommand(arguments)?.fail(gap.reason, .inconclusive)
+    }
     return gaps.isEmpty ? .met : .inconclusive
   }
 }

@@ -56,9 +56,9 @@ class BugFolderTests(NightlyTest):
         self.assertIn("1 known", self.text(0, "run", "bugs", "--set", "bug.furtherSeeds=3"))
         self.edit("n.py", *reversed(RECOUNTS))
         (self.folder / "bugs/duplicate.yaml").unlink()
-        found, _ = self.statuses(1, *HUNT, "--fail-fast", "1")
+        found, _ = self.statuses(1, *HUNT, "--fail-fast", "1", "--out", "night")
         self.assertEqual(found, {"a restart": "known", "a duplicate": "new"})
-        suite = ElementTree.fromstring(self.text(1, "report", "election", "--format", "junit"))[0]
+        suite = ElementTree.fromstring(self.text(1, "report", "night", "--format", "junit"))[0]
         self.assertEqual([suite.get(each) for each in ("tests", "failures", "skipped")], [*"311"])
 
     def test_a_known_panic_may_move_but_excuses_no_other(self):
@@ -158,7 +158,7 @@ class StoredHuntTests(NightlyTest):
     def test_a_merge_adds_up_the_shards_and_shrinks_each_bug_once(self):
         words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "180", "--budget", "9")
         shards = [self.json(1, *words, "--shard", f"{each}/2") for each in (1, 2)]
-        self.assertIn("not merged", self.text(65, "report", "results"))
+        self.assertIn("not merged", self.text(1, "report", "results", "--format", "junit"))
         shutil.copytree(self.folder / "results", self.folder / "copy")
         merged = self.json(1, "merge", "results", "copy", "--out", "all")
         failing = [sum(bug["runs"] for bug in each["violations"]) for each in [merged, *shards]]

@@ -49,7 +49,8 @@ final class StatusTests {
     #expect(answers.allSatisfy { $0.exit == exit }, "\(answers[0])", sourceLocation: place)
     let passes = [
       answers[0].output.contains("<testsuite") && !answers[0].output.contains("<failure"),
-      answers[1].output.contains(#""met":true,"cases""#), answers[2].output.contains("PASSED"),
+      answers[1].output.contains(#""met":true,"cases""#),
+      answers[2].output.prefix { $0 != "\n" }.contains("PASSED"),
       !call("results list --out @/r").output.contains(/\s(NO|inconclusive|DAMAGED)\s/),
     ]
     #expect(passes.allSatisfy { $0 == (exit == .met) }, "\(passes)", sourceLocation: place)
@@ -156,7 +157,7 @@ final class StatusTests {
   func hidden() throws {
     try run(Self.vote, "--out @/r --case good --seeds 1..9")
     try run(Self.vote, "--out @/r --case bad")
-    expectEverywhere(.badInput)
+    expectEverywhere(.unmet)
   }
 
   @Test("Results replay and merge without the scenario's file and table")

@@ -77,9 +77,10 @@ final class TrapTests {
     }
     #expect(try check(n: 4, "--case", "a") == 0)
     #expect(try check(n: 2, "--case", "a") == 1)
-    #expect(storedExitCodes() == [0, 2])
+    // The earlier pass, the error of the command, and the search that it has left unfinished.
+    #expect(storedExitCodes() == [0, 1, 2])
     #expect(try check(n: 2) == 1)
-    #expect(storedExitCodes() == [0, 0, 2])
+    #expect(storedExitCodes() == [0, 0, 1, 2])
   }
 
   /// An orphaned worker would keep the output pipe open, and would finish its sweep.

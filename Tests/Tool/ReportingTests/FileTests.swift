@@ -25,7 +25,7 @@ struct FileTests {
   }
 
   @Test("Figures as a table")
-  func figures() throws { try expectGolden(MetricsCSV.render(Samples.happy), "figures.csv") }
+  func figures() throws { try expectGolden(MetricsCSV.render(Samples.happy.cases), "figures.csv") }
 
   @Test("A field with commas, quotes or lines is quoted, and only then")
   func csv() {

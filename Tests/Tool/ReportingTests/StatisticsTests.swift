@@ -119,7 +119,8 @@ struct StatisticsTests {
 
   @Test("Exports match their golden files", arguments: [ExportFormat.markdown, .junit, .hlog])
   func exports(form: ExportFormat) throws {
-    try expectGolden(
-      form.render(form == .hlog ? Samples.happy : Samples.sweep), "export.\(form.rawValue)")
+    let report = form == .hlog ? Samples.happy : Samples.sweep
+    let document = ResultsDocument([ReportedResult(report, at: "r", exit: report.isMet ? 0 : 1)])
+    try expectGolden(document.render(form), "export.\(form.rawValue)")
   }
 }

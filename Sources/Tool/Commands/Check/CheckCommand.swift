@@ -94,7 +94,7 @@ struct CheckCommand {
   private func printReport(
     _ documents: [ModelCheckReport], _ pages: [String?], _ failures: [RunFailure]
   ) -> ExitCode {
-    let errors = failures.map { $0.writeDiagnostics(console) }
+    let errors = failures.map { $0.record(arguments, console) }
     let exits = documents.map { ExitCode($0.record.outcome) } + errors.map(\.exit)
     let exit = exits.reduce(ExitCode.met) { $0.combined(with: $1) }
     if arguments.has(.json) {

@@ -64,7 +64,7 @@ struct HuntEnding {
   }
 
   private mutating func record(_ failure: RunFailure) {
-    let printed = failure.writeDiagnostics(console)
+    let printed = failure.record(arguments, console)
     (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
   }
 

@@ -45,6 +45,9 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
+      let unfinished = UnfinishedCommand(arguments)
+      unfinished?.begin()
+      defer { unfinished?.end() }
       if arguments.has(.node) {
         return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
       }

@@ -3,11 +3,12 @@ import Determinism
 import Outcomes
 import Reporting
 
-/// One row of `results list`: a result, a damaged result, or an unfinished plan.
+/// One row of `results list`: a result, a damaged result, or unfinished work.
 struct ResultRow {
   /// The path below the folder of results.
   let path: String
   let exit: ExitCode
+  private(set) var isDamaged = false
   private(set) var seeds: UInt64?
   /// The names of the violated properties, joined by spaces.
   private(set) var violated: String?
@@ -18,7 +19,6 @@ struct ResultRow {
     struct Property: Decodable { let name: String, verdict: String }
     struct Case: Decodable { let properties: [Property]? }
 
-    let exit: Int32?
     let seeds: Seeds?
     let cases: [Case]?
     let properties: [Property]?
@@ -29,8 +29,8 @@ struct ResultRow {
     func relative(_ path: String) -> String { String(path.trimmingPrefix(root).drop { $0 == "/" }) }
     let tree = ResultTree(root, console)
     var rows: [String: ResultRow] = [:]
-    for entry in tree.entries where entry.record == nil || entry.report != nil || entry.hunt != nil
-    {
+    for entry in tree.entries.withoutMergedShards {
+      if case .plan? = entry.record?.content { continue }
       if entry.isDamaged {
         console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
       }
@@ -44,16 +44,14 @@ struct ResultRow {
   }
 
   private static func row(of entry: StoredResult, path: String) -> ResultRow {
-    guard !entry.isDamaged, let document = entry.decodeResult(as: Document.self) else {
-      return ResultRow(path: path, exit: .badInput)
-    }
-    let exit = entry.report.map { ExitCode($0) } ?? document.exit.flatMap(ExitCode.init(rawValue:))
-    let properties = document.cases?.first?.properties ?? document.properties ?? []
+    if entry.isDamaged { return ResultRow(path: path, exit: .badInput, isDamaged: true) }
+    let document = entry.decodeResult(as: Document.self)
+    let properties = document?.cases?.first?.properties ?? document?.properties ?? []
     let violated =
       entry.hunt?.record.state.report.violations.map(\.property).withoutDuplicates
       ?? properties.filter { $0.verdict == "violated" }.map(\.name)
     return ResultRow(
-      path: path, exit: exit ?? .badInput, seeds: document.seeds?.count,
+      path: path, exit: entry.exit, seeds: document?.seeds?.count,
       violated: violated.isEmpty ? nil : violated.joined(separator: " "))
   }
 
@@ -61,8 +59,7 @@ struct ResultRow {
     switch exit {
     case .met: "yes"
     case .inconclusive: "undecided"
-    case .badInput: "DAMAGED"
-    default: "NO"
+    default: isDamaged ? "DAMAGED" : "NO"
     }
   }
 

@@ -17,7 +17,7 @@ struct ResultTree {
   private let root: String
   /// The entries, without the results that a later run has replaced.
   private(set) var entries: [StoredResult]
-  /// A placeholder for each plan or shard that is unfinished or lacks results.
+  /// A placeholder for each plan that is unfinished or lacks results.
   private(set) var gaps: [MergedRun] = []
   /// The stored results, one element per case.
   private var cases: [MergedRun]
@@ -34,7 +34,7 @@ struct ResultTree {
     }
     for case .plan(_, let results?)? in entries.map(\.record?.content) { listed.formUnion(results) }
     let scenarios = Dictionary(grouping: cases, by: \.report.scenario)
-    for entry in entries where entry.report == nil && entry.hunt == nil {
+    for entry in entries {
       guard let record = entry.record else { continue }
       compareWithPlan(
         record, at: entry.path, against: scenarios[record.plan.outline.scenario] ?? [])
@@ -63,30 +63,23 @@ struct ResultTree {
   private mutating func compareWithPlan(
     _ record: ResultRecord, at path: String, against results: [MergedRun]
   ) {
+    guard case .plan(let names, let written) = record.content else { return }
     let plan = record.plan
-    var report = plan.outline
-    if case .plan(let names, let written) = record.content {
-      let (folder, command, digests) = (
-        path.dropLast(Path.name(of: path).count), plan.command, written.map { Set($0) }
-      )
-      var present: Set<String> = []
-      for result in results where result.path.hasPrefix(folder) {
-        if result.plan.command == command, digests?.contains(result.digest ?? "") == false {
-          replaced.insert(result.path)
-        } else if result.folderKey == plan.folderKey(report.seeds),
-          result.plan.identity == plan.identity || listed.contains(result.digest ?? "")
-        {
-          present.insert(result.report.cases[0].name)
-        }
+    let folder = path.dropLast(Path.name(of: path).count)
+    let digests = written.map { Set($0) }
+    var present: Set<String> = []
+    for result in results where result.path.hasPrefix(folder) {
+      if plan.repeats(result.plan), digests?.contains(result.digest ?? "") == false {
+        replaced.insert(result.path)
+      } else if result.folderKey == plan.folderKey(plan.outline.seeds),
+        result.plan.identity == plan.identity || listed.contains(result.digest ?? "")
+      {
+        present.insert(result.report.cases[0].name)
       }
-      (report.missing, report.isInterrupted) = (
-        names.filter { !present.contains($0) }, written == nil
-      )
-    } else if !results.contains(where: {
-      $0.plan.identity == plan.identity && $0.plan.name == plan.name
-    }) {
-      report.missing = ["'\(plan.name)' (its shards are not merged)"]
     }
+    var report = plan.outline
+    report.missing = names.filter { !present.contains($0) }
+    report.isInterrupted = written == nil
     if !report.isComplete { gaps.append(MergedRun(report: report, plan: plan, path: path)) }
   }
 
@@ -108,42 +101,8 @@ struct ResultTree {
     }
   }
 
-  /// The results of hunts, unless `run` has results here too.
-  ///
-  /// - Throws: If a result is damaged, or if shards have not been merged.
-  func hunts(isLatestOnly: Bool) throws(RunFailure) -> [StoredHunt] {
-    func time(_ path: String) -> Double { FileSystem.modificationTime(of: path) ?? 0 }
-    let latest = entries.max { time($0.path) < time($1.path) }
-    let all =
-      isLatestOnly
-      ? [latest?.hunt].compactMap(\.self) : cases.isEmpty ? entries.compactMap(\.hunt) : []
-    if !all.isEmpty, let damaged = entries.first(where: \.isDamaged) {
-      throw .damagedResultError(damaged.path)
-    }
-    let whole = all.filter { $0.record.part == nil }
-    if let shard = all.first(where: { !whole.map(\.key).contains($0.key) }) {
-      throw .storedResultError(
-        shard.path, "the shards of this hunt are not merged",
-        hint: "run 'merge', and report the folder of its '--out'")
-    }
-    return whole
-  }
-
-  /// Merges the cases into one run per scenario.
-  ///
-  /// - Parameter isLatestOnly: Whether to return only the run that was written last.
-  /// - Throws: If a result is damaged, or a scenario has several different runs.
-  func mergedRuns(_ console: any Console, isLatestOnly: Bool = false) throws(RunFailure)
-    -> [MergedRun]
-  {
-    if let damaged = entries.first(where: \.isDamaged) { throw .damagedResultError(damaged.path) }
-    if entries.contains(where: { $0.record == nil }) {
-      console.writeErrorLine(
-        "note: the results of 'check' are left out; 'nocturne results list' shows them")
-    }
-    if let hunt = entries.compactMap(\.hunt).first, !isLatestOnly {
-      console.writeErrorLine("note: hunts are left out; name a folder such as '\(hunt.path)'")
-    }
+  /// Merges the cases and gaps of each `run` command.
+  func mergedRuns(_ console: any Console) -> [MergedRun] {
     let casesByName = Dictionary(grouping: cases) { $0.report.cases[0].name }
     var runs: [MergedRun] = []
     for part in cases
@@ -153,23 +112,6 @@ struct ResultTree {
     for gap in gaps {
       console.writeErrorLine("note: '\(gap.path)' is \(gap.report.conclusion)")
       gap.add(to: &runs)
-    }
-    func time(_ run: MergedRun) -> Double { FileSystem.modificationTime(of: run.path) ?? 0 }
-    if isLatestOnly, let latest = runs.max(by: { time($0) < time($1) }) {
-      console.writeErrorLine("the latest result: " + ShellQuoting.commandLine(latest.plan.command))
-      return [latest]
-    }
-    for run in runs {
-      let conflicting = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
-      if conflicting.count > 1 {
-        throw .storedResultError(
-          root, "there are \(conflicting.count) different runs of '\(run.report.scenario)' here",
-          hint: "name the folders of one; they begin with "
-            + conflicting.prefix(4).joined(separator: " and "))
-      }
-    }
-    for check in entries where check.record == nil && !runs.isEmpty && !check.isPassedCheck {
-      runs[0].report.missing.append("'\(check.path)' (a check that has not passed)")
     }
     return runs
   }
@@ -210,20 +152,5 @@ extension ResultTree.MergedRun {
     if plan.caseCount > runs[index].plan.caseCount { runs[index].plan = plan }
     runs[index].report.append(report)
     runs[index].report.cases.sort { $0.position < $1.position }
-  }
-}
-
-extension RunReport {
-  /// Merges another report into this one. A case that both contain is kept once.
-  mutating func append(_ other: RunReport) {
-    cases += other.cases.filter { new in !cases.contains { $0.name == new.name } }
-    addScalingPoints(of: other.scaling, measured: other.cases.map(\.name))
-    canaries += other.canaries.filter { !canaries.contains($0) }
-    missing += other.missing.filter { !missing.contains($0) }
-    seeds = SeedRange(min(seeds.first, other.seeds.first), max(seeds.last, other.seeds.last))
-    (isInterrupted, hasFailedFast) = (
-      isInterrupted || other.isInterrupted, hasFailedFast || other.hasFailedFast
-    )
-    mismatches = max(mismatches, other.mismatches)
   }
 }

@@ -17,13 +17,22 @@ extension RunFailure {
 
   /// Prints the error, also as JSON under `--json`, and returns the exit code.
   func printError(_ arguments: ParsedArguments, _ console: any Console) -> ExitCode {
-    let (exit, diagnostics) = writeDiagnostics(console)
+    let (exit, diagnostics) = record(arguments, console)
     if arguments.has(.json) {
       let command = arguments.command.rawValue
       console.writeLine(
         JSONObject().output(of: command, exit: exit.rawValue, diagnostics: diagnostics))
     }
     return exit
+  }
+
+  /// Prints the error to standard error, and records it among the command's results.
+  func record(_ arguments: ParsedArguments, _ console: any Console) -> (
+    exit: ExitCode, diagnostics: [Diagnostic]
+  ) {
+    let printed = writeDiagnostics(console)
+    UnfinishedCommand(arguments)?.fail(description, printed.exit)
+    return printed
   }
 
   /// Prints the error to standard error.

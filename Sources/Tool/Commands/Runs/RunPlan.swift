@@ -21,6 +21,14 @@ struct RunPlan: Canonical {
 
   private var specMark: [String] { source.checksSpecs ? ["spec"] : [] }
 
+  /// Whether it tests a saved failure. Its seed is then the one that has shown the bug this time.
+  private var isRetest: Bool { outline.furtherSeeds != nil }
+
+  /// Whether the same command has made both plans, so that the later run replaces the earlier.
+  func repeats(_ other: Self) -> Bool {
+    isRetest ? other.name == name : !other.isRetest && other.command == command
+  }
+
   /// A key that is equal if two plans give the same run for each case and seed.
   var identity: [String] {
     // Ignore the latency table's path: the scenario's digest already covers its content.
@@ -36,7 +44,7 @@ struct RunPlan: Canonical {
 
   /// A file name that stays the same when the scenario's text is edited.
   var name: String {
-    let seeds = "\(outline.seeds.first)-\(outline.seeds.last)"
+    let seeds = isRetest ? "retest" : "\(outline.seeds.first)-\(outline.seeds.last)"
     let parts =
       [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self) + specMark
     return FileName.percentEncoded((parts + source.settings.map(\.argument)).joined(separator: ","))
@@ -62,7 +70,7 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 11\n".utf8)
+  private static let magic = Array("nocturne record 12\n".utf8)
 
   var content: Content
   var plan: RunPlan

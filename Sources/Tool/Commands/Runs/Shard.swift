@@ -29,6 +29,15 @@ struct Shard: Canonical {
   var isStopped = false
   /// The command that repeats the first failure of a stopped shard.
   var replay: String?
+  /// The summary of its first failure that no other shard can undo.
+  var failure: String?
+
+  /// The exit code of its own runs.
+  var exit: ExitCode {
+    sums.flatMap(\.traps).compactMap(\.child).reduce(failure == nil ? .met : .unmet) {
+      $0.combined(with: ExitCode($1))
+    }
+  }
 
   /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
   func assignedSeeds(of seeds: SeedRange, case index: Int) -> SeedRange? {
@@ -121,7 +130,9 @@ extension ScenarioRun {
     let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }
     let failed = reports.first { $0.hasDefinitelyFailed || $0.hasUnexpectedStall }
     if let failed {
-      console.writeLine("\(RunSummary.progressLine(for: failed))\nreplay: \(failed.replay)")
+      let line = RunSummary.progressLine(for: failed)
+      shard.failure = line
+      console.writeLine("\(line)\nreplay: \(failed.replay)")
     }
     if let reason = Interrupt.isRequested ? "it was interrupted" : input.endChildren().first?.reason
     {

@@ -10,23 +10,17 @@ import Runner
   import Foundation
 #endif
 
-/// A result folder or a plan file, read from disk. Its content is untrusted.
+/// A result folder, a plan file or an `UnfinishedCommand`, read from disk. It is untrusted.
 struct StoredResult {
   let path: String
   /// Whether the files match the checksum in `run.txt`.
   private var isSealed = false
-  /// Nil for a result of `check`, or if the record is damaged.
+  /// Nil unless `run` or `hunt` has written a record, and it is undamaged.
   private(set) var record: ResultRecord?
   /// The digest of the record's file; nil without one.
   private(set) var digest: String?
 
   var isDamaged: Bool { !isSealed || digest != nil && record == nil }
-
-  /// Whether it is a result of `check` with the exit code 0.
-  var isPassedCheck: Bool {
-    struct Status: Decodable { let exit: Int }
-    return decodeResult(as: Status.self)?.exit == 0
-  }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
   var report: RunReport? {
@@ -47,6 +41,8 @@ struct StoredResult {
       isSealed = ChecksumLine.hasValidChecksum(
         Self.readRegularFile(Path.join(path, ResultFolder.commandFile)) ?? [], with: others)
       bytes = others.first { $0.name == ResultFolder.recordFile }?.bytes
+    } else if path.hasSuffix(UnfinishedCommand.suffix) {
+      isSealed = true
     } else {
       (isSealed, bytes) = (true, Self.readRegularFile(path) ?? [])
     }
@@ -59,9 +55,15 @@ struct StoredResult {
     String(decoding: Self.readRegularFile(Path.join(path, name)) ?? [], as: UTF8.self)
   }
 
-  /// Reads some fields of `result.json`; nil if it is missing or lacks them.
+  /// The text of `result.json`, or of the file of an unfinished command.
+  var resultJSON: String {
+    guard path.hasSuffix(UnfinishedCommand.suffix) else { return readTextFile("result.json") }
+    return String(decoding: Self.readRegularFile(path) ?? [], as: UTF8.self)
+  }
+
+  /// Reads some fields of ``resultJSON``; nil if it is missing or lacks them.
   func decodeResult<Fields: Decodable>(as type: Fields.Type) -> Fields? {
-    try? JSONDecoder().decode(type, from: Data(readTextFile("result.json").utf8))
+    try? JSONDecoder().decode(type, from: Data(resultJSON.utf8))
   }
 
   private static func readRegularFile(_ path: String) -> [UInt8]? {
@@ -86,7 +88,8 @@ struct StoredResult {
       if FileSystem.kind(of: entry) == .folder {
         console.writeErrorLine("note: the link '\(entry)' is not followed")
       }
-      return name.hasSuffix(RunPlan.suffix) ? [StoredResult(entry)] : []
+      let isResult = [RunPlan.suffix, UnfinishedCommand.suffix].contains(where: name.hasSuffix)
+      return isResult ? [StoredResult(entry)] : []
     }
   }
 

@@ -33,17 +33,15 @@ extension Invocation {
     progress.finish()
     let report = try result.get()
     var (exit, diagnostics) = (ExitCode(report.outcome), input.warnings)
+    let seeds =
+      arguments.seeds == nil ? [] : ["--seeds", "\(input.seeds.first)..\(input.seeds.last)"]
     if !arguments.has(.json) {
-      let seeds =
-        arguments.seeds == nil ? [] : ["--seeds", "\(input.seeds.first)..\(input.seeds.last)"]
       let command = arguments.sameScenario(for: .capacity, arguments.words(of: .latency) + seeds)
       console.write(arguments.has(.verbose) ? report.text : report.summary(command: command))
     }
-    if arguments.has(.report) {
-      do throws(FileError) { try writePage(report, of: input) } catch {
-        exit = exit.combined(with: Command.printFileError(error, console))
-        diagnostics.append(error.diagnostic)
-      }
+    do throws(FileError) { try save(report, of: input, options: seeds) } catch {
+      exit = exit.combined(with: RunFailure.file(error).record(arguments, console).exit)
+      diagnostics.append(error.diagnostic)
     }
     if arguments.has(.json) {
       console.writeLine(
@@ -63,13 +61,22 @@ extension Invocation {
     return Setting(key: "expect." + parts[0], value: "at most " + parts[1])
   }
 
-  private func writePage(_ report: CapacityReport, of input: LoadedScenario) throws(FileError) {
-    let folder = Path.join(
-      arguments.resultsFolder, FileName.percentEncoded(input.cases[0].scenario.name))
+  /// Writes the result's folder, and with `--report` a page beside it.
+  private func save(_ report: CapacityReport, of input: LoadedScenario, options: [String])
+    throws(FileError)
+  {
     let seeds = arguments.seeds == nil ? [] : ["seeds=\(input.seeds)"]
     let words = ["capacity"] + arguments.stringValues(.case) + input.changes + seeds
-    let path = Path.join(folder, FileName.percentEncoded(words.joined(separator: ",")) + ".html")
-    _ = try FileSystem.makeFolders(folder)
+    let folder = [input.cases[0].scenario.name, words.joined(separator: ",")]
+      .map(FileName.percentEncoded).joined(separator: "/")
+    let command = CommandLineText.recordedCommand(
+      ["capacity", input.source.reference] + input.source.selectingArguments + options)
+    try ResultFolder(
+      report, exit: ExitCode(report.outcome).rawValue, at: folder,
+      settings: RunSettings(command: command, settings: [])
+    ).write(below: arguments.resultsFolder)
+    guard arguments.has(.report) else { return }
+    let path = Path.join(arguments.resultsFolder, folder + ".html")
     try ChecksummedFile.writeHTML(page: report.html, at: path)
     console.writeErrorLine("report: \(path)")
   }

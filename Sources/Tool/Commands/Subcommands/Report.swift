@@ -8,9 +8,9 @@ extension Subcommand {
   static let report = Subcommand(
     summary: "Make a page of results, export their numbers, or compare them with others",
     details: """
-      RESULT is a folder that 'run', 'hunt' or 'merge' wrote, or one above it such as results/<scenario> if that holds one run of each \
-      scenario. The name of a scenario stands for its latest result. The page goes to report.html unless --out says otherwise; other forms are printed. \
-      The exit code is that of the run, and 2 if planned results are missing. With --compare it is also 1 if RESULT \
+      RESULT is a folder with results of 'run', 'hunt', 'merge', 'check' or 'capacity'. The name of a scenario stands for \
+      results/<scenario>. The page goes to report.html unless --out says otherwise; other forms are printed. \
+      The exit code is that of the worst result, and at least 2 if planned work is missing. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many),
@@ -20,40 +20,25 @@ extension Subcommand {
 extension Invocation {
   fileprivate func runReportCommand() throws(RunFailure) -> ExitCode {
     let form = try outputFormat()
-    let results = try LoadedResults(arguments.operands, console)
-    if !results.hunts.isEmpty { return try report(results.hunts, as: form) }
-    let report = results.report
-    var (text, exit) = (ExportFormat(rawValue: form)?.render(report), ExitCode(report))
+    let results = try ResultSet(arguments.operands, console)
     if let name = arguments.stringValue(.compare) {
-      let comparison: BaselineComparison
-      (comparison, exit) = try results.compare(
-        with: LoadedResults([name], console), arguments, console)
-      text =
+      let (comparison, exit) = try results.compare(
+        with: ResultSet([name], console), arguments, console)
+      let text =
         form == "json"
         ? comparison.json(exit: Int(exit.rawValue)) + "\n"
         : comparison.renderText(of: results.name, against: name)
-    } else if form == "json" {
-      text = RunJSONDocument([report], exit: Int(exit.rawValue)).json(command: "report") + "\n"
-    } else if !report.isMet {
-      console.writeErrorLine("\(report.scenario): \(report.conclusion)")
+      try deliver(text, orPage: "")
+      return exit
     }
-    try deliver(text, orPage: results.makeHTMLReport(program.systems).html)
-    return exit
-  }
-
-  private func report(_ hunts: [StoredHunt], as form: String) throws(RunFailure) -> ExitCode {
-    let document = HuntDocument(hunts)
-    let exit = hunts.reduce(ExitCode.met) { $0.combined(with: ExitCode($1.record.state.report)) }
-    let text: String? =
-      switch arguments.has(.compare) ? "" : form {
-      case "html": nil
-      case "markdown": document.markdown
-      case "junit": document.junit
-      case "json": document.json.output(of: "report", exit: exit.rawValue) + "\n"
-      default: throw RunFailure.huntWithoutFigures(hunts[0])
-      }
-    try deliver(text, orPage: document.html)
-    return exit
+    let document = results.document
+    let text =
+      form == "json" ? document.json + "\n" : ExportFormat(rawValue: form).map(document.render)
+    if results.exit != .met, text == nil || arguments.has(.out) {
+      console.writeErrorLine(document.results[0].verdict)
+    }
+    try deliver(text, orPage: document.html(with: results.fullReport(program.systems)))
+    return results.exit
   }
 
   /// Prints the text or writes it to `--out`. Without a text, it writes the page.
@@ -90,67 +75,9 @@ extension Invocation {
   }
 }
 
-/// Results read from their folders.
-private struct LoadedResults {
-  private var runs: [ResultTree.MergedRun] = []
-  /// Either these or the runs are empty.
-  private(set) var hunts: [StoredHunt] = []
-  let name: String
-
-  init(_ roots: [String], _ console: any Console) throws(RunFailure) {
-    name = roots.joined(separator: " ")
-    // Treat a plan file as its folder, because `results/<scenario>/*` matches it.
-    for root in roots.map({
-      $0.hasSuffix(RunPlan.suffix) ? Path.join(Path.parent(of: $0), ".") : $0
-    }) {
-      let named = Path.join(ParsedArguments.defaultResultsFolder, FileName.percentEncoded(root))
-      let isName = FileSystem.kind(of: root) == nil && FileSystem.kind(of: named) == .folder
-      let tree = ResultTree(isName ? named : root, console)
-      let hunted = try tree.hunts(isLatestOnly: isName)
-      hunts += hunted
-      if !hunted.isEmpty { continue }
-      let found = try tree.mergedRuns(
-        console, isLatestOnly: isName)
-      if found.allSatisfy(\.report.cases.isEmpty) {
-        throw .storedResultError(
-          root, "there is no result of 'run' here",
-          hint: "name a folder such as results/<scenario>; 'check' writes its report.html itself")
-      }
-      for run in found { run.add(to: &runs) }
-    }
-    if let hunt = hunts.first, !runs.isEmpty {
-      throw .storedResultError(
-        hunt.path, "a report has either hunts or runs", hint: "make two reports")
-    }
-    for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
-      console.writeErrorLine(
-        "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
-      )
-    }
-  }
-
-  /// All cases in one report. With several runs, each case name gets a prefix.
-  var report: RunReport {
-    if runs.count == 1 { return runs[0].report }
-    var whole = runs[0].report
-    (whole.cases, whole.canaries, whole.missing, whole.settings, whole.about) = ([], [], [], [], "")
-    whole.scaling = []
-    whole.scenario = Set(runs.map(\.report.scenario)).sorted().joined(separator: ", ")
-    for (var run, folder) in runs.map({ ($0.report, $0.path) }) {
-      let label =
-        (runs.count { $0.report.scenario == run.scenario } > 1 ? folder : run.scenario) + ": "
-      for index in run.cases.indices { run.cases[index].name = label + run.cases[index].name }
-      for index in run.canaries.indices {
-        run.canaries[index].caseName = label + run.canaries[index].caseName
-      }
-      for index in run.scaling.indices { run.scaling[index].name = label + run.scaling[index].name }
-      run.missing = run.missing.map { label + $0 }
-      whole.append(run)
-    }
-    return whole
-  }
-
-  func makeHTMLReport(_ systems: Registry<SystemEntry>) -> FullReport {
+extension ResultSet {
+  fileprivate func fullReport(_ systems: Registry<SystemEntry>) -> FullReport? {
+    guard let report = document.run else { return nil }
     var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
     for run in runs {
       var plan = run.plan
@@ -171,11 +98,32 @@ private struct LoadedResults {
     return FullReport(report, commands: commands, diagrams: diagrams)
   }
 
-  func compare(with baseline: LoadedResults, _ arguments: ParsedArguments, _ console: any Console)
+  /// The figures to compare.
+  ///
+  /// - Throws: Unless there is a run, and only one of each scenario.
+  private func comparedRun() throws(RunFailure) -> RunReport {
+    for run in runs {
+      let paths = runs.filter { $0.report.scenario == run.report.scenario }.map(\.path)
+      guard paths.count > 1 else { continue }
+      throw .storedResultError(
+        name, "there are \(paths.count) different runs of '\(run.report.scenario)' here",
+        hint: "name the folders of one; they begin with "
+          + paths.prefix(4).joined(separator: " and "))
+    }
+    guard let run = document.run else {
+      throw .storedResultError(
+        name, "there is no result of 'run' here", hint: "only runs have figures to compare")
+    }
+    return run
+  }
+
+  fileprivate func compare(
+    with baseline: Self, _ arguments: ParsedArguments, _ console: any Console
+  )
     throws(RunFailure) -> (BaselineComparison, ExitCode)
   {
-    if let hunt = baseline.hunts.first { throw .huntWithoutFigures(hunt) }
-    var (ours, theirs) = (report, baseline.report)
+    var ours = try comparedRun()
+    var theirs = try baseline.comparedRun()
     guard ours.scenario == theirs.scenario else {
       throw .storedResultError(
         baseline.name,
@@ -199,7 +147,17 @@ private struct LoadedResults {
     let exit: ExitCode =
       comparison.answer == .slower
       ? .unmet : [.tooFewSeeds, .undecided].contains(comparison.answer) ? .inconclusive : .met
-    if let (status, reason) = Self.nonLatencyFailure(to: ours, against: theirs) {
+    let doubts: [(exit: ExitCode, reason: String)] = [
+      (self.exit, "The result has not passed: \(document.results[0].verdict)."),
+      Self.lostVerdict(in: ours, against: theirs),
+      (
+        baseline.exit == .met ? .met : .inconclusive,
+        "The baseline has not passed: \(baseline.document.results[0].verdict)."
+      ),
+    ]
+    let status = doubts.reduce(ExitCode.met) { $0.combined(with: $1.exit) }
+    if status != .met {
+      let reason = doubts.filter { $0.exit != .met }.map(\.reason).joined(separator: " ")
       let word =
         status != .inconclusive
         ? "failed" : exit == .unmet ? comparison.answer.rawValue : "undecided"
@@ -219,11 +177,11 @@ private struct LoadedResults {
     return (comparison, exit)
   }
 
-  /// Returns a failure or a missing result that overrides the comparison of latencies.
-  private static func nonLatencyFailure(to ours: RunReport, against theirs: RunReport) -> (
-    ExitCode, String
-  )? {
-    var doubt = theirs.isMet ? nil : "The baseline is \(theirs.conclusion)."
+  /// Returns a property or a case that holds only in the baseline; `.met` if there is none.
+  private static func lostVerdict(in ours: RunReport, against theirs: RunReport) -> (
+    exit: ExitCode, reason: String
+  ) {
+    var doubt: String?
     for old in theirs.cases {
       guard let new = ours.cases.first(where: { $0.name == old.name }),
         old.samples.isEmpty || !new.samples.isEmpty
@@ -235,21 +193,10 @@ private struct LoadedResults {
         let verdict = new.properties.first { $0.name == property.name }?.verdict
         let change =
           "\(property.name) holds in the baseline, but is \(verdict?.rawValue ?? "not checked") in case '\(new.name)'."
-        if verdict == .violated || verdict == .presumablyViolated {
-          return (ExitCode(ours).combined(with: .unmet), change)
-        }
+        if verdict == .violated || verdict == .presumablyViolated { return (.unmet, change) }
         if verdict == nil || verdict == .inconclusive { doubt = change }
       }
     }
-    if !ours.isMet { return (ExitCode(ours), "The result is \(ours.conclusion).") }
-    return doubt.map { (.inconclusive, $0) }
-  }
-}
-
-extension RunFailure {
-  fileprivate static func huntWithoutFigures(_ hunt: StoredHunt) -> Self {
-    .storedResultError(
-      hunt.path, "a hunt has no figures to export or to compare",
-      hint: "its formats are html, markdown, junit and json")
+    return (doubt == nil ? .met : .inconclusive, doubt ?? "")
   }
 }

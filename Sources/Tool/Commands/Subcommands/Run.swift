@@ -127,7 +127,9 @@ struct RunCommand {
       console.writeErrorLine(
         "note: if you have fixed \(run.input.path), write 'known: false' there")
     }
-    if let failure = report.childFailure { printAndRecordFailure(.trap(failure)) }
+    if let failure = report.childFailure {
+      diagnostics += RunFailure.trap(failure).writeDiagnostics(console).diagnostics
+    }
     try run.writeResultFolders(report)
     for export in run.exports where !report.isInterrupted {
       try export.write()
@@ -143,7 +145,7 @@ struct RunCommand {
   }
 
   private mutating func printAndRecordFailure(_ error: RunFailure) {
-    let failure = error.writeDiagnostics(console)
+    let failure = error.record(arguments, console)
     exit = exit.combined(with: failure.exit)
     diagnostics += failure.diagnostics
   }

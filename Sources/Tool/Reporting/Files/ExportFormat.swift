@@ -1,6 +1,5 @@
 import Determinism
-public import Outcomes
-import TemporalLogic
+import Outcomes
 
 /// The output formats of `report --format`.
 public enum ExportFormat: String, CaseIterable, Sendable {
@@ -14,63 +13,18 @@ public enum ExportFormat: String, CaseIterable, Sendable {
   case junit
   /// An HdrHistogram log, in microseconds.
   case hlog
-
-  /// Renders `report` in this format.
-  public func render(_ report: RunReport) -> String {
-    switch self {
-    case .csv: return MetricsCSV.render(report)
-    case .jsonl:
-      return report.cases.map { item in
-        let status: JSONObject = ["met": item.isMet, "complete": report.isComplete]
-        return (["scenario": report.scenario] + item.json + status).jsonText() + "\n"
-      }.joined()
-    case .markdown:
-      return FullReport(report).markdown
-    case .junit:
-      var suites = report.cases.map { Self.junitSuite($0, of: report) }
-      let fits = report.scaling.map { ($0.title, $0.status == .met ? nil : $0.sentence) }
-      if !fits.isEmpty { suites.append(JUnitSuite(report.scenario + ".scaling", fits)) }
-      if !report.isMet {
-        let missing = report.missing.map { ($0, "planned, but there is no result" as String?) }
-        suites.append(JUnitSuite(report.scenario, [("status", report.conclusion)] + missing))
-      }
-      return suites.xml
-    case .hlog: return HistogramLog.render(report)
-    }
-  }
-
-  private static func junitSuite(_ item: CaseReport, of report: RunReport) -> JUnitSuite {
-    var tests: [(name: String, failure: String?)] = item.properties.map {
-      ($0.name, $0.isExpected ? nil : "\($0.verdictSentence(runs: item.runs)) \($0.replay ?? "")")
-    }
-    tests += item.figures.map {
-      ($0.name, $0.isMet ? nil : "\($0.valueText), expected \($0.expectedText)")
-    }
-    tests += item.paper.map { ("paper \($0.figure.name)", $0.check.isMet ? nil : $0.sentence) }
-    tests += item.gaps.map { ($0.subject, $0.reason) }
-    tests += item.traps.map { ("seed \($0.seed)", "\($0). \($0.replay)") }
-    tests += report.canaries.filter { $0.caseName == item.name }.map {
-      ("canary \($0.overrides)", $0.isCaught ? nil : "not caught")
-    }
-    if item.agreesWithRealSignatures == false {
-      tests.append(("real signatures", "they give other verdicts"))
-    }
-    let bounds = [describeSpins(at: item.measured.spinPlaces), [item].progressText]
-    let note = bounds.filter { !$0.isEmpty }.joined(separator: ". ")
-    return JUnitSuite("\(report.scenario).\(item.name)", tests, note: note)
-  }
-
 }
 
 /// HdrHistogram's log format 1.3, with histograms in encoding V2.
 enum HistogramLog {
   /// Renders one line per case and stage, tagged `case/stage`. The end-to-end latency is also
   /// written without a tag.
-  static func render(_ report: RunReport) -> String {
+  static func render(_ cases: [CaseReport], comments: [String]) -> String {
     var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
+    for comment in comments { text += "#[\(Text.printable(comment))]\n" }
     text +=
       "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
-    for item in report.cases {
+    for item in cases {
       for latency in item.latencies + item.details where !latency.all.isEmpty {
         let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
           NumberFormat.milliTo3Decimals($0).filter { $0 != "," }

@@ -6,9 +6,9 @@ enum MetricsCSV {
   ///
   /// Values are integers, or empty if not measured. The last four columns are empty if the figure
   /// has no expectation.
-  static func render(_ report: RunReport) -> String {
+  static func render(_ cases: [CaseReport]) -> String {
     var text = line(["case", "figure", "unit", "value", "bound", "expected", "tolerance", "met"])
-    for item in report.cases {
+    for item in cases {
       let names = item.figureNames
       for name in names + item.figures.map(\.name).filter({ !names.contains($0) }) {
         text += line(csvRowForMetric(name, item))
@@ -27,6 +27,11 @@ enum MetricsCSV {
       expected.limit.relationName, String(expected.limit.expected),
       String(expected.limit.tolerance), String(expected.isMet),
     ]
+  }
+
+  /// The row of a result that has not passed. Its figure is the exit code, which should be 0.
+  static func line(ofExit exit: Int32, name: String) -> String {
+    line([name, "exit", "count", String(exit), "equal", "0", "0", "false"])
   }
 
   /// Formats a row as in RFC 4180, but with an LF line ending.

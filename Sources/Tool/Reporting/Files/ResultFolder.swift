@@ -92,7 +92,7 @@ public struct ResultFolder: Sendable {
     var files = [
       File("result.json", document.json(command: "run", isPretty: true)),
       File("report.txt", FullReport(report).text),
-      File("figures.csv", MetricsCSV.render(report)),
+      File("figures.csv", MetricsCSV.render(report.cases)),
       File(Self.recordFile, record),
     ]
     if let page { files.append(File("report.html", page.html)) }
@@ -126,6 +126,12 @@ public struct ResultFolder: Sendable {
         File("report.txt", document.text),
         File("report.html", document.html(command: ShellQuoting.commandLine(settings.command))),
       ])
+  }
+
+  /// Creates the folder for a result of `capacity`.
+  package init(_ report: CapacityReport, exit: Int32, at path: String, settings: RunSettings) {
+    let json = report.json.output(of: "capacity", exit: exit) + "\n"
+    self.init(path, settings, [File("result.json", json), File("report.txt", report.text)])
   }
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {

@@ -1,26 +1,25 @@
-package import Outcomes
+import Outcomes
 import TemporalLogic
 
 /// The results of one or more hunts, in the formats of `report`.
-package struct HuntDocument: HasRequirements {
+package struct HuntDocument {
   private let hunts: [(report: HuntReport, command: String)]
 
   /// - Parameter hunts: Each report, with the command that repeats its hunt.
   package init(_ hunts: [(report: HuntReport, command: String)]) { self.hunts = hunts }
 
-  package var requirements: [Requirement] { hunts.flatMap(\.report.requirements) }
+  var reports: [HuntReport] { hunts.map(\.report) }
 
-  private var blocks: [Block] {
+  /// - Parameter isFirst: Whether no other report on the page has the same chapters.
+  func blocks(isFirst: Bool) -> [Block] {
     hunts.enumerated().flatMap {
       HuntSummary($1.report, isVerbose: true).document(
-        command: $1.command, id: $0 == 0 ? "" : "\($0)")
+        command: $1.command, id: isFirst && $0 == 0 ? "" : "\($0)")
     }
   }
 
-  package var markdown: String { blocks.markdown }
-
   package var html: String {
-    blocks.html(
+    blocks(isFirst: true).html(
       title: "A hunt in " + hunts.map(\.report.scenario).withoutDuplicates.joined(separator: ", "))
   }
 
@@ -28,26 +27,26 @@ package struct HuntDocument: HasRequirements {
   package var json: JSONObject {
     hunts.count == 1 ? hunts[0].report.json : ["hunts": hunts.map(\.report.json)]
   }
+}
 
-  /// A test for each bug. It keeps its name from night to night, and a known bug is skipped.
-  package var junit: String {
-    hunts.map { report, command in
-      let (summary, rows) = (HuntSummary(report, isVerbose: true), BugTable(report).rows)
-      func test(_ row: BugTable.Row) -> (String, String?) {
-        let failure = row.bug.map {
-          "\(row.status.rawValue): \($0.verdict.statement(about: $0.property)): "
-            + "\($0.explanation.firstLine). \($0.replay ?? "")"
-        }
-        return ("\(row.title) with \(row.needsText)", failure)
-      }
-      let gaps = report.unchecked.map(\.reason).joined(separator: "; ")
-      let tests =
-        rows.filter { $0.status != .known }.map(test) + [
-          ("the hunt is complete", gaps.isEmpty ? nil : gaps)
-        ]
-      var suite = JUnitSuite("hunt " + summary.subject, tests, note: "\(summary.gist). \(command)")
-      suite.skipped = rows.filter { $0.status == .known }.map(test).map { ($0, $1 ?? "") }
-      return suite
-    }.xml
+extension HuntReport {
+  /// A test for each bug, and one for everything else. A known bug is skipped.
+  func junitSuite(named name: String, command: String, exit: Int32) -> JUnitSuite {
+    let bugs = BugTable(self).rows.map { row -> JUnitSuite.Test in
+      let name = "\(row.title) with \(row.needsText)"
+      guard let bug = row.bug else { return (name, .passed) }
+      let message =
+        "\(row.status.rawValue): \(bug.verdict.statement(about: bug.property)): "
+        + "\(bug.explanation.firstLine). \(bug.replay ?? "")"
+      return (name, row.status == .known ? .skipped(message) : .failed(message))
+    }
+    var doubts = unchecked.map(\.reason)
+    if doubts.isEmpty, exit != 0, !bugs.contains(where: \.status.isFailed) {
+      doubts = ["its exit code is \(exit)"]
+    }
+    let rest: JUnitSuite.Status = doubts.isEmpty ? .passed : .failed(doubts.joined(separator: "; "))
+    return JUnitSuite(
+      name: name, tests: bugs + [("the hunt is complete", rest)],
+      note: "\(HuntSummary(self, isVerbose: true).gist). \(command)")
   }
 }

@@ -38,7 +38,7 @@ public struct RunJSONDocument: Sendable {
 }
 
 extension RunReport {
-  fileprivate func json(isMet: Bool) -> JSONObject {
+  func json(isMet: Bool) -> JSONObject {
     let seeds: JSONObject = [
       "from": seeds.first, "to": seeds.last, "count": runs, "verified": verified,
       "mismatches": mismatches, "further": furtherSeeds.unlessNil,

@@ -33,14 +33,14 @@ public struct FullReport {
   public var html: String { byTopic.html(title: report.subject) }
 
   /// Only the parts about all cases, which suit a comment on a pull request.
-  var markdown: String {
+  var briefBlocks: [Block] {
     let headlines = report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
     let title = Block.title("\(report.scenario): \(report.conclusion)")
     let spins = describeSpins(at: report.cases.flatMap(\.measured.spinPlaces))
     let bounds = [("held back", spins), ("progress", report.cases.progressText)]
     let overview =
       [report.cases.overview()] + bounds.filter { !$1.isEmpty }.map { Block.row($0, $1) }
-    return ([title] + headlines + overview + paperFigures).markdown
+    return [title] + headlines + overview + paperFigures
   }
 
   @Blocks private var byCase: [Block] {
@@ -55,7 +55,7 @@ public struct FullReport {
     Block.chapter("again", "Reproduce") { provenance }
   }
 
-  @Blocks private var byTopic: [Block] {
+  @Blocks var byTopic: [Block] {
     // With fewer cases, the chapter on latency shows these plots. A sweep has its own plot.
     let hasTimelines =
       cases.count > 4 && SweepPlot(report.cases) == nil && SystemComparison(report.cases) == nil

@@ -42,7 +42,7 @@ public struct RunSummary: Sendable {
     }
     return report.cases.count > 1
       ? "each case ends as the scenario expects"
-      : report.furtherSeeds != nil
+      : report.showsKnownBug
         ? "it still shows its bug, which is marked as known"
         : "it shows the failure that the scenario expects"
   }

@@ -39,6 +39,6 @@ package struct SuiteSummary {
 
   private static func result(of report: RunReport) -> String {
     guard report.isMet else { return report.outcome.word }
-    return report.furtherSeeds != nil && report.cases[0].mainFailure != nil ? "known" : "passed"
+    return report.showsKnownBug ? "known" : "passed"
   }
 }

@@ -188,7 +188,7 @@ extension CaseReport {
 
   /// The violated or stalled property that reports name first.
   package var mainFailure: PropertySummary? {
-    notable.first { [.violated, .presumablyViolated].contains($0.verdict) }
+    notable.first(where: \.hasFailed)
   }
 
   /// The case's failures and violations, most important first, each with its replay command.

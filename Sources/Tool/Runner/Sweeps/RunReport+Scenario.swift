@@ -58,6 +58,7 @@ extension RunReport {
       variant: variants.joined(separator: ", "), crypto: input.cryptoMode(of: scenario).rawValue,
       seeds: seeds, cases: cases)
     about = scenario.about
+    furtherSeeds = input.furtherSeeds
     settings = input.settings.filter { $0.key != "variant" }.map(\.argument)
     for item in cases { addScalingPoints(of: item, input) }
   }

@@ -34,7 +34,6 @@ package struct ScenarioSweep {
   /// Runs the scenario. If shards have already run its seeds, pass their totals, one per case.
   package func runAllCases(shardTotals: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
     var report = RunReport(input, seeds, [])
-    report.furtherSeeds = input.furtherSeeds
     for (index, scenarioCase) in input.cases.enumerated() {
       let sum =
         if let shardTotals { shardTotals[index] } else { try runSeeds(seeds, of: scenarioCase) }

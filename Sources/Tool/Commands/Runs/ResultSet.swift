@@ -1,0 +1,131 @@
+import NocturneKit
+import Host
+import Outcomes
+import Reporting
+import Runner
+
+/// All results under the operands of `report`.
+struct ResultSet {
+  let name: String
+  private(set) var runs: [ResultTree.MergedRun] = []
+  let document: ResultsDocument
+
+  /// - Throws: If an operand has no result, or a damaged one.
+  init(_ roots: [String], _ console: any Console) throws(RunFailure) {
+    name = roots.joined(separator: " ")
+    var others: [StoredResult] = []
+    for root in roots {
+      let tree = ResultTree(Self.folder(of: root), console)
+      if let damaged = tree.entries.first(where: \.isDamaged) {
+        throw .damagedResultError(damaged.path)
+      }
+      if tree.entries.isEmpty {
+        throw .storedResultError(
+          root, "there is no result here", hint: "name a folder such as results/<scenario>")
+      }
+      for run in tree.mergedRuns(console) { run.add(to: &runs) }
+      others += tree.entries
+      if FileSystem.kind(of: root) == nil { others += UnfinishedCommand.all(ofScenario: root) }
+    }
+    for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
+      console.writeErrorLine(
+        "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
+      )
+    }
+    // Two operands may lead to the same result.
+    var seen: Set<String> = []
+    var results = runs.map {
+      ReportedResult($0.report, at: $0.path, exit: ExitCode($0.report).rawValue)
+    }
+    for entry in others.withoutMergedShards
+    where seen.insert(entry.digest ?? entry.resultJSON).inserted {
+      if let result = entry.reported { results.append(result) }
+    }
+    if results.isEmpty { throw .damagedResultError(roots[0]) }
+    document = ResultsDocument(
+      ExitCode.allCases.reversed().flatMap { exit in results.filter { $0.exit == exit.rawValue } })
+  }
+
+  /// The exit code of the worst result.
+  var exit: ExitCode { ExitCode(rawValue: document.results[0].exit) ?? .internalFault }
+
+  private static func folder(of operand: String) -> String {
+    // `results/<scenario>/*` matches a plan file too.
+    if [RunPlan.suffix, UnfinishedCommand.suffix].contains(where: operand.hasSuffix) {
+      return Path.join(Path.parent(of: operand), ".")
+    }
+    let named = Path.join(ParsedArguments.defaultResultsFolder, FileName.percentEncoded(operand))
+    let isName = FileSystem.kind(of: operand) == nil && FileSystem.kind(of: named) == .folder
+    return isName ? named : operand
+  }
+}
+
+extension StoredResult {
+  /// The fields that name a result without a record.
+  private struct Subject: Decodable {
+    let command, scenario, model, variant, `case`, error: String?
+  }
+
+  /// Nil for the cases and plans of `run`, which count together.
+  fileprivate var reported: ReportedResult? {
+    if let hunt {
+      var report = hunt.record.state.report
+      if isShard { report.gaps.append(Requirement("the shards", uncheckedBecause: Self.unmerged)) }
+      return ReportedResult(
+        report, command: ShellQuoting.commandLine(hunt.record.command), at: path,
+        exit: exit.rawValue)
+    }
+    if let record, case .shard(let shard) = record.content {
+      let text = "Shard \(shard.part.text): \(Self.unmerged). " + (shard.failure ?? "")
+      return ReportedResult(
+        name: ReportedResult.name(of: record.plan.outline), text: text, at: path,
+        exit: exit.rawValue)
+    }
+    guard record == nil else { return nil }
+    let fields = decodeResult(as: Subject.self)
+    let subject = [fields?.scenario, fields?.model, fields?.variant, fields?.case]
+    return ReportedResult(
+      name: "\(fields?.command ?? "") " + subject.compactMap(\.self).joined(separator: ", "),
+      text: fields?.error ?? readTextFile("report.txt"), at: path, exit: exit.rawValue)
+  }
+
+  private static let unmerged = "the shards are not merged"
+
+  var isShard: Bool {
+    if case .shard? = record?.content { true } else { hunt?.record.part != nil }
+  }
+
+  /// The exit code of its command. A shard never passes, because only `merge` gives the verdicts.
+  var exit: ExitCode {
+    if isDamaged { return .badInput }
+    struct Status: Decodable { let exit: Int32 }
+    let own: ExitCode =
+      switch record?.content {
+      case .result(let report)?: ExitCode(report)
+      case .hunt(let hunt)?: ExitCode(hunt.state.report)
+      case .shard(let shard)?: shard.exit
+      case .plan?: .met
+      case nil: decodeResult(as: Status.self).flatMap { ExitCode(rawValue: $0.exit) } ?? .badInput
+      }
+    return isShard ? own.combined(with: .inconclusive) : own
+  }
+
+  /// A key that a sweep or a hunt has in common with its shards.
+  fileprivate var shardKey: [String]? {
+    if let hunt { return [hunt.key] }
+    guard let plan = record?.plan, isShard || report != nil else { return nil }
+    return plan.identity + [plan.name]
+  }
+}
+
+extension [StoredResult] {
+  /// Leaves out the shards whose whole result is here. A failed shard needs a failed result.
+  var withoutMergedShards: Self {
+    let wholes = filter { !$0.isShard }.compactMap { item in item.shardKey.map { ($0, item.exit) } }
+    let exits = Dictionary(wholes) { $0.combined(with: $1) }
+    return filter { item in
+      guard item.isShard, let key = item.shardKey, let whole = exits[key] else { return true }
+      return item.exit != .inconclusive && (whole == .met || whole == .inconclusive)
+    }
+  }
+}

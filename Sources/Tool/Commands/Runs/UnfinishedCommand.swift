@@ -1,0 +1,60 @@
+import Host
+import Reporting
+import Runner
+
+/// A file among the results that stands for a command until it has ended without an error.
+///
+/// A broken scenario, a program that does not start and a kill leave no result. Without this file,
+/// `report` would see only the other results, and pass.
+struct UnfinishedCommand {
+  static let suffix = ".unfinished"
+
+  private let command: String
+  private let operands: String
+  private let path: String
+
+  /// Returns nil if the command leaves no results.
+  init?(_ arguments: ParsedArguments) {
+    // No later command would replace the file of a mistyped name.
+    let found = arguments.operands.filter {
+      FileSystem.kind(of: $0) != nil || ScenarioLocator.resolvePath($0) != nil
+    }
+    guard [.run, .hunt, .check, .capacity, .merge].contains(arguments.command), !found.isEmpty,
+      ![Option.emit, .explore, .graph].contains(where: arguments.has)
+    else { return nil }
+    command = arguments.command.rawValue
+    operands = found.joined(separator: " ")
+    let parts = found.flatMap { $0.split(separator: "/") }.filter { $0 != "." }.map(String.init)
+    let name = FileName.percentEncoded(([command] + parts).joined(separator: ","))
+    path = Path.join(arguments.resultsFolder, name + Self.suffix)
+  }
+
+  /// The files in the default folder that are about a scenario's file of this name.
+  static func all(ofScenario name: String) -> [StoredResult] {
+    struct Fields: Decodable { let scenario: String }
+    let root = ParsedArguments.defaultResultsFolder
+    let files = ((try? FileSystem.entryNames(in: root)) ?? []).filter { $0.hasSuffix(suffix) }
+    return files.map { StoredResult(Path.join(root, $0)) }.filter { file in
+      let words = file.decodeResult(as: Fields.self)?.scenario.split { $0 == " " || $0 == "/" }
+      return words?.contains { $0 == name || $0 == name + ScenarioLocator.suffix } == true
+    }
+  }
+
+  func begin() { write(beginning) }
+
+  /// Records an error, which stays until the same command runs on the same files again.
+  func fail(_ error: String, _ exit: ExitCode) { write(text(exit, error.firstLine)) }
+
+  func end() {
+    if StoredResult(path).resultJSON == beginning { try? FileSystem.remove(path) }
+  }
+
+  private var beginning: String { text(.inconclusive, "It was killed, or is still running.") }
+
+  private func text(_ exit: ExitCode, _ error: String) -> String {
+    (["scenario": operands, "error": error] as JSONObject).output(of: command, exit: exit.rawValue)
+  }
+
+  /// A command that cannot write here says so itself, when it writes its results.
+  private func write(_ text: String) { try? AtomicFile.write(text, to: path) }
+}
