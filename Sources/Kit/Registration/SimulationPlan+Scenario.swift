@@ -92,7 +92,7 @@ extension SimulationPlan {
   /// Renumbers the store faults from the schema's order of stores to the cluster's.
   private static func storeFaults(_ scenario: Scenario, stores: [String]) -> [StoreFault] {
     stores.enumerated().flatMap { position, name in
-      (scenario.stores.first { $0.name == name }?.value.faults ?? []).map {
+      scenario.faults(ofStore: name).map {
         var fault = $0
         fault.store = StoreID(UInt8(position))
         return fault

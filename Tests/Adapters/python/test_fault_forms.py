@@ -30,6 +30,43 @@ TIMED = {
 FIELDS = "n: 3\nduration: 1 s\nsettle: 4\nlinks: {default: {delay: 5 ms}}\n"
 CRASH_MODEL = 'fault_model="crash"'
 
+# Replica 0 pays once, at 100 ms. Replica 1 fails if the payment is missing, or comes twice.
+TILL = """
+    def on_start(self, ctx):
+        self.paid = 0
+        if ctx.me == 0: ctx.set_timer("pay", 100 * MS)
+        if ctx.me == 1 and ctx.now == 0: ctx.emit("blink", 0)
+        if ctx.me == 1: ctx.set_timer("count", 300 * MS)
+    @timer("pay")
+    def pay(self, ctx, key): ctx.send(1, "PAY")
+    @message("PAY")
+    def on_pay(self, ctx, sender, body): self.paid += 1
+    @timer("count")
+    def count(self, ctx, key): ctx.emit("bad" if self.paid == %d else "good")
+"""
+WINDOW = "since: 50 ms, until: 900 ms"
+LATE = "reorder: {chance: 100 %, by: 1 s}"
+# For each need, the payments at which the till fails, and some ways to write the fault.
+# Most link rules have a further effect, which the failure does not need.
+NEEDS = {
+    "a duplicate": (2, [
+        "links: {default: {duplicate: 100 %, loss: 0.001 %}}",
+        f"links: {{storm: {{{WINDOW}, duplicate: 100 %, loss: 0.001 %}}}}",
+        "links: {storm: {until: 200 ms, duplicate: 100 %, hold: true}}",
+    ]),
+    "a lost or late message": (0, [
+        "links: {default: {loss: 100 %, duplicate: 50 %}}",
+        f"links: {{storm: {{{WINDOW}, duplicate: 50 %, {LATE}}}}}",
+        f"links: {{storm: {{{WINDOW}, duplicate: 50 %, hold: true}}}}",
+        "partitions: [{sides: [replica 0, replica 1], until: 900 ms}]",
+        "triggers: [{fact: blink, fault: isolate, for: 900 ms}]",
+    ]),
+    "a restart": (0, [
+        "crashes: [{node: replica 1, at: 150 ms, restart: 160 ms}]",
+        "triggers: [{fact: blink, fault: crash, delay: 150 ms, for: 10 ms}]",
+    ]),
+}  # fmt: skip
+
 # No replica stores the secret. One that restarts gets it back from both peers.
 DISKLESS = """
     def on_start(self, ctx):
@@ -77,6 +114,15 @@ class FaultFormTests(test_verdicts.NodeTest):
                     healed = "formulas.P='G (healed -> F good)'"
                     hunt = ("hunt", "n.yaml", "--runs", "1", "--budget", "1")
                     self.text(int(is_stuck), *hunt, "--set", healed)
+
+    def test_each_way_to_write_a_fault_gives_the_same_needs(self):
+        fields = 'n: 2\nduration: 1 s\nformulas: {P: "G !bad"}\n'
+        for need, (payments, forms) in NEEDS.items():
+            for form in forms:
+                with self.subTest(form=form):
+                    self.write(TILL % payments, fields + form, CRASH_MODEL)
+                    text = self.text(1, "hunt", "n.yaml", "--runs", "1", "--budget", "1")
+                    self.assertIn(f"This run needs {need}.", text)
 
     def test_a_fault_that_the_liveness_phase_prevents_is_not_checked(self):
         fields = FIELDS + 'formulas: {P: "F good"}\nliveness: {after: 20 ms, survivors: true}\n'

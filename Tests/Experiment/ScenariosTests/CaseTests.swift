@@ -155,7 +155,7 @@ struct CaseTests {
         CommandLineOverride(key: "stores.wal.delay", value: "$x"),
       ])
     let scenario = try #require(file.cases.first?.scenario, "\(file.diagnostics.rendered)")
-    #expect(scenario.crashes[0].from == .seconds(2))
+    #expect(scenario[field: "crashes"][0].from == .seconds(2))
     #expect(scenario.costs.first { $0.name == "hash.3p" }?.value.nanoseconds == 250)
     #expect(scenario.links[0].delay?.description == "{uniform: [1 ms, 2 ms]}")
     #expect(scenario.expectations.map(\.subject) == ["Agreement", "visible.p50"])

@@ -40,22 +40,22 @@ struct DrawTests {
     var (partitionCount, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
     for seed in 1...1_000 as ClosedRange<UInt64> {
       let scenario = try one.samplingRandomFields(seed: seed).scenario
-      partitionCount += scenario.partitions.count - 1
+      partitionCount += scenario.faultPlan.partitions.count - 1
       let link = scenario.linkProfile(from: NodeID(0), to: NodeID(1))
       losses[Int(link.loss.partsPerBillion / 10_000_000) - 1] += 1
       delays.append(link.delay.quantile(at: 0))
-      let crash = try #require(scenario.crashes.first)
+      let crash = try #require(scenario[field: "crashes"].first)
       victims.append(crash.nodes.count)
       #expect(crash.nodes.allSatisfy { (1...3).contains($0.index) })
       #expect((500_000...1_500_000).contains(crash.from.microseconds))
-      #expect(scenario.partitions.last?.until == .seconds(4))
-      if scenario.partitions.count == 2 {
-        let sides = scenario.partitions[0].sides
+      #expect(scenario.faultPlan.partitions.last?.until == .seconds(4))
+      if scenario.faultPlan.partitions.count == 2 {
+        let sides = scenario.faultPlan.partitions[0].sides
         #expect(sides.count == 2 && sides.allSatisfy { !$0.isEmpty })
         #expect(sides[0].union(sides[1]).count == scenario.nodeCount)
         #expect(sides[0].intersection(sides[1]).isEmpty)
       }
-      pauses += scenario.pauses.count
+      pauses += scenario[field: "pauses"].count
     }
     // Five standard deviations of a thousand draws.
     #expect(abs(partitionCount - 500) < 80)
@@ -103,7 +103,7 @@ struct DrawTests {
     let one = try #require(ScenarioTests.load(Self.swarm, set).cases.first)
     for seed in 1...20 as ClosedRange<UInt64> {
       let drawn = try one.samplingRandomFields(seed: seed)
-      #expect(drawn.scenario.partitions.isEmpty)
+      #expect(drawn.scenario.faultPlan.partitions.isEmpty)
       #expect(
         drawn.scenario.linkProfile(from: NodeID(0), to: NodeID(1)).loss.partsPerBillion
           == 90_000_000)
@@ -194,7 +194,7 @@ struct DrawTests {
     ]
     let file = ScenarioTests.load(Self.swarm, set)
     let scenario = try #require(file.cases.first, "\(file.diagnostics.rendered)").scenario
-    #expect(scenario.crashes.isEmpty)
+    #expect(scenario[field: "crashes"].isEmpty)
     #expect(scenario.linkProfile(from: NodeID(0), to: NodeID(1)).loss == .never)
   }
 }

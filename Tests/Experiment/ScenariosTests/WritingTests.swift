@@ -1,5 +1,6 @@
 import Determinism
 import Diagnostics
+import Faults
 import Testing
 
 @testable import Scenarios
@@ -48,6 +49,30 @@ struct WritingTests {
     }
   }
 
+  @Test("A link rule is one fault for each effect, and keeps its place among the others")
+  func linkRules() throws {
+    let text = """
+      name: d
+      system: ledger
+      n: 4
+      links:
+        storm: {loss: 1 %, duplicate: 50 %, until: 1 s}
+        spared: {to: replica 0, loss: 0 %}
+        jam: {to: replica 1, delay: 9 ms, until: 2 s, hold: true}
+
+      """
+    var scenario = try #require(ScenarioTests.load(text).cases.first).scenario
+    #expect(scenario.faults.map(\.name) == ["storm", "storm", "jam"] && scenario.yaml == text)
+    scenario.faults.remove(at: 1)
+    scenario = try scenario.validated()
+    let links = [0, 2].map { scenario.linkProfile(from: NodeID(3), to: NodeID($0)) }
+    #expect(links.map(\.loss) == [.never, Probability(percent: 1)])
+    #expect(links.map(\.duplicate) == [.never, .never])
+    scenario.faults = []
+    let rest = "{spared: {to: replica 0, loss: 0 %}, jam: {to: replica 1, delay: 9 ms, until: 2 s}}"
+    #expect(scenario.yaml.hasSuffix("links: \(rest)\n"))
+  }
+
   @Test("The order of the fields does not matter")
   func order() throws {
     let lines = [
@@ -66,11 +91,11 @@ struct WritingTests {
   @Test("An edited scenario is refused for the same reasons as a file")
   func validation() throws {
     let edits: [(String, (inout Scenario) -> Void)] = [
-      ("'restart' (1 s) is not after 'at' (1 s)", { $0.crashes[0].until = .seconds(1) }),
+      ("'restart' (1 s) is not after 'at' (1 s)", { $0.faults[0].until = .seconds(1) }),
       ("a quorum of 5 votes cannot be had from 4 replicas", { $0.chosenQuorum = 5 }),
       (
         "replica 0 already on another side",
-        { $0.partitionRules = [PartitionRule(sides: [NodeSet(0..<1), NodeSet(0..<2)])] }
+        { $0.add(Fault(.partition(.init(from: [NodeSet(0..<2)])), of: NodeSet(0..<1))) }
       ),
       (
         "a checkpoint every 7 slots does not divide the window of 64",
@@ -90,10 +115,10 @@ struct WritingTests {
   @Test("After a change of size, the nodes keep their names")
   func resizing() throws {
     var edited = Self.scenario
-    edited.pauses = [Outage(edited.clientNodes, until: .seconds(1))]
+    edited.add(Fault(.pause(), of: edited.clientNodes, until: .seconds(1)))
     edited.cluster.replicas = 2
     #expect(throws: InvalidScenario.self) { try edited.validated() }
-    #expect(try edited.reloaded().pauses[0].nodes == [NodeID(2)])
+    #expect(try edited.reloaded()[field: "pauses"][0].nodes == [NodeID(2)])
     edited.cluster.replicas = 1
     #expect(throws: InvalidScenario.self) { try edited.reloaded() }
   }

@@ -206,9 +206,7 @@ struct HuntTests {
       )
       generator.addFaults(of: recipe)
       let hunted = try generator.edited.validated()
-      var copy = hunted
-      copy.faults = hunted.faults
-      #expect(copy == hunted && hunted.excessFaults().isEmpty, "\(hunted.yaml)")
+      #expect(hunted.excessFaults().isEmpty, "\(hunted.yaml)")
       let edits = ScenarioSimplifications(hunted, property: "Agreement", lacksProgress: false).all
       var shrunk = hunted
       edits[seed % edits.count](&shrunk)

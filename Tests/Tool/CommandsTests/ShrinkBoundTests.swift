@@ -68,7 +68,7 @@ struct ShrinkBoundTests {
     ) {}
     let original = runner.reproduceFailure(try load(Self.endless))
     var late = try #require(original).scenario
-    late.faults[0].start = .at(.seconds(1))
+    late.faults[0].from = .seconds(1)
     let unbounded = runner.reproduceFailure(edited: late, nil)
     runner.bound(by: try #require(original))
     #expect(try #require(unbounded).outcome.record.events > runner.maxEvents)

@@ -37,7 +37,7 @@ struct ShrinkRoundTests {
     edited.keepOnlyFault(nil)
     let scenario = try load(edited.yaml).scenario
     #expect(scenario.faultCount == 0 && scenario.faultPlan.triggers.isEmpty)
-    #expect(scenario.rounds.map { $0.leader?.index } == [1, 2])
+    #expect(scenario.chosenLeaders.map(\.node.index) == [1, 2])
   }
 
   @Test(

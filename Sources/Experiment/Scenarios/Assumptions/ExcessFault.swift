@@ -72,17 +72,17 @@ extension Scenario {
             "drift, whose error grows without bound", .clockError,
             if: drift != 0 && model.clockError != .never),
         ]
-      case .links(let rule): [.init("late messages", .synchrony, if: isSynchronous && rule.holds)]
-      case .byzantine, .messages: []
+      case .link(let effect, _): [excess(of: effect)]
+      case .byzantine: []
       }
-    return (found + fault.messageFaults.map(excess)).compactMap(\.self)
+    return found.compactMap(\.self)
   }
 
-  private func excess(of fault: Fault.MessageFault) -> ExcessFault? {
-    switch fault {
+  private func excess(of effect: Fault.LinkEffect) -> ExcessFault? {
+    switch effect {
     case .loss, .corrupt: .init("lost messages", .reliableLinks, if: faultModel.links == .reliable)
     case .duplicate: .init("duplicated messages", .reliableLinks, if: faultModel.links == .reliable)
-    case .reorder: .init("late messages", .synchrony, if: faultModel.timing == .synchronous)
+    case .reorder, .hold: .init("late messages", .synchrony, if: faultModel.timing == .synchronous)
     }
   }
 
@@ -105,7 +105,7 @@ extension Scenario {
   }
 
   private func separatesCorrectNodes(_ partition: Fault) -> Bool {
-    let (all, start) = (NodeSet(0..<nodeCount), partition.times?.from ?? .zero)
+    let (all, start) = (NodeSet(0..<nodeCount), partition.from)
     // A limit on the nodes that are down can prevent a crash.
     let dead = nodes { $0.stopsForGood && $0.times?.from ?? .never <= start }
       .subtracting(NodeSet(allowances.compactMap(\.down).flatMap(\.nodes)))

@@ -51,6 +51,8 @@ extension RandomFieldPlan {
       && rules.indices.allSatisfy { index in
         let rule = rules[index]
         let holdsDisabled = tree.descendant(rule.path[...])?.containsDisabledField == true
+        // An item of `rounds:` is stored in two parts, so half an edit could lose a field.
+        if rule.path[0] == "rounds", rule.path.count > 2 { return false }
         // The names of client groups are also names of stages.
         return !holdsDisabled && !["clients", "groups"].starts(with: rule.path)
           && !defaults.contains { $0.starts(with: rule.path) || rule.path.starts(with: $0) }

@@ -4,8 +4,8 @@ public import Machine
 
 /// One fault of a scenario, in whichever field the file has written it.
 ///
-/// A crash under `crashes:` and one under `triggers:` differ only in their ``start``. So code that
-/// reads ``Scenario/faults`` treats both alike.
+/// A crash under `crashes:` and one under `triggers:` differ only in their ``trigger``. So code
+/// that reads ``Scenario/faults`` treats both alike.
 public struct Fault: Equatable, Sendable {
   /// The thing that happens to the nodes.
   public enum Effect: Equatable, Sendable {
@@ -13,34 +13,13 @@ public struct Fault: Equatable, Sendable {
     /// A pause of the whole node, or of one of its tasks.
     case pause(task: Int? = nil)
     case partition(Separation)
-    case byzantine([ByzantineGroup.Behaviour])
+    case byzantine([Behaviour])
     /// The values are those of a `StoreFault`.
     case store(StoreFault.Kind, of: StoreID, chance: Probability = .always, by: Ticks = .zero)
     /// The values are those of a `ClockFault`.
     case clock(skew: Int64, drift: Int64 = 0)
-    /// A random fault on the links of the rule ``Fault/name``, for the whole run.
-    case messages(MessageFault)
-    /// Other settings for some links, for a part of the run.
-    case links(LinkRule)
-  }
-
-  /// The start of a fault.
-  public enum Start: Equatable, Sendable {
-    case at(Ticks)
-    /// For a crash that repeats.
-    case every(Ticks, from: Ticks)
-    /// For a crash, a pause or a partition. It hits the one of the nodes that has taken the step.
-    case after(Trigger)
-    /// For a partition of the messages of some rounds.
-    case rounds(ClosedRange<UInt64>)
-  }
-
-  /// The end of a fault. For one that repeats, the first end.
-  public enum End: Equatable, Sendable {
-    case never
-    case at(Ticks)
-    /// The length of a fault that follows a trigger.
-    case after(Ticks)
+    /// A fault of the links from the nodes to these receivers, in the rule ``Fault/name``.
+    case link(LinkEffect, to: NodeSet)
   }
 
   /// The steps that start a fault. The fields are those of a `FaultTrigger`.
@@ -48,6 +27,8 @@ public struct Fault: Equatable, Sendable {
     public var event: FaultTrigger.Event
     public var occurrences: ClosedRange<UInt64>
     public var delay = Ticks.zero
+    /// The time for which the fault then lasts.
+    public var length = Ticks.never
     public var until = Ticks.never
 
     package init(_ event: FaultTrigger.Event, nth: ClosedRange<UInt64> = 1...1) {
@@ -69,19 +50,28 @@ public struct Fault: Equatable, Sendable {
     }
   }
 
-  /// A random fault of single messages.
-  public enum MessageFault: Equatable, Sendable {
+  /// The thing that happens to messages. A chance of 0 is no fault, but a setting of its rule.
+  public enum LinkEffect: Equatable, Sendable {
     case loss(Probability)
     case duplicate(Probability)
-    case corrupt(Probability)
     case reorder(Reordering)
+    case corrupt(Probability)
+    /// The messages wait until the fault ends.
+    case hold
   }
 
   public var effect: Effect
   public var nodes: NodeSet
-  public var start: Start
-  public var end: End
-  /// The name of its rule under `links:` or `clocks:`.
+  /// The first start and end of a fault that has no ``trigger`` and no ``rounds``.
+  public var from = Ticks.zero
+  public var until = Ticks.never
+  /// The time after which a crash repeats.
+  public var period = Ticks.never
+  /// Starts a crash, a pause or a partition, at the one of the nodes that has taken the step.
+  public var trigger: Trigger?
+  /// Limits a partition to the messages of some rounds.
+  public var rounds: ClosedRange<UInt64>?
+  /// The name of its rule under `links:` or `clocks:`, or its index under `rounds:`.
   public var name = ""
 
   /// Creates a fault with fixed times. By default it lasts for the whole run.
@@ -90,70 +80,72 @@ public struct Fault: Equatable, Sendable {
     named name: String = ""
   ) {
     (self.effect, self.nodes, self.name) = (effect, nodes, name)
-    (start, end) = (.at(from), until == .never ? .never : .at(until))
+    self.from = from
+    self.until = until
   }
 
   package init(_ effect: Effect, of nodes: NodeSet, after trigger: Trigger, for length: Ticks) {
-    (self.effect, self.nodes) = (effect, nodes)
-    (start, end) = (.after(trigger), length == .never ? .never : .after(length))
+    self.init(effect, of: nodes)
+    self.trigger = trigger
+    self.trigger?.length = length
   }
 }
 
 extension Fault {
   /// The first start and end; nil if only a run shows them.
   public var times: (from: Ticks, until: Ticks)? {
-    let until = if case .at(let time) = end { time } else { Ticks.never }
-    return switch start {
-    case .at(let from), .every(_, let from): (from, until)
-    case .after, .rounds: nil
-    }
+    trigger == nil && rounds == nil ? (from, until) : nil
   }
 
-  public var trigger: Trigger? {
-    get { if case .after(let trigger) = start { trigger } else { nil } }
-    set { start = newValue.map(Start.after) ?? start }
-  }
-
+  public var isEndless: Bool { trigger?.length ?? until == .never }
   /// Whether it crashes or pauses a node for good. A liveness phase may still bring that back.
-  public var stopsForGood: Bool { end == .never && (effect == .crash || effect == .pause()) }
+  public var stopsForGood: Bool { isEndless && (effect == .crash || effect == .pause()) }
   /// Whether it crashes a node and restarts it.
-  public var restarts: Bool { effect == .crash && end != .never }
+  public var restarts: Bool { effect == .crash && !isEndless }
 
   /// Nil unless it is a partition.
   public var separation: Separation? {
-    if case .partition(let separation) = effect { separation } else { nil }
+    get { if case .partition(let separation) = effect { separation } else { nil } }
+    set { effect = newValue.map(Effect.partition) ?? effect }
   }
 
+  /// Its nodes, and the other sides of a partition.
+  public var sides: [NodeSet] { [nodes] + (separation?.others ?? []) }
+
   /// The task that it pauses, if any.
-  public var task: Int? { if case .pause(let task) = effect { task } else { nil } }
+  public internal(set) var task: Int? {
+    get { if case .pause(let task) = effect { task } else { nil } }
+    set { effect = .pause(task: newValue) }
+  }
 
   /// Empty unless it is Byzantine.
-  public var behaviours: [ByzantineGroup.Behaviour] {
+  public var behaviours: [Behaviour] {
     get { if case .byzantine(let behaviours) = effect { behaviours } else { [] } }
     set { effect = .byzantine(newValue) }
   }
 
-  /// The random faults that it causes on links.
-  public var messageFaults: [MessageFault] {
-    switch effect {
-    case .messages(let fault): [fault]
-    case .links(let rule): rule.messageFaults
-    case .crash, .pause, .partition, .byzantine, .store, .clock: []
-    }
+  /// Nil unless it is a fault of links.
+  public var linkEffect: LinkEffect? {
+    if case .link(let effect, _) = effect { effect } else { nil }
   }
 
   /// The top-level field under which a file has it.
   public var field: String {
-    switch (effect, start) {
-    case (_, .after): "triggers"
-    case (_, .rounds): "rounds"
-    case (.crash, _): "crashes"
-    case (.pause, _): "pauses"
-    case (.partition, _): "partitions"
-    case (.byzantine, _): "byzantine"
-    case (.store, _): "stores"
-    case (.clock, _): "clocks"
-    case (.messages, _), (.links, _): "links"
+    switch effect {
+    case _ where trigger != nil: "triggers"
+    case .crash: "crashes"
+    case .pause: "pauses"
+    case .partition: rounds == nil ? "partitions" : "rounds"
+    case .byzantine: "byzantine"
+    case .store: "stores"
+    case .clock: "clocks"
+    case .link: "links"
     }
   }
+
+  /// Those fields, in the order of a scenario's faults.
+  static let fields = [
+    "byzantine", "stores", "crashes", "pauses", "partitions", "triggers", "rounds", "clocks",
+    "links",
+  ]
 }

@@ -7,51 +7,57 @@ extension Scenario {
   /// The last fixed time at which a fault begins or ends. GST and a liveness phase end faults too.
   package var endOfFaults: Ticks {
     if let liveness { return liveness.after ?? .zero }
-    let times = faults.compactMap(\.times).flatMap { [$0.from, $0.until] } + [gst]
-    return times.filter { $0 != .never }.max() ?? .zero
+    let times =
+      faults.flatMap { [$0.from, $0.until] }
+      + linkRules.flatMap { [$0.value.since, $0.value.until] }
+    return (times + [gst]).filter { $0 != .never }.max() ?? .zero
   }
 
   /// The intervals of the planned faults, sorted by start time and limited in number.
   public var faultWindows: [FaultWindow] {
-    Array(faults.flatMap(windows).sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
+    // A link rule with times has one window, whatever it changes.
+    let ofLinks = linkEntries.map(\.value).filter(\.isTimed).compactMap {
+      window($0.holds ? "hold" : "links", [$0.from, $0.to], from: $0.since, until: $0.until)
+    }
+    let all = faults.flatMap(windows) + ofLinks
+    return Array(all.sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
   }
 
   private func windows(of fault: Fault) -> [FaultWindow] {
-    guard let (from, until) = fault.times, let (kind, others) = kindAndOtherSides(of: fault) else {
-      return []
-    }
-    let sides = [fault.nodes] + others
-    let names = sides.map { groups.compactNodeNames(of: $0).joined(separator: ", ") }
-    var shifts = [Ticks.zero]
-    if case .every(let period, _) = fault.start {
-      shifts = (0..<UInt64(FaultWindow.maxPerRun)).map { period * $0 }
-    }
-    return shifts.compactMap { shift in
-      var until = until + shift
-      // A liveness phase ends the faults of its core and of the clients. The others stay.
-      if let phase = liveness, let start = phase.after, fault.behaviours.isEmpty, until > start {
-        let core = fault.stopsForGood ? revivedNodes : phase.core
-        let touched = sides.count { !$0.intersection(core.union(clientNodes)).isEmpty }
-        until = touched >= min(sides.count, 2) || fault.task != nil ? start : .never
-      }
-      if kind == "partition" || kind == "hold" { until = min(until, gst) }
-      if until >= duration { until = .never }
-      guard from + shift < min(until, duration) else { return nil }
-      return FaultWindow(kind, names.joined(separator: " | "), from: from + shift, until: until)
+    guard fault.times != nil, let kind = kind(of: fault) else { return [] }
+    return (0..<UInt64(fault.period == .never ? 1 : FaultWindow.maxPerRun)).compactMap {
+      let shift = $0 == 0 ? .zero : fault.period * $0
+      return window(
+        kind, fault.sides, from: fault.from + shift, until: fault.until + shift, of: fault)
     }
   }
 
-  private func kindAndOtherSides(of fault: Fault) -> (String, [NodeSet])? {
+  private func window(
+    _ kind: String, _ sides: [NodeSet], from: Ticks, until: Ticks, of fault: Fault? = nil
+  ) -> FaultWindow? {
+    var until = until
+    // A liveness phase ends the faults of its core and of the clients. The others stay.
+    if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
+      let core = fault?.stopsForGood == true ? revivedNodes : phase.core
+      let touched = sides.count { !$0.intersection(core.union(clientNodes)).isEmpty }
+      until = touched >= min(sides.count, 2) || fault?.task != nil ? start : .never
+    }
+    if kind == "partition" || kind == "hold" { until = min(until, gst) }
+    if until >= duration { until = .never }
+    guard from < min(until, duration) else { return nil }
+    let names = sides.map { groups.compactNodeNames(of: $0).joined(separator: ", ") }
+    return FaultWindow(kind, names.joined(separator: " | "), from: from, until: until)
+  }
+
+  private func kind(of fault: Fault) -> String? {
     switch fault.effect {
-    case .crash: ("crash", [])
-    case .pause(let task): (task == nil ? "pause" : "task pause", [])
-    case .partition(let separation): ("partition", separation.others)
-    case .byzantine: ("Byzantine", [])
-    case .store(let kind, let store, _, _):
-      ("\(stores[Int(store.index)].name) \(kind.rawValue)", [])
-    case .clock: ("clock", [])
-    case .links(let rule): (rule.holds ? "hold" : "links", [rule.to])
-    case .messages: nil
+    case .crash: "crash"
+    case .pause(let task): task == nil ? "pause" : "task pause"
+    case .partition: "partition"
+    case .byzantine: "Byzantine"
+    case .store(let kind, let store, _, _): "\(stores[Int(store.index)].name) \(kind.rawValue)"
+    case .clock: "clock"
+    case .link: nil
     }
   }
 }

@@ -11,6 +11,32 @@ extension SystemSchema {
 }
 
 extension FaultTrigger {
+  init(_ fault: Fault) {
+    guard let trigger = fault.trigger else { preconditionFailure("no trigger has \(fault)") }
+    let action: Action =
+      switch fault.effect {
+      case .crash: .crash
+      case .pause: .pause
+      case .partition: .isolate
+      case .byzantine, .store, .clock, .link: preconditionFailure("no trigger has \(fault)")
+      }
+    self.init(action, after: trigger.event, at: fault.nodes, for: trigger.length)
+    (occurrences, delay, until) = (trigger.occurrences, trigger.delay, trigger.until)
+    (task, peers) = (fault.task, fault.separation?.others.first)
+  }
+
+  var asFault: Fault {
+    var trigger = Fault.Trigger(event, nth: occurrences)
+    (trigger.delay, trigger.until) = (delay, until)
+    let effect: Fault.Effect =
+      switch fault {
+      case .crash: .crash
+      case .pause: .pause(task: task)
+      case .isolate: .partition(.init(from: peers.map { [$0] } ?? []))
+      }
+    return Fault(effect, of: nodes, after: trigger, for: duration)
+  }
+
   private static let noEvent = Event.write("")
 
   private var fact: UInt8? {

@@ -10,10 +10,10 @@ public struct LinkRule: Hashable, Sendable {
   public var delay: Delay?
   public var jitter: Delay?
   public var relay: Delay?
-  public var loss: Probability?
-  public var duplicate: Probability?
-  public var reorder: Reordering?
-  public var corrupt: Probability?
+  public internal(set) var loss: Probability?
+  public internal(set) var duplicate: Probability?
+  public internal(set) var reorder: Reordering?
+  public internal(set) var corrupt: Probability?
   /// The link's bandwidth; 0 means unlimited.
   public var bytesPerSecond: UInt64?
   public var isOrdered: Bool?
@@ -21,13 +21,17 @@ public struct LinkRule: Hashable, Sendable {
   public var since = Ticks.zero
   public var until = Ticks.never
   /// Whether the links hold those messages, and release them at `until`.
-  public var holds = false
+  public internal(set) var holds = false
 
   /// Whether the rule applies to only a part of the run.
   public var isTimed: Bool { since > .zero || until != .never }
 
-  package init(from: NodeSet, to: NodeSet, delay: Delay? = nil) {
+  package init(
+    from: NodeSet, to: NodeSet, delay: Delay? = nil, since: Ticks = .zero, until: Ticks = .never
+  ) {
     (self.from, self.to, self.delay) = (from, to, delay)
+    self.since = since
+    self.until = until
   }
 
   /// Overwrites the fields of `profile` that this rule sets.
@@ -142,31 +146,12 @@ extension NodeBandwidth {
 }
 
 extension Scenario {
-  /// The rule `default` of `links:`, as the file has it. It applies before all others.
-  package var defaultLink: LinkRule {
-    get { self[link: "default"] }
-    set { self[link: "default"] = newValue }
-  }
-
-  /// A rule of `links:`. One that the file lacks is empty, and applies to all links.
-  subscript(link name: String) -> LinkRule {
-    get {
-      let all = NodeSet(0..<nodeCount)
-      return linkRules.first { $0.name == name }?.value ?? LinkRule(from: all, to: all)
-    }
-    set {
-      if let index = linkRules.firstIndex(where: { $0.name == name }) {
-        linkRules[index].value = newValue
-      } else {
-        linkRules.insert(Named(name, newValue), at: name == "default" ? 0 : linkRules.count)
-      }
-    }
-  }
-
-  /// The rules of `links:` and `regions:` in the order in which they apply.
-  var namedLinks: [Named<LinkRule>] {
-    [Named("default", defaultLink.withDefaults)] + placement.rules
-      + linkRules.filter { $0.name != "default" }
+  /// The rules of `links:` and `regions:` with their faults, in the order in which they apply.
+  package var namedLinks: [Named<LinkRule>] {
+    let entries = linkEntries
+    let first = entries.first { $0.name == "default" }?.value ?? defaultLink
+    return [Named("default", first.withDefaults)] + placement.rules
+      + entries.filter { $0.name != "default" }
   }
 
   /// A quantile of the slowest link's delay.

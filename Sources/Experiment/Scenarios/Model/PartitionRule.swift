@@ -14,33 +14,31 @@ struct PartitionRule: Equatable, Sendable {
     var (closed, open) = (Ticks(1), Ticks(1))
   }
 
-  var kind: Kind
-  var sides: [NodeSet]
-  var from: Ticks
-  var until: Ticks
+  var kind = Kind.symmetric
+  var sides: [NodeSet] = []
+  var from = Ticks.zero
+  var until = Ticks.never
   var period: Period?
 
-  init(
-    _ shape: Partition.Shape = .symmetric, sides: [NodeSet] = [], from: Ticks = .zero,
-    until: Ticks = .never
-  ) {
-    (self.sides, self.from, self.until) = (sides, from, until)
-    switch shape {
-    case .symmetric: kind = .symmetric
-    case .oneWay: kind = .oneWay
-    case .flapping(let closed, let open):
-      (kind, period) = (.flapping, Period(closed: closed, open: open))
-    }
-  }
+  init() {}
 
-  var partition: Partition {
-    let shape = period.map { Partition.Shape.flapping(closed: $0.closed, open: $0.open) }
-    return Partition(
-      shape ?? (kind == .oneWay ? .oneWay : .symmetric), sides: sides, from: from, until: until)
+  init(_ fault: Fault) {
+    sides = fault.sides
+    from = fault.from
+    until = fault.until
+    if fault.separation?.shape == .oneWay { kind = .oneWay }
+    guard case .flapping(let closed, let open) = fault.separation?.shape else { return }
+    kind = .flapping
+    period = Period(closed: closed, open: open)
   }
 
   /// `permanent` is only another way to write a symmetric partition without an end.
-  static func == (left: Self, right: Self) -> Bool { left.partition == right.partition }
+  var fault: Fault {
+    let flapping = period.map { Partition.Shape.flapping(closed: $0.closed, open: $0.open) }
+    let separation = Fault.Separation(
+      from: Array(sides.dropFirst()), flapping ?? (kind == .oneWay ? .oneWay : .symmetric))
+    return Fault(.partition(separation), of: sides.first ?? [], from: from, until: until)
+  }
 
   static let type = FieldType.mapping("a partition", Self()) {
     Field("kind", \.kind, .enumKeyword("partition"))

@@ -1,31 +1,33 @@
-public import Determinism
+package import Determinism
 public import Faults
 
+/// The leader that a scenario chooses for some rounds.
+package struct ChosenLeader: Equatable, Sendable {
+  package let rounds: ClosedRange<UInt64>
+  package let node: NodeID
+  /// Its index under `rounds:`. The partition of the same rule has that as its name.
+  package let item: Int
+}
+
 /// An entry of `rounds:`: a leader, a partition or both, for some rounds.
-public struct RoundRule: Equatable, Sendable {
-  package enum Direction: String, CaseIterable, Sendable {
+struct RoundRule: Equatable, Sendable {
+  enum Direction: String, CaseIterable, Sendable {
     case symmetric
     case oneWay = "one-way"
   }
 
-  package var rounds: ClosedRange<UInt64>
-  public var leader: NodeID?
+  var rounds: ClosedRange<UInt64>
+  var leader: NodeID?
   /// Empty if the rule only chooses a leader. `twin K` has the ID of node K plus the node count.
-  package var sides: [NodeSet] = []
-  package var direction = Direction.symmetric
-  package var slots: ClosedRange<UInt64>?
-  package var messages: [UInt8] = []
-
-  package init(_ rounds: ClosedRange<UInt64>, leader: NodeID? = nil) {
-    (self.rounds, self.leader) = (rounds, leader)
-  }
-
-  var views: ClosedRange<UInt32> { UInt32(rounds.lowerBound)...UInt32(rounds.upperBound) }
+  var sides: [NodeSet] = []
+  var direction = Direction.symmetric
+  var slots: ClosedRange<UInt64>?
+  var messages: [UInt8] = []
 
   /// Gives each second copy the ID that it has in the engine, and a side if it is not named.
   func partition(twins: [NodeID], nodeCount: Int) -> RoundPartition {
     var partition = RoundPartition(
-      rounds: views, sides: sides.map { NodeSet($0.filter { $0.index < nodeCount }) })
+      rounds: rounds.asViews, sides: sides.map { NodeSet($0.filter { $0.index < nodeCount }) })
     for (position, node) in twins.prefix(NodeSet.capacity - nodeCount).enumerated() {
       let named = sides.firstIndex { $0.contains { Int($0.index) == nodeCount + Int(node.index) } }
       guard let side = named ?? sides.firstIndex(where: { $0.contains(node) }) else { continue }
@@ -48,7 +50,7 @@ public struct RoundRule: Equatable, Sendable {
     }
   }
 
-  private static let type = FieldType.mapping("a rule for rounds", Self(0...0)) {
+  private static let type = FieldType.mapping("a rule for rounds", Self(rounds: 0...0)) {
     Field("round", \.rounds, .numbers(in: 0...UInt64(UInt32.max)), .required)
       .about("The rounds. The round of a message is its view.")
     Field("leader", \.leader, .node, ifNil: "the protocol's")
@@ -155,25 +157,66 @@ extension ParseContext {
   }
 }
 
-extension Scenario {
-  /// The leaders that `rounds:` chooses. A system that uses them declares `implements: [.leaders]`.
-  public var leaders: LeaderSchedule {
-    var schedule = LeaderSchedule()
-    for rule in rounds {
-      if let leader = rule.leader { schedule.add(leader, for: rule.views) }
+extension RoundRule {
+  init(_ fault: Fault) {
+    guard let rounds = fault.rounds, let separation = fault.separation else {
+      preconditionFailure("no rule for rounds has \(fault)")
     }
-    return schedule
+    self.init(
+      rounds: rounds, sides: fault.sides,
+      direction: separation.shape == .oneWay ? .oneWay : .symmetric, slots: separation.slots,
+      messages: separation.messages)
+  }
+
+  fileprivate func fault(named name: String) -> Fault? {
+    guard let first = sides.first else { return nil }
+    var separation = Fault.Separation(
+      from: Array(sides.dropFirst()), direction == .oneWay ? .oneWay : .symmetric)
+    (separation.messages, separation.slots) = (messages, slots)
+    var fault = Fault(.partition(separation), of: first, named: name)
+    fault.rounds = rounds
+    return fault
   }
 }
 
-extension [ByzantineGroup] {
-  /// The nodes that run as two copies, in the order of the file.
-  var twins: [Twin] {
-    flatMap { group in
-      group.behaviours.filter { $0.kind == "twins" }.flatMap { behaviour in
-        let hasSide = behaviour.options.written.contains("side")
-        return group.nodes.map { Twin($0, side: hasSide ? behaviour.options.nodes("side") : nil) }
+extension ClosedRange<UInt64> {
+  fileprivate var asViews: ClosedRange<UInt32> { UInt32(lowerBound)...UInt32(upperBound) }
+}
+
+extension Scenario {
+  /// The field `rounds:`. A new partition has no name yet, and comes last.
+  var roundEntries: [RoundRule] {
+    get {
+      var rules = OrderedMap<Int, RoundRule>()
+      for fault in self[field: "rounds"] {
+        rules[Int(fault.name) ?? .max / 2 + rules.count] = RoundRule(fault)
+      }
+      for leader in chosenLeaders {
+        rules[leader.item, default: RoundRule(rounds: leader.rounds)].leader = leader.node
+      }
+      return rules.values
+    }
+    set {
+      self[field: "rounds"] = newValue.enumerated().compactMap { $1.fault(named: "\($0)") }
+      chosenLeaders = newValue.enumerated().compactMap { index, rule in
+        rule.leader.map { ChosenLeader(rounds: rule.rounds, node: $0, item: index) }
       }
     }
+  }
+
+  /// Replaces all rules of `rounds:` by one for each leader.
+  package mutating func setRounds(_ leaders: [(rounds: ClosedRange<UInt64>, node: NodeID)]) {
+    roundEntries = leaders.map { RoundRule(rounds: $0.rounds, leader: $0.node) }
+  }
+
+  /// The number of items under `rounds:`.
+  package var roundRuleCount: Int { roundEntries.count }
+
+  /// Removes items of `rounds:`, each with its leader and its partition.
+  package mutating func removeRoundRules(_ items: Range<Int>) { roundEntries.removeSubrange(items) }
+
+  /// The leaders that `rounds:` chooses. A system that uses them declares `implements: [.leaders]`.
+  public var leaders: LeaderSchedule {
+    chosenLeaders.reduce(into: LeaderSchedule()) { $0.add($1.node, for: $1.rounds.asViews) }
   }
 }

@@ -20,7 +20,7 @@ extension Scenario {
   ///
   /// - Parameter adversary: The Byzantine nodes that only a model check has.
   public func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
-    let dead = nodes { $0.stopsForGood && $0.start == .at(.zero) }.subtracting(revivedNodes)
+    let dead = nodes { $0.stopsForGood && $0.times?.from == .zero }.subtracting(revivedNodes)
     let faulty = dead.union(faultPlan.byzantine).union(adversary)
     guard requiresCoverage, serverNodes.subtracting(faulty).isEmpty else { return [] }
     return [Requirement("properties", uncheckedBecause: "no node is correct, apart from clients")]
@@ -49,34 +49,30 @@ extension Scenario {
           "item \(index + 1) of '\(field)'", kind: kind.name, path: "\(field).\(index)",
           isInjected: isInjected))
     }
-    for (field, kind, outages) in [
-      ("crashes", FaultKind.crash, crashes), ("pauses", .pause, pauses),
-    ] {
-      for (index, outage) in outages.enumerated() {
-        let hasBegun = outage.nodes.contains {
-          begun.contains(FaultStart(kind, of: $0, at: outage.from))
-        }
-        addItem(index, of: field, kind, hasBegun)
+    for (field, kind) in [("crashes", FaultKind.crash), ("pauses", .pause)] {
+      for (index, outage) in self[field: field].enumerated() {
+        let starts = outage.nodes.map { FaultStart(kind, of: $0, at: outage.from) }
+        addItem(index, of: field, kind, starts.contains(where: begun.contains))
       }
     }
-    for (index, partition) in partitions.enumerated() {
+    for (index, partition) in self[field: "partitions"].enumerated() {
       let start = FaultStart(.partition, at: partition.from)
       addItem(index, of: "partitions", .partition, begun.contains(start))
     }
     faults += listedLinkRules(in: run)
-    for (index, hasFired) in rules.triggers.enumerated() {
-      addItem(index, of: "triggers", triggers[index].fault.kind, hasFired)
+    for (index, trigger) in zip(rules.triggers.indices, self[field: "triggers"]) {
+      addItem(index, of: "triggers", FaultTrigger(trigger).fault.kind, rules.triggers[index])
     }
     faults += rules.requests.enumerated().map {
       ListedFault(
         "item \($0 + 1) of 'operator'", kind: "operator", path: "operator.\($0)", isInjected: $1)
     }
-    let partitioning = rounds.indices.filter { !rounds[$0].sides.isEmpty }
-    for (index, hasHit) in zip(partitioning, rules.rounds) {
-      addItem(index, of: "rounds", .partition, hasHit)
+    for (fault, hasHit) in zip(self[field: "rounds"], rules.rounds) {
+      addItem(Int(fault.name) ?? 0, of: "rounds", .partition, hasHit)
     }
     for store in stores {
-      for (index, fault) in store.value.faults.enumerated() where fault.chance == .always {
+      for (index, fault) in self.faults(ofStore: store.name).enumerated()
+      where fault.chance == .always {
         let (kind, field) = (fault.kind.faultKind.name, "stores.\(store.name).faults")
         // The simulator renumbers the stores, and leaves out the nodes that lack one.
         let hasHit = storeFaults(store.name).contains { hit in
@@ -97,7 +93,7 @@ extension Scenario {
   /// Returns the link rules with times. After GST, a fault can only hit a Byzantine node's links.
   private func listedLinkRules(in run: Measurements) -> [ListedFault] {
     let hasHeld = run.faults.contains { $0.kind == FaultKind.hold.name && $0.injected > 0 }
-    return linkRules.filter(\.value.isTimed).map { named in
+    return linkEntries.filter(\.value.isTimed).map { named in
       let rule = named.value
       let isTooLate =
         rule.since >= min(gst, liveness?.after ?? .never) && rule.delay == nil

@@ -76,7 +76,7 @@ extension Scenario {
   private static let resourceFields: [Field<Self>] = [
     Field("topology", \.topology, Topology.type, .described("full"))
       .about("The neighbours of each server, in a system that uses them."),
-    Field("links", \.linkRules, .dictionary(from: "names of rules", to: LinkRule.type))
+    Field("links", \.linkEntries, .dictionary(from: "names of rules", to: LinkRule.type))
       .about("Named link rules. `default` applies first; later rules override it field by field."),
     Field(
       "bandwidth", \.bandwidthRules, .dictionary(from: "names of rules", to: NodeBandwidth.type)
@@ -88,9 +88,9 @@ extension Scenario {
         "delays from measured round trips, after the rule `default` and before all others.",
         "Options: `table` (a CSV file of your own), `jitter: false`, `bandwidth` (between",
         "regions)."),
-    Field("stores", \.stores, StoreSettings.all, .text("{}"))
+    Field("stores", \.storeEntries, StoreEntry.all, .text("{}"))
       .about("The stores of a node, by name."),
-    Field("clocks", \.clocks, .dictionary(from: "names of rules", to: ClockFault.type))
+    Field("clocks", \.[field: "clocks"], ClockFault.all)
       .about("Inexact clocks, by name. A node follows the rule that began last."),
     Field(
       "costs", \.costs,
@@ -105,22 +105,28 @@ extension Scenario {
   ]
 
   private static let faultFields: [Field<Self>] = [
-    Field("partitions", \.partitionRules, .list(of: PartitionRule.type))
-      .about("Network partitions."),
-    Field("crashes", \.crashes, .list(of: Outage.crash))
+    Field(
+      "partitions", \.[field: "partitions"],
+      .list(of: PartitionRule.type.asFault(\.fault, PartitionRule.init))
+    )
+    .about("Network partitions."),
+    Field("crashes", \.[field: "crashes"], .list(of: Fault.crashType))
       .about("Nodes that crash, and perhaps restart."),
-    Field("pauses", \.pauses, .list(of: Outage.pause))
+    Field("pauses", \.[field: "pauses"], .list(of: Fault.pauseType))
       .about("Nodes that pause and keep their state."),
-    Field("byzantine", \.byzantine, .list(of: ByzantineGroup.type))
+    Field("byzantine", \.[field: "byzantine"], .list(of: Fault.byzantineType))
       .about("Byzantine nodes and their behaviours."),
-    Field("rounds", \.rounds, RoundRule.list)
+    Field("rounds", \.roundEntries, RoundRule.list)
       .about(
         "A leader and a partition for each round, applied by a message's view and not by",
         "time."),
-    Field("triggers", \.triggers, .list(of: FaultTrigger.type, maxCount: 256))
-      .about(
-        "Faults that hit the node which has just emitted a fact, sent a message or begun a",
-        "write."),
+    Field(
+      "triggers", \.[field: "triggers"],
+      .list(of: FaultTrigger.type.asFault(\.asFault, FaultTrigger.init), maxCount: 256)
+    )
+    .about(
+      "Faults that hit the node which has just emitted a fact, sent a message or begun a",
+      "write."),
     Field("operator", \.operatorRules, .list(of: OperatorRule.type, maxCount: 1_000))
       .about("Requests of the operator, such as to add a member, in a system that declares them."),
     Field("gst", \.chosenGST, .durationOrNever, ifNil: "never")

@@ -32,24 +32,23 @@ public struct Scenario: Equatable, Sendable {
   /// The events that the clients submit, in the order of their lines; none for a generated load.
   public package(set) var events: [ClientEvent] = []
   package var topology = Topology.full
+  /// The faults of all fields, each with one effect. The fields themselves exist only in YAML.
+  public package(set) var faults: [Fault] = [] {
+    didSet { removeIdleLinkRules(of: oldValue) }
+  }
+  /// The rules of `links:` without their faults, which name them.
   package var linkRules: [Named<LinkRule>] = []
   package var bandwidthRules: [Named<NodeBandwidth>] = []
   package var placement = RegionPlacement()
   /// The stores, in the order of the system's schema.
   public package(set) var stores: [Named<StoreSettings>] = []
-  var clocks: [Named<ClockFault>] = []
   /// The cost of each operation, in the order of the system's schema.
   public package(set) var costs: [Named<CPUTime>] = []
   /// The number of CPU cores per node.
   public package(set) var cores = 1
   /// The classes of nodes with their own hardware. ``bandwidth`` includes their bandwidth rules.
   public package(set) var classes: [Named<NodeClass>] = []
-  var partitionRules: [PartitionRule] = []
-  var crashes: [Outage] = []
-  var pauses: [Outage] = []
-  public internal(set) var byzantine: [ByzantineGroup] = []
-  public package(set) var rounds: [RoundRule] = []
-  var triggers: [FaultTrigger] = []
+  package var chosenLeaders: [ChosenLeader] = []
   package var operatorRules: [OperatorRule] = []
   /// The servers that are no members at first. They run, and an operator's request can add them.
   public package(set) var spares = NodeSet()
@@ -93,7 +92,7 @@ public struct Scenario: Equatable, Sendable {
 
   /// The clients and their load; none in a system without clients.
   public internal(set) var clientGroups: [ClientGroup] = []
-  /// The link rules. Later rules override earlier rules.
+  /// The link rules with their faults. Later rules override earlier rules.
   public internal(set) var links: [LinkRule] = []
   /// The properties to check.
   public internal(set) var properties: [String] = []
@@ -111,7 +110,6 @@ public struct Scenario: Equatable, Sendable {
   public var bandwidth: [NodeBandwidth] {
     namedBandwidth.map(\.value) + classes.compactMap(\.value.bandwidth)
   }
-  var partitions: [Partition] { partitionRules.map(\.partition) }
   /// The global stabilisation time; `Ticks.never` for an asynchronous network.
   public var gst: Ticks { chosenGST ?? .never }
   public var crypto: CryptoMode { chosenCrypto ?? .memo }
@@ -129,43 +127,11 @@ public struct Scenario: Equatable, Sendable {
 }
 
 extension Scenario {
-  /// The planned faults, in the form that the engines use.
-  ///
-  /// The behaviour `twins` becomes a `Twin`. With any other behaviour, the nodes of one
-  /// `byzantine:` entry collude.
-  public var faultPlan: FaultPlan {
-    var plan = FaultPlan()
-    plan.partitions = partitions
-    plan.crashes = crashes.flatMap { outage in
-      outage.nodes.map {
-        Crash($0, at: outage.from, restart: outage.until, every: outage.every)
-      }
-    }
-    plan.pauses = pauses.flatMap { outage in
-      outage.nodes.map { Pause($0, at: outage.from, until: outage.until, task: outage.task) }
-    }
-    plan.stores = stores.flatMap(\.value.faults)
-    plan.clocks = clocks.map(\.value)
-    (plan.triggers, plan.downLimits) = (triggers, allowances.compactMap(\.down))
-    plan.twins = byzantine.twins
-    plan.rounds = rounds.filter { !$0.sides.isEmpty }.map {
-      $0.partition(twins: names.twins, nodeCount: nodeCount)
-    }
-    plan.coalitions = byzantine.filter { $0.behaviours.contains { $0.kind != "twins" } }.map(
-      \.nodes)
-    return plan
-  }
-
   public var operatorRequests: [OperatorRequest] {
     operatorRules.map {
       OperatorRequest(
         kind: $0.kind, member: $0.member, at: $0.time, to: $0.receivers ?? serverNodes)
     }
-  }
-
-  /// The nodes that some of the faults can hit.
-  public func nodes(withFault isWanted: (Fault) -> Bool) -> NodeSet {
-    faults.filter(isWanted).reduce([]) { $0.union($1.nodes) }
   }
 
   /// The nodes that can crash: by plan, by a trigger or by a step of the schedule.
@@ -178,9 +144,7 @@ extension Scenario {
   }
 
   /// All nodes listed under `byzantine:`.
-  public var byzantineNodes: NodeSet {
-    byzantine.reduce(into: NodeSet()) { set, group in for node in group.nodes { set.insert(node) } }
-  }
+  public var byzantineNodes: NodeSet { nodes { $0.field == "byzantine" } }
 
   /// Returns the profile of a directed link, by applying all matching rules in order.
   public func linkProfile(from sender: NodeID, to receiver: NodeID) -> LinkProfile {

@@ -2,15 +2,17 @@ import Determinism
 public import Faults
 import Machine
 
-/// An entry of `stores:`: a store's write latency and faults.
+/// A store's write latency, and its protection against corrupt records.
 public struct StoreSettings: Hashable, Sendable {
   /// The time from the write to its acknowledgement.
   public var delay = Delay.none
-  /// The store's faults. Store IDs follow the order of the system's schema.
-  public internal(set) var faults: [StoreFault] = []
   public var hasChecksums = true
+}
 
-  package init() {}
+/// An entry of `stores:`.
+struct StoreEntry: Equatable, Sendable {
+  var settings = StoreSettings()
+  var faults: [StoreFault] = []
 
   /// Accepts the settings of all the system's stores. Omitted stores get their defaults.
   static let all = FieldType<[Named<Self>]>.declared("store", .unknownStore, each: type, Self()) {
@@ -18,12 +20,12 @@ public struct StoreSettings: Hashable, Sendable {
   }
 
   private static let type = FieldType.mapping("a store", Self()) {
-    Field("delay", \.delay, .delay, .text("the store's")) { context in
+    Field("delay", \.settings.delay, .delay, .text("the store's")) { context in
       let store = context.system.stores.first { $0.name == context.path.dropLast().last }
       return store.map { context.parseDefaultValue(.delay, $0.delay) } ?? .none
     }
     .about("The time from a write to its acknowledgement.")
-    Field("checksums", \.hasChecksums, .boolean)
+    Field("checksums", \.settings.hasChecksums, .boolean)
       .about(
         "Whether a restart drops corrupt records. Without checksums the node gets whatever",
         "they decode to.")
@@ -54,6 +56,45 @@ public struct StoreSettings: Hashable, Sendable {
     section.checkInterval(\.from, \.until)
     if [.unavailable, .falseFailure, .lostAck, .torn, .bitRot].contains(fault.kind) {
       section.reject([\.by], "with 'kind: \(fault.kind.rawValue)'")
+    }
+  }
+}
+
+extension StoreFault {
+  init(_ fault: Fault, in model: FaultModel) {
+    guard case .store(let kind, let store, let chance, let by) = fault.effect else {
+      preconditionFailure()
+    }
+    self.init(
+      kind, of: store, at: fault.nodes, from: fault.from, until: fault.until, chance: chance, by: by
+    )
+    isInByzantineSystem = model.isByzantine
+  }
+}
+
+extension Scenario {
+  /// The faults of the store with this name.
+  public func faults(ofStore name: String) -> [StoreFault] {
+    self[field: "stores"].map { StoreFault($0, in: faultModel) }
+      .filter { stores[Int($0.store.index)].name == name }
+  }
+
+  /// The field `stores:`. Store IDs follow the order of the system's schema.
+  var storeEntries: [Named<StoreEntry>] {
+    get {
+      stores.map {
+        Named($0.name, StoreEntry(settings: $0.value, faults: faults(ofStore: $0.name)))
+      }
+    }
+    set {
+      stores = newValue.map { Named($0.name, $0.value.settings) }
+      self[field: "stores"] = newValue.enumerated().flatMap { index, entry in
+        entry.value.faults.map {
+          Fault(
+            .store($0.kind, of: StoreID(UInt8(clamping: index)), chance: $0.chance, by: $0.by),
+            of: $0.nodes, from: $0.from, until: $0.until)
+        }
+      }
     }
   }
 }

@@ -56,7 +56,7 @@ extension Scenario {
       if count != group.count { throw InvalidScenario("the number of \(group.plural) has changed") }
     }
     let (context, mapping) = (ParseContext(names), Self.mapping(for: names.system))
-    context.names.twins = byzantine.twins.map(\.node)
+    context.names.twins = byzantine.flatMap(\.twins).map(\.node)
     mapping.validate(self, context)
     var scenario = self
     scenario.complete(Section(self, of: mapping, nil, context))
@@ -98,14 +98,9 @@ extension Scenario {
       clientGroups = clients.assigning(clientNodes, kinds: system.requestKinds)
       assignEventTimes()
     }
+    arrangeFaults()
     links = namedLinks.map(\.value)
     faultModel.applyPowerLoss(in: parameters)
-    for store in stores.indices {
-      for index in stores[store].value.faults.indices {
-        stores[store].value.faults[index].store = StoreID(UInt8(clamping: store))
-        stores[store].value.faults[index].isInByzantineSystem = faultModel.isByzantine
-      }
-    }
     if let chosenProperties {
       properties =
         chosenProperties + system.requiredProperties.filter { !chosenProperties.contains($0) }

@@ -49,7 +49,7 @@ struct ScenarioNames: Equatable, Sendable {
     peek("n", "f", "clients")
     context.names.groups = makeGroups(outline, tree, context)
     peek("byzantine", "regions")
-    context.names.twins = outline.byzantine.twins.map(\.node)
+    context.names.twins = outline.byzantine.flatMap(\.twins).map(\.node)
     if system.hasNodeGroup(.replicas) {
       let size = outline.completedCluster(system.faultModel)
       context.names.builtInVariables = [

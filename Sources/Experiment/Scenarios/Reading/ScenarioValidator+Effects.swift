@@ -27,9 +27,9 @@ extension ScenarioValidator {
       reportIneffectiveField(
         ["cores"], "'cores' has no effect: no work takes time", hint: "set 'costs'")
     }
-    warnIfStartsAfterRun(["crashes"], scenario.crashes.map(\.from))
-    warnIfStartsAfterRun(["pauses"], scenario.pauses.map(\.from))
-    warnIfStartsAfterRun(["partitions"], scenario.partitions.map(\.from))
+    for field in ["crashes", "pauses", "partitions"] {
+      warnIfStartsAfterRun([field], scenario[field: field].map(\.from))
+    }
     // The steps of a schedule can go beyond the duration.
     guard scenario.schedule == nil else { return }
     warnIfStartsAfterRun(["operator"], scenario.operatorRules.map(\.time), of: "this request")
@@ -37,10 +37,12 @@ extension ScenarioValidator {
     for rule in scenario.linkRules {
       warnIfStartsAfterRun(["links", rule.name], [rule.value.since], of: "this rule")
     }
-    for rule in scenario.clocks { warnIfStartsAfterRun(["clocks", rule.name], [rule.value.from]) }
+    for rule in scenario[field: "clocks"] {
+      warnIfStartsAfterRun(["clocks", rule.name], [rule.from])
+    }
     if scenario.gst != .never { warnIfStartsAfterRun(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
-      let (path, faults) = (["stores", store.name, "faults"], store.value.faults)
+      let (path, faults) = (["stores", store.name, "faults"], scenario.faults(ofStore: store.name))
       warnIfStartsAfterRun(path, faults.map(\.from))
       if let ineffective = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
         reportIneffectiveField(

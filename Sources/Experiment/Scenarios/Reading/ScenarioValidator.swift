@@ -155,7 +155,8 @@ struct ScenarioValidator {
     let byzantineCount = scenario.byzantineNodes.union(stores).intersection(replicas.nodes).count
     guard byzantineCount > limit else { return }
     section.report(
-      .tooManyByzantineNodes, at: scenario.byzantineNodes.isEmpty ? \.stores : \.byzantine,
+      .tooManyByzantineNodes,
+      at: scenario.byzantineNodes.isEmpty ? \.storeEntries : \.[field: "byzantine"],
       "\(byzantineCount) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + reason,
       hint: "set 'unsafe: true' to allow this")
@@ -166,7 +167,7 @@ struct ScenarioValidator {
     var duplicated = NodeSet()
     for twin in scenario.faultPlan.twins where !duplicated.insert(twin.node) {
       section.report(
-        .overlappingFaults, at: \.byzantine,
+        .overlappingFaults, at: \.[field: "byzantine"],
         "\(context.groups.name(of: twin.node)) has twins twice",
         hint: "a node has at most two copies; keep one 'twins' behaviour")
       return
@@ -235,16 +236,17 @@ struct ScenarioValidator {
     if limit != nil || scenario.limits.memory != RunLimits().memory {
       context.reportIfUnsupported(.memoryLimit, (limit ?? tree).location, "'limits.memory'")
     }
-    for store in scenario.stores where !store.value.faults.isEmpty {
+    for store in scenario.stores where !scenario.faults(ofStore: store.name).isEmpty {
       let location = tree["stores"]?[store.name]?["faults"]?.location ?? tree.location
       context.reportIfUnsupported(.storeFaults, location, "a store fault")
     }
   }
 
   private static let features: [(ScenarioFeature, any PartialKeyPath<Scenario> & Sendable)] = [
-    (.partitions, \Scenario.partitionRules), (.crashes, \Scenario.crashes),
-    (.pauses, \Scenario.pauses), (.partitions, \Scenario.rounds), (.crashes, \Scenario.triggers),
-    (.byzantine, \Scenario.byzantine), (.clocks, \Scenario.clocks), (.gst, \Scenario.chosenGST),
+    (.partitions, \Scenario.[field: "partitions"]), (.crashes, \Scenario.[field: "crashes"]),
+    (.pauses, \Scenario.[field: "pauses"]), (.partitions, \Scenario.roundEntries),
+    (.crashes, \Scenario.[field: "triggers"]), (.byzantine, \Scenario.[field: "byzantine"]),
+    (.clocks, \Scenario.[field: "clocks"]), (.gst, \Scenario.chosenGST),
     (.schedule, \Scenario.script), (.liveness, \Scenario.liveness), (.draw, \Scenario.draw),
     (.check, \Scenario.check),
   ]

@@ -122,7 +122,7 @@ struct MarketValidator {
     }
     let defaults = Market.schema.stores.map(\.delay)
     if scenario.stores.map(\.value.delay.description) != defaults
-      || scenario.stores.contains(where: { !$0.value.faults.isEmpty })
+      || !scenario.faultPlan.stores.isEmpty
     {
       errors.append(.init("stores", "a single router has no stores", hint: hint))
     }

@@ -55,7 +55,7 @@ extension LedgerFeature {
     func store(_ name: String, defaultDelay: Ticks) -> (String, Bool) {
       // The shrinker sets the delay of every store to 0.
       let isSet = scenario.stores.filter { $0.name == name }.map(\.value).contains {
-        !$0.faults.isEmpty || !$0.hasChecksums
+        !scenario.faults(ofStore: name).isEmpty || !$0.hasChecksums
           || ![.zero, defaultDelay].contains(Ticks($0.delay.sampler.quantile(at: .max)))
       }
       return ("stores.\(name)", isSet)

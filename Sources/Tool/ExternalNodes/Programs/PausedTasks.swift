@@ -60,11 +60,11 @@ extension Scenario {
     faults.filter { $0.task != nil }.reduce([]) { paused, pause in
       let (start, end) = pause.times ?? (.zero, .never)
       let restarting = nodes { crash in
-        guard case .at = crash.start, case .at(let time) = crash.end else { return crash.restarts }
-        return crash.restarts && start <= time && time <= end
+        guard crash.times != nil, crash.period == .never else { return crash.restarts }
+        return crash.restarts && start <= crash.until && crash.until <= end
       }
       return paused.union(
-        pause.start == .at(.zero) ? pause.nodes : pause.nodes.intersection(restarting))
+        pause.times?.from == .zero ? pause.nodes : pause.nodes.intersection(restarting))
     }
   }
 }

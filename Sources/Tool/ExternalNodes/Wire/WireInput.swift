@@ -88,8 +88,8 @@ extension WireInput.Start {
     var fields: [UInt8] = []
     if hello.clients != nil { fields.add(",\"clients\":", scenario.clientNodes.count) }
     if let mutant = scenario.mutant { fields.add(",\"mutant\":", name: mutant) }
-    let leaders = scenario.rounds.compactMap { rule in
-      rule.leader.map { [rule.rounds.lowerBound, rule.rounds.upperBound, UInt64($0.index)] }
+    let leaders = scenario.chosenLeaders.map {
+      [$0.rounds.lowerBound, $0.rounds.upperBound, UInt64($0.node.index)]
     }
     if !leaders.isEmpty { fields += ",\"leaders\":\(leaders)".utf8 }
     if !scenario.spares.isEmpty { fields += ",\"spares\":\(scenario.spares.map(\.index))".utf8 }

@@ -14,15 +14,13 @@ extension Scenario {
       SavedBug.Need($0, in: self, dead: dead, forProgress: forProgress) == kind
     }
     if kind == .request { edited.operatorRules = [] }
-    let linkCount = edited.linkRules.count
     if kind == (forProgress ? .delay : .lossOrDelay) {
       edited.linkRules.removeAll { $0.name.hasPrefix(FaultGenerator.slowLinksName) }
     }
-    if (edited.faults, edited.operatorRules) == (faults, operatorRules),
-      edited.linkRules.count == linkCount
-    {
-      return nil
-    }
+    let isSame =
+      edited.faults == faults && edited.operatorRules == operatorRules
+      && edited.linkRules == linkRules
+    if isSame { return nil }
     if kind == .death { edited.removeDeaths() }
     if kind == .byzantine { edited.removeTwinsFromRounds() }
     return edited
@@ -42,14 +40,9 @@ extension SavedBug.Need {
     case .clock: self = .clock
     case .pause: self = .delay
     case .partition: self = scenario.faultModel.links == .reliable ? late : lost
-    case .links(let rule) where rule.holds: self = late
-    case .links, .messages:
-      switch fault.messageFaults.first {
-      case .loss, .corrupt: self = lost
-      case .duplicate: self = .duplicate
-      case .reorder: self = late
-      case nil: return nil
-      }
+    case .link(.loss, _), .link(.corrupt, _): self = lost
+    case .link(.reorder, _), .link(.hold, _): self = late
+    case .link(.duplicate, _): self = .duplicate
     }
   }
 }
@@ -57,9 +50,14 @@ extension SavedBug.Need {
 extension Scenario {
   fileprivate mutating func removeTwinsFromRounds() {
     let nodes = NodeSet(0..<nodeCount)
-    for index in rounds.indices {
-      rounds[index].sides = rounds[index].sides.map(nodes.intersection).filter { !$0.isEmpty }
+    faults = faults.compactMap { fault in
+      guard fault.rounds != nil else { return fault }
+      let sides = fault.sides.map(nodes.intersection).filter { !$0.isEmpty }
+      guard sides.count > 1 else { return nil }
+      return fault.with {
+        $0.nodes = sides[0]
+        $0.separation?.others = Array(sides.dropFirst())
+      }
     }
-    rounds.removeAll { $0.sides.count < 2 && $0.leader == nil }
   }
 }

@@ -74,15 +74,9 @@ extension Fault {
     case .pause: stopsForGood ? ["crash"] : []
     case .partition: ["drop"]
     case .store(let kind, _, _, _): kind == .unavailable ? ["store"] : []
-    case .byzantine, .clock: []
-    case .messages, .links:
-      messageFaults.compactMap {
-        switch $0 {
-        case .loss: "drop"
-        case .duplicate: "duplicate"
-        case .corrupt, .reorder: nil
-        }
-      }
+    case .link(.loss, _): ["drop"]
+    case .link(.duplicate, _): ["duplicate"]
+    case .byzantine, .clock, .link(.corrupt, _), .link(.reorder, _), .link(.hold, _): []
     }
   }
 }

@@ -70,7 +70,7 @@ extension FaultGenerator {
     guard case (let from, var until)? = fault.times else { return (fault, nil) }
     let refusal = until >= due && due < edited.duration ? lateFaults : nil
     switch fault.effect {
-    case .byzantine, .messages: return (fault, nil)
+    case .byzantine: return (fault, nil)
     case .clock: return from <= due ? (fault, nil) : (nil, refusal)
     case .store(let kind, let store, let chance, let by):
       // The last slow write must be complete by then too.
@@ -79,14 +79,14 @@ extension FaultGenerator {
       (fault.effect, until) = (
         .store(kind, of: store, chance: chance, by: delay), min(until, end - delay)
       )
-    case .crash, .pause, .partition, .links:
-      if fault.end == .never {
-        fault.start = .at(min(from, fault.stopsForGood ? due : .never, edited.duration))
+    case .crash, .pause, .partition, .link:
+      if fault.isEndless {
+        fault.from = min(from, fault.stopsForGood ? due : .never, edited.duration)
         return (fault, nil)
       }
       until = min(until, due)
     }
-    fault.end = .at(until)
+    fault.until = until
     return (from < min(until, edited.duration) ? fault : nil, refusal)
   }
 

@@ -59,7 +59,7 @@ extension FaultGenerator {
       chance(75) ? "mutate" : "tamper", of: type, field: field, percent: 100, flags: flags,
       to: attackers())
     // Only a leader sends some types.
-    if edited.rounds.isEmpty, chance(60) { edited.rounds = drawLeaders() }
+    if edited.roundRuleCount == 0, chance(60) { drawLeaders() }
     // Correct nodes that miss each other's messages ask the attacker for them.
     guard !byzantine.isEmpty, !profile.messageTypes.contains(where: { $0 == type }), chance(70)
     else { return }
@@ -141,7 +141,7 @@ extension FaultGenerator {
   }
 
   /// A behaviour with its default options. Validation refuses it if the system lacks it.
-  func behaviour(_ name: String) -> ByzantineGroup.Behaviour {
+  func behaviour(_ name: String) -> Fault.Behaviour {
     .init(schema.behaviours.first { $0.name == name } ?? .init(name), in: scenario)
   }
 
@@ -162,7 +162,7 @@ extension FaultGenerator {
     if byzantine.isEmpty || known.isEmpty { return }
     let chosen = (0...below(4)).map { _ in below(known.count) }
     let behaviours = known.indices.filter(chosen.contains).map { index in
-      var behaviour = ByzantineGroup.Behaviour(known[index], in: scenario)
+      var behaviour = Fault.Behaviour(known[index], in: scenario)
       for option in known[index].options where option.defaultValue == nil || chance(50) {
         if option.kind == .nodes { behaviour.options.set(option.name, to: .nodes(someServers())) }
         if option.kind == .duration {

@@ -86,9 +86,8 @@ extension FaultGenerator {
     let (start, number) = (drawTime(), earlier.count)
     let end = start + Ticks.milliseconds(1) * logUniform(upTo: 512)
     // The clock returns to the rule that it would have followed.
-    func time(_ fault: Fault) -> Ticks { fault.times?.from ?? .zero }
-    let rules = earlier.filter { $0.nodes.contains(node) && time($0) <= end }
-    let right = rules.reversed().max { time($0) < time($1) }?.effect ?? .clock(skew: 0)
+    let rules = earlier.filter { $0.nodes.contains(node) && $0.from <= end }
+    let right = rules.reversed().max { $0.from < $1.from }?.effect ?? .clock(skew: 0)
     let correction = Fault(
       right, of: [node], from: min(end, stabilisation), named: "corrected\(number)")
     if add(
@@ -101,9 +100,9 @@ extension FaultGenerator {
   /// The messages from or to some servers are held for a while, and then arrive all at once.
   mutating func holdMessages() {
     let (some, start, name) = (someServers(), drawTime(), "held\(edited.linkRules.count)")
-    var rule = chance(50) ? LinkRule(from: some, to: allNodes) : LinkRule(from: allNodes, to: some)
-    rule.holds = true
-    add(Fault(.links(rule), of: rule.from, from: start, until: start + drawDuration(), named: name))
+    let (senders, receivers) = chance(50) ? (some, allNodes) : (allNodes, some)
+    let end = start + drawDuration()
+    add(Fault(.link(.hold, to: receivers), of: senders, from: start, until: end, named: name))
   }
 
   /// Each client offers all its requests at once.
@@ -180,11 +179,11 @@ extension FaultGenerator {
   ///
   /// A node that drops an early message is then stuck, and no resend rescues it.
   mutating func makeCalm() {
-    (edited.faults, edited.rounds) = ([], [])
+    (edited.faults, edited.chosenLeaders) = ([], [])
     // The scenario's own formulas may be about the faults and the timing that are gone.
     let isPlain =
-      scenario.faults.isEmpty && scenario.rounds.isEmpty && scenario.liveness == nil
-      && scenario.gst == .never
+      scenario.faults.isEmpty && scenario.chosenLeaders.isEmpty && scenario.liveness == nil
+      && scenario.gst == .never && !scenario.links.contains(where: \.isTimed)
     leaveOut(scenario.formulas.map(\.name).filter { !isPlain || timeBound.contains($0) })
     (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
     for index in edited.stores.indices where mayDelay && chance(50) {
@@ -198,9 +197,8 @@ extension FaultGenerator {
         // A long tail lets one message fall several phases behind.
         var tail = Reordering(chance: Probability(percent: pick([5, 25])), by: .milliseconds(4))
         tail.upTo = .milliseconds(64)
-        (edited.defaultLink.delay, edited.defaultLink.reorder) = (
-          Self.uniformDelay(from: .zero, to: .milliseconds(2)), tail
-        )
+        edited.defaultLink.delay = Self.uniformDelay(from: .zero, to: .milliseconds(2))
+        edited.add(edited.faultOfDefaultLink(.reorder(tail)))
       }
     }
     var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts

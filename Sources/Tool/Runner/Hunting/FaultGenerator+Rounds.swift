@@ -3,7 +3,7 @@ import NocturneKit
 // Leaders and partitions by round, as in Twins. A fork needs one side to finish several rounds in a
 // row. Uniform choices almost never allow that, so each run first draws its own probabilities.
 extension FaultGenerator {
-  /// The nodes on two sides, as `RoundRule` numbers them. A side may be empty.
+  /// The nodes on two sides, as `rounds:` numbers them. A side may be empty.
   private typealias Sides = [[NodeID]]
   /// The message types and the slots to which a partition is limited; nil for all.
   private typealias Filter = (messages: [UInt8]?, slots: ClosedRange<UInt64>?)
@@ -15,8 +15,8 @@ extension FaultGenerator {
   }
 
   mutating func addRounds() {
-    guard scenario.rounds.isEmpty || drawnFields.contains("rounds") else { return }
-    edited.rounds = drawLeaders()
+    guard scenario.roundRuleCount == 0 || drawnFields.contains("rounds") else { return }
+    drawLeaders()
     switch below(twins.isEmpty ? 7 : 5) {
     case 0: addIndependentPartitions()
     case 1: addMovingPartitions()
@@ -35,7 +35,7 @@ extension FaultGenerator {
     let (percent, last) = (pick([50, 100]), pick(Array(rounds)))
     var node = pick(servers)
     for round in rounds.lowerBound...last where round == last || chance(percent) {
-      let leader = edited.rounds.first { $0.rounds.contains(round) }?.leader
+      let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
       if chance(60) { node = (chance(50) ? leader : nil) ?? pick(servers) }
       let reachesNobody = chance(50)
       let deaf = servers.filter { $0 != node && (reachesNobody || chance(50)) }
@@ -45,10 +45,10 @@ extension FaultGenerator {
 
   /// The same in each of the first rounds, with a new sender each time. The last one stays unheard.
   mutating func muteOneSenderInEach(of count: UInt64) {
-    guard scenario.rounds.isEmpty else { return }
-    edited.rounds = drawLeaders()
+    guard scenario.roundRuleCount == 0 else { return }
+    drawLeaders()
     for round in rounds.lowerBound..<rounds.lowerBound + count {
-      let leader = edited.rounds.first { $0.rounds.contains(round) }?.leader
+      let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
       let (node, isLast) = (
         (chance(50) ? leader : nil) ?? pick(servers), round + 1 == rounds.lowerBound + count
       )
@@ -62,9 +62,9 @@ extension FaultGenerator {
   /// Nobody hears the leader of the first rounds, so their work is left to a single later one.
   mutating func muteLeader(ofFirst count: UInt64) {
     let correct = servers.filter { !twins.contains($0) }
-    guard scenario.rounds.isEmpty, !correct.isEmpty else { return }
+    guard scenario.roundRuleCount == 0, !correct.isEmpty else { return }
     let (node, first) = (pick(correct), rounds.lowerBound...rounds.lowerBound + count - 1)
-    if schema.implements.contains(.leaders) { edited.rounds = [RoundRule(first, leader: node)] }
+    if schema.implements.contains(.leaders) { edited.setRounds([(first, node)]) }
     for round in first { addRule(round, [[node], servers.filter { $0 != node }], isOneWay: true) }
   }
 
@@ -90,12 +90,12 @@ extension FaultGenerator {
     if chance(50) { addRule(round, [inside, outside], (others, nil), isOneWay: true) }
   }
 
-  mutating func drawLeaders() -> [RoundRule] {
-    guard schema.implements.contains(.leaders) else { return [] }
+  /// Replaces the rules for rounds.
+  mutating func drawLeaders() {
+    guard schema.implements.contains(.leaders) else { return edited.setRounds([]) }
     let byzantinePercent = byzantine.isEmpty || edited.byzantine.isEmpty ? 0 : pick([30, 70, 100])
-    return rounds.map {
-      RoundRule($0...$0, leader: pick(chance(byzantinePercent) ? byzantine : servers))
-    }
+    let leaders = rounds.map { ($0...$0, pick(chance(byzantinePercent) ? byzantine : servers)) }
+    edited.setRounds(leaders)
   }
 
   /// Each round, or each type of message in it, keeps the previous partition or gets a new one.
@@ -161,7 +161,7 @@ extension FaultGenerator {
     var separation = Fault.Separation(from: [NodeSet(sides[1])], isOneWay ? .oneWay : .symmetric)
     (separation.messages, separation.slots) = (filter.messages ?? [], filter.slots)
     var fault = Fault(.partition(separation), of: NodeSet(sides[0]))
-    fault.start = .rounds(round...(isEndless ? UInt64(UInt32.max) : round))
+    fault.rounds = round...(isEndless ? UInt64(UInt32.max) : round)
     add(fault)
   }
 

@@ -26,7 +26,7 @@ extension FaultGenerator {
 
   /// Delays messages with a long tail, or for so long that timeouts come first.
   mutating func addDelays() {
-    guard edited.defaultLink.reorder == nil || chance(75) else { return }
+    guard defaultLink.reorder == nil || chance(75) else { return }
     var reorder = Reordering()
     if chance(40) {
       reorder.chance = Probability(percent: pick([25, 50, 100]))
@@ -47,9 +47,7 @@ extension FaultGenerator {
       }
     }
     guard addToAllLinks(.reorder(reorder)) else { return }
-    if !edited.byzantine.isEmpty, edited.rounds.isEmpty, chance(40) {
-      edited.rounds = drawLeaders()
-    }
+    if !edited.byzantine.isEmpty, edited.roundRuleCount == 0, chance(40) { drawLeaders() }
     if mayLengthen {
       edited.lengthen(by: min(reorder.longest * pick([2, 4, 8]), scenario.duration * 4))
     }
@@ -69,9 +67,7 @@ extension FaultGenerator {
       return
     }
     // The nodes that have just come through another fault are the most likely to lack something.
-    let earlier = edited.faults.compactMap {
-      if case .at(let end) = $0.end { ($0.nodes, end) } else { nil }
-    }
+    let earlier = edited.faults.filter { $0.until != .never }.map { ($0.nodes, $0.until) }
     let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
     addRestart(of: nodes.intersection(all), at: after + hop * logUniform(upTo: 16), for: downtime)
   }

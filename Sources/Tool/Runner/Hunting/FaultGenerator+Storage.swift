@@ -90,7 +90,8 @@ extension FaultGenerator {
     let (nodes, mayTear) = (edited.nodes(withFault: \.restarts), chance(50))
     for (store, settings) in zip(stores, edited.stores) {
       // It would rescue the writes that another fault is meant to lose.
-      if settings.value.faults.contains(where: { $0.kind == .torn || $0.losesData }) { continue }
+      let others = edited.faults(ofStore: settings.name)
+      if others.contains(where: { $0.kind == .torn || $0.losesData }) { continue }
       add(Fault(.store(.lostAck, of: store), of: nodes))
       // With checksums, a torn write is the same as a lost one.
       if mayTear, !settings.value.hasChecksums {

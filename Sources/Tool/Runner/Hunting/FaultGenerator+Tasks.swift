@@ -40,12 +40,13 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     for var pause in edited.faults {
-      guard let others = pause.separation?.others, pause.end != .never, chance(70) else { continue }
+      guard let others = pause.separation?.others, !pause.isEndless, chance(70) else { continue }
       let sides = ([pause.nodes] + (pause.trigger == nil ? others : [])).map(
         scenario.serverNodes.intersection)
       pause.nodes = sides.filter { !$0.isEmpty }.min { $0.count < $1.count } ?? []
-      if case .at(let time) = pause.end { pause.end = .at(time + drawOverlap()) }
-      if case .after(let length) = pause.end { pause.end = .after(length + drawOverlap()) }
+      let overlap = drawOverlap()
+      pause.until = pause.until + overlap
+      if let length = pause.trigger?.length { pause.trigger?.length = length + overlap }
       for task in drawTasks() {
         pause.effect = .pause(task: task)
         add(pause)

@@ -146,22 +146,25 @@ struct FaultGenerator {
   }
 
   @discardableResult
-  mutating func addToAllLinks(_ fault: Fault.MessageFault) -> Bool {
-    add(Fault(.messages(fault), of: allNodes, named: "default"))
+  mutating func addToAllLinks(_ effect: Fault.LinkEffect) -> Bool {
+    add(edited.faultOfDefaultLink(effect))
   }
 
+  /// The rule `default`, with its faults so far.
+  var defaultLink: LinkRule { edited.namedLinks[0].value }
+
   mutating func addLoss() {
-    guard edited.defaultLink.loss ?? .never == .never else { return }
+    guard defaultLink.loss == .never else { return }
     addToAllLinks(.loss(Probability(percent: pick([2, 10, 30]))))
   }
 
   mutating func addDuplicates() {
-    guard edited.defaultLink.duplicate ?? .never == .never else { return }
+    guard defaultLink.duplicate == .never else { return }
     addToAllLinks(.duplicate(Probability(percent: pick([10, 50]))))
   }
 
   mutating func addReordering() {
-    guard edited.defaultLink.reorder == nil else { return }
+    guard defaultLink.reorder == nil else { return }
     addToAllLinks(.reorder(.init(chance: Probability(percent: pick([5, 30])), by: drawDuration())))
   }
 

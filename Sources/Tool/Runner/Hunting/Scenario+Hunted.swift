@@ -6,13 +6,12 @@ extension Scenario {
   /// later. It is at the end of the duration at the latest.
   var startOfAddedPhase: Ticks {
     let times = faults.map { fault -> Ticks in
-      switch (fault.effect, fault.start) {
-      case (.partition, _), (.messages, _), (.links, _), (.byzantine, _): .zero
-      case (_, .after(let trigger)): trigger.until
-      case (_, .every), (_, .rounds): .never
-      case (.clock, .at(let time)): time
-      case (.crash, .at(let time)), (.pause, .at(let time)), (.store, .at(let time)):
-        fault.stopsForGood ? time : fault.times?.until ?? .never
+      switch fault.effect {
+      case .partition, .link, .byzantine: .zero
+      case .clock: fault.from
+      case .crash where fault.period != .never: .never
+      case .crash, .pause, .store:
+        fault.trigger?.until ?? (fault.stopsForGood ? fault.from : fault.until)
       }
     }
     return min(times.reduce(gst, max), duration)

@@ -131,7 +131,7 @@ struct CandidateRunner {
   /// for the protocol, so it does not show the original bug.
   mutating func needsNoFault(_ run: FailingRun) -> Bool {
     var bare = run.scenario
-    (bare.faults, bare.rounds) = ([], [])
+    (bare.faults, bare.chosenLeaders) = ([], [])
     bare.removeDeaths()
     // A `heal` step would drop the messages in flight.
     bare.setSchedule(nil)

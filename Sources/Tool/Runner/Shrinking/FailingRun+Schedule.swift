@@ -51,7 +51,12 @@ extension FailingRun {
       edited.defaultLink.isOrdered = true
     }
     for (index, store) in defaults.stores.enumerated() where outcome.stores.contains(store.name) {
-      if !keepsStoreFaults { edited.stores[index] = store }
+      if !keepsStoreFaults {
+        edited.stores[index] = store
+        edited.faults.removeAll {
+          if case .store(_, StoreID(UInt8(index)), _, _) = $0.effect { true } else { false }
+        }
+      }
       edited.stores[index].value.delay = .none
     }
     return edited
@@ -62,7 +67,7 @@ extension Fault {
   /// Whether the steps of a schedule can have the same effect.
   fileprivate var isReplacedBySchedule: Bool {
     switch effect {
-    case .crash, .pause, .partition, .messages, .links: true
+    case .crash, .pause, .partition, .link: true
     case .byzantine, .store, .clock: false
     }
   }

@@ -29,7 +29,7 @@ struct FewerFaultsSearch {
           var lossy = reduced
           lossy.keepOnlyOrderOfLinks()
           lossy.defaultLink.delay = Self.delay
-          lossy.defaultLink.loss = Probability(percent: percent)
+          lossy.add(lossy.faultOfDefaultLink(.loss(Probability(percent: percent))))
           return lossy
         }
     }

@@ -28,7 +28,7 @@ struct ReliableLinks: Sendable {
     // A run becomes a schedule only once it needs no rule with times.
     var scenario = scenario
     if scenario.links.contains(where: \.isTimed) {
-      scenario.linkRules.removeAll(where: \.value.isTimed)
+      scenario.removeLinkRules(where: \.value.isTimed)
       scenario = (try? scenario.validated()) ?? scenario
     }
     let timed = ReliableLinks(original: scenario, hasDeadlines: true)

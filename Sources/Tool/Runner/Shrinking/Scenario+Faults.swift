@@ -6,7 +6,7 @@ extension Fault {
     switch effect {
     case .byzantine(let behaviours): behaviours.count
     case .crash, .pause, .partition, .store: 1
-    case .clock, .messages, .links: 0
+    case .clock, .link: 0
     }
   }
 
@@ -20,7 +20,7 @@ extension Scenario {
   /// The number of faults of nodes and stores, and of partitions. Each Byzantine behaviour is one.
   var faultCount: Int { faults.reduce(0) { $0 + $1.count } }
 
-  var hasNoFaults: Bool { faultCount == 0 && rounds.isEmpty }
+  var hasNoFaults: Bool { faultCount == 0 && chosenLeaders.isEmpty }
 
   /// Keeps only one of those faults, by its number from 0, or none.
   mutating func keepOnlyFault(_ number: Int?) {
@@ -59,6 +59,7 @@ extension Scenario {
   mutating func removeLinkFaults() {
     (bandwidthRules, placement.bandwidth) = ([], nil)
     for index in classes.indices { classes[index].value.rates = nil }
+    faults.removeAll { $0.linkEffect != nil }
     linkRules = linkRules.map { named in
       var rule = LinkRule(from: named.value.from, to: named.value.to, delay: named.value.delay)
       (rule.relay, rule.isOrdered) = (named.value.relay, named.value.isOrdered)
@@ -68,6 +69,7 @@ extension Scenario {
 
   /// Removes all rules for links, except that those which keep the order still do.
   mutating func keepOnlyOrderOfLinks() {
+    faults.removeAll { $0.linkEffect != nil }
     linkRules = linkRules.filter { $0.value.isOrdered != nil }.map { named in
       var rule = LinkRule(from: named.value.from, to: named.value.to)
       rule.isOrdered = named.value.isOrdered
@@ -111,9 +113,4 @@ extension Scenario {
     (name, about) = (String(letters.prefix(64)), "")
     (seeds, asksForCoverage) = (SeedRange(seed, seed), true)
   }
-}
-
-extension RoundRule {
-  /// The rule without its partition; nil if nothing is left.
-  var leaderOnly: RoundRule? { leader.map { RoundRule(rounds, leader: $0) } }
 }

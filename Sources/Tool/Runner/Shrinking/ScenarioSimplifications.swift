@@ -61,13 +61,18 @@ struct ScenarioSimplifications {
     all.append { $0[keyPath: list].removeSubrange(range) }
   }
 
-  /// Adds one candidate without each item, from the last. A hunt writes dozens of rules, so a long
-  /// list first loses halves and quarters.
+  /// Adds one candidate without each item.
   private mutating func removeItems<Item>(of list: Path<[Item]>, in part: Range<Int>? = nil) {
-    let part = part ?? scenario[keyPath: list].indices
-    for size in [part.count / 2, part.count / 4].filter({ $0 > 3 }) + [1] {
-      for end in stride(from: part.upperBound, through: part.lowerBound + size, by: -size) {
-        remove(end - size..<end, of: list)
+    for range in Self.pieces(of: part ?? scenario[keyPath: list].indices) {
+      remove(range, of: list)
+    }
+  }
+
+  /// Each item, from the last. A hunt writes dozens of rules, so halves and quarters come first.
+  private static func pieces(of part: Range<Int>) -> [Range<Int>] {
+    ([part.count / 2, part.count / 4].filter { $0 > 3 } + [1]).flatMap { size in
+      stride(from: part.upperBound, through: part.lowerBound + size, by: -size).map {
+        $0 - size..<$0
       }
     }
   }
@@ -133,7 +138,6 @@ struct ScenarioSimplifications {
     }
     removeItems(of: \.operatorRules)
     set(\.spares, to: [])
-    removeItems(of: \.rounds)
     addRoundEdits()
     for (index, fault) in faults.enumerated() {
       for simpler in milderForms(of: fault) + (keepsAssumptions ? [] : plainerForms(of: fault))
@@ -145,14 +149,19 @@ struct ScenarioSimplifications {
     if !keepsAssumptions { removeItems(of: \.classes) }
   }
 
-  /// Adds candidates in which a rule for rounds has only a leader, or a plainer partition.
+  /// Adds candidates without some rules for rounds, without a part of one, or with a plainer one.
   private mutating func addRoundEdits() {
-    for (index, rule) in scenario.rounds.enumerated() where !rule.sides.isEmpty {
-      if let leaderOnly = rule.leaderOnly { set(\.rounds[index], to: leaderOnly) }
-      set(\.rounds[index].leader, to: nil)
-      relax(\.rounds[index].direction, to: .symmetric)
-      relax(\.rounds[index].messages, to: [])
-      relax(\.rounds[index].slots, to: nil)
+    for items in Self.pieces(of: 0..<scenario.roundRuleCount) {
+      all.append { $0.removeRoundRules(items) }
+    }
+    for (index, fault) in faults.enumerated() where fault.field == "rounds" {
+      if let leader = scenario.chosenLeaders.firstIndex(where: { $0.item == Int(fault.name) }) {
+        remove(index..<index + 1, of: \.faults)
+        remove(leader..<leader + 1, of: \.chosenLeaders)
+      }
+      relax(\.faults[index], to: fault.with { $0.separation?.shape = .symmetric })
+      relax(\.faults[index], to: fault.with { $0.separation?.messages = [] })
+      relax(\.faults[index], to: fault.with { $0.separation?.slots = nil })
     }
   }
 
@@ -167,7 +176,7 @@ struct ScenarioSimplifications {
     }
     var forms: [Fault] = []
     switch fault.effect {
-    case .partition, .messages, .links: return []
+    case .partition, .link: return []
     case .crash, .pause, .store, .clock: break
     case .byzantine(let behaviours):
       for (index, options) in behaviours.map(\.options).enumerated().reversed() {
@@ -184,7 +193,10 @@ struct ScenarioSimplifications {
 
   /// The fault with fewer fields. It may then be worse, and prevent progress.
   private func plainerForms(of fault: Fault) -> [Fault] {
-    let (early, endless) = (fault.with { $0.start = .at(.zero) }, fault.with { $0.end = .never })
+    let early = fault.with { $0.from = .zero }
+    let endless = fault.with {
+      if $0.trigger == nil { $0.until = .never } else { $0.trigger?.length = .never }
+    }
     if fault.trigger != nil {
       // A node that stops for good leaves the core, and a correct protocol may stall without it.
       let mustEnd = lacksProgress && endless.stopsForGood
@@ -194,7 +206,7 @@ struct ScenarioSimplifications {
       ]
     }
     switch fault.effect {
-    case .crash, .pause, .clock, .messages, .links: return []
+    case .crash, .pause, .clock, .link: return []
     case .partition: return fault.times == nil ? [] : [early]
     case .store(let kind, let store, let chance, let by):
       return [
@@ -215,14 +227,16 @@ struct ScenarioSimplifications {
     reset(\.topology)
     for (index, rule) in scenario.linkRules.enumerated() {
       let isReliable = rule.value.isOrdered != nil && !scenario.hasLossyLinks
-      if !isReliable, !keepsAssumptions { remove(index..<index + 1, of: \.linkRules) }
+      if !isReliable, !keepsAssumptions {
+        all.append { $0.removeLinkRules { $0.name == rule.name } }
+      }
       relax(\.linkRules[index].value.delay, to: nil)
       relax(\.linkRules[index].value.jitter, to: nil)
       relax(\.linkRules[index].value.relay, to: nil)
-      set(\.linkRules[index].value.loss, to: nil)
-      set(\.linkRules[index].value.duplicate, to: nil)
-      set(\.linkRules[index].value.reorder, to: nil)
-      set(\.linkRules[index].value.corrupt, to: nil)
+      for (place, fault) in faults.enumerated()
+      where fault.field == "links" && fault.name == rule.name {
+        remove(place..<place + 1, of: \.faults)
+      }
       relax(\.linkRules[index].value.bytesPerSecond, to: nil)
       if !isReliable { relax(\.linkRules[index].value.isOrdered, to: nil) }
     }
@@ -265,7 +279,7 @@ struct ScenarioSimplifications {
 }
 
 extension Fault {
-  fileprivate func with(_ edit: (inout Fault) -> Void) -> Fault {
+  func with(_ edit: (inout Fault) -> Void) -> Fault {
     var edited = self
     edit(&edited)
     return edited

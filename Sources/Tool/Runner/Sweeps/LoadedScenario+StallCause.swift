@@ -84,6 +84,6 @@ extension Scenario {
   fileprivate mutating func makeLinksReliable() {
     // The other faults stay, even those that reliable links forbid.
     (faultModel.links, cluster.isUnsafe) = (.reliable, true)
-    for index in linkRules.indices { linkRules[index].value.loss = nil }
+    faults.removeAll { if case .loss = $0.linkEffect { true } else { false } }
   }
 }

@@ -1,18 +1,8 @@
-public import Determinism
+import Determinism
 import Diagnostics
+import Faults
 
-/// An entry of `byzantine:`: colluding nodes and their behaviours during an interval of time.
-public struct ByzantineGroup: Hashable, Sendable {
-  public var nodes: NodeSet
-  /// The behaviours, applied in order.
-  public var behaviours: [Behaviour]
-  public var from = Ticks.zero
-  public var until = Ticks.never
-
-  package init(_ nodes: NodeSet, _ behaviours: [Behaviour]) {
-    (self.nodes, self.behaviours) = (nodes, behaviours)
-  }
-
+extension Fault {
   /// A Byzantine behaviour with its options.
   public struct Behaviour: Hashable, Sendable {
     /// The behaviour's name, such as `silent`.
@@ -21,7 +11,15 @@ public struct ByzantineGroup: Hashable, Sendable {
     public var options: Parameters
   }
 
-  static let type = FieldType.mapping("Byzantine nodes", Self([], [])) {
+  /// The nodes that it runs as two copies.
+  var twins: [Twin] {
+    behaviours.filter { $0.kind == "twins" }.flatMap { behaviour in
+      let hasSide = behaviour.options.written.contains("side")
+      return nodes.map { Twin($0, side: hasSide ? behaviour.options.nodes("side") : nil) }
+    }
+  }
+
+  static let byzantineType = FieldType.mapping("Byzantine nodes", Self(.byzantine([]), of: [])) {
     Field("nodes", \.nodes, .nodes, .required)
       .about("The Byzantine nodes. They collude: each holds the keys of the others.")
     Field("behaviours", \.behaviours, .list(of: Behaviour.type), .required)
@@ -42,7 +40,7 @@ public struct ByzantineGroup: Hashable, Sendable {
   }
 }
 
-extension ByzantineGroup.Behaviour {
+extension Fault.Behaviour {
   /// Creates a behaviour with the defaults of its options. Required options must still be set.
   package init(_ declared: SystemSchema.Behaviour, in scenario: Scenario) {
     let options = Parameters.type(declared).read(.mapping([]), ParseContext(scenario.names))

@@ -1,36 +1,23 @@
 import Determinism
 
-/// An interval during which some nodes are crashed or paused.
-struct Outage: Hashable, Sendable {
-  var nodes: NodeSet
-  var from: Ticks
-  var until: Ticks
-  /// The period with which the outage repeats; `Ticks.never` for a single outage.
-  var every = Ticks.never
-  /// The one task that a pause stops; nil for the whole node.
-  var task: Int?
-
-  init(_ nodes: NodeSet = [], from: Ticks = .zero, until: Ticks = .never) {
-    (self.nodes, self.from, self.until) = (nodes, from, until)
-  }
-
-  static let crash = FieldType.mapping("a crash", Self()) {
+extension Fault {
+  static let crashType = FieldType.mapping("a crash", Self(.crash, of: [])) {
     Field("node", \.nodes, .nodes, .required).about("The nodes that crash.")
     Field("at", \.from, .duration, .required).about("The time of the crash.")
     Field("restart", \.until, .durationOrNever)
       .about("The time at which the nodes restart from their stores.")
-    Field("every", \.every, .positiveDuration, .described("once"))
+    Field("every", \.period, .positiveDuration, .described("once"))
       .about("Repeats the crash with this period.")
   } check: { crash, section in
     section.checkInterval(\.from, \.until)
-    guard crash.every != .never, crash.until - crash.from >= crash.every else { return }
+    guard crash.period != .never, crash.until - crash.from >= crash.period else { return }
     section.report(
-      .overlappingFaults, at: \.every,
-      "the node is down for longer than the \(durationText(crash.every)) after which it crashes again",
+      .overlappingFaults, at: \.period,
+      "the node is down for longer than the \(durationText(crash.period)) after which it crashes again",
       hint: "let it restart before")
   }
 
-  static let pause = FieldType.mapping("a pause", Self()) {
+  static let pauseType = FieldType.mapping("a pause", Self(.pause(), of: [])) {
     Field("node", \.nodes, .nodes, .required).about("The nodes that pause.")
     Field("at", \.from, .duration, .required).about("The start time.")
     Field("until", \.until, .durationOrNever, .required).about("The end time.")

@@ -1,0 +1,83 @@
+public import Determinism
+public import Faults
+import Machine
+
+extension Scenario {
+  /// The faults that a file has under one top-level field.
+  subscript(field field: String) -> [Fault] {
+    get { faults.filter { $0.field == field } }
+    set { faults = Fault.fields.flatMap { $0 == field ? newValue : self[field: $0] } }
+  }
+
+  /// Adds a fault after the others of its field.
+  ///
+  /// - Precondition: A file can express the fault. Only a crash can repeat, for example.
+  package mutating func add(_ fault: Fault) {
+    faults.append(fault)
+    arrangeFaults()
+  }
+
+  /// Gives the faults the order and the names that they would have in a saved file, by joining
+  /// and splitting the fields that also have settings.
+  mutating func arrangeFaults() {
+    storeEntries = storeEntries
+    linkEntries = linkEntries
+    roundEntries = roundEntries
+  }
+
+  /// The path of a fault's item under `crashes:`, `pauses:` or `triggers:`, for a diagnostic.
+  public func path(of fault: Fault) -> String {
+    "\(fault.field).\(self[field: fault.field].firstIndex(of: fault) ?? 0)"
+  }
+
+  /// The Byzantine faults. The nodes of each one collude, unless they are only twins.
+  public var byzantine: [Fault] { self[field: "byzantine"] }
+
+  /// The faults in the form that the engines use. Those of links are in ``linkProfile(from:to:)``.
+  public var faultPlan: FaultPlan {
+    var plan = FaultPlan()
+    plan.downLimits = allowances.compactMap(\.down)
+    for fault in faults {
+      switch fault.effect {
+      case _ where fault.trigger != nil: plan.triggers.append(FaultTrigger(fault))
+      case .partition where fault.rounds != nil:
+        plan.rounds.append(RoundRule(fault).partition(twins: names.twins, nodeCount: nodeCount))
+      case .crash:
+        plan.crashes += fault.nodes.map {
+          Crash($0, at: fault.from, restart: fault.until, every: fault.period)
+        }
+      case .pause(let task):
+        plan.pauses += fault.nodes.map { Pause($0, at: fault.from, until: fault.until, task: task) }
+      case .partition(let separation):
+        plan.partitions.append(
+          Partition(separation.shape, sides: fault.sides, from: fault.from, until: fault.until))
+      case .byzantine(let behaviours):
+        plan.twins += fault.twins
+        if behaviours.contains(where: { $0.kind != "twins" }) {
+          plan.coalitions.append(fault.nodes)
+        }
+      case .store: plan.stores.append(StoreFault(fault, in: faultModel))
+      case .clock: plan.clocks.append(ClockFault(fault))
+      case .link: break
+      }
+    }
+    return plan
+  }
+
+  /// The nodes that some of the faults can hit.
+  public func nodes(withFault isWanted: (Fault) -> Bool) -> NodeSet {
+    faults.filter(isWanted).reduce([]) { $0.union($1.nodes) }
+  }
+}
+
+extension FieldType where Value: Equatable {
+  /// The same syntax for the fault that a value describes.
+  func asFault(
+    _ fault: @escaping @Sendable (Value) -> Fault, _ value: @escaping @Sendable (Fault) -> Value
+  ) -> FieldType<Fault> {
+    var type = self
+    // No fault holds fields that contradict each other. A draw must then read its whole case.
+    type.setPart = { setPart(&$0, $1, $2, $3) && value(fault($0)) == $0 }
+    return type.converted(to: { item, _ in fault(item) }, from: { item, _ in value(item) })
+  }
+}
