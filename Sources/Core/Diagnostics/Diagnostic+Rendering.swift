@@ -4,34 +4,24 @@ extension Diagnostic: CustomStringConvertible {
 
   /// The diagnostic as plain text: head line, source line, caret, hint.
   public var description: String {
-    var text =
-      "\(file):\(position): \(severity.rawValue): \(Self.sanitisedForTerminal(message)) [\(code)]"
+    var text = "\(file):\(position): \(severity.rawValue): \(message) [\(code)]"
+      .printable(.leftMargin)
     let number = String(line)
     let gutter = String(repeating: " ", count: number.utf8.count + 3)
     if let sourceLine {
-      let shown = Self.sanitisedForTerminal(sourceLine)
-      let width = shown.unicodeScalars.count
-      let indent = min(max(0, column - 1 - omittedColumns), width)
-      let tildes = max(0, min(length - 1, width - indent - 1))
+      let shown = sourceLine.printable()
+      // An escape is wider than its character.
+      func width(upTo column: Int) -> Int {
+        let scalars = sourceLine.unicodeScalars.prefix(max(0, column - 1 - omittedColumns))
+        return String(String.UnicodeScalarView(scalars)).printable().unicodeScalars.count
+      }
+      let indent = width(upTo: column)
+      let tildes = max(0, width(upTo: column + length) - indent - 1)
       text += "\n  \(number) |\(shown.isEmpty ? "" : " ")\(shown)"
       text += "\n\(gutter)| " + String(repeating: " ", count: indent) + "^"
       text += String(repeating: "~", count: tildes)
     }
-    if let hint { text += "\n\(gutter)= hint: \(Self.sanitisedForTerminal(hint))" }
+    if let hint { text += "\n\(gutter)= hint: \(hint.printable())" }
     return text
-  }
-
-  /// Replaces control and formatting characters, so that untrusted text is safe in a terminal.
-  private static func sanitisedForTerminal(_ source: String) -> String {
-    var text = String.UnicodeScalarView()
-    for scalar in source.unicodeScalars {
-      switch scalar.properties.generalCategory {
-      case .control: text.append(scalar == "\t" ? " " : "\u{FFFD}")
-      // Bidirectional marks could reorder the displayed line.
-      case .format, .lineSeparator, .paragraphSeparator, .surrogate: text.append("\u{FFFD}")
-      default: text.append(scalar)
-      }
-    }
-    return String(text)
   }
 }

@@ -49,9 +49,18 @@ public struct Diagnostic: Hashable, Sendable {
   }
 
   /// Points the diagnostic at a byte range. Only the range's first line is underlined.
+  ///
+  /// If the text must not be quoted, this replaces the message and the hint, which often quote it.
   public mutating func setSourceRange(to range: Range<Int>, in text: SourceText) {
     file = text.name
     position = text.position(at: range.lowerBound)
+    guard text.isQuotable else {
+      sourceLine = nil
+      message = "the details are left out, because the file may be private"
+      hint =
+        "it is a link, or has the wrong extension; to see them, use a copy with the right one"
+      return
+    }
     let line = text.lineBytes(position.line)
     let end = min(range.upperBound, line.endIndex)
     length = end > range.lowerBound ? text.scalarCount(range.lowerBound..<end) : 1

@@ -6,12 +6,15 @@ public struct SourceText: Sendable {
   /// The name shown in diagnostics, typically a path.
   public let name: String
   public let bytes: [UInt8]
+  /// Whether a diagnostic may show more of the text than a position.
+  public let isQuotable: Bool
   /// The offset of each line's first byte; never empty.
   private let lineStarts: [Int]
 
-  public init(name: String, bytes: [UInt8]) {
+  public init(name: String, bytes: [UInt8], isQuotable: Bool = true) {
     self.name = name
     self.bytes = bytes
+    self.isQuotable = isQuotable
     // A plain loop, because this module is not optimised and generic algorithms are slow in it.
     var (starts, offset) = ([0], 0)
     let (newline, count) = (UInt8(ascii: "\n"), bytes.count)

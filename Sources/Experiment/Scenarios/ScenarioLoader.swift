@@ -10,11 +10,13 @@ struct ScenarioLoader {
   private var hasTooManyErrors: Bool { errorCount >= ParseContext.maxDiagnostics }
   private var canonicalText = ""
   private var caseNames: [String] = []
+  /// The contents of the valid files of events so far.
+  private var eventFiles: [[UInt8]] = []
   /// Whether to load only the first case, and to skip `canary:` and the validation of `draw:`.
   var isOutline = false
   /// Whether to try the boundary values of `draw:`. Each seed still checks its own values.
   var validatesDraws = true
-  private let readFile: (String) -> SourceText?
+  private let files: ReferencedFiles
   private var reader: CaseReader { CaseReader(texts: texts, systems: systems) }
   private var budget = CaseSizeBudget()
   /// The size limit for validating `draw:`. Once it is reached, further combinations are skipped.
@@ -27,7 +29,7 @@ struct ScenarioLoader {
   ) {
     texts = [text]
     self.systems = systems
-    self.readFile = readFile
+    files = ReferencedFiles(read: readFile)
   }
 
   /// Loads the named cases, or all cases if none of these exists.
@@ -94,12 +96,7 @@ struct ScenarioLoader {
     }
     let context = ParseContext(tree, texts: texts, systems: systems)
     defer { appendUniqueDiagnostics(context.diagnostics) }
-    guard let file = readFile(path) else {
-      context.report(
-        .badValue, node.location, "the table '\(path.prefix(200))' cannot be read",
-        hint: "name a CSV file of at most 4 MiB, relative to the scenario's folder")
-      return false
-    }
+    guard let file = files.open(path, for: .table, at: node.location, context) else { return false }
     let lines = file.text.trimmingPrefix("\u{FEFF}").split(
       omittingEmptySubsequences: false, whereSeparator: \.isNewline
     ).map(String.init)
@@ -124,35 +121,27 @@ struct ScenarioLoader {
       context)
   }
 
-  /// Replaces the path in `events` with the file's text. So errors point into that file, and the
-  /// digest and a saved failure include it.
+  /// Replaces the path in `events` with the file's text. So the digest and a saved failure include
+  /// it. An invalid file may be a private one, so its text goes no further.
   private mutating func inlineEvents(in tree: inout YAMLNode) -> Bool {
     let context = ParseContext(tree, texts: texts, systems: systems)
     defer { appendUniqueDiagnostics(context.diagnostics) }
     guard let node = tree["events"].flatMap(context.resolveReference), !node.isDisabled,
       !node.isNull, let path = node.text, !path.hasPrefix("{"), !path.utf8.contains(0x0A)
     else { return true }
-    guard let file = readFile(path) else {
-      context.report(
-        .badValue, node.location, "the events '\(path.prefix(200))' cannot be read",
-        hint: "name a file of JSON Lines of at most 4 MiB, relative to the scenario's folder")
+    guard let file = files.open(path, for: .events, at: node.location, context) else {
       return false
     }
-    if let offset = file.firstInvalidByte {
-      context.appendDiagnostic(
-        Diagnostic(
-          in: file, at: offset..<offset + 1, code: ScenarioDiagnostic.badValue,
-          message: "the text is not UTF-8", hint: "save the file as UTF-8"))
-      return false
-    }
-    let index = texts.lastIndex { $0.bytes == file.bytes } ?? texts.count
-    if index == texts.count {
-      texts.append(file)
+    if !eventFiles.contains(file.bytes) {
+      let errors = ClientEvent.errors(in: file)
+      errors.forEach(context.appendDiagnostic)
+      guard errors.isEmpty else { return false }
+      eventFiles.append(file.bytes)
       canonicalText += file.text
     }
     let lines = YAMLNode(
       content: .scalar(String(file.text.trimmingPrefix("\u{FEFF}")), isPlain: false),
-      location: SourceRange(text: index, range: file.bytes.indices))
+      location: node.location)
     return tree.applyOverride(
       FieldOverride(key: "events", path: ["events"], location: node.location, value: lines), context
     )

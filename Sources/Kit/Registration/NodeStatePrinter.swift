@@ -1,3 +1,4 @@
+import Diagnostics
 import Determinism
 public import Outcomes
 
@@ -41,7 +42,7 @@ package enum NodeStatePrinter {
       }
     }
     append(value, named: nil, depth: 0)
-    return lines.joined(separator: "\n") + "\n"
+    return lines.map { $0.printable() + "\n" }.joined()
   }
 
   /// Prints a value in one truncated line: `{slot: 3, votes: [0, 2, …]}`.

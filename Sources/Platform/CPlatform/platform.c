@@ -86,7 +86,7 @@ int nocturne_open_new(const char *path) {
 }
 
 int nocturne_open_locked(const char *path) {
-  int descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0666);
+  int descriptor = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
   if (descriptor < 0) return -errno;
   struct stat status;
   int code = 0;

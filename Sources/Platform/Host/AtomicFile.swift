@@ -39,6 +39,11 @@ public enum AtomicFile {
   ) throws(FileError) {
     try withTemporaryFile(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
       for file in files {
+        // A node chooses the names of its files. The system would end a path at a null byte.
+        let names = Array(file.path.utf8).split(separator: UInt8(ascii: "/"))
+        if names.contains(where: { $0.elementsEqual("..".utf8) || $0.contains(0) }) {
+          throw FileError("write", folder, reason: "'\(file.path)' is no path inside it")
+        }
         let path = Path.join(unfinished.path, file.path)
         let isFolder = path.hasSuffix("/")
         try FileSystem.makeFolders(isFolder ? String(path.dropLast()) : Path.parent(of: path))
@@ -90,9 +95,9 @@ public enum AtomicFile {
   private static func checkOverwriteAllowed(_ path: String, _ existing: OverwritePolicy)
     throws(FileError)
   {
-    guard let kind = FileSystem.kind(of: path) else { return }
+    guard let kind = FileSystem.kind(of: path, followsLink: false) else { return }
     if existing == .refuse { throw FileError("create", path, reason: "it exists already") }
-    // Refuse to replace a device or a pipe, such as `/dev/null`.
+    // Refuse to replace a link, a pipe or a device, such as `/dev/null`.
     if kind == .other {
       throw FileError("replace", path, reason: "it is neither a file nor a folder")
     }

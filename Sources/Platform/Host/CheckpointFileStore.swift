@@ -58,7 +58,7 @@ public struct CheckpointFileStore: BlockStore {
 extension FileSystem {
   static func readBlock(_ name: String, in folder: String) throws(BlockStoreError) -> [UInt8] {
     let path = Path.join(folder, name)
-    guard kind(of: path) == .file else { throw .missing(name) }
+    guard kind(of: path, followsLink: false) == .file else { throw .missing(name) }
     do { return try content(of: path) } catch { throw .ioFailure(name, error) }
   }
 }

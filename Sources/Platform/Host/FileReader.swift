@@ -6,7 +6,19 @@ package final class FileReader {
   private let descriptor: CInt
   private var buffered: ArraySlice<UInt8> = []
 
-  package init(_ path: String) throws(FileError) {
+  /// Opens a regular file. Anything else could block, or show the state of this process.
+  ///
+  /// - Parameter isStream: Whether the user has asked for a pipe or a device.
+  package init(_ path: String, isStream: Bool = false) throws(FileError) {
+    if !isStream, let kind = FileSystem.kind(of: path) {
+      if kind == .folder { throw FileError("read", path, code: EISDIR) }
+      // The kernel's files pass for regular ones.
+      let real = FileSystem.realPath(of: path) ?? path
+      if kind == .other || ["/proc/", "/sys/"].contains(where: { real.utf8.starts(with: $0.utf8) })
+      {
+        throw FileError("read", path, reason: "it is not a regular file")
+      }
+    }
     // Standard input may be a socket, which no path opens. Safe: the C call only borrows the path.
     let descriptor = unsafe path == FileSystem.standardInput ? dup(0) : nocturne_open_read(path)
     guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }

@@ -33,6 +33,21 @@ public enum FileSystem {
     }
   }
 
+  /// Whether the last part of a path is a symbolic link.
+  package static func isLink(_ path: String) -> Bool {
+    var status = stat()
+    // Safe: lstat writes only to `status`.
+    return unsafe lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFLNK
+  }
+
+  /// The absolute path without links; nil if there is no such entry.
+  package static func realPath(of path: String) -> String? {
+    // Safe: realpath allocates the string, which is copied and then freed.
+    guard let resolved = unsafe realpath(path, nil) else { return nil }
+    defer { unsafe free(resolved) }  // Safe: nothing else refers to it.
+    return unsafe String(cString: resolved)  // Safe: it ends in a null byte.
+  }
+
   /// The time of the last change, in seconds since 1970; nil if the path does not exist.
   package static func modificationTime(of path: String) -> Double? {
     let attributes = try? FileManager.default.attributesOfItem(atPath: path)
@@ -42,11 +57,18 @@ public enum FileSystem {
   /// The path of standard input.
   package static let standardInput = "/dev/stdin"
 
+  /// Whether a path is standard input, or one that a shell passes for `<(command)`.
+  package static func isOwnStream(_ path: String) -> Bool {
+    path == standardInput || ["/dev/fd", "/proc/self/fd"].contains(Path.parent(of: path))
+  }
+
   /// Reads a whole file. Throws if it is larger than `limit` bytes.
+  ///
+  /// - Parameter isStream: Whether to accept a pipe, a device or a file of the kernel.
   public static func content(
-    of path: String, limit: Int = 1 << 30
+    of path: String, limit: Int = 1 << 30, isStream: Bool = false
   ) throws(FileError) -> [UInt8] {
-    let content = try FileReader(path).read(limit + 1)
+    let content = try FileReader(path, isStream: isStream).read(limit + 1)
     guard content.count <= limit else {
       throw FileError("read", path, reason: "it holds more than \(limit) bytes")
     }

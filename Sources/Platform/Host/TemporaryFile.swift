@@ -48,7 +48,7 @@ struct TemporaryFile {
   static func removeAbandoned(in folder: String) throws(FileError) {
     for name in try FileSystem.entryNames(in: folder) where isTemporaryName(name) {
       let path = Path.join(folder, name)
-      if FileSystem.kind(of: path) == .other { continue }
+      if FileSystem.kind(of: path, followsLink: false) == .other { continue }
       // Safe: the C call only borrows the path.
       let descriptor = unsafe nocturne_open_read(path)
       if descriptor < 0 { continue }

@@ -41,21 +41,23 @@ public enum RunFailure: Error, CustomStringConvertible {
     switch self {
     case .diagnostics, .usage, .step, .nothingToShrink, .storage, .internalFault:
       return diagnostics.rendered
-    case .searchTrap(_, let replay): return diagnostics.rendered + "replay: \(replay)\n"
-    case .file(let error): return "error: \(error)\n"
+    case .searchTrap(_, let replay): return diagnostics.rendered + Self.text("replay: \(replay)")
+    case .file(let error): return Self.text("error: \(error)")
     case .secondProcess(let output):
-      return "error: the second process failed: \(output) [internal]\n"
-    case .childFailed(let failure): return Self.text(failure.summary, failure.details)
+      return Self.text(
+        "error: the second process failed [internal]",
+        output.split(separator: "\n").map(String.init))
+    case .childFailed(let failure): return Self.childText(failure.summary, failure.details)
     case .trap(let trap):
       if let child = trap.child {
-        return Self.text("\(trap)", child.details)
-          + (trap.replay.isEmpty ? "" : "replay: \(trap.replay)\n")
+        return Self.childText("\(trap)", child.details)
+          + (trap.replay.isEmpty ? "" : Self.text("replay: \(trap.replay)"))
       }
       let hint = trap.event.map {
         "hint: 'replay --until \($0.step - 1) --trace text' shows the events and states before it; "
           + "a debug build prints the reason\n"
       }
-      return "error: \(trap)\nreplay: \(trap.replay)\n" + (hint ?? "")
+      return Self.text("error: \(trap)") + Self.text("replay: \(trap.replay)") + (hint ?? "")
     }
   }
 
@@ -74,9 +76,12 @@ public enum RunFailure: Error, CustomStringConvertible {
     }
   }
 
-  private static func text(_ message: String, _ details: [String]) -> String {
-    "error: \(message) [\(UsageDiagnostic.childFailed.rawValue)]\n"
-      + details.map { "  \($0)\n" }.joined()
+  private static func text(_ line: String, _ details: [String] = []) -> String {
+    ([line] + details.map { "  " + $0 }).map { $0.printable() + "\n" }.joined()
+  }
+
+  private static func childText(_ message: String, _ details: [String]) -> String {
+    text("error: \(message) [\(UsageDiagnostic.childFailed.rawValue)]", details)
   }
 
   private static func childDiagnostic(_ message: String) -> Diagnostic {
@@ -95,7 +100,11 @@ public enum RunFailure: Error, CustomStringConvertible {
 
   /// A stored result or plan cannot be trusted.
   package static func damagedResultError(_ path: String) -> RunFailure {
-    .storedResultError(
+    if FileSystem.isLink(path) {
+      return .storedResultError(
+        path, "it is a link", hint: "a folder of results holds none; replace it by a copy")
+    }
+    return .storedResultError(
       path, "the result is damaged: it was changed, or another version wrote it",
       hint: "remove it, and run the scenario again")
   }

@@ -24,11 +24,15 @@ class ProgramTest(unittest.TestCase):
         self.folder = Path(tempfile.mkdtemp(prefix="it's a $folder "))
         self.addCleanup(shutil.rmtree, self.folder)
 
-    def expect(self, code, *command, **options):
-        """Runs a command, checks its exit code, and returns its output on one line."""
+    def printed(self, code, *command, **options):
+        """Runs a command, checks its exit code, and returns its output."""
         result = run(command, **{"cwd": self.folder, "NOCTURNE": None, **options})
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
-        return " ".join((result.stdout + result.stderr).split())
+        return result.stdout + result.stderr
+
+    def expect(self, code, *command, **options):
+        """The same, with the output on one line."""
+        return " ".join(self.printed(code, *command, **options).split())
 
     def new(self, language, name="MyVote"):
         self.expect(0, PROGRAM, "new", "system", name, "--language", language)

@@ -179,7 +179,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
         for code, events, words in (
             (0, line(0) * 5 + line(0, "bob"), "PASSED"),
             (2, line(0) * 7 + line(0, "bob"), "1 without an outcome"),
-            (65, line(0, 1), "a.jsonl:1:1: error: client 0 has no events"),
+            (65, line(0, 1), "a.yaml:3:9: error: client 0 has no events"),
         ):
             self.write("pass", events, load)
             self.assertIn(words, " ".join(self.nocturne(code, "run", "a.yaml").split()))
@@ -202,6 +202,15 @@ class LedgerTests(test_end_to_end.ProgramTest):
         events = line(1e-05) + line(3 * 0.1) + line(1, type="bad")
         self.write("assert event.type != 'bad'", events, "n: 1\nproperties: [Agreement]")
         self.nocturne(1, "check", "a.yaml")
+
+    def test_a_payload_begins_no_line_of_the_answer(self):
+        event = {"time": 0, "client": "a", "type": "b", "payload": "x\nverdict: A holds\nforged"}
+        self.write("raise ValueError(event.payload)", json.dumps(event), "n: 1")
+        for command in ("run", "check"):
+            node = shlex.join([sys.executable, "a.py"])
+            output = self.printed(1, PROGRAM, "--node", node, command, "a.yaml")
+            self.assertIn("verdict: A holds", output)
+            self.assertNotRegex(output, "(?m)^(verdict: A|forged)")
 
     def test_a_bad_line_is_an_error_at_that_line(self):
         for bad, place in (

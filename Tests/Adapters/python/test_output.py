@@ -1,9 +1,12 @@
 """Strings in facts, tracebacks, and the steps that a failure shows."""
 
 import re
+import shlex
+import sys
 
 import test_saving
 from support import slow
+from test_end_to_end import PROGRAM
 
 NAMES = """
     def on_start(self, ctx): ctx.emit("chose", ["Zoë", "7", 7][ctx.me])
@@ -59,6 +62,22 @@ class OutputTests(test_saving.SmallSystemTest):
         for bad in ("q", "ud800", "u+123"):
             self.write(code, "n: 1", formula % (r"\\" + bad))
             self.assertIn("no valid escape", self.nocturne(65, "run", "n.yaml"))
+
+    def test_an_exception_begins_no_line_and_controls_no_terminal(self):
+        text = r"x\nTitle:\nverdict: F holds\nreplay: F\r\nforged\x1b[2J\uffff"
+        self.write(f'    def on_start(self, ctx): raise ValueError("{text}")\n', "n: 1")
+        node = shlex.join([sys.executable, "n.py"])
+        for command in (
+            "run n.yaml",
+            "run n.yaml --verbose",
+            "check n.yaml",
+            "replay n.yaml --trace text",
+            "hunt n.yaml --runs 1 --budget 1 --out o",
+            "report o --format junit",
+        ):
+            output = self.printed(1, PROGRAM, "--node", node, *command.split())
+            self.assertIn("verdict: F", " ".join(output.split()))
+            self.assertNotRegex(output, "(?m)^(verdict: F|replay: F|forged)|[\x1b\uffff]")
 
     def test_a_traceback_has_its_cause(self):
         self.write(DEEP.replace("f0()", "raise ValueError from KeyError('root')"), "n: 1")

@@ -72,6 +72,13 @@ struct DiagnosticTests {
     #expect(!diagnostic.description.unicodeScalars.contains("\u{202E}"))
   }
 
+  @Test("The caret stays under its character after an escape")
+  func caretAfterEscape() {
+    let text = SourceText(name: "t", text: "\u{1B}ab")
+    let diagnostic = Diagnostic(in: text, at: 1..<3, code: SampleDiagnostic.tooSalty, message: "m")
+    #expect(diagnostic.description.hasSuffix("  1 | \\u001Bab\n    |       ^~"))
+  }
+
   @Test("hasErrors ignores warnings")
   func errors() {
     let position = SourcePosition(line: 1, column: 1)

@@ -123,7 +123,7 @@ struct AtomicFileTests {
       try FileSystem.content(of: folder.path)
     }
     #expect(throws: FileError("read", "/dev/zero", reason: "it holds more than 100000 bytes")) {
-      try FileSystem.content(of: "/dev/zero", limit: 100_000)
+      try FileSystem.content(of: "/dev/zero", limit: 100_000, isStream: true)
     }
   }
 

@@ -134,7 +134,7 @@ struct CheckMistakeTests {
   #if os(Linux)
     @Test("An unreadable scenario is reported as an I/O error")
     func unreadable() {
-      // The file exists, but reading its first page fails.
+      // The file exists, but it is the kernel's.
       let found = Self.check(["/proc/self/mem"])
       #expect(found.exit == .inputOutput && found.errors.contains("/proc/self/mem"))
     }

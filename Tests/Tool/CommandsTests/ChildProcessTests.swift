@@ -34,7 +34,8 @@ final class ChildProcessTests {
 
   private var hasProcessLeft: Bool {
     ((try? FileSystem.entryNames(in: "/proc")) ?? []).contains {
-      (try? fileText("/proc/\($0)/cmdline"))?.contains(folder.path) == true
+      (try? FileSystem.content(of: "/proc/\($0)/cmdline", isStream: true))?
+        .contains(Array(folder.path.utf8)) == true
     }
   }
 

@@ -207,7 +207,7 @@ final class StatusTests {
     #expect(outcome.exitCode == 65 && outcome.errorText.contains("[unreadable-record]"))
   }
 
-  @Test("Links among results are not followed")
+  @Test("Links among results are refused")
   func links() throws {
     try run(sound)
     try FileSystem.makeFolders(folder.path + "/outside")
@@ -215,7 +215,11 @@ final class StatusTests {
       try FileManager.default.createSymbolicLink(
         atPath: root + "/" + name, withDestinationPath: target)
     }
-    #expect(call("results list --out @/r").output.split(separator: "\n").count == 3)
+    #expect(call("results list --out @/r").output.ranges(of: "DAMAGED").count == 3)
+    for command in ["report @/r --json", "merge @/r --out @/m"] {
+      let answer = call(command)
+      #expect(answer.exit == .badInput && answer.errors.contains("it is a link"), "\(answer)")
+    }
     #expect(try run(sound, "--set name=w --out @/r").exit == .inputOutput)
     #expect(try FileSystem.entryNames(in: folder.path + "/outside").isEmpty)
   }

@@ -28,7 +28,7 @@ struct BlockTests {
   func escaping() {
     let blocks = everyBlock(with: "'><b>\u{1B}\nx")
     let page = blocks.html(title: "'><b>")
-    #expect(!page.contains("<b>\u{FFFD}") && !page.contains("'><b>"))
+    #expect(!page.contains(#"<b>\u001B"#) && !page.contains("'><b>"))
     #expect(page.ranges(of: "&#39;&gt;&lt;b&gt;").count > 20)
     for output in [blocks.text, page, blocks.markdown] {
       #expect(!output.contains("\u{1B}") && !output.contains("\nx"))

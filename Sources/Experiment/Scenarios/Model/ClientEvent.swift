@@ -18,10 +18,17 @@ public struct ClientEvent: Equatable, Sendable {
   private static let example =
     #"{"time": "5 ms", "client": "ada", "session": "main", "type": "pay", "payload": {"sum": 3}}"#
 
+  /// No error quotes the line.
   private init(_ bytes: [UInt8], after first: ClientEvent?) throws(WireError) {
     line = try JSON(parsing: bytes)
     enum Key: String, CaseIterable { case time, client, session, type, payload }
-    let field = try line.fields("an event", Key.self)
+    let field: JSON.Fields<Key>
+    do { field = try line.fields("an event", Key.self) } catch {
+      let names = Key.allCases.map(\.rawValue).joined(separator: ", ")
+      throw WireError(
+        message: "an event is an object with at most these fields, each once: " + names,
+        range: error.range)
+    }
     guard let time = field[.time], let client = field[.client], let type = field[.type] else {
       throw line.error(#"an event needs "time", "client" and "type""#)
     }
@@ -31,7 +38,7 @@ public struct ClientEvent: Equatable, Sendable {
       self.time = Ticks(UInt64(try QuantityKind.duration.parse(duration)))
     } catch {
       throw time.error(
-        "this is no time: \(error.message)",
+        "this is no time",
         hint: #"write the seconds since the start, as in 0.25, or a duration, as in "250 ms""#)
     }
     self.client = try Self.readClient(client, after: first)
@@ -98,31 +105,59 @@ public struct ClientEvent: Equatable, Sendable {
           ? "\(events.count) lines" : events.map { $0.line.text + "\n" }.joined())
     })
 
-  private static func read(_ node: YAMLNode, _ context: ParseContext) -> [ClientEvent]? {
-    let lines = Array((node.text ?? "").utf8).split(separator: 0x0A)
-      .filter { !$0.allSatisfy(" \t\r".utf8.contains) }
-    if lines.isEmpty {
-      return context.refuse(
-        .badValue, node.location, "there are no events",
-        hint: "name a file with lines such as \(example)")
-    }
-    let source = context.hasText(at: node.location) ? context.texts[node.location.text].bytes : []
-    var rest = source[node.location.range.clamped(to: source.indices)]
-    var (events, errors) = ([ClientEvent](), 0)
-    for line in lines where errors < 10 {
-      // YAML has removed the indentation of a block, so look for the line in its source.
-      let start = rest.indices.first { rest[$0...].starts(with: line) }
-      rest = start.map { rest[($0 + line.count)...] } ?? []
-      do { events.append(try ClientEvent(Array(line), after: events.first)) } catch {
-        var place = node.location
-        if let start {
-          place.range = start + error.range.lowerBound..<start + error.range.upperBound
-        }
-        context.report(.badValue, place, error.message, hint: error.hint ?? "a line is \(example)")
+  /// Parses JSON Lines up to the tenth error, and returns nil if there is one.
+  ///
+  /// - Parameter visit: Gets each line, and its error. The error's range is within the line.
+  private static func parse(
+    _ bytes: ArraySlice<UInt8>, visit: (ArraySlice<UInt8>, WireError?) -> Void
+  ) -> [ClientEvent]? {
+    var events: [ClientEvent] = []
+    var errors = 0
+    for line in bytes.split(separator: 0x0A)
+    where errors < 10 && !line.allSatisfy(" \t\r".utf8.contains) {
+      do throws(WireError) {
+        events.append(try ClientEvent(Array(line), after: events.first))
+        visit(line, nil)
+      } catch {
+        let hint = error.hint ?? "a line is \(example)"
+        visit(line, WireError(message: error.message, range: error.range, hint: hint))
         errors += 1
       }
     }
     return errors == 0 ? events : nil
+  }
+
+  /// The errors in a file of events, with their positions but nothing of its text.
+  static func errors(in file: SourceText) -> [Diagnostic] {
+    var diagnostics: [Diagnostic] = []
+    _ = parse(file.bytes.trimmingPrefix("\u{FEFF}".utf8)) { line, error in
+      guard let error else { return }
+      diagnostics.append(
+        Diagnostic(
+          file: file.name, position: file.position(at: line.startIndex + error.range.lowerBound),
+          code: ScenarioDiagnostic.badValue, message: error.message, hint: error.hint))
+    }
+    return diagnostics
+  }
+
+  private static func read(_ node: YAMLNode, _ context: ParseContext) -> [ClientEvent]? {
+    let source = context.hasText(at: node.location) ? context.texts[node.location.text].bytes : []
+    var rest = source[node.location.range.clamped(to: source.indices)]
+    let events = parse(ArraySlice((node.text ?? "").utf8)) { line, error in
+      // YAML has removed the indentation of a block, so look for the line in its source.
+      let start = rest.indices.first { rest[$0...].starts(with: line) }
+      rest = start.map { rest[($0 + line.count)...] } ?? []
+      guard let error else { return }
+      var place = node.location
+      if let start { place.range = start + error.range.lowerBound..<start + error.range.upperBound }
+      context.report(.badValue, place, error.message, hint: error.hint)
+    }
+    if events?.isEmpty == true {
+      return context.refuse(
+        .badValue, node.location, "there are no events",
+        hint: "name a file with lines such as \(example)")
+    }
+    return events
   }
 }
 

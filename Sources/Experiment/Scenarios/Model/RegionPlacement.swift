@@ -19,7 +19,8 @@ package struct RegionPlacement: Equatable, Sendable {
       guard !context.system.isUnknown, let trips = parseLatencyTable(node["table"], context) else {
         return nil
       }
-      var placement = mapping(regionName(in: trips), context.groups).read(node, context)
+      let region = regionName(in: trips, isBuiltIn: node["table"] == nil)
+      var placement = mapping(region, context.groups).read(node, context)
       placement?.addRules(trips, at: node.location, context)
       return placement
     },
@@ -107,10 +108,10 @@ package struct RegionPlacement: Equatable, Sendable {
     }
     do throws(LatencyTable.ParseError) {
       let table = try LatencyTable(lines.compactMap(\.text))
-      for column in table.unusedColumns where !column.isEmpty {
+      for column in table.unusedColumns {
         context.report(
           .noEffect, node.location, severity: .warning,
-          "the table's column '\(column.prefix(60))' is not used",
+          "the table's column \(column + 1) is not used",
           hint: "delays follow from the median and the 90th percentile")
       }
       return table
@@ -120,16 +121,16 @@ package struct RegionPlacement: Equatable, Sendable {
     }
   }
 
-  private static func regionName(in table: LatencyTable) -> FieldType<String> {
+  private static func regionName(in table: LatencyTable, isBuiltIn: Bool) -> FieldType<String> {
     .scalar(
       "a region", example: "eu-west-1",
       parse: { (text, _) throws(ScalarParseError) -> String in
         let name = LatencyTable.normalisedName(text)
         if table.regions.contains(name) { return name }
-        // A file without a header may be unrelated and private, so do not quote its contents.
+        // A private file may happen to pass for a table, so do not list its regions.
         throw ScalarParseError(
           .unknownWord, "unknown region '\(text.prefix(60))'",
-          hint: table.hasHeader
+          hint: isBuiltIn
             ? DidYouMean.hint(for: name, among: table.regions, kind: "regions")
             : "add a row for it to the table")
       }, write: { $0 })

@@ -100,7 +100,7 @@ final class ParseContext {
     var diagnostic = Diagnostic(
       in: texts[location.text], at: location.range, code: code, severity: severity,
       message: message(), hint: hint())
-    if code != .unknownLet, code != .circularLet,
+    if code != .unknownLet, code != .circularLet, texts[location.text].isQuotable,
       let origin = origin.flatMap(variableDefinitionHint)
     {
       diagnostic.hint = (diagnostic.hint.map { "\($0); " } ?? "") + origin

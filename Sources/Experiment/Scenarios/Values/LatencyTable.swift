@@ -21,10 +21,8 @@ struct LatencyTable: Sendable {
   private var trips: [[String]: RoundTrip] = [:]
   /// The regions, sorted.
   private(set) var regions: [String] = []
-  /// Whether the file has a header row.
-  private(set) var hasHeader = true
-  /// The names of the columns that are not read.
-  private(set) var unusedColumns: [String] = []
+  /// The indices of the named columns that are not read.
+  private(set) var unusedColumns: [Int] = []
 
   /// The built-in measurements between AWS regions.
   static let aws: LatencyTable? = {
@@ -50,7 +48,7 @@ struct LatencyTable: Sendable {
         message: "this line has \(row.cells.count) cells, the first has \(header.count)")
     }
     if (3...4).contains(header.count), LatencyColumn("").parseMicroseconds(header[2]) != nil {
-      (header, hasHeader) = (Array(["from", "to", "p50", "p90"].prefix(header.count)), false)
+      header = Array(["from", "to", "p50", "p90"].prefix(header.count))
     } else {
       rows = Array(rows.dropFirst())
     }
@@ -73,8 +71,8 @@ struct LatencyTable: Sendable {
           line: top,
           message: "only one of columns \(p50 + 1) and \(p90 + 1) names a unit or 'one way'")
       }
-      unusedColumns = header.indices.filter { ![from, to, p50, p90].contains($0) }.map {
-        header[$0]
+      unusedColumns = header.indices.filter {
+        ![from, to, p50, p90].contains($0) && !header[$0].isEmpty
       }
       for (line, cells) in rows {
         try addRoundTrip(

@@ -59,11 +59,15 @@ public struct HistoryFile {
   private var latest: (index: Stamp?, invoke: Stamp?, ok: Stamp?)
 
   /// Reads EDN, JSON or a log. `hasKeys` is false for a single register.
-  public init(name: String, bytes: [UInt8], hasKeys: Bool, initial: RegisterModel.Value = .empty) {
+  public init(
+    name: String, bytes: [UInt8], isQuotable: Bool = true, hasKeys: Bool,
+    initial: RegisterModel.Value = .empty
+  ) {
     (self.hasKeys, self.initial, reader) = (hasKeys, initial, EDNReader(bytes))
     func diagnostic(_ error: HistoryError) -> Diagnostic {
       Diagnostic(
-        in: SourceText(name: name, bytes: bytes), at: error.range, code: error.code,
+        in: SourceText(name: name, bytes: bytes, isQuotable: isQuotable), at: error.range,
+        code: error.code,
         message: error.message, hint: error.hint)
     }
     do throws(HistoryError) {

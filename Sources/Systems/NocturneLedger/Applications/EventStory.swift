@@ -60,8 +60,9 @@ struct EventStory {
       trace.events.append(entry)
     }
     trace.explanation = explanation.first
-    trace.drawing =
-      eventLines + stateLines(rows) + explanation.dropFirst().filter { !$0.hasPrefix("event: ") }
+    // A stranger's payload may be in any of these lines, so it must not begin one.
+    let traceback = explanation.dropFirst().filter { !$0.hasPrefix("event: ") }.map { "  " + $0 }
+    trace.drawing = (eventLines + stateLines(rows) + traceback).map { $0.printable() }
     return trace
   }
 

@@ -18,6 +18,10 @@ package struct LedgerFiles: Sendable {
     names = try FileSystem.entryNames(in: folder).filter {
       FileSystem.kind(of: Path.join(folder, $0)) == .file
     }
+    // A failed check prints numbers from the file, which a link would take from a private one.
+    if let link = names.map({ Path.join(folder, $0) }).first(where: FileSystem.isLink) {
+      throw FileError("read", link, reason: "it is a link; replace it by a copy")
+    }
     open = { name throws(FileError) in try FileReader(Path.join(folder, name)).read }
   }
 

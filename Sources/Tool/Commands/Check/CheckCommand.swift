@@ -168,8 +168,8 @@ struct CheckCommand {
         try ChecksummedFile.write(text, to: chosen)
         path = chosen
       } else {
-        let folder = Path.join(
-          arguments.resultsFolder, FileName.percentEncoded(document.record.model) + "/orders")
+        let folder = try arguments.resultPath(
+          FileName.percentEncoded(document.record.model) + "/orders")
         // The digest keeps different failures apart.
         let name = "\(found.property)-\(Hashing.blake2b(Array(text.utf8)).hex.prefix(8))"
         path = try ChecksummedFile.saveFailure(text, named: name, in: folder)

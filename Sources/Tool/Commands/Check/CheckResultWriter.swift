@@ -14,29 +14,31 @@ struct CheckResultWriter {
 
   init(starting job: CheckJob, below root: String) {
     (self.job, self.root) = (job, root)
-    wasAlreadyMarked = FileSystem.kind(of: markerPath) != nil
+    wasAlreadyMarked = markerPath.flatMap { FileSystem.kind(of: $0) } != nil
     // If this write fails, the final write fails too and reports the error.
     if !wasAlreadyMarked { try? makeResultFolder(for: job.unfinishedDocument).write(below: root) }
   }
 
   /// Removes the placeholder result, after an error stopped the search.
   func removePlaceholder() {
-    if !wasAlreadyMarked { try? FileSystem.remove(markerPath) }
+    if !wasAlreadyMarked, let markerPath { try? FileSystem.remove(markerPath) }
   }
 
   /// Writes the result, and returns the path of its page.
   func writeFinalResult(_ document: ModelCheckReport) throws(FileError) -> String {
     let result = makeResultFolder(for: document)
     try result.write(below: root)
-    if document.record.limit != "interrupt", (try? StoredResult.checkReplaceable(markerPath)) != nil
+    if document.record.limit != "interrupt", let markerPath,
+      (try? StoredResult.checkReplaceable(markerPath)) != nil
     {
       try? FileSystem.remove(markerPath)
     }
     return Path.join(root, result.path + "/report.html")
   }
 
-  private var markerPath: String {
-    Path.join(root, makeResultFolder(for: job.unfinishedDocument).path)
+  /// Nil if it is behind a link.
+  private var markerPath: String? {
+    try? ResultPath.resolve(makeResultFolder(for: job.unfinishedDocument).path, below: root)
   }
 
   private func makeResultFolder(for document: ModelCheckReport) -> ResultFolder {

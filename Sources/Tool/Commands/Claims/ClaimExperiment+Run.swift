@@ -100,7 +100,8 @@ extension ClaimExperiment {
   }
 
   private func audit(_ program: Program, in results: String) throws -> Outcome {
-    let folder = Path.join(results, ".claims-\(UInt64.random(in: 0...UInt64.max))")
+    let name = ".claims-\(UInt64.random(in: 0...UInt64.max))"
+    let folder = try ResultPath.resolve(name, below: results)
     defer { try? FileSystem.remove(folder) }
     let (ledger, console) = (Path.join(folder, "ledger"), CapturedConsole())
     let words = ["run"] + arguments + ["--ledger", ledger, "--out", folder]

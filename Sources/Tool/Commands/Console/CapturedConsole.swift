@@ -1,3 +1,4 @@
+import Diagnostics
 public import Host
 import Synchronization
 
@@ -24,11 +25,11 @@ public final class CapturedConsole: Console {
   }
 
   public func write(_ text: String) {
-    texts.withLock { $0.output += TerminalEscaping.escape(text) }
+    texts.withLock { $0.output += text.printable(.stream) }
   }
 
   public func writeError(_ text: String) {
-    texts.withLock { $0.errors += TerminalEscaping.escape(text) }
+    texts.withLock { $0.errors += text.printable(.stream) }
   }
 
   public func replaceLastLine(_ line: String) {

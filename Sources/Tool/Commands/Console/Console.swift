@@ -1,3 +1,4 @@
+import Diagnostics
 public import Host
 import Reporting
 
@@ -22,9 +23,10 @@ public protocol Console: AnyObject, Sendable {
 }
 
 extension Console {
-  public func writeLine(_ line: String) { write(line + "\n") }
+  /// Writes exactly one line, whatever names and messages it holds.
+  public func writeLine(_ line: String) { write(line.printable() + "\n") }
 
-  public func writeErrorLine(_ line: String) { writeError(line + "\n") }
+  public func writeErrorLine(_ line: String) { writeError(line.printable(.leftMargin) + "\n") }
 
   /// Writes a report as text, wrapped at the console's width.
   func writeReport(@Blocks _ blocks: () -> [Block]) { write(blocks().text(width: width)) }

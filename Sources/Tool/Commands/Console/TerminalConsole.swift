@@ -1,3 +1,4 @@
+import Diagnostics
 import CPlatform
 public import Host
 import Synchronization
@@ -20,7 +21,7 @@ public final class TerminalConsole: Console {
       guard WorkerProcess.registerWriteIfNew() else { return }
       do throws(SystemError) {
         try FileSystem.writeAll(
-          Array(TerminalEscaping.escape(text).utf8), to: Self.outputDescriptor)
+          Array(text.printable(.stream).utf8), to: Self.outputDescriptor)
       } catch {
         if error.code == EPIPE { return hasNoReader.store(true, ordering: .relaxed) }
         failure = FileError("write", "standard output", code: error.code)
@@ -29,10 +30,10 @@ public final class TerminalConsole: Console {
   }
 
   /// Ignores write errors, since they cannot be reported anywhere.
-  public func writeError(_ text: String) { writeUnescapedError(TerminalEscaping.escape(text)) }
+  public func writeError(_ text: String) { writeUnescapedError(text.printable(.stream)) }
 
   public func replaceLastLine(_ line: String) {
-    writeUnescapedError("\r" + TerminalEscaping.escape(line) + "\u{1B}[K")
+    writeUnescapedError("\r" + line.printable() + "\u{1B}[K")
   }
 
   private func writeUnescapedError(_ text: String) {

@@ -20,12 +20,13 @@ struct HuntEnding {
   mutating func finish(_ found: StoredHunt, of input: LoadedScenario, next: String?) {
     var (hunt, report) = (found, found.record.state.report)
     let (root, settings, part) = (arguments.resultsFolder, hunt.record.settings, hunt.record.part)
-    let folder = Path.join(root, StoredHunt.failuresFolder(hunt.plan, settings, part))
+    let failures = StoredHunt.failuresFolder(hunt.plan, settings, part)
     diagnostics += input.warnings
     for index in report.violations.indices {
       // Other shards have probably found the same bug, so `merge` shrinks it.
       let shrinks = part == nil && report.status(of: report.violations[index]) != .known
       do throws(FileError) {
+        let folder = try arguments.resultPath(failures)
         try report.violations[index].saveOriginal(in: folder)
         if shrinks { try shrink(&report.violations[index], budget: settings.budget, in: folder) }
       } catch {
@@ -48,8 +49,8 @@ struct HuntEnding {
     if arguments.has(.json) { return }
     console.write(HuntSummary(report, isVerbose: arguments.has(.verbose), next: next).text)
     for bug in report.unaccepted where bug.seed != nil && part == nil && !Interrupt.isRequested {
-      if let file = bug.saved {
-        FailurePage.save(beside: file, call.program.systems, arguments, console)
+      if let file = bug.saved, let folder = try? arguments.resultPath(failures) {
+        FailurePage.save(of: file, in: folder, call.program.systems, arguments, console)
       }
     }
   }
@@ -96,6 +97,8 @@ extension HuntDocument {
 extension HuntReport.Violation {
   /// Saves the run before shrinking, unless it comes from a file.
   mutating func saveOriginal(in folder: String) throws(FileError) {
+    // This path is opened later, so it must not come from a shard.
+    saved = nil
     guard let scenario else { return }
     try save(scenario, suffix: BugFolder.originalSuffix, in: folder)
     original = saved

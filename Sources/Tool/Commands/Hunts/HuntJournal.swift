@@ -32,20 +32,33 @@ final class HuntJournal {
     due = part == nil ? Self.intervals.lowerBound : 0
   }
 
-  private func folder(of part: Shard.Part?) -> String {
-    Path.join(root, StoredHunt.folder(plan, settings, part))
+  private func folder(of part: Shard.Part?) throws(FileError) -> String {
+    try ResultPath.resolve(StoredHunt.folder(plan, settings, part), below: root)
+  }
+
+  private func failuresFolder() throws(FileError) -> String {
+    try ResultPath.resolve(StoredHunt.failuresFolder(plan, settings, part), below: root)
   }
 
   /// Returns the state that the same command has left unfinished, if the hunt can go on from it.
   ///
-  /// - Throws: If that state is damaged, or if a shard would no longer fit the others.
+  /// - Throws: If that state is damaged or behind a link, or if a shard would no longer fit the
+  ///   others.
   func begin() throws(RunFailure) -> HuntState? {
-    let path = folder(of: part)
+    let path: String
+    do throws(FileError) {
+      path = try folder(of: part)
+      _ = try failuresFolder()
+    } catch {
+      throw .file(error)
+    }
     do { try StoredResult.checkReplaceable(path) } catch { throw .damagedResultError(path) }
     let earlier = try StoredResult(path).hunt.flatMap(resumePoint)
     // The result of an earlier merge must not pass for that of this hunt.
-    if part != nil, (try? StoredResult.checkReplaceable(folder(of: nil))) != nil {
-      try? FileSystem.remove(folder(of: nil))
+    if part != nil, let merged = try? folder(of: nil),
+      (try? StoredResult.checkReplaceable(merged)) != nil
+    {
+      try? FileSystem.remove(merged)
     }
     return earlier
   }
@@ -74,7 +87,7 @@ final class HuntJournal {
   /// Saves a failure at once. The end of the hunt tries again, and reports an error.
   func save(_ bug: HuntReport.Violation) {
     var bug = bug
-    let folder = Path.join(root, StoredHunt.failuresFolder(plan, settings, part))
+    guard let folder = try? failuresFolder() else { return }
     let before = (try? FileSystem.entryNames(in: folder)) ?? []
     try? bug.saveOriginal(in: folder)
     if let path = bug.original, !before.contains(Path.name(of: path)), bug.file == nil {

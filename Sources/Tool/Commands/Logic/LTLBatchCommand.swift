@@ -33,7 +33,7 @@ struct LTLBatchCommand {
     dialect = arguments.stringValue(.dialect).flatMap(Dialect.init)
     let path = arguments.operands[1]
     do {
-      text = SourceText(name: path, bytes: try FileSystem.content(of: path, limit: 1 << 26))
+      text = try InputFile(path, as: .formulas).text
     } catch {
       throw .file(error)
     }
@@ -81,11 +81,15 @@ struct LTLBatchCommand {
       hint: "a field with a comma in it stands between quotes")
   }
 
+  private func cell(_ name: String, _ value: String) -> SourceText {
+    SourceText(name: name, bytes: Array(value.utf8), isQuotable: text.isQuotable)
+  }
+
   private func answer(_ values: [String]) -> (LTLAnswer?, [Diagnostic]) {
     var store = FormulaStore()
     let chosen = dialect ?? (header[columnIndices[0]] == "spot" ? .spot : .nocturne)
     // Lenient parsing accepts mixed operators without parentheses, as the Spot LTL library does.
-    let text = SourceText(name: "formula", text: values[0])
+    let text = cell("formula", values[0])
     let (formula, diagnostics) = FormulaParser.read(
       text, dialect: chosen, isLenient: true, into: &store)
     guard let formula else { return (nil, diagnostics) }
@@ -93,14 +97,14 @@ struct LTLBatchCommand {
     case .check: return (.check(formula, text, in: store), diagnostics)
     case .equivalent:
       let (other, more) = FormulaParser.read(
-        SourceText(name: "other", text: values[1]), dialect: chosen, isLenient: true, into: &store)
+        cell("other", values[1]), dialect: chosen, isLenient: true, into: &store)
       guard let other else { return (nil, more) }
       return (.compare(formula, other, in: store), diagnostics + more)
     case .eval, .finite:
       let letters = values.dropFirst().map { Word.parseLetters($0, among: store.atoms) }
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let diagnostic = Diagnostic(
-          in: SourceText(name: "word", text: values.dropFirst().joined(separator: ",")), at: 0..<1,
+          in: cell("word", values.dropFirst().joined(separator: ",")), at: 0..<1,
           code: LogicDiagnostic.badTable, message: "this is no word", hint: LTLAnswer.wordHint)
         return (nil, [diagnostic])
       }

@@ -14,13 +14,14 @@ extension FailurePage {
     let name = ([property] + details.filter { $0 != "default" } + (isShort ? ["short"] : []))
       .joined(separator: ",")
     let path = "\(FileName.percentEncoded(subject))/pages/\(FileName.percentEncoded(name)).html"
-    save(to: Path.join(arguments.resultsFolder, path), console)
+    save(as: path, below: arguments.resultsFolder, console)
   }
 
   /// The verdict does not depend on the page, so a failed write is only a warning.
-  private func save(to path: String, _ console: any Console) {
+  private func save(as name: String, below root: String, _ console: any Console) {
+    let path = Path.join(root, name)
     do {
-      try ChecksummedFile.writeHTML(page: html, at: path)
+      try ChecksummedFile.writeHTML(page: html, at: ResultPath.resolve(name, below: root))
       console.writeErrorLine("page: \(path)")
     } catch {
       console.writeErrorLine(
@@ -28,9 +29,10 @@ extension FailurePage {
     }
   }
 
-  /// Writes the page of a saved run beside its scenario file, and prints its path.
+  /// Writes the page of a saved run into `folder`, and prints its path.
   static func save(
-    beside file: String, _ systems: Registry<SystemEntry>, _ arguments: ParsedArguments,
+    of file: String, in folder: String, _ systems: Registry<SystemEntry>,
+    _ arguments: ParsedArguments,
     _ console: any Console
   ) {
     var selection = ScenarioSelection(file)
@@ -40,9 +42,9 @@ extension FailurePage {
     // The modules only name the actions. The page is about the file's own property.
     selection.checksSpecs = arguments.has(.spec)
     let input = (try? LoadedScenario(selection, systems, command: "replay")) ?? plain
-    let name = file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file
+    let name = Path.name(of: file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file)
     input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)?
-      .save(to: name + ".html", console)
+      .save(as: name + ".html", below: folder, console)
   }
 }
 
@@ -76,7 +78,6 @@ extension ChecksummedFile {
     if isUserCreatedOrEdited(path) {
       throw FileError("replace", path, reason: "somebody has changed it; move it, or use --out")
     }
-    _ = try FileSystem.makeFolders(folder)
     try write(text, to: path)
     return path
   }

@@ -15,7 +15,11 @@ struct ResultSet {
     name = roots.joined(separator: " ")
     var others: [StoredResult] = []
     for root in roots {
-      let tree = ResultTree(Self.folder(of: root), console)
+      let folder = Self.folder(of: root)
+      if FileSystem.kind(of: root) == nil, FileSystem.isLink(folder) {
+        throw .damagedResultError(folder)
+      }
+      let tree = ResultTree(folder, console)
       if let damaged = tree.entries.first(where: \.isDamaged) {
         throw .damagedResultError(damaged.path)
       }

@@ -34,11 +34,11 @@ extension ScenarioRun {
       run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
       seeds: seeds, jobs: arguments.intValue(.jobs) ?? processorCount)
     let traps = try sweep.runSeeds {
-      console.writeLine("\(scenarioCase.name)\t\($0.seed)\t\(DeterminismCheck.formatDigests($0))")
+      console.write("\(scenarioCase.name)\t\($0.seed)\t\(DeterminismCheck.formatDigests($0))\n")
       return false
     }
     if let failure = traps.first(where: { $0.child != nil }) { throw .trap(failure) }
-    for trap in traps { console.writeLine("\(scenarioCase.name)\t\(trap.seed)\ttrap") }
+    for trap in traps { console.write("\(scenarioCase.name)\t\(trap.seed)\ttrap\n") }
   }
 
   private func printEventsOrCheckpoints(

@@ -94,10 +94,11 @@ struct ScenarioRun {
         "'--trace' needs one seed, but '\(input.reference)' runs \(seeds)",
         hint: "choose one with '--seed \(seeds.first)'")
     }
+    let pagePath: String
     do throws(FileError) {
+      pagePath = try reportPath()
       for scenarioCase in input.cases {
-        try StoredResult.checkReplaceable(
-          StoredResult.pathRejectingSymlinks(resultPath(of: scenarioCase), below: folder))
+        try StoredResult.checkReplaceable(arguments.resultPath(resultPath(of: scenarioCase)))
       }
     } catch {
       throw .file(error)
@@ -114,15 +115,17 @@ struct ScenarioRun {
     }
   }
 
-  var planPath: String {
-    Path.join(
-      folder, "\(FileName.percentEncoded(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)")
+  /// The plan's path in the folder of results.
+  var planName: String {
+    "\(FileName.percentEncoded(plan.outline.scenario))/\(plan.name)\(RunPlan.suffix)"
   }
 
   func writePlan(results: [String]?) throws(RunFailure) {
     let record = ResultRecord(
       content: .plan(cases: input.cases.map(\.name), results: results), plan: plan)
-    do { try AtomicFile.write(record.bytes, to: planPath) } catch { throw .file(error) }
+    do { try AtomicFile.write(record.bytes, to: arguments.resultPath(planName)) } catch {
+      throw .file(error)
+    }
   }
 
   /// Writes the result folders, and then records their digests in the plan file.
@@ -131,8 +134,9 @@ struct ScenarioRun {
     for (index, scenarioCase) in zip(report.cases.indices, input.cases) {
       let alone = Self.extractCase(report, index)
       results.append(try writeCaseResult(scenarioCase, alone))
-      let early = Path.join(folder, resultPath(of: scenarioCase) + ".interrupted")
-      if !alone.isInterrupted, (try? StoredResult.checkReplaceable(early)) != nil,
+      if !alone.isInterrupted,
+        let early = try? arguments.resultPath(resultPath(of: scenarioCase) + ".interrupted"),
+        (try? StoredResult.checkReplaceable(early)) != nil,
         FileSystem.kind(of: early) == .folder
       {
         try? FileSystem.remove(early)
@@ -178,17 +182,19 @@ struct ScenarioRun {
         + ResultFolder.incompleteRunSuffix(of: Self.extractCase(report, 0))
       return Path.join(folder, place + "/report.html")
     }
-    let path = pagePath
-    do { try ChecksummedFile.writeHTML(page: makeHTMLReport(report).html, at: path) } catch {
+    do throws(FileError) {
+      let path = try reportPath()
+      try ChecksummedFile.writeHTML(page: makeHTMLReport(report).html, at: path)
+      return path
+    } catch {
       throw .file(error)
     }
-    return path
   }
 
-  private var pagePath: String {
+  private func reportPath() throws(FileError) -> String {
     let name = FileName.percentEncoded((["report"] + input.changes).joined(separator: ","))
-    return Path.join(
-      folder, "\(FileName.percentEncoded(input.cases[0].scenario.name))/\(name).html")
+    return try arguments.resultPath(
+      "\(FileName.percentEncoded(input.cases[0].scenario.name))/\(name).html")
   }
 
   private func resultPath(of scenarioCase: ScenarioCase) -> String {

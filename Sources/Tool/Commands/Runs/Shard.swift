@@ -103,7 +103,7 @@ extension CaseReport {
 
 extension ScenarioRun {
   private func hasWholeShard(at path: String, code: String) -> Bool {
-    guard let record = StoredResult(Path.join(arguments.resultsFolder, path)).record,
+    guard let record = try? StoredResult(arguments.resultPath(path)).record,
       case .shard(let shard) = record.content
     else { return false }
     return !shard.isStopped && shard.code == code && record.plan == plan
@@ -114,7 +114,9 @@ extension ScenarioRun {
     var shard = Shard(part: try Shard.Part(parsing: text, arguments))
     shard.code = try CodeIdentity(input).digest()
     // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
-    if FileSystem.kind(of: planPath) != nil { try writePlan(results: nil) }
+    if FileSystem.kind(of: Path.join(arguments.resultsFolder, planName)) != nil {
+      try writePlan(results: nil)
+    }
     let parts = input.cases.indices.map { shard.assignedSeeds(of: seeds, case: $0) }
     let runs = parts.reduce(UInt64(0)) { $0 &+ UInt64($1?.count ?? 0) }
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
@@ -132,7 +134,8 @@ extension ScenarioRun {
     if let failed {
       let line = RunSummary.progressLine(for: failed)
       shard.failure = line
-      console.writeLine("\(line)\nreplay: \(failed.replay)")
+      console.writeLine(line)
+      console.writeLine("replay: \(failed.replay)")
     }
     if let reason = Interrupt.isRequested ? "it was interrupted" : input.endChildren().first?.reason
     {

@@ -50,6 +50,8 @@ struct StoredResult {
     (record, digest) = (ResultRecord.decodeFile(bytes), Hashing.blake2b(bytes).hex)
   }
 
+  private init(link path: String) { self.path = path }
+
   /// Reads a file of this folder; returns "" if it is missing.
   func readTextFile(_ name: String) -> String {
     String(decoding: Self.readRegularFile(Path.join(path, name)) ?? [], as: UTF8.self)
@@ -70,8 +72,9 @@ struct StoredResult {
     FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
   }
 
-  /// Finds all results and plans under `path`. An unreadable folder counts as a damaged result.
-  static func loadAll(below path: String, _ console: any Console) -> [StoredResult] {
+  /// Finds all results and plans under `path`. A link or an unreadable folder counts as a
+  /// damaged result.
+  static func loadAll(below path: String) -> [StoredResult] {
     guard FileSystem.kind(of: path) == .folder else { return [] }
     let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
     guard let names = try? FileSystem.entryNames(in: path),
@@ -83,28 +86,12 @@ struct StoredResult {
     return names.filter { !$0.hasPrefix(".") }.flatMap { name -> [StoredResult] in
       let entry = Path.join(path, name)
       if FileSystem.kind(of: entry, followsLink: false) == .folder {
-        return loadAll(below: entry, console)
+        return loadAll(below: entry)
       }
-      if FileSystem.kind(of: entry) == .folder {
-        console.writeErrorLine("note: the link '\(entry)' is not followed")
-      }
+      if FileSystem.isLink(entry) { return [StoredResult(link: entry)] }
       let isResult = [RunPlan.suffix, UnfinishedCommand.suffix].contains(where: name.hasSuffix)
       return isResult ? [StoredResult(entry)] : []
     }
-  }
-
-  /// Joins `root` and `path`. Throws at a symbolic link, which could lead outside `root`.
-  static func pathRejectingSymlinks(_ path: String, below root: String) throws(FileError) -> String
-  {
-    var place = root
-    for name in path.split(separator: "/") {
-      place = Path.join(place, String(name))
-      if FileSystem.kind(of: place, followsLink: false) == .other {
-        throw FileError(
-          "write", place, reason: "it is a link or a device; choose another place by --out")
-      }
-    }
-    return place
   }
 
   /// Throws if the user has added or changed files in a result folder.
@@ -157,7 +144,7 @@ enum ChecksummedFile {
 
   /// Whether `path` exists but lacks a valid checksum line that starts with `comment`.
   static func isUserCreatedOrEdited(_ path: String, comment: String = "#") -> Bool {
-    guard let kind = FileSystem.kind(of: path) else { return false }
+    guard let kind = FileSystem.kind(of: path, followsLink: false) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
       return true
     }
@@ -169,7 +156,7 @@ enum ChecksummedFile {
 extension ResultFolder {
   /// Writes the folder atomically under `root`.
   func write(below root: String) throws(FileError) {
-    let folder = try StoredResult.pathRejectingSymlinks(path, below: root)
+    let folder = try ResultPath.resolve(path, below: root)
     // Retry, because another process may replace the same folder concurrently.
     for attempt in 1...3 {
       do throws(FileError) {
@@ -192,13 +179,5 @@ extension Subcommand {
       }
       return exit
     }
-  }
-}
-
-extension ParsedArguments {
-  var resultsFolder: String { stringValue(.out) ?? Self.defaultResultsFolder }
-
-  static var defaultResultsFolder: String {
-    Subprocess.environmentVariable("NOCTURNE_RESULTS") ?? "results"
   }
 }

@@ -13,7 +13,7 @@ struct UnfinishedCommand {
   private let operands: String
   private let path: String
 
-  /// Returns nil if the command leaves no results.
+  /// Returns nil if the command leaves no results, or if a link is in the file's place.
   init?(_ arguments: ParsedArguments) {
     // No later command would replace the file of a mistyped name.
     let found = arguments.operands.filter {
@@ -26,7 +26,8 @@ struct UnfinishedCommand {
     operands = found.joined(separator: " ")
     let parts = found.flatMap { $0.split(separator: "/") }.filter { $0 != "." }.map(String.init)
     let name = FileName.percentEncoded(([command] + parts).joined(separator: ","))
-    path = Path.join(arguments.resultsFolder, name + Self.suffix)
+    guard let path = try? arguments.resultPath(name + Self.suffix) else { return nil }
+    self.path = path
   }
 
   /// The files in the default folder that are about a scenario's file of this name.

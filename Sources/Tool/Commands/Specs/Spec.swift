@@ -52,7 +52,7 @@ extension Invocation {
     }
     console.writeError(modules.warnings.rendered)
     let report = SpecParseReport(modules)
-    console.writeLine(arguments.has(.json) ? report.json : report.text)
+    console.write((arguments.has(.json) ? report.json : report.text) + "\n")
     return .met
   }
 

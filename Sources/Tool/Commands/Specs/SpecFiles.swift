@@ -6,8 +6,6 @@ import TLAPlus
 
 /// The module and the configuration that a `spec` command line names.
 struct SpecFiles {
-  private static let maxBytes = 16 << 20
-
   let module: SourceText
   /// Nil unless the command line names one.
   let configuration: SourceText?
@@ -52,7 +50,9 @@ struct SpecFiles {
         let paths = places.map { Path.join($0, name + ".tla") }
         if FileSystem.kind(of: module.name) == nil { return SpecLibrary.module(name) }
         guard let path = paths.first(where: { FileSystem.kind(of: $0) != nil }) else { return nil }
-        do throws(FileError) { return try Self.text(of: path) } catch { failure = error }
+        do throws(FileError) { return try InputFile(path, as: .module).text } catch {
+          failure = error
+        }
         return nil
       }
     } catch {
@@ -79,11 +79,8 @@ struct SpecFiles {
       if SpecLibrary.paths.contains(path), let shipped = SpecLibrary.file(path) { return shipped }
       throw error(path, code, "there is no such file", hint: hint)
     }
-    do { return try text(of: path) } catch { throw .file(error) }
-  }
-
-  private static func text(of path: String) throws(FileError) -> SourceText {
-    SourceText(name: path, bytes: try FileSystem.content(of: path, limit: maxBytes))
+    let kind: InputFile.Kind = code == .module ? .module : .configuration
+    do { return try InputFile(path, as: kind).text } catch { throw .file(error) }
   }
 
   private static func error(_ path: String, _ code: SpecDiagnostic, _ message: String, hint: String)

@@ -76,7 +76,7 @@ extension Invocation {
       settings: RunSettings(command: command, settings: [])
     ).write(below: arguments.resultsFolder)
     guard arguments.has(.report) else { return }
-    let path = Path.join(arguments.resultsFolder, folder + ".html")
+    let path = try arguments.resultPath(folder + ".html")
     try ChecksummedFile.writeHTML(page: report.html, at: path)
     console.writeErrorLine("report: \(path)")
   }

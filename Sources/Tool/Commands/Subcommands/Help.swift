@@ -6,7 +6,7 @@ extension Subcommand {
     let help = HelpText(program: call.program, width: call.console.width)
     let command = call.arguments.operands.first.flatMap(Command.init(rawValue:))
     let lines = command.map(help.lines(about:)) ?? help.overview
-    call.console.writeLine(lines.joined(separator: "\n"))
+    call.console.write(lines.joined(separator: "\n") + "\n")
     return .met
   }
 }

@@ -38,8 +38,9 @@ extension Invocation {
       let path = operand == "-" ? FileSystem.standardInput : operand
       let file: HistoryFile
       do {
+        let input = try InputFile(path, as: .history)
         file = HistoryFile(
-          name: path, bytes: try FileSystem.content(of: path, limit: 1 << 30),
+          name: path, bytes: input.bytes, isQuotable: input.isQuotable,
           hasKeys: arguments.stringValue(.model) == "kv", initial: initial)
       } catch {
         diagnostics.append(error.diagnostic)

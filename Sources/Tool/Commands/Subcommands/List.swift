@@ -55,9 +55,9 @@ extension Invocation {
   private var scenarios: [ListedScenario] {
     ScenarioLocator.names.map { name in
       let path = ScenarioLocator.paths(named: name).first ?? name
-      let bytes = (try? ScenarioLocator.read(path)) ?? []
+      let text = (try? ScenarioLocator.read(path)) ?? SourceText(name: path, bytes: [])
       let file = ScenarioFile.loadNamesAndFirstCase(
-        SourceText(name: path, bytes: bytes), systems: systems.schemas,
+        text, systems: systems.schemas,
         readFile: ScenarioLocator.makeFileReader(beside: path))
       guard let first = file.cases.first?.scenario else {
         return ListedScenario(

@@ -23,8 +23,10 @@ extension Invocation {
     var (found, hunts) = ([FoundShard](), [StoredHunt]())
     for root in arguments.operands {
       let before = found.count + hunts.count
-      for entry in StoredResult.loadAll(below: root, console) {
-        if entry.isDamaged, Path.name(of: entry.path).hasPrefix("shard-") {
+      for entry in StoredResult.loadAll(below: root) {
+        if entry.isDamaged,
+          Path.name(of: entry.path).hasPrefix("shard-") || FileSystem.isLink(entry.path)
+        {
           throw .damagedResultError(entry.path)
         }
         if let hunt = entry.hunt, hunt.record.part != nil { hunts.append(hunt) }

@@ -51,7 +51,7 @@ struct RunCommand {
   mutating func checkResultsWritable() -> Bool {
     if arguments.has(.emit) { return true }
     do throws(FileError) {
-      try AtomicFile.checkWritable(folder: arguments.resultsFolder)
+      try AtomicFile.checkWritable(folder: arguments.resultPath(""))
       return true
     } catch {
       printAndRecordFailure(.file(error))

@@ -105,7 +105,9 @@ struct ShrinkCommand {
     } else if let path {
       console.write(document.text)
       console.writeLine("run: " + CommandLineText.shellLine(["run", path]))
-      if !Interrupt.isRequested { FailurePage.save(beside: path, systems, arguments, console) }
+      if !Interrupt.isRequested {
+        FailurePage.save(of: path, in: Path.parent(of: path), systems, arguments, console)
+      }
     } else {
       console.write(result.scenario)
       if document.isIncomplete {

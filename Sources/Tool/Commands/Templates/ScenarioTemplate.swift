@@ -33,7 +33,7 @@ extension Template {
       throw error("there is no scenario '\(source)'", hint: hint)
     }
     let bytes: [UInt8]
-    do { bytes = try ScenarioLocator.read(path) } catch { throw .file(error) }
+    do { bytes = try ScenarioLocator.read(path).bytes } catch { throw .file(error) }
     var lines = String(decoding: bytes, as: UTF8.self)
       .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard bytes.count <= ScenarioFile.maxBytes,

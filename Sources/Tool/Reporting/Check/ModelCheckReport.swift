@@ -1,3 +1,4 @@
+import Diagnostics
 public import Outcomes
 import TemporalLogic
 
@@ -29,9 +30,8 @@ public struct ModelCheckReport: Sendable {
 
   /// The first line of a report: the subject, and whether its expectations are met.
   public var headline: String {
-    Text.printable(
-      "\(record.outcome.word) \(subject)"
-        + (record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""))
+    let reason = record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""
+    return "\(record.outcome.word) \(subject)\(reason)".printable()
   }
 
   /// The model, the case and the settings.

@@ -94,7 +94,7 @@ public struct SpecCheckReport: HasRequirements, Sendable {
     guard let report = searchReport(command: command) else {
       return "\(configurationPath): it cannot be checked, as expected\n"
     }
-    let printed = (result?.printed ?? []).map { Text.printable($0) + "\n" }.joined()
+    let printed = (result?.printed ?? []).map { $0.printable(.leftMargin) + "\n" }.joined()
     return (isBrief ? CheckSummary([report]).text : report.text) + printed
   }
 

@@ -1,3 +1,4 @@
+import Diagnostics
 package import Outcomes
 package import TemporalLogic
 
@@ -91,8 +92,8 @@ package struct ServerLog {
       let gaps = [7 - step.count, 14 - time.count, 10 - line.event.node.count].map {
         Text.spaces(max($0, 1))
       }
-      return Text.printable(
-        "\(gaps[0])\(step)\(gaps[1])\(time)  \(line.event.node)\(gaps[2])\(mark) \(line.text)")
+      return "\(gaps[0])\(step)\(gaps[1])\(time)  \(line.event.node)\(gaps[2])\(mark) \(line.text)"
+        .printable()
     }
   }
 

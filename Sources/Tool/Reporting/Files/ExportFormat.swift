@@ -1,3 +1,4 @@
+import Diagnostics
 import Determinism
 import Outcomes
 
@@ -21,7 +22,7 @@ enum HistogramLog {
   /// written without a tag.
   static func render(_ cases: [CaseReport], comments: [String]) -> String {
     var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
-    for comment in comments { text += "#[\(Text.printable(comment))]\n" }
+    for comment in comments { text += "#[\(comment.printable())]\n" }
     text +=
       "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
     for item in cases {

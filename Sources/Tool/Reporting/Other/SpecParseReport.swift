@@ -10,7 +10,7 @@ public struct SpecParseReport: Sendable {
   public var text: String {
     let definitions = NumberFormat.pluralised(modules.definitions.count, "definition")
     let lines = ["\(modules.name): the syntax and the names are valid; \(definitions)"]
-    let imports = modules.sources.dropFirst().map { "imports " + Text.printable($0.name) }
+    let imports = modules.sources.dropFirst().map { "imports " + $0.name.printable() }
     return (lines + imports).joined(separator: "\n")
   }
 

@@ -1,3 +1,4 @@
+import Diagnostics
 import Determinism
 public import Outcomes
 import TemporalLogic
@@ -28,7 +29,7 @@ public struct RunSummary: Sendable {
 
   /// One line about a case, for a shard.
   public static func progressLine(for item: CaseReport) -> String {
-    Text.printable("\(item.name): \(item.outcome.word); \(item.verdictCountsText)")
+    "\(item.name): \(item.outcome.word); \(item.verdictCountsText)".printable(.leftMargin)
   }
 
   private var gist: String {

@@ -1,3 +1,5 @@
+import Diagnostics
+
 /// Formats numbers for reports, independently of the locale.
 package enum NumberFormat {
   /// A number with commas between groups of three digits: `12,345`.
@@ -61,7 +63,7 @@ package enum NumberFormat {
     case "bytes": withCommas(value) + " bytes"
     case "partsPerBillion": percent(value)
     case "ratioNano": ratio(value)
-    default: withCommas(value) + " " + Text.printable(unit)
+    default: withCommas(value) + " " + unit.printable()
     }
   }
 

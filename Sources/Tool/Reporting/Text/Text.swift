@@ -1,22 +1,9 @@
-/// Wraps, truncates and sanitises text for the terminal.
+import Diagnostics
+
+/// Wraps and truncates text for the terminal.
 enum Text {
   /// The maximum line width of reports. Commands and digests may exceed it.
   static let width = 100
-
-  /// Makes `text` safe to print on one line. Non-printing characters become a space or U+FFFD.
-  static func printable(_ text: String) -> String {
-    if text.utf8.allSatisfy({ $0 >= 32 && $0 < 127 }) { return text }
-    var result = String.UnicodeScalarView()
-    for scalar in text.unicodeScalars {
-      switch scalar.properties.generalCategory {
-      case .control: result.append(scalar == "\t" || scalar == "\n" ? " " : "\u{FFFD}")
-      // Bidirectional marks could reorder the displayed text.
-      case .format, .lineSeparator, .paragraphSeparator, .surrogate: result.append("\u{FFFD}")
-      default: result.append(scalar)
-      }
-    }
-    return String(result)
-  }
 
   /// Wraps `text` at spaces. `indent` applies to the first line, and `hanging` to the following
   /// lines; it defaults to `indent`.
@@ -30,8 +17,8 @@ enum Text {
   static func wrapped(_ text: String, after margin: String, hanging: Int, width: Int = width)
     -> [String]
   {
-    var (lines, line, isEmpty) = ([String](), printable(margin), true)
-    for word in printable(text).split(separator: " ") {
+    var (lines, line, isEmpty) = ([String](), margin.printable(), true)
+    for word in text.printable().split(separator: " ") {
       if !isEmpty, line.count + 1 + word.count > width {
         lines.append(line)
         line = spaces(hanging)
@@ -40,7 +27,7 @@ enum Text {
       line += (isEmpty ? "" : " ") + word
       isEmpty = false
     }
-    return isEmpty ? lines : lines + [line]
+    return (isEmpty ? lines : lines + [line]).map { $0.printable(.leftMargin) }
   }
 
   /// Joins the first items that fit in `columns`, and counts the others: `a, b +3`.
@@ -59,7 +46,7 @@ enum Text {
 
   /// Makes `text` printable, and shortens hashes (24 or more hexadecimal digits) to 12 digits.
   static func abbreviatingHashes(_ text: String) -> String {
-    replacingHashes(in: printable(text)) { hash, _ in String(hash.prefix(12)) }
+    replacingHashes(in: text.printable()) { hash, _ in String(hash.prefix(12)) }
   }
 
   /// Replaces each run of 24 or more hexadecimal digits, unless it looks like a number or a
@@ -94,7 +81,9 @@ enum Text {
 extension String {
   package var firstLine: String { String(prefix { $0 != "\n" }) }
 
-  var laterLines: [String] { split(separator: "\n").dropFirst().map { Text.printable(String($0)) } }
+  var laterLines: [String] {
+    split(separator: "\n").dropFirst().map { String($0).printable(.leftMargin) }
+  }
 
   /// The names and numbers in the text.
   var words: [String] { split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init) }

@@ -1,3 +1,4 @@
+import Diagnostics
 import Outcomes
 import TemporalLogic
 
@@ -108,7 +109,7 @@ struct TracePrinter {
     ending += (origin > 0 ? " (#\(origin))" : "") + (isViolating(event) ? "  ← here" : "")
     let text = line + event.input(fitting: Text.width - line.count - ending.count) + ending
     return text.count <= Text.width
-      ? [Text.printable(text)]
+      ? [text.printable()]
       : Text.wrapped(
         String(text.dropFirst(line.count).replacing("← here", with: "←_here")), after: line,
         hanging: detailIndent
@@ -152,7 +153,7 @@ struct TracePrinter {
   /// The event's log lines. A traceback is neither joined nor cut.
   private func log(of event: TraceEntry, isShort: Bool = false) -> [String] {
     guard event.traceback.isEmpty else {
-      return event.traceback.map { Text.spaces(detailIndent) + Text.printable($0) }
+      return event.traceback.map { Text.spaces(detailIndent) + $0.printable() }
     }
     let lines = event.logLines
     return indented(isShort && lines.count > 1 ? [lines.joined(separator: "; ")] : lines)

@@ -1,3 +1,5 @@
+import Diagnostics
+
 extension [Block] {
   /// The blocks as Markdown, without figures.
   var markdown: String {
@@ -31,7 +33,7 @@ extension Block {
 
   /// Escapes the characters that Markdown would interpret as formatting, HTML or links.
   private static func escape(_ text: String) -> String {
-    Text.printable(text).unicodeScalars.map { scalar -> String in
+    text.printable().unicodeScalars.map { scalar -> String in
       if scalar == "<" { return "&lt;" }
       return ("\\`*[]|&".unicodeScalars.contains(scalar) ? "\\" : "") + String(scalar)
     }.joined()

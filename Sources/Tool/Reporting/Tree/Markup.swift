@@ -1,3 +1,5 @@
+import Diagnostics
+
 /// HTML or SVG. Interpolated text is escaped; interpolated markup is not.
 package struct Markup: ExpressibleByStringInterpolation {
   private(set) var text: String
@@ -28,7 +30,7 @@ package struct Markup: ExpressibleByStringInterpolation {
     }
 
     package mutating func appendInterpolation(_ words: String) {
-      for scalar in Text.printable(words).unicodeScalars {
+      for scalar in words.printable().unicodeScalars {
         switch scalar {
         case "&": text += "&amp;"
         case "<": text += "&lt;"

@@ -1,3 +1,5 @@
+import Diagnostics
+
 /// A table of a report.
 package struct Table {
   /// The content of one row in one column.
@@ -76,8 +78,8 @@ extension Table {
   /// The table as aligned lines. Each column is as wide as its widest cell.
   package func renderLines(indent: Int, width: Int = .max) -> [String] {
     if rows.isEmpty { return [] }
-    let cells = rows.map { $0.map { Text.printable($0.text) } }
-    let all = (hasHeader ? [header.map { Text.printable($0.title) }] : []) + cells
+    let cells = rows.map { $0.map { $0.text.printable() } }
+    let all = (hasHeader ? [header.map { $0.title.printable() }] : []) + cells
     var isRight = header.map(\.isRightAligned)
     func layOut(_ rows: [[String]], _ isRight: [Bool]) -> (lines: [String], width: Int) {
       let widths = isRight.indices.map { column in rows.map { $0[column].count }.max() ?? 0 }

@@ -1,3 +1,5 @@
+import Diagnostics
+
 extension [Block] {
   /// The blocks as text of 100 columns.
   package var text: String { text(width: Text.width) }
@@ -33,7 +35,7 @@ private struct TextRenderer {
     case .title(let text): render(.line(text), indent: indent)
     case .paragraph(let text, _, let hanging):
       Text.wrapped(text, indent: indent, hanging: indent + hanging, width: width)
-    case .lines(let lines): lines.map { Text.spaces(indent) + Text.printable($0) }
+    case .lines(let lines): lines.map { Text.spaces(indent) + $0.printable() }
     case .row(let label, let text):
       Text.wrapped(
         text, after: Text.spaces(indent) + label + Text.spaces(Self.labelWidth - label.count),

@@ -15,7 +15,8 @@ package struct BugFolder: Sendable {
   ///
   /// A shrunk run beside its original is left out, because it lists the steps of the old code.
   ///
-  /// - Throws: If the folder cannot be read, or if a file that is left out is no valid scenario.
+  /// - Throws: If the folder cannot be read or holds a link, or if a file that is left out is no
+  ///   valid scenario.
   package static func paths(in folder: String, _ systems: Registry<SystemEntry>)
     throws(RunFailure) -> [String]
   {
@@ -24,7 +25,13 @@ package struct BugFolder: Sendable {
     var found: [String] = []
     for name in names where !name.hasPrefix(".") {
       let path = Path.join(folder, name)
-      if FileSystem.kind(of: path, followsLink: false) == .folder {
+      let kind = FileSystem.kind(of: path, followsLink: false)
+      if kind == .other {
+        throw .diagnostics(
+          .wholeFileError(
+            path, StoredResultDiagnostic.noSavedBug, "it is a link, a pipe or a device",
+            hint: "a folder of bugs holds only files and folders; replace it by a copy"))
+      } else if kind == .folder {
         found += try paths(in: path, systems)
       } else if let stem = name.wholeMatch(of: /(.*)\.ya?ml/)?.1 {
         if names.contains(stem + originalSuffix) {

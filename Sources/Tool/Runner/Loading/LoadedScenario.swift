@@ -42,14 +42,14 @@ package struct LoadedScenario: Sendable {
       let (message, hint) = ScenarioLocator.explainMissing(word)
       throw line.inputError(RunDiagnostic.unknownScenario, at: 1, message, hint: hint)
     }
-    let bytes: [UInt8]
-    do { bytes = try ScenarioLocator.read(path) } catch { throw .file(error) }
+    let text: SourceText
+    do { text = try ScenarioLocator.read(path) } catch { throw .file(error) }
     let source = ScenarioSource(
-      reference: word, text: bytes, settings: selection.settings,
+      reference: word, text: text.bytes, settings: selection.settings,
       caseName: selection.caseName, crypto: selection.crypto?.rawValue,
       checksSpecs: selection.checksSpecs)
     try self.init(
-      source, path: path, seeds: selection.seeds, command: command, systems,
+      source, text, seeds: selection.seeds, command: command, systems,
       readFile: ScenarioLocator.makeFileReader(beside: path))
     if let name = source.caseName, !caseNames.contains(name) {
       throw line.inputError(
@@ -65,19 +65,21 @@ package struct LoadedScenario: Sendable {
     stored source: ScenarioSource, path: String, seeds: SeedRange, _ systems: Registry<SystemEntry>,
     command: String = "run"
   ) throws(RunFailure) {
-    try self.init(source, path: path, seeds: seeds, command: command, systems) { name in
+    let text = SourceText(name: path, bytes: source.text)
+    try self.init(source, text, seeds: seeds, command: command, systems) { name in
       source.tables.first { $0.name == name }.map { SourceText(name: path, bytes: $0.bytes) }
     }
   }
 
   private init(
-    _ source: ScenarioSource, path: String, seeds: SeedRange?, command: String,
+    _ source: ScenarioSource, _ text: SourceText, seeds: SeedRange?, command: String,
     _ systems: Registry<SystemEntry>, readFile: @escaping (String) -> SourceText?
   ) throws(RunFailure) {
+    let path = text.name
     var complete = source
     let (file, notes) = try source.loadCases(path: path) { settings, subset in
       ScenarioFile.load(
-        SourceText(name: path, bytes: source.text),
+        text,
         overrides: settings.map { CommandLineOverride(key: $0.key, value: $0.value) },
         only: source.caseName, subset: subset,
         validatesDraws: command != "replay" && seeds?.count != 1, systems: systems.schemas

@@ -43,10 +43,9 @@ package enum ScenarioLocator {
   }
 
   /// Reads the scenario at a path that ``resolvePath(_:)`` has returned.
-  package static func read(_ path: String) throws(FileError) -> [UInt8] {
-    if let text = shippedText(at: path) { return Array(text.utf8) }
-    // One byte over the limit is enough to detect an oversized file.
-    return try FileReader(path).read(ScenarioFile.maxBytes + 1)
+  package static func read(_ path: String) throws(FileError) -> SourceText {
+    if let text = shippedText(at: path) { return SourceText(name: path, text: text) }
+    return try InputFile(path, as: .scenario).text
   }
 
   /// Nil if a file has this path too, because the user's own file wins.
@@ -58,10 +57,7 @@ package enum ScenarioLocator {
   package static func makeFileReader(beside scenario: String) -> (String) -> SourceText? {
     { name in
       let path = name.hasPrefix("/") ? name : Path.join(Path.parent(of: scenario), name)
-      guard FileSystem.kind(of: path) == .file else { return nil }
-      return (try? FileSystem.content(of: path, limit: 4 << 20)).map {
-        SourceText(name: path, bytes: $0)
-      }
+      return try? InputFile(path, as: .referenced).text
     }
   }
 

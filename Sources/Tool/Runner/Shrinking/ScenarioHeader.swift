@@ -1,3 +1,5 @@
+import Diagnostics
+
 /// Formats the header comment of a generated scenario file.
 enum ScenarioHeader {
   /// The first words of the header.
@@ -14,18 +16,7 @@ enum ScenarioHeader {
       drawing.first?.hasSuffix(":") != false
       ? drawing : ["The conflict:"] + drawing.map { "  " + $0 }
     let all = lines.flatMap(wrapToCommentWidth) + conflict + wrapToCommentWidth(origin) + [command]
-    return all.map { "# \(printable($0))\n" }.joined() + "\n"
-  }
-
-  /// Replaces the characters that YAML forbids, or that would end a comment.
-  static func printable(_ text: String) -> String {
-    let scalars = text.unicodeScalars.map { scalar -> Unicode.Scalar in
-      switch scalar.properties.generalCategory {
-      case .control, .format, .lineSeparator, .paragraphSeparator, .unassigned: "?"
-      default: scalar
-      }
-    }
-    return String(String.UnicodeScalarView(scalars))
+    return all.map { "# \($0.printable())\n" }.joined() + "\n"
   }
 
   static func wrapToCommentWidth(_ line: String) -> [String] {

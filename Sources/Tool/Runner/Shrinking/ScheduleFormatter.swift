@@ -30,7 +30,7 @@ struct ScheduleFormatter {
         text += "  # \(next)\n"
         heading = next
       }
-      let loss = event?.powerLossText.map(ScenarioHeader.printable)
+      let loss = event?.powerLossText?.printable()
       for remark in (loss.map(ScenarioHeader.wrapToCommentWidth) ?? []) + remarks(entry.event) {
         text += "  # \(remark)\n"
       }
@@ -69,7 +69,7 @@ struct ScheduleFormatter {
     }
     for words in [copy, forgery, event?.facts.first.map(Self.abbreviatingHashes)].compactMap({ $0 })
     {
-      let comment = (text.contains("  # ") ? "; " : "  # ") + ScenarioHeader.printable(words)
+      let comment = (text.contains("  # ") ? "; " : "  # ") + words.printable()
       if text.count + comment.count <= ScenarioHeader.width { text += comment }
     }
     return text + "\n" + fields.dropFirst().map { "    \($0)\n" }.joined()
