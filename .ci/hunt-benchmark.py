@@ -29,7 +29,7 @@ LONG_TAIL = "links.default.delay: {lognormal: {median: 25 ms, sigma: 1.5}}"
 GRACE = 10
 # The sets of faults on which the hunt is not tuned.
 UNSEEN = ["held-out", "reported"]
-# The harmless change to a node in Python: one more message, which nobody reads.
+# One of the harmless changes, for a node in Python: one more message, which nobody reads.
 ON_START = "def on_start(self, ctx: Context) -> None:"
 GREETING = f"""@message("VERSION")
     def on_version(self, ctx, sender, body): pass
@@ -56,9 +56,16 @@ def overrides(text):
     return [word for line in lines for word in ("--set", line.replace(": ", "=", 1))]
 
 
-def changed_copy(system, changes):
+def reworded(code):
+    """Renames the local variable `ctx`, and begins each function with a comment."""
+    code = re.sub(r"\bctx\b", "surroundings", code)
+    code = re.sub(r"(?m)^( *)def .*:\n", r"\g<0>\1    # A comment.\n", code)
+    return re.sub(r"(?m)^func .*{\n", r"\g<0>\t// A comment.\n", code)
+
+
+def changed_copy(system, changes, is_reworded=False):
     """A temporary copy of the system's folder, changed and built. Equal copies are made once."""
-    key = repr((system["folder"], system.get("build"), changes))
+    key = repr((system["folder"], system.get("build"), changes, is_reworded))
     folder = Path(SCRATCH.name, sha256(key.encode()).hexdigest()[:16])
     if not folder.exists():
         shutil.copytree(system["folder"], folder, copy_function=shutil.copy)
@@ -67,6 +74,8 @@ def changed_copy(system, changes):
             if text.count(old) != 1:
                 sys.exit(f"error: {file} must have this text exactly once: {old}")
             (folder / file).write_text(text.replace(old, new))
+        for file in [*folder.glob("*.py"), *folder.glob("*.go")] if is_reworded else []:
+            file.write_text(reworded(file.read_text()))
         if "build" in system:
             subprocess.run(["sh", "-ec", system["build"]], cwd=folder, stdout=2, check=True)
     return folder
@@ -198,13 +207,14 @@ def check_witnesses(program, faults):
 
 
 def run_saved(program, fault, file, is_planted):
-    """Returns the exit code of a saved failure after a harmless change, and its further seeds."""
+    """Returns the exit code of a saved failure after harmless changes, and its further seeds."""
     words = command(program, "run", {**fault, "scenario": file})
     if not is_planted:
         for key in re.findall(r"(?m)^[\w.]+", fault.get("set", "")):
             words += ["--set", key + ("=none" if key == "mutant" else "=false")]
     harmless = fault.get("harmless") or [[fault["node"].split()[-1], ON_START, GREETING]]
-    folder = changed_copy(fault, (fault.get("changes", []) if is_planted else []) + harmless)
+    changes = (fault.get("changes", []) if is_planted else []) + harmless
+    folder = changed_copy(fault, changes, is_reworded=True)
     report = read_report(subprocess.run(words, cwd=folder, capture_output=True, check=False).stdout)
     return report["exit"], report["seeds"]["further"]
 
@@ -219,7 +229,7 @@ def check_saved(program, faults, folder):
         failing, fixed = failing + (planted[0] == 1), fixed + (without[0] == 0)
         row(file.stem, *planted, without[0])
     row("**total**", f"**{failing} of {len(files)} fail**", "", f"**{fixed} pass**")
-    return failing >= 0.9 * len(files) and fixed == len(files) > 0
+    return failing == fixed == len(files) > 0
 
 
 def parse_options():

@@ -3,6 +3,7 @@ public import Determinism
 public import Faults
 public import Machine
 public import Outcomes
+package import TemporalLogic
 
 /// The configuration of a run: network, stores, faults, load, limits and tracing.
 public struct SimulationPlan: Sendable {
@@ -58,6 +59,8 @@ public struct SimulationPlan: Sendable {
   public var isJournalled = false
   /// Whether the first violation ends the run. The ending is then reported as the event limit.
   public var stopsAtViolation = false
+  /// The violations that never end the run. A later panic replaces a known one in the result.
+  package var known: [Symptom] = []
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
   /// The time that the run gets for its progress after ``duration``.

@@ -31,6 +31,14 @@ public struct RunRecord: HasMeasurements {
 
   public init(seed: UInt64) { self.seed = seed }
 
+  /// One for each property that has failed.
+  public var symptoms: [Symptom] { properties.compactMap { Symptom(of: $0.name, $0.result) } }
+
+  /// Returns nil if the property was not checked.
+  public func result(of property: String) -> MonitorResult? {
+    properties.first { $0.name == property }?.result
+  }
+
   /// The reason why a run ended.
   @Canonical
   public enum EndReason: String, CaseIterable, Canonical {

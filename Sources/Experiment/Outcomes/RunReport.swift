@@ -36,7 +36,7 @@ public struct RunReport: HasRequirements, Canonical {
   public var missing: [String] = []
   /// The doubts that belong to no case, such as a child process that ended with an error.
   public var gaps: [Requirement] = []
-  /// For a saved failure, the number of seeds that were tried after its own had passed.
+  /// For a saved failure, the number of seeds that were tried after its own.
   public var furtherSeeds: Int?
 
   public init(

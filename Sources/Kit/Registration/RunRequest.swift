@@ -31,6 +31,10 @@ public struct RunRequest: Sendable {
   public var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
   public var property: String?
+  /// The violations after which the run goes on, so that the other properties get their verdicts.
+  package var known: [Symptom] = []
+  /// Whether the nodes of `--node` need a process that has made no other run.
+  package var needsNewProcess = false
   /// Whether a slow step of a child counts as a hang at once, if such a step has hung before.
   public var cutsKnownHangsShort = false
   /// Replaces the scenario's schedule.

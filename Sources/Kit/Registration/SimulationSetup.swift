@@ -96,7 +96,8 @@ struct SimulationSetup<N: Node> {
     // After its violation, a saved failure may keep the broken nodes busy for ever.
     plan.stopsAtViolation =
       request.property != nil
-      || scenario.bug.map { scenario.chosenProperties == [$0.property] } == true
+      || scenario.bug.map { scenario.chosenProperties == [$0.symptom.property] } == true
+    plan.known = request.known
     if let schedule = request.schedule { plan.schedule = schedule }
     plan.linkGuarantees = request.linkGuarantees
     let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)

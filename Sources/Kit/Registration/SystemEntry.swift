@@ -235,6 +235,8 @@ package enum RunError: Error {
 package protocol NodeHost: Sendable {
   /// The latest failure of a child. A hang or nondeterminism is never replaced.
   var failure: RuntimeFailure? { get }
+  /// The number of processes that the machine has killed or frozen, and that were replaced.
+  var lostProcesses: Int { get }
 
   /// Ends the idle children. Says so if any child has ever ended with an error.
   func endChildren() -> [Requirement]

@@ -6,7 +6,7 @@ public import Determinism
 @Canonical
 public struct Symptom: Canonical {
   public let property: String
-  /// Either `violated` or `presumablyViolated`.
+  /// Either `violated` or `presumablyViolated`; `inconclusive` if the failure may show no bug.
   public let verdict: Verdict
   /// The ``Panic/signature`` of a panic or an exit; nil for another failure.
   public let signature: String?
@@ -64,6 +64,7 @@ public struct Panic: Canonical {
   /// Without frames, only the whole text can distinguish two panics.
   public var signature: String {
     if frames.isEmpty { return text }
-    return type + " in " + frames.map { "\($0.function) (\($0.statement))" }.joined(separator: " < ")
+    return type + " in "
+      + frames.map { "\($0.function) (\($0.statement))" }.joined(separator: " < ")
   }
 }

@@ -51,8 +51,7 @@ public struct Violation: Canonical {
 
   /// A summary if two nodes conflict: `replicas 1 and 3 decided different batches for slot 1`.
   public var headline: String?
-  /// The kind and the place of a panic, an abort or a hang, such as `KeyError (node.py:4)`. It
-  /// distinguishes different bugs. Nil for other violations, which their property identifies.
+  /// The ``Panic/signature`` of a panic, an exit or a hang; nil for other violations.
   public var signature: String?
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.

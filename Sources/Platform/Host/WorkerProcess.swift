@@ -18,6 +18,9 @@ public enum WorkerProcess {
   /// Whether a supervisor started this process. Valid only before `supervise`.
   public static var hasSupervisor: Bool { supervisorState.count >= 3 }
 
+  /// Whether this process performs its own command line, so that it can start itself again.
+  public static var isWorker: Bool { output.withLock { $0 != nil } }
+
   private static var supervisorState: [String] {
     Subprocess.environmentVariable(variable)?.split(separator: separator).map(String.init) ?? []
   }

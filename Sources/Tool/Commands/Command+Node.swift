@@ -58,6 +58,12 @@ extension Command {
     }
     let exit = perform(arguments, console, hosted)
     let gaps = external.endChildren()
+    // A hunt says so in its answer.
+    if external.lostProcesses > 0, arguments.command != .hunt {
+      console.writeErrorLine(
+        "note: the machine has killed or frozen \(external.lostProcesses) of your program's processes; they were replaced"
+      )
+    }
     guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
     if let failure = external.failure,

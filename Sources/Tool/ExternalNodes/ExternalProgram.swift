@@ -67,12 +67,14 @@ package final class ExternalProgram: NodeHost {
 
   package var failure: RuntimeFailure? { state.withLock(\.failure) }
 
+  package var lostProcesses: Int { LostProcesses.count }
+
   package func endChildren() -> [Requirement] {
     let children = state.withLock { state in
       defer { (state.idleChildren, state.idleVerifiers) = ([], []) }
       return state.idleChildren + state.idleVerifiers
     }
-    for child in children { child.process.closeInput() }
+    for child in children { child.closeInput() }
     let failure = children.compactMap { $0.failureAtExit() }.first
     let reason = state.withLock {
       $0.failureAtExit = $0.failureAtExit ?? failure
@@ -94,9 +96,11 @@ package final class ExternalProgram: NodeHost {
     return child
   }
 
-  private func startConversation(maxTapeBytes: Int) throws(ChildFailure) -> Conversation {
+  private func startConversation(maxTapeBytes: Int, isNew: Bool = false) throws(ChildFailure)
+    -> Conversation
+  {
     // A fork that probes for traps must not use the pipes of its parent's children.
-    let idle = getpid() == process ? state.withLock { $0.idleChildren.popLast() } : nil
+    let idle = getpid() == process && !isNew ? state.withLock { $0.idleChildren.popLast() } : nil
     let child = if let idle { idle } else { try startChild() }
     return Conversation(with: child, maxTapeBytes: maxTapeBytes)
   }
@@ -119,13 +123,17 @@ package final class ExternalProgram: NodeHost {
       return (choice, choice == nil ? nil : $0.idleVerifiers.popLast())
     }
     guard let choice, !lacksTime(startMicroseconds) else { return nil }
-    do {
-      let verifier = if choice == .reused, let idle { idle } else { try startChild() }
-      let difference = conversation.findDifference(in: verifier) { lacksTime(0) }
-      if difference == nil, !lacksTime(0) { state.withLock { $0.idleVerifiers.append(verifier) } }
-      return difference
-    } catch {
-      return (.max, error)
+    return LostProcesses.repeating { isRepeat -> Conversation.Difference? in
+      do throws(ChildFailure) {
+        let verifier = if choice == .reused, !isRepeat, let idle { idle } else { try startChild() }
+        let difference = conversation.findDifference(in: verifier) { lacksTime(0) }
+        if difference == nil, !lacksTime(0) { state.withLock { $0.idleVerifiers.append(verifier) } }
+        return difference
+      } catch {
+        return (.max, error)
+      }
+    } suspicion: {
+      $0?.failure.suspicion
     }
   }
 
@@ -138,11 +146,11 @@ package final class ExternalProgram: NodeHost {
 
   // MARK: Runs
 
-  package func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome {
-    let conversation: Conversation
-    do { conversation = try startConversation(maxTapeBytes: Conversation.maxTapeBytes) } catch {
-      throw .child(remember(RuntimeFailure(seed: request.seed, event: nil, child: error)))
-    }
+  private func attempt(_ scenario: Scenario, _ request: RunRequest) throws(ChildFailure)
+    -> RunAttempt
+  {
+    let conversation = try startConversation(
+      maxTapeBytes: Conversation.maxTapeBytes, isNew: request.needsNewProcess)
     let describes = request.until != nil || request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
@@ -155,6 +163,33 @@ package final class ExternalProgram: NodeHost {
     let result = conversation.sharingProcessor {
       Result { () throws(RunError) in try declared.run(scenario, request, in: session) }
     }
+    return RunAttempt(conversation: conversation, session: session, result: result)
+  }
+
+  /// Makes the run again in a new child if the machine may have killed or frozen the first.
+  private func lastAttempt(_ scenario: Scenario, _ request: RunRequest) throws(ChildFailure)
+    -> RunAttempt
+  {
+    // The events that have been passed on cannot be taken back.
+    if request.stream != nil || request.onEvent != nil { return try attempt(scenario, request) }
+    var again = request
+    again.needsNewProcess = true
+    again.progress = nil
+    return try LostProcesses.repeating { isRepeat in
+      Result { () throws(ChildFailure) in try attempt(scenario, isRepeat ? again : request) }
+    } suspicion: {
+      try? $0.get().suspicion
+    }.get()
+  }
+
+  package func run(_ scenario: Scenario, _ request: RunRequest) throws(RunError) -> RunOutcome {
+    let last: RunAttempt
+    do { last = try lastAttempt(scenario, request) } catch {
+      throw .child(remember(RuntimeFailure(seed: request.seed, event: nil, child: error)))
+    }
+    let conversation = last.conversation
+    let session = last.session
+    let result = last.result
     let hasViolation = (try? result.get())?.record.properties.contains {
       $0.result.verdict == .violated
     }

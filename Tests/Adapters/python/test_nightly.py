@@ -67,7 +67,8 @@ class BugFolderTests(NightlyTest):
         self.edit("bugs/none.yaml", "known: false", "known: true")
         self.edit("n.py", "class Replica", "\nclass Replica")
         words = ("hunt", "n.yaml", "--runs", "3", "--budget", "1")
-        self.assertEqual(self.statuses(0, *words), ({"": "known"}, []))
+        # The panic ends every run, so none has checked the election.
+        self.assertEqual(self.statuses(2, *words), ({"": "known"}, []))
         self.text(0, "run", "bugs")
         self.edit("n.py", "{}[0]", "{}[1]")
         self.assertEqual(self.statuses(1, *words), ({"": "new"}, ["bugs/none.yaml"]))

@@ -63,17 +63,20 @@ struct ShrinkBoundTests {
 
   @Test("A candidate that needs far more events than the original is stopped")
   func bound() throws {
-    var runner = CandidateRunner(
-      systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 10
-    ) {}
-    let original = runner.reproduceFailure(try load(Self.endless))
-    var late = try #require(original).scenario
+    let endless = try load(Self.endless)
+    var rerunner = Rerunner(
+      try #require(Systems.all[named: endless.scenario.system]), label: "test")
+    let found = CandidateRunner.originalRun(of: endless, seed: 1, failing: "Agreement", &rerunner)
+    let original = try #require(found)
+    var late = original.scenario
     late.faults[0].from = .seconds(1)
-    let unbounded = runner.reproduceFailure(edited: late, nil)
-    runner.bound(by: try #require(original))
+    var runner = CandidateRunner(for: original, rerunner)
+    var lenient = runner
+    lenient.maxEvents = .max
+    let unbounded = lenient.reproduceFailure(edited: late, nil)
     #expect(try #require(unbounded).outcome.record.events > runner.maxEvents)
     #expect(runner.reproduceFailure(edited: late, nil) == nil)
-    #expect(runner.reproduceFailure(try #require(original).scenario, nil) != nil)
+    #expect(runner.reproduceFailure(original.scenario, nil) != nil)
   }
 
   @Test(

@@ -38,16 +38,15 @@ struct ShrinkTests {
         + settings.flatMap { ["--set", $0] }
     }
 
-    /// Returns the original run and a runner for candidates.
-    func failing() throws -> (FailingRun, CandidateRunner) {
+    /// Returns the original run, and the rerunner that has made it.
+    func failing(budget: Int = 1_500) throws -> (FailingRun, Rerunner) {
       let arguments = try ArgumentParser.parse(words)
       let input = try LoadedScenario(scenario, arguments, Systems.all)
-      var trial = CandidateRunner(
-        systems: Systems.all, seed: seed, crypto: nil, property: property, budget: 1_500
-      ) {}
-      let one = input.cases[0]
-      let run = trial.reproduceFailure(one)
-      return (try #require(run), trial)
+      var rerunner = Rerunner(input.plainSystem(of: input.cases[0].scenario), label: "test")
+      rerunner.maxRuns = budget
+      let run = CandidateRunner.originalRun(
+        of: input.cases[0], seed: seed, failing: property, &rerunner)
+      return (try #require(run), rerunner)
     }
   }
 
@@ -154,8 +153,10 @@ struct ShrinkTests {
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {
     let subject = try #require(Self.subjects.first { $0.settings == Self.noise })
-    var (run, trial) = try subject.failing()
-    var shrinker = Shrinker(run, trial)
+    var (run, rerunner) = try subject.failing()
+    var shrinker = Shrinker(run, rerunner)
+    var trial = CandidateRunner(for: run, rerunner)
+    trial.maxEvents = .max
     shrinker.shrink()
     #expect(shrinker.isFinished)
     let steps = try #require(shrinker.best.steps)
@@ -206,11 +207,7 @@ struct ShrinkTests {
     arguments: TestScale.sample([1, 2, 3, 5, 8, 40, 80, 110], quick: 2))
   func stopped(budget: Int) throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
-    var (run, trial) = try subject.failing()
-    trial = CandidateRunner(
-      systems: Systems.all, seed: subject.seed, crypto: nil, property: subject.property,
-      budget: budget
-    ) {}
+    let (run, trial) = try subject.failing(budget: budget)
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()
     #expect(!shrinker.isFinished)
@@ -249,9 +246,14 @@ struct ShrinkTests {
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
     #expect(one.scenario.faultCount == 2)
-    var trial = CandidateRunner(
-      systems: Systems.all, seed: 1, crypto: nil, property: "Agreement", budget: 200
-    ) {}
+    var rerunner = Rerunner(try #require(Systems.all[named: one.scenario.system]), label: "test")
+    let originals = (1...24).lazy.compactMap { [rerunner] seed in
+      var rerunner = rerunner
+      return CandidateRunner.originalRun(of: one, seed: seed, failing: "Agreement", &rerunner)
+    }
+    rerunner.maxRuns = 200
+    var trial = CandidateRunner(for: try #require(originals.first), rerunner)
+    trial.maxEvents = .max
     let run = FewerFaultsSearch(of: one.scenario, below: 3).findFailingRun(&trial)
     let reduced = try #require(run)
     #expect(reduced.faultCount == 0)
@@ -266,9 +268,9 @@ struct ShrinkTests {
     // Without the mutant no seed shows it.
     var sound = one.scenario
     sound.mutant = nil
-    trial.count = 0
+    trial.rerunner.count = 0
     #expect(FewerFaultsSearch(of: sound, below: 3).findFailingRun(&trial) == nil)
-    #expect(trial.count == 200)
+    #expect(trial.rerunner.count == 200)
   }
 
   @Test("The default property is the required violation; without a violation the exit code is 1")

@@ -216,10 +216,11 @@ final class UntrustedDataTests {
       var bug = try #require(hunt.state.report.violations.first)
       bug.name = "../../../outside/new"
       var unsaved = bug
-      unsaved.scenario = nil
+      let file = HuntReport.BugFile(path: path, bug.bug, isKnown: false)
+      unsaved.belong(to: file, replay: "")
       unsaved.saved = path
-      unsaved.original = path
-      unsaved.file = path
+      hunt.state.report.bugFiles = [file]
+      hunt.state.report.bugFolder = Path.parent(of: path)
       hunt.state.report.violations = [bug, unsaved]
       record.content = .hunt(hunt)
       record.plan.source.reference = path

@@ -25,12 +25,16 @@ struct PropertyMonitors<Fact: Sendable> {
   private var obligationProperties: [Int] = []
   var formulas: (any FormulaSetMonitoring<Fact>)?
   var violations: [Violation?]
+  private let known: [Symptom]
+  /// The first known panic. Its monitor goes on, because another panic may follow.
+  private var knownPanic: (property: Int, violation: Violation)?
   /// Whether facts were emitted since the formulas were last evaluated.
   var needsEvaluation = false
   private var hasCorrectNode = true
 
-  init(_ properties: [Property<Fact>]) {
+  init(_ properties: [Property<Fact>], known: [Symptom]) {
     self.properties = properties
+    self.known = known
     violations = properties.map { _ in nil }
     var formulas: [FormulaProperty<Fact>] = []
     for (number, property) in properties.enumerated() {
@@ -67,16 +71,35 @@ struct PropertyMonitors<Fact: Sendable> {
     }
   }
 
-  var hasViolation: Bool { violations.contains { $0 != nil } }
+  var hasUnknownViolation: Bool {
+    violations.indices.contains { index in
+      violations[index].map { !isKnown($0, of: index) } == true
+    }
+  }
+
+  private func isKnown(_ violation: Violation, of property: Int) -> Bool {
+    known.contains(Symptom(property: properties[property].name, signature: violation.signature))
+  }
 
   /// Passes a fact to every monitor whose property is not yet violated.
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition) {
     for index in monitors.indices where violations[monitorProperties[index]] == nil {
-      violations[monitorProperties[index]] = monitors[index].observe(fact, change, at: moment)
+      if let violation = monitors[index].observe(fact, change, at: moment) {
+        record(violation, of: monitorProperties[index])
+      }
     }
     if formulas != nil {
       formulas?.observe(fact, change, at: moment)
       needsEvaluation = true
+    }
+  }
+
+  @inline(never)
+  private mutating func record(_ violation: Violation, of property: Int) {
+    if violation.signature != nil, isKnown(violation, of: property) {
+      knownPanic = knownPanic ?? (property, violation)
+    } else {
+      violations[property] = violation
     }
   }
 
@@ -112,6 +135,8 @@ struct PropertyMonitors<Fact: Sendable> {
       let result: MonitorResult
       if let violation = violations[index] {
         result = MonitorResult(.violated, violation: violation)
+      } else if let knownPanic, knownPanic.property == index {
+        result = MonitorResult(.violated, violation: knownPanic.violation)
       } else if ending.reachedLimit {
         result = MonitorResult(.inconclusive)
       } else {

@@ -255,7 +255,7 @@ extension SimulatedNodes {
       simulator.addToTrace(fact: fact, change, at: moment)
     }
     monitors.observe(fact, change, at: moment)
-    if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.stopAtViolation() }
+    if simulator.plan.stopsAtViolation, monitors.hasUnknownViolation { simulator.stopAtViolation() }
   }
 
   /// Evaluates the temporal formulas, treating all facts of the step as simultaneous.
@@ -263,7 +263,7 @@ extension SimulatedNodes {
   func evaluateFormulas(_ simulator: Simulator) {
     guard monitors.needsEvaluation else { return }
     monitors.evaluateFormulas()
-    if simulator.plan.stopsAtViolation, monitors.hasViolation { simulator.stopAtViolation() }
+    if simulator.plan.stopsAtViolation, monitors.hasUnknownViolation { simulator.stopAtViolation() }
   }
 
   // MARK: Steps that cost CPU time

@@ -51,7 +51,7 @@ final class SimulatedNodes<N: Node> {
     keys = ContiguousArray(members.map { $0.key })
     requestTimers = ContiguousArray(plan.loads.compactMap { $0.timer as? S.Timer })
     precondition(requestTimers.count == plan.loads.count, "a load has another system's timer")
-    monitors = PropertyMonitors(properties)
+    monitors = PropertyMonitors(properties, known: plan.known)
     specs = SpecMonitors(stepMonitors, canEndRun: properties.isEmpty)
     isStepWatched = !stepMonitors.isEmpty
     context = Context(

@@ -27,7 +27,8 @@ struct SpecMonitors<N: Node> {
       guard var mismatch = monitors[index].mismatch else { continue }
       (mismatch.seed, mismatch.step) = (simulator.plan.seed, simulator.recorder.events)
       (results[index].firstMismatch, mismatchTimes[index]) = (mismatch, simulator.now)
-      if canEndRun, simulator.plan.stopsAtViolation { simulator.stopAtViolation() }
+      let isKnown = simulator.plan.known.contains(Symptom(property: results[index].property))
+      if canEndRun, simulator.plan.stopsAtViolation, !isKnown { simulator.stopAtViolation() }
     }
   }
 

@@ -51,8 +51,10 @@ struct Settling {
   /// Runs on for as long as the rule asks, and returns the record with the final verdicts.
   mutating func decide() -> RunRecord {
     let goal = simulator.plan.settling.goal
-    if goal == .firstFailure, record.properties.contains(where: { $0.result.verdict == .violated })
-    {
+    let hasFailed = record.symptoms.contains {
+      $0.verdict == .violated && !simulator.plan.known.contains($0)
+    }
+    if goal == .firstFailure, hasFailed {
       for index in undecided { record.properties[index].result = MonitorResult(.inconclusive) }
       return record
     }
@@ -107,8 +109,9 @@ struct Settling {
   private mutating func takeVerdicts() {
     // A deadline passes in a system at rest too.
     let time = ending == .quiet && !undecided.isEmpty ? bound.end.microseconds : simulator.now
+    let earlier = record.symptoms.filter { $0.verdict == .violated }
     for (index, last) in simulator.verdicts(at: time, ending).enumerated()
-    where record.properties[index].result.verdict != .violated {
+    where Symptom(of: last.name, last.result).map(earlier.contains) != true {
       let isUndecided = undecided.contains(index)
       guard isUndecided || last.result.verdict == .violated else { continue }
       var result = last.result

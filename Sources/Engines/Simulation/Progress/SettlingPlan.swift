@@ -9,7 +9,7 @@ public struct SettlingPlan: Sendable {
     case none
     /// Every property gets its verdict.
     case allVerdicts
-    /// The same, until a property is violated. The pending ones are then inconclusive.
+    /// The same, until a violation that is not known. Pending properties are then inconclusive.
     case firstFailure
     /// A violation is known to come, even if nothing is awaited.
     case knownViolation

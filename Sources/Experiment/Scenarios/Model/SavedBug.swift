@@ -1,6 +1,8 @@
+public import TemporalLogic
+
 /// The `bug:` section, which makes a run that a hunt has saved into a regression test.
 ///
-/// The property, the panic and the needs together identify the bug.
+/// The symptom and the needs together identify the bug.
 public struct SavedBug: Hashable, Sendable {
   /// A kind of fault that a bug may need.
   public enum Need: String, CaseIterable, Sendable {
@@ -17,30 +19,39 @@ public struct SavedBug: Hashable, Sendable {
     case lossOrDelay = "a lost or late message"
   }
 
-  public package(set) var property = ""
-  /// The kind and the place of a panic; empty for another failure.
-  public package(set) var panic = ""
+  private var property = ""
+  private var verdict = Verdict.violated
+  private var panic = ""
   public package(set) var needs: [Need] = []
-  /// The number of seeds that are tried if the file's own seed passes.
+  /// The number of seeds that are tried after the file's own.
   public package(set) var furtherSeeds = 100
   /// Whether the user has accepted the bug, so that it does not fail a build.
   public private(set) var isKnown = false
 
+  public var symptom: Symptom {
+    Symptom(property: property, verdict: verdict, signature: panic.isEmpty ? nil : panic)
+  }
+
   private init() {}
 
-  package init(property: String, panic: String?, needs: [Need]) {
-    (self.property, self.panic, self.needs) = (property, panic ?? "", needs)
+  package init(_ symptom: Symptom, needs: [Need]) {
+    property = symptom.property
+    verdict = symptom.verdict
+    panic = symptom.signature ?? ""
+    self.needs = needs
   }
 
   static let type = FieldType.mapping("a saved bug", Self()) {
     Field("property", \.property, .textWithMaxLength(200), .required)
       .about("The property that the bug violates.")
+    Field("verdict", \.verdict, .enumKeyword("verdict"))
+      .about("The verdict on that property: `presumably-violated` for a stall.")
     Field("panic", \.panic, .textWithMaxLength(4_000), .described("none"))
-      .about("The kind and the place of its panic.")
+      .about("The type and the innermost frames of its panic.")
     Field("needs", \.needs, .list(of: .enumKeyword("kind of fault")))
       .about("The kinds of fault that it needs.")
     Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
-      .about("How many other seeds are tried if the file's own seed passes.")
+      .about("How many seeds are tried after the file's own.")
     // The last line of a saved file. Because it is required, a file that is cut off is refused.
     Field("known", \.isKnown, .boolean, .required)
       .about("Whether you have accepted the bug, so that it does not fail the build.")

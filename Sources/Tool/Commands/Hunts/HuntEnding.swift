@@ -28,6 +28,7 @@ struct HuntEnding {
       do throws(FileError) {
         let folder = try arguments.resultPath(failures)
         try report.violations[index].saveOriginal(in: folder)
+        if input.host == nil { confirmInNewProcess(&report.violations[index]) }
         if shrinks { try shrink(&report.violations[index], budget: settings.budget, in: folder) }
       } catch {
         // The run must not be lost, so it is printed instead.
@@ -67,6 +68,22 @@ struct HuntEnding {
   private mutating func record(_ failure: RunFailure) {
     let printed = failure.record(arguments, console)
     (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
+  }
+
+  /// Swift nodes have made all runs in this process, where a global variable may link them.
+  private func confirmInNewProcess(_ bug: inout HuntReport.Violation) {
+    guard WorkerProcess.isWorker, bug.replayFailure == nil, let file = bug.saved,
+      let seed = bug.seed,
+      let saved = try? LoadedScenario(
+        ScenarioSelection(file), call.program.systems, command: "replay"),
+      let record = try? saved.run(saved.cases[0], seed: seed).record,
+      let theirs = try? DeterminismCheck(
+        input: saved, seeds: saved.seeds, jobs: 1, console: console
+      )
+      .runSecondProcess(of: nil, saved.seeds, emit: "digests"),
+      !theirs.contains(DeterminismCheck.formatDigests(record)), !Interrupt.isRequested
+    else { return }
+    bug.replayFailure = "its run has another digest there"
   }
 
   private func shrink(_ bug: inout HuntReport.Violation, budget: Int, in folder: String)

@@ -9,7 +9,7 @@ extension Subcommand {
     summary: "Run scenarios and check their expectations",
     details: """
       SCENARIO is the path of a scenario file, its name under scenarios/, or a folder of failures that hunts have saved. \
-      Without --seed or --seeds, such a failure tries further seeds too, and passes if it is marked as known. Results go to \
+      Without --seed or --seeds, such a failure tries further seeds too, and fails on any violation but the known bugs of its folder. Results go to \
       results/<scenario>/<variant>/<case>/<seed>/.
       """,
     operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario)
@@ -30,6 +30,7 @@ struct RunCommand {
   private let arguments: ParsedArguments
   private let console: any Console
   private let systems: Registry<SystemEntry>
+  private let auditor: HuntOptions.Auditor?
   private var runs: [ScenarioRun] = []
   private var reports: [RunReport] = []
   private var diagnostics: [Diagnostic] = []
@@ -45,6 +46,7 @@ struct RunCommand {
     self.arguments = call.arguments
     self.console = call.console
     self.systems = call.program.systems
+    self.auditor = call.program.audit?.auditor
   }
 
   /// Tests that the results folder is writable, before any run starts.
@@ -65,28 +67,35 @@ struct RunCommand {
     do throws(RunFailure) {
       let paths =
         isFolder && arguments.exports.isEmpty ? try BugFolder.paths(in: word, systems) : []
-      if paths.isEmpty { return loadAndEnqueueScenario(word, at: position, isInFolder: false) }
+      if paths.isEmpty { return loadAndEnqueueScenario(word, at: position, in: nil) }
       if arguments.has(.shard) {
         throw .optionError(
           .shard, arguments, OptionDiagnostic.conflicting,
           "a folder of saved failures has no shards", hint: "give each machine a subfolder")
       }
       isSuite = true
-      for path in paths { loadAndEnqueueScenario(path, at: position, isInFolder: true) }
+      for path in paths { loadAndEnqueueScenario(path, at: position, in: word) }
     } catch {
       printAndRecordFailure(error)
     }
   }
 
   /// Loads a scenario, saves its list of planned cases, and queues its run.
-  private mutating func loadAndEnqueueScenario(_ word: String, at position: Int, isInFolder: Bool) {
+  private mutating func loadAndEnqueueScenario(_ word: String, at position: Int, in folder: String?)
+  {
     plannedCount += 1
     do throws(RunFailure) {
       let input = try LoadedScenario(word, arguments, systems)
       if !arguments.has(.emit) { try rejectDuplicateName(of: input, called: word, at: position) }
-      if isInFolder { try input.requireBug() }
-      let keepsSeeds = [.seed, .seeds, .emit, .shard].contains(where: arguments.has)
-      try enqueueScenario(keepsSeeds ? input : input.retested(jobs: arguments.intValue(.jobs)))
+      if folder != nil { try input.requireBug() }
+      // The user repeats a failed audit by hand, with the files of this run.
+      let isForAudit =
+        input.bug?.symptom.property == HuntReport.auditProperty && !arguments.exports.isEmpty
+      if isForAudit || [.seed, .seeds, .emit, .shard].contains(where: arguments.has) {
+        return try enqueueScenario(input)
+      }
+      try enqueueScenario(
+        input.retested(in: folder, jobs: arguments.intValue(.jobs), auditor: auditor))
     } catch {
       printAndRecordFailure(error)
     }

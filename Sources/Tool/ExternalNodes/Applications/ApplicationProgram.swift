@@ -85,7 +85,13 @@ package final class ApplicationProgram: NodeHost {
     return try state.withLock { state throws(ApplicationError) in
       do throws(ChildFailure) {
         if let failure = state.failure { throw failure }
-        return try converse(Array(input.bytes), rows, &state)
+        return try LostProcesses.repeating { isRepeat throws(ChildFailure) in
+          if isRepeat {
+            state.child = nil
+            state.verifier = nil
+          }
+          return try converse(Array(input.bytes), rows, &state)
+        }
       } catch {
         state.failure = error
         throw ApplicationError(([error.summary] + error.details).joined(separator: "\n"))
@@ -153,9 +159,11 @@ package final class ApplicationProgram: NodeHost {
     state.withLock(\.failure).map { RuntimeFailure(seed: CheckOutcome.seed, event: nil, child: $0) }
   }
 
+  package var lostProcesses: Int { LostProcesses.count }
+
   package func endChildren() -> [Requirement] {
     let children = state.withLock { [$0.child.take(), $0.verifier.take()] }.compactMap(\.self)
-    for child in children { child.process.closeInput() }
+    for child in children { child.closeInput() }
     guard failure == nil else { return [] }
     return children.compactMap { $0.failureAtExit() }.prefix(1).map {
       Requirement("your program", uncheckedBecause: $0)

@@ -38,9 +38,17 @@ package struct NodeCommand: Sendable {
   }
 
   /// Starts a process, and reads its first line.
-  func start(_ environment: [String: String], mayRepeat: Bool = true) throws(ChildFailure) -> (
+  func start(_ environment: [String: String]) throws(ChildFailure) -> (
     process: LineProcess, hello: [UInt8]
   ) {
+    try LostProcesses.repeating { _ throws(ChildFailure) in try startOnce(environment) }
+  }
+
+  private func startOnce(_ environment: [String: String], mayRepeat: Bool = true)
+    throws(ChildFailure) -> (
+      process: LineProcess, hello: [UInt8]
+    )
+  {
     let process: LineProcess
     do {
       // Without a fixed seed, Python iterates over sets in another order in each process.
@@ -58,7 +66,7 @@ package struct NodeCommand: Sendable {
     } catch {
       // Ctrl-C also hits a child that has not yet left our process group. That is not its fault.
       if case .ended(let code?) = error, code < 0, mayRepeat, Interrupt.isRequested {
-        return try start(environment, mayRepeat: false)
+        return try startOnce(environment, mayRepeat: false)
       }
       var failure = process.describe(error)
       failure.summary += ", before its hello"
@@ -78,6 +86,8 @@ final class Child: @unchecked Sendable {
   let hello: [UInt8]
   /// The instances for the `drop` field of the next input.
   private var droppedInstances: [Int] = []
+  /// Whether the child had ended while it was idle, before its input was closed.
+  private var hadEnded = false
   private let firstProcess: LineProcess
   /// Nil if the first process hosts the nodes.
   private let nodes: NodeProcesses?
@@ -130,6 +140,12 @@ final class Child: @unchecked Sendable {
     }
   }
 
+  /// Asks the child to end.
+  func closeInput() {
+    hadEnded = process.waitForExit(microseconds: 0) != nil
+    process.closeInput()
+  }
+
   /// Waits for the child to end, after its input was closed. Returns its error, if it has one.
   ///
   /// A sanitizer or a leak check reports its result in this way, and may take a moment.
@@ -139,6 +155,10 @@ final class Child: @unchecked Sendable {
     }
     if code == 0 { return nil }
     let failure = process.describe(.ended(code: code))
+    if failure.suspicion != nil, hadEnded {
+      LostProcesses.countOne()
+      return nil
+    }
     let output = failure.details.last.map { " (\($0.drop(while: \.isWhitespace)))" }
     return "\(failure.summary) after its last input" + (output ?? "")
   }

@@ -1,7 +1,7 @@
 import NocturneKit
 
 extension Panic {
-  /// Reads the field `panic` of a node or an application: a text, or an object that also has frames.
+  /// Reads the `panic` of a node or an application: a text, or an object that also has frames.
   init(wire json: JSON) throws(WireError) {
     if json.isString {
       self.init(try json.string("\"panic\""))

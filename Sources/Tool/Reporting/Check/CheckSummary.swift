@@ -46,7 +46,7 @@ public struct CheckSummary: Sendable {
     if !first.isMet { return first.outcome == .unmet ? "" : first.unchecked.first?.reason ?? "" }
     let proofs = cases.count { $0.violations.isEmpty && !$0.names(with: .holds).isEmpty }
     let (held, idle) = (cases.flatMap { $0.names(with: .holds) }, cases[0].names(with: .vacuous))
-    if held.withoutDuplicates == ["NoPanic"], !idle.isEmpty, cases[0].violations.isEmpty {
+    if held.withoutDuplicates == [Panic.property], !idle.isEmpty, cases[0].violations.isEmpty {
       return "but only NoPanic is proved; the other properties are vacuous"
     }
     if proofs > 0 {

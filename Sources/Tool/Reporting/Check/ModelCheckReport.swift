@@ -139,7 +139,7 @@ public struct ModelCheckReport: Sendable {
     if let ledgerReplay, saved?.property == property { return ledgerReplay }
     guard canChooseProperty else { return command }
     // The panic may be in the mapping, which runs only with `--spec`.
-    if property == "NoPanic", command.contains(" --spec") { return wholeCommand }
+    if property == Panic.property, command.contains(" --spec") { return wholeCommand }
     // `--spec` is refused unless a module is among the chosen properties.
     let isModule = property.hasPrefix(SpecResult.propertyPrefix)
     return (isModule ? command : command.replacing(" --spec", with: ""))

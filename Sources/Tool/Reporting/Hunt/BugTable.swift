@@ -4,14 +4,13 @@ import TemporalLogic
 struct BugTable {
   struct Row {
     let status: HuntReport.Status
-    let property: String
-    let panic: String
-    let needs: [String]
+    let identity: HuntReport.Bug
     /// Nil if it is no longer found.
     var bug: HuntReport.Violation?
 
-    var title: String { property + (panic.isEmpty ? "" : ": " + panic) }
-    var needsText: String { needs.phrase }
+    var property: String { identity.symptom.property }
+    var title: String { identity.symptom.title }
+    var needsText: String { identity.needs.phrase }
   }
 
   let rows: [Row]
@@ -19,13 +18,9 @@ struct BugTable {
 
   init(_ report: HuntReport) {
     let found = report.violations.filter { $0.verdict != .inconclusive }.map {
-      Row(
-        status: report.status(of: $0), property: $0.property, panic: $0.lastingSignature,
-        needs: $0.needs, bug: $0)
+      Row(status: report.status(of: $0), identity: $0.bug, bug: $0)
     }
-    let gone = report.noLongerFound.map {
-      Row(status: .noLongerFound, property: $0.property, panic: $0.signature, needs: $0.needs)
-    }
+    let gone = report.noLongerFound.map { Row(status: .noLongerFound, identity: $0.bug) }
     rows = HuntReport.Status.allCases.flatMap { status in
       (found + gone).filter { $0.status == status }
     }
@@ -37,7 +32,7 @@ struct BugTable {
     let shown = rows.prefix(isWhole ? .max : rows.count { $0.bug != nil } + 3)
     let columns: [Table.Column<Row>] = [
       .left("status", \.status.rawValue),
-      .left("bug") { isWhole ? $0.title : Text.truncated($0.bug?.title ?? $0.title, to: 40) },
+      .left("bug") { isWhole ? $0.title : Text.truncated($0.title, to: 40) },
       .left("needs", \.needsText),
       .count("failing runs") { $0.bug?.runs ?? 0 },
       .right("first in run") {

@@ -1,23 +1,38 @@
 public import Determinism
 import Outcomes
-import TemporalLogic
+public import TemporalLogic
 
 // The rules by which failures become bugs, and by which a bug is new or known.
 extension HuntReport {
+  /// A symptom, and the kinds of fault without which it vanishes.
+  @Canonical
+  public struct Bug: Canonical {
+    public let symptom: Symptom
+    public let needs: [String]
+
+    package init(_ symptom: Symptom, needs: [String]) {
+      self.symptom = symptom
+      self.needs = needs
+    }
+
+    /// Whether a failure counts as this bug: it has the same symptom, and the same needs or more.
+    package func explains(_ failure: Bug) -> Bool {
+      symptom == failure.symptom && needs.allSatisfy(failure.needs.contains)
+    }
+  }
+
   /// A file of `--bugs`.
   @Canonical
   public struct BugFile: Canonical {
     public let path: String
-    public let property: String
-    public let signature: String
-    public let needs: [String]
+    public let bug: Bug
     /// Whether the user has marked the bug as known.
     public let isKnown: Bool
 
-    package init(path: String, property: String, signature: String, needs: [String], isKnown: Bool)
-    {
-      (self.path, self.property, self.signature) = (path, property, signature)
-      (self.needs, self.isKnown) = (needs, isKnown)
+    package init(path: String, _ bug: Bug, isKnown: Bool) {
+      self.path = path
+      self.bug = bug
+      self.isKnown = isKnown
     }
   }
 
@@ -29,45 +44,50 @@ extension HuntReport {
     case noLongerFound = "no longer found"
   }
 
-  /// A file's own failure is its bug. If it passes, the hunt may still find one like it.
-  private func belongs(_ bug: Violation, to file: BugFile) -> Bool {
-    if bug.file != nil || violations.contains(where: { $0.file == file.path }) {
-      return bug.file == file.path
-    }
-    return (bug.property, bug.lastingSignature, bug.needs) == (
-      file.property, file.signature, file.needs
-    )
-  }
+  /// The most bugs that a hunt saves. A panic whose text has values is another bug in every run.
+  public static let maxSavedBugs = 20
 
-  public func status(of bug: Violation) -> Status {
-    let files = bugFiles.filter { belongs(bug, to: $0) }
-    return files.isEmpty ? .new : files.contains(where: \.isKnown) ? .known : .backAgain
+  /// Whether a further bug would be saved.
+  package var hasRoom: Bool { violations.count { $0.file == nil } < Self.maxSavedBugs }
+
+  public func status(of violation: Violation) -> Status {
+    if violation.isKnown { return .known }
+    return bugFiles.contains { $0.bug == violation.bug && !$0.isKnown } ? .backAgain : .new
   }
 
   /// The bugs that the user has not accepted.
-  package var unaccepted: [Violation] { violations.filter { status(of: $0) != .known } }
+  package var unaccepted: [Violation] { violations.filter { !$0.isKnown } }
 
   /// The files whose bug neither their own runs nor the hunt have shown.
   public var noLongerFound: [BugFile] {
-    bugFiles.filter { file in !violations.contains { belongs($0, to: file) } }
+    bugFiles.filter { file in !violations.contains { $0.bug == file.bug } }
   }
 
-  /// Counts a failure for the bug that explains it, or else as a further bug. Returns that bug.
+  /// Counts a failure for the bug that explains it, or else as a further bug.
   ///
   /// A further bug replaces those that it explains, so the order of the failures does not matter.
+  ///
+  /// - Returns: That bug; nil if there is no room for it.
   @discardableResult
-  package mutating func add(_ failure: Violation) -> Violation {
+  package mutating func add(_ failure: Violation) -> Violation? {
     if let index = violations.firstIndex(where: {
-      failure.file == nil ? $0.explains(failure) : $0.file == failure.file
+      failure.file == nil ? $0.bug.explains(failure.bug) : $0.file == failure.file
     }) {
       violations[index].count(failure)
       return violations[index]
     }
     var bug = failure
-    func isReplaced(_ other: Violation) -> Bool { other.file == nil && failure.explains(other) }
+    // A known bug must not absorb a failure that was found to be no known bug.
+    func isReplaced(_ other: Violation) -> Bool {
+      other.file == nil && !failure.isKnown && failure.bug.explains(other.bug)
+    }
     let place = violations.firstIndex(where: isReplaced) ?? violations.count
     for other in violations where isReplaced(other) { bug.count(other) }
     violations.removeAll(where: isReplaced)
+    guard hasRoom || bug.file != nil else {
+      unsavedFailures += max(bug.runs, 1)
+      return nil
+    }
     violations.insert(bug, at: place)
     return bug
   }
@@ -85,6 +105,9 @@ extension HuntReport {
     coverage.merge(other.coverage)
     continuedRuns += other.continuedRuns
     reducedRuns += other.reducedRuns
+    knownPanicRuns += other.knownPanicRuns
+    unsavedFailures += other.unsavedFailures
+    lostProcesses += other.lostProcesses
     auditedRuns += other.auditedRuns
     taskPauseRuns += other.taskPauseRuns
     cpuUs = cpuUs.flatMap { own in other.cpuUs.map { own + $0 } }

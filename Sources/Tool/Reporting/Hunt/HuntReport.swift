@@ -46,6 +46,12 @@ public struct HuntReport: HasRequirements, Canonical {
   public private(set) var skipped: [Skipped] = []
   /// In the order in which they were found.
   public var violations: [Violation] = []
+  /// The failures of further bugs, after ``maxSavedBugs``.
+  public var unsavedFailures: UInt64 = 0
+  /// The runs in which a known panic has stopped a node. They count as no check of a property.
+  public var knownPanicRuns: UInt64 = 0
+  /// The processes of `--node` that the machine has killed or frozen. Their runs were made again.
+  public var lostProcesses = 0
   /// The reason for the first refused run.
   public var firstRefusal: String?
   public var coverage = Coverage()
@@ -126,6 +132,9 @@ public struct HuntReport: HasRequirements, Canonical {
       "faultModel": faultScopes.first, "reducedRuns": reducedRuns, "auditedRuns": auditedRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "progress": progress.map(\.json).unlessNil,
+      "unsavedFailures": (unsavedFailures > 0 ? unsavedFailures : nil).unlessNil,
+      "knownPanicRuns": (knownPanicRuns > 0 ? knownPanicRuns : nil).unlessNil,
+      "lostProcesses": (lostProcesses > 0 ? lostProcesses : nil).unlessNil,
       "noLongerFound": noLongerFound.map(\.path).only(if: bugFolder != nil),
     ]
   }

@@ -57,9 +57,12 @@ package struct HuntSummary {
     let work = "\(report.runs, of: "run")\(time ?? "")"
     let count = violations.count { $0.verdict != .inconclusive }
     let known = report.violations.count - violations.count
+    let unsaved =
+      "; a hunt saves no more, so it leaves out \(report.unsavedFailures, of: "failure")"
     return switch report.outcome {
     case .unmet:
       "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")
+        + (report.unsavedFailures > 0 ? unsaved : "")
     case .met where known > 0: "only \(known, of: "known bug") found in \(work)"
     case .met: "no violation found in \(work); this is not a proof"
     case .inconclusive: "after \(work), \(report.unchecked.first?.reason ?? "")"
@@ -81,7 +84,9 @@ package struct HuntSummary {
     if isWhole { Block.paragraph(history(of: violation)) }
     Block.paragraph(violation.cause ?? "")
     if let reason = violation.replayFailure {
-      Block.paragraph("THE SAVED FILE DOES NOT REPEAT IT; please report this: " + reason)
+      Block.paragraph(
+        "IT DOES NOT REPEAT in a new process: \(reason). Look for state that outlives a run, such "
+          + "as a global variable. If there is none, please report this.")
     }
     Block.gap
   }
@@ -143,6 +148,7 @@ package struct HuntSummary {
     }
     Block.list("not checked", uncheckedReasons, separator: "; ")
     Block.row("ignored", report.ignoredFacts ?? "")
+    replaced
     report.faultScopes.rows(assumingIn: 2)
   }
 
@@ -162,14 +168,22 @@ package struct HuntSummary {
       (report.strategies.reduce(0) { $0 + $1.refused }, "had faults that the system refuses"),
       (report.progress == nil ? 0 : report.reducedRuns, "checked only safety"),
       (report.taskPauseRuns, "paused a task, but only at some places"),
+      (report.knownPanicRuns, "ended at a known panic"),
     ]
     return counts.filter { $0.0 > 0 }.map { "\($0, of: "run") \($1)" }
+  }
+
+  private var replaced: Block {
+    let processes = NumberFormat.pluralised(UInt64(report.lostProcesses), "process", "processes")
+    return .row(
+      "replaced", report.lostProcesses > 0 ? processes + " that the machine killed or froze" : "")
   }
 
   @Blocks private var fullScope: [Block] {
     Block.row("checked", checked.joined(separator: ", "))
     report.faultScopes.rows
     Block.row("progress", violations.isEmpty ? report.progress?.text ?? "" : "")
+    replaced
     Block.gap
     Table(
       report.strategies,
@@ -209,6 +223,9 @@ package struct HuntSummary {
         report.reductions.isEmpty
         ? "" : ", with " + report.reductions.joined(separator: ", ")
       Block.paragraph("\(report.reducedRuns, of: "run") checked only safety\(changes).")
+    }
+    if report.knownPanicRuns > 0 {
+      Block.paragraph("\(report.knownPanicRuns, of: "run") ended at a known panic.")
     }
     if report.auditedRuns > 0 {
       Block.paragraph("The files of \(report.auditedRuns, of: "run") passed the audit.")

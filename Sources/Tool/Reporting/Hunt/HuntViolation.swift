@@ -3,16 +3,10 @@ package import Outcomes
 public import TemporalLogic
 
 extension HuntReport {
-  /// A bug, and a run that shows it. Its property, signature and needs identify it.
+  /// A bug, and a run that shows it.
   @Canonical
   public struct Violation: Canonical {
-    public let property: String
-    /// Either `violated` or `presumablyViolated`.
-    public let verdict: Verdict
-    /// The kind and the place of a panic, an abort or a hang.
-    public var signature: String?
-    /// The signature in a form that outlasts edits, as a saved file has it; empty without one.
-    package var lastingSignature = ""
+    public let symptom: Symptom
     public var explanation: String
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
@@ -26,7 +20,7 @@ extension HuntReport {
     public var cause: String?
     /// The kinds of fault without which the run passes.
     public var needs: [String] = []
-    /// The reason why the file does not repeat the failure. That is a fault of Nocturne.
+    /// The reason why the file does not repeat the failure in a new process.
     public var replayFailure: String?
     /// The number of runs that violate the property.
     public var runs: UInt64 = 1
@@ -37,7 +31,9 @@ extension HuntReport {
     /// The property and a digest of the run, for the names of its files.
     public var name = ""
     /// The file of `--bugs` that has shown it, if any.
-    public var file: String?
+    public private(set) var file: String?
+    /// Whether that file is marked as known.
+    public private(set) var isKnown = false
     /// The path of the saved scenario.
     public var saved: String?
     /// The path of the run as it was found. Unlike a schedule, it passes after a fix.
@@ -49,12 +45,22 @@ extension HuntReport {
     /// The result of shrinking, in sentences.
     private(set) var shrinking = ""
 
-    /// The property and the signature.
-    package var title: String { property + (signature.map { ": " + $0 } ?? "") }
+    public var property: String { symptom.property }
+    /// Either `violated` or `presumablyViolated`; `inconclusive` if it may show no bug.
+    public var verdict: Verdict { symptom.verdict }
+    /// The type and the frames of a panic, an exit or a hang.
+    public var signature: String? { symptom.signature }
+    public var bug: Bug { Bug(symptom, needs: needs) }
+    package var title: String { symptom.title }
 
-    /// Whether another run may show the same failure, because it has all that this one needs.
-    package func explains(_ other: Self) -> Bool {
-      title == other.title && needs.allSatisfy(other.needs.contains)
+    /// Makes it the failure of a saved file, which needs no other file.
+    package mutating func belong(to saved: BugFile, replay: String) {
+      file = saved.path
+      original = saved.path
+      scenario = nil
+      needs = saved.bug.needs
+      isKnown = saved.isKnown
+      self.replay = replay
     }
 
     /// Adds the runs that another record of this bug has counted.
@@ -77,9 +83,9 @@ extension HuntReport {
       if shrunk.isIncomplete { shrinking += " 'shrink' can go on from the saved file." }
     }
 
-    package init(property: String, verdict: Verdict, explanation: String) {
-      (self.property, self.verdict, self.explanation) = (property, verdict, explanation)
+    package init(_ symptom: Symptom, explanation: String) {
+      self.symptom = symptom
+      self.explanation = explanation
     }
   }
-
 }

@@ -44,7 +44,7 @@ public struct RunSummary: Sendable {
     return report.cases.count > 1
       ? "each case ends as the scenario expects"
       : report.showsKnownBug
-        ? "it still shows its bug, which is marked as known"
+        ? "it shows only a bug that is marked as known"
         : "it shows the failure that the scenario expects"
   }
 
@@ -218,12 +218,12 @@ public struct RunSummary: Sendable {
     }
     cases.map(\.faultScope).causeOfStall
     if let count = report.furtherSeeds, count > 0 {
-      let (own, further) = ("the file's own seed passes", "\(count, of: "further seed")")
+      let further = "\(count, of: "further seed")"
       Block.row(
         "seeds tried",
-        cases[0].mainFailure == nil
-          ? "\(own), and its bug is in none of \(further)"
-          : "\(own); the failure came after \(further)")
+        report.outcome == .unmet
+          ? "the file's own seed passes; the failure came after \(further)"
+          : "the file's own, and \(further)")
     }
     Block.row("not covered", "other seeds, and faults that the scenario does not list")
     if described.allSatisfy({ $0.mainFailure == nil }) {

@@ -3,7 +3,7 @@ package import NocturneKit
 import Outcomes
 import Reporting
 
-/// The saved failures of `hunt --bugs`. Only the user writes to their folder.
+/// A folder of saved failures, as `hunt --bugs` and `run` take it. Only the user writes to it.
 package struct BugFolder: Sendable {
   package let path: String
   private let files: [(input: LoadedScenario, bug: SavedBug)]
@@ -55,7 +55,7 @@ package struct BugFolder: Sendable {
         throw input.refusal(
           "this is a bug of another system, '\(system)'", hint: "give each system its own folder")
       }
-      if bug.isKnown, bug.property == HuntReport.trapProperty {
+      if bug.isKnown, bug.symptom.property == HuntReport.trapProperty {
         throw input.refusal(
           "a trap ends every hunt, so it cannot be known", hint: "fix this bug first")
       }
@@ -63,51 +63,89 @@ package struct BugFolder: Sendable {
     }
   }
 
-  /// Changes whenever the content of a file does.
-  package var digest: String { Hashing.blake2b(files.flatMap(\.input.digest.bytes)).hex }
-
-  /// Runs the files that the hunt has not run yet, and records the bugs that they still show.
-  func retest(_ state: inout HuntState, _ options: HuntOptions) {
-    for (input, bug) in files.dropFirst(state.report.bugFiles.count)
-    where input.host?.failure == nil {
-      let (seed, run) =
-        BugRetest(bug, in: input, jobs: options.jobs).failing ?? Self.ownRun(of: input, options)
-      if Interrupt.isRequested { return }
-      let needs = SavedBug.Need.allCases.filter(bug.needs.contains).map(\.rawValue)
-      state.report.bugFiles.append(
-        .init(
-          path: input.path, property: bug.property, signature: bug.panic,
-          needs: needs, isKnown: bug.isKnown))
-      state.report.childFailure = run.childFailure
-      for var failure in run.violations {
-        (failure.runs, failure.meaning) = (
-          0, input.meaning(of: failure.property, in: input.cases[0])
-        )
-        if bug.matches(failure) {
-          (failure.file, failure.original, failure.scenario, failure.needs) = (
-            input.path, input.path, nil, needs
-          )
-          failure.replay = input.replayCommand(input.cases[0], seed: seed)
-        }
-        state.report.add(failure)
+  /// The known bugs among the other files of a saved failure's folder, with the same overrides.
+  ///
+  /// A file that cannot be read excuses nothing.
+  ///
+  /// - Parameter folder: The folder that the user has named; nil for the file's own.
+  init(knownBeside input: LoadedScenario, in folder: String?) {
+    let own = Path.join(Path.parent(of: input.path), ".")
+    path = folder ?? own
+    let paths =
+      if let folder {
+        try? Self.paths(in: folder, input.systems)
+      } else {
+        try? FileSystem.entryNames(in: own).filter { $0.contains(/^[^.].*\.ya?ml$/) }
+          .map { Path.join(own, $0) }
       }
-      if run.violations.isEmpty, run.record?.ending.limit != nil || !run.undecided.isEmpty {
-        state.doubt(
-          Requirement(input.path, uncheckedBecause: "a limit has ended the run of \(input.path)"))
-      }
+    files = (paths ?? []).compactMap { file in
+      var selection = ScenarioSelection(file)
+      selection.settings = input.settings
+      // Loading costs much more than reading.
+      guard FileSystem.kind(of: file, followsLink: false) == .file,
+        let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
+        String(decoding: text, as: UTF8.self).contains(/known"?: *(?!false)\w/),
+        let other = try? LoadedScenario(selection, input.systems, command: "replay"),
+        let bug = other.bug, bug.isKnown,
+        other.cases[0].scenario.system == input.cases[0].scenario.system
+      else { return nil }
+      return (other, bug)
     }
   }
 
-  /// The file's own seed with all its checks, because it may now fail in another way.
-  private static func ownRun(of input: LoadedScenario, _ options: HuntOptions) -> (
-    UInt64, HuntedRun
-  ) {
-    let (simulator, seed) = (input.simulator(for: "retest"), input.seeds.first)
-    var run = simulator.simulate(input.cases[0].scenario, .swarm, seed: seed)
-    if input.bug?.property == HuntReport.auditProperty, let auditor = options.auditor {
-      run.violations += simulator.audit(run, by: auditor) ?? []
+  /// Changes whenever the content of a file does.
+  package var digest: String { Hashing.blake2b(files.flatMap(\.input.digest.bytes)).hex }
+
+  /// The symptoms of the files that are marked as known.
+  var knownSymptoms: [Symptom] { files.filter(\.bug.isKnown).map(\.bug.symptom).withoutDuplicates }
+
+  /// The bugs that are marked as known, and that their files still show.
+  ///
+  /// The file of a fixed bug must not excuse a new one.
+  func knownBugs(jobs: Int) -> [HuntReport.Bug] {
+    files.filter { input, bug in
+      guard bug.isKnown else { return false }
+      let scenario = input.cases[0].scenario
+      let simulator = input.simulator(for: "known bug")
+      var request = simulator.request(for: scenario, seed: input.seeds.first)
+      request.known = knownSymptoms
+      var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
+      rerunner.jobs = jobs
+      let seeds = request.seed.seeds(at: 0...bug.furtherSeeds)
+      return rerunner.find(bug.symptom, in: scenario, request, seeds: seeds) != nil
+    }.map { HuntReport.Bug($0.bug) }
+  }
+
+  /// Runs the files that the hunt has not run yet, and records the bugs that they show.
+  func retest(_ state: inout HuntState, _ options: HuntOptions) {
+    let rest = files.dropFirst(state.report.bugFiles.count)
+    let known = rest.isEmpty ? [] : knownBugs(jobs: options.jobs)
+    for (input, bug) in rest where input.host?.failure == nil {
+      let retest = BugRetest(
+        bug, in: input, known: known, jobs: options.jobs, auditor: options.auditor)
+      if Interrupt.isRequested { return }
+      let file = HuntReport.BugFile(path: input.path, HuntReport.Bug(bug), isKnown: bug.isKnown)
+      state.report.bugFiles.append(file)
+      state.report.childFailure = retest.failing?.run.childFailure
+      state.doubt(retest.gap)
+      var found = retest.ownBug.map { [$0] } ?? []
+      if let (seed, run) = retest.failing { found += run.violations.map { (seed, $0) } }
+      for (seed, var failure) in found {
+        failure.runs = 0
+        failure.meaning = input.meaning(of: failure.property, in: input.cases[0])
+        if failure.symptom == bug.symptom {
+          failure.belong(to: file, replay: input.replayCommand(input.cases[0], seed: seed))
+        }
+        state.report.add(failure)
+      }
     }
-    return (seed, run)
+  }
+}
+
+extension HuntReport.Bug {
+  fileprivate init(_ saved: SavedBug) {
+    self.init(
+      saved.symptom, needs: SavedBug.Need.allCases.filter(saved.needs.contains).map(\.rawValue))
   }
 }
 

@@ -143,8 +143,8 @@ struct Hunt {
         hunted.scenarioCase.name, hunted.meaning(of: failure.property)
       )
       let bug = state.report.add(failure)
-      if bug.name == failure.name { onBug(bug) }
-      if state.report.status(of: bug) != .known { isAccepted = false }
+      if let bug, bug.name == failure.name { onBug(bug) }
+      if bug?.isKnown != true { isAccepted = false }
     }
     if !isAccepted { state.failedRuns += 1 }
   }
@@ -153,13 +153,15 @@ struct Hunt {
   private mutating func classify(
     _ failure: HuntReport.Violation, of run: HuntedRun, _ hunted: HuntedCase
   ) -> [HuntReport.Violation] {
-    let (bugs, label) = (
-      state.report.violations, label + "\(state.next), needs of \(failure.property)"
-    )
-    guard var classifier = BugClassifier(failure, of: run, in: hunted, label: label) else {
-      return [failure]
-    }
-    if !bugs.contains(where: { $0.explains(failure) }) { onBug(failure) }
+    let bugs = state.report.violations.map(\.bug)
+    let isFurther = !bugs.contains { $0.explains(failure.bug) }
+    let simulator = hunted.simulator(label: label + "\(state.next)")
+    guard
+      var classifier = BugClassifier(
+        failure, of: run, from: hunted.scenarioCase.scenario, simulator),
+      !isFurther || state.report.hasRoom
+    else { return [failure] }
+    if isFurther { onBug(failure) }
     classifier.classify(among: bugs, after: state.report.runs)
     guard let broken = classifier.brokenRun, !Interrupt.isRequested else {
       return [classifier.failure]

@@ -1,5 +1,4 @@
 import Simulation
-import Host
 import NocturneKit
 import Outcomes
 import Reporting
@@ -9,8 +8,6 @@ final class HuntSimulator {
   /// The events of all simulations so far.
   private(set) var work: UInt64 = 0
   var maxEventsInDuration = UInt64.max
-  /// If set, only this property is checked.
-  var property: String?
   /// Raises the number of further seeds in the saved files.
   var furtherSeeds = 0
   private let input: LoadedScenario
@@ -29,57 +26,76 @@ final class HuntSimulator {
   func attempt(_ scenario: Scenario, _ request: RunRequest) -> Result<RunOutcome, RunError>? {
     // Each simulation has its own label, so that a trap is saved with the scenario that caused it.
     count += 1
-    return Traps.runUnlessKnownToTrap(count == 1 ? label : "\(label), part \(count)") {
-      Result { () throws(RunError) in try input.system(of: scenario).run(scenario, request) }
-    }
+    return input.system(of: scenario).runUnlessItTraps(
+      scenario, request, label: count == 1 ? label : "\(label), part \(count)")
   }
 
+  /// - Parameter purpose: Distinguishes its runs from the others of this simulator after a trap.
+  func rerunner(for scenario: Scenario, purpose: String) -> Rerunner {
+    Rerunner(input.system(of: scenario), label: "\(label), \(purpose)")
+  }
+
+  /// The settings of a run that ends soon after a failure, unless that is a known bug.
   func request(for scenario: Scenario, seed: UInt64) -> RunRequest {
-    RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenario))
+    request.cutsKnownHangsShort = true
+    request.maxEventsInDuration = maxEventsInDuration
+    request.known = input.known
+    if leftOut.isEmpty { request.goal = .firstFailure }
+    return request
   }
 
   func simulate(_ scenario: Scenario, _ strategy: HuntStrategy, seed: UInt64) -> HuntedRun {
-    var request = request(for: scenario, seed: seed)
-    (request.cutsKnownHangsShort, request.maxEventsInDuration) = (true, maxEventsInDuration)
-    request.property = property
-    if leftOut.isEmpty { request.goal = .firstFailure }
+    let request = request(for: scenario, seed: seed)
     return read(attempt(scenario, request), of: scenario, request, strategy)
   }
 
-  private func read(
+  func read(_ broken: Rerunner.BrokenRun) -> HuntedRun {
+    read(broken.error.map { .failure($0) }, of: broken.scenario, broken.request, .swarm)
+  }
+
+  /// - Parameter result: Nil if a node has trapped.
+  func read(
     _ result: Result<RunOutcome, RunError>?, of scenario: Scenario, _ request: RunRequest,
     _ strategy: HuntStrategy
   ) -> HuntedRun {
-    var run = HuntedRun(strategy: strategy, scenario: scenario)
+    var run = HuntedRun(strategy: strategy, scenario: scenario, known: input.known)
     guard let result else {
       run.violations = [saving(.trap, of: scenario, request)]
       return run
     }
     if case .failure(.child(let failure)) = result {
+      let verdict: Verdict = failure.child?.kind == .timedOut ? .inconclusive : .violated
       let violation = HuntReport.Violation(
-        property: HuntReport.trapProperty,
-        verdict: failure.child?.kind == .timedOut ? .inconclusive : .violated,
-        explanation: "\(failure)")
+        Symptom(property: HuntReport.trapProperty, verdict: verdict), explanation: "\(failure)")
       (run.childFailure, run.violations) = (failure, [saving(violation, of: scenario, request)])
     }
     run.record = try? result.get().record
     run.record?.properties.removeAll { leftOut.contains($0.name) }
-    if case .success(let outcome) = result { run.excuseByzantinePanic(in: outcome) }
+    if case .success(let outcome) = result {
+      run.excuseByzantinePanic(in: outcome)
+      let system = input.system(of: scenario)
+      run.endAtKnownPanic(in: outcome) { system.demandsProgress(by: $0, in: scenario) }
+    }
     if let reason = run.busyWait {
-      var doubt = HuntReport.Violation(
-        property: "NoPanic", verdict: .inconclusive,
+      let doubt = HuntReport.Violation(
+        Symptom(
+          property: Panic.property, verdict: .inconclusive, signature: "a busy loop in a pause"),
         explanation: reason + ". If it does, let the loop sleep or block.")
-      doubt.signature = "a busy loop in a pause"
       run.violations.append(saving(doubt, of: scenario, request))
     }
     work += run.record?.work ?? 0
-    for property in run.record?.properties ?? []
-    where [.violated, .presumablyViolated].contains(property.result.verdict) {
-      let (violation, saved) = violation(of: property.name, property.result, in: scenario, request)
-      run.violations.append(violation)
-      run.savedScenarios[property.name] = saved
+    for property in run.record?.properties ?? [] {
+      guard let symptom = Symptom(of: property.name, property.result) else { continue }
+      let alone = scenarioThatShows(symptom, property.result, in: scenario, request)
+      // With all its properties, the file is the same run.
+      run.violations.append(
+        violation(symptom, property.result, in: alone ?? scenario, request, isAlone: alone != nil))
+      run.savedScenarios[property.name] = alone
     }
-    if run.violations.isEmpty, let record = run.record, record.progress?.isMet == false {
+    if !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
+      record.progress?.isMet == false
+    {
       run.undecided = record.properties.filter {
         $0.result.verdict == .inconclusive && $0.result != .lacksLivenessPhase
       }.map(\.name)
@@ -87,42 +103,45 @@ final class HuntSimulator {
     return run
   }
 
-  private func violation(
-    of property: String, _ result: MonitorResult, in scenario: Scenario, _ request: RunRequest
-  ) -> (HuntReport.Violation, saved: Scenario) {
-    var violation = HuntReport.Violation(
-      property: property, verdict: result.verdict,
-      explanation: result.violation?.brief ?? result.obligation ?? "")
-    (violation.signature, violation.seed) = (result.violation?.signature, request.seed)
-    let demand = input.system(of: scenario).variant(for: scenario).demand(scenario, property)
-    violation.needs = scenario.kindsOfFault(forProgress: demand.isLiveness).map(\.rawValue)
-    // A run goes on while another property is pending. The saved file has only this one.
+  /// A run goes on while another property is pending, but a saved file has only this one.
+  ///
+  /// - Returns: Nil if no duration lets that file show the failure.
+  private func scenarioThatShows(
+    _ symptom: Symptom, _ result: MonitorResult, in scenario: Scenario, _ request: RunRequest
+  ) -> Scenario? {
     let time = Ticks(result.violation?.microseconds ?? 0)
-    let needsTime =
-      request.property == nil && time > scenario.duration && !violates(scenario, property, request)
-    var saved = needsTime ? scenario.lasting(until: time) : scenario
-    if saved.duration > scenario.duration, !violates(saved, property, request) {
-      // The duration has shifted the load. With all its properties, the file is the same run.
-      (saved, violation.seed) = (scenario, nil)
+    if time <= scenario.duration { return scenario }
+    var request = request.looking(for: symptom)
+    request.maxEventsInDuration = .max
+    // A longer duration may shift the load.
+    return [scenario, scenario.lasting(until: time)].first {
+      (try? attempt($0, request)?.get())?.record.symptoms.contains(symptom) == true
     }
-    return (saving(violation, of: saved, request), saved)
   }
 
-  /// Repeats a run, and returns the step of its panic with the log.
-  func panickingStep(in scenario: Scenario, seed: UInt64) -> TraceEntry? {
-    var request = request(for: scenario, seed: seed)
-    (request.property, request.cutsKnownHangsShort) = ("NoPanic", true)
-    let results = try? attempt(scenario, request)?.get().record.properties
-    guard let step = results?.compactMap(\.result.violation).first?.step else { return nil }
-    (request.captured, request.keptEvents) = (1..<step + 1, [step])
-    return try? attempt(scenario, request)?.get().captured.last
+  /// Describes a failure, with all kinds of fault of its run as its needs.
+  ///
+  /// - Parameter isAlone: Whether a run that checks only this property shows the failure.
+  func violation(
+    _ symptom: Symptom, _ result: MonitorResult, in scenario: Scenario, _ request: RunRequest,
+    isAlone: Bool = true
+  ) -> HuntReport.Violation {
+    var violation = HuntReport.Violation(
+      symptom, explanation: result.violation?.brief ?? result.obligation ?? "")
+    if isAlone {
+      let isStall = input.system(of: scenario).demandsProgress(by: symptom.property, in: scenario)
+      violation.seed = request.seed
+      violation.needs = scenario.kindsOfFault(forProgress: isStall).map(\.rawValue)
+    }
+    return saving(violation, of: scenario, request)
   }
 
-  private func violates(_ scenario: Scenario, _ property: String, _ request: RunRequest) -> Bool {
-    var request = request
-    (request.property, request.maxEventsInDuration) = (property, .max)
-    let results = (try? attempt(scenario, request)?.get())?.record.properties
-    return results?.first { $0.name == property }?.result.verdict == .violated
+  /// Repeats a run that has panicked, and returns that step with its log.
+  func panickingStep(of run: FailingRun) -> TraceEntry? {
+    var request = request(for: run.scenario, seed: run.seed).looking(for: run.symptom)
+    request.captured = 1..<run.violation.step + 1
+    request.keptEvents = [run.violation.step]
+    return try? attempt(run.scenario, request)?.get().captured.last
   }
 
   /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
@@ -136,23 +155,21 @@ final class HuntSimulator {
     request.export = export
     let result = attempt(scenario, request)
     // The hunt has excused the failures that the first run had too.
-    let missed = record.properties.filter {
-      [.violated, .presumablyViolated].contains($0.result.verdict)
-    }.map(\.name)
+    let missed = record.symptoms.map(\.property)
     let violations = read(result, of: scenario, request, run.strategy).violations
       .filter { !missed.contains($0.property) }
     guard violations.isEmpty else { return violations }
     guard case .files(let files) = (try? result?.get())?.exported else { return nil }
     guard let failure = auditor.failure(files) else { return [] }
     let violation = HuntReport.Violation(
-      property: HuntReport.auditProperty, verdict: .violated, explanation: failure)
+      Symptom(property: HuntReport.auditProperty), explanation: failure)
     let remark = "The run passes, but 'audit' refuses the files of 'run --\(export.name)'."
     return [saving(violation, of: scenario, request, remark: remark)]
   }
 
   private static let howToUse =
     "'nocturne run' tries its seed, and then further seeds with the same faults. It fails if one of "
-    + "them shows the bug. A pass does not prove a fix: changed code may need other faults."
+    + "them has a violation. A pass does not prove a fix: changed code may need other faults."
 
   /// Gives a failure its name, and the text of its file. That expects no violation, to test a fix.
   func saving(
@@ -164,12 +181,7 @@ final class HuntSimulator {
       name: [scenario.name, input.hasSingleCase ? nil : caseName], seed: request.seed)
     (saved.chosenCrypto, saved.asksForCoverage) = (request.crypto, false)
     if failure.seed != nil { saved.chosenProperties = [failure.property] }
-    failure.lastingSignature = LastingSignature.of(failure.signature ?? "") {
-      panickingStep(in: scenario, seed: request.seed)?.log ?? []
-    }
-    var bug = SavedBug(
-      property: failure.property, panic: failure.lastingSignature,
-      needs: failure.needs.compactMap(SavedBug.Need.init))
+    var bug = SavedBug(failure.symptom, needs: failure.needs.compactMap(SavedBug.Need.init))
     bug.furtherSeeds = max(bug.furtherSeeds, furtherSeeds)
     saved.bug = bug
     let digest = Hashing.blake2b(Array(saved.yaml.utf8)).hex.prefix(8)
@@ -185,5 +197,5 @@ final class HuntSimulator {
 
 extension HuntReport.Violation {
   static let trap = Self(
-    property: HuntReport.trapProperty, verdict: .violated, explanation: "a node trapped")
+    Symptom(property: HuntReport.trapProperty), explanation: "a node trapped")
 }

@@ -67,7 +67,10 @@ public struct HuntState: Canonical {
       let unused = (scenario.namedProperties + idleSpecs).filter {
         vacuous.contains($0) && !isExcused($0)
       }
-      return scenario.lackOfCorrectServers()
+      let hidden = vacuous.filter { report.knownPanicRuns > 0 && !isExcused($0) }.map {
+        Requirement($0, uncheckedBecause: "no run without a known panic has checked \($0)")
+      }
+      return scenario.lackOfCorrectServers() + hidden
         + unused.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
         + own.faults.compactMap { $0.gap(after: own.runs) }.filter { !isExcused($0.subject) }
     }
@@ -125,18 +128,21 @@ public struct HuntState: Canonical {
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
     for gap in [run.gapAfterByzantinePanic, run.gapAfterPause, run.doubt] { doubt(gap) }
-    if run.gapAfterPause != nil { report.coverage.add(.property, ["NoPanic"], areReached: true) }
+    if run.gapAfterPause != nil {
+      report.coverage.add(.property, [Panic.property], areReached: true)
+    }
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
       report.taskPauseRuns += 1
     }
     if run.isReduced { report.reducedRuns += 1 }
+    if run.endsAtKnownPanic { report.knownPanicRuns += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     for refusal in run.untried { report.skip(refusal.name, because: refusal.value) }
     report.coverage.add(.property, run.undecided, areReached: true)
     undecided += run.undecided.filter { !undecided.contains($0) }
     report.coverage.add(.progress, run.undemanded, areReached: false)
     guard let record = run.record else { return }
-    if !run.isReduced, record.ending.limit == nil { hasEndedWholeRun = true }
+    if !run.isReduced, !run.endsAtKnownPanic, record.ending.limit == nil { hasEndedWholeRun = true }
     // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
     let own = record.listedFaults.filter { hunted.listedFaults.contains($0.name) }
     ListedFault.merge(own, into: &listed[index].faults)
@@ -147,12 +153,9 @@ public struct HuntState: Canonical {
     if record.progress?.needed ?? .zero > .zero { report.continuedRuns += 1 }
     report.progress = ProgressBound.merging([report.progress, record.progress])
     report.coverage.isMeasured = true
-    let decided = record.properties.filter {
-      ![.vacuous, .inconclusive].contains($0.result.verdict)
-    }
     // Other parameters can make further properties apply.
-    report.coverage.add(.checked, decided.map(\.name), areReached: true)
-    report.coverage.add(.property, decided.map(\.name), areReached: true)
+    report.coverage.add(.checked, run.exercised, areReached: true)
+    report.coverage.add(.property, run.exercised, areReached: true)
     let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
     for names in facts.map({ hunted.schema.formulaNames(of: $0.0) }) {
       report.coverage.add(.fact, names, areReached: true)

@@ -21,8 +21,15 @@ extension HuntedCase {
     }
     if !recipe.endsFaults {
       // Progress is due without any help. Only a formula that names `healed` needs the phase.
-      let run = simulate(scenario)
-      if healed == nil || !run.violations.isEmpty || !run.undecided.isEmpty { return run }
+      let plain = simulate(scenario)
+      guard let healed, !plain.hasNewSymptom, plain.undecided.isEmpty else { return plain }
+      var run = doubtingEndOfPartition(simulate(healed))
+      // Only its needs show whether a failure with a known symptom is that bug.
+      for failure in plain.violations where run.savedScenarios[failure.property] == nil {
+        run.violations.append(failure)
+        run.savedScenarios[failure.property] = plain.savedScenarios[failure.property]
+      }
+      return run
     }
     if let healed { return doubtingEndOfPartition(simulate(healed)) }
     var short = scenario

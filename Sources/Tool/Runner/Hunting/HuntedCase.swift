@@ -70,7 +70,7 @@ struct HuntedCase: Sendable {
     let listed = all.prefix(names.count)
     demands = Dictionary(uniqueKeysWithValues: all)
     checks = (
-      listed.contains { $1.isLiveness }, listed.contains { !$1.isLiveness && $0 != "NoPanic" }
+      listed.contains { $1.isLiveness }, listed.contains { !$1.isLiveness && $0 != Panic.property }
     )
     let bindings = input.system(of: scenario).checkedSpecs(for: scenario)
     let specs = bindings.map(\.property)
@@ -210,7 +210,8 @@ struct HuntedCase: Sendable {
       isReduced
       ? simulate(onlySafety(scenario)) : runWithProgress(scenario, recipe, simulate: simulate)
     if isReduced { run.violations.removeAll { $0.verdict == .presumablyViolated } }
-    if mustEnd, run.violations.isEmpty, let record = run.record, record.ending.limit != nil,
+    if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
+      record.ending.limit != nil,
       record.events < simulator.maxEventsInDuration
     {
       run.undecided = due

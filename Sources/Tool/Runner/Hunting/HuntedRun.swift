@@ -12,7 +12,7 @@ struct HuntedRun: Sendable {
   /// The properties that were pending at the end of a run whose faults cannot end.
   var undemanded: [String] = []
   var violations: [HuntReport.Violation] = []
-  /// For each violated property, the scenario of its file.
+  /// For each violated property, the scenario of a file that checks only this one.
   var savedScenarios: [String: Scenario] = [:]
   /// The drawn faults that were refused or cut short.
   var untried: [FaultGenerator.Refusal] = []
@@ -28,16 +28,38 @@ struct HuntedRun: Sendable {
   var isAudited = false
   /// The scenario of `record`.
   var scenario: Scenario?
+  /// The symptoms of the known bugs, after which the run has gone on.
+  var known: [Symptom] = []
+  /// Whether a known panic has stopped a node. The run has then not checked what has not failed.
+  var endsAtKnownPanic = false
   /// The events of all simulations for this run.
   var work: UInt64 = 0
   /// The signature of a panic that has ended the attack of a Byzantine node.
   var byzantinePanic: String?
 
-  /// Whether a node has trapped, or the user's program has failed.
-  var isBroken: Bool { record == nil && !violations.isEmpty }
+  var hasNewSymptom: Bool { violations.contains { !known.contains($0.symptom) } }
 
-  func result(of property: String) -> MonitorResult? {
-    record?.properties.first { $0.name == property }?.result
+  /// The properties that the run has put to the test.
+  var exercised: [String] {
+    guard let record, !endsAtKnownPanic else { return [] }
+    return record.properties.filter { ![.vacuous, .inconclusive].contains($0.result.verdict) }
+      .map(\.name)
+  }
+
+  func result(of property: String) -> MonitorResult? { record?.result(of: property) }
+
+  /// A node that has panicked does nothing more, so a later lack of progress shows no other bug.
+  mutating func endAtKnownPanic(in outcome: RunOutcome, demandsProgress: (String) -> Bool) {
+    guard outcome.panic != nil, let result = result(of: Panic.property),
+      let panic = result.violation,
+      let symptom = Symptom(of: Panic.property, result), known.contains(symptom),
+      let properties = record?.properties
+    else { return }
+    endsAtKnownPanic = true
+    for (index, property) in properties.enumerated()
+    where demandsProgress(property.name) && property.result.violation?.step ?? .max > panic.step {
+      record?.properties[index].result = MonitorResult(.inconclusive)
+    }
   }
 
   /// Nil if such a panic has only ended an attack that the hunt has added.
@@ -57,11 +79,11 @@ struct HuntedRun: Sendable {
     let reason =
       busyWait.map { _ in "a program was in a busy loop in a pause" }
       ?? (strategy == .seeds && record?.spinPlaces.isEmpty == false ? doubtAboutPanic : nil)
-    return reason.map { Requirement("NoPanic", uncheckedBecause: $0) }
+    return reason.map { Requirement(Panic.property, uncheckedBecause: $0) }
   }
 
   private var doubtAboutPanic: String? {
-    let result = result(of: "NoPanic")
+    let result = result(of: Panic.property)
     return result?.verdict == .inconclusive ? result?.obligation : nil
   }
 
@@ -69,7 +91,7 @@ struct HuntedRun: Sendable {
   /// does, so a panic there shows no bug.
   mutating func excuseByzantinePanic(in outcome: RunOutcome) {
     guard outcome.hasOnlyByzantinePanics,
-      let index = record?.properties.firstIndex(where: { $0.name == "NoPanic" }),
+      let index = record?.properties.firstIndex(where: { $0.name == Panic.property }),
       strategy != .seeds || record?.properties[index].result.verdict == .inconclusive
     else { return }
     byzantinePanic = outcome.panic

@@ -44,11 +44,13 @@ extension Scenario {
   }
 
   /// Whether it has a partition that nothing ends.
-  var staysPartitioned: Bool {
-    liveness == nil && gst == .never
-      && faults.contains {
-        $0.times?.until == .never && [.symmetric, .oneWay].contains($0.separation?.shape)
-      }
+  var staysPartitioned: Bool { liveness == nil && gst == .never && hasEndlessPartition }
+
+  /// Whether a partition has no end of its own.
+  var hasEndlessPartition: Bool {
+    faults.contains {
+      $0.times?.until == .never && [.symmetric, .oneWay].contains($0.separation?.shape)
+    }
   }
 
   /// A time that a run without faults does not reach, even if the hunt doubles its duration.

@@ -62,6 +62,8 @@ extension ScenarioRunner {
     onBatch: (HuntState) -> Void = { _ in }
   ) throws(RunFailure) -> HuntState {
     let cpu = ProcessClock.cpuMicroseconds
+    var input = input
+    input.known = options.bugs?.knownSymptoms ?? []
     var hunt = try Hunt(input, options)
     (hunt.state, hunt.onBug) = (earlier ?? hunt.state, onBug)
     onBatch(hunt.state)
@@ -74,6 +76,7 @@ extension ScenarioRunner {
     // After a trap, the program starts again. It must then get as far as before, however slowly.
     let limit = hunt.trappedRun == nil ? options.maxMilliseconds : nil
     let host = input.host
+    let lostBefore = hunt.state.report.lostProcesses
     let isOver: @Sendable () -> Bool = {
       Interrupt.isRequested || elapsed() >= limit ?? .max || host?.failure != nil
     }
@@ -84,28 +87,31 @@ extension ScenarioRunner {
         hunt.state.milliseconds = elapsed()
         progress?(elapsed(), limit ?? 0)
       }
+      hunt.state.report.lostProcesses = lostBefore + (host?.lostProcesses ?? 0)
       // An interrupt leaves holes in a batch.
       if !Interrupt.isRequested, host?.failure == nil { onBatch(hunt.state) }
     }
     if options.runs == nil, earlier == nil {
       hunt.state.report.cpuUs = ProcessClock.cpuMicroseconds - cpu
     }
-    return conclude(hunt, of: input, confirms: options.shard.count == 1)
+    return conclude(hunt, of: input)
   }
 
   /// Completes the report of a hunt whose shards have been merged into one state.
   package func conclude(_ merged: HuntState, of input: LoadedScenario, options: HuntOptions)
     throws(RunFailure) -> HuntState
   {
+    var input = input
+    input.known = merged.report.bugFiles.filter(\.isKnown).map(\.bug.symptom)
     var hunt = try Hunt(input, options)
     hunt.state = merged
     hunt.state.report.violations.sort { $0.firstRun < $1.firstRun }
-    return conclude(hunt, of: input, confirms: true)
+    return conclude(hunt, of: input)
   }
 
-  private func conclude(_ hunt: Hunt, of input: LoadedScenario, confirms: Bool) -> HuntState {
+  private func conclude(_ hunt: Hunt, of input: LoadedScenario) -> HuntState {
     var state = hunt.state
-    for index in state.report.violations.indices where confirms && !Interrupt.isRequested {
+    for index in state.report.violations.indices where !Interrupt.isRequested {
       confirm(&state.report.violations[index], of: input)
     }
     for gap in input.endChildren() where !Interrupt.isRequested { state.doubt(gap) }
@@ -119,13 +125,24 @@ extension ScenarioRunner {
   private func confirm(_ violation: inout HuntReport.Violation, of input: LoadedScenario) {
     guard let text = violation.scenario, let seed = violation.seed else { return }
     do {
-      let saved = try replay(text, seed: seed, of: input, showing: violation.property)
+      let (saved, run) = try replay(text, seed: seed, of: input, showing: violation.symptom)
       violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
-      guard violation.property == "NoPanic" else { return }
-      violation.panic = saved.simulator(for: "panic").panickingStep(
-        in: saved.cases[0].scenario, seed: seed)
+      guard violation.signature != nil else { return }
+      let simulator = saved.simulator(for: "panic of \(violation.name)")
+      violation.panic = simulator.panickingStep(of: run)
+      guard !saved.known.isEmpty else { return }
+      var request = simulator.request(for: run.scenario, seed: seed)
+      request.known = []
+      var rerunner = simulator.rerunner(for: run.scenario, purpose: "alone")
+      if rerunner.find(violation.symptom, in: run.scenario, request, seeds: [seed]) != nil {
+        return
+      }
+      // Shrinking and the page would follow the earlier panic.
+      violation.seed = nil
+      violation.cause =
+        "It comes after a known panic. Its file shows it only in your folder of bugs."
     } catch {
-      violation.replayFailure = error.reason
+      if !Interrupt.isRequested { violation.replayFailure = error.reason }
     }
   }
 }

@@ -1,6 +1,7 @@
 package import NocturneKit
 package import Diagnostics
 import Host
+import Outcomes
 
 /// A loaded and validated scenario, with its selected cases and seeds.
 package struct LoadedScenario: Sendable {
@@ -12,8 +13,12 @@ package struct LoadedScenario: Sendable {
   package internal(set) var seeds: SeedRange
   /// For a saved failure, the number of seeds that were tried after its own.
   var furtherSeeds: Int?
-  /// The property of the known bug that its seed shows, if any.
-  var excusedProperty: String?
+  /// The violations of known bugs. Its runs go on after them.
+  var known: [Symptom] = []
+  /// Whether its seed fails only by known bugs, and so does every further seed.
+  var showsOnlyKnownBugs = false
+  /// The reason why it must not pass, even if its seed does.
+  var doubt: Requirement?
   package let path: String
   /// The chosen cases, at least one, in the order of the file.
   package let cases: [ScenarioCase]
@@ -113,10 +118,15 @@ package struct LoadedScenario: Sendable {
 
   /// The system of a case, with all its variants. Cases may differ in both.
   package func system(of scenario: Scenario) -> SystemEntry {
+    source.checksSpecs ? plainSystem(of: scenario).checkingSpecs() : plainSystem(of: scenario)
+  }
+
+  /// The same, without the modules of `--spec`.
+  func plainSystem(of scenario: Scenario) -> SystemEntry {
     guard let entry = systems[named: scenario.system] else {
       preconditionFailure("validation has let the unknown system '\(scenario.system)' through")
     }
-    return source.checksSpecs ? entry.checkingSpecs() : entry
+    return entry
   }
 
   /// Returns the selected case. Throws if there are several.

@@ -1,130 +1,150 @@
 import Simulation
 import NocturneKit
-import Host
 import Outcomes
 
-/// Runs simplified scenarios (candidates) for the shrinker, to see whether they still fail.
+/// Decides whether a simplified scenario (a candidate) still shows the failure of an original run.
 struct CandidateRunner {
-  let systems: Registry<SystemEntry>
+  var rerunner: Rerunner
+  /// The seed of the candidates.
   var seed: UInt64
-  /// Overrides the scenario's signature mode, if set.
-  let crypto: CryptoMode?
-  /// The property that has to be violated.
-  let property: String
-  /// The verdict that a candidate must have: `violated` or `presumablyViolated`.
-  var verdict = Verdict.violated
-  /// The signature of the original run's first panic, if it has one. Any other is another bug.
-  var panic: String?
-  /// The false conjunct of the first run's TLA+ mismatch. With another one, it is another bug.
-  var conjunct: String?
+  let symptom: Symptom
   /// The promises that the schedule of a candidate must keep.
   var links: ReliableLinks?
-  /// The assumptions that the original run breaks; nil until that is known.
-  var brokenAssumptions: Set<String>?
-  /// The maximum number of candidates.
-  let budget: Int
-  /// Called once per candidate, to report progress.
-  let advance: () -> Void
-  /// The number of candidates so far.
-  var count = 0
   /// The number of events after which a candidate is stopped and rejected.
-  var maxEvents = UInt64.max
+  var maxEvents: UInt64
   /// See ``RunRequest/cutsKnownHangsShort``.
   var cutsKnownHangsShort = true
+  private let original: FailingRun
+  /// The assumptions that the original run breaks.
+  private let brokenAssumptions: Set<String>
   /// Like ``maxEvents``, until the end of the duration.
-  var maxEventsInDuration = UInt64.max
+  private var maxEventsInDuration = UInt64.max
   /// The bound on progress of the original stall. A candidate must stall as long.
-  var stallBound = Ticks.zero
-  /// Whether shrinking must end now.
-  var isStopped: () -> Bool = { Interrupt.isRequested }
+  private var stallBound = Ticks.zero
 
   /// Violations after this step are ignored.
   private static let maxViolationStep: UInt64 = 500_000
   /// The lowest `limits.events` that shrinking adds to a saved scenario.
   private static let quickRun: UInt64 = 100_000
 
-  /// Whether another candidate may be run.
-  var canContinue: Bool { count < budget && !isStopped() }
+  var property: String { symptom.property }
+  private var verdict: Verdict { symptom.verdict }
 
-  /// Bounds every later candidate by the cost of `original`. A removed fault changes the whole run,
-  /// so a candidate may take twice as many events, and 500 more.
-  mutating func bound(by original: FailingRun) {
+  /// Bounds every candidate by the cost of `original`. A removed fault changes the whole run, so a
+  /// candidate may take twice as many events, and 500 more.
+  init(for original: FailingRun, _ rerunner: Rerunner) {
+    self.original = original
+    self.rerunner = rerunner
+    self.rerunner.endsAtBrokenRun = false
     let record = original.outcome.record
+    seed = record.seed
+    symptom = original.symptom
     maxEvents = 2 * record.totalEvents + 500
+    brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
     if verdict == .presumablyViolated {
       maxEventsInDuration = 2 * record.events + 500
       stallBound = record.progress?.end ?? original.scenario.duration * original.scenario.settle
     }
-    brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
   }
 
-  /// Runs the unmodified case, and notes its panic. Returns nil unless it violates the property.
+  /// Runs the unmodified case until it fails, and keeps its steps. Returns nil if it does not fail.
   ///
-  /// - Parameter time: A time that the duration must include.
-  mutating func reproduceFailure(_ scenarioCase: ScenarioCase, until time: Ticks = .zero)
-    -> FailingRun?
-  {
-    guard var scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
+  /// - Parameters:
+  ///   - crypto: Overrides the scenario's signature mode, if set.
+  ///   - time: A time that the duration must include.
+  static func originalRun(
+    of scenarioCase: ScenarioCase, seed: UInt64, crypto: CryptoMode? = nil,
+    failing property: String,
+    as verdict: Verdict = .violated, until time: Ticks = .zero, _ rerunner: inout Rerunner
+  ) -> FailingRun? {
+    guard var edited = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
       return nil
     }
     // These fields do not affect the run, and may refer to fields that shrinking removes.
-    scenario.removeExpectationsAndDraws()
-    scenario.removeCheck(keepsAdversary: scenario.schedule?.injectsMessages == true)
-    if let crypto { scenario.chosenCrypto = crypto }
-    return reproduceFailure(edited: scenario.lasting(until: time), nil)
+    edited.removeExpectationsAndDraws()
+    edited.removeCheck(keepsAdversary: edited.schedule?.injectsMessages == true)
+    if let crypto { edited.chosenCrypto = crypto }
+    guard let scenario = try? edited.lasting(until: time).reloaded() else { return nil }
+    let request = journalledRequest(scenario, seed: seed, property)
+    let run = rerunner.search(scenario, request, seeds: [seed]) { outcome in
+      outcome.record.symptoms.first.flatMap { FailingRun(scenario, outcome, showing: $0) }
+    }
+    return run.flatMap { $0.verdict == verdict && $0.violation.step < maxViolationStep ? $0 : nil }
   }
 
   /// Validates a candidate as its saved file would be validated, and runs it.
-  mutating func reproduceFailure(edited: Scenario, _ steps: [Schedule.Step]?) -> FailingRun? {
-    if let scenario = try? edited.reloaded() { return reproduceFailure(scenario, steps) }
-    count += 1
+  mutating func reproduceFailure(
+    edited: Scenario, _ steps: [Schedule.Step]?, seeds: [UInt64]? = nil
+  ) -> FailingRun? {
+    if let scenario = try? edited.reloaded() {
+      return reproduceFailure(scenario, steps, seeds: seeds)
+    }
+    rerunner.count += 1
     return nil
   }
 
-  /// Runs a valid candidate. Returns nil unless it violates the property.
+  /// Runs a valid candidate. Returns nil unless it shows the symptom.
   ///
-  /// Steps that are not enabled are skipped. If `steps` is nil, the seed decides the event order.
-  mutating func reproduceFailure(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> FailingRun? {
+  /// - Parameters:
+  ///   - steps: Those that are not enabled are skipped. If nil, the seed decides the event order.
+  ///   - seeds: The seeds to try in place of ``seed``.
+  mutating func reproduceFailure(
+    _ scenario: Scenario, _ steps: [Schedule.Step]?, seeds: [UInt64]? = nil
+  ) -> FailingRun? {
     let heals = steps?.contains { $0.action == .heal } ?? false
     let needsHealing =
       verdict == .presumablyViolated || scenario.liveness.map { $0.after == nil } ?? false
     // A schedule that stops before GST cannot show a liveness failure.
     if needsHealing, steps != nil, !heals { return nil }
     guard keepsAssumptions(scenario, steps) else { return nil }
-    count += 1
-    advance()
     let request = makeRequest(scenario, steps, seed: seed)
-    let outcome = simulate(scenario, request)
-    let needed = outcome?.record.specs.first?.firstMismatch?.conjunct
-    if count == 1 { (panic, conjunct) = (outcome?.panic, needed) }
-    guard let outcome, needed == conjunct, outcome.panic == nil || outcome.panic == panic,
-      let result = outcome.record.properties.first?.result, result.verdict == verdict,
-      let violation = result.violation ?? Self.pendingLivenessViolation(result, outcome.record),
-      violation.step < Self.maxViolationStep
+    let seeds = seeds ?? [seed]
+    guard
+      var run = rerunner.find(symptom, in: scenario, request, seeds: seeds, where: addsNoFailure)
     else { return nil }
     if steps != nil, !heals, let links, links.hasDeadlines, links.mayLoseAny,
       !failsOnTime(scenario, request)
     {
       return nil
     }
-    if let bound = outcome.record.progress, bound.end < stallBound {
+    if let bound = run.outcome.record.progress, bound.end < stallBound {
       // Removing the last fault must not shorten the wait.
       var longer = scenario
       longer.settle = (stallBound.microseconds - 1) / bound.base.microseconds + 1
-      return reproduceFailure(edited: longer, steps)
+      return reproduceFailure(edited: longer, steps, seeds: Array(seeds.drop { $0 != run.seed }))
     }
-    var run = FailingRun(
-      scenario: scenario, seed: seed, steps: steps, outcome: outcome,
-      verdict: verdict, violation: violation)
     guard steps != nil else { return run }
-    run.steps = run.entries.map(\.step)
+    run.steps = run.outcome.performedSteps.filter { $0.event > 0 }.map(\.step)
     // The `heal` step may have been skipped, like any other.
     return needsHealing && !run.continuesAfterGST || !keepsAssumptions(scenario, run.steps)
       ? nil : run
   }
 
+  /// Returns the run without the faults that other seeds can do without.
+  mutating func removingFaults(from run: FailingRun, furtherSeeds: Int) -> FailingRun {
+    let request = makeRequest(run.scenario, nil, seed: run.seed)
+    var pass = FaultPass(symptom, in: run.scenario, request, rerunner)
+    pass.isAllowed = { [self] milder in
+      addsNoFailure(milder) && keepsAssumptions(milder.scenario, nil)
+        && milder.outcome.record.progress?.end ?? .never >= stallBound
+    }
+    pass.removeKinds(furtherSeeds: furtherSeeds)
+    pass.removeSingleFaults(furtherSeeds: furtherSeeds)
+    rerunner = pass.rerunner
+    return pass.mildest ?? run
+  }
+
+  /// A panic or a false conjunct that the original run lacks would point the reader to another bug.
+  private func addsNoFailure(_ run: FailingRun) -> Bool {
+    func conjunct(_ run: FailingRun) -> String? {
+      run.outcome.record.specs.first?.firstMismatch?.conjunct
+    }
+    return [nil, original.outcome.panic].contains(run.outcome.panic)
+      && conjunct(run) == conjunct(original) && run.violation.step < Self.maxViolationStep
+  }
+
   private func keepsAssumptions(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> Bool {
-    brokenAssumptions.map(scenario.brokenAssumptions(with: steps).isSubset) ?? true
+    scenario.brokenAssumptions(with: steps).isSubset(of: brokenAssumptions)
   }
 
   /// Whether a run also fails without any fault. A cluster that stalls like that may be too small
@@ -145,23 +165,14 @@ struct CandidateRunner {
     var request = request
     request.schedule?.firesOverdueTimers = true
     (request.captured, request.isJournalled) = (0..<0, false)
-    guard let outcome = simulate(scenario, request, form: "punctual ") else { return false }
-    return outcome.record.properties.first?.result.verdict == verdict
-      && (outcome.panic == nil || outcome.panic == panic)
-  }
-
-  /// Returns a violation for a liveness property that is still pending at the end of the run.
-  private static func pendingLivenessViolation(_ result: MonitorResult, _ record: RunRecord)
-    -> Violation?
-  {
-    let end = RunPosition(step: record.events, microseconds: record.virtualUs, node: 0)
-    return result.obligation.map { Violation(at: end, $0) }
+    let outcome = rerunner.run(scenario, request, for: "on time")
+    return outcome.flatMap { FailingRun(scenario, $0, showing: symptom) }.map(addsNoFailure) == true
   }
 
   func captureTrace(of run: FailingRun) -> [TraceEntry] {
     var request = makeRequest(run.scenario, run.steps, seed: run.seed)
     request.keptEvents = nil
-    return simulate(run.scenario, request)?.captured ?? []
+    return rerunner.run(run.scenario, request, for: "trace")?.captured ?? []
   }
 
   /// Adds `limits.events` if the run would go on for very long after its violation.
@@ -173,7 +184,7 @@ struct CandidateRunner {
       run.scenario.limits.events > limit
     else { return run }
     // After Ctrl-C there is no time for another run.
-    guard isStopped() || wholeLength(of: run, atMost: limit) == nil else { return run }
+    guard rerunner.isStopped() || wholeLength(of: run, atMost: limit) == nil else { return run }
     var run = run
     run.scenario.limits.events = limit
     return run
@@ -190,24 +201,34 @@ struct CandidateRunner {
     var request = makeRequest(run.scenario, run.steps, seed: run.seed)
     (request.property, request.captured, request.isJournalled) = (nil, 0..<0, false)
     (request.maxEvents, request.maxEventsInDuration, request.goal) = (limit, limit, .none)
-    return simulate(run.scenario, request, form: "all of ").flatMap {
+    return rerunner.run(run.scenario, request, for: "whole length \(limit)").flatMap {
       $0.record.ending.reachedLimit ? nil : $0.record.events
     }
+  }
+
+  /// A request that keeps the steps of a run, until it violates the property.
+  private static func journalledRequest(_ scenario: Scenario, seed: UInt64, _ property: String)
+    -> RunRequest
+  {
+    var request = RunRequest(seed: seed, crypto: scenario.crypto, captured: 1..<maxViolationStep)
+    request.keptEvents = []
+    request.isJournalled = true
+    request.property = property
+    request.cutsKnownHangsShort = true
+    return request
   }
 
   private func makeRequest(_ scenario: Scenario, _ steps: [Schedule.Step]?, seed: UInt64)
     -> RunRequest
   {
-    var request = RunRequest(
-      seed: seed, crypto: crypto ?? scenario.crypto, captured: 1..<Self.maxViolationStep)
-    (request.keptEvents, request.cutsKnownHangsShort) = ([], cutsKnownHangsShort)
-    (request.maxEvents, request.maxEventsInDuration) = (maxEvents, maxEventsInDuration)
+    var request = Self.journalledRequest(scenario, seed: seed, property)
+    request.cutsKnownHangsShort = cutsKnownHangsShort
+    request.maxEvents = maxEvents
+    request.maxEventsInDuration = maxEventsInDuration
     // A stall has no steps of interest after its duration.
     if maxEventsInDuration < Self.maxViolationStep {
       request.captured = 1..<maxEventsInDuration + 1
     }
-    request.isJournalled = true
-    request.property = property
     if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario) }
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
@@ -216,19 +237,5 @@ struct CandidateRunner {
       return schedule
     }
     return request
-  }
-
-  /// - Parameter form: Distinguishes the runs of one candidate after a trap.
-  private func simulate(_ scenario: Scenario, _ request: RunRequest, form: String = "")
-    -> RunOutcome?
-  {
-    guard let system = systems[named: scenario.system] else { return nil }
-    let name = "\(form)candidate \(count)"
-    let label = "\(name) for \(property), with seed \(request.seed)"
-    func simulate() -> RunOutcome? {
-      Traps.runUnlessKnownToTrap(label) { try? system.run(scenario, request) } ?? nil
-    }
-    Traps.detectTrapsInForks { _ in _ = simulate() }
-    return simulate()
   }
 }

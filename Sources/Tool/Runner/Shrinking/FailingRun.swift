@@ -6,14 +6,28 @@ import Simulation
 /// A run that violates a property or leaves a liveness property pending, with its inputs.
 struct FailingRun {
   var scenario: Scenario
-  var seed: UInt64
+  var seed: UInt64 { outcome.record.seed }
   /// The schedule up to the violation; nil if the run is not scripted.
   var steps: [Schedule.Step]?
   var outcome: RunOutcome
-  /// Either `violated` or `presumablyViolated`.
-  var verdict: Verdict
+  let symptom: Symptom
   /// The violation, or the liveness requirement that is still unmet at the end.
-  var violation: Violation
+  let violation: Violation
+
+  /// Returns nil unless the outcome shows the symptom.
+  init?(_ scenario: Scenario, _ outcome: RunOutcome, showing symptom: Symptom) {
+    let record = outcome.record
+    guard record.symptoms.contains(symptom), let result = record.result(of: symptom.property)
+    else { return nil }
+    let end = RunPosition(step: record.events, microseconds: record.virtualUs, node: 0)
+    self.scenario = scenario
+    self.outcome = outcome
+    self.symptom = symptom
+    violation = result.violation ?? Violation(at: end, result.obligation ?? "")
+  }
+
+  /// Either `violated` or `presumablyViolated`.
+  var verdict: Verdict { symptom.verdict }
 
   var causalHistory: [Schedule.Step] {
     guard let history = outcome.journal?.history else { return [] }

@@ -10,7 +10,7 @@ struct FewerFaultsSearch {
   private let scenarios: [Scenario]
 
   /// The number of seeds per scenario.
-  private static let seeds: UInt64 = 24
+  static let seeds = 24
   private static let delay = (try? Sampler.uniform(low: 1_000, high: 10_000)).map {
     Delay("{uniform: [1 ms, 10 ms]}", $0)
   }
@@ -35,21 +35,13 @@ struct FewerFaultsSearch {
     }
   }
 
-  /// Prepares the scenario without this one of its `faults`.
-  init(of scenario: Scenario, without fault: Int) {
-    var reduced = scenario
-    reduced.faults = scenario.faults.enumerated().filter { $0.offset != fault }.map(\.element)
-    scenarios = [reduced]
-  }
-
   /// Returns the first run that violates the property.
   func findFailingRun(_ runner: inout CandidateRunner) -> FailingRun? {
-    for edited in scenarios {
-      guard let scenario = try? edited.reloaded() else { continue }
-      for seed in 1...Self.seeds where runner.canContinue {
-        runner.seed = seed
-        if let run = runner.reproduceFailure(scenario, nil) { return run }
-      }
+    for edited in scenarios where runner.rerunner.canContinue {
+      guard let scenario = try? edited.reloaded(),
+        let run = runner.reproduceFailure(scenario, nil, seeds: Array(1...UInt64(Self.seeds)))
+      else { continue }
+      return run
     }
     return nil
   }

@@ -64,14 +64,14 @@ extension ScenarioRunner {
       ])
     }
     let seed = input.firstSeed(of: scenarioCase, violating: options.property) ?? input.seeds.first
-    let (first, runner) = try reproduce(scenarioCase, of: input, seed: seed, options)
-    let shrinker = Shrinker.shrink(first, runner) { options.onSmaller?($0) }
+    let (first, rerunner) = try reproduce(scenarioCase, of: input, seed: seed, options)
+    let shrinker = Shrinker.shrink(first, rerunner) { options.onSmaller?($0) }
     if let failure = input.host?.failure, failure.child?.kind == .nondeterministic {
       throw .trap(failure)
     }
     var summary = ShrinkReport(
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
-      property: runner.property, isScripted: shrinker.best.steps != nil, before: first.size,
+      property: first.symptom.property, isScripted: shrinker.best.steps != nil, before: first.size,
       after: shrinker.best.size, candidates: shrinker.candidates,
       isIncomplete: !shrinker.isFinished)
     summary.explanation = shrinker.best.violation.brief
@@ -86,7 +86,7 @@ extension ScenarioRunner {
       input: input, summary: summary, run: shrinker.best, events: shrinker.events)
     summary.faultScope = shrinker.best.scenario.faultScope
     do {
-      try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: runner.property)
+      try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: first.symptom)
     } catch {
       summary.replayFailure = error.reason
     }
@@ -96,23 +96,26 @@ extension ScenarioRunner {
   /// Runs the original seed up to its violation, and makes the runner of its candidates.
   private func reproduce(
     _ scenarioCase: ScenarioCase, of input: LoadedScenario, seed: UInt64, _ options: ShrinkOptions
-  ) throws(RunFailure) -> (FailingRun, CandidateRunner) {
+  ) throws(RunFailure) -> (FailingRun, Rerunner) {
     var candidates: UInt64 = 0
     func attempt(_ property: String, _ verdict: Verdict, until time: Ticks = .zero)
-      -> (FailingRun, CandidateRunner)?
+      -> (FailingRun, Rerunner)?
     {
-      var runner = CandidateRunner(
-        systems: systems, seed: seed, crypto: input.crypto, property: property, verdict: verdict,
-        budget: options.budget
-      ) {
+      var rerunner = Rerunner(
+        input.plainSystem(of: scenarioCase.scenario),
+        label: "shrinking \(input.reference) for \(property)")
+      rerunner.maxRuns = options.budget
+      rerunner.advance = {
         candidates += 1
         progress?(candidates, UInt64(clamping: options.budget))
       }
-      runner.isStopped = { [host = input.host] in
+      rerunner.isStopped = { [host = input.host] in
         options.isStopped() || host?.failure?.isHangOrNondeterminism == true
       }
-      let run = runner.reproduceFailure(scenarioCase, until: time)
-      return run.map { ($0, runner) }
+      let run = CandidateRunner.originalRun(
+        of: scenarioCase, seed: seed, crypto: input.crypto, failing: property, as: verdict,
+        until: time, &rerunner)
+      return run.map { ($0, rerunner) }
     }
     // With a named property, the run can stop at the violation. The whole run may be far longer.
     if let found = options.property.flatMap({ attempt($0, .violated) }) { return found }

@@ -5,7 +5,7 @@ import Simulation
 extension Shrinker {
   mutating func removeUnneededSteps() {
     removeStepsExceptWrites()
-    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { runner.canContinue }) { steps in
+    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { canContinue }) { steps in
       tryCandidate(steps) ? best.steps : nil
     }
   }
@@ -15,7 +15,7 @@ extension Shrinker {
   private mutating func removeStepsExceptWrites() {
     let (others, count) = (best.positionsExceptWrites, best.steps?.count ?? 0)
     guard count > 200, 3 * others.count < 2 * count else { return }
-    _ = DeltaDebugging.minimise(others, canContinue: { runner.canContinue }) { kept in
+    _ = DeltaDebugging.minimise(others, canContinue: { canContinue }) { kept in
       let removed = Set(best.positionsExceptWrites).subtracting(kept)
       let steps = (best.steps ?? []).enumerated().filter { !removed.contains($0.offset) }
       return tryCandidate(steps.map(\.element)) ? best.positionsExceptWrites : nil
@@ -43,7 +43,7 @@ extension Shrinker {
     let untimed = (best.steps ?? []).map(\.withoutTime)
     if untimed == best.steps || tryCandidate(untimed) { return }
     let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
-    _ = DeltaDebugging.minimise(timed, canContinue: { runner.canContinue }) { kept in
+    _ = DeltaDebugging.minimise(timed, canContinue: { canContinue }) { kept in
       guard var steps = best.steps else { return nil }
       let count = steps.count
       for position in steps.indices where !kept.contains(position) { steps[position].at = nil }

@@ -26,7 +26,13 @@ struct Shrinker {
   private let isProgram: Bool
   private let keepsTimeOfPhase: Bool
 
-  var candidates: Int { runner.count }
+  /// The number of candidates so far.
+  private(set) var candidates: Int {
+    get { runner.rerunner.count }
+    set { runner.rerunner.count = newValue }
+  }
+  private var budget: Int { runner.rerunner.maxRuns }
+  var canContinue: Bool { runner.rerunner.canContinue }
 
   /// The scenario before it was converted into a schedule.
   private var timed: Scenario?
@@ -54,42 +60,39 @@ struct Shrinker {
   /// The first pass over the scenario may use a quarter of the budget.
   private static let firstPassBudgetDivisor = 4
 
-  init(_ run: FailingRun, _ runner: CandidateRunner) {
+  init(_ run: FailingRun, _ rerunner: Rerunner) {
+    runner = CandidateRunner(for: run, rerunner)
     best = run
     first = run
     smallest = run
     let scenario = run.scenario
-    let system = runner.systems[named: scenario.system]?.variant(for: scenario)
-    let demand = system?.demand(scenario, runner.property) ?? .none
+    let system = rerunner.system.variant(for: scenario)
+    let demand = system.demand(scenario, run.symptom.property)
     lacksProgress =
-      runner.verdict == .presumablyViolated || scenario.schedule == nil && demand.isLiveness
+      run.verdict == .presumablyViolated || scenario.schedule == nil && demand.isLiveness
     keepsTimeOfPhase = demand.needsLivenessPhase
-    isProgram = system?.schema.implements.contains(.roles) == true
+    isProgram = system.schema.implements.contains(.roles)
     networks = ReliableLinks.candidates(for: scenario)
-    self.runner = runner
-    self.runner.bound(by: run)
   }
 
   /// Shrinks a run. If a slow step has passed for its hang, starts again with the full timeout.
   static func shrink(
-    _ run: FailingRun, _ runner: CandidateRunner,
+    _ run: FailingRun, _ rerunner: Rerunner, cutsKnownHangsShort: Bool = true,
     onSmaller: @escaping (ShrinkReport.FailingRunSize) -> Void
   ) -> Shrinker {
-    var shrinker = Shrinker(run, runner)
+    var shrinker = Shrinker(run, rerunner)
+    shrinker.runner.cutsKnownHangsShort = cutsKnownHangsShort
     shrinker.onSmaller = onSmaller
     onSmaller(run.size)
     shrinker.shrink()
     let best = shrinker.best
-    guard runner.cutsKnownHangsShort, !runner.isStopped(),
+    guard cutsKnownHangsShort, !rerunner.isStopped(),
       best.violation.explanation.contains(ChildFailure.shortWait)
     else { return shrinker }
-    var unhurried = runner
-    (unhurried.cutsKnownHangsShort, unhurried.seed) = (false, best.seed)
-    if unhurried.reproduceFailure(best.scenario, best.steps) != nil {
-      return shrinker
-    }
-    unhurried.seed = runner.seed
-    return shrink(run, unhurried, onSmaller: onSmaller)
+    var unhurried = CandidateRunner(for: best, rerunner)
+    unhurried.cutsKnownHangsShort = false
+    if unhurried.reproduceFailure(best.scenario, best.steps) != nil { return shrinker }
+    return shrink(run, rerunner, cutsKnownHangsShort: false, onSmaller: onSmaller)
   }
 
   /// Shrinks until a fixed point or the end of the budget. The result is in `best`.
@@ -97,12 +100,12 @@ struct Shrinker {
     shrinkToFixedPoint()
     // A low count, such as a short interval between checkpoints, can show a bug early or add steps.
     // Only the final schedule shows which, so both are tried.
-    if couldRaiseCount, runner.canContinue {
+    if couldRaiseCount, canContinue {
       var other = self
       (other.best, other.maxSteps, other.maxFaults) = (first, .max, .max)
       other.raisesCounts = true
       other.shrinkToFixedPoint()
-      runner.count = other.runner.count
+      candidates = other.candidates
       if other.isFinished, !isFinished || other.best.entries.count < best.entries.count {
         self = other
       }
@@ -110,7 +113,8 @@ struct Shrinker {
     let isStillLong = best.size.steps > max(100, first.size.steps / 4)
     if isFinished, isStillLong, !lacksProgress, first.steps == nil { tryScheduleFirst() }
     if isFinished, isTooLongForSchedule {
-      removeFaultsWithOtherSeeds()
+      best = runner.removingFaults(from: best, furtherSeeds: FewerFaultsSearch.seeds)
+      isFinished = canContinue
     } else if isFinished, best.faultCount > 0 {
       searchOtherSeeds()
     }
@@ -144,12 +148,13 @@ struct Shrinker {
     let run = FewerFaultsSearch(
       of: timed ?? best.scenario, below: best.faultCount, addsLoss: addsLoss
     ).findFailingRun(&other)
-    runner.count = other.count
+    candidates = other.rerunner.count
     guard let run else { return }
-    var shrinker = Shrinker(run, other)
+    var shrinker = Shrinker(run, other.rerunner)
+    shrinker.runner.cutsKnownHangsShort = runner.cutsKnownHangsShort
     (shrinker.runner.maxEvents, shrinker.networks) = (runner.maxEvents, networks)
     shrinker.runAllPasses()
-    runner.count = shrinker.candidates
+    candidates = shrinker.candidates
     // Only a schedule counts the faults of its links, so a timed run would just seem simpler.
     let simpler = shrinker.isFinished ? shrinker.best : shrinker.smallest
     guard simpler.steps != nil || best.steps == nil, simpler.faultCount < best.faultCount,
@@ -159,22 +164,14 @@ struct Shrinker {
     isFinished = shrinker.isFinished
   }
 
-  /// Any change moves all later events, so one seed cannot show that a fault is needed.
-  private mutating func removeFaultsWithOtherSeeds() {
-    for index in best.scenario.faults.indices.reversed() {
-      best = FewerFaultsSearch(of: best.scenario, without: index).findFailingRun(&runner) ?? best
-    }
-    (runner.seed, isFinished) = (best.seed, runner.canContinue)
-  }
-
   private mutating func runAllPasses() {
     acceptedScenarios = []
-    shrinkScenario(until: runner.count + runner.budget / Self.firstPassBudgetDivisor)
+    shrinkScenario(until: candidates + budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
-      (hasTriedSchedule, hasSkippedSchedule) = (runner.canContinue, isTooLongForSchedule)
-      shrinkScenario(until: runner.budget)
-      isFinished = runner.canContinue
+      (hasTriedSchedule, hasSkippedSchedule) = (canContinue, isTooLongForSchedule)
+      shrinkScenario(until: budget)
+      isFinished = canContinue
       return
     }
     shrinkSchedule()
@@ -186,7 +183,7 @@ struct Shrinker {
     var other = self
     (other.best, other.isFinished) = (first, false)
     if other.tryConvertToSchedule() { other.shrinkSchedule() }
-    runner.count = other.runner.count
+    candidates = other.candidates
     if other.isFinished, other.best.size.isNoLarger(than: best.size) { self = other }
   }
 
@@ -196,7 +193,7 @@ struct Shrinker {
       { $0.simplifySteps() },
     ]
     let ofTimes: [Pass] = [{ $0.removeUnneededStepTimes() }, { $0.roundStepTimes() }]
-    let ofScenario: [Pass] = [{ $0.shrinkScenario(until: $0.runner.budget) }]
+    let ofScenario: [Pass] = [{ $0.shrinkScenario(until: $0.budget) }]
     // The times show whether a message is overdue, so they must stay while steps are removed.
     if runner.links?.promisesMessages != true {
       repeatToFixedPoint(ofSteps + ofTimes + ofScenario)
@@ -204,7 +201,7 @@ struct Shrinker {
       repeatToFixedPoint(ofSteps + ofScenario)
       repeatToFixedPoint(ofTimes)
     }
-    isFinished = runner.canContinue
+    isFinished = canContinue
   }
 
   private typealias Pass = (inout Shrinker) -> Void
@@ -212,7 +209,7 @@ struct Shrinker {
   private mutating func repeatToFixedPoint(_ passes: [Pass]) {
     // The number of passes in a row that have nothing left to do.
     var (next, settled) = (0, 0)
-    while settled < passes.count, runner.canContinue {
+    while settled < passes.count, canContinue {
       let (steps, scenario) = (best.steps, best.scenario)
       passes[next](&self)
       settled = steps == best.steps && scenario == best.scenario ? settled + 1 : 1
@@ -225,12 +222,12 @@ struct Shrinker {
 
   /// Runs a candidate, and accepts it if it still fails.
   private mutating func tryCandidate(_ edited: Scenario, _ steps: [Schedule.Step]?) -> Bool {
-    runner.canContinue && accept(runner.reproduceFailure(edited: edited, steps))
+    canContinue && accept(runner.reproduceFailure(edited: edited, steps))
   }
 
   /// Runs another schedule for the current scenario, and accepts it if it still fails.
   mutating func tryCandidate(_ steps: [Schedule.Step]) -> Bool {
-    runner.canContinue && accept(runner.reproduceFailure(best.scenario, steps))
+    canContinue && accept(runner.reproduceFailure(best.scenario, steps))
   }
 
   private mutating func accept(_ run: FailingRun?) -> Bool {
@@ -252,7 +249,7 @@ struct Shrinker {
   private mutating func shrinkScenario(until limit: Int) {
     var edits = simplifications
     var (next, failures) = (0, 0)
-    while failures < edits.count, runner.count < limit, runner.canContinue {
+    while failures < edits.count, candidates < limit, canContinue {
       next %= edits.count
       if trySimplerScenario(edits[next]) {
         (edits, failures) = (simplifications, 0)
@@ -336,12 +333,12 @@ struct Shrinker {
     if lacksProgress { return tryScheduleUntilGST() }
     let all = best.entries.map(\.step).filter { $0.action != .heal }
     // A schedule costs O(steps × pending messages), so try the causal history of a long run first.
-    let candidates =
+    let schedules =
       (all.count > Self.longRun ? [best.causalHistory.filter { $0.action != .heal }, all] : [all])
       .filter { $0.count <= Self.maxScheduleLength }
     let isMade = [false, true].contains { keepsStoreFaults in
       let edited = best.scenarioForSchedule(keepsStoreFaults: keepsStoreFaults)
-      return candidates.contains { tryCandidate(edited, $0) }
+      return schedules.contains { tryCandidate(edited, $0) }
     }
     return isMade || tryScheduleUntilGST()
   }

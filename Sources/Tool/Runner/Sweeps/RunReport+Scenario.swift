@@ -6,10 +6,10 @@ extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
   ///
   /// With `isWholeSweep`, some seed must inject each listed fault and exercise each named property.
-  /// `excused` is the property of a known bug, which may be violated.
+  /// With `excusesAll`, the run only shows known bugs, and so any verdict is expected.
   package init(
     _ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool,
-    isWholeSweep: Bool = false, excusing excused: String? = nil
+    isWholeSweep: Bool = false, excusesAll: Bool = false
   ) {
     var expectations = CaseExpectations()
     expectations.gaps = scenarioCase.scenario.lackOfCorrectServers()
@@ -30,9 +30,9 @@ extension CaseAggregator {
         expectations.figures.append((expectation.subject, unit.rawValue, bound))
       }
     }
-    if let excused {
-      expectations.properties.append(
-        (excused, VerdictExpectation([.violated, .presumablyViolated], steps: nil)))
+    if excusesAll {
+      let any = VerdictExpectation(Verdict.allCases.filter { $0 != .notFound })
+      expectations.properties += scenarioCase.scenario.properties.map { ($0, any) }
     }
     expectations.paper = scenarioCase.scenario.paper
     self.init(

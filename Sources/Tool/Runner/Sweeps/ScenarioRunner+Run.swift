@@ -53,7 +53,8 @@ extension ScenarioRunner {
     let selection = try ScenarioSelection(
       scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
     let input = try load(selection, command: "run")
-    var sweep = ScenarioSweep(seeds == nil ? input.retested(jobs: options.jobs) : input, options)
+    var sweep = ScenarioSweep(
+      seeds == nil ? input.retested(in: nil, jobs: options.jobs, auditor: nil) : input, options)
     if let progress {
       let thousandths = Mutex<UInt64>(0)
       sweep.onProgress = { [total = sweep.runCount] step in

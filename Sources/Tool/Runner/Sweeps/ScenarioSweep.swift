@@ -54,6 +54,7 @@ package struct ScenarioSweep {
     if !Interrupt.isRequested { try verify?(&report) }
     report.isInterrupted = Interrupt.isRequested
     report.gaps = input.endChildren()
+    if let doubt = input.doubt, report.isMet { report.gaps.append(doubt) }
     return markingIncompleteCases(report)
   }
 
@@ -88,7 +89,7 @@ package struct ScenarioSweep {
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
       // One seed out of many only repeats a run.
       isWholeSweep: sum.runs >= max(seeds.count, min(scenarioCase.scenario.seeds.count, 2)),
-      excusing: input.excusedProperty)
+      excusesAll: input.showsOnlyKnownBugs)
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }

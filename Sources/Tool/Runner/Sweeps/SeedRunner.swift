@@ -11,6 +11,7 @@ package struct SeedRunner: Sendable {
   private let path: String
   /// The replay command without `--seed`.
   private let replay: String
+  fileprivate var known: [Symptom] = []
 
   package init(system: SystemEntry, scenarioCase: ScenarioCase, path: String, replay: String) {
     (self.system, self.scenarioCase, self.path, self.replay) = (system, scenarioCase, path, replay)
@@ -40,6 +41,8 @@ package struct SeedRunner: Sendable {
   private func sampleParametersAndRun(_ request: RunRequest) throws(RunFailure) -> RunOutcome {
     let drawn: SampledCase
     var outcome: RunOutcome
+    var request = request
+    request.known = known
     do { drawn = try scenarioCase.samplingRandomFields(seed: request.seed) } catch {
       throw .diagnostics(error.diagnostics)
     }
@@ -118,8 +121,10 @@ extension LoadedScenario {
   }
 
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
-    SeedRunner(
+    var runner = SeedRunner(
       system: system(of: scenarioCase.scenario), scenarioCase: scenarioCase, path: path,
       replay: replayCommand(scenarioCase, seed: nil))
+    runner.known = known
+    return runner
   }
 }

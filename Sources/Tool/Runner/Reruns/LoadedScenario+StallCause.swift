@@ -1,4 +1,3 @@
-import Host
 import NocturneKit
 import Outcomes
 import Reporting
@@ -6,27 +5,6 @@ import Reporting
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.
   private static let maxRepeatedEvents: UInt64 = 500_000
-
-  /// Repeats a seed with a change. Returns nil if that fails.
-  private func repeatRun(
-    _ scenarioCase: ScenarioCase, _ seed: UInt64, _ property: String, _ form: String,
-    _ edit: (inout Scenario) -> Void
-  ) -> RunRecord? {
-    guard var changed = try? scenarioCase.samplingRandomFields(seed: seed).scenario else {
-      return nil
-    }
-    edit(&changed)
-    changed.check = nil
-    var request = RunRequest(seed: seed, crypto: cryptoMode(of: changed))
-    (request.property, request.maxEvents) = (property, Self.maxRepeatedEvents)
-    guard !Interrupt.isRequested, let changed = try? changed.validated() else { return nil }
-    let outcome = Traps.runUnlessKnownToTrap(
-      "\(replayCommand(scenarioCase, seed: seed))  # \(form)"
-    ) {
-      try? system(of: changed).run(changed, request)
-    }
-    return outcome??.record
-  }
 
   /// Names the assumption that a stall may lack, and the line that states it.
   ///
@@ -39,9 +17,21 @@ extension LoadedScenario {
     else { return nil }
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, property)
     guard demand.isLiveness else { return nil }
-    func passingRun(_ form: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
-      let run = repeatRun(scenarioCase, seed, property, form, edit)
-      return [.holds, .presumablyHolds].contains(run?.properties.first?.result.verdict) ? run : nil
+    let rerunner = Rerunner(
+      system(of: scenario), label: replayCommand(scenarioCase, seed: seed) + "  # stall")
+    var request = RunRequest(seed: seed, crypto: cryptoMode(of: scenario))
+    request.property = property
+    request.maxEvents = Self.maxRepeatedEvents
+    func changedRun(_ purpose: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
+      var changed = scenario
+      edit(&changed)
+      changed.check = nil
+      guard rerunner.canContinue, let changed = try? changed.validated() else { return nil }
+      return rerunner.run(changed, request, for: purpose)?.record
+    }
+    func passingRun(_ purpose: String, _ edit: (inout Scenario) -> Void) -> RunRecord? {
+      let run = changedRun(purpose, edit)
+      return [.holds, .presumablyHolds].contains(run?.result(of: property)?.verdict) ? run : nil
     }
     // A byte stream resends by itself, so reliable links would only change its timing.
     if scenario.faultModel.links == .fairLossy, scenario.canLoseMessages,
@@ -52,7 +42,7 @@ extension LoadedScenario {
         + FaultScope.reliableLinksHint
     }
     guard !scenario.nodesThatMayStop.isEmpty, passingRun("alive", { $0.removeDeaths() }) != nil,
-      let dead = repeatRun(scenarioCase, seed, property, "dead", { $0.settle = 1 })?.stoppedNodes,
+      let dead = changedRun("dead", { $0.settle = 1 })?.stoppedNodes,
       let group = scenario.groups.first(where: { dead.contains(where: $0.nodes.contains) })
     else { return nil }
     let names = dead.prefix(4).map(scenario.name).joined(separator: " and ")

@@ -1,0 +1,42 @@
+import Diagnostics
+import NocturneKit
+import Outcomes
+
+extension ScenarioRunner {
+  /// The reason why the text of a saved failure does not repeat it.
+  struct ReplayFailure: Error {
+    let reason: String
+  }
+
+  /// Loads and runs the text of a saved failure, as `run` will. Nodes of `--node` get a new process.
+  ///
+  /// - Parameter original: The scenario from which it comes. They share their tables of delays.
+  @discardableResult
+  func replay(_ text: String, seed: UInt64, of original: LoadedScenario, showing symptom: Symptom)
+    throws(ReplayFailure) -> (input: LoadedScenario, run: FailingRun)
+  {
+    var source = original.source
+    (source.text, source.settings, source.caseName) = (Array(text.utf8), [], nil)
+    (source.crypto, source.checksSpecs) = (nil, false)
+    var input: LoadedScenario
+    do {
+      input = try LoadedScenario(
+        stored: source, path: "the saved file", seeds: SeedRange(seed, seed), systems)
+    } catch {
+      throw ReplayFailure(reason: "\(error)")
+    }
+    input.known = original.known.filter { $0 != symptom }
+    let scenario = input.cases[0].scenario
+    let simulator = input.simulator(for: "replay of \(scenario.name)")
+    var request = simulator.request(for: scenario, seed: seed)
+    request.needsNewProcess = true
+    var rerunner = simulator.rerunner(for: scenario, purpose: symptom.property)
+    if let run = rerunner.find(symptom, in: scenario, request, seeds: [seed]) {
+      return (input, run)
+    }
+    guard case .child(let failure) = rerunner.brokenRun?.error else {
+      throw ReplayFailure(reason: "its run does not fail in the same way")
+    }
+    throw ReplayFailure(reason: "\(failure)")
+  }
+}
