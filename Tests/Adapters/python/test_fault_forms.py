@@ -49,23 +49,32 @@ LATE = "reorder: {chance: 100 %, by: 1 s}"
 # For each need, the payments at which the till fails, and some ways to write the fault.
 # Most link rules have a further effect, which the failure does not need.
 NEEDS = {
-    "a duplicate": (2, [
-        "links: {default: {duplicate: 100 %, loss: 0.001 %}}",
-        f"links: {{storm: {{{WINDOW}, duplicate: 100 %, loss: 0.001 %}}}}",
-        "links: {storm: {until: 200 ms, duplicate: 100 %, hold: true}}",
-    ]),
-    "a lost or late message": (0, [
-        "links: {default: {loss: 100 %, duplicate: 50 %}}",
-        f"links: {{storm: {{{WINDOW}, duplicate: 50 %, {LATE}}}}}",
-        f"links: {{storm: {{{WINDOW}, duplicate: 50 %, hold: true}}}}",
-        "partitions: [{sides: [replica 0, replica 1], until: 900 ms}]",
-        "triggers: [{fact: blink, fault: isolate, for: 900 ms}]",
-    ]),
-    "a restart": (0, [
-        "crashes: [{node: replica 1, at: 150 ms, restart: 160 ms}]",
-        "triggers: [{fact: blink, fault: crash, delay: 150 ms, for: 10 ms}]",
-    ]),
-}  # fmt: skip
+    "a duplicate": (
+        2,
+        [
+            "links: {default: {duplicate: 100 %, loss: 0.001 %}}",
+            f"links: {{storm: {{{WINDOW}, duplicate: 100 %, loss: 0.001 %}}}}",
+            "links: {storm: {until: 200 ms, duplicate: 100 %, hold: true}}",
+        ],
+    ),
+    "a lost or late message": (
+        0,
+        [
+            "links: {default: {loss: 100 %, duplicate: 50 %}}",
+            f"links: {{storm: {{{WINDOW}, duplicate: 50 %, {LATE}}}}}",
+            f"links: {{storm: {{{WINDOW}, duplicate: 50 %, hold: true}}}}",
+            "partitions: [{sides: [replica 0, replica 1], until: 900 ms}]",
+            "triggers: [{fact: blink, fault: isolate, for: 900 ms}]",
+        ],
+    ),
+    "a restart": (
+        0,
+        [
+            "crashes: [{node: replica 1, at: 150 ms, restart: 160 ms}]",
+            "triggers: [{fact: blink, fault: crash, delay: 150 ms, for: 10 ms}]",
+        ],
+    ),
+}
 
 # No replica stores the secret. One that restarts gets it back from both peers.
 DISKLESS = """
