@@ -58,8 +58,7 @@ extension Command {
     }
     let exit = perform(arguments, console, hosted)
     let gaps = external.endChildren()
-    // A hunt says so in its answer.
-    if external.lostProcesses > 0, arguments.command != .hunt {
+    if external.lostProcesses > 0 {
       console.writeErrorLine(
         "note: the machine has killed or frozen \(external.lostProcesses) of your program's processes; they were replaced"
       )

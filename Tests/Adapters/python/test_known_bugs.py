@@ -86,6 +86,9 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.plant("0:panic:always", "1:panic:always")
         statuses = [each["status"] for each in self.json(1, *words)["violations"]]
         self.assertEqual(statuses, ["known", "new"])
+        self.save("1:panic:always", "second", is_known=True)
+        self.plant("0:panic:always", "1:panic:always")
+        self.assertIn("2 known", self.text(0, "run", "bugs"))
 
     def test_a_saved_failure_fails_on_any_violation_but_a_known_bug_of_its_folder(self):
         (fixed, *_) = self.save("0:wrong:repeat", "fixed", is_known=False)
@@ -106,6 +109,12 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.text(0, *HUNT, "--bugs", "bugs")
         self.plant("0:wrong:repeat")
         self.text(1, *HUNT, "--bugs", "bugs")
+
+    def test_a_known_file_does_not_excuse_a_bug_with_fewer_needs(self):
+        self.save("0:wrong:restart", "known", is_known=True)
+        self.text(0, "run", "bugs")
+        self.plant("0:wrong:always")
+        self.text(1, "run", "bugs")
 
     def test_a_saved_failure_whose_property_is_vacuous_is_inconclusive(self):
         (file,) = self.save("0:stall:always", "fixed", is_known=False)

@@ -1,4 +1,4 @@
-"""The field `panic` of a reply: the type and the frames that tell one failure from another."""
+"""The field `panic` of a reply: the type and the frames that distinguish one failure from another."""
 
 from __future__ import annotations
 
@@ -58,15 +58,19 @@ def _frames_of(error: BaseException) -> list[tuple[str, str]]:
 
 
 def _frames(stack: Iterable[tuple[FrameType, int]]) -> list[tuple[str, str]]:
-    """The first three of the user's, from a stack that begins with the innermost."""
-    frames: list[tuple[str, str]] = []
+    """The first three of the user's, from a stack that begins with the innermost.
+
+    An installed library may fail in one way for many callers, so it fills at most two of them.
+    """
+    calls: list[tuple[FrameType, int]] = []
     for frame, line in stack:
         # The caller of `serve` is no part of a step.
-        if len(frames) == 3 or frame.f_globals.get("__name__") == f"{__package__}._serve":
+        if frame.f_globals.get("__name__") == f"{__package__}._serve":
             break
         if is_users(frame.f_code.co_filename):
-            frames.append(_frame(frame, line or 0))
-    return frames
+            calls.append((frame, line or 0))
+    own = next((i for i, (f, _) in enumerate(calls) if "-packages" not in f.f_code.co_filename), 0)
+    return [_frame(*each) for each in calls[:2] + calls[max(own, 2) :][:1]]
 
 
 def _frame(frame: FrameType, line: int) -> tuple[str, str]:

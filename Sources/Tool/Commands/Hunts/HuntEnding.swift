@@ -49,7 +49,7 @@ struct HuntEnding {
     } catch { record(.file(error)) }
     if arguments.has(.json) { return }
     console.write(HuntSummary(report, isVerbose: arguments.has(.verbose), next: next).text)
-    for bug in report.unaccepted where bug.seed != nil && part == nil && !Interrupt.isRequested {
+    for bug in report.unaccepted where bug.isRepeatable && part == nil && !Interrupt.isRequested {
       if let file = bug.saved, let folder = try? arguments.resultPath(failures) {
         FailurePage.save(of: file, in: folder, call.program.systems, arguments, console)
       }
@@ -72,24 +72,24 @@ struct HuntEnding {
 
   /// Swift nodes have made all runs in this process, where a global variable may link them.
   private func confirmInNewProcess(_ bug: inout HuntReport.Violation) {
-    guard WorkerProcess.isWorker, bug.replayFailure == nil, let file = bug.saved,
-      let seed = bug.seed,
-      let saved = try? LoadedScenario(
-        ScenarioSelection(file), call.program.systems, command: "replay"),
-      let record = try? saved.run(saved.cases[0], seed: seed).record,
-      let theirs = try? DeterminismCheck(
-        input: saved, seeds: saved.seeds, jobs: 1, console: console
-      )
-      .runSecondProcess(of: nil, saved.seeds, emit: "digests"),
-      !theirs.contains(DeterminismCheck.formatDigests(record)), !Interrupt.isRequested
+    guard WorkerProcess.isWorker, bug.isRepeatable, let file = bug.saved, !Interrupt.isRequested
     else { return }
-    bug.replayFailure = "its run has another digest there"
+    do throws(RunFailure) {
+      let saved = try LoadedScenario(ScenarioSelection(file), call.program.systems, command: "replay")
+      let ours = try saved.run(saved.cases[0], seed: saved.seeds.first).record
+      let theirs = try DeterminismCheck(input: saved, seeds: saved.seeds, jobs: 1, console: console)
+        .runSecondProcess(of: nil, saved.seeds, emit: "digests")
+      if theirs.contains(DeterminismCheck.formatDigests(ours)) || Interrupt.isRequested { return }
+      bug.replayFailure = "its run has another digest there"
+    } catch {
+      bug.replayFailure = "\(error)"
+    }
   }
 
   private func shrink(_ bug: inout HuntReport.Violation, budget: Int, in folder: String)
     throws(FileError)
   {
-    guard let original = bug.saved, bug.seed != nil, budget > 1, !Interrupt.isRequested else {
+    guard let original = bug.saved, bug.isRepeatable, budget > 1, !Interrupt.isRequested else {
       return
     }
     let progress = ProgressBar(
@@ -112,6 +112,9 @@ extension HuntDocument {
 }
 
 extension HuntReport.Violation {
+  /// Whether its file shows it. The text of any other may be a stranger's, and name any path.
+  fileprivate var isRepeatable: Bool { seed != nil && replayFailure == nil }
+
   /// Saves the run before shrinking, unless it comes from a file.
   mutating func saveOriginal(in folder: String) throws(FileError) {
     // This path is opened later, so it must not come from a shard.

@@ -29,7 +29,8 @@ struct ResultSet {
       }
       for run in tree.mergedRuns(console) { run.add(to: &runs) }
       others += tree.entries
-      if FileSystem.kind(of: root) == nil { others += UnfinishedCommand.all(ofScenario: root) }
+      others += UnfinishedCommand.all(
+        beside: folder, references: tree.entries.compactMap(\.record?.plan.source.reference))
     }
     for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
       console.writeErrorLine(

@@ -30,14 +30,18 @@ struct UnfinishedCommand {
     self.path = path
   }
 
-  /// The files in the default folder that are about a scenario's file of this name.
-  static func all(ofScenario name: String) -> [StoredResult] {
+  /// The files beside a scenario's folder of results that are about this scenario.
+  ///
+  /// - Parameter references: The operands from which its results were made.
+  static func all(beside folder: String, references: [String]) -> [StoredResult] {
     struct Fields: Decodable { let scenario: String }
-    let root = ParsedArguments.defaultResultsFolder
+    guard let real = FileSystem.realPath(of: folder) else { return [] }
+    let root = Path.parent(of: real)
+    let names = ([real] + references).map(Path.name).flatMap { [$0, $0 + ScenarioLocator.suffix] }
     let files = ((try? FileSystem.entryNames(in: root)) ?? []).filter { $0.hasSuffix(suffix) }
     return files.map { StoredResult(Path.join(root, $0)) }.filter { file in
       let words = file.decodeResult(as: Fields.self)?.scenario.split { $0 == " " || $0 == "/" }
-      return words?.contains { $0 == name || $0 == name + ScenarioLocator.suffix } == true
+      return words?.contains { names.contains(String($0)) } == true
     }
   }
 

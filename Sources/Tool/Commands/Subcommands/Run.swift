@@ -37,6 +37,8 @@ struct RunCommand {
   private var exit = ExitCode.met
   /// The path of each scenario, by name.
   private var files: [String: String] = [:]
+  /// By the folder that an operand names.
+  private var knownBugs: [String: [KnownBug]] = [:]
   /// The number of scenarios that the operands name.
   private var plannedCount = 0
   /// Whether an operand is a folder. One summary then covers all scenarios.
@@ -94,8 +96,12 @@ struct RunCommand {
       if isForAudit || [.seed, .seeds, .emit, .shard].contains(where: arguments.has) {
         return try enqueueScenario(input)
       }
+      let jobs = max(arguments.intValue(.jobs) ?? processorCount, 1)
+      if let folder, knownBugs[folder] == nil {
+        knownBugs[folder] = BugFolder(around: input, in: folder).knownBugs(jobs: jobs, auditor: auditor)
+      }
       try enqueueScenario(
-        input.retested(in: folder, jobs: arguments.intValue(.jobs), auditor: auditor))
+        input.retested(among: folder.flatMap { knownBugs[$0] }, jobs: jobs, auditor: auditor))
     } catch {
       printAndRecordFailure(error)
     }

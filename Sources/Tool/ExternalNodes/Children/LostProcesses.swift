@@ -7,7 +7,7 @@ import Synchronization
 /// Only the second kind fails again in a new process.
 enum LostProcesses {
   private static let counter = Atomic(0)
-  /// The endings that have repeated. They need no further test, which may take a whole timeout.
+  /// The hangs that have repeated. Another test of them would take a whole timeout.
   private static let confirmed = Mutex<Set<String>>([])
   /// If so many attempts in a row end in different ways, the last one counts.
   private static let maxAttempts = 4
@@ -33,10 +33,10 @@ enum LostProcesses {
       else { break }
       value = attempt(true)
       if suspicion(value) == ending {
-        confirmed.withLock { _ = $0.insert(ending) }
-      } else {
-        countOne()
+        if !reportsKill(ending) { confirmed.withLock { _ = $0.insert(ending) } }
+        break
       }
+      countOne()
     }
     return value
   }
@@ -61,6 +61,6 @@ extension ChildFailure {
     }
     // A node's own process says so in a reply, which a second process then contradicts.
     let evidence = kind == .nondeterministic ? details : [summary]
-    return evidence.contains(where: LostProcesses.reportsKill) ? summary : nil
+    return evidence.first(where: LostProcesses.reportsKill)
   }
 }

@@ -11,9 +11,10 @@ struct BugClassifier {
 
   /// Returns nil for a failure that has no run to change, such as a trap.
   ///
-  /// - Parameter written: The scenario to which a hunt has added faults, if any.
+  /// - Parameter keepsPartition: Whether a permanent partition must stay, because a property may
+  ///   rely on it.
   init?(
-    _ failure: HuntReport.Violation, of run: HuntedRun, from written: Scenario?,
+    _ failure: HuntReport.Violation, of run: HuntedRun, keepsPartition: Bool,
     _ simulator: HuntSimulator
   ) {
     guard let record = run.record, let saved = run.savedScenarios[failure.property] else {
@@ -28,8 +29,7 @@ struct BugClassifier {
     request.maxEventsInDuration = max(maxWork, 2 * record.events)
     pass = FaultPass(failure.symptom, in: saved, request, rerunner)
     pass.maxWork = maxWork
-    // A property may rely on a partition that the user has made permanent.
-    if written?.staysPartitioned == true, saved.hasEndlessPartition {
+    if keepsPartition, saved.hasEndlessPartition {
       pass.isAllowed = \.scenario.hasEndlessPartition
     }
   }

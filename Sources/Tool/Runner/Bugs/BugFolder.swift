@@ -63,12 +63,12 @@ package struct BugFolder: Sendable {
     }
   }
 
-  /// The known bugs among the other files of a saved failure's folder, with the same overrides.
+  /// A saved failure and the known bugs of its folder, all with the same overrides.
   ///
   /// A file that cannot be read excuses nothing.
   ///
   /// - Parameter folder: The folder that the user has named; nil for the file's own.
-  init(knownBeside input: LoadedScenario, in folder: String?) {
+  package init(around input: LoadedScenario, in folder: String?) {
     let own = Path.join(Path.parent(of: input.path), ".")
     path = folder ?? own
     let paths =
@@ -78,7 +78,7 @@ package struct BugFolder: Sendable {
         try? FileSystem.entryNames(in: own).filter { $0.contains(/^[^.].*\.ya?ml$/) }
           .map { Path.join(own, $0) }
       }
-    files = (paths ?? []).compactMap { file in
+    let others = (paths ?? []).compactMap { file -> (LoadedScenario, SavedBug)? in
       var selection = ScenarioSelection(file)
       selection.settings = input.settings
       // Loading costs much more than reading.
@@ -86,66 +86,47 @@ package struct BugFolder: Sendable {
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
         String(decoding: text, as: UTF8.self).contains(/known"?: *(?!false)\w/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
-        let bug = other.bug, bug.isKnown,
-        other.cases[0].scenario.system == input.cases[0].scenario.system
+        let bug = other.bug, bug.isKnown
       else { return nil }
       return (other, bug)
     }
+    files = (input.bug.map { [(input, $0)] } ?? []) + others
   }
 
   /// Changes whenever the content of a file does.
   package var digest: String { Hashing.blake2b(files.flatMap(\.input.digest.bytes)).hex }
 
-  /// The symptoms of the files that are marked as known.
-  var knownSymptoms: [Symptom] { files.filter(\.bug.isKnown).map(\.bug.symptom).withoutDuplicates }
-
-  /// The bugs that are marked as known, and that their files still show.
-  ///
-  /// The file of a fixed bug must not excuse a new one.
-  func knownBugs(jobs: Int) -> [HuntReport.Bug] {
-    files.filter { input, bug in
-      guard bug.isKnown else { return false }
-      let scenario = input.cases[0].scenario
-      let simulator = input.simulator(for: "known bug")
-      var request = simulator.request(for: scenario, seed: input.seeds.first)
-      request.known = knownSymptoms
-      var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
-      rerunner.jobs = jobs
-      let seeds = request.seed.seeds(at: 0...bug.furtherSeeds)
-      return rerunner.find(bug.symptom, in: scenario, request, seeds: seeds) != nil
-    }.map { HuntReport.Bug($0.bug) }
+  /// Runs the files that are marked as known, and returns the bugs that they still show.
+  package func knownBugs(jobs: Int, auditor: HuntOptions.Auditor?) -> [KnownBug] {
+    let marked = files.filter(\.bug.isKnown)
+    return marked.compactMap { input, bug in
+      KnownBug(bug, in: input, among: marked.map(\.bug.symptom), jobs: jobs, auditor: auditor)
+    }
   }
 
   /// Runs the files that the hunt has not run yet, and records the bugs that they show.
-  func retest(_ state: inout HuntState, _ options: HuntOptions) {
-    let rest = files.dropFirst(state.report.bugFiles.count)
-    let known = rest.isEmpty ? [] : knownBugs(jobs: options.jobs)
-    for (input, bug) in rest where input.host?.failure == nil {
+  func retest(_ state: inout HuntState, among known: [KnownBug], _ options: HuntOptions) {
+    for (input, bug) in files.dropFirst(state.report.bugFiles.count)
+    where input.host?.failure == nil {
       let retest = BugRetest(
-        bug, in: input, known: known, jobs: options.jobs, auditor: options.auditor)
+        bug, in: input, among: known, jobs: options.jobs, auditor: options.auditor)
       if Interrupt.isRequested { return }
       let file = HuntReport.BugFile(path: input.path, HuntReport.Bug(bug), isKnown: bug.isKnown)
       state.report.bugFiles.append(file)
       state.report.childFailure = retest.failing?.run.childFailure
       state.doubt(retest.gap)
-      var found = retest.ownBug.map { [$0] } ?? []
+      var found = retest.ownBug.map { [($0.seed, $0.failure)] } ?? []
       if let (seed, run) = retest.failing { found += run.violations.map { (seed, $0) } }
       for (seed, var failure) in found {
         failure.runs = 0
         failure.meaning = input.meaning(of: failure.property, in: input.cases[0])
-        if failure.symptom == bug.symptom {
+        // A known file that has not shown its bug has shown another one with that symptom.
+        if failure.symptom == bug.symptom, !bug.isKnown || retest.ownBug != nil {
           failure.belong(to: file, replay: input.replayCommand(input.cases[0], seed: seed))
         }
         state.report.add(failure)
       }
     }
-  }
-}
-
-extension HuntReport.Bug {
-  fileprivate init(_ saved: SavedBug) {
-    self.init(
-      saved.symptom, needs: SavedBug.Need.allCases.filter(saved.needs.contains).map(\.rawValue))
   }
 }
 

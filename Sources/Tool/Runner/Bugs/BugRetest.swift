@@ -1,4 +1,3 @@
-import Host
 package import NocturneKit
 import Outcomes
 import Reporting
@@ -10,19 +9,24 @@ import Reporting
 struct BugRetest {
   /// The first run with a violation that is no known bug, or that breaks the user's program.
   private(set) var failing: (seed: UInt64, run: HuntedRun)?
-  /// The first run with the file's own symptom, if the file is marked as known.
-  private(set) var ownBug: (seed: UInt64, failure: HuntReport.Violation)?
+  /// The file's own bug, if that is known.
+  let ownBug: KnownBug?
   /// Whether the file's own seed shows a known bug.
   private(set) var isOwnSeedExcused = false
   /// The number of seeds that were tried after the file's own.
   private(set) var furtherSeeds = 0
   private var isExercised = false
   private var isOwnRunCutShort = false
+  /// The events of the whole run of the file's own seed.
+  private var ownEvents: UInt64 = 0
   private let input: LoadedScenario
   private let bug: SavedBug
   private let known: [HuntReport.Bug]
   private let auditor: HuntOptions.Auditor?
   private let simulator: HuntSimulator
+
+  /// After a violation, broken nodes may stay busy for ever. So the own seed gets only so many events.
+  private static let maxOwnEvents: UInt64 = 500_000
 
   private var scenario: Scenario { input.cases[0].scenario }
 
@@ -32,16 +36,19 @@ struct BugRetest {
     return input.known.filter { !failures.map(\.symptom).contains($0) }
   }
 
-  /// - Parameter known: The known bugs of the file's folder.
+  /// - Parameter all: The known bugs of the file's folder.
   init(
-    _ bug: SavedBug, in input: LoadedScenario, known: [HuntReport.Bug], jobs: Int,
+    _ bug: SavedBug, in input: LoadedScenario, among all: [KnownBug], jobs: Int,
     auditor: HuntOptions.Auditor?
   ) {
+    let system = input.cases[0].scenario.system
+    known = all.filter { $0.input.cases[0].scenario.system == system }.map(\.bug)
+    ownBug = all.first { $0.input.source.text == input.source.text }
+    isExercised = ownBug != nil
     var input = input
-    input.known = (known.map(\.symptom) + (bug.isKnown ? [bug.symptom] : [])).withoutDuplicates
+    input.known = known.map(\.symptom).withoutDuplicates
     self.input = input
     self.bug = bug
-    self.known = known
     self.auditor = auditor
     simulator = input.simulator(for: "retest")
     var request = simulator.request(for: scenario, seed: input.seeds.first)
@@ -56,14 +63,17 @@ struct BugRetest {
     furtherSeeds = max(rerunner.count - 1, 0)
   }
 
-  /// Says why the file has checked nothing, although it has not failed.
+  /// Says why the file does not pass, although no seed has shown a bug.
   var gap: Requirement? {
-    guard failing == nil, !isExercised || isOwnRunCutShort else { return nil }
-    let reason =
-      isOwnRunCutShort
-      ? "a limit has ended the run of \(input.path)"
-      : "no seed of \(input.path) exercises \(bug.symptom.property)"
-    return Requirement(bug.symptom.property, uncheckedBecause: reason)
+    let reason: String? =
+      if let failures = failing?.run.violations {
+        failures.allSatisfy { $0.verdict == .inconclusive } ? failures.first?.explanation : nil
+      } else if isOwnRunCutShort {
+        "a limit has ended the run of \(input.path)"
+      } else {
+        isExercised ? nil : "no seed of \(input.path) exercises \(bug.symptom.property)"
+      }
+    return reason.map { Requirement(bug.symptom.property, uncheckedBecause: $0) }
   }
 
   /// Returns the run with only its violations that are no known bug; nil if it has none.
@@ -71,35 +81,28 @@ struct BugRetest {
   {
     var run = simulator.read(.success(outcome), of: scenario, request, .swarm)
     let isOwnSeed = request.seed == input.seeds.first
-    if isOwnSeed, run.violations.isEmpty {
-      isOwnRunCutShort = outcome.record.ending.limit != nil || !run.undecided.isEmpty
-    }
-    if isOwnSeed, bug.symptom.property == HuntReport.auditProperty, let auditor,
-      let failures = simulator.audit(run, by: auditor)
-    {
-      run.violations = failures
-      isExercised = true
-    } else if run.violations.contains(where: { input.known.contains($0.symptom) }) {
-      noteOwnBug(in: run, seed: request.seed)
-      // The run has ended there. After a violation, broken nodes may stay busy for ever.
-      simulator.maxEventsInDuration = max(10_000, 10 * outcome.record.events)
+    // The run has ended at its first violation, but it must go on after a known one.
+    if run.violations.contains(where: { input.known.contains($0.symptom) }) {
+      let events = 10 * max(outcome.record.events, ownEvents)
+      simulator.maxEventsInDuration = max(events, isOwnSeed ? Self.maxOwnEvents : 10_000)
       run = simulator.simulate(scenario, .swarm, seed: request.seed)
     }
-    noteOwnBug(in: run, seed: request.seed)
-    if exercises(run) { isExercised = true }
+    let property = bug.symptom.property
+    if run.exercised.contains(property) || property == HuntReport.trapProperty {
+      isExercised = true
+    }
+    if isOwnSeed {
+      ownEvents = run.record?.events ?? 0
+      isOwnRunCutShort = run.record?.ending.limit != nil || !run.undecided.isEmpty
+      if property == HuntReport.auditProperty, let auditor,
+        let failures = simulator.audit(run, by: auditor)
+      {
+        run.violations += failures
+        isExercised = true
+      }
+    }
     run.violations = run.violations.compactMap { unlessKnown($0, of: run, seed: request.seed) }
     return run.violations.isEmpty ? nil : (request.seed, run)
-  }
-
-  private mutating func noteOwnBug(in run: HuntedRun, seed: UInt64) {
-    guard bug.isKnown, ownBug == nil else { return }
-    ownBug = run.violations.first { $0.symptom == bug.symptom }.map { (seed, $0) }
-  }
-
-  private func exercises(_ run: HuntedRun) -> Bool {
-    let property = bug.symptom.property
-    if property == HuntReport.trapProperty { return true }
-    return run.exercised.contains(property) || run.violations.contains { $0.symptom == bug.symptom }
   }
 
   /// Returns the failure, perhaps of a milder run; nil if it is a known bug.
@@ -108,9 +111,9 @@ struct BugRetest {
   )
     -> HuntReport.Violation?
   {
-    if bug.isKnown, failure.symptom == bug.symptom { return nil }
+    if failure.symptom == ownBug?.bug.symptom { return nil }
     if var classifier = BugClassifier(
-      failure, of: run, from: nil, input.simulator(for: "seed \(seed)"))
+      failure, of: run, keepsPartition: false, input.simulator(for: "seed \(seed)"))
     {
       let isKnown = classifier.isOne(of: known)
       if let broken = classifier.brokenRun { return broken.violations.first }
@@ -132,14 +135,13 @@ extension LoadedScenario {
 
   /// Tests a saved failure, and gives it the seed that `run` is to show.
   ///
-  /// - Parameter folder: The folder of bugs that the user has named; nil for the file's own.
-  package func retested(in folder: String?, jobs: Int?, auditor: HuntOptions.Auditor?)
+  /// - Parameter known: The known bugs of the folder that the user has named; nil for the file's own.
+  package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
     -> LoadedScenario
   {
     guard let bug else { return self }
-    let jobs = max(jobs ?? processorCount, 1)
-    let known = BugFolder(knownBeside: self, in: folder).knownBugs(jobs: jobs)
-    let retest = BugRetest(bug, in: self, known: known, jobs: jobs, auditor: auditor)
+    let known = known ?? BugFolder(around: self, in: nil).knownBugs(jobs: jobs, auditor: auditor)
+    let retest = BugRetest(bug, in: self, among: known, jobs: jobs, auditor: auditor)
     let seed = retest.failing?.seed ?? retest.ownBug?.seed ?? seeds.first
     var input = self
     input.seeds = SeedRange(seed, seed)

@@ -107,7 +107,8 @@ struct Hunt {
       if number % Self.auditPeriod == 1, let auditor = options.auditor,
         let failures = cases[caseIndex].simulator(label: label + ", audit").audit(run, by: auditor)
       {
-        (run.isAudited, run.violations) = (true, failures)
+        run.isAudited = true
+        run.violations += failures
       }
       return (caseIndex, run, written == nil ? draws[index].arm : nil)
     }
@@ -158,7 +159,7 @@ struct Hunt {
     let simulator = hunted.simulator(label: label + "\(state.next)")
     guard
       var classifier = BugClassifier(
-        failure, of: run, from: hunted.scenarioCase.scenario, simulator),
+        failure, of: run, keepsPartition: hunted.scenarioCase.scenario.staysPartitioned, simulator),
       !isFurther || state.report.hasRoom
     else { return [failure] }
     if isFurther { onBug(failure) }

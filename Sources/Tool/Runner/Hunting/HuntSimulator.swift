@@ -146,7 +146,7 @@ final class HuntSimulator {
 
   /// Repeats a run with real signatures, and audits its files; nil if there is nothing to audit.
   func audit(_ run: HuntedRun, by auditor: HuntOptions.Auditor) -> [HuntReport.Violation]? {
-    guard run.violations.isEmpty, let scenario = run.scenario, let record = run.record,
+    guard !run.hasNewSymptom, let scenario = run.scenario, let record = run.record,
       !scenario.cluster.isUnsafe,
       let export = input.system(of: scenario).variant(for: scenario).export,
       export.name == auditor.export

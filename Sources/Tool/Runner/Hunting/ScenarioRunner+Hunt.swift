@@ -63,11 +63,12 @@ extension ScenarioRunner {
   ) throws(RunFailure) -> HuntState {
     let cpu = ProcessClock.cpuMicroseconds
     var input = input
-    input.known = options.bugs?.knownSymptoms ?? []
+    let known = options.bugs?.knownBugs(jobs: options.jobs, auditor: options.auditor) ?? []
+    input.known = known.map(\.bug.symptom).withoutDuplicates
     var hunt = try Hunt(input, options)
     (hunt.state, hunt.onBug) = (earlier ?? hunt.state, onBug)
     onBatch(hunt.state)
-    options.bugs?.retest(&hunt.state, options)
+    options.bugs?.retest(&hunt.state, among: known, options)
     // The preparation must not use up a short hunt's time.
     let (start, used) = (ProcessClock.elapsedMicroseconds, hunt.state.milliseconds)
     let elapsed: @Sendable () -> UInt64 = {
@@ -94,7 +95,9 @@ extension ScenarioRunner {
     if options.runs == nil, earlier == nil {
       hunt.state.report.cpuUs = ProcessClock.cpuMicroseconds - cpu
     }
-    return conclude(hunt, of: input)
+    var state = conclude(hunt, of: input)
+    state.report.lostProcesses = lostBefore + (host?.lostProcesses ?? 0)
+    return state
   }
 
   /// Completes the report of a hunt whose shards have been merged into one state.
@@ -102,7 +105,7 @@ extension ScenarioRunner {
     throws(RunFailure) -> HuntState
   {
     var input = input
-    input.known = merged.report.bugFiles.filter(\.isKnown).map(\.bug.symptom)
+    input.known = merged.report.violations.filter(\.isKnown).map(\.symptom)
     var hunt = try Hunt(input, options)
     hunt.state = merged
     hunt.state.report.violations.sort { $0.firstRun < $1.firstRun }
@@ -127,20 +130,18 @@ extension ScenarioRunner {
     do {
       let (saved, run) = try replay(text, seed: seed, of: input, showing: violation.symptom)
       violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
-      guard violation.signature != nil else { return }
-      let simulator = saved.simulator(for: "panic of \(violation.name)")
-      violation.panic = simulator.panickingStep(of: run)
-      guard !saved.known.isEmpty else { return }
+      let simulator = saved.simulator(for: "confirming \(violation.name)")
+      if violation.signature != nil { violation.panic = simulator.panickingStep(of: run) }
+      guard saved.known.contains(where: { $0.signature != nil }) else { return }
       var request = simulator.request(for: run.scenario, seed: seed)
       request.known = []
-      var rerunner = simulator.rerunner(for: run.scenario, purpose: "alone")
-      if rerunner.find(violation.symptom, in: run.scenario, request, seeds: [seed]) != nil {
-        return
-      }
-      // Shrinking and the page would follow the earlier panic.
-      violation.seed = nil
+      let alone = simulator.rerunner(for: run.scenario, purpose: "alone")
+        .run(run.scenario, request, for: "its file")
+      if alone?.record.symptoms.contains(violation.symptom) == true { return }
       violation.cause =
         "It comes after a known panic. Its file shows it only in your folder of bugs."
+      // Shrinking and the page would follow the earlier panic.
+      violation.seed = nil
     } catch {
       if !Interrupt.isRequested { violation.replayFailure = error.reason }
     }

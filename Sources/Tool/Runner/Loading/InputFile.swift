@@ -44,13 +44,19 @@ extension InputFile.Kind {
     }
   }
 
+  /// A stranger's checkout decides each part of a relative path.
+  private func leadsThroughLink(_ path: String) -> Bool {
+    if path.hasPrefix("/") { return FileSystem.isLink(path) }
+    return !path.isEmpty && (FileSystem.isLink(path) || leadsThroughLink(Path.parent(of: path)))
+  }
+
   fileprivate func mayQuote(_ path: String) -> Bool {
     func hasRealExtension(_ suffix: String) -> Bool {
       FileSystem.realPath(of: path)?.hasSuffix(suffix) == true
     }
     return switch self {
     // Their extensions prove nothing, because many secrets are kept in YAML or JSON.
-    case .scenario, .history: !FileSystem.isLink(path)
+    case .scenario, .history: !leadsThroughLink(path)
     case .module: hasRealExtension(".tla")
     case .configuration: hasRealExtension(".cfg")
     case .formulas: hasRealExtension(".csv")

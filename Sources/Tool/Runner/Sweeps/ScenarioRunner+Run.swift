@@ -53,8 +53,9 @@ extension ScenarioRunner {
     let selection = try ScenarioSelection(
       scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
     let input = try load(selection, command: "run")
+    let jobs = ScenarioSweep(input, options).jobs
     var sweep = ScenarioSweep(
-      seeds == nil ? input.retested(in: nil, jobs: options.jobs, auditor: nil) : input, options)
+      seeds == nil ? input.retested(among: nil, jobs: jobs, auditor: nil) : input, options)
     if let progress {
       let thousandths = Mutex<UInt64>(0)
       sweep.onProgress = { [total = sweep.runCount] step in
