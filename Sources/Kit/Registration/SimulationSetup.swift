@@ -94,10 +94,12 @@ struct SimulationSetup<N: Node> {
     plan.stream = request.stream
     plan.onEvent = request.onEvent
     // After its violation, a saved failure may keep the broken nodes busy for ever.
-    plan.stopsAtViolation =
-      request.property != nil
-      || scenario.bug.map { scenario.chosenProperties == [$0.symptom.property] } == true
+    plan.stopsAtViolation = request.property != nil || scenario.bug != nil
     plan.known = request.known
+    if let own = scenario.bug?.symptom.property, request.property == nil {
+      // The other properties must not keep the file from showing its own failure.
+      plan.known += scenario.properties.filter { $0 != own }.map { Symptom(property: $0) }
+    }
     if let schedule = request.schedule { plan.schedule = schedule }
     plan.linkGuarantees = request.linkGuarantees
     let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)

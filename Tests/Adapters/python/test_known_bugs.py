@@ -94,6 +94,8 @@ class KnownBugTests(test_verdicts.NodeTest):
         (fixed, *_) = self.save("0:wrong:repeat", "fixed", is_known=False)
         self.plant()
         self.text(0, "run", "bugs")
+        self.plant("1:wrong:always")
+        self.assertIn("Right1 violated", self.text(1, "run", fixed))
         self.plant("1:panic:repeat")
         self.assertIn(
             "NoPanic", self.text(1, "run", fixed, "--set", "links.default.duplicate=30 %")

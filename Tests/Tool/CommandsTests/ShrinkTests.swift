@@ -247,7 +247,8 @@ struct ShrinkTests {
     let one = try #require(file.cases.first)
     #expect(one.scenario.faultCount == 2)
     var rerunner = Rerunner(try #require(Systems.all[named: one.scenario.system]), label: "test")
-    let originals = (1...24).lazy.compactMap { [rerunner] seed in
+    let originals = (1...24 as ClosedRange<UInt64>).lazy.compactMap {
+      [rerunner] seed -> FailingRun? in
       var rerunner = rerunner
       return CandidateRunner.originalRun(of: one, seed: seed, failing: "Agreement", &rerunner)
     }

@@ -75,7 +75,8 @@ struct HuntEnding {
     guard WorkerProcess.isWorker, bug.isRepeatable, let file = bug.saved, !Interrupt.isRequested
     else { return }
     do throws(RunFailure) {
-      let saved = try LoadedScenario(ScenarioSelection(file), call.program.systems, command: "replay")
+      let saved = try LoadedScenario(
+        ScenarioSelection(file), call.program.systems, command: "replay")
       let ours = try saved.run(saved.cases[0], seed: saved.seeds.first).record
       let theirs = try DeterminismCheck(input: saved, seeds: saved.seeds, jobs: 1, console: console)
         .runSecondProcess(of: nil, saved.seeds, emit: "digests")

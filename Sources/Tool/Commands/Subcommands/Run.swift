@@ -9,7 +9,7 @@ extension Subcommand {
     summary: "Run scenarios and check their expectations",
     details: """
       SCENARIO is the path of a scenario file, its name under scenarios/, or a folder of failures that hunts have saved. \
-      Without --seed or --seeds, such a failure tries further seeds too, and fails on any violation but the known bugs of its folder. Results go to \
+      Without --seed or --seeds, such a failure tries further seeds too, and fails on any violation of its properties but the known bugs of its folder. Results go to \
       results/<scenario>/<variant>/<case>/<seed>/.
       """,
     operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario)
@@ -98,7 +98,8 @@ struct RunCommand {
       }
       let jobs = max(arguments.intValue(.jobs) ?? processorCount, 1)
       if let folder, knownBugs[folder] == nil {
-        knownBugs[folder] = BugFolder(around: input, in: folder).knownBugs(jobs: jobs, auditor: auditor)
+        knownBugs[folder] = BugFolder(around: input, in: folder).knownBugs(
+          jobs: jobs, auditor: auditor)
       }
       try enqueueScenario(
         input.retested(among: folder.flatMap { knownBugs[$0] }, jobs: jobs, auditor: auditor))
@@ -141,6 +142,10 @@ struct RunCommand {
     if run.input.bug?.isKnown == true, report.isMet, report.cases[0].mainFailure == nil {
       console.writeErrorLine(
         "note: if you have fixed \(run.input.path), write 'known: false' there")
+    } else if run.input.bug?.isKnown == true, report.outcome == .unmet, report.furtherSeeds != nil {
+      console.writeErrorLine(
+        "note: \(run.input.path) is marked as known, but this failure has another symptom or other "
+          + "needs; if it is the same bug, hunt and save it again")
     }
     if let failure = report.childFailure {
       diagnostics += RunFailure.trap(failure).writeDiagnostics(console).diagnostics

@@ -57,7 +57,10 @@ package struct ReportedResult {
   }
 
   var isMet: Bool { exit == 0 }
-  var word: String { Self.word(for: exit) }
+  var word: String {
+    if case .run(let report) = content, isMet, report.showsKnownBug { return "KNOWN" }
+    return Self.word(for: exit)
+  }
   /// Its answer and its name, such as `FAILED hunt election`.
   package var verdict: String { "\(word) \(name)" }
 

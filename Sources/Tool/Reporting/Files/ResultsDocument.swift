@@ -85,7 +85,7 @@ package struct ResultsDocument {
     let counts = results.map(\.word).withoutDuplicates.map { word in
       "\(results.count { $0.word == word }) \(word.lowercased())"
     }
-    return "\(results[0].word): " + counts.joined(separator: ", ")
+    return "\(failed.first?.word ?? OverallResult.met.word): " + counts.joined(separator: ", ")
   }
 
   @Blocks private func blocks(ofRuns: [Block]) -> [Block] {

@@ -44,7 +44,9 @@ struct BugTable {
     Block.gap
     for file in report.noLongerFound where file.isKnown {
       Block.paragraph(
-        "If you have fixed \(file.path), write 'known: false' there. Its return then fails the build."
+        file.hasFailed
+          ? "\(file.path) now fails in another way. If that is the same bug, save it again."
+          : "If you have fixed \(file.path), write 'known: false' there. Its return then fails the build."
       )
     }
   }

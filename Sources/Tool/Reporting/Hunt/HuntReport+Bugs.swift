@@ -28,6 +28,8 @@ extension HuntReport {
     public let bug: Bug
     /// Whether the user has marked the bug as known.
     public let isKnown: Bool
+    /// Whether its seeds have a violation that is no known bug.
+    public package(set) var hasFailed = false
 
     package init(path: String, _ bug: Bug, isKnown: Bool) {
       self.path = path

@@ -111,7 +111,8 @@ package struct BugFolder: Sendable {
       let retest = BugRetest(
         bug, in: input, among: known, jobs: options.jobs, auditor: options.auditor)
       if Interrupt.isRequested { return }
-      let file = HuntReport.BugFile(path: input.path, HuntReport.Bug(bug), isKnown: bug.isKnown)
+      var file = HuntReport.BugFile(path: input.path, HuntReport.Bug(bug), isKnown: bug.isKnown)
+      file.hasFailed = retest.failing != nil
       state.report.bugFiles.append(file)
       state.report.childFailure = retest.failing?.run.childFailure
       state.doubt(retest.gap)

@@ -87,7 +87,9 @@ final class HuntSimulator {
     work += run.record?.work ?? 0
     for property in run.record?.properties ?? [] {
       guard let symptom = Symptom(of: property.name, property.result) else { continue }
-      let alone = scenarioThatShows(symptom, property.result, in: scenario, request)
+      var alone = scenarioThatShows(symptom, property.result, in: scenario, request)
+      alone?.chosenProperties = [property.name] + unbrokenSafetyProperties(of: run, in: scenario)
+      alone?.asksForCoverage = false
       // With all its properties, the file is the same run.
       run.violations.append(
         violation(symptom, property.result, in: alone ?? scenario, request, isAlone: alone != nil))
@@ -103,7 +105,20 @@ final class HuntSimulator {
     return run
   }
 
-  /// A run goes on while another property is pending, but a saved file has only this one.
+  /// A saved file checks these too, because a fix may break them. Whether progress is due depends
+  /// on the strategy, and each broken property gets its own file.
+  private func unbrokenSafetyProperties(of run: HuntedRun, in scenario: Scenario) -> [String] {
+    let system = input.system(of: scenario).variant(for: scenario)
+    let broken = run.record?.symptoms.map(\.property) ?? []
+    return scenario.properties.filter { name in
+      let demand = system.demand(scenario, name)
+      return !demand.isLiveness && !demand.awaitsHealing
+        && !(broken + leftOut + system.schema.requiredProperties).contains(name)
+        && !name.hasPrefix(SpecResult.propertyPrefix)
+    }
+  }
+
+  /// A run goes on while another property is pending, but a saved file demands no other progress.
   ///
   /// - Returns: Nil if no duration lets that file show the failure.
   private func scenarioThatShows(
@@ -180,7 +195,6 @@ final class HuntSimulator {
     saved.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : caseName], seed: request.seed)
     (saved.chosenCrypto, saved.asksForCoverage) = (request.crypto, false)
-    if failure.seed != nil { saved.chosenProperties = [failure.property] }
     var bug = SavedBug(failure.symptom, needs: failure.needs.compactMap(SavedBug.Need.init))
     bug.furtherSeeds = max(bug.furtherSeeds, furtherSeeds)
     saved.bug = bug

@@ -12,7 +12,7 @@ struct HuntedRun: Sendable {
   /// The properties that were pending at the end of a run whose faults cannot end.
   var undemanded: [String] = []
   var violations: [HuntReport.Violation] = []
-  /// For each violated property, the scenario of a file that checks only this one.
+  /// For each violated property, the scenario of its file.
   var savedScenarios: [String: Scenario] = [:]
   /// The drawn faults that were refused or cut short.
   var untried: [FaultGenerator.Refusal] = []
