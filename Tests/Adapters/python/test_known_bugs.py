@@ -96,6 +96,7 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.text(0, "run", "bugs")
         self.plant("1:wrong:always")
         self.assertIn("Right1 violated", self.text(1, "run", fixed))
+        self.text(2, "run", fixed, "--set", "expect={Right1: violated}")
         self.plant("1:panic:repeat")
         self.assertIn(
             "NoPanic", self.text(1, "run", fixed, "--set", "links.default.duplicate=30 %")

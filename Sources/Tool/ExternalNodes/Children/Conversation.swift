@@ -173,26 +173,7 @@ final class Conversation {
             ChildFailure(.invalid, "your program uses what Nocturne cannot simulate: \(refusal)"))
           return nil
         }
-        guard let question = try Question(field) else {
-          if let flag = field[.readClock], flag.boolean == nil {
-            throw flag.error("\"readClock\" must be true or false")
-          }
-          let panic = try field[.panic].map { json throws(WireError) in
-            (json: json, report: PanicReport(ofNode: try Panic(wire: json)))
-          }
-          // The exit of a child that hosts all nodes is the end of them all.
-          if let panic, let code = field[.exit]?.intValue, child?.isProgram == false {
-            lastWords = panic.report
-            fail(ChildFailure(.exited, "your program exited with code \(code)"))
-            failure?.details.insert("input: " + excerpt(lastInput), at: 0)
-            return nil
-          }
-          return Reply(
-            line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
-            panic: panic, result: field[.result], operation: field[.operation],
-            abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
-            exitCode: field[.exit]?.intValue)
-        }
+        guard let question = try Question(field) else { return try reply(field, in: line) }
         questions += 1
         guard questions <= Self.maxQuestions else {
           if field[.sockets] != nil {
@@ -207,6 +188,28 @@ final class Conversation {
       }
     }
     return nil
+  }
+
+  /// Reads the last line of a step. Returns nil if the child is about to exit.
+  private func reply(_ field: JSON.Fields<Key>, in line: [UInt8]) throws(WireError) -> Reply? {
+    if let flag = field[.readClock], flag.boolean == nil {
+      throw flag.error("\"readClock\" must be true or false")
+    }
+    let panic = try field[.panic].map { json throws(WireError) in
+      (json: json, report: PanicReport(ofNode: try Panic(wire: json)))
+    }
+    // The exit of a child that hosts all nodes is the end of them all.
+    if let panic, let code = field[.exit]?.intValue, child?.isProgram == false {
+      lastWords = panic.report
+      fail(ChildFailure(.exited, "your program exited with code \(code)"))
+      failure?.details.insert("input: " + excerpt(lastInput), at: 0)
+      return nil
+    }
+    return Reply(
+      line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
+      panic: panic, result: field[.result], operation: field[.operation],
+      abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
+      exitCode: field[.exit]?.intValue)
   }
 
   private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {

@@ -37,7 +37,7 @@ struct BugClassifier {
   /// The milder run in which a node has trapped, or the user's program has failed.
   var brokenRun: HuntedRun? { pass.rerunner.brokenRun.map(simulator.read) }
 
-  /// Whether the failure has the symptom of one of these bugs, and vanishes without any of its needs.
+  /// Whether the failure has the symptom of one of these bugs, and vanishes without each need.
   mutating func isOne(of bugs: [HuntReport.Bug]) -> Bool {
     for bug in bugs where bug.explains(failure.bug) {
       if bug.needs.compactMap(SavedBug.Need.init).allSatisfy({ !pass.remove($0) }) { return true }

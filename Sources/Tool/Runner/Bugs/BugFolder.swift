@@ -84,7 +84,7 @@ package struct BugFolder: Sendable {
       // Loading costs much more than reading.
       guard FileSystem.kind(of: file, followsLink: false) == .file,
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
-        String(decoding: text, as: UTF8.self).contains(/known"?: *(?!false)\w/),
+        String(decoding: text, as: UTF8.self).contains(/known.?: *(?!false)\w/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
         let bug = other.bug, bug.isKnown
       else { return nil }

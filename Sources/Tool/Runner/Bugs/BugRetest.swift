@@ -25,7 +25,7 @@ struct BugRetest {
   private let auditor: HuntOptions.Auditor?
   private let simulator: HuntSimulator
 
-  /// After a violation, broken nodes may stay busy for ever. So the own seed gets only so many events.
+  /// The own seed's limit, because broken nodes may stay busy for ever after a violation.
   private static let maxOwnEvents: UInt64 = 500_000
 
   private var scenario: Scenario { input.cases[0].scenario }
@@ -57,7 +57,7 @@ struct BugRetest {
     rerunner.jobs = jobs
     let seeds = request.seed.seeds(at: 0...bug.furtherSeeds)
     failing = rerunner.search(scenario, request, seeds: seeds) { outcome in
-      judge(outcome, request.with(seed: outcome.record.seed))
+      check(outcome, request.with(seed: outcome.record.seed))
     }
     if let broken = rerunner.brokenRun { failing = (broken.request.seed, simulator.read(broken)) }
     furtherSeeds = max(rerunner.count - 1, 0)
@@ -77,7 +77,7 @@ struct BugRetest {
   }
 
   /// Returns the run with only its violations that are no known bug; nil if it has none.
-  private mutating func judge(_ outcome: RunOutcome, _ request: RunRequest) -> (UInt64, HuntedRun)?
+  private mutating func check(_ outcome: RunOutcome, _ request: RunRequest) -> (UInt64, HuntedRun)?
   {
     var run = simulator.read(.success(outcome), of: scenario, request, .swarm)
     let isOwnSeed = request.seed == input.seeds.first
@@ -135,7 +135,7 @@ extension LoadedScenario {
 
   /// Tests a saved failure, and gives it the seed that `run` is to show.
   ///
-  /// - Parameter known: The known bugs of the folder that the user has named; nil for the file's own.
+  /// - Parameter known: The known bugs of a folder that the user has named; nil for its own.
   package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
     -> LoadedScenario
   {
@@ -150,8 +150,8 @@ extension LoadedScenario {
     input.showsOnlyKnownBugs =
       retest.failing == nil && (retest.ownBug != nil || retest.isOwnSeedExcused)
     input.doubt = retest.gap
-    // The run that is shown may lack the failure, for example that of an audit.
-    if let failure = retest.failing?.run.violations.first, cases[0].scenario.expectations.isEmpty {
+    // The run that is shown may lack the failure, such as that of an audit, or expect it.
+    if let failure = retest.failing?.run.violations.first {
       input.doubt = Requirement(
         path, uncheckedBecause: "seed \(seed) fails: \(failure.explanation)")
     }

@@ -8,7 +8,7 @@ extension ScenarioRunner {
     let reason: String
   }
 
-  /// Loads and runs the text of a saved failure, as `run` will. Nodes of `--node` get a new process.
+  /// Loads and runs the text of a saved failure, as `run` will. A child gets a new process.
   ///
   /// - Parameter original: The scenario from which it comes. They share their tables of delays.
   @discardableResult
