@@ -1,4 +1,4 @@
-"""The field `panic` of a reply: the type and the frames that distinguish one failure from another."""
+"""The field `panic` of a reply: the type and the frames that identify a failure."""
 
 from __future__ import annotations
 
