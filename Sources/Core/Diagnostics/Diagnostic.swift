@@ -57,8 +57,7 @@ public struct Diagnostic: Hashable, Sendable {
     guard text.isQuotable else {
       sourceLine = nil
       message = "the details are left out, because the file may be private"
-      hint =
-        "it is a link, or has the wrong extension; to see them, use a copy with the right one"
+      hint = "open the file at this place; SECURITY.md says which files are quoted"
       return
     }
     let line = text.lineBytes(position.line)
