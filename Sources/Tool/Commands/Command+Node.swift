@@ -24,6 +24,15 @@ extension Command {
     return end
   }
 
+  /// Call it before any scenario is looked up, because a child has its own scenarios.
+  static func recordNodeOptions(of arguments: ParsedArguments) {
+    CommandLineText.setNodeOptions(
+      arguments.words(of: .node) + arguments.words(of: .role)
+        + (arguments.uint64Value(.nodeTimeout).map { ["--node-timeout", "\($0)ms"] } ?? []),
+      launcherWords: CommandLineText.program == "nocturne"
+        ? 0 : leadingNodeWords(of: Array(CommandLine.arguments.dropFirst())))
+  }
+
   /// Performs a command with the child's system in place of the program's own.
   static func runWithChild(
     _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isOwnCommandLine: Bool
@@ -32,11 +41,6 @@ extension Command {
     do { command = try NodeCommand(arguments, isOwnCommandLine: isOwnCommandLine) } catch {
       return error.printError(arguments, console)
     }
-    CommandLineText.setNodeOptions(
-      arguments.words(of: .node) + arguments.words(of: .role)
-        + (arguments.uint64Value(.nodeTimeout).map { ["--node-timeout", "\($0)ms"] } ?? []),
-      launcherWords: CommandLineText.program == "nocturne"
-        ? 0 : leadingNodeWords(of: Array(CommandLine.arguments.dropFirst())))
     let external: any NodeHost
     var hosted: Program
     do throws(ChildFailure) {

@@ -34,6 +34,7 @@ class Replica(Node):
         self.requests += 1
         effect, trigger = BUGS.get(self.pair, (None, "never"))
         triggers = {"always": True, "repeat": self.requests > 1, "restart": self.has_restarted}
+        triggers["race"] = ctx.now % 5 < 2
         if triggers.get(trigger):
             if effect == "stall":
                 return

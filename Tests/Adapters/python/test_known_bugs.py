@@ -118,6 +118,9 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.text(0, "run", "bugs")
         self.plant("0:wrong:always")
         self.text(1, "run", "bugs")
+        # In some seeds a race vanishes without the restart, but not in all.
+        self.plant("0:wrong:race")
+        self.text(1, "run", "bugs", "--set", "bug.furtherSeeds=60")
 
     def test_a_saved_failure_whose_property_is_vacuous_is_inconclusive(self):
         (file,) = self.save("0:stall:always", "fixed", is_known=False)
@@ -127,6 +130,29 @@ class KnownBugTests(test_verdicts.NodeTest):
         node.write_text(node.read_text().replace('ctx.emit("asked", self.pair)', "pass"))
         self.unchecked("exercises Answered0", "run", "bugs")
         self.unchecked("exercises Answered0", *HUNT, "--bugs", "bugs", "--strategy", "seeds")
+
+
+class LibraryTests(test_verdicts.NodeTest):
+    NODE = """
+    def on_start(self, ctx):
+        if ctx.choose(2): self.parse("vote")
+        self.parse(("entry", "other")[ctx.choose(2)])
+    def parse(self, text): codec.decode(text)
+"""
+    CODEC = """
+def decode(text): return scan(text)
+def scan(text):
+    if text == "other": return {}["other"]
+    return {}[text]
+"""
+
+    def test_a_panic_in_a_library_differs_by_its_place_and_by_its_callers(self):
+        (self.folder / "site-packages").mkdir()
+        (self.folder / "site-packages/codec.py").write_text(self.CODEC)
+        imports = "import sys; sys.path.append('site-packages'); import codec"
+        self.write(self.NODE + imports + "\n", "n: 1\nduration: 10 ms\n")
+        words = ("hunt", "n.yaml", "--runs", "30", "--strategy", "seeds", "--budget", "1")
+        self.assertEqual(len(self.json(1, *words)["violations"]), 3)
 
 
 class LostProcessTests(test_verdicts.NodeTest):
@@ -151,7 +177,7 @@ class LostProcessTests(test_verdicts.NodeTest):
 
     def test_a_killed_or_frozen_process_is_replaced_and_counted(self):
         # The first steps are those of a run, and of the process that repeats it.
-        for step, signal in [(1, 9), (2, 9), (20, 15), (20, 19)]:
+        for step, signal in [(1, 9), (2, 9), (20, 2), (20, 15), (20, 19)]:
             report = self.hunt(step, signal)
             self.assertEqual((report["exit"], report["runs"], report["lostProcesses"]), (0, 30, 1))
 

@@ -125,6 +125,18 @@ final class UntrustedDataTests {
     #expect(call("run @/outside/s.yaml --out @/r").errors.contains("hush"))
   }
 
+  @Test("A link to a folder hides the text, also in an absolute path")
+  func linkedFolder() throws {
+    let outside = Path.parent(of: try folder.file("outside/s.yaml", "token: hush"))
+    let relative = ".build/" + Path.name(of: folder.path)
+    try link(relative, to: outside)
+    defer { try? FileSystem.remove(relative) }
+    for path in [relative, Path.join(try FileSystem.currentFolder(), relative)] {
+      let answer = call("run \(path)/s.yaml --out @/r")
+      #expect(answer.exit == .badInput && !answer.errors.contains("hush"))
+    }
+  }
+
   @Test("A folder of bugs holds no link", arguments: ["a.yaml", "more"])
   func bugs(name: String) throws {
     let target = try folder.file("outside/a.yaml", Self.vote)

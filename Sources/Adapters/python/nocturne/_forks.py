@@ -108,8 +108,6 @@ class Relay(Server):
         try:
             for other in self.forks.values():
                 other.close()
-            # An interrupt comes from outside, like any kill, and is no panic of the program.
-            signal.signal(signal.SIGINT, signal.SIG_DFL)
             faulthandler.register(signal.SIGQUIT, 2, all_threads=False)
             # Finalizers must run at the same moments, whatever the relay has done before.
             gc.freeze()

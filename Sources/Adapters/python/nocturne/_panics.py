@@ -15,6 +15,8 @@ from ._holders import is_standard
 
 _STRING = r""""(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
 _MAX_LINES_OF_STATEMENT = 20
+# A function and its statement.
+_Frame = tuple[str, str]
 
 
 def is_users(path: str) -> bool:
@@ -31,10 +33,11 @@ def cause_of(error: BaseException) -> tuple[BaseException | None, str]:
 
 def panic_of(error: BaseException, text: str) -> dict[str, Any]:
     """An error that was never raised, as for `os._exit`, has the frames of the caller."""
-    frames = (
-        _frames_of(error) if error.__traceback__ else _frames(traceback.walk_stack(sys._getframe()))
-    )
-    return {"text": text, "type": _type(error, []), "frames": frames}
+    stack = _stack_of(error) if error.__traceback__ else traceback.walk_stack(sys._getframe())
+    library, own = _frames(stack)
+    # A frame of an installed library must not take the place of one of the user's.
+    kind = _type(error, []) + (f" [{_place(library).strip()}]" if library else "")
+    return {"text": text, "type": kind, "frames": own}
 
 
 def _type(error: BaseException, seen: list[BaseException]) -> str:
@@ -48,19 +51,24 @@ def _type(error: BaseException, seen: list[BaseException]) -> str:
     causes = set()
     for cause in (*members, cause_of(error)[0]):
         if cause is not None and len(seen) < 50 and not any(cause is each for each in seen):
-            place = " < ".join(f"{function} ({code})" for function, code in _frames_of(cause))
-            causes.add(_type(cause, seen) + (place and " in " + place))
+            library, own = _frames(_stack_of(cause))
+            causes.add(_type(cause, seen) + _place(library + own))
     return name + "".join(f" [from {each}]" for each in sorted(causes))
 
 
-def _frames_of(error: BaseException) -> list[tuple[str, str]]:
-    return _frames(reversed(list(traceback.walk_tb(error.__traceback__))))
+def _place(frames: list[_Frame]) -> str:
+    place = " < ".join(f"{function} ({code})" for function, code in frames)
+    return place and " in " + place
 
 
-def _frames(stack: Iterable[tuple[FrameType, int]]) -> list[tuple[str, str]]:
-    """The first three of the user's, from a stack that begins with the innermost.
+def _stack_of(error: BaseException) -> Iterable[tuple[FrameType, int]]:
+    return reversed(list(traceback.walk_tb(error.__traceback__)))
 
-    An installed library may fail in one way for many callers, so it fills at most two of them.
+
+def _frames(stack: Iterable[tuple[FrameType, int]]) -> tuple[list[_Frame], list[_Frame]]:
+    """Three frames of the installed library that has failed, if any, and three of its caller.
+
+    The stack begins with the innermost. A program that is itself installed counts as the caller.
     """
     calls: list[tuple[FrameType, int]] = []
     for frame, line in stack:
@@ -69,11 +77,12 @@ def _frames(stack: Iterable[tuple[FrameType, int]]) -> list[tuple[str, str]]:
             break
         if is_users(frame.f_code.co_filename):
             calls.append((frame, line or 0))
-    own = next((i for i, (f, _) in enumerate(calls) if "-packages" not in f.f_code.co_filename), 0)
-    return [_frame(*each) for each in calls[:2] + calls[max(own, 2) :][:1]]
+    own = [call for call in calls if "-packages" not in call[0].f_code.co_filename] or calls
+    library = calls[: calls.index(own[0])] if own else []
+    return [_frame(*each) for each in library[:3]], [_frame(*each) for each in own[:3]]
 
 
-def _frame(frame: FrameType, line: int) -> tuple[str, str]:
+def _frame(frame: FrameType, line: int) -> _Frame:
     code, module = frame.f_code, frame.f_globals.get("__name__")
     function = getattr(code, "co_qualname", code.co_name)
     if module not in (None, "__main__"):

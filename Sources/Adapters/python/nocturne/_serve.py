@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
@@ -156,7 +157,7 @@ def _host(system: System, hello: str) -> None:
     try:
         write(hello)
         server.run()
-    except (BrokenPipeError, KeyboardInterrupt):
+    except BrokenPipeError:
         pass  # Nocturne has ended, and says why.
 
 
@@ -194,6 +195,8 @@ def _code_digest() -> str:
 
 def _take_standard_streams() -> tuple[Callable[[], bytes], Callable[[str], None]]:
     """Moves the pipes to private descriptors, where `print` and `input` cannot reach them."""
+    # An interrupt comes from outside. Like any kill, it must not look like a panic or an exit.
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
     source, sink = open(os.dup(0), "rb"), os.dup(1)  # noqa: SIM115 (open until the process ends)
     with open(os.devnull, "rb") as nothing:
         os.dup2(nothing.fileno(), 0)

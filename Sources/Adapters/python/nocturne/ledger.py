@@ -308,5 +308,5 @@ def serve(application: type[Application], name: str) -> None:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():
             write(_reply(instance, json.loads(line), State(read_state)))
-    except (BrokenPipeError, KeyboardInterrupt):
+    except BrokenPipeError:
         pass  # Nocturne has ended, and says why.

@@ -17,8 +17,10 @@ enum LostProcesses {
 
   static func countOne() { counter.add(1, ordering: .relaxed) }
 
-  /// Whether the text reports SIGKILL or SIGTERM, with which a machine ends a process.
-  static func reportsKill(_ text: String) -> Bool { text.contains(/killed by signal (9|15)(?!\d)/) }
+  /// Whether the text reports SIGINT, SIGKILL or SIGTERM, with which a machine ends a process.
+  static func reportsKill(_ text: String) -> Bool {
+    text.contains(/killed by signal (2|9|15)(?!\d)/)
+  }
 
   /// Repeats some work while the machine may have spoiled it, and returns the last attempt.
   ///

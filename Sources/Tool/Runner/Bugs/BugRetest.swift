@@ -111,9 +111,9 @@ struct BugRetest {
   )
     -> HuntReport.Violation?
   {
-    if failure.symptom == ownBug?.bug.symptom { return nil }
+    let isOwn = failure.symptom == ownBug?.bug.symptom
     if var classifier = BugClassifier(
-      failure, of: run, keepsPartition: false, input.simulator(for: "seed \(seed)"))
+      failure, of: run, keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
     {
       let isKnown = classifier.isOne(of: known)
       if let broken = classifier.brokenRun { return broken.violations.first }

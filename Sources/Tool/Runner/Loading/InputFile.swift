@@ -44,10 +44,18 @@ extension InputFile.Kind {
     }
   }
 
-  /// A stranger's checkout decides each part of a relative path.
+  /// Links in the folders of an absolute path count only within the current folder, which may be a
+  /// stranger's checkout. Those above it, such as `/tmp` on macOS, are the machine's own.
   private func leadsThroughLink(_ path: String) -> Bool {
-    if path.hasPrefix("/") { return FileSystem.isLink(path) }
-    return !path.isEmpty && (FileSystem.isLink(path) || leadsThroughLink(Path.parent(of: path)))
+    let current = Path.join(FileSystem.realPath(of: ".") ?? "/", "")
+    let folders = sequence(first: path, next: Path.parent).dropFirst().prefix {
+      !$0.isEmpty && $0 != "/"
+    }
+    return FileSystem.isLink(path)
+      || folders.filter(FileSystem.isLink).contains { link in
+        let place = FileSystem.realPath(of: Path.parent(of: link)) ?? current
+        return !path.hasPrefix("/") || Path.join(place, "").hasPrefix(current)
+      }
   }
 
   fileprivate func mayQuote(_ path: String) -> Bool {
