@@ -45,7 +45,7 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      if arguments.has(.node) { recordNodeOptions(of: arguments) }
+      if isOwnCommandLine, arguments.has(.node) { recordNodeOptions(of: arguments) }
       let unfinished = UnfinishedCommand(arguments)
       unfinished?.begin()
       defer { unfinished?.end() }
