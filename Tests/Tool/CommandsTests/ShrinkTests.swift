@@ -246,14 +246,10 @@ struct ShrinkTests {
     #expect(file.diagnostics.isEmpty)
     let one = try #require(file.cases.first)
     #expect(one.scenario.faultCount == 2)
-    var rerunner = Rerunner(try #require(Systems.all[named: one.scenario.system]), label: "test")
-    let originals = (1...24 as ClosedRange<UInt64>).lazy.compactMap {
-      [rerunner] seed -> FailingRun? in
-      var rerunner = rerunner
-      return CandidateRunner.originalRun(of: one, seed: seed, failing: "Agreement", &rerunner)
-    }
-    rerunner.maxRuns = 200
-    var trial = CandidateRunner(for: try #require(originals.first), rerunner)
+    // The search takes only the symptom from the original run.
+    let fork = try #require(Self.subjects.first { $0.caseName == "skipWAL" })
+    let (original, rerunner) = try fork.failing(budget: 200)
+    var trial = CandidateRunner(for: original, rerunner)
     trial.maxEvents = .max
     let run = FewerFaultsSearch(of: one.scenario, below: 3).findFailingRun(&trial)
     let reduced = try #require(run)
