@@ -74,6 +74,11 @@ class KnownBugTests(test_verdicts.NodeTest):
                 passing += self.report(*HUNT, "--bugs", "bugs")["exit"] == 0
             self.plant("0:" + known, "1:" + other)
             both = self.report(*HUNT, "--bugs", "bugs", "--fail-fast", "1")
+            # A run that a known panic ends has checked nothing. Those may be the very runs that
+            # show the other bug, so the hunt must say so, and find that bug in other runs.
+            if both["exit"] == 0 and both.get("knownPanicRuns"):
+                longer = ("hunt", "n.yaml", "--runs", "400", "--budget", "1", "--fail-fast", "1")
+                both = self.report(*longer, "--bugs", "bugs")
             self.assertIn(both["exit"], (1, 2), (known, other))
         # The known bugs alone must be able to pass, or a program that always fails would do.
         self.assertGreaterEqual(failing, 3)
