@@ -1,17 +1,17 @@
-import Audit
-import Catalog
-import Classics
-import Commands
-import Cryptography
-import Determinism
-import Diagnostics
-import Linearizability
+import NocturneAudit
+import NocturneCatalog
+import NocturneClassics
+import NocturneCommands
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneLinearizability
 import NocturneLedger
-import PBFT
-import Registration
-import Scenarios
+import NocturnePBFT
+import NocturneRegistration
+import NocturneScenarios
 
-@testable import Benchmarks
+@testable import NocturneBenchmarks
 
 /// A parser under test. For any bytes, it must return a value or an error.
 struct FuzzTarget: Sendable {

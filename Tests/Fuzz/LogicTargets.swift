@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 
 /// Fuzz targets for the parsers of formulas and property files.
 enum LogicTargets {

@@ -1,8 +1,8 @@
-import Diagnostics
-import ModelChecking
-import Outcomes
-import TLAModel
-import TLAPlus
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneTLAModel
+import NocturneTLAPlus
 
 extension FuzzTarget {
   /// Parses, compiles and checks a TLA+ module. Its configuration follows the first `@` line.

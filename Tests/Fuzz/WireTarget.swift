@@ -1,8 +1,8 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
-@testable import ExternalNodes
+@testable import NocturneExternalNodes
 
 extension FuzzTarget {
   /// Plays a child: the first line is its hello, and the others are its replies, over and over.

@@ -1,5 +1,5 @@
-import Commands
-import Host
+import NocturneCommands
+import NocturneHost
 
 // `Fuzz --list` names the targets; `Fuzz TARGET …` hands the rest of the line to libFuzzer.
 

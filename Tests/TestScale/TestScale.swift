@@ -1,5 +1,11 @@
 public import Testing
 
+#if canImport(FoundationEssentials)
+  import FoundationEssentials
+#else
+  import Foundation
+#endif
+
 /// How much work the tests do. The engines are many times slower in a debug build, so there the
 /// tests take small inputs. `.ci/long full` runs them in release, with their full inputs.
 public enum TestScale {
@@ -28,6 +34,13 @@ public enum TestScale {
 extension Trait where Self == ConditionTrait {
   /// Skips a test in a debug build. Use it only if no small input shows the test's point.
   public static var needsFullScale: Self {
-    .enabled(if: TestScale.isFull, "too large for a debug build; use '.ci/test --release'")
+    .enabled(if: TestScale.isFull, "it is too large for debug; use 'swift test -c release'")
+  }
+
+  /// Skips a suite that takes minutes in release, and so hours in debug. Its name ends in `Slow`.
+  public static var slow: Self {
+    .enabled(
+      if: ProcessInfo.processInfo.environment["NOCTURNE_SLOW"] != nil,
+      "it is slow; use 'NOCTURNE_SLOW=1 swift test -c release --filter Slow/'")
   }
 }

@@ -1,4 +1,4 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
 /// A piece of source that breaks a rule, or nearly does.
@@ -66,13 +66,13 @@ struct FixtureTests {
     let file = SourceFile(
       path: "Package.swift",
       text: """
-        Module("Core/Machine", imports: ["CSodium"], tests: ["Simulation"]),
-        Module("Engines/Simulation", imports: []),
-        Module("Experiment/Faults", imports: ["Simulation"]),
-        Module("Other/Extras", imports: []),
-        Module("Engines/ModelChecking", imports: ["Machine"]),
-        Module("Systems/Catalog", imports: []),
-        Module("Tool/Commands", imports: ["Catalog"]),
+        Module(path: "Core/Machine", imports: ["CSodium"], tests: ["Simulation"]),
+        Module(path: "Engines/Simulation", imports: []),
+        Module(path: "Experiment/Faults", imports: ["Simulation"]),
+        Module(path: "Other/Extras", imports: []),
+        Module(path: "Engines/ModelChecking", imports: ["Machine"]),
+        Module(path: "Systems/Catalog", imports: []),
+        Module(path: "Tool/Commands", imports: ["Catalog"]),
         """)
     #expect(PackageRules.manifest(file).map(\.line) == [3, 4, 5, 7])
   }

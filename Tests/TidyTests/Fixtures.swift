@@ -12,19 +12,20 @@ extension Fixture {
   ]
 
   private static let imports: [Fixture] = [
-    Fixture(.imports, "import Cryptography\npublic import Determinism", []),
-    Fixture(.imports, "// import Simulation\nlet a = \"import Simulation\"", []),
-    Fixture(.imports, "public import Simulation", [1]),
+    Fixture(.imports, "import NocturneCryptography\npublic import NocturneDeterminism", []),
+    Fixture(.imports, "// import NocturneSimulation\nlet a = \"import NocturneSimulation\"", []),
+    Fixture(.imports, "public import NocturneSimulation", [1]),
     Fixture(.imports, "import struct Traces.Trace", [1]),
     Fixture(.imports, "import FoundationEssentials", [1]),
     Fixture(.imports, "import Glibc", [1]),
     Fixture(.imports, "Sources/Tool/Reporting/A.swift", "import FoundationEssentials", []),
-    Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Machine\nimport Glibc", []),
+    Fixture(.imports, "Sources/Tool/Commands/A.swift", "import NocturneMachine\nimport Glibc", []),
     Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Foundation", [1]),
-    Fixture(.imports, "Sources/Engines/ModelChecking/A.swift", "import Machine", [1]),
+    Fixture(.imports, "Sources/Engines/ModelChecking/A.swift", "import NocturneMachine", [1]),
     Fixture(.imports, "Sources/Engines/Simulation/A.swift", "import NocturneLedger", [1]),
     Fixture(
-      .imports, "Tests/Core/MachineTests/A.swift", "import Simulation\nimport Foundation", [2]),
+      .imports, "Tests/Core/MachineTests/A.swift", "import NocturneSimulation\nimport Foundation",
+      [2]),
   ]
 
   private static let sizes: [Fixture] = [

@@ -13,19 +13,24 @@ struct Module {
 
   static let all = Repository.files.filter { $0.path == "Package.swift" }.flatMap(parse)
 
-  /// Reads every `Module("Layer/Name", imports: […])`.
+  /// Reads every `Module(path: "Layer/Name", imports: […])`.
   static func parse(_ file: SourceFile) -> [Module] {
     file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isWord("Module"), let path = file.token(index + 2),
+      guard file.tokens[index].isWord("Module"), let path = file.token(index + 4),
         path.kind == .string
       else { return nil }
       let parts = path.text.split(separator: "/").map(String.init)
-      let imports = file.tokens[(index + 3)...].prefix { !$0.isSymbol("]") }
+      let imports = file.tokens[(index + 5)...].prefix { !$0.isSymbol("]") }
       return Module(
         layer: parts.first ?? "", name: parts.last ?? "",
         imports: imports.filter { $0.kind == .string }.map(\.text),
         hasTests: file.token(imports.endIndex + 2)?.isWord("tests") == true, line: path.line)
     }
+  }
+
+  /// The name of the target for a short name in the manifest.
+  static func target(_ name: String) -> String {
+    name.hasPrefix("Nocturne") ? name : "Nocturne" + name
   }
 
   /// The direct and indirect imports.
@@ -54,7 +59,7 @@ struct Module {
 
 extension Rule {
   static let imports = Rule(name: "imports follow the layers") { file in
-    let allowed = file.module.map { $0.dependencies() + $0.toolchainImports }
+    let allowed = file.module.map { $0.dependencies().map(Module.target) + $0.toolchainImports }
     return imports(of: file).compactMap { module, line in
       if module == "Foundation" {
         // Apple's SDK has no FoundationEssentials, so an `#else` branch may import Foundation.

@@ -12,7 +12,8 @@ struct TidyTests {
 
   @Test("Targets and public types have names of their own")
   func names() {
-    let violations = PackageRules.names(targets: Module.all.map(\.name), files: Repository.files)
+    let violations = PackageRules.names(
+      targets: Module.all.map(\.name).map(Module.target), files: Repository.files)
     #expect(violations.isEmpty, "\n\(Self.lines(violations))")
   }
 

@@ -1,5 +1,5 @@
-import CSodium
-import Determinism
+import NocturneCSodium
+import NocturneDeterminism
 
 /// Authenticated encryption between the owners of two Ed25519 keys: libsodium's `crypto_box`.
 ///

@@ -1,15 +1,15 @@
-import CSodium
+import NocturneCSodium
 
 /// An incremental BLAKE2b-256 hash.
 ///
 /// - Source: Saarinen and Aumasson, *The BLAKE2 Cryptographic Hash* (RFC 7693).
 @safe
-public struct BLAKE2bStream: ~Copyable {
+package struct BLAKE2bStream: ~Copyable {
   /// Two libsodium states: the running state, then a scratch copy for `snapshot()`.
   private let state: UnsafeMutableRawPointer
   private let stateSize: Int
 
-  public init() {
+  package init() {
     Sodium.ensureInitialised()
     // Round up to the alignment, so that the second state is aligned too.
     stateSize = (crypto_generichash_statebytes() + 63) & ~63
@@ -24,7 +24,7 @@ public struct BLAKE2bStream: ~Copyable {
     unsafe state.deallocate()
   }
 
-  public mutating func update(_ bytes: UnsafeRawBufferPointer) {
+  package mutating func update(_ bytes: UnsafeRawBufferPointer) {
     // Safe: the state is initialised and exclusively owned. libsodium does not keep `bytes`.
     _ = unsafe crypto_generichash_update(
       OpaquePointer(state), bytes.baseAddress?.assumingMemoryBound(to: UInt8.self),
@@ -32,7 +32,7 @@ public struct BLAKE2bStream: ~Copyable {
   }
 
   /// The digest of the bytes so far. The stream remains usable.
-  public mutating func currentDigest() -> Digest {
+  package mutating func currentDigest() -> Digest {
     // Safe: the allocation holds two states. Finalising destroys a state, so use a copy.
     let copy = unsafe state + stateSize
     unsafe copy.copyMemory(from: state, byteCount: stateSize)

@@ -1,4 +1,4 @@
-public import Determinism
+@_exported public import NocturneDeterminism
 
 /// 32 bytes stored inline as four big-endian words, so word order equals byte order.
 @frozen

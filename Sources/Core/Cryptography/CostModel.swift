@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The virtual CPU time of cryptographic operations and other work. Costs default to 0.
 ///
@@ -41,7 +41,7 @@ public struct CostModel: Hashable, Sendable {
   public init() {}
 
   /// - Throws: ``CostNameError`` for the first invalid or duplicate name.
-  public init(_ costs: [(name: String, cost: CPUTime)]) throws(CostNameError) {
+  package init(_ costs: [(name: String, cost: CPUTime)]) throws(CostNameError) {
     for (name, cost) in costs {
       let (operation, tag) = try Self.parseCostName(name)
       if entries.contains(where: { $0.operation == operation && $0.tag == tag }) {

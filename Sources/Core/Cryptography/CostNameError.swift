@@ -1,12 +1,12 @@
 /// An invalid cost name. Valid names look like `sign` or `verify.cmd`.
-public enum CostNameError: Error, Equatable, Sendable, CustomStringConvertible {
+package enum CostNameError: Error, Equatable, Sendable, CustomStringConvertible {
   /// The part before the dot is not a ``CostModel/Operation``.
   case unknownOperation(String)
   /// The part after the dot is not 1 to 8 printable ASCII characters.
   case badTag(String)
   case duplicate(String)
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .unknownOperation(let name):
       "'\(name)' names no operation; the operations are \(Self.operations)"

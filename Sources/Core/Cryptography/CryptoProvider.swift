@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// Holds the keys of one run, and signs and verifies for its nodes.
 ///

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// Domain separation: binds each hash and signature to a message type and a chain.
 ///

@@ -1,4 +1,4 @@
-import CSodium
+import NocturneCSodium
 
 /// Ed25519 detached signatures over raw bytes, without domain separation.
 ///

@@ -1,5 +1,5 @@
-import CSodium
-public import Determinism
+import NocturneCSodium
+public import NocturneDeterminism
 
 /// One-shot hash functions.
 public enum Hashing {

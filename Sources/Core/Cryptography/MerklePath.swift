@@ -1,16 +1,16 @@
-public import Determinism
+import NocturneDeterminism
 
 /// A Merkle inclusion proof.
 @Canonical
-public struct MerklePath: Hashable, Canonical {
+package struct MerklePath: Hashable, Canonical {
   /// The index of the leaf.
-  public let index: UInt32
+  package let index: UInt32
   /// The number of leaves in the tree.
-  public let count: UInt32
+  package let count: UInt32
   /// The sibling hashes, from the leaf up. Levels without a sibling are skipped.
-  public let siblings: [Digest]
+  package let siblings: [Digest]
 
-  public init(index: UInt32, count: UInt32, siblings: [Digest]) {
+  package init(index: UInt32, count: UInt32, siblings: [Digest]) {
     self.index = index
     self.count = count
     self.siblings = siblings
@@ -20,7 +20,7 @@ public struct MerklePath: Hashable, Canonical {
   ///
   /// The root does not commit to the number of leaves, so take `count` from signed data. Passing
   /// the path's own ``count`` proves membership, but not the index.
-  public func verify(
+  package func verify(
     _ digest: Digest, root: Digest, count: Int, _ cache: HashCache? = nil
   ) -> Bool {
     guard Int(self.count) == count, index < self.count else { return false }

@@ -1,4 +1,4 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// A binary Merkle tree over a list of digests.
 ///
@@ -7,14 +7,14 @@ public import Determinism
 ///
 /// - Source: Nocturne repaired protocol, canonical encoding and cryptography; leaf and node
 ///   prefixes as in Laurie, Langley and Kasper, *Certificate Transparency* (RFC 6962), §2.1.
-public struct MerkleTree: Hashable, Sendable {
-  public let root: Digest
+package struct MerkleTree: Hashable, Sendable {
+  package let root: Digest
 
   /// The hashes of each level, from the leaves to the root; empty for an empty tree.
   private let levels: [[Digest]]
 
   /// Builds the tree. `domain` is used only for the root of an empty list.
-  public init(of digests: [Digest], in domain: DomainSeparator, _ cache: HashCache? = nil) {
+  package init(of digests: [Digest], in domain: DomainSeparator, _ cache: HashCache? = nil) {
     var scratch = CanonicalWriter()
     var levels: [[Digest]] = []
     var level = digests.map { Self.leafHash($0, &scratch, cache) }
@@ -32,12 +32,12 @@ public struct MerkleTree: Hashable, Sendable {
   }
 
   /// The number of leaves.
-  public var count: Int { levels.first?.count ?? 0 }
+  package var count: Int { levels.first?.count ?? 0 }
 
   /// The inclusion proof for a leaf.
   ///
   /// - Precondition: The index is below ``count``.
-  public func inclusionProof(forLeaf index: Int) -> MerklePath {
+  package func inclusionProof(forLeaf index: Int) -> MerklePath {
     precondition(index >= 0 && index < count, "leaf \(index) of \(count)")
     var siblings: [Digest] = []
     var position = index
@@ -49,7 +49,7 @@ public struct MerkleTree: Hashable, Sendable {
   }
 
   /// SHA-256(0x00 ‖ digest).
-  public static func leafHash(
+  package static func leafHash(
     _ digest: Digest, _ scratch: inout CanonicalWriter, _ cache: HashCache? = nil
   ) -> Digest {
     scratch.reset()
@@ -59,7 +59,7 @@ public struct MerkleTree: Hashable, Sendable {
   }
 
   /// SHA-256(0x01 ‖ left ‖ right).
-  public static func innerNodeHash(
+  package static func innerNodeHash(
     _ left: Digest, _ right: Digest, _ scratch: inout CanonicalWriter, _ cache: HashCache? = nil
   ) -> Digest {
     scratch.reset()

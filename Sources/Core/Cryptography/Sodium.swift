@@ -1,4 +1,4 @@
-import CSodium
+import NocturneCSodium
 
 /// libsodium, initialised once.
 enum Sodium {

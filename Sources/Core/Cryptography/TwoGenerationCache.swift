@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A bounded cache with two generations, keyed by 128-bit fingerprints.
 ///

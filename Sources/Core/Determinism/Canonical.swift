@@ -24,7 +24,7 @@ public protocol Canonical: Equatable, Sendable {
 /// To reject some values, declare `func validate() throws(InvalidValue)`. The decoder calls it
 /// last. It must be in the type's own body: a macro cannot see extensions.
 @attached(extension, names: named(encode(into:)), named(init(decoding:)))
-public macro Canonical() = #externalMacro(module: "DerivingMacros", type: "CanonicalMacro")
+public macro Canonical() = #externalMacro(module: "NocturneDerivingMacros", type: "CanonicalMacro")
 
 extension Canonical {
   public var canonicalBytes: [UInt8] {

@@ -29,7 +29,7 @@ public struct InvalidValue: Error {
 
 extension Array {
   /// Throws unless the keys are strictly ascending. `name` describes the elements in the error.
-  public func requireAscending(_ name: String, by key: (Element) -> some Comparable)
+  package func requireAscending(_ name: String, by key: (Element) -> some Comparable)
     throws(InvalidValue)
   {
     guard isStrictlyAscending(by: key) else { throw InvalidValue("\(name) out of order") }

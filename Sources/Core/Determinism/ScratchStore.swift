@@ -1,4 +1,4 @@
 /// Temporary storage for data that does not fit in memory. It need not be durable.
-public protocol ScratchStore: BlockStore {
+package protocol ScratchStore: BlockStore {
   func remove(_ name: String) throws(BlockStoreError)
 }

@@ -1,23 +1,23 @@
 /// A nonempty, inclusive range of seeds.
 @Canonical
-public struct SeedRange: Hashable, Canonical, CustomStringConvertible {
+package struct SeedRange: Hashable, Canonical, CustomStringConvertible {
   /// Seeds stay below this, so that every JSON reader keeps them exact.
-  public static let limit: UInt64 = Seed.maximum.value + 1
+  package static let limit: UInt64 = Seed.maximum.value + 1
 
-  public let first: UInt64
-  public let last: UInt64
+  package let first: UInt64
+  package let last: UInt64
 
   /// - Precondition: `first <= last`, and `last` is below ``limit``.
-  public init(_ first: UInt64, _ last: UInt64) {
+  package init(_ first: UInt64, _ last: UInt64) {
     precondition(first <= last && last < Self.limit, "seeds \(first)..\(last)")
     self.first = first
     self.last = last
   }
 
-  public var count: Int { Int(last - first) + 1 }
+  package var count: Int { Int(last - first) + 1 }
 
   /// A range such as `1..200`, or a single seed.
-  public var description: String { first == last ? "\(first)" : "\(first)..\(last)" }
+  package var description: String { first == last ? "\(first)" : "\(first)..\(last)" }
 
   func validate() throws(InvalidValue) {
     guard first <= last, last < Self.limit else { throw InvalidValue("invalid seed range") }
@@ -26,7 +26,7 @@ public struct SeedRange: Hashable, Canonical, CustomStringConvertible {
 
 extension SeedRange {
   /// Splits the range into nearly equal parts, and returns part `index`; nil if that part is empty.
-  public func shard(_ index: Int, of parts: Int) -> SeedRange? {
+  package func shard(_ index: Int, of parts: Int) -> SeedRange? {
     func firstSeedOfPart(_ index: Int) -> UInt64 {
       first + UInt64(UInt128(count) * UInt128(index) / UInt128(parts))
     }

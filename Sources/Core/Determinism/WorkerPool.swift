@@ -1,7 +1,7 @@
 /// A fork-join pool of threads. The caller supplies it, so that engines never start threads.
 ///
 /// Each task should write to its own output, so that results do not depend on scheduling.
-public protocol WorkerPool: Sendable {
+package protocol WorkerPool: Sendable {
   /// The number of workers, at least 1.
   var count: Int { get }
 
@@ -10,10 +10,10 @@ public protocol WorkerPool: Sendable {
 }
 
 /// A pool that runs its work on the calling thread.
-public struct SingleWorker: WorkerPool {
-  public let count = 1
+package struct SingleWorker: WorkerPool {
+  package let count = 1
 
-  public init() {}
+  package init() {}
 
-  public func run(_ body: @escaping @Sendable (Int) -> Void) { body(0) }
+  package func run(_ body: @escaping @Sendable (Int) -> Void) { body(0) }
 }

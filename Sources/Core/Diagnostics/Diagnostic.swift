@@ -9,12 +9,12 @@
 public struct Diagnostic: Hashable, Sendable {
   /// The name of the file or command-line argument.
   public var file: String
-  public var position: SourcePosition
+  package var position: SourcePosition
   /// How many Unicode scalars to underline, at least 1.
   public var length: Int
   /// The stable identifier that `nocturne explain` accepts, such as `unknown-fault`.
   public var code: String
-  public var severity: Severity
+  package var severity: Severity
   /// The problem, in one sentence without a full stop.
   public var message: String
   /// A suggested fix.
@@ -24,7 +24,7 @@ public struct Diagnostic: Hashable, Sendable {
   /// The number of columns omitted at the start of ``sourceLine``.
   public var omittedColumns = 0
 
-  public init(
+  package init(
     file: String, position: SourcePosition, length: Int = 1, code: some DiagnosticCode,
     severity: Severity = .error, message: String, hint: String? = nil
   ) {
@@ -38,7 +38,7 @@ public struct Diagnostic: Hashable, Sendable {
   }
 
   /// Creates a diagnostic for a byte range. Only the range's first line is underlined.
-  public init(
+  package init(
     in text: SourceText, at range: Range<Int>, code: some DiagnosticCode,
     severity: Severity = .error, message: String, hint: String? = nil
   ) {
@@ -51,7 +51,7 @@ public struct Diagnostic: Hashable, Sendable {
   /// Points the diagnostic at a byte range. Only the range's first line is underlined.
   ///
   /// If the text must not be quoted, this replaces the message and the hint, which often quote it.
-  public mutating func setSourceRange(to range: Range<Int>, in text: SourceText) {
+  package mutating func setSourceRange(to range: Range<Int>, in text: SourceText) {
     file = text.name
     position = text.position(at: range.lowerBound)
     guard text.isQuotable else {
@@ -69,16 +69,16 @@ public struct Diagnostic: Hashable, Sendable {
   }
 
   /// The line, from 1.
-  public var line: Int { position.line }
+  package var line: Int { position.line }
   /// The column in Unicode scalars, from 1.
-  public var column: Int { position.column }
+  package var column: Int { position.column }
 }
 
 extension Sequence where Element == Diagnostic {
-  public var hasErrors: Bool { contains { $0.severity == .error } }
+  package var hasErrors: Bool { contains { $0.severity == .error } }
 
   /// The diagnostics as text, one after the other, each ending in a newline.
-  public var rendered: String {
+  package var rendered: String {
     map { $0.description + "\n" }.joined()
   }
 }

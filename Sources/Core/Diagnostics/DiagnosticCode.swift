@@ -14,21 +14,21 @@
 ///   }
 /// }
 /// ```
-public protocol DiagnosticCode: CaseIterable, RawRepresentable<String>, Hashable, Sendable {
+package protocol DiagnosticCode: CaseIterable, RawRepresentable<String>, Hashable, Sendable {
   /// The text that `nocturne explain` prints for this code.
   var explanation: Explanation { get }
 }
 
 /// The documentation of a diagnostic code.
-public struct Explanation: Hashable, Sendable {
+package struct Explanation: Hashable, Sendable {
   /// A one-line title.
-  public let summary: String
+  package let summary: String
   /// A paragraph on the problem and how to fix it.
-  public let text: String
+  package let text: String
   /// An input that causes the diagnostic, optionally followed by a corrected version.
-  public let example: String
+  package let example: String
 
-  public init(_ summary: String, _ text: String, example: String) {
+  package init(_ summary: String, _ text: String, example: String) {
     self.summary = summary
     self.text = text
     self.example = example

@@ -1,12 +1,12 @@
 /// All diagnostic codes of a program, for `nocturne explain CODE`.
-public struct DiagnosticRegistry: Sendable {
+package struct DiagnosticRegistry: Sendable {
   /// Every code with its explanation, sorted by code.
-  public let entries: [(code: String, explanation: Explanation)]
+  package let entries: [(code: String, explanation: Explanation)]
 
   /// Collects the codes of several enumerations.
   ///
   /// - Precondition: No two codes have the same name.
-  public init(_ kinds: [any DiagnosticCode.Type]) {
+  package init(_ kinds: [any DiagnosticCode.Type]) {
     var entries: [(code: String, explanation: Explanation)] = []
     for kind in kinds { entries += Self.entries(of: kind) }
     entries.sort { $0.code.utf8.lexicographicallyPrecedes($1.code.utf8) }
@@ -17,7 +17,7 @@ public struct DiagnosticRegistry: Sendable {
   }
 
   /// The page that `nocturne explain` prints; ends in a newline.
-  public func explanationText(for code: String) -> String? {
+  package func explanationText(for code: String) -> String? {
     guard let (_, explanation) = entries.first(where: { $0.code == code }) else { return nil }
     var page = "\(code): \(explanation.summary)\n\n\(explanation.text)\n\nExample:\n"
     for line in explanation.example.split(separator: "\n", omittingEmptySubsequences: false) {

@@ -1,5 +1,5 @@
 /// Spelling suggestions for unknown names.
-public enum DidYouMean {
+package enum DidYouMean {
   /// Longer words get no suggestion, because edit distance takes quadratic time.
   static let maxWordLength = 64
   static let maxListedNames = 40
@@ -7,7 +7,7 @@ public enum DidYouMean {
   /// The closest candidate within an edit distance of `max(1, length / 3)`, ignoring case.
   ///
   /// Ties are broken by case-sensitive distance, then by the order of `candidates`.
-  public static func closestSpelling(to word: String, among candidates: [String]) -> String? {
+  package static func closestSpelling(to word: String, among candidates: [String]) -> String? {
     let letters = Array(word.unicodeScalars)
     guard !letters.isEmpty, letters.count <= maxWordLength else { return nil }
     let lowered = letters.map(lowercased)
@@ -25,7 +25,7 @@ public enum DidYouMean {
   }
 
   /// A hint such as `did you mean 'x'? Known faults: a, b, x`, where `kind` is `faults`.
-  public static func hint(for word: String, among candidates: [String], kind: String) -> String {
+  package static func hint(for word: String, among candidates: [String], kind: String) -> String {
     guard !candidates.isEmpty else { return "there are no \(kind) here" }
     let suggestion =
       closestSpelling(to: word, among: candidates).map { "did you mean '\($0)'? " } ?? ""
@@ -33,7 +33,7 @@ public enum DidYouMean {
   }
 
   /// A list such as `Known faults: a, b, x`, truncated after 40 names.
-  public static func formatKnownNames(_ candidates: [String], kind: String) -> String {
+  package static func formatKnownNames(_ candidates: [String], kind: String) -> String {
     let shown = candidates.prefix(maxListedNames).joined(separator: ", ")
     let rest = candidates.count - maxListedNames
     return "Known \(kind): \(shown)" + (rest > 0 ? " and \(rest) more" : "")

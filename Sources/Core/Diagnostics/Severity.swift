@@ -1,5 +1,5 @@
 /// The severity of a diagnostic.
-public enum Severity: String, Sendable, CaseIterable {
+package enum Severity: String, Sendable, CaseIterable {
   /// The input cannot be used.
   case error
   /// The input is usable, but probably contains a mistake.

@@ -64,7 +64,7 @@ public struct SourceText: Sendable {
   /// The line and column of a byte offset. The offset is clamped to the text.
   ///
   /// - Complexity: O(log lines + length of the line).
-  public func position(at offset: Int) -> SourcePosition {
+  package func position(at offset: Int) -> SourcePosition {
     let offset = min(max(offset, 0), bytes.count)
     var low = 0
     var high = lineStarts.count - 1
@@ -78,7 +78,7 @@ public struct SourceText: Sendable {
   /// The byte offset of a position, clamped to the end of its line.
   ///
   /// - Complexity: O(length of the line).
-  public func offset(of position: SourcePosition) -> Int {
+  package func offset(of position: SourcePosition) -> Int {
     guard position.line >= 1 else { return 0 }
     guard position.line <= lineStarts.count else { return bytes.count }
     var offset = lineStarts[position.line - 1]

@@ -1,5 +1,5 @@
 /// Where a text will be printed.
-public enum TextPlace: Sendable {
+package enum TextPlace: Sendable {
   /// Within one line. A line break or a tab becomes a space.
   case withinLine
   /// The same, at the start of a line. A text that could pass for a line of the answer is indented.
@@ -17,7 +17,7 @@ extension String {
   /// Makes untrusted text safe for a terminal, and for XML, HTML and a comment in YAML.
   ///
   /// A character that does not print becomes an escape such as `\u001B`, which JSON accepts too.
-  public func printable(_ place: TextPlace = .withinLine) -> String {
+  package func printable(_ place: TextPlace = .withinLine) -> String {
     var text = self
     if utf8.contains(where: { $0 < 0x20 || $0 > 0x7E }) {
       text = ""

@@ -1,5 +1,5 @@
-public import Cryptography
-public import Determinism
+public import NocturneCryptography
+public import NocturneDeterminism
 
 extension Context {
   /// Signs `body` with the node's key. `tag` provides domain separation.

@@ -1,5 +1,5 @@
-public import Cryptography
-public import Determinism
+public import NocturneCryptography
+public import NocturneDeterminism
 
 // The interface for the simulator and the model checker. Nodes do not use it.
 extension Context {

@@ -1,5 +1,5 @@
-public import Cryptography
-public import Determinism
+public import NocturneCryptography
+public import NocturneDeterminism
 
 /// A node's interface to the world during one step: network, timers, stores and cryptography.
 ///

@@ -5,4 +5,4 @@
 /// - Parameter names: One name per case, in order. The default is the names of the cases.
 @attached(extension, names: named(labels), named(label), named(view), named(slot))
 public macro Labelled(_ names: String...) =
-  #externalMacro(module: "DerivingMacros", type: "LabelledMacro")
+  #externalMacro(module: "NocturneDerivingMacros", type: "LabelledMacro")

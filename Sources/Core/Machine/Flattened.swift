@@ -9,7 +9,7 @@
   extension, names: named(flatLabels), named(labels), named(label), named(view), named(slot),
   named(conflictKey), named(encode(into:)), named(init(decoding:)))
 public macro Flattened(_ order: String...) =
-  #externalMacro(module: "DerivingMacros", type: "FlattenedMacro")
+  #externalMacro(module: "NocturneDerivingMacros", type: "FlattenedMacro")
 
 /// Numbers the cases of several enums in one sequence, for the ``Flattened(_:)`` macro.
 public struct FlatLabels: Sendable {

@@ -1,4 +1,4 @@
-@_exported public import Determinism
+@_exported public import NocturneDeterminism
 
 /// A deterministic state machine: a value that changes only in ``step(_:_:)``.
 ///

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// One step of a node.
 ///

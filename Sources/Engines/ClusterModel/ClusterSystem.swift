@@ -1,9 +1,9 @@
-public import Determinism
-import Faults
-public import Machine
-public import ModelChecking
-public import Outcomes
-import TemporalLogic
+package import NocturneDeterminism
+import NocturneFaults
+package import NocturneMachine
+package import NocturneModelChecking
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// A cluster as a transition system for the model checker. It runs the same node code as the
 /// simulator.
@@ -12,14 +12,14 @@ import TemporalLogic
 /// ID, and an incrementally updated sum of fingerprints. The ID of the environment follows if there
 /// is a clock or an adversary. IDs depend on the order of discovery, so ordering and fingerprints
 /// use canonical bytes instead. Node steps are cached, so most transitions only change a few words.
-public struct ClusterSystem: CompiledModel {
-  public let width: Int
-  public let actions: [String]
+package struct ClusterSystem: CompiledModel {
+  package let width: Int
+  package let actions: [String]
   /// The state predicates, followed by `NAME_violated` for each property over facts.
-  public let propositions: [String]
+  package let propositions: [String]
   /// For a property over facts, this is the invariant that no finite run has violated it. If that
   /// does not decide it, ``checkLiveness(_:_:)`` does.
-  public let properties: [ModelProperty]
+  package let properties: [ModelProperty]
 
   let factProperties: [String]
   let shared: LockedTables
@@ -64,7 +64,7 @@ public struct ClusterSystem: CompiledModel {
 
   /// - Precondition: A search can check each fact property. There are at most 63 propositions,
   ///   counting one for each fact property.
-  public init<N: Node>(_ setting: ClusterSetting<N>) {
+  package init<N: Node>(_ setting: ClusterSetting<N>) {
     let rules = ClusterRules(setting)
     let meter = SearchMeter(shouldStop: setting.shouldStop, pollsAfterStop: setting.pollsAfterStop)
     let steps = StepTable(LocalStates(rules), meter)
@@ -119,7 +119,7 @@ public struct ClusterSystem: CompiledModel {
   /// The clock's reading in a state, in ticks.
   func tick(of row: Span<UInt32>) -> UInt32 { cache.ticks[environment(of: row)] }
 
-  public mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
+  package mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
     let monitorState = Int(row[monitorWord])
     if monitorState >= cache.monitorSummaries.count { refreshCache() }
     var letter = cache.monitorSummaries[monitorState].violations << firstMonitorBit
@@ -133,13 +133,13 @@ public struct ClusterSystem: CompiledModel {
 
   /// Fingerprints the interned values, so that the result does not depend on their IDs.
   @inline(__always)
-  public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
+  package mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     var sum = UInt64(row[sumWord + 1]) << 32 | UInt64(row[sumWord])
     if stabilises { sum &+= ~progressAfterGST(in: row).stableHash }
     return (sum &+ UInt64(row[budgetWord]).stableHash).stableHash
   }
 
-  public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
+  package mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
     refreshCacheIfStale(row)
     var high = UInt64(row[budgetWord]) &* 0xD134_2543_DE82_EF95
     let low = fingerprint(of: row)
@@ -151,24 +151,24 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// Encodes the interning tables, the vacuity flags and the limits that were reached.
-  public mutating func encodeCheckpointData() -> [UInt8]? {
+  package mutating func encodeCheckpointData() -> [UInt8]? {
     record.isStopped ? nil : shared { $0.encode() }
   }
 
-  public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
+  package mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool {
     defer { refreshCache() }
     return shared { $0.restore(bytes) }
   }
 
-  public var memoryBytes: Int { shared { $0.memoryBytes } }
+  package var memoryBytes: Int { shared { $0.memoryBytes } }
 
   /// Whether any event of a fact property has occurred in the search so far; nil for other names.
-  public func isExercised(_ property: String) -> Bool? {
+  package func isExercised(_ property: String) -> Bool? {
     factProperties.firstIndex(of: property).map { index in shared { $0.exercised[index] } }
   }
 
   /// The limits that the search has reached so far, and other things that weaken its verdicts.
-  public var record: SearchRecord {
+  package var record: SearchRecord {
     shared {
       var record = $0.meter.record
       record.hasDiscardedFacts = $0.typed.monitors.hasDiscarded
@@ -178,10 +178,10 @@ public struct ClusterSystem: CompiledModel {
   }
 
   /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
-  public var specResult: SpecResult? { shared { $0.typed.stepMonitor?.result } }
+  package var specResult: SpecResult? { shared { $0.typed.stepMonitor?.result } }
 
-  public var networkName: String? { bounds.network.rawValue }
+  package var networkName: String? { bounds.network.rawValue }
 
   /// Always true: a cluster may become idle, so a deadlock is not an error.
-  public var mayTerminate: Bool { true }
+  package var mayTerminate: Bool { true }
 }

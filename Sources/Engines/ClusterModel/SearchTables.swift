@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 import Synchronization
 
 /// The tables that all workers of a search share. Each is built on those before it.

@@ -1,5 +1,5 @@
-public import Determinism
-import TemporalLogic
+public import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Explores a system, and checks its properties.
 public struct ModelChecker<System: TransitionSystem>: Sendable {

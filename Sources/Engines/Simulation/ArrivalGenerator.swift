@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Generates the arrival times of one client's open-loop requests.
 struct ArrivalGenerator {

@@ -1,36 +1,36 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import Outcomes
-package import TemporalLogic
+public import NocturneCryptography
+public import NocturneDeterminism
+public import NocturneFaults
+public import NocturneMachine
+package import NocturneOutcomes
+package import NocturneTemporalLogic
 
 /// The configuration of a run: network, stores, faults, load, limits and tracing.
 public struct SimulationPlan: Sendable {
   /// The seed, from which every stream of random numbers is derived.
   public var seed: UInt64
   /// The distinct link profiles of the network.
-  public var profiles = [LinkProfile()]
+  package var profiles = [LinkProfile()]
   /// Returns the index in ``profiles`` for a directed link, including a node's link to itself.
-  public var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int = { _, _ in 0 }
+  package var profile: @Sendable (_ from: NodeID, _ to: NodeID) -> Int = { _, _ in 0 }
   /// Per-node bandwidth limits. Later rules override earlier rules.
-  public var bandwidth: [NodeBandwidth] = []
-  public var stores: @Sendable (NodeID, StoreID) -> StoreProfile = { _, _ in StoreProfile() }
+  package var bandwidth: [NodeBandwidth] = []
+  package var stores: @Sendable (NodeID, StoreID) -> StoreProfile = { _, _ in StoreProfile() }
   /// Returns a node's number of CPU cores: the number of inputs that it can process at once.
-  public var cores: @Sendable (NodeID) -> Int = { _ in 1 }
+  package var cores: @Sendable (NodeID) -> Int = { _ in 1 }
   /// The virtual CPU time of cryptographic and other operations.
   public var costs = CostModel()
-  public var faults = FaultPlan()
+  package var faults = FaultPlan()
   /// Whether partitions hold messages back. Otherwise they drop them.
   public var hasReliableLinks = false
   /// The names of the Byzantine nodes' behaviours, by number.
   public var behaviours: [String] = []
   /// GST and the delay bound after it; nil for an asynchronous network.
-  public var synchrony: PartialSynchrony?
+  package var synchrony: PartialSynchrony?
   /// The final phase, in which the faults of a quorum end and that quorum must make progress.
-  public var livenessPhase: LivenessPhase?
+  package var livenessPhase: LivenessPhase?
   /// The open-loop request arrivals at clients.
-  public var loads: [LoadPlan] = []
+  package var loads: [LoadPlan] = []
   /// The virtual time at which the run ends normally.
   public var duration = Ticks.never
   /// A limit on virtual time. Reaching it before ``duration`` ends the run as inconclusive.
@@ -64,38 +64,38 @@ public struct SimulationPlan: Sendable {
   /// Whether requests keep arriving until the end, so that the last ones are always unfinished.
   public var isLoadEndless = false
   /// The time that the run gets for its progress after ``duration``.
-  public var settling = SettlingPlan()
-  public var measurement = MeasurementPlan()
+  package var settling = SettlingPlan()
+  package var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
-  public var faultWindows: [FaultWindow] = []
+  package var faultWindows: [FaultWindow] = []
   /// The regions whose client latency is reported separately.
   public var regions: [(name: String, clients: NodeSet)] = []
   /// Receives trace entries in batches, to bound memory. The last batch stays in
   /// ``Simulator/captured``.
-  public var stream: (@Sendable ([TraceEntry]) -> Void)?
+  package var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Called every 4,096 events with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
   /// Receives each trace entry before the node's step runs, so it sees an event on which the node
   /// traps. The entries are then not stored in ``Simulator/captured``.
-  public var onEvent: (@Sendable (TraceEntry) -> Void)?
+  package var onEvent: (@Sendable (TraceEntry) -> Void)?
   /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
   /// If set, a step of the schedule is not enabled while it would break a link's promise.
-  public var linkGuarantees: LinkGuarantee.Lookup?
+  package var linkGuarantees: LinkGuarantee.Lookup?
   /// The nodes between which the links are connections, if the system has those.
   public var connectedNodes = NodeSet()
   public var operatorRequests: [OperatorRequest] = []
 
   /// Creates a plan without delays, costs or faults.
-  public init(seed: UInt64) { self.seed = seed }
+  package init(seed: UInt64) { self.seed = seed }
 }
 
 /// The open-loop load of one client: requests become due whether or not it can keep up.
 ///
 /// Latency counts from the due time, which avoids coordinated omission.
-public struct LoadPlan: Sendable {
+package struct LoadPlan: Sendable {
   /// The arrival process of requests.
-  public enum Arrivals: Equatable, Sendable {
+  package enum Arrivals: Equatable, Sendable {
     /// Evenly spaced requests at the given rate, rounded to microseconds.
     case steady(UInt64, per: Ticks)
     /// A Poisson process with the given mean rate.
@@ -115,18 +115,18 @@ public struct LoadPlan: Sendable {
     }
   }
 
-  public var node: NodeID
+  package var node: NodeID
   /// The timer that fires at the client when a request is due.
-  public var timer: any Labelled
-  public var arrivals: Arrivals
+  package var timer: any Labelled
+  package var arrivals: Arrivals
   /// The due time of the first request.
-  public var first: Ticks
+  package var first: Ticks
   /// The maximum number of requests.
-  public var count: UInt64
+  package var count: UInt64
   /// The end of the load. No request is due at or after this time.
-  public var until: Ticks
+  package var until: Ticks
 
-  public init(
+  package init(
     node: NodeID, timer: any Labelled, arrivals: Arrivals, first: Ticks = .zero,
     count: UInt64 = .max,
     until: Ticks = .never

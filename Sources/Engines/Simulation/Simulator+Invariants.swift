@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 // A wrong simulator gives wrong verdicts in silence. So every build checks these invariants at
 // each fault and at the end of each run. Those of single events stand where they hold, as `assert`.

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-public import Faults
-import Machine
-public import Outcomes
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension Simulator {
   func beginMeasuring() {
@@ -30,7 +30,7 @@ extension Simulator {
   /// Returns the verdicts, digests and measurements of a run that has ended.
   ///
   /// The digest includes the final node states, to detect differences that no message revealed.
-  public func finish(_ ending: RunRecord.EndReason) -> RunRecord {
+  package func finish(_ ending: RunRecord.EndReason) -> RunRecord {
     let ending = exceededLimit == .nodeFailure ? .nodeFailure : ending
     addFinalStatesToDigest()
     tally[.clock].effective = UInt64(clocks.count { $0?.hadEffect ?? false })
@@ -108,7 +108,7 @@ extension Simulator {
   /// Runs to the end, following the plan's schedule if there is one, and returns the results.
   ///
   /// - Throws: `ScheduleError` if a step of the schedule cannot be performed.
-  public func runToCompletion() throws(ScheduleError) -> RunRecord {
+  package func runToCompletion() throws(ScheduleError) -> RunRecord {
     let ending = if let schedule = plan.schedule { try run(schedule) } else { run() }
     var record = finish(ending)
     if plan.settling.goal != .none, [.duration, .quiet].contains(record.ending) {

@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-import Machine
-public import Outcomes
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension Simulator {
   /// Runs until no event is pending, the duration is over, or a limit is reached.
@@ -10,7 +10,7 @@ extension Simulator {
   /// Events at `Ticks.never` do not happen. Overdue events that a schedule skipped happen at once.
   ///
   /// - Returns: The reason why the run ended.
-  public func run() -> RunRecord.EndReason {
+  package func run() -> RunRecord.EndReason {
     let end = timeOfLastEvent
     while let entry = queue.pop() {
       if entry.time > end || recorder.events >= eventBudget {

@@ -1,9 +1,9 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import Outcomes
-public import TemporalLogic
+public import NocturneCryptography
+package import NocturneDeterminism
+package import NocturneFaults
+public import NocturneMachine
+public import NocturneOutcomes
+public import NocturneTemporalLogic
 
 /// A deterministic discrete-event simulation of a cluster, with faults and property monitors.
 ///
@@ -92,21 +92,21 @@ public final class Simulator {
   /// The nodes that have crashed or paused for good.
   var stoppedNodes = NodeSet()
   /// The planned faults that have begun. The liveness phase and the fault model can prevent some.
-  public internal(set) var begunFaults: [FaultStart] = []
+  package internal(set) var begunFaults: [FaultStart] = []
   var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
   var livenessPhaseStart: Ticks?
   /// The trace entries of the events that the plan has asked for.
-  public internal(set) var captured: [TraceEntry] = []
+  package internal(set) var captured: [TraceEntry] = []
   /// If it is set before the run, the trace shows propositions in place of facts.
-  public var factNamer: FactNamer?
+  package var factNamer: FactNamer?
   /// Follows the propositions, if a trigger waits for one that is not the label of a fact.
   var triggerFacts: (namer: FactNamer, names: [String])?
   /// The causal history and replay steps, if the plan requests them.
-  public internal(set) var journal: RunJournal?
+  package internal(set) var journal: RunJournal?
   /// The schedule steps performed so far, each identifying its input exactly. The event number is 0
   /// if the step caused no event, for example at a crashed node.
-  public internal(set) var performedSteps: [RunJournal.Entry] = []
+  package internal(set) var performedSteps: [RunJournal.Entry] = []
   /// The index of the trace entry that waits for the state changes of its step.
   var entryOfTracedStep = 0
 
@@ -238,18 +238,18 @@ public final class Simulator {
   ///
   /// - Precondition: `N` is the node type of the cluster.
   @_semantics("optimize.sil.specialize.generic.never")
-  public func state<N: Node>(of node: NodeID, as type: N.Type = N.self) -> N {
+  package func state<N: Node>(of node: NodeID, as type: N.Type = N.self) -> N {
     guard let nodes = nodes as? SimulatedNodes<N> else { preconditionFailure("no \(N.self)") }
     return nodes.states[Int(node.index)]
   }
 
   /// The acknowledged records of a node's stores, store by store and oldest first.
-  public func durableRecords(of node: NodeID) -> [any Labelled] {
+  package func durableRecords(of node: NodeID) -> [any Labelled] {
     stores[Int(node.index)].flatMap { $0.durable.map(\.record) }
   }
 
   /// The size of the link table in bytes.
-  public var linkBytes: Int { network.bytes }
+  package var linkBytes: Int { network.bytes }
 
   /// Returns the name of a host's node. The second copy of a Twins node gets a prime (′).
   func name(ofHost host: Int) -> String {

@@ -1,9 +1,9 @@
-import Diagnostics
-import ModelChecking
-import Outcomes
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
 import Synchronization
-import TLAPlus
-import TemporalLogic
+import NocturneTLAPlus
+import NocturneTemporalLogic
 
 extension SpecCheck {
   /// - Parameter exact: The options for a search without the `VIEW`.

@@ -1,7 +1,7 @@
-package import ModelChecking
-public import Outcomes
-import TLAPlus
-import TemporalLogic
+package import NocturneModelChecking
+package import NocturneOutcomes
+import NocturneTLAPlus
+import NocturneTemporalLogic
 
 extension ExampleTrace {
   /// Describes a run of a specification. With an `ALIAS`, its fields stand for the variables.
@@ -31,7 +31,7 @@ extension ExampleTrace {
   /// The run as TLC prints it: without stuttering steps, and with each state of a loop once.
   ///
   /// `backTo` is the state to which a loop returns, counted from 1; nil without such a loop.
-  public var tlcForm: (states: [Step], backTo: Int?) {
+  package var tlcForm: (states: [Step], backTo: Int?) {
     let first = Step(action: "Init", changes: [], state: initial)
     let start = [first] + steps.prefix(stem ?? steps.count).filter { $0.action != nil }
     let loop = steps.dropFirst(stem ?? steps.count).filter { $0.action != nil }

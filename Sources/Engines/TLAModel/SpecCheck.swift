@@ -1,32 +1,32 @@
-import Determinism
-public import Diagnostics
-public import ModelChecking
-public import Outcomes
+import NocturneDeterminism
+package import NocturneDiagnostics
+package import NocturneModelChecking
+package import NocturneOutcomes
 import Synchronization
-public import TLAPlus
-import TemporalLogic
+package import NocturneTLAPlus
+import NocturneTemporalLogic
 
 /// The result of model checking a specification. As in TLC, the first violation ends the search.
-public struct SpecCheck: Sendable {
+package struct SpecCheck: Sendable {
   /// The kind of violation or error.
-  public enum Kind: String, Sendable {
+  package enum Kind: String, Sendable {
     case invariant, action, temporal, assume, assert, deadlock, evaluation, postcondition
     /// A predicate of `_POSSIBLE` is never true.
     case impossible
   }
 
   /// Nil if no violation was found. Unless the record is complete, nil proves nothing.
-  public internal(set) var kind: Kind?
+  package internal(set) var kind: Kind?
   /// The name of the violated invariant, property or postcondition.
-  public internal(set) var violated: String?
+  package internal(set) var violated: String?
   /// The place of an error or of a false conjunct, and any warnings.
-  public internal(set) var diagnostics: [Diagnostic] = []
+  package internal(set) var diagnostics: [Diagnostic] = []
   /// The counts, and the verdicts. After a violation it has only the violated property.
-  public internal(set) var record: ModelCheckResult
+  package internal(set) var record: ModelCheckResult
   /// The run that leads to the violation or the error.
-  public internal(set) var trace: ExampleTrace?
+  package internal(set) var trace: ExampleTrace?
   /// The output of `Print` and `PrintT` in the assumptions.
-  public internal(set) var printed: [String] = []
+  package internal(set) var printed: [String] = []
 
   /// The predicates of `_POSSIBLE` that the latest search has not seen to be true.
   private var unwitnessed: [String] = []
@@ -38,7 +38,7 @@ public struct SpecCheck: Sendable {
   ///   - options: The limits and the workers.
   ///   - walks: If set, random walks check only safety, in place of the search.
   /// - Throws: If the specification uses something unsupported, or if the disk fails.
-  public init(
+  package init(
     _ specification: Specification, _ options: SearchOptions, walks: RandomWalks? = nil
   ) throws(SpecCheckError) {
     var options = options
@@ -296,7 +296,7 @@ public struct SpecCheck: Sendable {
 }
 
 /// The reason why a specification has no result.
-public enum SpecCheckError: Error {
+package enum SpecCheckError: Error {
   /// It uses something unsupported.
   case refused([Diagnostic])
   case spill(SpillError)

@@ -1,13 +1,13 @@
-public import ModelChecking
-import TLAPlus
-import TemporalLogic
+package import NocturneModelChecking
+import NocturneTLAPlus
+import NocturneTemporalLogic
 
 extension TLASystem {
   /// The searches that decide the temporal conjuncts of the properties. A property holds if all
   /// conjuncts with its name do. Check them with stuttering everywhere.
   ///
   /// A system has at most 64 propositions. Conjuncts that do not fit get another search.
-  public func livenessChecks() -> [(system: TLASystem, properties: [TemporalProperty])] {
+  package func livenessChecks() -> [(system: TLASystem, properties: [TemporalProperty])] {
     var empty = TLASystem(specification)
     (empty.propositions, empty.pulses, empty.isForLiveness) = ([], 0, true)
     (empty.stateAtoms, empty.stepAtoms, empty.initialAtoms) = ([], [], [])

@@ -1,15 +1,15 @@
-public import Determinism
-public import ModelChecking
+package import NocturneDeterminism
+package import NocturneModelChecking
 import Synchronization
-public import TLAPlus
+package import NocturneTLAPlus
 
 /// The states and steps of a TLA+ specification, for the model checker.
 ///
 /// For safety, each property has a proposition that is true where the property is violated. For
 /// liveness, ``livenessChecks()`` makes systems whose propositions are the formulas' predicates.
-public struct TLASystem: TransitionSystem {
+package struct TLASystem: TransitionSystem {
   /// The name of the property that an evaluation error violates.
-  public static let evaluation = "evaluation"
+  package static let evaluation = "evaluation"
 
   /// A proposition: the conjunction of its predicates, or the negation of that conjunction.
   struct Atom: Sendable {
@@ -18,15 +18,15 @@ public struct TLASystem: TransitionSystem {
     var isNegated = false
   }
 
-  public let specification: Specification
-  public let width: Int
-  public internal(set) var propositions: [String] = []
-  public internal(set) var pulses: UInt64 = 0
-  public internal(set) var fairness: [ActionFairness] = []
+  package let specification: Specification
+  package let width: Int
+  package internal(set) var propositions: [String] = []
+  package internal(set) var pulses: UInt64 = 0
+  package internal(set) var fairness: [ActionFairness] = []
   /// First the property ``evaluation``, then one for each property that has a safety part, and last
   /// the possibilities.
-  public private(set) var stateProperties: [StateProperty] = []
-  public private(set) var hasFailed = false
+  package private(set) var stateProperties: [StateProperty] = []
+  package private(set) var hasFailed = false
   var (stateAtoms, stepAtoms, initialAtoms): ([Atom], [Atom], [Atom]) = ([], [], [])
   /// The possibilities. Only a state or step inside the constraints is a witness.
   var witnessAtoms: [Atom] = []
@@ -56,7 +56,7 @@ public struct TLASystem: TransitionSystem {
   }
 
   /// - Precondition: The specification has a behaviour.
-  public init(_ specification: Specification) {
+  package init(_ specification: Specification) {
     precondition(specification.hasBehaviour, "a module of assumptions has no states")
     (self.specification, width) = (specification, specification.width)
     successor = Array(repeating: 0, count: width)
@@ -89,17 +89,17 @@ public struct TLASystem: TransitionSystem {
     return 1 << UInt64(min(propositions.count - 1, 63))
   }
 
-  public var actions: [String] { specification.actions }
-  public var hasSymmetry: Bool { specification.hasSymmetry && !isForLiveness }
-  public var hasConstraint: Bool { isConstrained && !isForLiveness }
-  public var memoryBytes: Int { specification.valueBytes }
+  package var actions: [String] { specification.actions }
+  package var hasSymmetry: Bool { specification.hasSymmetry && !isForLiveness }
+  package var hasConstraint: Bool { isConstrained && !isForLiveness }
+  package var memoryBytes: Int { specification.valueBytes }
 
   var isConstrained: Bool {
     !specification.constraints.isEmpty || !specification.actionConstraints.isEmpty
   }
 
   /// This copy's evaluator.
-  public var evaluator: StateEvaluator {
+  package var evaluator: StateEvaluator {
     mutating get {
       if isKnownUniquelyReferenced(&box), let box { return box.evaluator }
       let fresh = EvaluatorBox(specification)
@@ -110,11 +110,11 @@ public struct TLASystem: TransitionSystem {
 
   // MARK: Steps
 
-  public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
+  package mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     appendSuccessors(of: Span(), to: &buffer)
   }
 
-  public mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+  package mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     do {
       try forEachSuccessor(of: row) { state, action, pulses in
         buffer.emit(action, copying: state, pulses: pulses) { _ in }
@@ -165,7 +165,8 @@ public struct TLASystem: TransitionSystem {
     return try evaluator.test(specification.actionConstraints)
   }
 
-  public mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool {
+  package mutating func satisfiesConstraint(_ row: Span<UInt32>, from parent: Span<UInt32>) -> Bool
+  {
     // A second evaluation would repeat each `TLCSet`.
     if specification.hasSearchWord { return row[width - 1] & 1 == 0 }
     let evaluator = evaluator
@@ -193,7 +194,7 @@ public struct TLASystem: TransitionSystem {
     return try Self.letter(of: atoms, evaluator)
   }
 
-  public mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
+  package mutating func truePropositions(in row: Span<UInt32>) -> UInt64 {
     if let target { return row.indices.allSatisfy { row[$0] == target[$0] } ? 1 : 0 }
     do { return try letter(in: row) } catch {
       record(error, in: row)
@@ -209,14 +210,14 @@ public struct TLASystem: TransitionSystem {
     return try Self.letter(of: stateAtoms, evaluator)
   }
 
-  public mutating func fairActions(
+  package mutating func fairActions(
     takenBy action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> UInt64 {
     evaluator.load(row, next: next)
     return fairActions(\.taken, except: 0, in: row)
   }
 
-  public mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
+  package mutating func fairActions(enabledIn row: Span<UInt32>, taken: UInt64) -> UInt64 {
     evaluator.load(row, next: Span())
     return taken | fairActions(\.enabled, except: taken, in: row)
   }
@@ -246,19 +247,19 @@ public struct TLASystem: TransitionSystem {
   // If the `VIEW` has no value, the fingerprint is 1. The first such state counts as new, so the
   // search evaluates it and reports the error.
 
-  public mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
+  package mutating func fingerprint(of row: Span<UInt32>) -> UInt64 {
     (try? evaluator.fingerprint(of: row, usesView: usesView)) ?? 1
   }
 
-  public mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
+  package mutating func fingerprint128(of row: Span<UInt32>) -> Fingerprint128 {
     (try? evaluator.fingerprint128(of: row, usesView: usesView)) ?? Fingerprint128(high: 1, low: 1)
   }
 
   /// If a permuted state cannot be built, the state stays as it is. That only costs more states.
-  public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
+  package mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     try? evaluator.canonicalise(&row)
   }
 
   /// The words of a state are valid in this process only, so no checkpoint can be resumed.
-  public mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { false }
+  package mutating func restoreCheckpointData(_ bytes: [UInt8]) -> Bool { false }
 }

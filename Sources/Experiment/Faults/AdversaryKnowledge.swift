@@ -1,13 +1,13 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// A message with its sender on the link.
 @Canonical
-public struct Envelope<S: System>: Canonical {
-  public let sender: NodeID
-  public let message: S.Message
+package struct Envelope<S: System>: Canonical {
+  package let sender: NodeID
+  package let message: S.Message
 
-  public init(_ message: S.Message, from sender: NodeID) {
+  package init(_ message: S.Message, from sender: NodeID) {
     (self.message, self.sender) = (message, sender)
   }
 }
@@ -25,7 +25,7 @@ public struct AdversaryKnowledge<S: System>: Sendable {
   /// How many values to try for a field that could have any, such as a time. At least 1.
   public var values = AdversaryBounds().values
 
-  public init(
+  package init(
     _ messages: [S.Message], colluders: NodeSet, views: UInt32? = nil, lastSlot: UInt64? = nil
   ) {
     (self.messages, self.colluders) = (messages, colluders)

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// One way in which a Byzantine node misbehaves, during a window of time.
 ///
@@ -41,7 +41,7 @@ public struct Behaviour<N: Forging>: Canonical {
   /// The time at which the behaviour ends, on the node's clock.
   public let until: Ticks
 
-  public init(_ attack: Attack, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
+  package init(_ attack: Attack, number: BehaviourSet, from: Ticks = .zero, until: Ticks = .never) {
     self.attack = attack
     self.number = number
     self.from = from

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// A node with the Byzantine behaviours that rewrite its inputs and effects, if any.
 ///
@@ -17,7 +17,7 @@ public struct ByzantineWrapper<N: Forging>: Node {
 
   public typealias S = N.S
 
-  public init(_ node: N, behaviours: [Behaviour<N>] = [], colluders: NodeSet = NodeSet()) {
+  package init(_ node: N, behaviours: [Behaviour<N>] = [], colluders: NodeSet = NodeSet()) {
     self.node = node
     self.behaviours = behaviours
     self.colluders = colluders

@@ -1,5 +1,5 @@
-package import Determinism
-import Machine
+package import NocturneDeterminism
+import NocturneMachine
 
 /// The latest different messages that a mutator has seen, with an index of their values.
 @Canonical

@@ -1,11 +1,11 @@
 /// The kinds of faults that a run counts.
-public enum FaultKind: UInt8, CaseIterable, Sendable {
+package enum FaultKind: UInt8, CaseIterable, Sendable {
   case drop, duplicate, reorder, corrupt, partition, crash, restart, pause, twin
   case storeDelay, storeUnavailable, ackBeforeDurable, torn, truncateTail, rollback, bitRot
   case clock, falseFailure, hold, lostAck
 
   /// The name in reports and scenario files.
-  public var name: String { Self.names[Int(rawValue)] }
+  package var name: String { Self.names[Int(rawValue)] }
 
   private static let names = allCases.map { "\($0)" }
 }
@@ -22,7 +22,7 @@ public struct FaultCount: Equatable, Sendable {
   @inlinable
   public init() {}
 
-  public static func += (left: inout Self, right: Self) {
+  package static func += (left: inout Self, right: Self) {
     left.requested += right.requested
     left.injected += right.injected
     left.effective += right.effective

@@ -1,24 +1,24 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The planned faults of a run.
 ///
 /// Random faults of single messages are in ``LinkProfile``.
 public struct FaultPlan: Equatable, Sendable {
-  public var partitions: [Partition] = []
-  public var rounds: [RoundPartition] = []
-  public var crashes: [Crash] = []
-  public var pauses: [Pause] = []
-  public var triggers: [FaultTrigger] = []
+  package var partitions: [Partition] = []
+  package var rounds: [RoundPartition] = []
+  package var crashes: [Crash] = []
+  package var pauses: [Pause] = []
+  package var triggers: [FaultTrigger] = []
   /// Nodes that run as two copies with one key.
-  public var twins: [Twin] = []
+  package var twins: [Twin] = []
   /// Groups of colluding Byzantine nodes. The nodes of a group share their signing keys.
   public var coalitions: [NodeSet] = []
   public var stores: [StoreFault] = []
-  public var clocks: [ClockFault] = []
+  package var clocks: [ClockFault] = []
   /// A crash that would exceed one of these does not happen.
-  public var downLimits: [DownLimit] = []
+  package var downLimits: [DownLimit] = []
 
-  public init() {}
+  package init() {}
 
   /// The Byzantine nodes. Their facts are not checked, and they count towards f.
   ///
@@ -29,12 +29,12 @@ public struct FaultPlan: Equatable, Sendable {
     coalitions.reduce(NodeSet(twins.map(\.node)).union(nodesWithByzantineStores)) { $0.union($1) }
   }
 
-  public func downLimit(of node: NodeID) -> DownLimit? {
+  package func downLimit(of node: NodeID) -> DownLimit? {
     downLimits.first { $0.nodes.contains(node) }
   }
 
   /// Returns `node` and the Byzantine nodes that share their keys with it.
-  public func colluders(of node: NodeID) -> NodeSet {
+  package func colluders(of node: NodeID) -> NodeSet {
     coalitions.reduce([node]) { $1.contains(node) ? $0.union($1) : $0 }
   }
 
@@ -49,7 +49,7 @@ public struct FaultPlan: Equatable, Sendable {
   }
 
   /// The nodes that are Byzantine because a store may lose or alter acknowledged writes.
-  public var nodesWithByzantineStores: NodeSet {
+  package var nodesWithByzantineStores: NodeSet {
     stores.reduce(NodeSet()) { $1.isByzantine ? $0.union($1.nodes) : $0 }
   }
 }
@@ -58,9 +58,9 @@ public struct FaultPlan: Equatable, Sendable {
 ///
 /// It drops messages that are sent across it or still wait for bandwidth. Messages that are already
 /// in flight arrive.
-public struct Partition: Equatable, Sendable {
+package struct Partition: Equatable, Sendable {
   /// The direction and timing with which a partition blocks links.
-  public enum Shape: Equatable, Sendable {
+  package enum Shape: Equatable, Sendable {
     /// No message passes between any two sides.
     case symmetric
     /// Blocks messages from each side to the sides listed after it, but not the reverse.
@@ -69,14 +69,14 @@ public struct Partition: Equatable, Sendable {
     case flapping(closed: Ticks, open: Ticks)
   }
 
-  public var shape: Shape
+  package var shape: Shape
   /// The groups that cannot reach each other. A node in none of them is not affected.
-  public var sides: [NodeSet]
-  public var from: Ticks
+  package var sides: [NodeSet]
+  package var from: Ticks
   /// The time at which the partition heals; `Ticks.never` if it is permanent.
-  public var until: Ticks
+  package var until: Ticks
 
-  public init(_ shape: Shape, sides: [NodeSet], from: Ticks, until: Ticks) {
+  package init(_ shape: Shape, sides: [NodeSet], from: Ticks, until: Ticks) {
     self.shape = shape
     self.sides = sides
     self.from = from
@@ -84,7 +84,7 @@ public struct Partition: Equatable, Sendable {
   }
 
   /// Whether the partition, while active, blocks a directed link.
-  public func blocks(from sender: NodeID, to receiver: NodeID) -> Bool {
+  package func blocks(from sender: NodeID, to receiver: NodeID) -> Bool {
     func isOnEarlierSide(_ one: NodeID, _ other: NodeID) -> Bool {
       sides.drop { !$0.contains(one) }.dropFirst().contains { $0.contains(other) }
     }
@@ -94,17 +94,17 @@ public struct Partition: Equatable, Sendable {
 }
 
 /// A node crash. The node loses its volatile state and its pending writes.
-public struct Crash: Equatable, Sendable {
-  public var node: NodeID
-  public var at: Ticks
+package struct Crash: Equatable, Sendable {
+  package var node: NodeID
+  package var at: Ticks
   /// The time of the restart; `Ticks.never` if the node stays down.
-  public var restart: Ticks
+  package var restart: Ticks
   /// The period with which the crash repeats; `Ticks.never` for a single crash. If crashes overlap,
   /// the node restarts when the last one ends.
-  public var every: Ticks
+  package var every: Ticks
 
   /// Creates a crash. By default the node crashes once and never restarts.
-  public init(_ node: NodeID, at time: Ticks, restart: Ticks = .never, every: Ticks = .never) {
+  package init(_ node: NodeID, at time: Ticks, restart: Ticks = .never, every: Ticks = .never) {
     self.node = node
     self.at = time
     self.restart = restart
@@ -113,26 +113,26 @@ public struct Crash: Equatable, Sendable {
 }
 
 /// The most correct nodes of one role that are down or recovering at once.
-public struct DownLimit: Equatable, Sendable {
-  public var nodes: NodeSet
-  public var count: Int
+package struct DownLimit: Equatable, Sendable {
+  package var nodes: NodeSet
+  package var count: Int
   /// The label of the fact that ends a node's recovery; nil if its restart does.
-  public var recoveryFact: UInt8?
+  package var recoveryFact: UInt8?
 
-  public init(_ count: Int, of nodes: NodeSet, recoveryFact: UInt8? = nil) {
+  package init(_ count: Int, of nodes: NodeSet, recoveryFact: UInt8? = nil) {
     (self.count, self.nodes, self.recoveryFact) = (count, nodes, recoveryFact)
   }
 }
 
 /// A process pause. The node keeps its state, and its inputs queue up.
-public struct Pause: Equatable, Sendable {
-  public var node: NodeID
-  public var at: Ticks
-  public var until: Ticks
+package struct Pause: Equatable, Sendable {
+  package var node: NodeID
+  package var at: Ticks
+  package var until: Ticks
   /// If it is set, only one task waits; see `TaskPause`.
-  public var task: Int?
+  package var task: Int?
 
-  public init(_ node: NodeID, at time: Ticks, until end: Ticks, task: Int? = nil) {
+  package init(_ node: NodeID, at time: Ticks, until end: Ticks, task: Int? = nil) {
     self.node = node
     self.at = time
     self.until = end
@@ -149,13 +149,13 @@ public struct Pause: Equatable, Sendable {
 /// gets the messages that the other sends to that address.
 ///
 /// - Source: Bano et al., *Twins: BFT Systems Made Robust* (OPODIS 2021), §3.
-public struct Twin: Equatable, Sendable {
-  public var node: NodeID
+package struct Twin: Equatable, Sendable {
+  package var node: NodeID
   /// The peers that reach only the second copy; all others reach only the first. If nil, all
   /// peers reach both copies, unless a ``RoundPartition`` separates them.
-  public var side: NodeSet?
+  package var side: NodeSet?
 
-  public init(_ node: NodeID, side: NodeSet? = nil) {
+  package init(_ node: NodeID, side: NodeSet? = nil) {
     self.node = node
     self.side = side
   }

@@ -1,13 +1,13 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// Identifies a planned crash, pause or partition. The repetitions of a fault count as one.
-public struct FaultStart: Equatable, Sendable {
+package struct FaultStart: Equatable, Sendable {
   private let kind: FaultKind
   private let node: NodeID?
   private let time: Ticks
 
   /// - Parameter node: Ignored for a partition.
-  public init(_ kind: FaultKind, of node: NodeID? = nil, at time: Ticks) {
+  package init(_ kind: FaultKind, of node: NodeID? = nil, at time: Ticks) {
     (self.kind, self.node, self.time) = (kind, kind == .partition ? nil : node, time)
   }
 }

@@ -1,12 +1,12 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// A fault that hits the node which has just done something, such as voting.
 ///
 /// A fault at a fixed time rarely falls into a short window, such as that between a vote and its
 /// write. A trigger always does.
-public struct FaultTrigger: Equatable, Sendable {
+package struct FaultTrigger: Equatable, Sendable {
   /// The effect of a step that sets the trigger off.
-  public enum Event: Equatable, Sendable {
+  package enum Event: Equatable, Sendable {
     /// The node emits a fact with this label.
     case fact(UInt8)
     /// The node sends a message with this label.
@@ -16,34 +16,34 @@ public struct FaultTrigger: Equatable, Sendable {
   }
 
   /// The fault that the node suffers.
-  public enum Action: String, CaseIterable, Sendable {
+  package enum Action: String, CaseIterable, Sendable {
     case crash, pause
     /// A partition between the node and its ``FaultTrigger/peers``.
     case isolate
 
     /// The kind under which reports count the fault.
-    public var kind: FaultKind { self == .crash ? .crash : self == .pause ? .pause : .partition }
+    package var kind: FaultKind { self == .crash ? .crash : self == .pause ? .pause : .partition }
   }
 
-  public var event: Event
+  package var event: Event
   /// The nodes that are watched. The second copy of a Twins node is never watched.
-  public var nodes: NodeSet
+  package var nodes: NodeSet
   /// The matching steps that cause the fault, counted from 1 over all watched nodes.
-  public var occurrences: ClosedRange<UInt64> = 1...1
-  public var fault: Action
+  package var occurrences: ClosedRange<UInt64> = 1...1
+  package var fault: Action
   /// The nodes from which `isolate` separates the node; nil for all.
-  public var peers: NodeSet?
+  package var peers: NodeSet?
   /// The one task that `pause` stops; nil for the whole node.
-  public var task: Int?
+  package var task: Int?
   /// The time from the step to the fault. With 0, the step's messages have left, and its writes
   /// are not yet durable.
-  public var delay = Ticks.zero
+  package var delay = Ticks.zero
   /// The length of the fault; `Ticks.never` if it is permanent.
-  public var duration: Ticks
+  package var duration: Ticks
   /// No fault begins from this time on, and each one that is not permanent ends by then.
-  public var until = Ticks.never
+  package var until = Ticks.never
 
-  public init(_ fault: Action, after event: Event, at nodes: NodeSet, for duration: Ticks) {
+  package init(_ fault: Action, after event: Event, at nodes: NodeSet, for duration: Ticks) {
     (self.fault, self.event, self.nodes, self.duration) = (fault, event, nodes, duration)
   }
 }

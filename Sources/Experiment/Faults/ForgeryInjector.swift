@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// The state of the attack that sends forgeries out of turn, after any step of the node.
 @Canonical
@@ -18,7 +18,7 @@ public struct ForgeryInjector<S: System>: Canonical {
   ///   - label: The only type of message that it sends; nil for all types.
   ///   - receivers: The nodes among which it chooses the receivers.
   ///   - times: The most steps after which it sends.
-  public init(chance: Probability, label: UInt8? = nil, to receivers: NodeSet, times: Int) {
+  package init(chance: Probability, label: UInt8? = nil, to receivers: NodeSet, times: Int) {
     (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)
     stepsLeft = UInt32(clamping: times)
   }

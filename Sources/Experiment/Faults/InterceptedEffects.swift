@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// The effects of one step of a Byzantine node, before the engine sees them.
 ///
@@ -35,12 +35,12 @@ public struct InterceptedEffects<S: System> {
   mutating func recordTampering() { effects.append(.byzantine([.tampered(by: behaviour)])) }
 
   /// Records that the Byzantine behaviour was triggered, but changed nothing.
-  public mutating func recordIneffectiveAttack() {
+  package mutating func recordIneffectiveAttack() {
     effects.append(.byzantine([.noEffect(by: behaviour)]))
   }
 
   /// Whether the step sends a message. An attack that only rewrites messages can stop here.
-  public var sendsMessages: Bool {
+  package var sendsMessages: Bool {
     effects.contains {
       switch $0 {
       case .send, .broadcast, .byzantine: true
@@ -110,7 +110,7 @@ public struct OutgoingMessage<S: System> {
   }
 
   /// Returns a copy that is addressed to `receivers`.
-  public func withReceivers(_ receivers: NodeSet) -> Self {
+  package func withReceivers(_ receivers: NodeSet) -> Self {
     var other = self
     other.receivers = receivers
     other.isUnicast = false

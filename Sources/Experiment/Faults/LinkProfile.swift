@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The delay, bandwidth and random faults of a directed link.
 @frozen
@@ -32,7 +32,7 @@ public struct LinkProfile: Equatable, Sendable {
     public let time: Ticks
     public let profile: LinkProfile
 
-    public init(at time: Ticks, to profile: LinkProfile) {
+    package init(at time: Ticks, to profile: LinkProfile) {
       (self.time, self.profile) = (time, profile)
     }
   }
@@ -41,7 +41,7 @@ public struct LinkProfile: Equatable, Sendable {
   public var phases: [LinkProfile] { [self] + changes.map(\.profile) }
 
   /// Whether only delay, jitter and loss apply, so that the simulator can use its fast path.
-  public var allowsFastPath: Bool {
+  package var allowsFastPath: Bool {
     @inlinable get {
       duplicate == .never && reorder.chance == .never && corrupt == .never
         && bytesPerSecond == 0 && !isOrdered && relay == nil && heldUntil == .zero
@@ -67,7 +67,7 @@ public struct LinkProfile: Equatable, Sendable {
   }
 
   /// Removes all faults, and keeps the delays, the bandwidth and the order.
-  public mutating func removeFaults() {
+  package mutating func removeFaults() {
     loss = .never
     duplicate = .never
     reorder.chance = .never
@@ -75,7 +75,7 @@ public struct LinkProfile: Equatable, Sendable {
     heldUntil = .zero
   }
 
-  public init(delay: Sampler = .instant, loss: Probability = .never) {
+  package init(delay: Sampler = .instant, loss: Probability = .never) {
     self.delay = delay
     self.loss = loss
   }
@@ -83,10 +83,10 @@ public struct LinkProfile: Equatable, Sendable {
 
 extension Sampler {
   /// A constant delay of zero.
-  public static var instant: Sampler { .constantDelay(.zero) }
+  package static var instant: Sampler { .constantDelay(.zero) }
 
   /// A constant delay, capped at `Sampler.maxDuration`.
-  public static func constantDelay(_ time: Ticks) -> Sampler {
+  package static func constantDelay(_ time: Ticks) -> Sampler {
     guard let sampler = try? Sampler.constant(min(time.microseconds, maxDuration)) else {
       preconditionFailure("a capped constant is always valid")
     }
@@ -95,23 +95,23 @@ extension Sampler {
 }
 
 /// The promises of a link that loses no message.
-public struct LinkGuarantee: Sendable {
+package struct LinkGuarantee: Sendable {
   /// Whether no message overtakes an earlier one.
-  public var isOrdered: Bool
+  package var isOrdered: Bool
   /// The longest delay; `Ticks.never` if there is no bound.
-  public var maxDelay: Ticks
+  package var maxDelay: Ticks
 
   /// Returns the promises for a message that is sent at this time; nil if it may get lost.
-  public typealias Lookup =
+  package typealias Lookup =
     @Sendable (_ from: NodeID, _ to: NodeID, _ sent: Ticks) -> LinkGuarantee?
 
   /// The promise to keep the order, without a bound on the delay.
-  public static let ordered = Self()
+  package static let ordered = Self()
 
   private init() { (isOrdered, maxDelay) = (true, .never) }
 
   /// Returns nil if the link can lose or damage a message. It ignores `changes` and `heldUntil`.
-  public init?(_ link: LinkProfile) {
+  package init?(_ link: LinkProfile) {
     guard link.loss == .never, link.corrupt == .never else { return nil }
     let leg = [link.delay, link.jitter ?? .instant]
     let parts = (leg + (link.relay.map { leg + [$0] } ?? [])).map(\.bounds)

@@ -1,4 +1,4 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The liveness phase of a run: a quorum of correct nodes stabilises and must then make progress.
 ///
@@ -6,23 +6,23 @@ public import Determinism
 /// faults end. Links between them deliver within ``bound``. No planned fault affects them again.
 /// A crashed client without a store stays down. All other crashes, pauses and partitions become
 /// permanent.
-public struct LivenessPhase: Equatable, Sendable {
+package struct LivenessPhase: Equatable, Sendable {
   /// The quorum of correct replicas that must make progress.
-  public var core: NodeSet
+  package var core: NodeSet
   /// The correct clients, whose faults also end at GST.
-  public var clients: NodeSet
+  package var clients: NodeSet
   /// The nodes that the phase does not restart.
-  public var staysDown = NodeSet()
+  package var staysDown = NodeSet()
   /// The members of ``nodes`` that leave it if they stop for good. The others are brought back.
-  public var leavesIfStopped = NodeSet()
+  package var leavesIfStopped = NodeSet()
   /// The stabilisation time (GST). A schedule's `heal` step overrides it.
-  public var at: Ticks
+  package var at: Ticks
   /// The deadline for completing every request, measured from stabilisation.
-  public var within: Ticks
+  package var within: Ticks
   /// The maximum message delay after stabilisation, Δ.
-  public var bound: Ticks
+  package var bound: Ticks
 
-  public init(core: NodeSet, clients: NodeSet, at time: Ticks, within: Ticks, bound: Ticks) {
+  package init(core: NodeSet, clients: NodeSet, at time: Ticks, within: Ticks, bound: Ticks) {
     self.core = core
     self.clients = clients
     self.at = time
@@ -31,9 +31,9 @@ public struct LivenessPhase: Equatable, Sendable {
   }
 
   /// The replicas and clients that are free of faults after GST.
-  public var nodes: NodeSet { core.union(clients) }
+  package var nodes: NodeSet { core.union(clients) }
   /// Returns the bound on message delays between ``nodes``, with `time` as GST.
-  public func partialSynchrony(gst time: Ticks) -> PartialSynchrony {
+  package func partialSynchrony(gst time: Ticks) -> PartialSynchrony {
     PartialSynchrony(from: time, bound: bound, among: nodes)
   }
 }

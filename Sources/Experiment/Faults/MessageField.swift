@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 
 /// A value inside a message, with its place in the message's canonical bytes.
 ///

@@ -1,6 +1,6 @@
-import Cryptography
-public import Determinism
-public import Machine
+import NocturneCryptography
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// A message whose fields reflection cannot find, such as JSON text. It changes itself.
 package protocol SelfMutatingMessage {
@@ -51,7 +51,7 @@ public struct MessageMutator<S: System>: Canonical {
   ///   - label: The only message type that is changed; nil for all types.
   ///   - receivers: The nodes that get the changed message; empty for a random choice.
   ///   - signs: Whether it sends only changes that the node can sign, or keeps the old signatures.
-  public init(
+  package init(
     chance: Probability, label: UInt8? = nil, to receivers: NodeSet = [], signs: Bool = true
   ) {
     (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)

@@ -1,5 +1,5 @@
 /// The delivery semantics of the model checker's network.
-public enum NetworkSemantics: String, CaseIterable, Sendable {
+package enum NetworkSemantics: String, CaseIterable, Sendable {
   /// The network is a set of sent messages. Each can be delivered any number of times, in any
   /// order. A delivery that changes no state is not a step.
   case set

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// The latest different messages that a Byzantine node has received from other nodes.
 @Canonical
@@ -10,7 +10,7 @@ public struct OverheardMessages<S: System>: Canonical {
 
   private static var limit: Int { 32 }
 
-  public init() {}
+  package init() {}
 
   /// The messages, in the order of their canonical bytes.
   var messages: [S.Message] { recent.distinct() }

@@ -1,4 +1,4 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// Partial synchrony: after the global stabilisation time (GST), delays are bounded.
 ///
@@ -12,15 +12,15 @@ public import Determinism
 ///
 /// - Source: Dwork, Lynch and Stockmeyer, *Consensus in the Presence of Partial Synchrony* (JACM
 ///   1988), §2.3.
-public struct PartialSynchrony: Equatable, Sendable {
+package struct PartialSynchrony: Equatable, Sendable {
   /// The global stabilisation time.
-  public var from: Ticks
+  package var from: Ticks
   /// The maximum message delay after GST, Δ.
-  public var bound: Ticks
+  package var bound: Ticks
   /// Restricts the bound to links between these nodes; nil means all correct nodes.
-  public var nodes: NodeSet?
+  package var nodes: NodeSet?
 
-  public init(from: Ticks, bound: Ticks, among nodes: NodeSet? = nil) {
+  package init(from: Ticks, bound: Ticks, among nodes: NodeSet? = nil) {
     self.from = from
     self.bound = bound
     self.nodes = nodes

@@ -1,7 +1,7 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// One item of a prefix: the scripted run after which a model check starts.
-public enum PrefixStep: Equatable, Sendable {
+package enum PrefixStep: Equatable, Sendable {
   /// One step of a schedule.
   case single(Schedule.Step)
   /// Delivers the selected messages and completes the receivers' writes, oldest first.
@@ -16,26 +16,26 @@ public enum PrefixStep: Equatable, Sendable {
   case forge(Selection)
 
   /// A set of messages, by link and type.
-  public struct Selection: Equatable, Sendable {
+  package struct Selection: Equatable, Sendable {
     /// The senders; nil for all nodes.
-    public var senders: NodeSet?
+    package var senders: NodeSet?
     /// The receivers; nil for all nodes.
-    public var receivers: NodeSet?
+    package var receivers: NodeSet?
     /// The labels of the message types.
-    public var labels: [UInt8]
+    package var labels: [UInt8]
 
-    public init(from senders: NodeSet?, to receivers: NodeSet?, labels: [UInt8]) {
+    package init(from senders: NodeSet?, to receivers: NodeSet?, labels: [UInt8]) {
       (self.senders, self.receivers, self.labels) = (senders, receivers, labels)
     }
   }
 
   /// The formula that ends a `run` item.
-  public var goal: String? { if case .run(_, _, let until) = self { until } else { nil } }
+  package var goal: String? { if case .run(_, _, let until) = self { until } else { nil } }
 }
 
 extension [PrefixStep] {
   /// The nodes that have crashed and not restarted at the end of the prefix.
-  public var crashedNodes: NodeSet {
+  package var crashedNodes: NodeSet {
     reduce(NodeSet()) { down, item in
       guard case .single(let step) = item else { return down }
       return switch step.action {

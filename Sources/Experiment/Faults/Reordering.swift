@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The extra delays by which a link lets later messages overtake earlier ones.
 ///
@@ -8,7 +8,7 @@ public import Determinism
 ///   can overtake too.
 public struct Reordering: Hashable, Sendable {
   /// A property that messages can have in common.
-  public enum Key: String, CaseIterable, Sendable { case sender, receiver, type, round, slot }
+  package enum Key: String, CaseIterable, Sendable { case sender, receiver, type, round, slot }
 
   /// The probability of an extra delay.
   public var chance: Probability
@@ -17,7 +17,7 @@ public struct Reordering: Hashable, Sendable {
   /// The longest extra delay; nil for ``by``. Each doubling in between is equally likely.
   public var upTo: Ticks?
   /// Messages that agree in all of these share one draw. If empty, each has its own.
-  public var keys: [Key] = []
+  package var keys: [Key] = []
   /// The time after which shared draws are made anew.
   public var period = Ticks.never
 
@@ -26,10 +26,10 @@ public struct Reordering: Hashable, Sendable {
   }
 
   /// The longest extra delay that a message can get.
-  public var longest: Ticks { chance == .never ? .zero : max(by, upTo ?? by) }
+  package var longest: Ticks { chance == .never ? .zero : max(by, upTo ?? by) }
 
   /// Draws the extra delay of a message; nil if it gets none.
-  public func drawDelay(from stream: inout RandomStream) -> Ticks? {
+  package func drawDelay(from stream: inout RandomStream) -> Ticks? {
     guard stream.randomBool(chance) else { return nil }
     guard let upTo, upTo > by else { return by }
     let least = max(by.microseconds, 1)
@@ -39,7 +39,7 @@ public struct Reordering: Hashable, Sendable {
   }
 
   /// Returns the stream that all messages with these values share at this time.
-  public func sharedStream(seed: UInt64, at now: Ticks, _ value: (Key) -> UInt64) -> RandomStream {
+  package func sharedStream(seed: UInt64, at now: Ticks, _ value: (Key) -> UInt64) -> RandomStream {
     let values = keys.map(value) + [now.microseconds / max(period.microseconds, 1)]
     return RandomStream(
       seed: seed, name: "reorder", index: Fingerprint.hash64(values.canonicalBytes))

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// The state of a replay attack: the latest messages that a Byzantine node sent or received.
 @Canonical
@@ -10,7 +10,7 @@ public struct ReplayBuffer<S: System>: Canonical {
   private(set) var remembered: [S.Message] = []
 
   /// Remembers up to `limit` messages.
-  public init(last limit: Int) { self.limit = UInt32(clamping: limit) }
+  package init(last limit: Int) { self.limit = UInt32(clamping: limit) }
 
   mutating func storeForReplay(_ message: S.Message) {
     if remembered.count >= Int(limit) { remembered.removeFirst(remembered.count - Int(limit) + 1) }

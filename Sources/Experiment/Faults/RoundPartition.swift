@@ -1,29 +1,29 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A partition that applies to the messages of some rounds, whenever they are sent.
 ///
 /// The round of a message is its `view`. So the partition does not depend on timing.
 ///
 /// - Source: Bano et al., *Twins: BFT Systems Made Robust* (OPODIS 2021), §4.
-public struct RoundPartition: Equatable, Sendable {
-  public var rounds: ClosedRange<UInt32>
-  public var slots: ClosedRange<UInt64> = 0...UInt64.max
+package struct RoundPartition: Equatable, Sendable {
+  package var rounds: ClosedRange<UInt32>
+  package var slots: ClosedRange<UInt64> = 0...UInt64.max
   /// The labels of the message types that it blocks; empty for all types.
-  public var messages: [UInt8] = []
+  package var messages: [UInt8] = []
   /// The groups that cannot reach each other. A node in none of them is not affected.
   ///
   /// The second copies of Twins nodes have the IDs after the cluster's nodes, in the order of
   /// ``FaultPlan/twins``.
-  public var sides: [NodeSet]
+  package var sides: [NodeSet]
   /// Whether it blocks only the messages from each side to the sides listed after it.
-  public var isOneWay = false
+  package var isOneWay = false
 
-  public init(rounds: ClosedRange<UInt32>, sides: [NodeSet]) {
+  package init(rounds: ClosedRange<UInt32>, sides: [NodeSet]) {
     (self.rounds, self.sides) = (rounds, sides)
   }
 
   /// Whether the partition drops a message with this type, view and slot on a link.
-  public func blocks(
+  package func blocks(
     label: UInt8, view: UInt32, slot: UInt64, from sender: NodeID, to receiver: NodeID
   ) -> Bool {
     guard rounds.contains(view), slots.contains(slot), messages.isEmpty || messages.contains(label),
@@ -49,7 +49,7 @@ public struct LeaderSchedule: Canonical {
   private var terms: [Term] = []
 
   /// Creates a schedule that chooses no leader.
-  public init() {}
+  package init() {}
 
   /// Chooses the leader of some rounds. An earlier choice for one of them stays.
   public mutating func add(_ leader: NodeID, for rounds: ClosedRange<UInt32>) {

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+package import NocturneDeterminism
+package import NocturneMachine
 
 /// A scripted order of events: each step performs one pending input.
 ///
@@ -8,7 +8,7 @@ public import Machine
 /// the cluster's nodes, in the order of the fault plan.
 public struct Schedule: Equatable, Sendable {
   /// The event that a step triggers.
-  public enum Action: Equatable, Sendable {
+  package enum Action: Equatable, Sendable {
     /// The first start of a node. All nodes start before the other steps, in index order, so this
     /// step only gives the node's choices. It must precede all steps of other kinds.
     case start(NodeID)
@@ -33,30 +33,30 @@ public struct Schedule: Equatable, Sendable {
   }
 
   /// One scripted event, with an optional time, duplication or bit flip.
-  public struct Step: Equatable, Sendable {
-    public var action: Action
+  package struct Step: Equatable, Sendable {
+    package var action: Action
     /// The time of the step. Nil means the input's due time, or now if that has passed.
     ///
     /// A time before the input is due is allowed, since networks and clocks are inexact. The CPU
     /// work of the previous step ends at this time at the latest.
-    public var at: Ticks?
+    package var at: Ticks?
     /// Whether the message is duplicated, so that a copy stays in flight.
-    public var keepsCopy = false
+    package var keepsCopy = false
     /// The index of the bit to flip in the encoded message.
-    public var flippedBit: Int?
+    package var flippedBit: Int?
     /// Identifies the message or timer by content, because its position in the queue can change
     /// when earlier steps are skipped.
-    public var inputKey: PendingInputKey?
+    package var inputKey: PendingInputKey?
     /// The answers to the node's calls of `choose` in this step. Further calls get 0. If the list
     /// is empty, the seed decides.
-    public var choices: [Int] = []
+    package var choices: [Int] = []
     /// For `stored`: whether the write fails.
-    public var fails = false
+    package var fails = false
     /// For `crash`: the pending writes that become durable, although the node gets no
     /// acknowledgement. They count from 1 in the order of writing, over all the node's stores.
-    public var survivingWrites: [Int] = []
+    package var survivingWrites: [Int] = []
 
-    public init(
+    package init(
       _ action: Action, at time: Ticks? = nil, keepsCopy: Bool = false, flippedBit: Int? = nil
     ) {
       (self.keepsCopy, self.flippedBit) = (keepsCopy, flippedBit)
@@ -68,16 +68,16 @@ public struct Schedule: Equatable, Sendable {
   }
 
   /// Distinguishes pending inputs that have the same type, sender and receiver.
-  public struct PendingInputKey: Equatable, Sendable {
-    public var view: UInt32
-    public var slot: UInt64
+  package struct PendingInputKey: Equatable, Sendable {
+    package var view: UInt32
+    package var slot: UInt64
     /// The fingerprint of the encoded message or timer.
-    public var payload: UInt64
+    package var payload: UInt64
     /// The index of the simulated machine that receives the input. Each copy of a Twins node runs
     /// on its own machine.
-    public var host: UInt16
+    package var host: UInt16
 
-    public init(view: UInt32, slot: UInt64, payload: UInt64, host: UInt16) {
+    package init(view: UInt32, slot: UInt64, payload: UInt64, host: UInt16) {
       self.view = view
       self.slot = slot
       self.payload = payload
@@ -85,7 +85,7 @@ public struct Schedule: Equatable, Sendable {
     }
   }
 
-  public var steps: [Step]
+  package var steps: [Step]
   /// Whether normal timed simulation continues after the last step.
   public var continuesAfterLastStep: Bool
   /// Whether a step that cannot be performed is skipped. Otherwise it is an error.
@@ -94,17 +94,17 @@ public struct Schedule: Equatable, Sendable {
   public var firesOverdueTimers = false
 
   /// Whether the schedule has a `heal` step, which then sets GST.
-  public var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }
+  package var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }
 
   /// Whether any step injects a message from a Byzantine node.
-  public var injectsMessages: Bool {
+  package var injectsMessages: Bool {
     steps.contains { if case .inject = $0.action { true } else { false } }
   }
 
   /// The name under which reports count injected messages.
   package static let injectionFaultName = "say"
 
-  public init(_ steps: [Step], continuesAfterLastStep: Bool = false) {
+  package init(_ steps: [Step], continuesAfterLastStep: Bool = false) {
     self.steps = steps
     self.continuesAfterLastStep = continuesAfterLastStep
   }
@@ -113,7 +113,7 @@ public struct Schedule: Equatable, Sendable {
 /// A step of a schedule that cannot be performed.
 public struct ScheduleError: Error, Equatable, Sendable {
   /// The reason why a step cannot be performed.
-  public enum Reason: Equatable, Sendable {
+  package enum Reason: Equatable, Sendable {
     /// The step names an input that is not pending.
     case inputNotPending
     /// The step names a node that does not exist.
@@ -137,14 +137,14 @@ public struct ScheduleError: Error, Equatable, Sendable {
 
   /// The index of the step, from 0.
   public var step: Int
-  public var reason: Reason
+  package var reason: Reason
   /// The maximum number of pending inputs that an error lists.
-  public static let maxPending = 40
+  package static let maxPending = 40
 
   /// Descriptions of the pending inputs, earliest first; at most ``maxPending``.
   public var pending: [String]
 
-  public init(step: Int, reason: Reason, pending: [String]) {
+  package init(step: Int, reason: Reason, pending: [String]) {
     self.step = step
     self.reason = reason
     self.pending = pending
@@ -160,7 +160,7 @@ extension ScheduleError: CustomStringConvertible {
 
 extension ScheduleError.Reason: CustomStringConvertible {
   /// The text that follows "step N" in an error message.
-  public var description: String {
+  package var description: String {
     switch self {
     case .inputNotPending: "names an input that is not pending"
     case .unknownNode: "names a node that does not exist"
@@ -177,7 +177,7 @@ extension ScheduleError.Reason: CustomStringConvertible {
 
 extension Schedule.Action {
   /// The node that takes the step; nil for a step of the network.
-  public var node: NodeID? {
+  package var node: NodeID? {
     switch self {
     case .deliver(_, _, let node, _), .timer(_, let node, _), .stored(let node, _, _),
       .start(let node), .client(let node), .crash(let node), .restart(let node),

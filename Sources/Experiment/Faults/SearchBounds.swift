@@ -1,23 +1,23 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The clock of a model check in which time passes. All nodes read the same time.
-public struct SteppedClock: Hashable, Sendable {
+package struct SteppedClock: Hashable, Sendable {
   /// The time between two readings. A timer's delay is rounded up to a multiple of it.
-  public let step: Ticks
+  package let step: Ticks
   /// The end of time.
-  public let until: Ticks
+  package let until: Ticks
 
   /// The most steps that a clock can have.
-  public static let maxTicks: UInt64 = 10_000
+  package static let maxTicks: UInt64 = 10_000
 
   /// - Precondition: `step` is positive.
-  public init(step: Ticks, until: Ticks) {
+  package init(step: Ticks, until: Ticks) {
     precondition(step > .zero, "a clock with a step of 0")
     (self.step, self.until) = (step, until)
   }
 
   /// The number of steps from 0 to the end.
-  public var lastTick: UInt64 { until.microseconds / step.microseconds }
+  package var lastTick: UInt64 { until.microseconds / step.microseconds }
 }
 
 /// The Byzantine nodes of a model check, and the limits on what they send.

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// A random disk fault of one store of some nodes, during an interval of time.
 ///
@@ -35,7 +35,7 @@ public struct StoreFault: Hashable, Sendable {
     /// Whether the store may lose or alter an acknowledged write.
     ///
     /// Slow, failed and torn writes do not.
-    public var losesData: Bool {
+    package var losesData: Bool {
       switch self {
       case .delay, .unavailable, .falseFailure, .lostAck, .torn: false
       case .ackBeforeDurable, .truncateTail, .rollback, .bitRot: true
@@ -43,7 +43,7 @@ public struct StoreFault: Hashable, Sendable {
     }
 
     /// Whether a crash triggers the fault. Otherwise a write triggers it.
-    public var isTriggeredByCrash: Bool {
+    package var isTriggeredByCrash: Bool {
       switch self {
       case .lostAck, .torn, .truncateTail, .rollback: true
       case .delay, .unavailable, .falseFailure, .ackBeforeDurable, .bitRot: false
@@ -51,7 +51,7 @@ public struct StoreFault: Hashable, Sendable {
     }
 
     /// The category of the fault in a run's fault counts.
-    public var faultKind: FaultKind {
+    package var faultKind: FaultKind {
       switch self {
       case .delay: .storeDelay
       case .unavailable: .storeUnavailable
@@ -80,7 +80,7 @@ public struct StoreFault: Hashable, Sendable {
   public var isInByzantineSystem = true
 
   /// Creates a store fault. By default it is permanent and has probability 1.
-  public init(
+  package init(
     _ kind: Kind, of store: StoreID, at nodes: NodeSet, from: Ticks = .zero, until: Ticks = .never,
     chance: Probability = .always, by: Ticks = .zero
   ) {
@@ -93,10 +93,10 @@ public struct StoreFault: Hashable, Sendable {
     self.by = by
   }
 
-  public func isActive(at time: Ticks) -> Bool { from <= time && time < until }
+  package func isActive(at time: Ticks) -> Bool { from <= time && time < until }
 
   /// Whether an acknowledged write can get lost or altered.
-  public var losesData: Bool { kind.losesData && chance != .never && from < until }
+  package var losesData: Bool { kind.losesData && chance != .never && from < until }
 
   /// Whether the affected nodes count as Byzantine, so that their facts are not checked.
   public var isByzantine: Bool { losesData && isInByzantineSystem }

@@ -1,18 +1,18 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The write latency and integrity protection of a store.
-public struct StoreProfile: Equatable, Sendable {
+package struct StoreProfile: Equatable, Sendable {
   /// The time until a write is durable and acknowledged.
   ///
   /// Writes are pipelined and acknowledged in order.
-  public var delay: Sampler
+  package var delay: Sampler
   /// Whether records have checksums.
   ///
   /// With checksums, a restart drops corrupted and torn records. Without them, the node gets every
   /// record that still decodes, even if it is corrupted.
-  public var hasChecksums: Bool
+  package var hasChecksums: Bool
 
-  public init(delay: Sampler = .instant, hasChecksums: Bool = true) {
+  package init(delay: Sampler = .instant, hasChecksums: Bool = true) {
     self.delay = delay
     self.hasChecksums = hasChecksums
   }

@@ -1,16 +1,16 @@
 /// A resource, its busiest node, and the share of the time for which it was saturated.
-public struct Bottleneck: Equatable, Sendable {
+package struct Bottleneck: Equatable, Sendable {
   /// The resource that stands for the clients' own congestion control.
-  public static let throttle = "congestion"
+  package static let throttle = "congestion"
 
-  public let resource: String
-  public let node: String
-  public let percent: UInt64
+  package let resource: String
+  package let node: String
+  package let percent: UInt64
 }
 
 extension Measurements {
   /// Returns the use of a resource; nil if it was never saturated.
-  public func saturation(of resource: String) -> Bottleneck? {
+  package func saturation(of resource: String) -> Bottleneck? {
     let parts = busy.filter { $0.name == resource }
     guard let worst = parts.max(by: { $0.value < $1.value }) else { return nil }
     let percent = parts.reduce(0) { $0 + UInt128($1.value) } * 100 / UInt128(max(activeUs, 1))
@@ -18,7 +18,7 @@ extension Measurements {
   }
 
   /// The use of cores, links and stores, busiest first.
-  public var hardwareUse: [Bottleneck] {
+  package var hardwareUse: [Bottleneck] {
     ["cores", "link", "store"].compactMap(saturation).sorted { $0.percent > $1.percent }
   }
 
@@ -26,7 +26,7 @@ extension Measurements {
   ///
   /// Hardware and faults take priority, because they cause the other queues to fill. With
   /// `isTooSlow`, less saturation counts: a percentile suffers long before the throughput does.
-  public func bottleneck(isTooSlow: Bool) -> Bottleneck? {
+  package func bottleneck(isTooSlow: Bool) -> Bottleneck? {
     if throughput.keepsUp == true, !isTooSlow { return nil }
     let physical = hardwareUse.map(\.resource)
     let serverResources = busy.map(\.name).filter { !(physical + clientResources).contains($0) }
@@ -46,25 +46,25 @@ extension Measurements {
 
 extension MetricBound {
   /// Whether all smaller values meet it too.
-  public var isUpper: Bool { self == .atMost(expected) || self == .below(expected) }
+  package var isUpper: Bool { self == .atMost(expected) || self == .below(expected) }
 }
 
 extension CaseReport {
   /// The expected figures that bound a latency from above, such as `final.p99: at most 300 ms`.
-  public var latencyBounds: [MetricCheckResult] {
+  package var latencyBounds: [MetricCheckResult] {
     figures.filter { LatencyRecord.split(figure: $0.name) != nil && $0.limit.isUpper }
   }
 
   /// Whether a latency is known to be above its bound.
-  public var isTooSlow: Bool { latencyBounds.contains { !$0.isMet && !$0.isUndecided } }
+  package var isTooSlow: Bool { latencyBounds.contains { !$0.isMet && !$0.isUndecided } }
 
   /// The resource that limits the case; nil if it keeps up with its load and its latency bounds.
-  public var bottleneck: Bottleneck? { measured.bottleneck(isTooSlow: isTooSlow) }
+  package var bottleneck: Bottleneck? { measured.bottleneck(isTooSlow: isTooSlow) }
 }
 
 extension LatencyRecord {
   /// Splits a name such as `final.p99`; nil unless it is a mean, a percentile or a maximum.
-  public static func split(figure name: String) -> (stage: String, statistic: String)? {
+  package static func split(figure name: String) -> (stage: String, statistic: String)? {
     let parts = name.split(separator: ".").map(String.init)
     let statistics = ["mean", "max"] + percentiles.map(\.name)
     guard parts.count == 2, statistics.contains(parts[1]), Measurements().total(ofMean: name) == nil

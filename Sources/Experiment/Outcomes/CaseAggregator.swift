@@ -1,36 +1,36 @@
-import Cryptography
-import Determinism
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Aggregates the runs of one case into a ``CaseReport``.
 ///
 /// The report does not depend on the order in which runs are added or merged. So workers and
 /// machines can share a seed sweep.
-public struct CaseAggregator: Sendable {
+package struct CaseAggregator: Sendable {
   /// The case's name; empty when the scenario has one case.
-  public let name: String
+  package let name: String
   /// The parameters of the case, as written in the scenario file.
-  public let parameters: [(name: String, value: String)]
-  public let expectations: CaseExpectations
+  package let parameters: [(name: String, value: String)]
+  package let expectations: CaseExpectations
   /// `open` for open-loop load, `closed` for closed-loop load.
-  public var loadModel = "open"
-  public var faultScope = FaultScope()
+  package var loadModel = "open"
+  package var faultScope = FaultScope()
   /// See ``CaseReport/defaults``.
-  public var defaults: [ScenarioFieldValue] = []
-  public var point = SweepPoint()
+  package var defaults: [ScenarioFieldValue] = []
+  package var point = SweepPoint()
   /// Whether the report lists every seed, and not only those that fail.
-  public var keepsEverySeed = false
+  package var keepsEverySeed = false
   /// The order in which the report lists message types; others follow by name.
-  public var messageTypes: [String] = []
+  package var messageTypes: [String] = []
   /// The order in which the report lists kinds of faults; others follow by name.
-  public var faultKinds: [String] = []
+  package var faultKinds: [String] = []
   /// See ``CaseReport/leadsWithMismatch``.
-  public var leadsWithMismatch = false
+  package var leadsWithMismatch = false
   /// Returns ``PropertySummary/meaning`` for a name.
-  public var meaning: @Sendable (String) -> String? = { _ in nil }
-  public var totals = CaseTotals()
+  package var meaning: @Sendable (String) -> String? = { _ in nil }
+  package var totals = CaseTotals()
 
-  public init(
+  package init(
     name: String, parameters: [(name: String, value: String)], expectations: CaseExpectations
   ) {
     self.name = name
@@ -38,7 +38,7 @@ public struct CaseAggregator: Sendable {
     self.expectations = expectations
   }
 
-  public var runs: Int { totals.seeds.count }
+  package var runs: Int { totals.seeds.count }
 
   /// Adds one run.
   ///
@@ -46,7 +46,7 @@ public struct CaseAggregator: Sendable {
   /// - Returns: Whether this run alone makes a seed sweep fail. A vacuous run does not: another
   ///   seed may exercise the property.
   @discardableResult
-  public mutating func addRun(_ record: RunRecord) -> Bool {
+  package mutating func addRun(_ record: RunRecord) -> Bool {
     let unmet = record.properties.filter {
       !expectations.expectedVerdict($0.name).isMet(by: $0.result)
     }
@@ -72,7 +72,7 @@ public struct CaseAggregator: Sendable {
   }
 
   /// Adds further runs of the same case.
-  public mutating func merge(_ other: CaseAggregator) {
+  package mutating func merge(_ other: CaseAggregator) {
     precondition(name == other.name, "cannot merge the runs of different cases")
     totals.merge(other.totals)
   }
@@ -80,7 +80,7 @@ public struct CaseAggregator: Sendable {
   /// Builds the report of the runs so far.
   ///
   /// - Parameter replay: Returns the command that replays a seed.
-  public func makeReport(replay: (_ seed: UInt64) -> String) -> CaseReport {
+  package func makeReport(replay: (_ seed: UInt64) -> String) -> CaseReport {
     let seeds = sortedSeeds
     for (previous, next) in zip(seeds, seeds.dropFirst()) {
       precondition(previous.seed < next.seed, "seed \(previous.seed) was added twice")

@@ -1,34 +1,34 @@
-import TemporalLogic
+import NocturneTemporalLogic
 
 /// The verdicts and metric values that a scenario expects of one case.
-public struct CaseExpectations: Sendable {
+package struct CaseExpectations: Sendable {
   /// Properties that are not listed get ``VerdictExpectation/implicit``.
-  public var properties: [(name: String, expectation: VerdictExpectation)] = []
+  package var properties: [(name: String, expectation: VerdictExpectation)] = []
   /// The bound on each metric, and the unit of the bound.
-  public var figures: [(name: String, unit: String, limit: MetricBound)] = []
+  package var figures: [(name: String, unit: String, limit: MetricBound)] = []
   /// The figures that a paper states.
-  public var paper: [PaperFigure] = []
+  package var paper: [PaperFigure] = []
   /// The properties that some seed must exercise, unless they have an expectation.
-  public var exercised: [String] = []
+  package var exercised: [String] = []
   /// Whether some seed must inject each listed fault, unless a figure of its kind may be 0.
-  public var requiresFaults = false
+  package var requiresFaults = false
   /// The number of a file's events that must have an outcome in each run, unless a figure says how
   /// many requests complete, or a violation is expected.
-  public var events = 0
+  package var events = 0
   /// Whether clients that repeat their events must come to the last one, with the same exceptions.
-  public var requiresAllEvents = false
+  package var requiresAllEvents = false
   /// The reasons why no seed can check what the scenario asks for.
-  public var gaps: [Requirement] = []
+  package var gaps: [Requirement] = []
 
-  public init() {}
+  package init() {}
 
-  public func expectedVerdict(_ name: String) -> VerdictExpectation {
+  package func expectedVerdict(_ name: String) -> VerdictExpectation {
     properties.first { $0.name == name }?.expectation
       ?? .byDefault(for: name, isNamed: exercised.contains(name))
   }
 
   /// Returns everything that the runs have left unchecked, apart from properties and figures.
-  public func gaps(in measured: Measurements, runs: UInt64) -> [Requirement] {
+  package func gaps(in measured: Measurements, runs: UInt64) -> [Requirement] {
     let required = measured.listedFaults.filter { fault in
       requiresFaults
         && !figures.contains { $0.name.hasPrefix("faults.\(fault.kind).") && $0.limit.isMet(by: 0) }

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension CaseReport {
   /// Returns the metric with the given name, or nil if it has no value.
@@ -13,7 +13,7 @@ extension CaseReport {
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
   /// - `counters.<a>/<b>`: the ratio of two counters, each summed over all runs.
   /// - The figures of ``rangeOverSeeds(_:)``: the value in the seed that is worst for `limit`.
-  public func metricValue(_ name: String, against limit: MetricBound? = nil) -> MetricValue? {
+  package func metricValue(_ name: String, against limit: MetricBound? = nil) -> MetricValue? {
     if name.hasPrefix("counters."), name.contains("/") {
       return counterRatio(name.dropFirst("counters.".count).split(separator: "/"))
     }
@@ -36,7 +36,7 @@ extension CaseReport {
   }
 
   /// The names of the case's metrics, in the order of `figures.csv`.
-  public var figureNames: [String] {
+  package var figureNames: [String] {
     var names: [String] = []
     func addNames(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
     for latency in measured.latencies + measured.details {
@@ -99,7 +99,7 @@ extension Measurements {
   ///
   /// The counts are those of ``RequestCounts``, `events`, `virtualTime`, `<stage>.count`,
   /// `messages.*`, `messages.<TYPE>.*`, `faults.<kind>.*` and `crypto.*`.
-  public func total(of name: String) -> MetricValue? {
+  package func total(of name: String) -> MetricValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false)
     let (subject, last) = (parts.count == 3 ? parts[1] : "", parts[parts.count - 1])
     // A type of message or fault that never occurred has no entry, and counts as 0.
@@ -138,7 +138,7 @@ extension Measurements {
   }
 
   /// Returns the total for a name such as `completed.mean`; nil for other names.
-  public func total(ofMean name: String) -> MetricValue? {
+  package func total(ofMean name: String) -> MetricValue? {
     name.hasSuffix(".mean") ? total(of: String(name.dropLast(".mean".count))) : nil
   }
 }

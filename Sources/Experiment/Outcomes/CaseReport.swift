@@ -1,5 +1,5 @@
-public import Determinism
-public import TemporalLogic
+@_exported public import NocturneDeterminism
+package import NocturneTemporalLogic
 
 /// The outcome of one case over all seeds.
 @Canonical
@@ -7,41 +7,41 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   /// The case's name, such as `n=4,byzantine=2`; empty when the scenario has one case.
   public var name: String
   /// The parameters of the case, as written in the scenario file.
-  public var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
+  package var parameters: [(name: String, value: String)] { values.map { ($0.path, $0.value) } }
   private var values: [ScenarioFieldValue]
-  public var point = SweepPoint()
+  package var point = SweepPoint()
   /// The index of the case in the scenario file.
   public var position = 0
   /// Latency and throughput of each seed with requests.
-  public var samples: [SeedPerformance] = []
+  package var samples: [SeedPerformance] = []
   /// The ``LatencyRecord/percentiles`` of client latency in each of up to ten groups of seeds.
   /// Confidence intervals are computed from their spread.
   public var seedGroupPercentiles: [[UInt64]] = []
   /// The number of runs, one per seed.
   public var runs: UInt64 = 0
   /// The number of runs for each ``RunRecord/EndReason`` that occurred.
-  public var endings: [EndReasonCount] = []
+  package var endings: [EndReasonCount] = []
   public var properties: [PropertySummary] = []
   /// The coverage of each module against which the steps were checked, ordered by name.
   public var specs: [SpecResult] = []
   /// The metrics for which the scenario has an expectation.
-  public var figures: [MetricCheckResult] = []
+  package var figures: [MetricCheckResult] = []
   /// The figures that a paper states, with their marks.
-  public var paper: [PaperFigureResult] = []
+  package var paper: [PaperFigureResult] = []
   /// The checks of ``figures`` and of the marks in ``paper``.
-  public var figureChecks: [MetricCheckResult] { figures + paper.map(\.check) }
+  package var figureChecks: [MetricCheckResult] { figures + paper.map(\.check) }
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
-  public var faultScope = FaultScope()
-  public var measured = Measurements()
+  package var faultScope = FaultScope()
+  package var measured = Measurements()
   /// The scenario fields that were drawn at random. Empty unless there is exactly one run.
-  public var drawn: [ScenarioFieldValue] = []
+  package var drawn: [ScenarioFieldValue] = []
   /// The defaults that the system derived from other fields. Empty if they differ between seeds.
-  public var computed: [ScenarioFieldValue] = []
+  package var computed: [ScenarioFieldValue] = []
   /// The delays and costs that shape the latency, and that the scenario has left to their defaults.
-  public var defaults: [ScenarioFieldValue] = []
+  package var defaults: [ScenarioFieldValue] = []
   /// The failing seeds, or all seeds if ``CaseAggregator/keepsEverySeed`` is set.
-  public var listedSeeds: [SeedSummary] = []
+  package var listedSeeds: [SeedSummary] = []
   public var distinctDigests: UInt64 = 0
   /// The trace digest of a single seed, or a hash of the trace digests of all seeds.
   public var digest = ""
@@ -53,20 +53,20 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   public var agreesWithRealSignatures: Bool?
   /// The faults and other requests that no seed has checked, apart from properties and figures.
-  public var gaps: [Requirement] = []
+  package var gaps: [Requirement] = []
   /// Whether reports open on an expected mismatch with a module, and not on the damage it does.
   public var leadsWithMismatch = false
   /// Whether passing seeds cannot be trusted: runs are missing, a planted bug was not detected, or
   /// the determinism check failed.
   public var isUnconfirmed = false
 
-  public init(name: String, parameters: [(name: String, value: String)]) {
+  package init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
     values = parameters.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
   }
 
   /// Whether the case has a failure that no further step or seed can undo.
-  public var hasDefinitelyFailed: Bool {
+  package var hasDefinitelyFailed: Bool {
     hasTrapped || agreesWithRealSignatures == false || specs.contains(where: \.hasError)
       || properties.contains {
         $0.verdict == .violated && !$0.expectation.verdicts.contains(.violated)
@@ -76,15 +76,15 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   private var hasTrapped: Bool { traps.contains { $0.child?.kind != .timedOut } }
 
   /// The key under `limits:` that stopped a run early; nil if no run reached a limit.
-  public var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
+  package var limit: String? { endings.lazy.compactMap(\.ending.limit).first }
 
   /// The reason why an inconclusive property is so: its own, or else that of the whole case.
-  public func cause(of result: MonitorResult) -> String {
+  package func cause(of result: MonitorResult) -> String {
     (result.verdict == .inconclusive ? result.obligation : nil) ?? cause
   }
 
   /// The reason why properties are inconclusive.
-  public var cause: String {
+  package var cause: String {
     if measured.standstill != nil { return "virtual time stood still" }
     if endings.contains(where: { $0.ending == .nodeFailure }) {
       return "a node's failure ended the run"
@@ -93,7 +93,7 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
     return isRefused ? "a mapping refuses the scenario" : "a limit came first"
   }
 
-  public var requirements: [Requirement] {
+  package var requirements: [Requirement] {
     var all = properties.map {
       Requirement($0.name, $0.result, expected: $0.expectation, reason: cause(of: $0.result))
     }
@@ -119,11 +119,11 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
 
   /// The number of runs that ended for the same reason.
   @Canonical
-  public struct EndReasonCount: Canonical {
-    public var ending: RunRecord.EndReason
-    public var runs: UInt64
+  package struct EndReasonCount: Canonical {
+    package var ending: RunRecord.EndReason
+    package var runs: UInt64
 
-    public init(ending: RunRecord.EndReason, runs: UInt64) {
+    package init(ending: RunRecord.EndReason, runs: UInt64) {
       self.ending = ending
       self.runs = runs
     }

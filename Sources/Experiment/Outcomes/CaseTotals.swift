@@ -1,12 +1,12 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The totals over some runs of a case. Each shard of a seed sweep writes them, for merging.
 @Canonical
-public struct CaseTotals: Canonical {
+package struct CaseTotals: Canonical {
   /// The seeds that ended in a runtime error, such as a failed precondition.
-  public var traps: [RuntimeFailure] = []
+  package var traps: [RuntimeFailure] = []
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
-  public var agreesWithRealSignatures: Bool?
+  package var agreesWithRealSignatures: Bool?
   var measured = Measurements()
   var tallies: [VerdictAccumulator] = []
   var specs: [SpecResult] = []
@@ -19,13 +19,13 @@ public struct CaseTotals: Canonical {
   /// Client latencies, grouped by `seed % 10` for confidence intervals.
   var seedGroupLatencies = [Histogram](repeating: Histogram(digits: .five), count: 10)
 
-  public init() {}
+  package init() {}
 
   /// The number of runs that did not end in a runtime error.
-  public var runs: Int { seeds.count }
+  package var runs: Int { seeds.count }
 
   /// All seeds that were run, ascending, including those that ended in a runtime error.
-  public var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
+  package var coveredSeeds: [UInt64] { (seeds.map(\.seed) + traps.map(\.seed)).sorted() }
 
   mutating func addRun(_ record: RunRecord, meetsExpectations: Bool) {
     seeds.append(SeedSummary(record, isMet: meetsExpectations))
@@ -48,7 +48,7 @@ public struct CaseTotals: Canonical {
   }
 
   /// Adds other seeds of the same case; the order does not matter.
-  public mutating func merge(_ other: Self) {
+  package mutating func merge(_ other: Self) {
     traps += other.traps
     agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
     measured.merge(other.measured)

@@ -1,41 +1,41 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The happens-before relation of a run. Events are numbered from 1.
 ///
 /// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978).
-public struct CausalHistory: Equatable, Sendable {
+package struct CausalHistory: Equatable, Sendable {
   /// The direct predecessors of an event; 0 means none.
   @Canonical
-  public struct DirectCauses: Canonical {
+  package struct DirectCauses: Canonical {
     /// The previous event at the same node.
-    public var previous: UInt64
+    package var previous: UInt64
     /// The event whose step sent the message, set the timer or began the write.
-    public var origin: UInt64
+    package var origin: UInt64
 
-    public init(previous: UInt64, origin: UInt64) {
+    package init(previous: UInt64, origin: UInt64) {
       self.previous = previous
       self.origin = origin
     }
   }
 
   /// The causes of event `n` are at index `n - 1`.
-  public private(set) var causes: [DirectCauses] = []
+  package private(set) var causes: [DirectCauses] = []
 
-  public init() {}
+  package init() {}
 
   /// The number of events.
-  public var count: UInt64 { UInt64(causes.count) }
+  package var count: UInt64 { UInt64(causes.count) }
 
   /// Adds the next event.
   ///
   /// - Precondition: Its causes are already in the history.
-  public mutating func append(_ next: DirectCauses) {
+  package mutating func append(_ next: DirectCauses) {
     precondition(next.previous <= count && next.origin <= count, "a cause after its effect")
     causes.append(next)
   }
 
   /// The causes of an event. An unknown event has none.
-  public subscript(event: UInt64) -> DirectCauses {
+  package subscript(event: UInt64) -> DirectCauses {
     event > 0 && event <= count
       ? causes[Int(event - 1)] : DirectCauses(previous: 0, origin: 0)
   }
@@ -43,7 +43,7 @@ public struct CausalHistory: Equatable, Sendable {
   /// Returns `events` and all events that happen before them, in order. Ignores unknown events.
   ///
   /// - Complexity: O(``count``)
-  public func causalPast(of events: [UInt64]) -> [UInt64] {
+  package func causalPast(of events: [UInt64]) -> [UInt64] {
     var isPast = [Bool](repeating: false, count: causes.count + 1)
     for event in events where event <= count { isPast[Int(event)] = true }
     for event in stride(from: causes.count, to: 0, by: -1) where isPast[event] {

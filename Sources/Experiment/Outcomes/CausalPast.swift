@@ -1,26 +1,26 @@
-public import Determinism
-public import TemporalLogic
+import NocturneDeterminism
+package import NocturneTemporalLogic
 
 /// The events that happen before a violation, shortened for display.
 @Canonical
-public struct CausalPast: Canonical {
+package struct CausalPast: Canonical {
   /// The events to show, in order, with their causes and state changes.
-  public var steps: [TraceEntry]
+  package var steps: [TraceEntry]
   /// The event that violates the property, preceded by the earlier events that it contradicts.
-  public var violating: [UInt64]
+  package var violating: [UInt64]
   /// The number of events in the run up to the violation.
-  public var events: UInt64
+  package var events: UInt64
   /// The number of events that are hidden because they had no effect.
-  public var noEffectCount: UInt64
+  package var noEffectCount: UInt64
   /// The number of early events that are hidden for lack of space.
-  public var truncatedCount: UInt64
+  package var truncatedCount: UInt64
 
   /// The number of events that a short history shows at most.
-  public static let maxSteps = 60
+  package static let maxSteps = 60
 
   /// Returns the events to trace in order to explain `violation`, and the number of older events in
   /// its causal history that are skipped.
-  public static func eventsToTrace(
+  package static func eventsToTrace(
     _ history: CausalHistory, _ violation: Violation, atMost count: Int
   ) -> (events: [UInt64], older: UInt64) {
     let past = history.causalPast(of: violation.against + [violation.step])
@@ -31,7 +31,7 @@ public struct CausalPast: Canonical {
   /// Selects the entries that explain `violation`.
   ///
   /// An event is hidden if it changed no state, emitted no fact, and caused no event that is shown.
-  public init(
+  package init(
     _ entries: [TraceEntry], _ violation: Violation, older: UInt64, maxSteps: Int = maxSteps
   ) {
     violating = entries.addingEmitters(to: violation.against.sorted() + [violation.step])

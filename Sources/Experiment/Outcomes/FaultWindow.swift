@@ -1,33 +1,33 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The time interval during which a planned fault is active.
 @Canonical
-public struct FaultWindow: Canonical {
+package struct FaultWindow: Canonical {
   /// The maximum number of windows per run. Later windows are not recorded.
-  public static let maxPerRun = 32
+  package static let maxPerRun = 32
 
   /// The kind of fault, such as `partition`.
-  public var kind: String
+  package var kind: String
   /// A description of the affected nodes.
-  public var nodes: String
-  public var from: Ticks
+  package var nodes: String
+  package var from: Ticks
   /// The end of the fault; `Ticks.never` if it is permanent.
-  public var until: Ticks
+  package var until: Ticks
   /// The time to recover, in the slowest run; nil if there was no request to measure it.
   ///
   /// For a temporary fault, it lasts from the fault's end until all earlier requests are answered.
   /// For a permanent fault, it lasts from the start until a later request is answered, and at least
   /// ``longestGap``. It is `Ticks.never` if some client had not recovered by the end of a run.
-  public var recovery: Ticks?
+  package var recovery: Ticks?
   /// The longest time that a client waited without any answer, among waits that overlap the fault.
-  public var longestGap: Ticks?
+  package var longestGap: Ticks?
   /// Whether a client was still waiting when a run ended, so that ``longestGap`` is a lower bound.
-  public var isGapOpen = false
+  package var isGapOpen = false
 
   /// Whether the fault is active for the whole run.
-  public var isConstant: Bool { from == .zero && until == .never }
+  package var isConstant: Bool { from == .zero && until == .never }
 
-  public init(_ kind: String, _ nodes: String, from: Ticks, until: Ticks) {
+  package init(_ kind: String, _ nodes: String, from: Ticks, until: Ticks) {
     (self.kind, self.nodes, self.from, self.until) = (kind, nodes, from, until)
   }
 

@@ -1,27 +1,27 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The lowest and the highest value of a figure in any run. An expectation must hold for both.
 @Canonical
-public struct FigureRange: Canonical {
+package struct FigureRange: Canonical {
   /// The name under `expect:`, such as `availability`.
-  public var name: String
-  public var lowest: UInt64
-  public var highest: UInt64
+  package var name: String
+  package var lowest: UInt64
+  package var highest: UInt64
   /// The number of runs in which the figure had a value.
-  public var runs: UInt64 = 1
+  package var runs: UInt64 = 1
 
   /// Creates the range of one run.
-  public init(_ name: String, _ value: UInt64) {
+  package init(_ name: String, _ value: UInt64) {
     (self.name, lowest, highest) = (name, value, value)
   }
 
   /// Creates the range of one run for a share, rounded down to parts per billion.
-  public init(_ name: String, _ part: UInt64, of whole: UInt64) {
+  package init(_ name: String, _ part: UInt64, of whole: UInt64) {
     self.init(name, UInt64(UInt128(part) * 1_000_000_000 / UInt128(max(whole, 1))))
   }
 
   /// Returns the name of a counter or gauge as figures spell it: `lag-alarms` for `lag alarms`.
-  public static func hyphenated(_ name: String) -> String {
+  package static func hyphenated(_ name: String) -> String {
     name.split(separator: " ").joined(separator: "-")
   }
 
@@ -32,7 +32,7 @@ public struct FigureRange: Canonical {
 }
 
 /// A statistic of a gauge, over the correct nodes that report it.
-public enum GaugeStatistic: String, CaseIterable, Sendable {
+package enum GaugeStatistic: String, CaseIterable, Sendable {
   /// The mean of the nodes' final values.
   case last
   case min, max
@@ -43,7 +43,7 @@ public enum GaugeStatistic: String, CaseIterable, Sendable {
   case tailMax = "tail.max"
 
   /// Returns the name under `expect:`, such as `gauges.queued-tasks.max`.
-  public func figureName(gauge: String) -> String {
+  package func figureName(gauge: String) -> String {
     "gauges.\(FigureRange.hyphenated(gauge)).\(rawValue)"
   }
 }
@@ -56,7 +56,7 @@ extension CaseReport {
   /// - `gauges.<name>.<statistic>`: see ``GaugeStatistic``.
   /// - `modes.<mode>.share`: the share of the time that correct nodes spent in any mode.
   /// - `modes.<mode>.first`: the time at which the first correct node entered the mode.
-  public func rangeOverSeeds(_ name: String) -> (unit: MetricUnit, values: ClosedRange<UInt64>)? {
+  package func rangeOverSeeds(_ name: String) -> (unit: MetricUnit, values: ClosedRange<UInt64>)? {
     let range = measured.ranges.first { $0.name == name }
     let unit: MetricUnit
     var isZeroIfAbsent = false

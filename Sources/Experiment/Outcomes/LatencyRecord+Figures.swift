@@ -1,24 +1,24 @@
-public import Determinism
+package import NocturneDeterminism
 
 extension LatencyRecord {
   /// A percentile is reported only if this many samples are above it. With fewer, it is noise.
-  public static let samplesNeeded: UInt64 = 10
+  package static let samplesNeeded: UInt64 = 10
 
   /// The percentiles that reports show, with their JSON keys and column titles.
-  public static let percentiles: [(name: String, title: String, percentile: Percentile)] = [
+  package static let percentiles: [(name: String, title: String, percentile: Percentile)] = [
     ("p50", "p50", .p50), ("p90", "p90", .p90), ("p95", "p95", .p95), ("p99", "p99", .p99),
     ("p999", "p99.9", .p999), ("p9999", "p99.99", .p9999),
   ]
 
   /// The latencies of all requests. An unfinished request counts with its waiting time so far.
-  public var all: Histogram {
+  package var all: Histogram {
     var all = histogram
     all.merge(unfinished)
     return all
   }
 
   /// The percentile in microseconds; nil if fewer than ``samplesNeeded`` samples are above it.
-  public func percentileIfEnoughSamples(_ percentile: Percentile) -> UInt64? {
+  package func percentileIfEnoughSamples(_ percentile: Percentile) -> UInt64? {
     let all = all
     return all.sampleCountAbove(percentile) >= Self.samplesNeeded ? all.value(at: percentile) : nil
   }
@@ -32,7 +32,7 @@ extension LatencyRecord {
   }
 
   /// The mean, rounded to the nearest microsecond.
-  public var mean: UInt64? {
+  package var mean: UInt64? {
     let all = all
     return all.isEmpty ? nil : MetricValue(.microseconds, all.sum, over: all.count).value
   }

@@ -1,19 +1,19 @@
-public import Determinism
+import NocturneDeterminism
 
 /// A fault that a scenario lists, and whether any run has injected it.
 @Canonical
-public struct ListedFault: Canonical {
+package struct ListedFault: Canonical {
   /// The fault in words, such as `the behaviour 'equivocate'`.
-  public private(set) var name: String
+  package private(set) var name: String
   /// The name under which reports count it, such as `crash`.
-  public let kind: String
+  package let kind: String
   /// Its field in the scenario, such as `crashes.0`.
-  public private(set) var path: String
+  package private(set) var path: String
   private var isInjected: Bool
   /// The number of runs that list it. With `draw:`, not all do.
   private var runs: UInt64 = 1
 
-  public init(_ name: String, kind: String, path: String, isInjected: Bool) {
+  package init(_ name: String, kind: String, path: String, isInjected: Bool) {
     (self.name, self.kind, self.path, self.isInjected) = (name, kind, path, isInjected)
   }
 
@@ -24,7 +24,7 @@ public struct ListedFault: Canonical {
   private static let minDraws: UInt64 = 10
 
   /// Returns nil unless the fault was asked for in all of `total` runs or in many, and never came.
-  public func gap(after total: UInt64) -> Requirement? {
+  package func gap(after total: UInt64) -> Requirement? {
     if isInjected || runs < min(total, Self.minDraws) { return nil }
     let (subject, verb) =
       kind == Self.awaitedFact ? (path, "emitted") : ("faults.\(kind)", "injected")
@@ -46,7 +46,7 @@ public struct ListedFault: Canonical {
   }
 
   /// Joins the faults of different runs; the order does not matter.
-  public static func merge(_ others: [Self], into faults: inout [Self]) {
+  package static func merge(_ others: [Self], into faults: inout [Self]) {
     faults.merge(others, by: \.name) {
       $0.runs &+= $1.runs
       ($0.path, $0.isInjected) = (min($0.path, $1.path), $0.isInjected || $1.isInjected)

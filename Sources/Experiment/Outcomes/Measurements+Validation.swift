@@ -1,10 +1,10 @@
-import Determinism
+import NocturneDeterminism
 
 // Records are decoded from untrusted files. Merging and reporting rely on these checks.
 
 extension Measurements {
   /// Whether all array lengths and histogram precisions are valid.
-  public var isWellFormed: Bool {
+  package var isWellFormed: Bool {
     latencies.allSatisfy { $0.histogram.isMergeable(.five) && $0.unfinished.isMergeable(.five) }
       && details.allSatisfy { $0.histogram.isMergeable(.four) && $0.unfinished.isMergeable(.four) }
       && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
@@ -20,7 +20,7 @@ extension Measurements {
 
 extension CaseTotals {
   /// Whether all array lengths and histogram precisions are valid.
-  public var isWellFormed: Bool {
+  package var isWellFormed: Bool {
     measured.isWellFormed && seedGroupLatencies.allSatisfy { $0.isMergeable(.five) }
   }
 }

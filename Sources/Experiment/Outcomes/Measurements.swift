@@ -1,89 +1,89 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The metrics of one run, or the totals of several runs.
 ///
 /// Merging is commutative and associative, up to the order of named entries.
 @Canonical
-public struct Measurements: Canonical {
+package struct Measurements: Canonical {
   /// The number of node inputs and fault events.
-  public var events: UInt64 = 0
+  package var events: UInt64 = 0
   /// Virtual time in microseconds, summed over the runs.
-  public var virtualUs: UInt64 = 0
+  package var virtualUs: UInt64 = 0
   /// The latencies of each stage that requests pass through.
-  public var latencies: [LatencyRecord] = []
-  public var load = RequestCounts()
+  package var latencies: [LatencyRecord] = []
+  package var load = RequestCounts()
   /// The fault counts by kind. Kinds that were never requested have no entry.
-  public var faults: [FaultStatistics] = []
+  package var faults: [FaultStatistics] = []
   /// The faults that the scenario lists, except for those that come at random.
-  public var listedFaults: [ListedFault] = []
+  package var listedFaults: [ListedFault] = []
   /// The events of a file that their clients should repeat, and that had not even one outcome.
-  public var unreachedEvents: UInt64 = 0
+  package var unreachedEvents: UInt64 = 0
   /// The nodes whose facts were not checked, only because they have a faulty store.
-  public var ignoredNodes: [String] = []
+  package var ignoredNodes: [String] = []
   /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
-  public var spinPlaces: [String] = []
+  package var spinPlaces: [String] = []
   /// Nil unless a property demands progress, and a run was not at rest after its duration.
-  public var progress: ProgressBound?
+  package var progress: ProgressBound?
   /// A description of the loop in zero time that has ended a run.
-  public var standstill: String?
-  public var messages = MessageStatistics()
-  public var crypto = SignatureCounts()
+  package var standstill: String?
+  package var messages = MessageStatistics()
+  package var crypto = SignatureCounts()
   /// The longest queue of waiting inputs that any node had.
-  public var longestQueue: UInt64 = 0
-  public var memory = MemoryUsage()
+  package var longestQueue: UInt64 = 0
+  package var memory = MemoryUsage()
   /// Load, latency, queues and faults over virtual time.
-  public var series = TimeSeries()
+  package var series = TimeSeries()
 
   /// The measurement window, and the requests that completed in it.
-  public var throughput = Throughput()
+  package var throughput = Throughput()
   /// The time when the load had ended and no request was pending, or else the end of the run. For
   /// several runs, the maximum.
-  public var idleFrom = Ticks.zero
+  package var idleFrom = Ticks.zero
   /// Microseconds from the first request to the last answer, or to the end of the run if a request
   /// is unanswered.
-  public var activeUs: UInt64 = 0
+  package var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
-  public var completingStage: UInt64 = 0
+  package var completingStage: UInt64 = 0
   /// Additional latencies: that of consensus, then those of each region and each client group.
-  public var details: [LatencyRecord] = []
+  package var details: [LatencyRecord] = []
   /// The name of the latency from proposal to decision, if the system reports it.
-  public var decisionStage: String?
+  package var decisionStage: String?
   /// Microseconds that the completed requests of ``clientLatency`` spent in each phase.
-  public var phases: [NamedCount] = []
+  package var phases: [NamedCount] = []
   /// The number of decided consensus instances, counted at the proposer. Includes the warm-up.
-  public var decisions: UInt64 = 0
+  package var decisions: UInt64 = 0
   /// Refused requests, by reason.
-  public var refusals: [NamedCount] = []
+  package var refusals: [NamedCount] = []
   /// The system's own counters, such as the number of slots that each node voted for.
-  public var counters: [NamedCount] = []
+  package var counters: [NamedCount] = []
   /// The microseconds for which each resource was saturated, at the busiest node of each run.
-  public var busy: [NamedCount] = []
+  package var busy: [NamedCount] = []
   /// The names of the resources in ``busy`` that belong to clients, sorted.
-  public var clientResources: [String] = []
+  package var clientResources: [String] = []
 
   /// The planned faults that all runs share; nil without runs.
-  public var windows: [FaultWindow]?
+  package var windows: [FaultWindow]?
   /// The figures that every seed must meet by itself. Merging sorts them by name.
-  public var ranges: [FigureRange] = []
+  package var ranges: [FigureRange] = []
   /// The modes over time, in the lowest seed that reported any.
-  public var modes: ModeHistory?
+  package var modes: ModeHistory?
   /// The counters and gauges over time, in the lowest seed that reported any.
-  public var history: MetricHistory?
+  package var history: MetricHistory?
 
-  public init() {}
+  package init() {}
 
   /// Completed requests per thousand seconds of the measurement window.
-  public var perSecondMilli: UInt64 {
+  package var perSecondMilli: UInt64 {
     Self.ratePerThousandSeconds(throughput.completed, in: throughput.time.microseconds)
   }
 
   /// Returns the rate per second, multiplied by 1,000; 0 if no time has passed.
-  public static func ratePerThousandSeconds(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
+  package static func ratePerThousandSeconds(_ count: UInt64, in microseconds: UInt64) -> UInt64 {
     microseconds == 0 ? 0 : UInt64(clamping: UInt128(count) * 1_000_000_000 / UInt128(microseconds))
   }
 
   /// Adds the measurements of other runs.
-  public mutating func merge(_ other: Self) {
+  package mutating func merge(_ other: Self) {
     events &+= other.events
     virtualUs &+= other.virtualUs
     // A run without completed requests reports the last stage as a placeholder; take the minimum.
@@ -143,20 +143,20 @@ public struct Measurements: Canonical {
   }
 
   /// The end-to-end latency that clients see: that of the stage which completes a request.
-  public var clientLatency: LatencyRecord? {
+  package var clientLatency: LatencyRecord? {
     latencies.dropFirst(Int(clamping: completingStage)).first
   }
 }
 
 /// A named counter, of one node or of the whole cluster.
 @Canonical
-public struct NamedCount: Canonical {
-  public var name: String
+package struct NamedCount: Canonical {
+  package var name: String
   /// The node's name; empty for the whole cluster.
-  public var node: String
-  public var value: UInt64
+  package var node: String
+  package var value: UInt64
 
-  public init(_ name: String, _ value: UInt64, at node: String = "") {
+  package init(_ name: String, _ value: UInt64, at node: String = "") {
     (self.name, self.node, self.value) = (name, node, value)
   }
 
@@ -177,18 +177,18 @@ public struct NamedCount: Canonical {
 
 /// A result that forwards to its ``Measurements``: `record.events` is `record.measured.events`.
 @dynamicMemberLookup
-public protocol HasMeasurements: Sendable {
+package protocol HasMeasurements: Sendable {
   var measured: Measurements { get set }
 }
 
 extension HasMeasurements {
-  public subscript<Value>(dynamicMember path: WritableKeyPath<Measurements, Value>) -> Value {
+  package subscript<Value>(dynamicMember path: WritableKeyPath<Measurements, Value>) -> Value {
     get { measured[keyPath: path] }
     set { measured[keyPath: path] = newValue }
   }
 
   /// Completed requests per thousand seconds of the measurement window.
-  public var perSecondMilli: UInt64 { measured.perSecondMilli }
+  package var perSecondMilli: UInt64 { measured.perSecondMilli }
 }
 
 extension Array {

@@ -1,16 +1,16 @@
-import Cryptography
-public import Determinism
-public import Machine
+import NocturneCryptography
+import NocturneDeterminism
+package import NocturneMachine
 
 /// A short name for a digest in a trace, such as `batch A`.
 @Canonical
-public struct NamedDigest: Canonical {
-  public var hex: String
+package struct NamedDigest: Canonical {
+  package var hex: String
   /// The label of the message's field, such as `batch`.
-  public var noun: String
+  package var noun: String
   /// A letter per distinct digest of a sequence number: `A`, then `B` for a conflicting digest.
   /// Sequence numbers above 1 are appended, as in `A2`.
-  public var symbol: String
+  package var symbol: String
 }
 
 /// A message that describes its own values in traces, where reflection does not find them.
@@ -23,16 +23,16 @@ public protocol TraceDescribable {
 ///
 /// It prints the labelled numbers and flags of a message's enum case. If the message holds exactly
 /// one digest outside its arrays, that digest gets a name. A `UInt64` named `digest` counts too.
-public struct MessageFieldFormatter: Sendable {
+package struct MessageFieldFormatter: Sendable {
   private var namesBySlot = OrderedMap<UInt64, [NamedDigest]>()
   /// The message types that have no values to print. They are skipped, because reflection is slow.
   private var labelsWithoutValues: [UInt8] = []
 
-  public init() {}
+  package init() {}
 
   /// Returns the message's values as text, such as ` value 1` or ` batch A`, and its named digest.
   @_semantics("optimize.sil.specialize.generic.never")
-  public mutating func describe(_ message: some Labelled) -> (text: String, digest: NamedDigest?) {
+  package mutating func describe(_ message: some Labelled) -> (text: String, digest: NamedDigest?) {
     if labelsWithoutValues.contains(message.label) { return ("", nil) }
     if let text = (message as? any TraceDescribable)?.traceDescription { return (" " + text, nil) }
     // Skip `view` and `slot`, which every trace line already shows.

@@ -1,8 +1,8 @@
-public import Determinism
+import NocturneDeterminism
 
 /// An expected value or bound for a metric, such as `at most 200 ms`.
 @Canonical
-public enum MetricBound: Hashable, Canonical {
+package enum MetricBound: Hashable, Canonical {
   case equal(UInt64, tolerance: UInt64)
   case atLeast(UInt64)
   case atMost(UInt64)
@@ -10,7 +10,7 @@ public enum MetricBound: Hashable, Canonical {
   case below(UInt64)
 
   /// The number that reports show as expected.
-  public var expected: UInt64 {
+  package var expected: UInt64 {
     switch self {
     case .equal(let value, _), .atLeast(let value), .atMost(let value), .above(let value),
       .below(let value):
@@ -19,10 +19,10 @@ public enum MetricBound: Hashable, Canonical {
   }
 
   /// The allowed deviation from ``expected``; 0 for inequalities.
-  public var tolerance: UInt64 { if case .equal(_, let tolerance) = self { tolerance } else { 0 } }
+  package var tolerance: UInt64 { if case .equal(_, let tolerance) = self { tolerance } else { 0 } }
 
   /// The name of the relation in JSON and CSV.
-  public var relationName: String {
+  package var relationName: String {
     switch self {
     case .equal: "equal"
     case .atLeast: "at-least"
@@ -32,7 +32,7 @@ public enum MetricBound: Hashable, Canonical {
     }
   }
 
-  public func isMet(by value: UInt64) -> Bool { isMet(by: UInt128(value), over: 1) }
+  package func isMet(by value: UInt64) -> Bool { isMet(by: UInt128(value), over: 1) }
 
   /// Compares a fraction with the limit exactly, without rounding.
   func isMet(by numerator: UInt128, over denominator: UInt64) -> Bool {

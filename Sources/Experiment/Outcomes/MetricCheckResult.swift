@@ -1,28 +1,28 @@
-public import Determinism
+import NocturneDeterminism
 
 /// A measured metric, compared with the scenario's expectation.
 @Canonical
-public struct MetricCheckResult: Canonical {
+package struct MetricCheckResult: Canonical {
   /// The name of the metric, such as `visible.p50`.
-  public var name: String
+  package var name: String
   /// The raw value of a ``MetricUnit``.
-  public var unit: String
+  package var unit: String
   /// The value, rounded to an integer; nil if it was not measured.
-  public var value: UInt64?
-  public var limit: MetricBound
-  public var isMet: Bool
+  package var value: UInt64?
+  package var limit: MetricBound
+  package var isMet: Bool
   /// Whether unfinished requests make the value a lower bound.
-  public var isLowerBound = false
+  package var isLowerBound = false
   /// Whether the expectation cannot be evaluated, because requests are unfinished, samples are too
   /// few, or a resource limit stopped the run.
-  public var isUndecided = false
+  package var isUndecided = false
   /// Whether the metric is a percentile with too few samples. It is then only known to be between
   /// the minimum and the maximum.
-  public var hasFewSamples = false
+  package var hasFewSamples = false
   /// For a count that some seed misses: the lowest such seed. ``value`` is then that seed's.
-  public var seed: UInt64?
+  package var seed: UInt64?
 
-  public init(name: String, unit: String, value: UInt64?, limit: MetricBound, isMet: Bool) {
+  package init(name: String, unit: String, value: UInt64?, limit: MetricBound, isMet: Bool) {
     self.name = name
     self.unit = unit
     self.value = value
@@ -31,7 +31,7 @@ public struct MetricCheckResult: Canonical {
   }
 
   /// Evaluates an expectation on `report`. `unit` is used only if the report lacks the metric.
-  public init(name: String, unit: String, limit: MetricBound, in report: CaseReport) {
+  package init(name: String, unit: String, limit: MetricBound, in report: CaseReport) {
     let figure = report.metricValue(name, against: limit)
     self.init(
       name: name, unit: figure?.unit.rawValue ?? unit, value: figure?.value, limit: limit,

@@ -1,52 +1,52 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The counters and gauges of the correct nodes in one run, over time.
 @Canonical
-public struct MetricHistory: Canonical {
+package struct MetricHistory: Canonical {
   /// The seed of the run. Of several runs, the history of the lowest seed is kept.
-  public var seed: UInt64
+  package var seed: UInt64
   /// The end of the run.
-  public var until: Ticks
+  package var until: Ticks
   /// The sum of each counter over the nodes.
-  public var counters: [Curve]
+  package var counters: [Curve]
   /// The mean of each gauge over the nodes that have reported it.
-  public var gauges: [Curve]
+  package var gauges: [Curve]
 
-  public init(seed: UInt64, until: Ticks, counters: [Curve], gauges: [Curve]) {
+  package init(seed: UInt64, until: Ticks, counters: [Curve], gauges: [Curve]) {
     (self.seed, self.until, self.counters, self.gauges) = (seed, until, counters, gauges)
   }
 
   /// The lowest and the highest value in a window. Samples alone could hide an oscillation.
   @Canonical
-  public struct Extremes: Canonical, Equatable {
-    public var lowest: UInt64
-    public var highest: UInt64
+  package struct Extremes: Canonical, Equatable {
+    package var lowest: UInt64
+    package var highest: UInt64
 
     /// Creates the extremes of one value.
-    public init(_ value: UInt64) { (lowest, highest) = (value, value) }
+    package init(_ value: UInt64) { (lowest, highest) = (value, value) }
 
     /// Widens the extremes to include `other`.
-    public mutating func include(_ other: Self) {
+    package mutating func include(_ other: Self) {
       (lowest, highest) = (min(lowest, other.lowest), max(highest, other.highest))
     }
   }
 
   /// A value in equal windows of virtual time. The windows widen like those of ``TimeSeries``.
   @Canonical
-  public struct Curve: Canonical {
+  package struct Curve: Canonical {
     /// The name of the counter or gauge.
-    public var name: String
+    package var name: String
     /// The width of a window in microseconds.
-    public private(set) var widthUs: UInt64 = 15_625
+    package private(set) var widthUs: UInt64 = 15_625
     /// The windows, from time 0 on. They are nil before the first value.
-    public private(set) var windows: [Extremes?] = []
+    package private(set) var windows: [Extremes?] = []
     /// The latest value, which holds from the last window on.
-    public private(set) var last: UInt64?
+    package private(set) var last: UInt64?
 
-    public init(name: String) { self.name = name }
+    package init(name: String) { self.name = name }
 
     /// Sets the value from `time` on, in microseconds. Times must not decrease.
-    public mutating func record(_ value: UInt64, at time: UInt64) {
+    package mutating func record(_ value: UInt64, at time: UInt64) {
       while time / widthUs >= TimeSeries.maxWindows { doubleWindowWidth() }
       let index = Int(time / widthUs)
       while windows.count <= index { windows.append(last.map(Extremes.init)) }

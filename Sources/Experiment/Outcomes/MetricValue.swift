@@ -1,6 +1,6 @@
 /// The value of a metric, such as a percentile or a count per run.
-public struct MetricValue: Equatable, Sendable {
-  public let unit: MetricUnit
+package struct MetricValue: Equatable, Sendable {
+  package let unit: MetricUnit
   /// The exact value is `numerator / denominator`.
   let numerator: UInt128
   let denominator: UInt64
@@ -14,17 +14,17 @@ public struct MetricValue: Equatable, Sendable {
     self.denominator = denominator
   }
 
-  public init(_ unit: MetricUnit, _ value: UInt64) { self.init(unit, UInt128(value)) }
+  package init(_ unit: MetricUnit, _ value: UInt64) { self.init(unit, UInt128(value)) }
 
   /// The value rounded to the nearest integer. Halves round up.
-  public var value: UInt64 {
+  package var value: UInt64 {
     let divisor = UInt128(denominator)
     let (whole, rest) = numerator.quotientAndRemainder(dividingBy: divisor)
     return UInt64(clamping: rest * 2 >= divisor ? whole + 1 : whole)
   }
 
   /// Whether the exact value meets an expectation, however long unfinished requests take.
-  public func meets(_ limit: MetricBound) -> Bool {
+  package func meets(_ limit: MetricBound) -> Bool {
     limit.isMet(by: numerator, over: denominator) && upperBound.map(limit.isMet) != false
   }
 
@@ -37,7 +37,7 @@ public struct MetricValue: Equatable, Sendable {
 }
 
 /// The unit of a metric.
-public enum MetricUnit: String, CaseIterable, Sendable {
+package enum MetricUnit: String, CaseIterable, Sendable {
   case microseconds = "us"
   case count
   /// A rate per second, multiplied by 1,000.

@@ -1,22 +1,22 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The modes that the nodes of one run reported, over time.
 @Canonical
-public struct ModeHistory: Canonical {
+package struct ModeHistory: Canonical {
   /// The seed of the run. Of several runs, the history of the lowest seed is kept.
-  public var seed: UInt64
+  package var seed: UInt64
   /// The end of the run, and so of each band's last span.
-  public var until: Ticks
+  package var until: Ticks
   /// One band for each node that reported a mode.
-  public var bands: [Band]
+  package var bands: [Band]
 
-  public init(seed: UInt64, until: Ticks, bands: [Band]) {
+  package init(seed: UInt64, until: Ticks, bands: [Band]) {
     (self.seed, self.until, self.bands) = (seed, until, bands)
   }
 
   /// The state of a node during a span.
   @Canonical
-  public enum State: Canonical, Equatable {
+  package enum State: Canonical, Equatable {
     case mode(String)
     /// The node has crashed.
     case down
@@ -26,7 +26,7 @@ public struct ModeHistory: Canonical {
     case mixed
 
     /// The name in reports.
-    public var name: String {
+    package var name: String {
       switch self {
       case .mode(let name): name
       case .down: "down"
@@ -38,24 +38,24 @@ public struct ModeHistory: Canonical {
 
   /// A state that lasts until the next span begins.
   @Canonical
-  public struct Span: Canonical {
-    public var from: Ticks
-    public var state: State
+  package struct Span: Canonical {
+    package var from: Ticks
+    package var state: State
   }
 
   /// The states of one node.
   @Canonical
-  public struct Band: Canonical {
-    public static let maxSpans = 128
+  package struct Band: Canonical {
+    package static let maxSpans = 128
 
-    public var node = ""
-    public var isByzantine = false
-    public private(set) var spans: [Span] = []
+    package var node = ""
+    package var isByzantine = false
+    package private(set) var spans: [Span] = []
 
-    public init() {}
+    package init() {}
 
     /// Begins a span. Beyond ``maxSpans``, the two shortest finished neighbours are merged.
-    public mutating func append(_ state: State, at now: Ticks) {
+    package mutating func append(_ state: State, at now: Ticks) {
       if spans.last?.state == .unreported, spans.last?.from == now { spans.removeLast() }
       if spans.last?.state != state { spans.append(Span(from: now, state: state)) }
       func pairLength(_ index: Int) -> Ticks { spans[index + 2].from - spans[index].from }
@@ -68,7 +68,7 @@ public struct ModeHistory: Canonical {
   }
 
   /// Returns the spans of a band with their ends.
-  public func intervals(of band: Band) -> [(state: State, from: Ticks, until: Ticks)] {
+  package func intervals(of band: Band) -> [(state: State, from: Ticks, until: Ticks)] {
     zip(band.spans, band.spans.dropFirst().map(\.from) + [until]).map { ($0.state, $0.from, $1) }
   }
 }

@@ -1,9 +1,9 @@
-public import TemporalLogic
+public import NocturneTemporalLogic
 
 /// The result of model checking: verdicts, counterexamples and state counts.
 public struct ModelCheckResult: Sendable {
   /// The kind of model that was checked.
-  public enum CheckedModelKind: String, Sendable {
+  package enum CheckedModelKind: String, Sendable {
     /// A cluster of real nodes, with an adversary.
     case cluster
     /// A transition system written in Swift.
@@ -20,18 +20,18 @@ public struct ModelCheckResult: Sendable {
   public var caseName: String?
   /// The settings that differ from the defaults, such as `mutant=skipWAL`.
   public var settings: [String] = []
-  public var engine = CheckedModelKind.compiled
+  package var engine = CheckedModelKind.compiled
   /// The search strategy: `bfs` or `random`.
   public var search: String
   public var workers: Int
   /// The network model: `set`, `bag` or `fifo`; nil if the model has no messages.
   public var network: String?
   public var bounds: [(name: String, value: Int)] = []
-  public var faultScope = FaultScope()
+  package var faultScope = FaultScope()
   /// The names of the Byzantine nodes.
   public var byzantine: [String] = []
   /// The limits that have withheld a step.
-  public private(set) var withheld: [Limit] = []
+  package private(set) var withheld: [Limit] = []
   /// The state-space reductions in use: `sets`, `por` or `symmetry`.
   public var reductions: [String] = []
   /// Whether the search has covered any loss, duplication and order of messages.
@@ -43,9 +43,9 @@ public struct ModelCheckResult: Sendable {
   /// A property that fails if messages are duplicated more often than the bounds allow.
   public var failureWithDuplicates: String?
   /// Set if a search of nodes has reached a limit.
-  public var growth: StateGrowth?
+  package var growth: StateGrowth?
   /// Whether the counterexamples are known to be the shortest possible.
-  public var hasShortestTraces: Bool {
+  package var hasShortestTraces: Bool {
     search == "bfs" && (reductions.isEmpty || limit == nil && reductions != ["sets"])
   }
   /// The scripted run after which the search started: its number of steps, and its items as text.
@@ -57,7 +57,7 @@ public struct ModelCheckResult: Sendable {
   public var limit: String?
   /// Whether an error or an interrupt prevented the search.
   public var isSkipped = false
-  public var counts: StateSpaceCounts
+  package var counts: StateSpaceCounts
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
   public var collisionProbability: String
   public var properties: [CheckedProperty] = []
@@ -66,13 +66,13 @@ public struct ModelCheckResult: Sendable {
   /// The properties that no search can check. Their verdict is inconclusive.
   public var unexplored: [String] = []
   /// The expectations that the search has skipped, and other doubts that belong to no property.
-  public var gaps: [Requirement] = []
+  package var gaps: [Requirement] = []
   /// The coverage of each module against which the steps were checked.
   public var specs: [SpecResult] = []
   /// The expectations on state counts and counterexample lengths, with the actual values.
-  public var figures: [MetricCheckResult] = []
+  package var figures: [MetricCheckResult] = []
 
-  public init(
+  package init(
     model: String, variant: String, search: String, workers: Int, isComplete: Bool,
     limit: String?, counts: StateSpaceCounts, collisionProbability: String
   ) {
@@ -82,21 +82,21 @@ public struct ModelCheckResult: Sendable {
   }
 
   /// A limit that has withheld a step from the search.
-  public struct Limit: Hashable, Sendable {
+  package struct Limit: Hashable, Sendable {
     /// The scenario's field, such as `check.timers`.
-    public let field: String
+    package let field: String
     /// The steps that were withheld, as a clause.
-    public let withheld: String
+    package let withheld: String
     /// The line to add, if the scenario does not state the limit; nil if it does.
-    public let hint: String?
+    package let hint: String?
 
-    public init(field: String, withheld: String, hint: String?) {
+    package init(field: String, withheld: String, hint: String?) {
       (self.field, self.withheld, self.hint) = (field, withheld, hint)
     }
   }
 
   /// Records limits. One that the scenario does not state turns every proof into `inconclusive`.
-  public mutating func addLimits(_ limits: [Limit]) {
+  package mutating func addLimits(_ limits: [Limit]) {
     // Two searches may describe one limit with different subjects.
     for limit in limits where !withheld.contains(limit) { withheld.append(limit) }
     guard withheld.contains(where: { $0.hint != nil }) else { return }
@@ -106,35 +106,35 @@ public struct ModelCheckResult: Sendable {
   }
 
   /// The statistics of a search. States are counted as in TLC.
-  public struct StateSpaceCounts: Hashable, Sendable {
-    public var distinct = 0
+  package struct StateSpaceCounts: Hashable, Sendable {
+    package var distinct = 0
     /// The number of states generated, including duplicates.
-    public var generated = 0
+    package var generated = 0
     /// The depth of the state graph, in states.
-    public var depth = 0
-    public var initial = 0
+    package var depth = 0
+    package var initial = 0
     /// The number of states without a successor.
-    public var deadlocks = 0
-    public var actions: [ActionCoverage] = []
+    package var deadlocks = 0
+    package var actions: [ActionCoverage] = []
     /// The size of the table of visited states, including parent links.
-    public var tableBytes = 0
+    package var tableBytes = 0
     /// The peak size of the queue of unexplored states.
-    public var frontierBytes = 0
+    package var frontierBytes = 0
     /// The peak size of the data spilled to disk.
-    public var spilledBytes = 0
+    package var spilledBytes = 0
 
-    public init() {}
+    package init() {}
   }
 
   /// The coverage statistics of one action.
-  public struct ActionCoverage: Hashable, Sendable {
-    public var name: String
+  package struct ActionCoverage: Hashable, Sendable {
+    package var name: String
     /// The number of transitions with this action.
-    public var taken: Int
+    package var taken: Int
     /// The number of new states that this action found.
-    public var distinct: Int
+    package var distinct: Int
 
-    public init(name: String, taken: Int, distinct: Int) {
+    package init(name: String, taken: Int, distinct: Int) {
       (self.name, self.taken, self.distinct) = (name, taken, distinct)
     }
   }
@@ -158,13 +158,13 @@ public struct ModelCheckResult: Sendable {
     /// False for a formula about constants or figures. Its violation has no run to show.
     public var isAboutRuns = true
     /// A counterexample, or the witness of a reachability property.
-    public var example: ExampleTrace?
+    package var example: ExampleTrace?
 
     package mutating func addPremise(_ text: String) {
       premise = premise.map { "\($0); \(text)" } ?? text
     }
 
-    public init(
+    package init(
       name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
       example: ExampleTrace?
     ) {
@@ -173,13 +173,13 @@ public struct ModelCheckResult: Sendable {
     }
 
     /// Whether the verdict is as expected; nil if there is no expectation.
-    public var isMet: Bool? { expected.map { $0 == verdict } }
+    package var isMet: Bool? { expected.map { $0 == verdict } }
 
     /// Whether the property was neither proved nor refuted.
-    public var isUndecided: Bool { verdict == .inconclusive }
+    package var isUndecided: Bool { verdict == .inconclusive }
 
     /// Whether the verdict contradicts the expectation, or is an unexpected violation.
-    public var isRefuted: Bool { requirement(reason: "").result == .unmet }
+    package var isRefuted: Bool { requirement(reason: "").result == .unmet }
 
     func requirement(reason: String) -> Requirement {
       let expectation =
@@ -190,7 +190,7 @@ public struct ModelCheckResult: Sendable {
 }
 
 extension ModelCheckResult: HasRequirements {
-  public var requirements: [Requirement] {
+  package var requirements: [Requirement] {
     var all = properties.map {
       $0.requirement(reason: unexplored.contains($0.name) ? "\($0.name) was not checked" : cause)
     }
@@ -217,7 +217,7 @@ extension ModelCheckResult: HasRequirements {
   }
 
   /// Compares a count with its expectation, and records the result. Pass nil for an unknown count.
-  public mutating func recordMetricCheck(_ name: String, _ limit: MetricBound, of value: Int?) {
+  package mutating func recordMetricCheck(_ name: String, _ limit: MetricBound, of value: Int?) {
     let value = value.map { UInt64($0) }
     figures.append(
       MetricCheckResult(

@@ -1,20 +1,20 @@
-import Determinism
+import NocturneDeterminism
 
 /// A significance test for two series of paired measurements. All values are in millionths.
 ///
 /// - Source: Efron and Tibshirani, *An Introduction to the Bootstrap* (1993), chapters 13 and 15.
-public struct PairedSignificanceTest: Sendable {
+package struct PairedSignificanceTest: Sendable {
   /// The sum of the first series divided by the sum of the second.
-  public let ratio: UInt64
+  package let ratio: UInt64
   /// The 95 % confidence interval of ``ratio``, by a percentile bootstrap over the pairs.
-  public let interval: ClosedRange<UInt64>
+  package let interval: ClosedRange<UInt64>
   /// The two-sided p-value of a permutation test that swaps within pairs. It is exact up to 14
   /// pairs; beyond that, 16,384 permutations are drawn.
-  public let p: UInt64
+  package let p: UInt64
 
   /// Runs the test. Resampling uses a fixed seed, so the result is deterministic.
   @inline(never)
-  public init(_ pairs: [(UInt64, UInt64)]) {
+  package init(_ pairs: [(UInt64, UInt64)]) {
     func ratio(of pick: (Int) -> Int) -> UInt64 {
       var (numerator, denominator): (UInt128, UInt128) = (0, 0)
       for index in pairs.indices {

@@ -1,11 +1,11 @@
-public import Determinism
+import NocturneDeterminism
 
 /// A figure that a paper states, with the mark that a scenario gives it.
 @Canonical
-public struct PaperFigure: Canonical {
+package struct PaperFigure: Canonical {
   /// The relation between the paper's figure and a run.
   @Canonical
-  public enum Mark: CaseIterable, Canonical {
+  package enum Mark: CaseIterable, Canonical {
     /// The run agrees with the paper, because the scenario's inputs were chosen to give the figure.
     case chosen
     /// The run agrees with the paper, and no input was chosen for that.
@@ -15,21 +15,21 @@ public struct PaperFigure: Canonical {
   }
 
   /// The name of the metric, such as `visible.p50`.
-  public var name: String
+  package var name: String
   /// The raw value of a ``MetricUnit``.
-  public var unit: String
+  package var unit: String
   /// The values that agree with the paper.
-  public var says: MetricBound
+  package var says: MetricBound
   /// The place in the paper, such as `FLATNET 4.1`.
-  public var source: String
+  package var source: String
   /// The mark that the scenario declares. The runs may not confirm it.
   /// The paper's own words, if `says` is derived from them.
-  public var quote: String?
-  public var mark: Mark
+  package var quote: String?
+  package var mark: Mark
   /// The reason for the mark.
-  public var why: String
+  package var why: String
 
-  public init(
+  package init(
     name: String, unit: String, says: MetricBound, source: String, quote: String?, mark: Mark,
     why: String
   ) {
@@ -58,14 +58,14 @@ public struct PaperFigure: Canonical {
 
 /// A paper's figure, compared with the runs of a case.
 @Canonical
-public struct PaperFigureResult: Canonical {
+package struct PaperFigureResult: Canonical {
   /// The figure as the scenario declares it.
-  public var figure: PaperFigure
+  package var figure: PaperFigure
   /// The measured value, and whether it confirms the mark.
-  public var check: MetricCheckResult
+  package var check: MetricCheckResult
 
   /// The mark; nil unless the runs confirm it.
-  public var confirmedMark: PaperFigure.Mark? { check.isMet ? figure.mark : nil }
+  package var confirmedMark: PaperFigure.Mark? { check.isMet ? figure.mark : nil }
 }
 
 extension MetricBound {

@@ -1,19 +1,19 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The result of a canary: a run with a planted bug, which shows that a seed sweep can detect bugs.
 @Canonical
-public struct PlantedBugReport: Canonical {
-  public var caseName: String
+package struct PlantedBugReport: Canonical {
+  package var caseName: String
   /// The settings that plant the bug, such as `mutant=skipWAL`.
-  public var overrides: String
+  package var overrides: String
   /// The first seed that exposed the bug; nil if no seed did.
-  public var seed: UInt64?
+  package var seed: UInt64?
   /// The property that failed.
-  public var property: String?
+  package var property: String?
   /// The command that replays the run.
-  public var replay: String
+  package var replay: String
 
-  public init(
+  package init(
     caseName: String, overrides: String, seed: UInt64?, property: String?, replay: String
   ) {
     self.caseName = caseName
@@ -23,5 +23,5 @@ public struct PlantedBugReport: Canonical {
     self.replay = replay
   }
 
-  public var isCaught: Bool { seed != nil }
+  package var isCaught: Bool { seed != nil }
 }

@@ -1,39 +1,39 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The time that a run had for its progress, and how much of it the run needed.
 ///
 /// No finite run decides "eventually", so this bound is a part of the verdict.
 @Canonical
-public struct ProgressBound: Canonical {
+package struct ProgressBound: Canonical {
   /// The default of the scenario's field `settle`. Correct protocols have needed up to 7.
-  public static let defaultSettle: UInt64 = 32
+  package static let defaultSettle: UInt64 = 32
 
-  public var settle: UInt64
-  public var duration: Ticks
+  package var settle: UInt64
+  package var duration: Ticks
   /// The duration, or the end of the last fault if that is later.
-  public var base: Ticks
+  package var base: Ticks
   /// The time by which all had come that was awaited at ``duration``; zero if nothing was.
-  public var needed = Ticks.zero
+  package var needed = Ticks.zero
   /// Whether every property about progress has passed.
-  public var isMet = true
+  package var isMet = true
   /// The formulas like `G F p` and `F G p` that were checked on the second half. Sorted.
-  public var steadyProperties: [String] = []
+  package var steadyProperties: [String] = []
 
-  public init(settle: UInt64, duration: Ticks, endOfFaults: Ticks) {
+  package init(settle: UInt64, duration: Ticks, endOfFaults: Ticks) {
     (self.settle, self.duration, base) = (settle, duration, max(duration, endOfFaults))
   }
 
   /// The latest end of the run.
-  public var end: Ticks { base * settle }
+  package var end: Ticks { base * settle }
   /// The bound with its origin, such as `32 s (settle 32 × 1 s)`.
-  public var endText: String { "\(durationText(end)) (settle \(settle) × \(durationText(base)))" }
+  package var endText: String { "\(durationText(end)) (settle \(settle) × \(durationText(base)))" }
   /// Such as `from 16 s to 32 s (settle 32 × 1 s)`.
-  public var secondHalfText: String {
+  package var secondHalfText: String {
     "from \(durationText(Ticks(end.microseconds / 2))) to \(endText)"
   }
 
   /// Combines runs in any order. The times are those of the run that came closest to its bound.
-  public static func merging(_ runs: [Self?]) -> Self? {
+  package static func merging(_ runs: [Self?]) -> Self? {
     let runs = runs.compactMap(\.self)
     var closest = runs.min { $0.slack < $1.slack }
     closest?.isMet = runs.allSatisfy(\.isMet)

@@ -1,5 +1,5 @@
-public import Determinism
-public import TemporalLogic
+public import NocturneDeterminism
+public import NocturneTemporalLogic
 
 /// The result for one property over all seeds of a case.
 @Canonical
@@ -11,21 +11,21 @@ public struct PropertySummary: Canonical {
   public var tla: String?
   /// The worst verdict over the seeds.
   public var verdict: Verdict
-  public var expectation: VerdictExpectation
+  package var expectation: VerdictExpectation
   /// The number of seeds that violate the property.
   public var violations: UInt64 = 0
   /// The first seed with the reported verdict, if that is not `holds`.
   public var firstSeed: UInt64?
   /// The detailed result of the first seed with the worst verdict.
-  public var result: MonitorResult
+  package var result: MonitorResult
   /// The violations by signature, in the order of their first seeds. Empty if they have none.
-  public var failures: [DistinctFailure] = []
+  package var failures: [DistinctFailure] = []
   /// The causal history of the violation, if it was computed.
-  public var past: CausalPast?
+  package var past: CausalPast?
   /// The command that replays ``firstSeed``, or else the first seed of the case.
   public var replay: String?
 
-  public init(name: String, tla: String?, expectation: VerdictExpectation, result: MonitorResult) {
+  package init(name: String, tla: String?, expectation: VerdictExpectation, result: MonitorResult) {
     self.name = name
     self.tla = tla
     verdict = result.verdict
@@ -37,17 +37,17 @@ public struct PropertySummary: Canonical {
   package var hasFailed: Bool { verdict == .violated || verdict == .presumablyViolated }
 
   /// Whether the verdict is what the scenario expects.
-  public var isExpected: Bool { expectation.isMet(by: result) }
+  package var isExpected: Bool { expectation.isMet(by: result) }
 }
 
 /// The violations of a property that have the same `Violation.signature`.
 @Canonical
-public struct DistinctFailure: Canonical {
+package struct DistinctFailure: Canonical {
   /// The violation in ``firstSeed``.
-  public var violation: Violation
-  public var firstSeed: UInt64
+  package var violation: Violation
+  package var firstSeed: UInt64
   /// The number of seeds.
-  public var count: UInt64 = 1
+  package var count: UInt64 = 1
   /// The command that replays ``firstSeed``.
-  public var replay = ""
+  package var replay = ""
 }

@@ -1,9 +1,9 @@
-public import Determinism
-public import TemporalLogic
+import NocturneDeterminism
+package import NocturneTemporalLogic
 
 /// The result of a command, or of one thing that it was asked for. The highest value is the worst.
 @Canonical
-public enum OverallResult: Comparable, Canonical {
+package enum OverallResult: Comparable, Canonical {
   case met
   /// It was not checked, or the check did not decide it.
   case inconclusive
@@ -13,26 +13,26 @@ public enum OverallResult: Comparable, Canonical {
 
 /// Something that a command was asked for, such as a property, a figure or a fault, and its result.
 @Canonical
-public struct Requirement: Canonical {
-  public var subject: String
-  public var result: OverallResult
+package struct Requirement: Canonical {
+  package var subject: String
+  package var result: OverallResult
   /// Why it is unchecked, as a clause without a full stop; otherwise empty.
-  public var reason = ""
+  package var reason = ""
   /// The field of the scenario that asks for it, such as `crashes.0`, if a warning should show it.
-  public var path: String?
+  package var path: String?
 
   /// Creates a requirement that was decided.
-  public init(_ subject: String, isMet: Bool) {
+  package init(_ subject: String, isMet: Bool) {
     (self.subject, result) = (subject, isMet ? .met : .unmet)
   }
 
   /// Creates a requirement that was not checked.
-  public init(_ subject: String, uncheckedBecause reason: String, path: String? = nil) {
+  package init(_ subject: String, uncheckedBecause reason: String, path: String? = nil) {
     (self.subject, result, self.reason, self.path) = (subject, .inconclusive, reason, path)
   }
 
   /// Compares a property's verdict with its expectation. `reason` explains an inconclusive verdict.
-  public init(
+  package init(
     _ subject: String, _ found: MonitorResult, expected: VerdictExpectation, reason: String
   ) {
     switch found.verdict {
@@ -46,18 +46,18 @@ public struct Requirement: Canonical {
 }
 
 /// The report of a command. Its exit code and all its formats follow from its requirements.
-public protocol HasRequirements {
+package protocol HasRequirements {
   /// Everything that was asked for. Those that are met may be left out.
   var requirements: [Requirement] { get }
 }
 
 extension HasRequirements {
   /// The worst result of any requirement.
-  public var outcome: OverallResult { requirements.map(\.result).max() ?? .met }
+  package var outcome: OverallResult { requirements.map(\.result).max() ?? .met }
 
   /// Whether everything that was asked for is met.
-  public var isMet: Bool { outcome == .met }
+  package var isMet: Bool { outcome == .met }
 
   /// The requirements that were not checked, or not decided.
-  public var unchecked: [Requirement] { requirements.filter { $0.result == .inconclusive } }
+  package var unchecked: [Requirement] { requirements.filter { $0.result == .inconclusive } }
 }

@@ -1,47 +1,47 @@
-public import Determinism
-public import TemporalLogic
+package import NocturneDeterminism
+package import NocturneTemporalLogic
 
 /// The result of one run: digests, verdicts and measurements.
 ///
 /// The build, the scenario and the seed determine every field.
-public struct RunRecord: HasMeasurements {
-  public var seed: UInt64
+package struct RunRecord: HasMeasurements {
+  package var seed: UInt64
   /// BLAKE2b-256 over the event records, in lower-case hexadecimal.
-  public var traceDigest = ""
+  package var traceDigest = ""
   /// A 128-bit fingerprint of the events that does not depend on the cryptographic mode.
-  public var shapeDigest = ""
-  public var ending: EndReason = .quiet
+  package var shapeDigest = ""
+  package var ending: EndReason = .quiet
   /// One result per property, in the order in which the system lists them.
-  public var properties: [PropertyRunResult] = []
+  package var properties: [PropertyRunResult] = []
   /// The coverage of each module against which the steps were checked.
-  public var specs: [SpecResult] = []
-  public var measured = Measurements()
+  package var specs: [SpecResult] = []
+  package var measured = Measurements()
   /// The number of facts of each type that correct nodes have emitted, in the system's order.
-  public var factCounts: [UInt64] = []
+  package var factCounts: [UInt64] = []
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [ScenarioFieldValue] = []
+  package var computed: [ScenarioFieldValue] = []
   /// The scenario fields that were drawn at random.
-  public var drawn: [ScenarioFieldValue] = []
+  package var drawn: [ScenarioFieldValue] = []
   /// The running digest after every 4,096 events, used to find where two runs diverge.
-  public var digestCheckpoints: [UInt64] = []
+  package var digestCheckpoints: [UInt64] = []
   /// The events of the whole run, including those after its duration.
-  public var totalEvents: UInt64 = 0
+  package var totalEvents: UInt64 = 0
   /// The nodes that have crashed or paused for good. Only a run shows whom a trigger hits.
-  public var stoppedNodes = NodeSet()
+  package var stoppedNodes = NodeSet()
 
-  public init(seed: UInt64) { self.seed = seed }
+  package init(seed: UInt64) { self.seed = seed }
 
   /// One for each property that has failed.
-  public var symptoms: [Symptom] { properties.compactMap { Symptom(of: $0.name, $0.result) } }
+  package var symptoms: [Symptom] { properties.compactMap { Symptom(of: $0.name, $0.result) } }
 
   /// Returns nil if the property was not checked.
-  public func result(of property: String) -> MonitorResult? {
+  package func result(of property: String) -> MonitorResult? {
     properties.first { $0.name == property }?.result
   }
 
   /// The reason why a run ended.
   @Canonical
-  public enum EndReason: String, CaseIterable, Canonical {
+  package enum EndReason: String, CaseIterable, Canonical {
     /// The event queue was empty.
     case quiet
     /// The scenario's duration was over.
@@ -61,7 +61,7 @@ public struct RunRecord: HasMeasurements {
     case violation
 
     /// The key under `limits:` that stopped the run; nil if it ended normally.
-    public var limit: String? {
+    package var limit: String? {
       switch self {
       case .eventLimit: "events"
       case .memoryLimit: "memory"
@@ -71,18 +71,18 @@ public struct RunRecord: HasMeasurements {
     }
 
     /// Whether the run was cut short. Pending properties are then inconclusive.
-    public var reachedLimit: Bool { limit != nil || self == .nodeFailure || self == .violation }
+    package var reachedLimit: Bool { limit != nil || self == .nodeFailure || self == .violation }
   }
 }
 
 /// The result for one property in one run.
-public struct PropertyRunResult: Equatable, Sendable {
-  public var name: String
+package struct PropertyRunResult: Equatable, Sendable {
+  package var name: String
   /// The equivalent TLA+ operator.
-  public var tla: String?
-  public var result: MonitorResult
+  package var tla: String?
+  package var result: MonitorResult
 
-  public init(name: String, tla: String?, result: MonitorResult) {
+  package init(name: String, tla: String?, result: MonitorResult) {
     self.name = name
     self.tla = tla
     self.result = result
@@ -91,15 +91,15 @@ public struct PropertyRunResult: Equatable, Sendable {
 
 /// The latencies of requests up to one stage of processing.
 @Canonical
-public struct LatencyRecord: Canonical {
+package struct LatencyRecord: Canonical {
   /// The name of the processing stage, such as `visible`.
-  public var stage: String
+  package var stage: String
   /// Microseconds from the time when a request was due until it reached the stage.
-  public var histogram: Histogram
+  package var histogram: Histogram
   /// The waiting times, at the end of the run, of the requests that had not reached the stage.
-  public var unfinished: Histogram
+  package var unfinished: Histogram
 
-  public init(stage: String, histogram: Histogram) {
+  package init(stage: String, histogram: Histogram) {
     self.stage = stage
     self.histogram = histogram
     unfinished = Histogram(digits: histogram.digits)
@@ -108,25 +108,25 @@ public struct LatencyRecord: Canonical {
 
 /// The number of requests by outcome.
 @Canonical
-public struct RequestCounts: Canonical {
+package struct RequestCounts: Canonical {
   /// Requests that the workload scheduled.
-  public var offered: UInt64 = 0
+  package var offered: UInt64 = 0
   /// Requests that a client sent.
-  public var admitted: UInt64 = 0
+  package var admitted: UInt64 = 0
   /// Requests that were answered successfully.
-  public var completed: UInt64 = 0
+  package var completed: UInt64 = 0
   /// Requests that were permanently refused.
-  public var rejected: UInt64 = 0
+  package var rejected: UInt64 = 0
   /// Requests still pending at the end of the run.
-  public var unfinished: UInt64 = 0
+  package var unfinished: UInt64 = 0
   /// Requests never sent because their client was down. Latencies count them as unfinished.
-  public var missed: UInt64 = 0
+  package var missed: UInt64 = 0
   /// Answers that were errors. A request can get several, and complete all the same.
-  public var errors: UInt64 = 0
+  package var errors: UInt64 = 0
 
-  public init() {}
+  package init() {}
 
-  public static func += (left: inout Self, right: Self) {
+  package static func += (left: inout Self, right: Self) {
     left.offered &+= right.offered
     left.admitted &+= right.admitted
     left.completed &+= right.completed
@@ -139,17 +139,17 @@ public struct RequestCounts: Canonical {
 
 /// The counts for one kind of fault.
 @Canonical
-public struct FaultStatistics: Canonical {
+package struct FaultStatistics: Canonical {
   /// The kind of fault, such as `drop`.
-  public var kind: String
+  package var kind: String
   /// The number of times that the fault plan or a random draw requested the fault.
-  public var requested: UInt64
+  package var requested: UInt64
   /// The number of times that the fault was applied.
-  public var injected: UInt64
+  package var injected: UInt64
   /// The number of times that the fault changed a delivery or a node's state.
-  public var effective: UInt64
+  package var effective: UInt64
 
-  public init(kind: String, requested: UInt64, injected: UInt64, effective: UInt64) {
+  package init(kind: String, requested: UInt64, injected: UInt64, effective: UInt64) {
     self.kind = kind
     self.requested = requested
     self.injected = injected
@@ -159,10 +159,10 @@ public struct FaultStatistics: Canonical {
 
 /// The message counts, in total and by type.
 @Canonical
-public struct MessageStatistics: Canonical {
+package struct MessageStatistics: Canonical {
   /// Why a message never arrived.
   @Canonical
-  public enum DropReason: Int, CaseIterable, Canonical {
+  package enum DropReason: Int, CaseIterable, Canonical {
     /// A partition blocked the link.
     case partition
     /// The link lost the message at random.
@@ -181,45 +181,45 @@ public struct MessageStatistics: Canonical {
 
   /// The counts for one message type.
   @Canonical
-  public struct MessageTypeCounts: Canonical {
-    public var label: String
+  package struct MessageTypeCounts: Canonical {
+    package var label: String
     /// The number of messages sent. A broadcast counts once per receiver.
-    public var sent: UInt64 = 0
-    public var delivered: UInt64 = 0
+    package var sent: UInt64 = 0
+    package var delivered: UInt64 = 0
     /// The encoded size of the messages sent.
-    public var bytes: UInt64 = 0
+    package var bytes: UInt64 = 0
 
-    public init(label: String) { self.label = label }
+    package init(label: String) { self.label = label }
   }
 
   /// The number of messages sent. A broadcast counts once per receiver.
-  public var sent: UInt64 = 0
-  public var delivered: UInt64 = 0
+  package var sent: UInt64 = 0
+  package var delivered: UInt64 = 0
   /// The number of dropped messages, indexed by the raw value of ``DropReason``.
-  public var drops = [UInt64](repeating: 0, count: DropReason.allCases.count)
-  public var dropped: UInt64 { drops.reduce(0, &+) }
+  package var drops = [UInt64](repeating: 0, count: DropReason.allCases.count)
+  package var dropped: UInt64 { drops.reduce(0, &+) }
   /// The number of extra copies that the network made.
-  public var duplicated: UInt64 = 0
+  package var duplicated: UInt64 = 0
   /// The encoded size of the messages sent.
-  public var bytes: UInt64 = 0
+  package var bytes: UInt64 = 0
   /// The message types that were sent, in the order in which the system lists them.
-  public var byType: [MessageTypeCounts] = []
+  package var byType: [MessageTypeCounts] = []
 
-  public init() {}
+  package init() {}
 }
 
 /// The counts of signature operations.
 @Canonical
-public struct SignatureCounts: Canonical {
-  public var signs: UInt64 = 0
+package struct SignatureCounts: Canonical {
+  package var signs: UInt64 = 0
   /// The number of verifications that were computed, not answered from a cache.
-  public var verifies: UInt64 = 0
+  package var verifies: UInt64 = 0
   /// Distinct (message, signature, key) triples verified.
-  public var distinct: UInt64 = 0
+  package var distinct: UInt64 = 0
 
-  public init() {}
+  package init() {}
 
-  public static func += (left: inout Self, right: Self) {
+  package static func += (left: inout Self, right: Self) {
     left.signs &+= right.signs
     left.verifies &+= right.verifies
     left.distinct &+= right.distinct

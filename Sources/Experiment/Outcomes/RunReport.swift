@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical
@@ -16,18 +16,18 @@ public struct RunReport: HasRequirements, Canonical {
   public var settings: [String] = []
   public var crypto: String
   /// The seeds that were requested.
-  public var seeds: SeedRange
+  package var seeds: SeedRange
   /// The number of seeds that ran in every case.
-  public var runs: UInt64 { cases.map(\.runs).min() ?? 0 }
+  package var runs: UInt64 { cases.map(\.runs).min() ?? 0 }
   /// The number of runs that a second process repeated, to check determinism.
   public var verified: UInt64 = 0
   /// The number of repeated runs that differed from the original.
   public var mismatches: UInt64 = 0
   public var cases: [CaseReport]
   /// The runs with planted bugs. Only seed sweeps have them.
-  public var canaries: [PlantedBugReport] = []
+  package var canaries: [PlantedBugReport] = []
   /// The curves of `scaling:`. The report of one case of a sweep keeps the whole curves.
-  public var scaling: [ScalingCurve] = []
+  package var scaling: [ScalingCurve] = []
   /// Whether the sweep ended early because enough seeds had failed.
   public var hasFailedFast = false
   /// Whether an interrupt came before all seeds, planted-bug runs and determinism checks finished.
@@ -35,11 +35,11 @@ public struct RunReport: HasRequirements, Canonical {
   /// The planned cases that have no result.
   public var missing: [String] = []
   /// The doubts that belong to no case, such as a child process that ended with an error.
-  public var gaps: [Requirement] = []
+  package var gaps: [Requirement] = []
   /// For a saved failure, the number of seeds that were tried after its own.
   public var furtherSeeds: Int?
 
-  public init(
+  package init(
     scenario: String, reference: String, scenarioDigest: String, variant: String, crypto: String,
     seeds: SeedRange, cases: [CaseReport]
   ) {
@@ -53,7 +53,7 @@ public struct RunReport: HasRequirements, Canonical {
   }
 
   /// Whether all planned work has a result.
-  public var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
+  package var isComplete: Bool { !isInterrupted && !hasFailedFast && missing.isEmpty }
 
   /// Whether a saved failure still shows a bug that the user has marked as known.
   package var showsKnownBug: Bool {
@@ -61,8 +61,8 @@ public struct RunReport: HasRequirements, Canonical {
   }
 
   /// The first run in which the child process of `--node` failed.
-  public var childFailure: RuntimeFailure? { cases.flatMap(\.traps).first { $0.child != nil } }
-  public var requirements: [Requirement] {
+  package var childFailure: RuntimeFailure? { cases.flatMap(\.traps).first { $0.child != nil } }
+  package var requirements: [Requirement] {
     var all = missing.map {
       Requirement("case \($0)", uncheckedBecause: "the result of case \($0) is missing")
     }

@@ -1,17 +1,17 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical
 public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
   public var seed: UInt64
   /// The event that was being handled; nil before the first one.
-  public var event: TraceEntry?
+  package var event: TraceEntry?
   /// The command that replays the run.
   public var replay = ""
   /// Set if the child process of `--node` failed; nil for a trap in Swift code.
   public var child: ChildFailure?
 
-  public init(seed: UInt64, event: TraceEntry?, child: ChildFailure? = nil) {
+  package init(seed: UInt64, event: TraceEntry?, child: ChildFailure? = nil) {
     (self.seed, self.event, self.child) = (seed, event, child)
   }
 
@@ -31,7 +31,7 @@ public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
 public struct ChildFailure: Error, Canonical {
   /// The way in which the child has failed.
   @Canonical
-  public enum Kind: Canonical {
+  package enum Kind: Canonical {
     /// It ended, or closed its standard output.
     case exited
     /// It did not reply in time. That is a limit, so the result is inconclusive.
@@ -44,19 +44,19 @@ public struct ChildFailure: Error, Canonical {
     case nondeterministic
   }
 
-  public var kind: Kind
+  package var kind: Kind
   /// A clause that begins with "your program".
   public var summary: String
   /// The evidence, such as the input, the reply and the end of the child's standard error.
   public var details: [String]
 
   /// The limit that makes `hunt` and `shrink` fast in spite of a hang. Their output must show it.
-  public static let shortWait = "after this hang, the same kind of input gets only half a second"
+  package static let shortWait = "after this hang, the same kind of input gets only half a second"
 
   /// Whether the child has exited or hung. In a node's step, that is a bug of the node.
-  public var isAbort: Bool { kind == .exited || kind == .timedOut }
+  package var isAbort: Bool { kind == .exited || kind == .timedOut }
 
-  public init(_ kind: Kind, _ summary: String, details: [String] = []) {
+  package init(_ kind: Kind, _ summary: String, details: [String] = []) {
     (self.kind, self.summary, self.details) = (kind, summary, details)
   }
 }

@@ -1,49 +1,50 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The values of one figure in the cases that differ only in a swept size, such as `n`.
 @Canonical
-public struct ScalingCurve: Canonical {
+package struct ScalingCurve: Canonical {
   /// The number of points that a verdict needs. A straight line fits any two.
-  public static let minimumPoints = 3
+  package static let minimumPoints = 3
 
   /// The figure in one case.
   @Canonical
-  public struct Point: Canonical {
+  package struct Point: Canonical {
     /// The value of the swept field.
-    public var size: UInt64
+    package var size: UInt64
     /// The figure, rounded down to its unit; nil if it has no value.
     var whole: UInt64?
     /// The thousandths that remain, as in a mean over seeds.
     var thousandths: UInt16
     /// Whether the value is uncertain, because of a limit or unfinished requests.
-    public var isUndecided: Bool
+    package var isUndecided: Bool
     /// The name of the case that gave the point.
-    public var caseName: String
+    package var caseName: String
 
     /// The figure in thousandths of its unit; nil if it has no value.
-    public var milliValue: UInt128? { whole.map { UInt128($0) * 1_000 + UInt128(thousandths) } }
+    package var milliValue: UInt128? { whole.map { UInt128($0) * 1_000 + UInt128(thousandths) } }
   }
 
   /// The result of comparing the fitted exponent with the expected one.
-  public enum Status: String, Sendable {
+  package enum Status: String, Sendable {
     case met, unmet, undecided
     /// Too few cases of the sweep were run.
     case notChecked = "not-checked"
   }
 
   /// The name of the cases without the swept size; empty if the size is their only difference.
-  public var name: String
+  package var name: String
   /// The name of the swept field.
-  public var against: String
+  package var against: String
   /// The figure and its expected growth.
-  public var law: ScalingLaw
+  package var law: ScalingLaw
   /// The points, by ascending size.
-  public var points: [Point]
+  package var points: [Point]
   /// The command that runs the whole sweep.
-  public var replay = ""
+  package var replay = ""
 
   /// Creates a curve with the one point of `report`. If seeds differ, the highest value counts.
-  public init(name: String, against: String, law: ScalingLaw, size: UInt64, in report: CaseReport) {
+  package init(name: String, against: String, law: ScalingLaw, size: UInt64, in report: CaseReport)
+  {
     (self.name, self.against, self.law) = (name, against, law)
     let value = report.metricValue(law.figure, against: .below(.max))
     let milli = value.map { $0.numerator * 1_000 / UInt128($0.denominator) }
@@ -56,10 +57,10 @@ public struct ScalingCurve: Canonical {
   }
 
   /// The fitted exponent in thousandths; nil with too few points, or if a value is missing or 0.
-  public var exponent: Int64? { fit { $0.milliValue ?? 0 } }
+  package var exponent: Int64? { fit { $0.milliValue ?? 0 } }
 
   /// The exponent that the same fit gives for the paper's curve at the same sizes.
-  public var paperExponent: Int64? {
+  package var paperExponent: Int64? {
     law.paper.flatMap { growth in fit { growth.value(at: $0.size) } }
   }
 
@@ -69,7 +70,7 @@ public struct ScalingCurve: Canonical {
   }
 
   /// The verdict on the fit. A missing value, or a value of 0, makes it `unmet`.
-  public var status: Status {
+  package var status: Status {
     if points.count < Self.minimumPoints { return .notChecked }
     if points.contains(where: \.isUndecided) { return .undecided }
     guard let exponent else { return .unmet }
@@ -92,7 +93,7 @@ extension RunReport {
   /// - Parameters:
   ///   - curves: The curves with the points.
   ///   - measured: The cases whose new points replace known ones. Other known points stay.
-  public mutating func addScalingPoints(of curves: [ScalingCurve], measured: [String] = []) {
+  package mutating func addScalingPoints(of curves: [ScalingCurve], measured: [String] = []) {
     for curve in curves {
       let index = scaling.firstIndex {
         $0.name == curve.name && $0.against == curve.against && $0.law == curve.law

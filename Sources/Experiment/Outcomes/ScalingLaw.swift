@@ -1,31 +1,31 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The growth that a scenario expects of a figure: the exponent e in `figure ≈ c · n^e`.
 @Canonical
-public struct ScalingLaw: Canonical {
+package struct ScalingLaw: Canonical {
   /// The name of the metric, such as `messages.sent`.
-  public var figure: String
+  package var figure: String
   /// The raw value of a ``MetricUnit``.
-  public var unit: String
+  package var unit: String
   /// The lowest exponent that meets the expectation, in thousandths; nil if there is no bound.
-  public var lowest: Int64?
+  package var lowest: Int64?
   /// The highest exponent that meets the expectation, in thousandths; nil if there is no bound.
-  public var highest: Int64?
+  package var highest: Int64?
   /// The growth that a paper states, for comparison.
-  public var paper: Growth?
+  package var paper: Growth?
 
-  public init(figure: String, unit: String, lowest: Int64?, highest: Int64?, paper: Growth?) {
+  package init(figure: String, unit: String, lowest: Int64?, highest: Int64?, paper: Growth?) {
     (self.figure, self.unit, self.paper) = (figure, unit, paper)
     (self.lowest, self.highest) = (lowest, highest)
   }
 
   /// An order of growth.
   @Canonical
-  public enum Growth: CaseIterable, Canonical {
+  package enum Growth: CaseIterable, Canonical {
     case constant, logarithmic, linear, linearithmic, quadratic
 
     /// The name in scenario files and reports.
-    public var text: String {
+    package var text: String {
       switch self {
       case .constant: "1"
       case .logarithmic: "log n"
@@ -36,7 +36,7 @@ public struct ScalingLaw: Canonical {
     }
 
     /// Returns the curve's value at a positive `size`, up to a constant factor.
-    public func value(at size: UInt64) -> UInt128 {
+    package func value(at size: UInt64) -> UInt128 {
       let size = UInt128(size)
       return switch self {
       case .constant: 1

@@ -1,26 +1,26 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The part of a ``RunRecord`` that a seed sweep keeps for each seed.
 @Canonical
-public struct SeedSummary: Canonical {
-  public var seed: UInt64
-  public var traceDigest: String
-  public var shapeDigest: String
-  public var events: UInt64
-  public var virtualUs: UInt64
-  public var ending: RunRecord.EndReason
+package struct SeedSummary: Canonical {
+  package var seed: UInt64
+  package var traceDigest: String
+  package var shapeDigest: String
+  package var events: UInt64
+  package var virtualUs: UInt64
+  package var ending: RunRecord.EndReason
   /// Whether the seed by itself meets the expectations on properties.
-  public var isMet: Bool
+  package var isMet: Bool
   /// The scenario fields that were drawn at random.
-  public var drawn: [ScenarioFieldValue]
+  package var drawn: [ScenarioFieldValue]
 
   /// The defaults that the system derived from other scenario fields.
-  public var computed: [ScenarioFieldValue]
+  package var computed: [ScenarioFieldValue]
 
   /// The run's latency and throughput; nil if it had no requests.
-  public var sample: SeedPerformance?
+  package var sample: SeedPerformance?
 
-  public init(_ record: RunRecord, isMet: Bool) {
+  package init(_ record: RunRecord, isMet: Bool) {
     seed = record.seed
     traceDigest = record.traceDigest
     shapeDigest = record.shapeDigest
@@ -45,18 +45,18 @@ public struct SeedSummary: Canonical {
 ///
 /// Percentiles are in microseconds, and nil if no request completed.
 @Canonical
-public struct SeedPerformance: Canonical {
-  public var seed: UInt64
-  public var p50: UInt64?
-  public var p99: UInt64?
+package struct SeedPerformance: Canonical {
+  package var seed: UInt64
+  package var p50: UInt64?
+  package var p99: UInt64?
   /// Whether so many requests are unfinished that the 99th percentile has no upper bound.
-  public var hasOpenTail = false
+  package var hasOpenTail = false
   /// Completed requests per 1,000 s; nil if the measurement window is empty.
-  public var perSecondMilli: UInt64?
+  package var perSecondMilli: UInt64?
   /// Requests offered for each thousand that completed.
-  public var offeredMilli: UInt64? = 1_000
+  package var offeredMilli: UInt64? = 1_000
 
-  public init(seed: UInt64, p50: UInt64?, p99: UInt64?) {
+  package init(seed: UInt64, p50: UInt64?, p99: UInt64?) {
     (self.seed, self.p50, self.p99) = (seed, p50, p99)
   }
 }

@@ -1,5 +1,5 @@
-public import Determinism
-public import Machine
+public import NocturneDeterminism
+public import NocturneMachine
 
 /// Checks each event of a run against one specification. Both engines use it.
 ///
@@ -23,11 +23,11 @@ public protocol StepMonitor<N> {
 public struct SpecResult: Canonical {
   /// An action of the module, and the number of steps that matched it.
   @Canonical
-  public struct Action: Canonical {
-    public var name: String
-    public var matched: UInt64 = 0
+  package struct Action: Canonical {
+    package var name: String
+    package var matched: UInt64 = 0
 
-    public init(_ name: String) { self.name = name }
+    package init(_ name: String) { self.name = name }
   }
 
   /// The name of the module.
@@ -38,7 +38,7 @@ public struct SpecResult: Canonical {
   public var nodeSteps: UInt64 = 0
   /// The number of steps of the module that were checked. Stutters do not count.
   public var steps: UInt64 = 0
-  public var actions: [Action] = []
+  package var actions: [Action] = []
   /// The invariants that were evaluated after each step.
   public var invariants: [String] = []
   /// The mismatch of the lowest seed.
@@ -50,37 +50,37 @@ public struct SpecResult: Canonical {
   /// The number of distinct states of a model check; nil for simulations.
   public var states: UInt64?
 
-  public init(_ name: String, refusal: String? = nil) {
+  package init(_ name: String, refusal: String? = nil) {
     self.name = name
     refusals = refusal.map { [$0] } ?? []
   }
 
   /// The name of the property that a mismatch violates.
-  public var property: String { Self.propertyPrefix + name }
+  package var property: String { Self.propertyPrefix + name }
   /// The number of steps that matched an action.
-  public var matched: UInt64 { actions.reduce(0) { $0 &+ $1.matched } }
+  package var matched: UInt64 { actions.reduce(0) { $0 &+ $1.matched } }
   /// The actions that no step matched.
-  public var uncoveredActions: [String] { actions.filter { $0.matched == 0 }.map(\.name) }
+  package var uncoveredActions: [String] { actions.filter { $0.matched == 0 }.map(\.name) }
 
   /// The start of the name of every property that step checking decides.
-  public static let propertyPrefix = "Spec:"
+  package static let propertyPrefix = "Spec:"
 
   /// Whether the mapping refused some runs.
-  public var isRefused: Bool { !refusals.isEmpty }
+  package var isRefused: Bool { !refusals.isEmpty }
   /// Whether the first mismatch is an error in the module. That meets no expectation.
-  public var hasError: Bool {
+  package var hasError: Bool {
     firstMismatch.map { $0.nearest == nil && !$0.place.isEmpty } ?? false
   }
 
   /// The actions that steps have matched since an earlier result, each with the module's name.
-  public func actions(since earlier: Self) -> [String] {
+  package func actions(since earlier: Self) -> [String] {
     zip(actions, earlier.actions).compactMap {
       $0.matched > $1.matched ? "\(name)!\($0.name)" : nil
     }
   }
 
   /// Adds up the results of several cases, by module.
-  public static func totals(of cases: [[SpecResult]]) -> [SpecResult] {
+  package static func totals(of cases: [[SpecResult]]) -> [SpecResult] {
     cases.reduce(into: []) { $0.merge($1, by: \.name) { $0.merge($1) } }
   }
 
@@ -120,12 +120,12 @@ public struct SpecMismatch: Canonical {
   /// The place of the conjunct or the error, as lines of text with a caret.
   public var place: [String] = []
   /// The variables and bound names that the conjunct reads, in TLA+ syntax.
-  public var values: [ScenarioFieldValue] = []
+  package var values: [ScenarioFieldValue] = []
   /// The parts of the module's state that the step changed.
   public var changes: [StateChange] = []
 
-  public init(_ reason: String) { self.reason = reason }
+  package init(_ reason: String) { self.reason = reason }
 
   /// The step and the reason, without a full stop.
-  public var explanation: String { "when \(action), \(reason)" }
+  package var explanation: String { "when \(action), \(reason)" }
 }

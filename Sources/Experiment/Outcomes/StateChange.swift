@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A change that a step made to one field of a node's state.
 ///
@@ -16,7 +16,7 @@ public struct StateChange: Canonical {
   /// The new value in full; empty if the step removed the field.
   public var value: [ValuePart] = []
 
-  public init(_ path: String, before: String?, after: String?) {
+  package init(_ path: String, before: String?, after: String?) {
     self.path = path
     self.before = before
     self.after = after
@@ -28,7 +28,7 @@ public struct StateChange: Canonical {
 public struct ValuePart: Canonical {
   /// How a part holds other parts.
   @Canonical
-  public enum Shape: Canonical {
+  package enum Shape: Canonical {
     case scalar, list, set, map, record
   }
 
@@ -36,11 +36,11 @@ public struct ValuePart: Canonical {
   public var depth: UInt8
   /// The field's name, the index, the map's key, or the member of a set.
   public var key: String
-  public var shape: Shape
+  package var shape: Shape
   /// The text of a scalar. For a container, the text before its parts, such as `[` or `Vote(`.
   public var text: String
 
-  public init(depth: UInt8, key: String, shape: Shape, text: String) {
+  package init(depth: UInt8, key: String, shape: Shape, text: String) {
     (self.depth, self.key, self.shape, self.text) = (depth, key, shape, text)
   }
 }

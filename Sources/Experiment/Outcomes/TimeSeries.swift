@@ -1,25 +1,25 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// Metrics in equal windows of virtual time.
 ///
 /// When time passes the last of ``maxWindows``, neighbouring windows merge and the width doubles.
 /// So series of different lengths can be merged, in any order, with the same result.
 @Canonical
-public struct TimeSeries: Canonical {
+package struct TimeSeries: Canonical {
   /// The counts of one window, summed over the runs.
   @Canonical
-  public struct Window: Canonical {
+  package struct Window: Canonical {
     /// Requests that became due.
-    public var offered: UInt64 = 0
+    package var offered: UInt64 = 0
     /// The latencies of the completed requests, in microseconds, with a precision of 1 %.
-    public var latency = Histogram(digits: .two)
+    package var latency = Histogram(digits: .two)
     /// The longest queue of waiting inputs at any node.
-    public var longestQueue: UInt64 = 0
-    public var dropped: UInt64 = 0
+    package var longestQueue: UInt64 = 0
+    package var dropped: UInt64 = 0
     /// Crashes, pauses and partitions that began.
-    public var faults: UInt64 = 0
+    package var faults: UInt64 = 0
 
-    public var completed: UInt64 { latency.count }
+    package var completed: UInt64 { latency.count }
 
     mutating func merge(_ other: Self) {
       offered &+= other.offered
@@ -31,24 +31,24 @@ public struct TimeSeries: Canonical {
   }
 
   /// The metrics of a window, with their JSON keys.
-  public static let columns: [(name: String, value: @Sendable (Window) -> UInt64)] = [
+  package static let columns: [(name: String, value: @Sendable (Window) -> UInt64)] = [
     ("offered", { $0.offered }), ("completed", { $0.completed }),
     ("p50Us", { $0.latency.value(at: .p50) ?? 0 }), ("p99Us", { $0.latency.value(at: .p99) ?? 0 }),
     ("maxUs", { $0.latency.max ?? 0 }), ("longestQueue", { $0.longestQueue }),
     ("dropped", { $0.dropped }), ("faults", { $0.faults }),
   ]
 
-  public static let maxWindows = 128
+  package static let maxWindows = 128
 
   /// The width of a window in microseconds. It starts at 1/64 s, so doubling gives whole seconds.
-  public private(set) var widthUs: UInt64 = 15_625
+  package private(set) var widthUs: UInt64 = 15_625
   /// The windows, from time 0 on.
-  public private(set) var windows: [Window] = []
+  package private(set) var windows: [Window] = []
 
-  public init() {}
+  package init() {}
 
   /// The window that contains `time`, in microseconds. The series grows if necessary.
-  public subscript(at time: UInt64) -> Window {
+  package subscript(at time: UInt64) -> Window {
     mutating get {
       let index = appendWindows(through: time)
       return windows[index]
@@ -61,7 +61,7 @@ public struct TimeSeries: Canonical {
 
   /// Adds empty windows up to `time`, in microseconds, and returns the index of its window.
   @discardableResult
-  public mutating func appendWindows(through time: UInt64) -> Int {
+  package mutating func appendWindows(through time: UInt64) -> Int {
     while time / widthUs >= Self.maxWindows { doubleWindowWidth() }
     let index = Int(time / widthUs)
     while windows.count <= index { windows.append(Window()) }
@@ -69,7 +69,7 @@ public struct TimeSeries: Canonical {
   }
 
   /// Adds the series of other runs.
-  public mutating func merge(_ other: Self) {
+  package mutating func merge(_ other: Self) {
     while widthUs < other.widthUs { doubleWindowWidth() }
     for (index, window) in other.windows.enumerated() {
       self[at: UInt64(index) * other.widthUs].merge(window)
@@ -77,7 +77,7 @@ public struct TimeSeries: Canonical {
   }
 
   /// Keeps `count` windows, at least one, and merges the later ones into the last.
-  public mutating func mergeTrailingWindows(keeping count: Int) {
+  package mutating func mergeTrailingWindows(keeping count: Int) {
     while windows.count > max(count, 1) {
       let last = windows.removeLast()
       windows[windows.count - 1].merge(last)
@@ -85,7 +85,7 @@ public struct TimeSeries: Canonical {
   }
 
   /// Doubles the window width by merging neighbouring windows.
-  public mutating func doubleWindowWidth() {
+  package mutating func doubleWindowWidth() {
     let narrow = self
     (widthUs, windows) = (2 * widthUs, [])
     merge(narrow)

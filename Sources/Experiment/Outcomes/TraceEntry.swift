@@ -1,82 +1,82 @@
-public import Determinism
-import Machine
+package import NocturneDeterminism
+import NocturneMachine
 
 /// One event of a run, as shown in reports and trace files.
 @Canonical
-public struct TraceEntry: Canonical {
+package struct TraceEntry: Canonical {
   /// The event's number, counted from 1.
-  public var step: UInt64
+  package var step: UInt64
   /// Virtual time in microseconds.
-  public var microseconds: UInt64
+  package var microseconds: UInt64
   /// The kind of event, such as `deliver`, `timer`, `stored`, `client`, `start` or `crash`.
-  public var action: String
+  package var action: String
   /// The node that handled the event.
-  public var node: String
+  package var node: String
   /// The sender, if the event is a delivery.
-  public var from: String?
+  package var from: String?
   /// The message type, the timer or the store.
-  public var label: String
-  public var view: UInt32
-  public var slot: UInt64
+  package var label: String
+  package var view: UInt32
+  package var slot: UInt64
   /// The length of the payload's canonical bytes.
-  public var length: UInt32
+  package var length: UInt32
   /// A fingerprint of the payload's canonical bytes.
-  public var payload: UInt64
+  package var payload: UInt64
   /// The Byzantine behaviours that forged or delayed the message; nil for an honest message.
-  public var forged: String?
+  package var forged: String?
   /// The facts that the step emitted, as text.
-  public var facts: [String] = []
+  package var facts: [String] = []
   /// The changes to the node's state, if they were recorded.
-  public var changes: [StateChange] = []
+  package var changes: [StateChange] = []
   /// The state to which ``changes`` apply, unless an earlier entry of the trace leads to it.
   /// Empty if values were not recorded.
-  public var state: [ValuePart] = []
+  package var state: [ValuePart] = []
   /// The whole message of a delivery, if values were recorded.
-  public var message: [ValuePart] = []
+  package var message: [ValuePart] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
-  public var causes: CausalHistory.DirectCauses?
+  package var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.
-  public var isFromByzantineNode = false
+  package var isFromByzantineNode = false
 
   /// The message's fields as text, each in the form ` label value`.
-  public var values = ""
+  package var values = ""
   /// The digest that the message carries, with its short name such as `batch A`.
-  public var namedDigest: NamedDigest?
+  package var namedDigest: NamedDigest?
   /// The lines that the step wrote with `context.log`.
-  public var log: [String] = []
+  package var log: [String] = []
   /// The actions of TLA+ modules that the step took, such as `VoteOnce!Vote`.
-  public var specActions: [String] = []
+  package var specActions: [String] = []
   /// A choice that the model checker has made in this step, such as `choosing 3`.
-  public var note = ""
+  package var note = ""
   /// Whether a partition was active.
-  public var isPartitioned = false
+  package var isPartitioned = false
   /// Whether a bit of the message flipped in transit. Recorded only together with ``causes``.
-  public var isCorrupted = false
+  package var isCorrupted = false
   /// The messages that the step sent and that never arrived. Recorded only together with
   /// ``causes``.
-  public var dropped: [DroppedMessage] = []
+  package var dropped: [DroppedMessage] = []
 
   /// A message that never arrived.
   @Canonical
-  public struct DroppedMessage: Canonical {
+  package struct DroppedMessage: Canonical {
     /// The message type.
-    public var label: String
-    public var to: String
-    public var reason: MessageStatistics.DropReason
+    package var label: String
+    package var to: String
+    package var reason: MessageStatistics.DropReason
 
-    public init(label: String, to: String, reason: MessageStatistics.DropReason) {
+    package init(label: String, to: String, reason: MessageStatistics.DropReason) {
       (self.label, self.to, self.reason) = (label, to, reason)
     }
   }
 
   /// The end of a fact that a handler has emitted, but that counts only after a blocking write.
-  public static let heldSuffix = ", once a write is durable"
+  package static let heldSuffix = ", once a write is durable"
 
   /// The start of a log line by which Nocturne reports the start or the end of a program.
-  public static let processPrefix = "process: "
+  package static let processPrefix = "process: "
 
   /// A sentence on the files that a restart has found damaged, from the lines that `Volume` logs.
-  public var powerLossText: String? {
+  package var powerLossText: String? {
     let losses = log.drop { $0 != "files: power loss" }.dropFirst().prefix { $0.hasPrefix("lost:") }
     guard let first = losses.first else { return nil }
     let more = losses.count > 1 ? ", and \(losses.count - 1) more" : ""
@@ -84,7 +84,7 @@ public struct TraceEntry: Canonical {
   }
 
   /// Returns a fact as text, with `+` if it starts to hold and `-` if it stops.
-  public static func text(ofFact fact: Any, _ change: FactChange) -> String {
+  package static func text(ofFact fact: Any, _ change: FactChange) -> String {
     var text = "\(fact)"
     // Formulas know a case by its label, which may differ from its name in Swift.
     if let fact = fact as? any Labelled, !text.hasPrefix(fact.labelText + "("),
@@ -96,18 +96,18 @@ public struct TraceEntry: Canonical {
   }
 
   /// Returns the name in the text of a fact.
-  public static func name(ofFact text: String) -> String {
+  package static func name(ofFact text: String) -> String {
     String(text.drop(while: "+-".contains).prefix { !"(,".contains($0) })
   }
 
   /// Takes the step's log lines. Those with ``heldSuffix`` are facts, if the node is correct.
-  public mutating func setLog(_ lines: [String], isCorrect: Bool) {
+  package mutating func setLog(_ lines: [String], isCorrect: Bool) {
     log = lines.filter { !$0.hasSuffix(Self.heldSuffix) }
     if isCorrect { facts += lines.filter { $0.hasSuffix(Self.heldSuffix) } }
   }
 
   /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
-  public var input: String { note.isEmpty ? plainInput : "\(plainInput), \(note)" }
+  package var input: String { note.isEmpty ? plainInput : "\(plainInput), \(note)" }
 
   private var plainInput: String {
     let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
@@ -129,7 +129,7 @@ public struct TraceEntry: Canonical {
     }
   }
 
-  public init(
+  package init(
     step: UInt64, microseconds: UInt64, action: String, node: String, from: String? = nil,
     label: String = "",
     view: UInt32 = 0, slot: UInt64 = 0, length: UInt32 = 0, payload: UInt64 = 0
@@ -149,7 +149,7 @@ public struct TraceEntry: Canonical {
 
 extension [TraceEntry] {
   /// Returns `steps` and the handlers whose facts have waited until one of them, in order.
-  public func addingEmitters(to steps: [UInt64]) -> [UInt64] {
+  package func addingEmitters(to steps: [UInt64]) -> [UInt64] {
     var all = steps
     for release in self where release.action == "stored" && steps.contains(release.step) {
       // A node releases its facts in order, and a crash discards them.

@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Accumulates the results of one property over seeds, in any order.
 @Canonical

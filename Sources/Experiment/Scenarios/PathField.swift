@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A field of a scenario that may hold the path of a file.
 enum PathField: String, CaseIterable {

@@ -1,21 +1,21 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A scenario case whose random fields have been sampled for one seed.
-public struct SampledCase: Sendable {
-  public let scenario: Scenario
+package struct SampledCase: Sendable {
+  package let scenario: Scenario
   /// The sampled values by field path, in the syntax of `--set`.
-  public let drawn: [Named<String>]
+  package let drawn: [Named<String>]
 }
 
 /// An error for a seed whose randomly sampled values make the scenario invalid.
-public struct RandomSamplingError: Error {
-  public let seed: UInt64
-  public let diagnostics: [Diagnostic]
+package struct RandomSamplingError: Error {
+  package let seed: UInt64
+  package let diagnostics: [Diagnostic]
 }
 
 extension ScenarioCase {
   /// Whether any field is drawn at random from the seed.
-  public var hasDraws: Bool { drawPlan?.rules.isEmpty == false }
+  package var hasDraws: Bool { drawPlan?.rules.isEmpty == false }
 
   /// The case without `check:`, and without the fields that do not affect a run. It still draws.
   package var withoutExpectations: ScenarioCase {
@@ -28,7 +28,7 @@ extension ScenarioCase {
   }
 
   /// Applies a seed's random draws and validates the result.
-  public func samplingRandomFields(seed: UInt64) throws(RandomSamplingError) -> SampledCase {
+  package func samplingRandomFields(seed: UInt64) throws(RandomSamplingError) -> SampledCase {
     guard let drawPlan, hasDraws else { return SampledCase(scenario: scenario, drawn: []) }
     let values = drawPlan.sampleOverrides(seed: seed)
     let drawn = values.map { Named($0.key, $0.value.flowText) }

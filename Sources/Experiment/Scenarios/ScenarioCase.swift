@@ -1,5 +1,5 @@
-import Cryptography
-public import Diagnostics
+import NocturneCryptography
+package import NocturneDiagnostics
 
 /// One configuration from a scenario file, after expanding `cases:` and `sweep:`.
 public struct ScenarioCase: Sendable {
@@ -10,7 +10,7 @@ public struct ScenarioCase: Sendable {
   /// The validated scenario, before any random draws.
   public internal(set) var scenario: Scenario
   /// The variations of this case that are known to fail.
-  public internal(set) var canaries: [PlantedBugCase] = []
+  package internal(set) var canaries: [PlantedBugCase] = []
   /// The case's YAML, for source locations.
   let tree: YAMLNode
   /// The rules of `draw:`, if any.
@@ -19,24 +19,24 @@ public struct ScenarioCase: Sendable {
   let texts: [SourceText]
   let systems: Registry<SystemSchema>
   /// The case's place on the curves of `scaling:`; nil without that field.
-  public internal(set) var scalingPosition: ScalingPosition?
+  package internal(set) var scalingPosition: ScalingPosition?
 
   /// The effective value of every field, including defaults, by path.
-  public var settings: [Named<String>] { scenario.settings }
+  package var settings: [Named<String>] { scenario.settings }
 
   /// Returns the source location of a schedule step. Steps are counted from 0.
-  public func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
+  package func location(ofStep step: Int) -> (text: SourceText, range: Range<Int>)? {
     let steps = substitutedTree["schedule"]?.items.filter { $0["then"] == nil }
     return sourceTextAndRange(at: steps?.dropFirst(step).first?.location)
   }
 
   /// Returns the source location of a field or its nearest ancestor; nil if neither is written.
-  public func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
+  package func location(of path: [String]) -> (text: SourceText, range: Range<Int>)? {
     sourceTextAndRange(at: substitutedTree.location(of: path))
   }
 
   /// The delays and costs that the case does not set, with their values.
-  public var defaultTimes: [Named<String>] {
+  package var defaultTimes: [Named<String>] {
     let tree = substitutedTree
     let stores = scenario.stores.filter {
       $0.value.delay != .none && tree["stores"]?[$0.name]?["delay"] == nil

@@ -1,19 +1,19 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A parsed and validated scenario file: its cases and diagnostics.
-public struct ScenarioFile: Sendable {
+package struct ScenarioFile: Sendable {
   /// The maximum file size.
-  public static let maxBytes = YAMLLimits.bytes
+  package static let maxBytes = YAMLLimits.bytes
 
   /// The cases in order; none if there is an error.
-  public let cases: [ScenarioCase]
+  package let cases: [ScenarioCase]
   /// The names of all cases, including those that were not loaded.
-  public let caseNames: [String]
+  package let caseNames: [String]
   /// The errors, warnings and notes, in source order.
-  public let diagnostics: [Diagnostic]
+  package let diagnostics: [Diagnostic]
   /// The normalised YAML with overrides applied, from which the scenario's digest is computed.
   /// Comments, spacing and quoting do not affect it.
-  public let canonicalText: String
+  package let canonicalText: String
 
   /// Parses a scenario file. Malformed input produces diagnostics, never a crash.
   ///
@@ -25,7 +25,7 @@ public struct ScenarioFile: Sendable {
   ///   - validatesDraws: Whether to try the boundary values of `draw:`.
   ///   - systems: The schemas of the registered systems.
   ///   - readFile: Reads a file that the scenario refers to; nil if it cannot be read.
-  public static func load(
+  package static func load(
     _ text: SourceText, overrides: [CommandLineOverride] = [], only name: String? = nil,
     subset: [String] = [], validatesDraws: Bool = true, systems: Registry<SystemSchema>,
     readFile: @escaping (String) -> SourceText? = { _ in nil }
@@ -36,7 +36,7 @@ public struct ScenarioFile: Sendable {
   }
 
   /// Loads only the case names and the first case. Does not validate the other cases.
-  public static func loadNamesAndFirstCase(
+  package static func loadNamesAndFirstCase(
     _ text: SourceText, systems: Registry<SystemSchema>, readFile: @escaping (String) -> SourceText?
   ) -> ScenarioFile {
     var loader = ScenarioLoader(text: text, systems: systems, readFile: readFile)

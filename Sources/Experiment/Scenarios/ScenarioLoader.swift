@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Loads a scenario file: parses the YAML, applies overrides, then expands and validates the cases.
 struct ScenarioLoader {

@@ -1,6 +1,6 @@
-import Faults
-public import Machine
-public import Scenarios
+import NocturneFaults
+public import NocturneMachine
+public import NocturneScenarios
 
 /// The settings of one ``Client``.
 @Canonical

@@ -1,5 +1,5 @@
-public import Machine
-public import Scenarios
+public import NocturneMachine
+public import NocturneScenarios
 
 /// Decides when a client's requests become due.
 @Canonical

@@ -1,4 +1,4 @@
-public import Machine
+public import NocturneMachine
 
 /// Keeps clients from overloading their servers, by a window and a retry budget.
 ///
@@ -14,7 +14,7 @@ public import Machine
 public struct CongestionControl: Canonical {
   /// The record of one request in flight.
   @Canonical
-  public struct Entry: Canonical {
+  package struct Entry: Canonical {
     /// The numbers of its first and its latest transmission.
     fileprivate var first: UInt64
     fileprivate var latest: UInt64
@@ -89,14 +89,14 @@ public struct CongestionControl: Canonical {
   }
 
   /// Records the first transmission of a request.
-  public mutating func didSend(at now: Ticks) -> Entry {
+  package mutating func didSend(at now: Ticks) -> Entry {
     window.didSend(at: now)
     transmissions += 1
     return Entry(first: transmissions, latest: transmissions, answers: answers, sentAt: now)
   }
 
   /// Records that a request is complete.
-  public mutating func didComplete(_ entry: Entry, at now: Ticks) {
+  package mutating func didComplete(_ entry: Entry, at now: Ticks) {
     window.didComplete(
       after: now - entry.sentAt, sawOutage: entry.sawSilence || entry.latest > entry.first)
     (answers, unansweredProbes) = (answers + 1, 0)
@@ -105,7 +105,7 @@ public struct CongestionControl: Canonical {
   }
 
   /// Returns whether to send a request again, now that it has timed out.
-  public mutating func allowsRetry(_ entry: inout Entry) -> Bool {
+  package mutating func allowsRetry(_ entry: inout Entry) -> Bool {
     let (isSilent, wasProbe) = (entry.answers == answers, entry.isProbe)
     (entry.answers, entry.isProbe) = (answers, false)
     if isSilent { entry.sawSilence = true }

@@ -1,4 +1,4 @@
-import Machine
+import NocturneMachine
 
 /// Limits and paces a client's requests in flight, by the time that they spend in queues.
 ///

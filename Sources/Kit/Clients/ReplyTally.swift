@@ -1,4 +1,4 @@
-public import Machine
+public import NocturneMachine
 
 /// The latest reply of each replica to one request.
 ///

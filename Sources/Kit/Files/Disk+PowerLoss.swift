@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 // In each choice, the answer 0 keeps the most.
 extension Disk {

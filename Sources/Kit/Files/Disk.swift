@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The replay of a log: the page cache, the synced files, and the changes between them.
 struct Disk {

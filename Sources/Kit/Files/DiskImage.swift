@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The files that a node has before its first start. They are all synced.
 package struct DiskImage {

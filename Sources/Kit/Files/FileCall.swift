@@ -1,7 +1,7 @@
-public import Determinism
+import NocturneDeterminism
 
 /// A system call on a node's files, with its meaning on Linux. An unnamed `Int` is a descriptor.
-public enum FileCall: Equatable, Sendable {
+package enum FileCall: Equatable, Sendable {
   /// Gives a descriptor.
   case open(String, [OpenFlag])
   case close(Int)
@@ -31,18 +31,18 @@ public enum FileCall: Equatable, Sendable {
   case link(String, as: String)
 
   /// A flag of `open`. With `folder`, the path must lead to a folder.
-  public enum OpenFlag: UInt8, CaseIterable, Canonical {
+  package enum OpenFlag: UInt8, CaseIterable, Canonical {
     case read, write, create, exclusive, truncate, append, sync, folder
   }
 
   /// The place from which a seek counts.
-  public enum Origin: CaseIterable, Sendable { case start, current, end }
+  package enum Origin: CaseIterable, Sendable { case start, current, end }
   /// A kind of lock.
-  public enum Lock: UInt8, CaseIterable, Canonical { case shared, exclusive }
+  package enum Lock: UInt8, CaseIterable, Canonical { case shared, exclusive }
 }
 
 /// The result of a ``FileCall``.
-public enum FileResult: Equatable, Sendable {
+package enum FileResult: Equatable, Sendable {
   case done
   case number(Int)
   case bytes([UInt8])
@@ -51,7 +51,7 @@ public enum FileResult: Equatable, Sendable {
 }
 
 /// The error of a ``FileCall``. Its raw value is the name in POSIX.
-public enum FileFailure: String, Error {
+package enum FileFailure: String, Error {
   case notFound = "ENOENT"
   case exists = "EEXIST"
   case notFolder = "ENOTDIR"

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The bytes of a file. Zeros take no memory, so a large sparse file is cheap.
 @Canonical

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The identity of a file or a folder, whatever its names are.
 @Canonical

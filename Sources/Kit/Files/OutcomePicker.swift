@@ -1,4 +1,4 @@
-import Machine
+import NocturneMachine
 
 /// The choices that make up one outcome. A run can draw any, and a search gets a limited number.
 struct OutcomePicker {

@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 // The calls on paths. If several errors apply, they come in the order of Linux.
 extension Volume {

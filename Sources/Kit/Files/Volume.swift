@@ -1,5 +1,5 @@
-import Determinism
-package import Machine
+import NocturneDeterminism
+package import NocturneMachine
 
 /// A node's files and descriptors, from one start on.
 @Canonical

@@ -1,12 +1,12 @@
-public import Cryptography
-public import Machine
-public import TemporalLogic
+public import NocturneCryptography
+public import NocturneMachine
+public import NocturneTemporalLogic
 
 /// Lets formulas name the cases of an enumeration and their values.
 ///
 /// In a formula, `case decided(value: UInt8)` is `decided(value: v)`.
 @attached(extension, names: named(fields), named(values), named(data))
-public macro Facts() = #externalMacro(module: "DerivingMacros", type: "FactsMacro")
+public macro Facts() = #externalMacro(module: "NocturneDerivingMacros", type: "FactsMacro")
 
 /// An enumeration of facts that formulas can name directly. `@Facts` derives the conformance.
 public protocol Facts: Labelled {

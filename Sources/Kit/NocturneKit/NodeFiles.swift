@@ -1,7 +1,7 @@
-public import Determinism
-public import Files
-public import Machine
-public import Scenarios
+public import NocturneDeterminism
+public import NocturneFiles
+public import NocturneMachine
+public import NocturneScenarios
 
 /// A system whose nodes have files. Its schema must call `addFiles()`.
 public protocol SystemWithFiles: System {
@@ -54,7 +54,7 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   public mutating func endStep(_ context: inout Context<S>) { barrier.endStep(&context) }
 
   @discardableResult
-  public mutating func perform(_ call: FileCall, _ context: inout Context<S>) throws(FileFailure)
+  package mutating func perform(_ call: FileCall, _ context: inout Context<S>) throws(FileFailure)
     -> FileResult
   {
     defer { volume.writeChanges(through: &barrier, &context) }
@@ -62,7 +62,7 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   }
 
   /// Opens a file or a folder, and returns its descriptor.
-  public mutating func open(
+  package mutating func open(
     _ path: String, _ flags: [FileCall.OpenFlag], _ context: inout Context<S>
   ) throws(FileFailure) -> Int {
     guard case .number(let descriptor) = try perform(.open(path, flags), &context) else {

@@ -1,10 +1,10 @@
-import Cryptography
-public import Determinism
-package import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+package import NocturneTemporalLogic
 
 /// What a run keeps of a panic: a text for the reader, and the identity.
 @Canonical
-public struct PanicReport: Canonical, CustomDebugStringConvertible {
+package struct PanicReport: Canonical, CustomDebugStringConvertible {
   /// A saved bug has room for more, but a signature is also a title.
   private static let maxSignatureLength = 1_000
 
@@ -20,7 +20,7 @@ public struct PanicReport: Canonical, CustomDebugStringConvertible {
       start == whole ? whole : start + "… " + Hashing.sha256(Array(whole.utf8)).hex.prefix(16)
   }
 
-  public var debugDescription: String { text.debugDescription }
+  package var debugDescription: String { text.debugDescription }
 
   /// The text with a space for each line break.
   package static func line(_ text: String) -> String {

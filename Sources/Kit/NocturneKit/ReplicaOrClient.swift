@@ -1,6 +1,6 @@
-public import Clients
-public import Faults
-public import Machine
+public import NocturneClients
+public import NocturneFaults
+public import NocturneMachine
 
 /// A node of a system that has replicas and generic clients.
 @Canonical

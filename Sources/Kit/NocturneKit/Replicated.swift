@@ -1,18 +1,18 @@
-@_exported public import Clients
-@_exported public import ClusterModel
-@_exported public import Cryptography
-@_exported public import Determinism
-@_exported public import Diagnostics
-@_exported public import Faults
-@_exported public import Files
-@_exported public import Linearizability
-@_exported public import Machine
-@_exported public import Quorums
-@_exported public import Registration
-@_exported public import Scenarios
-@_exported public import ShippedSpecs
-@_exported public import TLAPlus
-@_exported public import TemporalLogic
+@_exported public import NocturneClients
+@_exported public import NocturneClusterModel
+@_exported public import NocturneCryptography
+@_exported public import NocturneDeterminism
+@_exported public import NocturneDiagnostics
+@_exported public import NocturneFaults
+@_exported public import NocturneFiles
+@_exported public import NocturneLinearizability
+@_exported public import NocturneMachine
+@_exported public import NocturneQuorums
+@_exported public import NocturneRegistration
+@_exported public import NocturneScenarios
+@_exported public import NocturneShippedSpecs
+@_exported public import NocturneTLAPlus
+@_exported public import NocturneTemporalLogic
 
 extension SystemEntry {
   /// Registers a system of `n` replicas, each with a signing key.

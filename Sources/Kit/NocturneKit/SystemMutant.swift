@@ -1,5 +1,5 @@
-public import Determinism
-public import Scenarios
+public import NocturneDeterminism
+public import NocturneScenarios
 
 /// The mutants of a system: deliberate bugs that show that its properties can fail.
 ///

@@ -1,6 +1,6 @@
-public import Determinism
-public import Machine
-import Outcomes
+public import NocturneDeterminism
+public import NocturneMachine
+import NocturneOutcomes
 
 /// Gives a node blocking writes: its later effects wait until such a write is durable.
 ///

@@ -1,6 +1,6 @@
-import Cryptography
-public import Faults
-public import Machine
+import NocturneCryptography
+public import NocturneFaults
+public import NocturneMachine
 
 /// A replica whose Byzantine version, under `check`, reuses the signatures that it overhears.
 ///
@@ -107,7 +107,7 @@ extension CertificateForging {
 
 extension Array {
   /// All subsets with `size` elements. Each keeps the order of the array.
-  public func subsets(ofSize size: Int) -> [[Element]] {
+  package func subsets(ofSize size: Int) -> [[Element]] {
     guard size > 0 else { return [[]] }
     return indices.dropLast(size - 1).flatMap { first in
       Array(self[(first + 1)...]).subsets(ofSize: size - 1).map { [self[first]] + $0 }

@@ -1,6 +1,6 @@
-import ClusterModel
-public import Cryptography
-public import Machine
+import NocturneClusterModel
+public import NocturneCryptography
+public import NocturneMachine
 
 /// A value that nodes sign, such as a vote or a proposal.
 public protocol Signable: Hashable, Canonical {

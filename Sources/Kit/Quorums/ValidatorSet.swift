@@ -1,6 +1,6 @@
-public import Cryptography
-public import Machine
-public import Scenarios
+public import NocturneCryptography
+public import NocturneMachine
+public import NocturneScenarios
 
 /// The replicas that may vote: their public keys, and how many of them make a quorum.
 @Canonical

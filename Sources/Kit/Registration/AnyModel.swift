@@ -1,5 +1,5 @@
-import Determinism
-import ModelChecking
+import NocturneDeterminism
+import NocturneModelChecking
 
 /// A type-erased model, so that the searches are compiled once for all models. The indirection
 /// costs a few nanoseconds per step.

@@ -1,7 +1,7 @@
-import Determinism
-public import Faults
-import Machine
-public import Scenarios
+import NocturneDeterminism
+public import NocturneFaults
+import NocturneMachine
+public import NocturneScenarios
 
 /// A Byzantine behaviour that scenario files can name: its options and its attack.
 public struct BehaviourDefinition<N: Forging>: Sendable {

@@ -1,12 +1,12 @@
-public import ClusterModel
-public import Cryptography
-import Determinism
-public import Faults
-public import Machine
-import Outcomes
-public import Scenarios
-public import Simulation
-public import TemporalLogic
+public import NocturneClusterModel
+public import NocturneCryptography
+import NocturneDeterminism
+public import NocturneFaults
+public import NocturneMachine
+import NocturneOutcomes
+public import NocturneScenarios
+public import NocturneSimulation
+public import NocturneTemporalLogic
 
 /// Describes how to build a system's cluster from a scenario, and which properties it has.
 public struct Blueprint<N: Node>: Sendable {
@@ -101,7 +101,7 @@ public struct Blueprint<N: Node>: Sendable {
   }
 
   /// The Byzantine behaviours that scenarios can give to the nodes.
-  public var behaviours: [SystemSchema.Behaviour] { byzantine?.behaviours ?? [] }
+  package var behaviours: [SystemSchema.Behaviour] { byzantine?.behaviours ?? [] }
 
   /// Returns a copy that maps facts to propositions, so that scenarios can use them in formulas.
   public func withProjection<Projection: FactProjection>(_ projection: Projection.Type) -> Blueprint

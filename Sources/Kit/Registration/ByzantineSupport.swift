@@ -1,10 +1,10 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Scenarios
-import Simulation
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneScenarios
+import NocturneSimulation
 
 /// The support for Byzantine nodes in both engines. It hides that the node type is `Forging`.
 protocol ByzantineSupport<N>: Sendable {

@@ -1,12 +1,12 @@
-package import Scenarios
-import TemporalLogic
-public import Diagnostics
-public import Faults
-public import ModelChecking
-public import Outcomes
+package import NocturneScenarios
+import NocturneTemporalLogic
+package import NocturneDiagnostics
+package import NocturneFaults
+package import NocturneModelChecking
+package import NocturneOutcomes
 
 /// An error that prevents the model checking of a scenario.
-public enum ModelCheckError: Error, Sendable {
+package enum ModelCheckError: Error, Sendable {
   /// A scenario field that the model checker does not support, by its path, such as `check.clock`.
   case unsupported(_ field: String, _ reason: String, hint: String? = nil)
   case engine(ExplorationError)
@@ -17,16 +17,16 @@ public enum ModelCheckError: Error, Sendable {
 }
 
 /// The result of model checking a scenario.
-public struct CheckOutcome: Sendable {
+package struct CheckOutcome: Sendable {
   /// The seed that generates the signing keys. A replay must use it too, because forged messages
   /// may contain other nodes' signatures.
-  public static let seed: UInt64 = 0
+  package static let seed: UInt64 = 0
 
-  public let record: ModelCheckResult
+  package let record: ModelCheckResult
   /// The counterexamples that a simulation can replay.
-  public let scripts: [ScriptedCounterexample]
+  package let scripts: [ScriptedCounterexample]
 
-  public init(record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
+  package init(record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
     (self.record, self.scripts) = (record, scripts)
   }
 
@@ -51,14 +51,14 @@ public struct CheckOutcome: Sendable {
 }
 
 /// A counterexample as a schedule for the simulator.
-public struct ScriptedCounterexample: Sendable {
-  public let property: String
-  public let steps: [Schedule.Step]
+package struct ScriptedCounterexample: Sendable {
+  package let property: String
+  package let steps: [Schedule.Step]
   /// True for a liveness counterexample: the run ends with an obligation unmet. False if the last
   /// step violates the property.
-  public let isLiveness: Bool
+  package let isLiveness: Bool
   /// The index of the first step of the loop that repeats for ever; nil if the run ends.
-  public var loopStart: Int?
+  package var loopStart: Int?
   /// The events of an application, in place of steps. Their times give their order.
   package var events: [ClientEvent] = []
 }

@@ -1,7 +1,7 @@
-import ClusterModel
-import Determinism
-import Faults
-import Scenarios
+import NocturneClusterModel
+import NocturneDeterminism
+import NocturneFaults
+import NocturneScenarios
 
 extension CheckSettings {
   /// The bounds of the `check:` section, in the engine's form.

@@ -1,8 +1,8 @@
-import ClusterModel
-import Determinism
-import Faults
-import Outcomes
-import Scenarios
+import NocturneClusterModel
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
+import NocturneScenarios
 
 extension CheckSettings {
   /// Describes the limits that have withheld a step from a search, one for each field.

@@ -1,7 +1,7 @@
-import Machine
-package import Outcomes
+import NocturneMachine
+package import NocturneOutcomes
 import Synchronization
-package import TemporalLogic
+package import NocturneTemporalLogic
 
 /// Follows the facts of one run, to describe a failure in a system's own terms.
 package protocol FailureNarrator<Fact>: Sendable {

@@ -1,9 +1,9 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Scenarios
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneScenarios
 
 /// Decides which message a Byzantine node sends for a `say` step.
 ///

@@ -1,9 +1,9 @@
-import ClusterModel
-import Determinism
-import ModelChecking
-import Outcomes
-import TLAModel
-import TemporalLogic
+import NocturneClusterModel
+import NocturneDeterminism
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneTLAModel
+import NocturneTemporalLogic
 
 /// Runs the searches for one model, and collects their results in a `ModelCheckResult`.
 struct ModelCheckRunner {

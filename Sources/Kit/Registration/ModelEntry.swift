@@ -1,9 +1,9 @@
-import ClusterModel
-import Diagnostics
-public import ModelChecking
-public import Outcomes
-public import Scenarios
-import TLAPlus
+import NocturneClusterModel
+import NocturneDiagnostics
+public import NocturneModelChecking
+package import NocturneOutcomes
+public import NocturneScenarios
+import NocturneTLAPlus
 
 /// A compiled model or a TLA+ module, registered for `nocturne check`.
 public struct ModelEntry: RegistryEntry {
@@ -11,19 +11,19 @@ public struct ModelEntry: RegistryEntry {
   /// A one-sentence description, without a full stop.
   public let about: String
   /// How messages are delivered: `set`, `bag` or `fifo`; nil if there are none.
-  public let network: String?
+  package let network: String?
   /// The size parameters, such as the number of processes.
-  public let bounds: [ModelBound]
+  package let bounds: [ModelBound]
   /// The first variant is the default.
-  public let variants: [ModelVariant]
+  package let variants: [ModelVariant]
   /// The properties, instantiated for the default bounds.
-  public let properties: [ModelProperty]
+  package let properties: [ModelProperty]
   /// The supported reductions, as `--reduce` names them.
-  public let reductions: [String]
-  public let engine: ModelCheckResult.CheckedModelKind
-  public let run: @Sendable (ModelCheckRequest) throws(ModelCheckError) -> ModelCheckResult
+  package let reductions: [String]
+  package let engine: ModelCheckResult.CheckedModelKind
+  package let run: @Sendable (ModelCheckRequest) throws(ModelCheckError) -> ModelCheckResult
   /// Starts an interactive walk, given a variant's name and ``ModelCheckRequest/bounds``.
-  public let walk:
+  package let walk:
     @Sendable (_ variant: String, _ bounds: [Int?]) throws(ModelCheckError) -> any SteppableModel
 
   /// Registers a model.
@@ -31,7 +31,7 @@ public struct ModelEntry: RegistryEntry {
   /// `make` builds the model from a variant's name and the values of all bounds, in order.
   ///
   /// - Precondition: There is at least one variant.
-  public init<Model: CompiledModel>(
+  package init<Model: CompiledModel>(
     _ name: String, about: String, network: String? = nil, bounds: [ModelBound],
     variants: [ModelVariant], engine: SearchSpecialisation<Model> = .shared,
     make: @escaping @Sendable (_ variant: String, _ bounds: [Int]) -> Model
@@ -57,7 +57,7 @@ public struct ModelEntry: RegistryEntry {
   /// Registers a module of `specs/`. Its configurations give the variants, bounds and properties.
   ///
   /// - Precondition: `specs/` has the module, its wrapper and a configuration.
-  public init(_ name: String, module: String, about: String) {
+  package init(_ name: String, module: String, about: String) {
     let model = ModuleModel(module)
     (self.name, self.about, network, engine) = (name, "\(about) (\(module).tla)", nil, .tla)
     (bounds, variants, properties) = (model.bounds, model.variants, model.properties)
@@ -84,7 +84,7 @@ extension ModelEntry {
     }
 
     /// The default engine, whose search code is compiled once for all models.
-    public static var shared: Self { Self { .makeTypeErased($0) } }
+    package static var shared: Self { Self { .makeTypeErased($0) } }
 
     /// An engine specialised for this model, for benchmarks. It takes half a minute more to
     /// compile, and saves some nanoseconds a step.
@@ -103,31 +103,31 @@ extension ModelCheckError {
 }
 
 /// A size parameter of a model, which `--bounds` can set.
-public struct ModelBound: Hashable, Sendable {
-  public let name: String
+package struct ModelBound: Hashable, Sendable {
+  package let name: String
   /// A short description for `nocturne list`.
-  public let about: String
-  public let range: ClosedRange<Int>
-  public let defaultValue: Int
+  package let about: String
+  package let range: ClosedRange<Int>
+  package let defaultValue: Int
 
-  public init(_ name: String, _ range: ClosedRange<Int>, defaultValue: Int, about: String) {
+  package init(_ name: String, _ range: ClosedRange<Int>, defaultValue: Int, about: String) {
     (self.name, self.range, self.defaultValue, self.about) = (name, range, defaultValue, about)
   }
 }
 
 /// A variant of a model, with the properties that it is expected to violate.
-public struct ModelVariant: Hashable, Sendable {
-  public let name: String
+package struct ModelVariant: Hashable, Sendable {
+  package let name: String
   /// A one-sentence description, without a full stop.
-  public let about: String
+  package let about: String
   /// The variant's other ``properties`` are expected to hold.
-  public let violates: [String]
+  package let violates: [String]
   /// The properties that are checked by default, and have an expected verdict; nil for all.
-  public internal(set) var properties: [String]?
+  package internal(set) var properties: [String]?
   /// The supported reductions, which are also the default; nil for those of the model, on request.
-  public internal(set) var reductions: [String]?
+  package internal(set) var reductions: [String]?
 
-  public init(_ name: String, about: String, violates: [String] = []) {
+  package init(_ name: String, about: String, violates: [String] = []) {
     (self.name, self.about, self.violates) = (name, about, violates)
   }
 }
@@ -141,9 +141,9 @@ public struct ModelCheckRequest: Sendable {
   }
 
   /// The use of the set search for a scenario's safety properties.
-  public enum SetSearchUse: Sendable { case never, ifLarge, always }
+  package enum SetSearchUse: Sendable { case never, ifLarge, always }
 
-  public var usesSets = SetSearchUse.never
+  package var usesSets = SetSearchUse.never
   /// The properties that are expected to fail. A set search may stop at another one first.
   public var expectedViolations: [String] = []
   /// Whether a set search must not try more duplicates than the budget has.
@@ -159,7 +159,7 @@ public struct ModelCheckRequest: Sendable {
   /// The seed, number and length of the walks in a random search.
   public var walks: RandomWalks
   /// The walks of a random search; nil for any other.
-  public var randomWalks: RandomWalks? { search == .random ? walks : nil }
+  package var randomWalks: RandomWalks? { search == .random ? walks : nil }
   /// Whether the search resumes from the checkpoint store in the options.
   public var resumes = false
   /// Whether a safety violation in a scenario answers the request, so that no long search follows.
@@ -168,7 +168,7 @@ public struct ModelCheckRequest: Sendable {
   public var options = SearchOptions()
 
   /// Requests a full search that continues after a violation.
-  public init(variant: String, bounds: [Int?], properties: [String], walks: RandomWalks) {
+  package init(variant: String, bounds: [Int?], properties: [String], walks: RandomWalks) {
     (self.variant, self.bounds, self.properties) = (variant, bounds, properties)
     self.walks = walks
     options.stopsAtViolation = false
@@ -178,6 +178,6 @@ public struct ModelCheckRequest: Sendable {
 
 extension ModelProperty {
   /// Deadlock freedom: every state has a next step. It applies to models whose runs must not end.
-  public static let noDeadlock = ModelProperty(
+  package static let noDeadlock = ModelProperty(
     "NoDeadlock", .always, "true", about: "every state has a next step")
 }

@@ -1,6 +1,6 @@
-import ClusterModel
-public import ModelChecking
-public import TemporalLogic
+import NocturneClusterModel
+public import NocturneModelChecking
+public import NocturneTemporalLogic
 
 /// The model checker's searches, compiled for the type of one model.
 ///

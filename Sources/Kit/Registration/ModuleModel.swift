@@ -1,11 +1,11 @@
-import Determinism
-import Diagnostics
-import ModelChecking
-import Outcomes
-import ShippedSpecs
-import TLAModel
-import TLAPlus
-import TemporalLogic
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneShippedSpecs
+import NocturneTLAModel
+import NocturneTLAPlus
+import NocturneTemporalLogic
 
 /// A module of `specs/` as a model for `nocturne check`.
 ///

@@ -1,6 +1,6 @@
-import Diagnostics
-import Determinism
-public import Outcomes
+import NocturneDiagnostics
+import NocturneDeterminism
+public import NocturneOutcomes
 
 /// Prints a node's state field by field. Bytes are printed in hexadecimal.
 @usableFromInline

@@ -1,6 +1,6 @@
-import Determinism
-import Scenarios
-package import TemporalLogic
+import NocturneDeterminism
+import NocturneScenarios
+package import NocturneTemporalLogic
 
 /// The progress that a property demands, as its parsed formula says.
 package struct ProgressDemand: Equatable, Sendable {

@@ -1,6 +1,6 @@
-import Diagnostics
-import ModelChecking
-import TLAPlus
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneTLAPlus
 
 /// A configuration of `specs/`, with the result that TLC recorded in its `\* expect:` line.
 ///

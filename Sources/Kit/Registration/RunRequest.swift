@@ -1,59 +1,59 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Outcomes
-import Scenarios
-public import Simulation
-package import TemporalLogic
+package import NocturneCryptography
+package import NocturneDeterminism
+package import NocturneFaults
+package import NocturneOutcomes
+import NocturneScenarios
+package import NocturneSimulation
+package import NocturneTemporalLogic
 
 /// The settings for a run of one seed.
-public struct RunRequest: Sendable {
-  public var seed: UInt64
-  public var crypto: CryptoMode
+package struct RunRequest: Sendable {
+  package var seed: UInt64
+  package var crypto: CryptoMode
   /// The numbers of the events to keep as trace entries.
-  public var captured: Range<UInt64>
+  package var captured: Range<UInt64>
   /// The event after which the run stops and reports the nodes' states; nil for the whole run.
-  public var until: UInt64?
+  package var until: UInt64?
   /// Lowers the scenario's limit on the number of events.
-  public var maxEvents = UInt64.max
+  package var maxEvents = UInt64.max
   /// Lowers that limit only until the end of the duration.
-  public var maxEventsInDuration = UInt64.max
+  package var maxEventsInDuration = UInt64.max
   /// The reason to go on after the duration.
-  public var goal = SettlingPlan.Goal.allVerdicts
+  package var goal = SettlingPlan.Goal.allVerdicts
   /// If set, the trace holds only the events with these numbers, each with its state changes. If
   /// nil, it holds all events in `captured`, without state changes.
-  public var keptEvents: [UInt64]?
+  package var keptEvents: [UInt64]?
   /// Whether the kept events also have whole states and messages.
-  public var keepsValues = false
+  package var keepsValues = false
   /// Whether a run without kept events finds `RunOutcome.lastNewFacts` within `captured`.
   package var findsLastNewFacts = false
   /// Whether the causes of all events are recorded.
-  public var isJournalled = false
+  package var isJournalled = false
   /// If set, only this property is checked, and its violation ends the run.
-  public var property: String?
+  package var property: String?
   /// The violations after which the run goes on, so that the other properties get their verdicts.
   package var known: [Symptom] = []
   /// Whether the nodes of `--node` need a process that has made no other run.
   package var needsNewProcess = false
   /// Whether a slow step of a child counts as a hang at once, if such a step has hung before.
-  public var cutsKnownHangsShort = false
+  package var cutsKnownHangsShort = false
   /// Replaces the scenario's schedule.
-  public var schedule: Schedule?
+  package var schedule: Schedule?
   /// If set, a step of the schedule is not enabled while it would break a link's promise.
-  public var linkGuarantees: LinkGuarantee.Lookup?
+  package var linkGuarantees: LinkGuarantee.Lookup?
   /// If set, its result becomes ``RunOutcome/exported``.
-  public var export: RunExport?
+  package var export: RunExport?
   /// The modules against which the steps are checked.
   package var specs: [SpecBinding] = []
 
   /// Called periodically with the virtual time.
-  public var progress: (@Sendable (Ticks) -> Void)?
+  package var progress: (@Sendable (Ticks) -> Void)?
   /// Receives the captured events in batches. The last batch stays in ``RunOutcome/captured``.
-  public var stream: (@Sendable ([TraceEntry]) -> Void)?
+  package var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Receives each captured event before its step runs. The outcome then holds no events.
-  public var onEvent: (@Sendable (TraceEntry) -> Void)?
+  package var onEvent: (@Sendable (TraceEntry) -> Void)?
 
-  public init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
+  package init(seed: UInt64, crypto: CryptoMode, captured: Range<UInt64> = 0..<0) {
     self.seed = seed
     self.crypto = crypto
     self.captured = captured
@@ -71,26 +71,26 @@ public struct RunRequest: Sendable {
 }
 
 /// The result of a run of one seed.
-public struct RunOutcome: Sendable {
-  public var record: RunRecord
+package struct RunOutcome: Sendable {
+  package var record: RunRecord
   /// The events that ``RunRequest/captured`` selects.
-  public var captured: [TraceEntry]
+  package var captured: [TraceEntry]
   /// The nodes' states after the event ``RunRequest/until``.
-  public var states: [(node: String, text: String)] = []
+  package var states: [(node: String, text: String)] = []
   /// The causes of all events, if ``RunRequest/isJournalled`` is set.
-  public var journal: RunJournal?
+  package var journal: RunJournal?
   /// The steps of the scenario's schedule that the run performed.
-  public var performedSteps: [RunJournal.Entry] = []
+  package var performedSteps: [RunJournal.Entry] = []
   /// The names of the stores, indexed by `StoreID`.
-  public var stores: [String] = []
+  package var stores: [String] = []
   /// For each proposition, the last step at which it held for new values.
   package var lastNewFacts = OrderedMap<String, RunPosition>()
   /// The signature of the first panic, abort or hang of a child process, at any node.
-  public var panic: String?
+  package var panic: String?
   /// Whether there were panics, and all were in Byzantine nodes.
-  public var hasOnlyByzantinePanics = false
+  package var hasOnlyByzantinePanics = false
   /// The failure of ``RunRequest/property`` in the system's own terms, such as a ledger's events.
   package var narration: ExampleTrace?
   /// The result of ``RunRequest/export``.
-  public var exported: RunExport.Content?
+  package var exported: RunExport.Content?
 }

@@ -1,14 +1,14 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-import Machine
-import ModelChecking
-import Outcomes
-import Scenarios
-import Simulation
-import TemporalLogic
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneSimulation
+import NocturneTemporalLogic
 
 /// Model checks one scenario: chooses the searches that it needs, and merges their results.
 struct ScenarioChecker<N: Node> {

@@ -1,8 +1,8 @@
-import ClusterModel
-import Faults
-import ModelChecking
-import Outcomes
-import Scenarios
+import NocturneClusterModel
+import NocturneFaults
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneScenarios
 
 extension SearchChoice {
   init(_ request: ModelCheckRequest, _ scenario: Scenario, _ settings: CheckSettings) {

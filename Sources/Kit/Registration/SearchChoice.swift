@@ -1,5 +1,5 @@
-import ClusterModel
-import ModelChecking
+import NocturneClusterModel
+import NocturneModelChecking
 
 /// Chooses the search for safety. All of them give the same verdicts, if they end.
 ///

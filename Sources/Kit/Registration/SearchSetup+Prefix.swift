@@ -1,12 +1,12 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-import Machine
-import Scenarios
-import Simulation
-import TemporalLogic
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
+import NocturneScenarios
+import NocturneSimulation
+import NocturneTemporalLogic
 
 // The steps of `check.prefix`, after which a search starts.
 extension SearchSetup {

@@ -1,11 +1,11 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import Scenarios
-import TemporalLogic
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneScenarios
+import NocturneTemporalLogic
 
 /// The task of one search.
 struct SearchPlan<N: Node> {

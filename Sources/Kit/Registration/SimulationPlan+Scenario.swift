@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Faults
-package import Machine
-package import Scenarios
-package import Simulation
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+package import NocturneMachine
+package import NocturneScenarios
+package import NocturneSimulation
 
 extension SimulationPlan {
   /// Converts a validated scenario to the simulator's plan.

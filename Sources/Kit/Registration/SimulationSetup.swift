@@ -1,11 +1,11 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Scenarios
-import Simulation
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneSimulation
+import NocturneTemporalLogic
 
 /// One seed of a scenario, with its cluster built and ready for the simulator.
 struct SimulationSetup<N: Node> {

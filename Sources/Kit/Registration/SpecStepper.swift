@@ -1,7 +1,7 @@
-import Diagnostics
-import Faults
-import ModelChecking
-import TLAPlus
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneModelChecking
+import NocturneTLAPlus
 
 /// The states of a TLA+ specification, one step at a time.
 final class SpecStepper: SteppableModel {

@@ -1,5 +1,5 @@
-import Determinism
-public import Outcomes
+import NocturneDeterminism
+public import NocturneOutcomes
 
 /// Finds the fields that differ between two states of a node.
 ///

@@ -1,11 +1,11 @@
-import ClusterModel
-public import Diagnostics
-public import Faults
-public import ModelChecking
-import Simulation
+import NocturneClusterModel
+package import NocturneDiagnostics
+package import NocturneFaults
+package import NocturneModelChecking
+import NocturneSimulation
 
 /// Step-by-step access to a model's states, for `check --explore` and `check --graph`.
-public protocol SteppableModel: AnyObject {
+package protocol SteppableModel: AnyObject {
   var initial: [[UInt32]] { get }
 
   /// The first error in evaluating a state or its steps. Steps may be missing after one.
@@ -30,11 +30,11 @@ public protocol SteppableModel: AnyObject {
 }
 
 /// An enabled step and its successor state.
-public struct EnabledModelStep: Hashable, Sendable {
-  public let text: String
+package struct EnabledModelStep: Hashable, Sendable {
+  package let text: String
   /// The successor state.
-  public let row: [UInt32]
-  public let changes: [ModelVariable]
+  package let row: [UInt32]
+  package let changes: [ModelVariable]
 }
 
 final class ModelStepper: SteppableModel {

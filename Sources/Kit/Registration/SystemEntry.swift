@@ -1,10 +1,10 @@
-import Determinism
-package import Faults
-public import Machine
-public import Scenarios
-package import Outcomes
-import TLAPlus
-package import TemporalLogic
+import NocturneDeterminism
+package import NocturneFaults
+public import NocturneMachine
+public import NocturneScenarios
+package import NocturneOutcomes
+import NocturneTLAPlus
+package import NocturneTemporalLogic
 
 /// A registered system: its scenario schema, and its entry points for both engines.
 public struct SystemEntry: Sendable {
@@ -23,7 +23,7 @@ public struct SystemEntry: Sendable {
       CheckOutcome
 
   /// Starts an interactive walk through a scenario's states, with the named properties monitored.
-  public private(set) var walk:
+  package private(set) var walk:
     @Sendable (Scenario, CheckSettings, [String]) throws(ModelCheckError) -> any SteppableModel
   /// Returns the progress that the named property demands.
   package let demand: @Sendable (Scenario, String) -> ProgressDemand
@@ -41,7 +41,7 @@ public struct SystemEntry: Sendable {
   /// the system is no application.
   package private(set) var consensusNames: [String]?
   /// The files that `run` can write at the end; nil if the system offers none.
-  public private(set) var export: RunExport?
+  package private(set) var export: RunExport?
   /// The modules against which `--spec` checks every step.
   public private(set) var specs: [SpecBinding] = []
   /// Whether runs check their steps against ``specs``; see ``checkingSpecs()``.
@@ -161,7 +161,7 @@ public struct SystemEntry: Sendable {
   }
 
   /// Returns a copy that gives `run` an option to write these files.
-  public func withExport(_ export: RunExport) -> SystemEntry {
+  package func withExport(_ export: RunExport) -> SystemEntry {
     var entry = self
     entry.export = export
     return entry
@@ -205,7 +205,7 @@ public struct SystemEntry: Sendable {
   }
 
   /// Model checks a scenario of this entry's own variant within the given bounds.
-  public func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
+  package func explore(_ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest)
     throws(ModelCheckError) -> CheckOutcome
   {
     try search(scenario, check, request, specs)
@@ -255,7 +255,7 @@ extension SystemEntry: RegistryEntry {
 
 extension Registry<SystemEntry> {
   /// The schemas of the systems, for loading scenario files.
-  public var schemas: Registry<SystemSchema> {
+  package var schemas: Registry<SystemSchema> {
     indices.reduce([]) { schemas, index in schemas.adding(names[index], self[index].schema) }
   }
 }

@@ -1,5 +1,5 @@
-package import Determinism
-package import Outcomes
+package import NocturneDeterminism
+package import NocturneOutcomes
 
 /// A value that is not shown by reflection.
 package protocol CustomValueView {

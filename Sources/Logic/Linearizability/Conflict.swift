@@ -1,30 +1,30 @@
 /// A few operations of a history that no order explains, whatever the other operations did.
-public struct Conflict: Equatable, Sendable {
+package struct Conflict: Equatable, Sendable {
   /// One operation of a conflict.
-  public struct Row: Equatable, Sendable {
+  package struct Row: Equatable, Sendable {
     /// The node or process that sent the request.
-    public var client: Int
-    public var operation: String
+    package var client: Int
+    package var operation: String
     /// The result, or `failed`; nil if there is no answer.
-    public var result: String?
+    package var result: String?
     /// The step or line of the request.
-    public var start: UInt64
+    package var start: UInt64
     /// The step or line of the answer.
-    public var end: UInt64?
+    package var end: UInt64?
     /// The indices of both events in the history. Steps cannot order them, as two can be equal.
     var first: Int
     var last: Int?
   }
 
   /// The operations in the order of their starts. They include the writes that the reads saw.
-  public var rows: [Row]
+  package var rows: [Row]
   /// The operation whose result completes the conflict.
-  public var culprit: Row
+  package var culprit: Row
   /// The number of further operations in the conflict, if it could not be reduced to a few.
-  public var omitted: Int
+  package var omitted: Int
 
   /// One sentence without a full stop. `client` is the word for a client, such as `process`.
-  public func headline(client: String) -> String {
+  package func headline(client: String) -> String {
     "\(culprit.operation) by \(client) \(culprit.client) returned \(culprit.result ?? ""), "
       + "which no order of the operations explains"
   }
@@ -32,7 +32,7 @@ public struct Conflict: Equatable, Sendable {
   /// One line for each operation, with a bar from its request to its answer.
   ///
   /// The bars show the order of events, not durations. `unit` is `step` or `line`.
-  public func timeline(client: String, unit: String) -> [String] {
+  package func timeline(client: String, unit: String) -> [String] {
     let ranks = rows.flatMap { [$0.first, $0.last] }.compactMap(\.self).sorted()
     let scale = ranks.count > 12 ? 2 : 3
     func column(_ rank: Int?) -> Int { scale * ranks.count { $0 < rank ?? .max } }

@@ -1,27 +1,27 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// The result of checking a complete history for linearizability.
-public struct HistoryCheck: Sendable {
+package struct HistoryCheck: Sendable {
   /// The default limit on the steps of the search: a few seconds, and under a gigabyte.
-  public static let defaultLimit = 200_000_000
+  package static let defaultLimit = 200_000_000
 
   /// `holds`, `violated` or `inconclusive`; `vacuous` if no operation has a result.
-  public private(set) var verdict = Verdict.inconclusive
+  package private(set) var verdict = Verdict.inconclusive
   /// The reason for `violated`.
-  public private(set) var conflict: Conflict?
+  package private(set) var conflict: Conflict?
   /// The number of requests.
-  public private(set) var operations = 0
+  package private(set) var operations = 0
   /// The work of the search. It is the same on every machine.
-  public private(set) var steps = 0
+  package private(set) var steps = 0
   /// The lines of a file that belong to the nemesis, or to a log's other messages.
-  public internal(set) var skippedLines = 0
+  package internal(set) var skippedLines = 0
   /// The value with which the registers of a file start, unless that is nil.
-  public internal(set) var initial: String?
+  package internal(set) var initial: String?
 
   /// Checks the events, each with its client and its line or step.
   ///
   /// - Precondition: Each request has one `invoke` event, and then at most one other event.
-  public init<Model: SequentialModel>(
+  package init<Model: SequentialModel>(
     _ events: [(event: HistoryEvent<Model.Operation, Model.Result>, client: Int, position: UInt64)],
     model: Model, limit: Int = defaultLimit
   ) {

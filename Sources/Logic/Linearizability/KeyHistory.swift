@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Gives equal values the same number, counted from 0.
 final class Numbering<Value: Canonical> {

@@ -1,5 +1,5 @@
-public import Determinism
-public import TemporalLogic
+package import NocturneDeterminism
+public import NocturneTemporalLogic
 
 extension Property {
   /// The property `Linearizable`: the clients' operations have an order that `model` allows.
@@ -24,7 +24,7 @@ extension Property {
 ///
 /// The first line of a violation's explanation is a sentence, and the others are the timeline.
 /// Copies of a monitor share their state.
-public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
+package struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
   private var history: PartitionedHistory<Model>
   private let event: (Fact) -> HistoryEvent<Model.Operation, Model.Result>?
   private let limit: (base: Int, perOperation: Int)
@@ -33,14 +33,14 @@ public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
 
   /// Creates a monitor. The search for a key may take `limit.base` steps, and `limit.perOperation`
   /// more for each operation and for each 50 pairs that overlap. Beyond that it is inconclusive.
-  public init(
+  package init(
     model: Model, limit: (base: Int, perOperation: Int) = (50_000_000, 10_000),
     event: @escaping (Fact) -> HistoryEvent<Model.Operation, Model.Result>?
   ) {
     (history, self.event, self.limit) = (PartitionedHistory(model), event, limit)
   }
 
-  public mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
+  package mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
     -> Violation?
   {
     guard change != .unlatch, let event = event(fact) else { return nil }
@@ -67,7 +67,7 @@ public struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
     return violation
   }
 
-  public func finalResult(end moment: RunPosition) -> MonitorResult {
+  package func finalResult(end moment: RunPosition) -> MonitorResult {
     if abandoned.isEmpty { return MonitorResult(history.hasResults ? .holds : .vacuous) }
     return MonitorResult(.inconclusive, obligation: "too many operations overlap or have no answer")
   }

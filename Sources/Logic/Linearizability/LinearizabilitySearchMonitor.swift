@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Checks linearizability in a model check, where a monitor is part of each state.
 ///

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A register with read, write, compare-and-set and append. It is empty at the start.
 public struct RegisterModel: SequentialModel, Sendable {
@@ -58,7 +58,7 @@ public struct RegisterModel: SequentialModel, Sendable {
 
   public let initialState: Value
 
-  public init(initialState: Value = .empty) { self.initialState = initialState }
+  package init(initialState: Value = .empty) { self.initialState = initialState }
 
   public func apply(_ operation: Operation, to state: Value) -> (state: Value, result: Result) {
     switch operation {
@@ -98,7 +98,7 @@ public struct KeyValueModel: SequentialModel, Sendable {
     public var key: String
     public var action: RegisterModel.Operation
 
-    public init(key: String, _ action: RegisterModel.Operation) {
+    package init(key: String, _ action: RegisterModel.Operation) {
       (self.key, self.action) = (key, action)
     }
   }
@@ -106,7 +106,9 @@ public struct KeyValueModel: SequentialModel, Sendable {
   private let register: RegisterModel
 
   /// Creates a store in which every key holds `initialState`.
-  public init(initialState: State = .empty) { register = RegisterModel(initialState: initialState) }
+  package init(initialState: State = .empty) {
+    register = RegisterModel(initialState: initialState)
+  }
 
   public var initialState: State { register.initialState }
 

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A depth-first search for a linearization of the calls on one key.
 ///

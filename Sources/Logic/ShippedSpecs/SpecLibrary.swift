@@ -1,4 +1,4 @@
-public import Diagnostics
+public import NocturneDiagnostics
 
 /// The files of `specs/`, which are compiled into the program.
 ///
@@ -7,10 +7,10 @@ public enum SpecLibrary {
   private static let files = embeddedFiles()
 
   /// The paths of all files, sorted.
-  public static var paths: [String] { files.map(\.path) }
+  package static var paths: [String] { files.map(\.path) }
 
   /// The file with this path, or with this name in any folder; nil if there is none.
-  public static func file(_ name: String) -> SourceText? {
+  package static func file(_ name: String) -> SourceText? {
     files.first { $0.path == name || $0.path.hasSuffix("/" + name) }
       .map { SourceText(name: $0.path, text: $0.text) }
   }
@@ -19,7 +19,7 @@ public enum SpecLibrary {
   public static func module(_ name: String) -> SourceText? { file(name + ".tla") }
 
   /// The configurations in the folder of a module such as `Teleport`, sorted by name.
-  public static func configurations(of module: String) -> [SourceText] {
+  package static func configurations(of module: String) -> [SourceText] {
     files.filter {
       $0.path.hasSuffix(".cfg") && $0.path.split(separator: "/").dropLast().last == module[...]
     }.map { SourceText(name: $0.path, text: $0.text) }

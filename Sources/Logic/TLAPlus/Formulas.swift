@@ -1,15 +1,15 @@
 /// A formula about a state or a step, with values for the names that are bound around it.
-public struct SpecPredicate: @unchecked Sendable {
+package struct SpecPredicate: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let node: Node
   let bindings: [(register: Int, value: Value)]
 
   /// Whether it is about a step, and not about one state.
-  public var isAction: Bool { node.level == .action }
+  package var isAction: Bool { node.level == .action }
 }
 
 /// A temporal formula in which every quantifier is expanded.
-public indirect enum TemporalFormula: Sendable {
+package indirect enum TemporalFormula: Sendable {
   case state(SpecPredicate)
   /// The next step satisfies `<<A>>_v`. This is false for every stuttering step.
   case step(SpecPredicate)
@@ -21,27 +21,27 @@ public indirect enum TemporalFormula: Sendable {
 }
 
 /// `WF_v(A)` or `SF_v(A)`.
-public struct FairnessCondition: Sendable {
+package struct FairnessCondition: Sendable {
   /// The source text, with the values of the bound names.
-  public let name: String
-  public let isStrong: Bool
+  package let name: String
+  package let isStrong: Bool
   /// `ENABLED <<A>>_v`.
-  public let enabled: SpecPredicate
+  package let enabled: SpecPredicate
   /// `<<A>>_v`.
-  public let taken: SpecPredicate
+  package let taken: SpecPredicate
 }
 
 /// An `INVARIANT` or a `PROPERTY`, split into its conjuncts by their form, as TLC does.
-public struct SpecProperty: Sendable {
-  public let name: String
+package struct SpecProperty: Sendable {
+  package let name: String
   /// Conjuncts `P`, which the initial states must satisfy.
-  public internal(set) var initial: [SpecPredicate] = []
+  package internal(set) var initial: [SpecPredicate] = []
   /// Conjuncts `[]P`.
-  public internal(set) var invariants: [SpecPredicate] = []
+  package internal(set) var invariants: [SpecPredicate] = []
   /// Conjuncts `[][A]_v`.
-  public internal(set) var steps: [SpecPredicate] = []
+  package internal(set) var steps: [SpecPredicate] = []
   /// All other conjuncts.
-  public internal(set) var temporal: [TemporalFormula] = []
+  package internal(set) var temporal: [TemporalFormula] = []
 }
 
 extension Evaluator {

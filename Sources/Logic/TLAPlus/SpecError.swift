@@ -1,10 +1,10 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The errors in a module or a configuration.
-public struct SpecError: Error, Sendable {
-  public var diagnostics: [Diagnostic]
+package struct SpecError: Error, Sendable {
+  package var diagnostics: [Diagnostic]
 
-  public init(_ diagnostics: [Diagnostic]) { self.diagnostics = diagnostics }
+  package init(_ diagnostics: [Diagnostic]) { self.diagnostics = diagnostics }
 
   init(
     in source: SourceText, at range: Range<Int>, _ code: SpecDiagnostic, _ message: String,
@@ -15,7 +15,7 @@ public struct SpecError: Error, Sendable {
 }
 
 /// The diagnostic codes of TLA+ modules and configurations.
-public enum SpecDiagnostic: String, DiagnosticCode {
+package enum SpecDiagnostic: String, DiagnosticCode {
   case syntax = "tla-syntax"
   case unknownName = "tla-unknown-name"
   case duplicate = "tla-duplicate"
@@ -29,7 +29,7 @@ public enum SpecDiagnostic: String, DiagnosticCode {
   case falseFormula = "tla-false"
   case tooLarge = "tla-too-large"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .syntax: Self.badSyntax
     case .unknownName: Self.missingName

@@ -4,7 +4,7 @@ extension Specification {
   /// A variable matters if a property or a constraint reads it, or if a step reads it for anything
   /// but the next value of a hidden variable. If none matters, states with the same view have the
   /// same future, and the view hides no violation.
-  public var hiddenVariablesThatMatter: [String] {
+  package var hiddenVariablesThatMatter: [String] {
     guard let view, let next = behaviour?.next else { return [] }
     var (shown, pending) = ([Int](), [view.uncached])
     while let node = pending.popLast() {

@@ -1,10 +1,10 @@
-public import Diagnostics
+package import NocturneDiagnostics
 import Synchronization
 
 /// A module with its configuration, compiled and ready to be evaluated on any thread.
 ///
 /// Its copies share one table of values. Use it with either `StateEvaluator` or `StepChecker`.
-public struct Specification: @unchecked Sendable {
+package struct Specification: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let program: Program
   let collector: GarbageCollector
@@ -16,36 +16,36 @@ public struct Specification: @unchecked Sendable {
   private(set) var permutations: [Value] = []
 
   /// The names of the actions of the next-state relation.
-  public private(set) var actions: [String] = []
-  public private(set) var assumptions: [SpecPredicate] = []
+  package private(set) var actions: [String] = []
+  package private(set) var assumptions: [SpecPredicate] = []
   /// The invariants, then the properties, in the configuration's order.
-  public private(set) var properties: [SpecProperty] = []
+  package private(set) var properties: [SpecProperty] = []
   /// The formulas that must be true after the search.
-  public private(set) var postconditions: [(name: String, formula: SpecPredicate)] = []
+  package private(set) var postconditions: [(name: String, formula: SpecPredicate)] = []
   /// The predicates of `_POSSIBLE`. Each must be true in some state, or for some step.
-  public private(set) var possibilities: [(name: String, formula: SpecPredicate)] = []
-  public private(set) var constraints: [SpecPredicate] = []
-  public private(set) var actionConstraints: [SpecPredicate] = []
-  public private(set) var fairness: [FairnessCondition] = []
+  package private(set) var possibilities: [(name: String, formula: SpecPredicate)] = []
+  package private(set) var constraints: [SpecPredicate] = []
+  package private(set) var actionConstraints: [SpecPredicate] = []
+  package private(set) var fairness: [FairnessCondition] = []
   /// The specification's temporal conjuncts other than `[][Next]_v`, `WF` and `SF`.
-  public private(set) var temporalAssumptions: [TemporalFormula] = []
-  public private(set) var warnings: [Diagnostic] = []
-  public let checksDeadlock: Bool
+  package private(set) var temporalAssumptions: [TemporalFormula] = []
+  package private(set) var warnings: [Diagnostic] = []
+  package let checksDeadlock: Bool
 
   /// The variables, in order of declaration.
-  public var variables: [String] { program.variables.map(\.text) }
-  public var hasBehaviour: Bool { behaviour != nil }
-  public var hasSymmetry: Bool { !permutations.isEmpty }
-  public var hasView: Bool { view != nil }
+  package var variables: [String] { program.variables.map(\.text) }
+  package var hasBehaviour: Bool { behaviour != nil }
+  package var hasSymmetry: Bool { !permutations.isEmpty }
+  package var hasView: Bool { view != nil }
   /// Whether the formulas use `TLCSet`, so that the order of evaluations matters.
-  public var setsRegisters: Bool { program.setsRegisters }
+  package var setsRegisters: Bool { program.setsRegisters }
   /// The number of words in a state: one for each variable, and perhaps one for the search.
-  public var width: Int { program.variables.count + (hasSearchWord ? 1 : 0) }
+  package var width: Int { program.variables.count + (hasSearchWord ? 1 : 0) }
   /// Whether a state's last word holds its level, and whether it is outside the constraints. That
   /// word is no part of the state's identity.
-  public var hasSearchWord: Bool { program.depthRegister != nil || setsRegisters }
+  package var hasSearchWord: Bool { program.depthRegister != nil || setsRegisters }
   /// The warnings that evaluations have given so far.
-  public var evaluationWarnings: [Diagnostic] {
+  package var evaluationWarnings: [Diagnostic] {
     program.missingKeys.withLock { $0 }
       .sorted {
         ($0.span.file, $0.span.range.lowerBound) < ($1.span.file, $1.span.range.lowerBound)
@@ -57,20 +57,20 @@ public struct Specification: @unchecked Sendable {
       }.reduce(into: []) { if $0.last != $1 { $0.append($1) } }
   }
   /// Notes the registers of `TLCSet`, and returns a function that brings those values back.
-  public func saveRegisters() -> @Sendable () -> Void {
+  package func saveRegisters() -> @Sendable () -> Void {
     let saved = program.userRegisters.withLock { $0 }
     return { [program] in program.userRegisters.withLock { $0 = saved } }
   }
 
   /// The memory that the values of states and constants take so far.
-  public var valueBytes: Int { program.store.bytes }
+  package var valueBytes: Int { program.store.bytes }
 
   /// - Parameters:
   ///   - modules: The module and its imports.
   ///   - configuration: What to check.
   ///   - constants: Values that replace those of the configuration.
   ///   - limits: The bounds on each evaluation.
-  public init(
+  package init(
     _ modules: ModuleSet, _ configuration: Configuration,
     constants: [(name: String, value: TLAValue)] = [], limits: EvaluationLimits = EvaluationLimits()
   ) throws(SpecError) {

@@ -1,11 +1,11 @@
-public import Determinism
-public import Diagnostics
+package import NocturneDeterminism
+package import NocturneDiagnostics
 
 /// Evaluates a specification on states, for a model checker. One thread may use it at a time.
 ///
 /// A state has ``Specification/width`` words. Equal states have equal words in all evaluators of
 /// one ``Specification``, but the words can differ between processes.
-public final class StateEvaluator {
+package final class StateEvaluator {
   private let specification: Specification
   private let evaluator: Evaluator
   private let permuter: Permuter?
@@ -16,7 +16,7 @@ public final class StateEvaluator {
   /// The number of nested calls that use temporary values.
   private var entries = 0
 
-  public init(_ specification: Specification) {
+  package init(_ specification: Specification) {
     (self.specification, evaluator) = (specification, Evaluator(specification.program))
     permuter = specification.hasSymmetry ? Permuter() : nil
     permit = specification.collector.makePermit()
@@ -56,7 +56,7 @@ public final class StateEvaluator {
   /// Finds the successors of a state, or the initial states if `state` is empty.
   ///
   /// After an error, ``solutionCount`` counts the states that were found before it.
-  public func findSolutions(from state: Span<UInt32>) throws(SpecError) {
+  package func findSolutions(from state: Span<UInt32>) throws(SpecError) {
     guard let (initial, next) = specification.behaviour else { return }
     let node = state.isEmpty ? initial : next
     enter()
@@ -82,17 +82,17 @@ public final class StateEvaluator {
     for word in evaluator.incompleteSuccessor ?? [] { store.pin(Value(word: word)) }
   }
 
-  public var solutionCount: Int { evaluator.solutions.count / stride }
+  package var solutionCount: Int { evaluator.solutions.count / stride }
 
   /// The variables that have a value, if the last search failed because an action left one out.
-  public var incompleteSuccessor: [(name: String, value: String)]? {
+  package var incompleteSuccessor: [(name: String, value: String)]? {
     evaluator.incompleteSuccessor.map { describe($0).filter { $0.value != "…" } }
   }
 
   /// Copies a solution into `state`.
   ///
   /// - Returns: Its action, and the number of times that TLC generates this solution.
-  public func solution(_ index: Int, into state: inout [UInt32]) -> (action: Int, count: Int) {
+  package func solution(_ index: Int, into state: inout [UInt32]) -> (action: Int, count: Int) {
     precondition(index < solutionCount, "solution \(index) of \(solutionCount)")
     let words = evaluator.solutions.storage.part(from: index &* stride, count: stride)
     for variable in 0..<evaluator.variableCount { state[variable] = words[variable].word }
@@ -101,7 +101,7 @@ public final class StateEvaluator {
   }
 
   /// The action that leads from one state to another, with its arguments, such as `Commit(2)`.
-  public func describeStep(from state: [UInt32], to next: [UInt32]) -> String {
+  package func describeStep(from state: [UInt32], to next: [UInt32]) -> String {
     evaluator.actionLabels = []
     defer { evaluator.actionLabels = nil }
     try? findSolutions(from: state.span)
@@ -119,20 +119,20 @@ public final class StateEvaluator {
   // MARK: Predicates
 
   /// Sets the state, and the next state if there is one, for `test(_:)`.
-  public func load(_ state: Span<UInt32>, next: Span<UInt32>) {
+  package func load(_ state: Span<UInt32>, next: Span<UInt32>) {
     loadVariables(state)
     if !next.isEmpty { evaluator.load(next, primed: true) }
   }
 
   /// Whether all predicates are true of the loaded state or step.
-  public func test(_ predicates: [SpecPredicate]) throws(SpecError) -> Bool {
+  package func test(_ predicates: [SpecPredicate]) throws(SpecError) -> Bool {
     enter()
     defer { leave() }
     for index in predicates.indices where !(try test(predicates[index])) { return false }
     return true
   }
 
-  public func test(_ predicate: SpecPredicate) throws(SpecError) -> Bool {
+  package func test(_ predicate: SpecPredicate) throws(SpecError) -> Bool {
     enter()
     defer { leave() }
     let node = predicate.node.uncached
@@ -150,7 +150,7 @@ public final class StateEvaluator {
   }
 
   /// Points at the first false conjunct of the predicates in the loaded state or step.
-  public func explain(_ predicates: [SpecPredicate], _ message: String) -> Diagnostic? {
+  package func explain(_ predicates: [SpecPredicate], _ message: String) -> Diagnostic? {
     enter()
     defer { leave() }
     guard let predicate = predicates.first(where: { (try? test($0)) == false }),
@@ -166,7 +166,7 @@ public final class StateEvaluator {
   }
 
   /// Evaluates the assumptions, and returns the place of the first false one.
-  public func checkAssumptions(printing printed: inout [String]) throws(SpecError) -> Diagnostic? {
+  package func checkAssumptions(printing printed: inout [String]) throws(SpecError) -> Diagnostic? {
     evaluator.printed = []
     defer { (printed, evaluator.printed) = (evaluator.printed ?? [], nil) }
     for assumption in specification.assumptions {
@@ -182,7 +182,7 @@ public final class StateEvaluator {
   }
 
   /// Gives `TLCGet` a figure of the search, such as `"distinct"`.
-  public func setFigure(_ name: String, to tree: TLAValue) {
+  package func setFigure(_ name: String, to tree: TLAValue) {
     enter()
     defer { leave() }
     evaluator.begin()
@@ -195,7 +195,7 @@ public final class StateEvaluator {
   }
 
   /// A diagnostic at a predicate's place.
-  public func diagnostic(
+  package func diagnostic(
     _ message: String, at predicate: SpecPredicate?, _ code: SpecDiagnostic, _ severity: Severity
   ) -> Diagnostic {
     let node = predicate?.node ?? specification.behaviour?.initial
@@ -211,7 +211,7 @@ public final class StateEvaluator {
   // MARK: Identity
 
   /// A hash of a state's content, or of its `VIEW`. It is equal in all processes.
-  public func fingerprint(of state: Span<UInt32>, usesView: Bool) throws(SpecError) -> UInt64 {
+  package func fingerprint(of state: Span<UInt32>, usesView: Bool) throws(SpecError) -> UInt64 {
     if usesView, let view = try view(of: state) {
       return ValueHeap.mix(0, evaluator.heap.hash(view))
     }
@@ -224,7 +224,7 @@ public final class StateEvaluator {
 
   /// A hash of a state's words, or of its `VIEW`. It can differ between processes. That affects no
   /// result, because a collision in 128 bits is very unlikely.
-  public func fingerprint128(of state: Span<UInt32>, usesView: Bool) throws(SpecError)
+  package func fingerprint128(of state: Span<UInt32>, usesView: Bool) throws(SpecError)
     -> Fingerprint128
   {
     var hash = FingerprintAccumulator()
@@ -250,7 +250,7 @@ public final class StateEvaluator {
   }
 
   /// Replaces a state by the least of its images under the symmetry group, as TLC does.
-  public func canonicalise(_ state: inout MutableSpan<UInt32>) throws(SpecError) {
+  package func canonicalise(_ state: inout MutableSpan<UInt32>) throws(SpecError) {
     guard let permuter, let initial = specification.behaviour?.initial else { return }
     let variables = 0..<evaluator.variableCount
     enter()
@@ -277,12 +277,13 @@ public final class StateEvaluator {
   // MARK: Text
 
   /// Each variable with its value in TLA+ syntax.
-  public func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
+  package func describe(_ state: [UInt32]) -> [(name: String, value: String)] {
     zip(evaluator.program.variables, state).map { ($0.text, evaluator.text(Value(word: $1))) }
   }
 
   /// The fields of the `ALIAS`; nil if there is none, or if it does not evaluate to a record.
-  public func describeAlias(_ state: [UInt32], next: [UInt32]) -> [(name: String, value: String)]? {
+  package func describeAlias(_ state: [UInt32], next: [UInt32]) -> [(name: String, value: String)]?
+  {
     enter()
     defer { leave() }
     load(state.span, next: next.span)
@@ -296,7 +297,7 @@ public final class StateEvaluator {
   }
 
   /// The parts in which two states differ, such as `view[2]`.
-  public func changes(from state: [UInt32], to next: [UInt32])
+  package func changes(from state: [UInt32], to next: [UInt32])
     -> [(name: String, before: String, after: String)]
   {
     enter()

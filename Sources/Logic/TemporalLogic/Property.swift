@@ -1,4 +1,4 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// A named correctness property over the facts that a system emits.
 ///
@@ -14,31 +14,31 @@ public struct Property<Fact: Sendable>: Sendable {
   /// A citation, if the formula is copied verbatim from a paper and may be wrong. Such a property
   /// is checked only on request.
   public var published: String?
-  public let implementation: Implementation
+  package let implementation: Implementation
   /// Makes the form of a hand-written monitor that a model check needs; nil if there is none.
-  public var makeSearchMonitor: (@Sendable () -> any SearchMonitor<Fact>)?
+  package var makeSearchMonitor: (@Sendable () -> any SearchMonitor<Fact>)?
 
   /// The formula; nil for a hand-written monitor.
-  public var formula: FormulaProperty<Fact>? {
+  package var formula: FormulaProperty<Fact>? {
     if case .formula(let formula) = implementation { formula } else { nil }
   }
 
   /// The summary or else the formula, for reports. A likely mistake in the formula follows.
-  public var meaning: String {
+  package var meaning: String {
     guard let formula else { return summary }
     let pulse = AwaitedPulse(in: formula.text, formula.schema).map { " (Note: \($0.message).)" }
     return (summary.isEmpty ? formula.source : summary) + (pulse ?? "")
   }
 
   /// The way a property is checked.
-  public enum Implementation: Sendable {
+  package enum Implementation: Sendable {
     /// A hand-written monitor, created for each run.
     case monitor(@Sendable () -> any Monitor<Fact>)
     /// A formula, checked together with the system's other formulas.
     case formula(FormulaProperty<Fact>)
   }
 
-  public init(
+  package init(
     _ name: String, _ summary: String, tla: String? = nil,
     monitor: @escaping @Sendable () -> any Monitor<Fact>
   ) {
@@ -49,7 +49,7 @@ public struct Property<Fact: Sendable>: Sendable {
   }
 
   /// Creates a monitor for this property alone. It evaluates the property after every fact.
-  public func makeMonitor() -> any Monitor<Fact> {
+  package func makeMonitor() -> any Monitor<Fact> {
     switch implementation {
     case .monitor(let make): return make()
     case .formula(let formula):
@@ -69,54 +69,54 @@ public struct Property<Fact: Sendable>: Sendable {
 }
 
 /// A property given as a temporal formula over a system's propositions.
-public struct FormulaProperty<Fact: Sendable>: Sendable {
+package struct FormulaProperty<Fact: Sendable>: Sendable {
   let text: ParsedProperty
   let schema: FactSchema
   let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaSetMonitoring<Fact>
 
   /// The formula as it was written, on one line.
-  public var source: String { text.text.singleLineText(in: text.range) }
+  package var source: String { text.text.singleLineText(in: text.range) }
 
   /// The propositions that the formula uses.
-  public var propositions: [Proposition] { schema.propositions.filter { names($0.name) } }
+  package var propositions: [Proposition] { schema.propositions.filter { names($0.name) } }
 
   /// The values of facts that the formula cannot check.
-  public var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
+  package var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
 
   /// Whether the formula can have a pending obligation, such as an unfulfilled `F p`.
-  public var isLiveness: Bool {
+  package var isLiveness: Bool {
     guard let table = text.table else { return false }
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .presumablyFalse }
   }
 
   /// Returns whether the formula has a time bound that is not the named parameter.
-  public func hasTimeBound(otherThan parameter: String) -> Bool {
+  package func hasTimeBound(otherThan parameter: String) -> Bool {
     guard let span = text.bound?.span else { return false }
     return span != schema.parameters.firstIndex(of: parameter).map(TimeBoundDuration.parameter)
   }
 
   /// Returns whether the formula or its time bound uses the proposition with this name.
-  public func names(_ proposition: String) -> Bool {
+  package func names(_ proposition: String) -> Bool {
     let patterns = text.atoms.flatMap(\.allPatterns) + [text.bound?.after].compactMap(\.self)
     return patterns.contains { schema.propositions[$0.proposition].name == proposition }
   }
 
   /// Whether the formula compares something with a parameter of the run, such as the quorum.
-  public var usesParameter: Bool { text.usesParameter }
+  package var usesParameter: Bool { text.usesParameter }
 
   /// The names of the facts whose fields the formula adds up.
-  public var summedPropositions: [String] {
+  package var summedPropositions: [String] {
     text.atoms.flatMap(\.summedPatterns).map { schema.propositions[$0.proposition].name }
   }
 
   /// Whether the formula has a time bound.
-  public var hasTimeBound: Bool { text.bound != nil }
+  package var hasTimeBound: Bool { text.bound != nil }
 
   /// Whether the monitor finds every violation after finitely many steps.
-  public var isSafety: Bool { text.store.isSafety(text.formula) }
+  package var isSafety: Bool { text.store.isSafety(text.formula) }
 
   /// Whether the monitor can find any violation after finitely many steps.
-  public var hasSafetyPart: Bool {
+  package var hasSafetyPart: Bool {
     guard let table = text.table else { return false }
     return (0..<table.stateCount).contains { table.verdict(UInt16($0)) == .false }
   }
@@ -125,7 +125,7 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   /// ``FormulaSetMonitoring/letter(of:for:)``.
   ///
   /// A binding without a fixed range counts only on the runs in which it occurs.
-  public var instanceFormula: (formula: FormulaID, store: FormulaStore) {
+  package var instanceFormula: (formula: FormulaID, store: FormulaStore) {
     var store = text.store
     if text.hasFixedBindings { return (text.formula, store) }
     let occurs = store.make(.eventually, store.makeAtom("\u{1}occurs"))
@@ -133,7 +133,7 @@ public struct FormulaProperty<Fact: Sendable>: Sendable {
   }
 
   /// Creates one monitor for several properties of a system; nil if `properties` is empty.
-  public static func makeMonitor(_ properties: [Self]) -> (any FormulaSetMonitoring<Fact>)? {
+  package static func makeMonitor(_ properties: [Self]) -> (any FormulaSetMonitoring<Fact>)? {
     properties.first.map { $0.monitorFactory(properties.map(\.text)) }
   }
 }
@@ -165,7 +165,7 @@ struct SingleFormulaMonitor<Fact: Sendable>: Monitor {
 }
 
 /// Checks one property on one run, fact by fact.
-public protocol Monitor<Fact> {
+package protocol Monitor<Fact> {
   associatedtype Fact
 
   /// Called before the first fact, with the set of correct nodes. Does nothing by default.
@@ -192,17 +192,17 @@ public protocol Monitor<Fact> {
 }
 
 extension Monitor {
-  public mutating func runDidStart(correct: NodeSet) {}
+  package mutating func runDidStart(correct: NodeSet) {}
 
-  public var memory: MonitorMemoryUsage { MonitorMemoryUsage() }
+  package var memory: MonitorMemoryUsage { MonitorMemoryUsage() }
 
-  public mutating func networkDidStabilise(
+  package mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition
   ) {}
 }
 
 /// A hand-written monitor for model checks. It is a value, and part of each state.
-public protocol SearchMonitor<Fact> {
+package protocol SearchMonitor<Fact> {
   associatedtype Fact
 
   /// Whether the fact can ever affect the property.
@@ -222,7 +222,7 @@ public struct RunPosition: Equatable, Sendable {
   /// The cluster index of the node that emitted the fact.
   public var node: UInt16
 
-  public init(step: UInt64, microseconds: UInt64, node: UInt16) {
+  package init(step: UInt64, microseconds: UInt64, node: UInt16) {
     self.step = step
     self.microseconds = microseconds
     self.node = node

@@ -1,15 +1,15 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The identity of a failure. Two runs fail in the same way if their symptoms are equal.
 ///
 /// That is a guess: one mistake can have several symptoms, and two mistakes can share one.
 @Canonical
-public struct Symptom: Canonical {
-  public let property: String
+package struct Symptom: Canonical {
+  package let property: String
   /// Either `violated` or `presumablyViolated`; `inconclusive` if the failure may show no bug.
-  public let verdict: Verdict
+  package let verdict: Verdict
   /// The ``Panic/signature`` of a panic or an exit; nil for another failure.
-  public let signature: String?
+  package let signature: String?
 
   package init(property: String, verdict: Verdict = .violated, signature: String? = nil) {
     self.property = property
@@ -18,42 +18,42 @@ public struct Symptom: Canonical {
   }
 
   /// Returns nil unless the result is a failure.
-  public init?(of property: String, _ result: MonitorResult) {
+  package init?(of property: String, _ result: MonitorResult) {
     guard result.verdict == .violated || result.verdict == .presumablyViolated else { return nil }
     self.init(property: property, verdict: result.verdict, signature: result.violation?.signature)
   }
 
   /// The property and the signature.
-  public var title: String { property + (signature.map { ": " + $0 } ?? "") }
+  package var title: String { property + (signature.map { ": " + $0 } ?? "") }
 }
 
 /// An exception, a panic, an exit or a hang in the user's code.
 @Canonical
-public struct Panic: Canonical {
+package struct Panic: Canonical {
   /// A call in the stack.
   @Canonical
-  public struct Frame: Canonical {
-    public let function: String
+  package struct Frame: Canonical {
+    package let function: String
     /// The text of the statement, or else its line within the function, such as `+3`.
-    public let statement: String
+    package let statement: String
 
-    public init(function: String, statement: String) {
+    package init(function: String, statement: String) {
       self.function = function
       self.statement = statement
     }
   }
 
   /// The name of the property that a panic violates.
-  public static let property = "NoPanic"
+  package static let property = "NoPanic"
 
   /// The message for the reader. It may have values that differ from run to run.
-  public let text: String
+  package let text: String
   /// The type of the exception, or the kind of exit.
-  public let type: String
+  package let type: String
   /// The frames of the user's code, the innermost first.
-  public let frames: [Frame]
+  package let frames: [Frame]
 
-  public init(_ text: String, type: String = "", frames: [Frame] = []) {
+  package init(_ text: String, type: String = "", frames: [Frame] = []) {
     self.text = text
     self.type = type
     self.frames = Array(frames.prefix(3))
@@ -62,7 +62,7 @@ public struct Panic: Canonical {
   /// The type and the frames, which outlast edits elsewhere in the code.
   ///
   /// Without frames, only the whole text can distinguish two panics.
-  public var signature: String {
+  package var signature: String {
     if frames.isEmpty { return text }
     return type + " in "
       + frames.map { "\($0.function) (\($0.statement))" }.joined(separator: " < ")

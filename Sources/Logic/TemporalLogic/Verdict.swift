@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The verdict on a property. The simulator and the model checker share these values.
 public enum Verdict: String, CaseIterable, Sendable {
@@ -20,17 +20,17 @@ public enum Verdict: String, CaseIterable, Sendable {
 
 /// The verdict on one property for one run, with its evidence.
 @Canonical
-public struct MonitorResult: Canonical {
-  public var verdict: Verdict
+package struct MonitorResult: Canonical {
+  package var verdict: Verdict
   /// The first violation, if any.
-  public var violation: Violation?
+  package var violation: Violation?
   /// A description of the oldest obligation still pending at the end of the run.
-  public var obligation: String?
+  package var obligation: String?
 
   /// The time at which `obligation` became pending, in microseconds, if known.
-  public var pendingSince: UInt64?
+  package var pendingSince: UInt64?
 
-  public init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
+  package init(_ verdict: Verdict, violation: Violation? = nil, obligation: String? = nil) {
     self.verdict = verdict
     self.violation = violation
     self.obligation = obligation
@@ -55,7 +55,7 @@ public struct Violation: Canonical {
   public var signature: String?
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.
-  public mutating func substituteNodeNames(_ names: [String]) {
+  package mutating func substituteNodeNames(_ names: [String]) {
     func wordsWithNodeNames(_ text: String) -> [String] {
       var words: [String] = []
       for word in text.split(separator: " ", omittingEmptySubsequences: false) {
@@ -79,7 +79,7 @@ public struct Violation: Canonical {
   }
 
   /// Creates a violation that conflicts with the steps `earlier`. Ignores 0 and the current step.
-  public init(at moment: RunPosition, _ explanation: String, against earlier: UInt64...) {
+  package init(at moment: RunPosition, _ explanation: String, against earlier: UInt64...) {
     step = moment.step
     microseconds = moment.microseconds
     self.explanation = explanation

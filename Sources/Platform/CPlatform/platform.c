@@ -1,5 +1,5 @@
 #define _GNU_SOURCE
-#include "CPlatform.h"
+#include "platform.h"
 
 #include <errno.h>
 #include <fcntl.h>

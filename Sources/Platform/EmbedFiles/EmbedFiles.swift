@@ -12,6 +12,7 @@ import PackagePlugin
 @main struct EmbedFiles: BuildToolPlugin {
   private static let suffixes = [
     ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod", ".rs", ".toml", ".js", ".css",
+    ".swift",
   ]
 
   /// Writes string literals, because Swift takes many seconds to compile long arrays of bytes.
@@ -26,6 +27,14 @@ import PackagePlugin
     END { print "\n\"\"\"########)] }" > output }
     """#
 
+  /// Writes where `nocturne new system` finds this package again. A password is left out.
+  private static let origin = #"""
+    cd "$0" && url=$(git config --file .git/config remote.origin.url 2>/dev/null) || url=$PWD
+    case $url in /* | .*) [ ! -e .git ] || url=file://$(cd "$url" && pwd) ;; esac
+    url=$(printf %s "$url" | sed -E 's|^(https?://)[^/]*@|\1|')
+    printf 'let repositoryOrigin = ########"%s"########\n' "$url" >"$1"
+    """#
+
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let root = context.package.directoryURL
     let output = context.pluginWorkDirectoryURL.appending(path: "EmbeddedFiles.swift")
@@ -35,11 +44,18 @@ import PackagePlugin
         .map { "\(folder.path.dropFirst(root.path.count + 1))/\($0)" }
     }.sorted()
     let awk = ["awk", "-v", "output=\(output.path)", Self.script] + paths
+    let shell = URL(filePath: "/bin/sh")
+    let embedding = Command.buildCommand(
+      displayName: "Embedding files", executable: shell,
+      arguments: ["-c", #"cd "$0" && exec "$@""#, root.path] + awk,
+      inputFiles: paths.map { root.appending(path: $0) }, outputFiles: [output])
+    guard target.name == "NocturneShippedFiles" else { return [embedding] }
+    let note = context.pluginWorkDirectoryURL.appending(path: "Origin.swift")
     return [
+      embedding,
       .buildCommand(
-        displayName: "Embedding files", executable: URL(filePath: "/bin/sh"),
-        arguments: ["-c", #"cd "$0" && exec "$@""#, root.path] + awk,
-        inputFiles: paths.map { root.appending(path: $0) }, outputFiles: [output])
+        displayName: "Noting the origin", executable: shell,
+        arguments: ["-c", Self.origin, root.path, note.path], outputFiles: [note]),
     ]
   }
 

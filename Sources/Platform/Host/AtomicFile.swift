@@ -1,18 +1,18 @@
-import CPlatform
+import NocturneCPlatform
 
 /// Writes a file or a folder atomically.
 ///
 /// The content is written under a temporary name, synced and renamed. A full disk or a power
 /// failure leaves the old content. Missing parent folders are created, and removed if the write
 /// fails.
-public enum AtomicFile {
+package enum AtomicFile {
   /// The policy for a path that already exists.
-  public enum OverwritePolicy: Sendable {
+  package enum OverwritePolicy: Sendable {
     case replace
     case refuse
   }
 
-  public static func write(
+  package static func write(
     _ bytes: [UInt8], to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
     try withTemporaryFile(for: path, isFolder: false, existing) { unfinished throws(FileError) in
@@ -24,7 +24,7 @@ public enum AtomicFile {
     }
   }
 
-  public static func write(
+  package static func write(
     _ text: String, to path: String, existing: OverwritePolicy = .replace
   ) throws(FileError) {
     try write(Array(text.utf8), to: path, existing: existing)
@@ -33,7 +33,7 @@ public enum AtomicFile {
   /// Writes a folder. The paths of `files` are relative to it. `.replace` deletes all old content.
   ///
   /// A path that ends in a slash makes a folder.
-  public static func writeFolder(
+  package static func writeFolder(
     _ files: [(path: String, bytes: [UInt8])], to folder: String,
     existing: OverwritePolicy = .replace
   ) throws(FileError) {
@@ -76,7 +76,7 @@ public enum AtomicFile {
   }
 
   /// Throws unless files can be created in `folder`, which need not exist. Leaves nothing behind.
-  public static func checkWritable(folder: String) throws(FileError) {
+  package static func checkWritable(folder: String) throws(FileError) {
     // Test the nearest existing ancestor: removing a new folder could disturb another process.
     var ancestor = folder
     while !ancestor.isEmpty, FileSystem.kind(of: ancestor) == nil {

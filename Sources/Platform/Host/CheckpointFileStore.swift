@@ -1,11 +1,11 @@
-import CPlatform
-public import Determinism
+import NocturneCPlatform
+package import NocturneDeterminism
 
 /// Stores a model checker's checkpoint in a folder, with one file per block.
-public struct CheckpointFileStore: BlockStore {
-  public let folder: String
+package struct CheckpointFileStore: BlockStore {
+  package let folder: String
 
-  public init(folder: String) { self.folder = folder }
+  package init(folder: String) { self.folder = folder }
 
   private static let marker = ".nocturne-checkpoint"
 
@@ -22,13 +22,13 @@ public struct CheckpointFileStore: BlockStore {
     return names.contains(Self.marker) ? nil : names.first { !TemporaryFile.isTemporaryName($0) }
   }
 
-  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+  package func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isBlockName(name), "a block named \(name)")
     let path = Path.join(folder, name)
     do { try AtomicFile.write(bytes, to: path) } catch { throw .ioFailure(name, error) }
   }
 
-  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+  package func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     // The name may come from an untrusted file.
     guard Self.isBlockName(name) else { throw .missing(name) }
     return try FileSystem.readBlock(name, in: folder)

@@ -6,14 +6,14 @@ public struct FileError: Error, Hashable, Sendable, CustomStringConvertible {
   /// The system's message, such as "No space left on device".
   public let reason: String
 
-  public init(_ action: String, _ path: String, reason: String) {
+  package init(_ action: String, _ path: String, reason: String) {
     self.action = action
     self.path = path
     self.reason = reason
   }
 
   /// Creates an error from an `errno` value, which may be negated.
-  public init(_ action: String, _ path: String, code: CInt) {
+  package init(_ action: String, _ path: String, code: CInt) {
     // Safe: strerror returns a static or thread-local string, which is copied at once.
     let words = unsafe String(cString: strerror(abs(code)))
     self.init(action, path, reason: words)

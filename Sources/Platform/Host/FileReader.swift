@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 
 /// Reads a file from its start, piece by piece.
 package final class FileReader {

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -6,7 +6,7 @@ import CPlatform
   import Foundation
 #endif
 /// File operations whose errors name the path.
-public enum FileSystem {
+package enum FileSystem {
   package static func currentFolder() throws(FileError) -> String {
     let path = FileManager.default.currentDirectoryPath
     if path.isEmpty { throw FileError("read", ".", code: ENOENT) }
@@ -14,7 +14,7 @@ public enum FileSystem {
   }
 
   /// The type of a file system entry.
-  public enum Kind: Sendable {
+  package enum Kind: Sendable {
     case file
     case folder
     /// A device, a socket, a pipe, or a link that is not followed.
@@ -22,7 +22,7 @@ public enum FileSystem {
   }
 
   /// The kind of the entry at a path; nil if there is none.
-  public static func kind(of path: String, followsLink: Bool = true) -> Kind? {
+  package static func kind(of path: String, followsLink: Bool = true) -> Kind? {
     var status = stat()
     // Safe: stat writes only to `status`.
     guard unsafe (followsLink ? stat(path, &status) : lstat(path, &status)) == 0 else { return nil }
@@ -65,7 +65,7 @@ public enum FileSystem {
   /// Reads a whole file. Throws if it is larger than `limit` bytes.
   ///
   /// - Parameter isStream: Whether to accept a pipe, a device or a file of the kernel.
-  public static func content(
+  package static func content(
     of path: String, limit: Int = 1 << 30, isStream: Bool = false
   ) throws(FileError) -> [UInt8] {
     let content = try FileReader(path, isStream: isStream).read(limit + 1)
@@ -95,7 +95,7 @@ public enum FileSystem {
   ///
   /// - Returns: The created folders, outermost first.
   @discardableResult
-  public static func makeFolders(_ path: String) throws(FileError) -> [String] {
+  package static func makeFolders(_ path: String) throws(FileError) -> [String] {
     let existing = path.isEmpty ? .folder : kind(of: path)
     if existing == .folder { return [] }
     if existing != nil { throw FileError("create", path, code: ENOTDIR) }
@@ -111,7 +111,7 @@ public enum FileSystem {
   }
 
   /// The names in a folder, in byte order, without `.` and `..`.
-  public static func entryNames(in folder: String) throws(FileError) -> [String] {
+  package static func entryNames(in folder: String) throws(FileError) -> [String] {
     do {
       return try FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)
         .sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
@@ -121,7 +121,7 @@ public enum FileSystem {
   }
 
   /// Removes a file or a folder recursively, if it exists. Links are not followed.
-  public static func remove(_ path: String) throws(FileError) {
+  package static func remove(_ path: String) throws(FileError) {
     do {
       try FileManager.default.removeItem(atPath: path)
     } catch {

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -9,9 +9,9 @@ import CPlatform
 /// A child process that answers each line of input with one line of output. Not thread-safe.
 ///
 /// The child's process group is killed when this object is freed, or when this process dies.
-public final class LineProcess {
+package final class LineProcess {
   /// The reason why no line arrived.
-  public enum Failure: Error {
+  package enum Failure: Error {
     /// The child's exit code, or its negated signal. Nil if it only closed its output.
     case ended(code: Int?)
     case timedOut(afterMicroseconds: UInt64)
@@ -19,18 +19,18 @@ public final class LineProcess {
   }
 
   /// The maximum length of a line of output.
-  public static let maxLineBytes = 16 << 20
+  package static let maxLineBytes = 16 << 20
   private static let maxErrorBytes = 16_384
   /// The start of the note in ``recentErrors``.
   package static let gapMark = "… "
 
   /// The end of what the child has written to its standard error.
-  public private(set) var errorTail: [UInt8] = []
+  package private(set) var errorTail: [UInt8] = []
   /// The start of what the child has written there during the last exchange, and its whole length.
   private var (errorHead, recentErrorBytes) = ([UInt8](), 0)
 
   /// The standard error of the last exchange. If it is long, a note replaces its middle.
-  public var recentErrors: [UInt8] {
+  package var recentErrors: [UInt8] {
     let rest = recentErrorBytes - errorHead.count
     if rest <= errorTail.count { return errorHead + errorTail.suffix(rest) }
     return errorHead
@@ -59,7 +59,7 @@ public final class LineProcess {
   /// - Parameter words: The program, which is looked up on the PATH, and its arguments.
   /// - Parameter defaults: Environment variables that the child gets unless they are set.
   /// - Precondition: `words` is not empty.
-  public init(_ words: [String], defaults: [String: String]) throws(FileError) {
+  package init(_ words: [String], defaults: [String: String]) throws(FileError) {
     (input, output) = (try Pipe(words[0]), try Pipe(words[0]))
     (errors, lifeline) = (try Pipe(words[0]), try Pipe(words[0]))
     let script = ["/bin/sh", "-c", "exec >&- 2>&-; read line; kill -s KILL 0"]
@@ -82,16 +82,16 @@ public final class LineProcess {
   }
 
   /// Closes the child's input, which asks it to end.
-  public func closeInput() { input.closeWriteEnd() }
+  package func closeInput() { input.closeWriteEnd() }
 
   /// Sends SIGQUIT, on which some runtimes write their stacks, and waits a moment for the end.
-  public func quit() {
+  package func quit() {
     if exitCode == nil { kill(child, SIGQUIT) }
     _ = waitForExit(microseconds: 1_000_000)
   }
 
   /// Kills the child and its descendants.
-  public func terminate() {
+  package func terminate() {
     guard keeper > 0 else { return }
     kill(-keeper, SIGKILL)
     if child > 0, exitCode == nil {
@@ -105,7 +105,7 @@ public final class LineProcess {
   /// Runs `body` with this thread and the child on one processor. `body` must start no thread.
   ///
   /// The two take turns, and to wake an idle processor costs several times as much as an exchange.
-  public func sharingProcessor<Value>(_ body: () -> Value) -> Value {
+  package func sharingProcessor<Value>(_ body: () -> Value) -> Value {
     isSharingProcessor = true
     bindToProcessor()
     defer {
@@ -122,7 +122,7 @@ public final class LineProcess {
 
   /// Writes `line`, which is empty or ends in a newline. Returns the next line without its newline.
   /// Once `shouldStop` is true, the timeout is half a second.
-  public func exchange(
+  package func exchange(
     _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
   ) throws(Failure) -> [UInt8] {
     (errorHead, recentErrorBytes, exchangeCount) = ([], 0, exchangeCount + 1)
@@ -193,7 +193,7 @@ public final class LineProcess {
   }
 
   /// Returns the child's exit code; nil if it still runs after this time.
-  public func waitForExit(microseconds: UInt64) -> Int? {
+  package func waitForExit(microseconds: UInt64) -> Int? {
     let deadline = ProcessClock.elapsedMicroseconds + microseconds
     repeat {
       var status: CInt = 0

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 import Synchronization
 
 /// Computes `body(0), body(1), …` on up to `jobs` threads, and returns the results in index order.
@@ -6,7 +6,7 @@ import Synchronization
 /// Each thread calls `shouldStop` before it takes an index, so a stopped map returns a prefix of
 /// the results. After Ctrl-C it waits only half a second. A call that is still running then has
 /// the result nil, and goes on until the process ends.
-public func parallelMap<Value: Sendable>(
+package func parallelMap<Value: Sendable>(
   count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { Interrupt.isRequested },
   _ body: @escaping @Sendable (Int) -> Value
 ) -> [Value?] {
@@ -54,4 +54,4 @@ private func runOnThreads(_ count: Int, _ work: @escaping @Sendable () -> Void) 
 }
 
 /// The number of processors available to this process, at least 1.
-public var processorCount: Int { Int(nocturne_processors()) }
+package var processorCount: Int { Int(nocturne_processors()) }

@@ -1,16 +1,16 @@
-import CPlatform
+import NocturneCPlatform
 
 /// Real time and memory use, for progress, time limits and benchmarks.
-public enum ProcessClock {
+package enum ProcessClock {
   /// The CPU time of all threads of this process.
-  public static var cpuMicroseconds: UInt64 { nocturne_cpu_time_us() }
+  package static var cpuMicroseconds: UInt64 { nocturne_cpu_time_us() }
 
   /// The CPU time of all child processes that have been waited for.
-  public static var childrenMicroseconds: UInt64 { nocturne_children_cpu_time_us() }
+  package static var childrenMicroseconds: UInt64 { nocturne_children_cpu_time_us() }
 
   /// The peak resident memory of this process.
-  public static var peakBytes: UInt64 { nocturne_peak_bytes() }
+  package static var peakBytes: UInt64 { nocturne_peak_bytes() }
 
   /// A monotonic clock with an arbitrary origin.
-  public static var elapsedMicroseconds: UInt64 { nocturne_monotonic_us() }
+  package static var elapsedMicroseconds: UInt64 { nocturne_monotonic_us() }
 }

@@ -1,13 +1,13 @@
-import CPlatform
-public import Determinism
+import NocturneCPlatform
+package import NocturneDeterminism
 
 /// Stores the blocks that a search spills to disk, in a locked folder.
 ///
 /// The next user of the folder removes the blocks of a killed process. Files are not synced,
 /// because they need not survive a power failure.
-public final class SpillFileStore: ScratchStore {
+package final class SpillFileStore: ScratchStore {
   /// An error from opening the folder.
-  public enum OpenError: Error, Hashable, Sendable {
+  package enum OpenError: Error, Hashable, Sendable {
     /// Another process holds the lock.
     case taken
     /// The folder contains an unrelated file.
@@ -15,7 +15,7 @@ public final class SpillFileStore: ScratchStore {
     case file(FileError)
   }
 
-  public let folder: String
+  package let folder: String
   /// The folders that `init` created, outermost first.
   private let created: [String]
   private let descriptor: CInt
@@ -23,7 +23,7 @@ public final class SpillFileStore: ScratchStore {
   private static let marker = ".nocturne-spill"
 
   /// Creates and locks the folder, and removes stale blocks.
-  public init(folder: String) throws(OpenError) {
+  package init(folder: String) throws(OpenError) {
     self.folder = folder
     let names: [String]
     do throws(FileError) {
@@ -51,7 +51,7 @@ public final class SpillFileStore: ScratchStore {
     }
   }
 
-  public func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
+  package func write(_ bytes: [UInt8], to name: String) throws(BlockStoreError) {
     precondition(Self.isBlockName(name), "a block named \(name)")
     let path = Path.join(folder, name)
     // Safe: the C call only borrows the path.
@@ -63,17 +63,17 @@ public final class SpillFileStore: ScratchStore {
     }
   }
 
-  public func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
+  package func read(_ name: String) throws(BlockStoreError) -> [UInt8] {
     guard Self.isBlockName(name) else { throw .missing(name) }
     return try FileSystem.readBlock(name, in: folder)
   }
 
-  public func remove(_ name: String) throws(BlockStoreError) {
+  package func remove(_ name: String) throws(BlockStoreError) {
     do { try FileSystem.remove(Path.join(folder, name)) } catch { throw .ioFailure(name, error) }
   }
 
   /// Removes the blocks and the created folders, and ignores errors. Call it once.
-  public func close() {
+  package func close() {
     for name in (try? FileSystem.entryNames(in: folder)) ?? [] where Self.isBlockName(name) {
       try? FileSystem.remove(Path.join(folder, name))
     }

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials
@@ -6,29 +6,29 @@ import CPlatform
   import Foundation
 #endif
 /// A child process with captured output, empty input and the environment of this process.
-public struct Subprocess: Sendable {
+package struct Subprocess: Sendable {
   /// The absolute path of the program.
-  public let executable: String
-  public let arguments: [String]
+  package let executable: String
+  package let arguments: [String]
 
-  public init(executable: String, arguments: [String]) {
+  package init(executable: String, arguments: [String]) {
     self.executable = executable
     self.arguments = arguments
   }
 
   /// The status and the output of a finished process.
-  public struct Outcome: Sendable {
+  package struct Outcome: Sendable {
     /// The exit code, or 128 plus the number of the fatal signal.
-    public let exitCode: Int
-    public let output: [UInt8]
-    public let errors: [UInt8]
+    package let exitCode: Int
+    package let output: [UInt8]
+    package let errors: [UInt8]
 
-    public var outputText: String { String(decoding: output, as: UTF8.self) }
-    public var errorText: String { String(decoding: errors, as: UTF8.self) }
+    package var outputText: String { String(decoding: output, as: UTF8.self) }
+    package var errorText: String { String(decoding: errors, as: UTF8.self) }
   }
 
   /// The absolute path of the running program.
-  public static func ownExecutable() throws(FileError) -> String {
+  package static func ownExecutable() throws(FileError) -> String {
     var buffer = [CChar](repeating: 0, count: 4096)
     // Safe: the call writes at most `buffer.count` bytes, including the final zero.
     let length = unsafe nocturne_executable_path(&buffer, buffer.count)
@@ -39,7 +39,7 @@ public struct Subprocess: Sendable {
   /// Runs the process to its end.
   ///
   /// - Throws: ``FileError`` when it cannot be started or its output cannot be read.
-  public func run() throws(FileError) -> Outcome {
+  package func run() throws(FileError) -> Outcome {
     let output = try Pipe(executable)
     defer { output.closeBothEnds() }
     let errors = try Pipe(executable)

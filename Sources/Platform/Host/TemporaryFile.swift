@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 
 /// A temporary file or folder that is renamed when it is complete.
 ///

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 import Synchronization
 
 /// An operating system thread with a stack of 8 MiB, for recursive parsers.

@@ -1,18 +1,18 @@
-import CPlatform
-public import Determinism
+import NocturneCPlatform
+import NocturneDeterminism
 import Synchronization
 
 /// Reusable threads for a parallel search. Waking a spinning thread takes about 1 µs; starting a
 /// new thread takes 100 µs.
 ///
 /// The threads start on first use. Concurrent calls to `run` are serialised.
-public final class ThreadPool: WorkerPool {
+package final class ThreadPool: WorkerPool {
   /// The number of threads, including the caller's.
-  public let count: Int
+  package let count: Int
   private let work = SharedTask()
   private let started = Mutex<[Thread]?>(nil)
 
-  public init(count: Int = processorCount) {
+  package init(count: Int = processorCount) {
     precondition(count >= 1, "\(count) threads")
     self.count = count
   }
@@ -26,7 +26,7 @@ public final class ThreadPool: WorkerPool {
   }
 
   /// Calls `body` for each number in `0..<count` in parallel, and waits for all calls.
-  public func run(_ body: @escaping @Sendable (Int) -> Void) {
+  package func run(_ body: @escaping @Sendable (Int) -> Void) {
     started.withLock { started in
       let threads = started ?? startThreads()
       started = threads

@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 import Synchronization
 
 #if canImport(FoundationEssentials)
@@ -13,7 +13,7 @@ import Synchronization
 ///
 /// One bug often traps in many tasks, and each restart repeats all work. So a restarted worker
 /// first tries each task in a *probe*: a forked child process that may safely crash.
-public enum Traps {
+package enum Traps {
   private static let trappedLabels = Mutex<Set<String>>([])
   private static let usesProbes = Atomic(false)
 
@@ -31,10 +31,10 @@ public enum Traps {
   }
 
   /// The labels of the tasks that have trapped, in no particular order.
-  public static var knownLabels: [String] { trappedLabels.withLock { Array($0) } }
+  package static var knownLabels: [String] { trappedLabels.withLock { Array($0) } }
 
   /// Returns the result of `body`, or nil without calling it if `label` is known to trap.
-  public static func runUnlessKnownToTrap<Value>(_ label: String, _ body: () -> Value) -> Value? {
+  package static func runUnlessKnownToTrap<Value>(_ label: String, _ body: () -> Value) -> Value? {
     if trappedLabels.withLock({ $0.contains(label) }) { return nil }
     // Safe: the outer label is restored before the C string is freed.
     return unsafe label.withCString { text in
@@ -49,7 +49,7 @@ public enum Traps {
   ///
   /// Does nothing unless an earlier worker trapped. `body` must have no effect outside the process,
   /// except for printing.
-  public static func detectTrapsInForks(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
+  package static func detectTrapsInForks(count: Int = 1, jobs: Int = 1, _ body: (Int) -> Void) {
     for start in stride(from: 0, to: count, by: jobs) where canProbe && !Interrupt.isRequested {
       let probes = (start..<min(start + jobs, count)).map { index in ForkedTrapProbe { body(index) }
       }
@@ -61,7 +61,7 @@ public enum Traps {
   /// Runs `body` in a forked child, and returns the last bytes that it recorded before it trapped.
   ///
   /// Returns nil if it does not trap, or if this process cannot fork safely.
-  public static func lastRecordBeforeTrap(
+  package static func lastRecordBeforeTrap(
     in body: (_ record: @escaping @Sendable ([UInt8]) -> Void) -> Void
   ) -> [UInt8]? {
     guard canProbe else { return nil }

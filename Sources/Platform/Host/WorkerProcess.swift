@@ -1,4 +1,4 @@
-import CPlatform
+import NocturneCPlatform
 import Synchronization
 
 /// Survives traps by running the whole command in a child process.
@@ -6,7 +6,7 @@ import Synchronization
 /// Swift cannot recover from a trap. So the worker reports the label of the piece of work that
 /// trapped (see ``Traps``) and dies. Its supervisor starts the command again, and the new worker
 /// skips that piece. Commands are deterministic, so all other results stay the same.
-public enum WorkerProcess {
+package enum WorkerProcess {
   /// Passes the supervisor's state to a worker. Users set it to `off` for a debugger or profiler.
   private static let variable = "NOCTURNE_WORKER"
   private static let separator = "\u{1F}"
@@ -16,10 +16,10 @@ public enum WorkerProcess {
   private static let output = Mutex<(pipe: CInt, writesToSkip: Int)?>(nil)
 
   /// Whether a supervisor started this process. Valid only before `supervise`.
-  public static var hasSupervisor: Bool { supervisorState.count >= 3 }
+  package static var hasSupervisor: Bool { supervisorState.count >= 3 }
 
   /// Whether this process performs its own command line, so that it can start itself again.
-  public static var isWorker: Bool { output.withLock { $0 != nil } }
+  package static var isWorker: Bool { output.withLock { $0 != nil } }
 
   private static var supervisorState: [String] {
     Subprocess.environmentVariable(variable)?.split(separator: separator).map(String.init) ?? []
@@ -33,7 +33,7 @@ public enum WorkerProcess {
   /// - Parameters:
   ///   - backtrace: Whether a worker that traps prints a short backtrace.
   ///   - onTrap: Receives the label of each trap, before the restart.
-  public static func supervise(backtrace: Bool, onTrap: (String) -> Void) -> Int32? {
+  package static func supervise(backtrace: Bool, onTrap: (String) -> Void) -> Int32? {
     if supervisorState == ["off"] || attachToSupervisor(backtrace: backtrace) { return nil }
     let style = "interactive=no,threads=crashed,registers=none,images=none,limit=12,top=0"
     if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // Safe: setenv copies strings.
@@ -61,7 +61,7 @@ public enum WorkerProcess {
   }
 
   /// Counts one write to standard output. Returns false if the text was printed before a restart.
-  public static func registerWriteIfNew() -> Bool {
+  package static func registerWriteIfNew() -> Bool {
     output.withLock { output in
       guard let (pipe, writesToSkip) = output else { return true }
       output?.writesToSkip -= 1

@@ -1,10 +1,10 @@
-import Classics
-public import NocturneKit
+import NocturneClassics
+package import NocturneKit
 
 /// The models that `check` explores without a scenario.
-public enum Models {
+package enum Models {
   /// All models, in the order in which `list` shows them.
-  public static let all = modules.reduce(Registry(ModelEntry.classics)) { all, line in
+  package static let all = modules.reduce(Registry(ModelEntry.classics)) { all, line in
     all.adding(line.name, ModelEntry(line.name, module: line.module, about: line.about))
   }
 

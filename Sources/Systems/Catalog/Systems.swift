@@ -1,19 +1,19 @@
-import Classics
-import ComputeMarket
-import Flatnet
-import HotStuff
-import IntentAlgebra
+import NocturneClassics
+import NocturneComputeMarket
+import NocturneFlatnet
+import NocturneHotStuff
+import NocturneIntentAlgebra
 import NocturneLedger
-public import NocturneKit
-import PublishedLedger
-import ReplicatedCounter
-import SignedVote
-import Tendermint
+package import NocturneKit
+import NocturnePublishedLedger
+import NocturneReplicatedCounter
+import NocturneSignedVote
+import NocturneTendermint
 
 /// The built-in systems. To add a system, list its entry in ``all``.
-public enum Systems {
+package enum Systems {
   /// All systems, in the order in which `list` shows them.
-  public static let all: Registry<SystemEntry> = Registry()
+  package static let all: Registry<SystemEntry> = Registry()
     .adding("nocturne", nocturne)
     .adding("flatnet", .flatnet)
     .adding("intent-algebra", .intentAlgebra)

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// The system `compute-market`: clients buy GPU time from workers, and a router keeps the ledger.
 ///

@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import PBFT
+import NocturneOutcomes
+import NocturnePBFT
 
 /// A task's number. Its lane is this number modulo the lane count. Numbers rise within a lane.
 typealias TaskID = UInt64

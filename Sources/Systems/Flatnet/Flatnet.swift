@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import PBFT
+import NocturneOutcomes
+import NocturnePBFT
 
 /// The system MTOR FLATNET.
 ///

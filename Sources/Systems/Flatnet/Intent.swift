@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A command of one node for another, signed by its origin.
 @Canonical

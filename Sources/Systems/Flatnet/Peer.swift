@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A node of the network. Members of the committee also run PBFT, with the peer as its application.
 ///

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A part of the protocol that `variant:` can turn back into the paper's version.
 enum Flaw: UInt8, CaseIterable {

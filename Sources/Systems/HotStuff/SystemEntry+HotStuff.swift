@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 extension SystemEntry {
   /// Chained HotStuff with generic clients.
-  public static let hotStuff = SystemEntry(
+  package static let hotStuff = SystemEntry(
     replicated: "hotstuff", about: "Chained HotStuff (Yin et al., PODC 2019)",
     parameters: Settings.parameters.map(\.declaration), stores: ["wal"],
     implements: [.quorum, .leaders],

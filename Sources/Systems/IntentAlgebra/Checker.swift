@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The mathematics of the FLATNET paper (section 2, appendix B.1), as a system of one node.
 enum IntentAlgebra: System {
@@ -62,7 +62,7 @@ struct LawProjection: FactProjection {
 
 extension SystemEntry {
   /// The algebra of intents in the FLATNET paper, and the laws that replace it.
-  public static let intentAlgebra = SystemEntry(
+  package static let intentAlgebra = SystemEntry(
     IntentAlgebra.schema,
     Blueprint<Checker>(properties: IntentAlgebra.properties) { scenario, _ in
       let checker = Checker(

@@ -1,31 +1,31 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The Nocturne event ledger. Clients submit signed commands. Replicas order them by PBFT, execute
 /// them, and prove the outcomes. ``Replica`` shows the pipeline.
-public enum Ledger: System {
-  public typealias Message = LedgerMessage
-  public typealias Timer = LedgerTimer
-  public typealias Record = LedgerRecord
-  public typealias Fact = LedgerFact
+package enum Ledger: System {
+  package typealias Message = LedgerMessage
+  package typealias Timer = LedgerTimer
+  package typealias Record = LedgerRecord
+  package typealias Fact = LedgerFact
 
   /// A request is visible after f + 1 matching replies, and final with a quorum's proof.
-  public static let stages = ["visible", "final"]
+  package static let stages = ["visible", "final"]
 
   /// PBFT's phases, by operator. Magneto's lasts from a proposal's arrival at a backup until that
   /// has validated it, so it includes the wait for a core.
-  public static let phases = [
+  package static let phases = [
     "Nightcrawler", "Xavier: pre-prepare", "Magneto", "Xavier: prepare", "Xavier: commit",
     "Phoenix: store", "Phoenix: anchor", "Phoenix: delivery",
   ]
 
-  public static let decisionStage: String? = "consensus"
+  package static let decisionStage: String? = "consensus"
 
   /// The name of the read latency in reports: from the first QUERY to the accepted answer.
   static let readStage = "read"
 
   /// A request whose final outcome is a receipt counts as rejected, unless the application has
   /// discarded it. That is an answer, and has a latency.
-  public static func milestone(of fact: LedgerFact) -> RequestMilestone? {
+  package static func milestone(of fact: LedgerFact) -> RequestMilestone? {
     switch fact {
     case .offered(let request): .offered(request: request)
     case .admitted(let request): .admitted(request: request)
@@ -39,7 +39,7 @@ public enum Ledger: System {
     }
   }
 
-  public static func facts(recoveredBy node: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
+  package static func facts(recoveredBy node: NodeID, _ durable: [LedgerRecord]) -> [LedgerFact] {
     var outcomes: [LedgerFact.RecoveredOutcome] = []
     var slots: [UInt64] = []
     var last: UInt64 = 0

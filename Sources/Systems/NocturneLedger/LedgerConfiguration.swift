@@ -1,7 +1,7 @@
-public import NocturneKit
+package import NocturneKit
 
 /// An invalid setting in a ``LedgerConfiguration``.
-public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {
+package enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {
   /// Fewer than 3f + 1 replicas, without `isUnsafe`.
   case tooFewReplicas(replicas: Int, faults: Int)
   /// Two quorums need not share a correct replica, without `isUnsafe`.
@@ -14,7 +14,7 @@ public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringCo
   /// A domain, session or virtual node is used but not declared, or is declared twice.
   case unknownName(String)
 
-  public var description: String {
+  package var description: String {
     switch self {
     case .tooFewReplicas(let replicas, let faults):
       "\(replicas) replicas tolerate no \(faults) faults: at least \(3 * faults + 1) do"
@@ -34,51 +34,51 @@ public enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringCo
 }
 
 /// The settings of a ledger cluster. The default is four replicas and one client with one command.
-public struct LedgerConfiguration: Sendable {
-  public var replicas = 4
+package struct LedgerConfiguration: Sendable {
+  package var replicas = 4
   /// The number of Byzantine replicas to tolerate, f.
-  public var faults = 1
+  package var faults = 1
   /// The quorum size; ⌈(n + f + 1) / 2⌉ if nil.
-  public var quorum: Int?
+  package var quorum: Int?
   /// Allows too few replicas or an unsafe quorum, to demonstrate a failure.
-  public var isUnsafe = false
-  public var clients = 1
+  package var isUnsafe = false
+  package var clients = 1
   /// The number of keys that may register keys, revoke keys and quarantine domains.
-  public var governors = 0
+  package var governors = 0
   /// The number of governors that must sign a quarantine order or a RESUME.
-  public var governorThreshold = 0
-  public var domains = [GenesisDomain(name: Name(known: "main"))]
+  package var governorThreshold = 0
+  package var domains = [GenesisDomain(name: Name(known: "main"))]
   /// The sessions that are open from the start.
-  public var sessions = [GenesisSession(name: Name(known: "main"), domain: Name(known: "main"))]
-  public var parameters = GenesisParameters()
+  package var sessions = [GenesisSession(name: Name(known: "main"), domain: Name(known: "main"))]
+  package var parameters = GenesisParameters()
   /// The number of checkpoint intervals that log compaction keeps; 0 turns compaction off.
-  public var retention: UInt32 = 0
-  public var timing = LedgerTiming()
-  public var workload = LedgerWorkload()
+  package var retention: UInt32 = 0
+  package var timing = LedgerTiming()
+  package var workload = LedgerWorkload()
   /// Replaces ``workload`` for the first clients, by client index.
   var clientWorkloads: [LedgerWorkload] = []
   /// Whether clients log their requests, and so survive crashes.
-  public var hasDurableClients = false
+  package var hasDurableClients = false
   var subscriptions: [LedgerSubscription] = []
-  public var operators = OperatorSettings()
-  public var reading = ReadSettings()
+  package var operators = OperatorSettings()
+  package var reading = ReadSettings()
   var application = ApplicationSetup()
   /// The names of the clients that submit events of their own.
   var clientNames: [String] = []
   /// The name of a ``PlantedBug``.
-  public var mutant: String?
+  package var mutant: String?
 
-  public init() {}
+  package init() {}
 
   /// The names of a replica's stores.
-  public static let stores = PBFTConfiguration.stores + ["epochs", "views"]
+  package static let stores = PBFTConfiguration.stores + ["epochs", "views"]
 
   /// The names of a durable client's stores.
-  public static let clientStores = ["wal"]
+  package static let clientStores = ["wal"]
 
   /// Builds the nodes, replicas first. Creates their keys, and binds the cryptographer to the
   /// chain.
-  public static func cluster(
+  package static func cluster(
     _ configuration: LedgerConfiguration, cryptographer: CryptoProvider
   ) throws(LedgerConfigurationError) -> Cluster<LedgerNode> {
     let plantedBug = try configuration.validateAndResolveMutant()

@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The events that the ledger's properties check. A fact stays true once it is emitted.
 @Canonical
@@ -7,7 +7,7 @@ public import NocturneKit
   "durable", "anchored", "final", "discarded", "shown", "shownFinal", "delivered", "cluster",
   "kept", "summarised", "view", "height", "snapshot", "resolved", "declined", "voted", "operators",
   "reads", "prepared", "abandoned", "application", "panicked", "folded")
-public enum LedgerFact: Labelled {
+package enum LedgerFact: Labelled {
   /// A correct client with this key has started.
   case joined(client: PublicKey)
   /// The workload generated a request. The client may not have sent it yet.
@@ -80,7 +80,7 @@ public enum LedgerFact: Labelled {
     }
   }
 
-  public var slot: UInt64 {
+  package var slot: UInt64 {
     switch self {
     case .ordered(_, let slot, _), .executed(_, let slot, _), .refused(_, let slot, _, _, _),
       .durable(_, let slot, _), .anchored(_, let slot, _), .height(_, let slot, _),
@@ -97,85 +97,85 @@ public enum LedgerFact: Labelled {
 extension LedgerFact {
   /// The content of a replica's ledger store at a restart.
   @Canonical
-  public struct RecoveredLedger: Hashable, CustomStringConvertible, Canonical {
-    public var replica: UInt16
+  package struct RecoveredLedger: Hashable, CustomStringConvertible, Canonical {
+    package var replica: UInt16
     /// The slot of the latest snapshot; 0 without one.
-    public var snapshot: UInt64 = 0
+    package var snapshot: UInt64 = 0
     /// The last slot that follows the snapshot without a gap.
-    public var through: UInt64 = 0
-    public var outcomes: [RecoveredOutcome]
+    package var through: UInt64 = 0
+    package var outcomes: [RecoveredOutcome]
     /// The first time interval that no stored summary of rejected requests covers.
-    public var interval: UInt64 = 0
+    package var interval: UInt64 = 0
 
-    public var description: String {
+    package var description: String {
       "replica: \(replica), snapshot: \(snapshot), outcomes: \(outcomes.count)"
     }
   }
 
   /// The hash of an event or receipt that survived a restart.
   @Canonical
-  public struct RecoveredOutcome: Hashable, Canonical {
-    public var slot: UInt64
-    public var hash: Digest
+  package struct RecoveredOutcome: Hashable, Canonical {
+    package var slot: UInt64
+    package var hash: Digest
   }
 
   /// An event that a replica has stored, with the lane and sequence number of its command.
   @Canonical
-  public struct DurableEvent: Hashable, Canonical {
-    public var replica: UInt16
-    public var event: LedgerEvent
-    public var hash: Digest
-    public var lane: UInt16
-    public var clientSequence: UInt64
+  package struct DurableEvent: Hashable, Canonical {
+    package var replica: UInt16
+    package var event: LedgerEvent
+    package var hash: Digest
+    package var lane: UInt16
+    package var clientSequence: UInt64
   }
 
   /// An outcome that a client has verified.
   @Canonical
-  public struct AcceptedOutcome: Hashable, Canonical {
-    public var client: UInt16
-    public var request: UInt64
-    public var slot: UInt64
-    public var command: Digest
-    public var outcome: OutcomeDigest
-    public var lane: UInt16 = 0
+  package struct AcceptedOutcome: Hashable, Canonical {
+    package var client: UInt16
+    package var request: UInt64
+    package var slot: UInt64
+    package var command: Digest
+    package var outcome: OutcomeDigest
+    package var lane: UInt16 = 0
     /// Whether the outcome is a receipt of the application.
-    public var isDiscarded = false
+    package var isDiscarded = false
   }
 
   /// The number of unauthenticated requests that a replica rejected in one interval.
   @Canonical
-  public struct RejectionCount: Hashable, Canonical {
-    public var replica: UInt16
+  package struct RejectionCount: Hashable, Canonical {
+    package var replica: UInt16
     /// The interval's number, counted from 0 by the replica's clock.
-    public var interval: UInt64
+    package var interval: UInt64
     /// The interval's length in microseconds.
-    public var length: UInt64
-    public var count: UInt64
+    package var length: UInt64
+    package var count: UInt64
   }
 
   /// A replica's choice among the prepared batches of a slot, for a new view.
   @Canonical
-  public struct ReproposalChoice: Hashable, Canonical {
-    public var replica: UInt16
-    public var view: UInt32
-    public var slot: UInt64
-    public var candidates: [PreparedBatch]
-    public var batch: Digest
+  package struct ReproposalChoice: Hashable, Canonical {
+    package var replica: UInt16
+    package var view: UInt32
+    package var slot: UInt64
+    package var candidates: [PreparedBatch]
+    package var batch: Digest
   }
 
   /// A batch that has a prepared certificate in a view.
   @Canonical
-  public struct PreparedBatch: Hashable, Canonical {
-    public var view: UInt32
-    public var batch: Digest
+  package struct PreparedBatch: Hashable, Canonical {
+    package var view: UInt32
+    package var batch: Digest
   }
 
   /// A command's hash with its position in its client's lane.
   @Canonical
-  public struct SequencedCommand: Hashable, Canonical {
-    public var client: PublicKey
-    public var lane: UInt16
-    public var number: UInt64
-    public var command: Digest
+  package struct SequencedCommand: Hashable, Canonical {
+    package var client: PublicKey
+    package var lane: UInt16
+    package var number: UInt64
+    package var command: Digest
   }
 }

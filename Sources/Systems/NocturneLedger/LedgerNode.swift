@@ -1,9 +1,9 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A node of the ledger, in one of its roles. The large ones are on the heap, so a node is cheap to
 /// move and to copy.
 @Canonical
-public enum LedgerNode: Node {
+package enum LedgerNode: Node {
   case replica(CopyOnWrite<Replica>)
   case client(CopyOnWrite<Client>)
   /// A client that logs its requests, and resumes them after a crash.
@@ -11,14 +11,14 @@ public enum LedgerNode: Node {
   case governor(CopyOnWrite<Governor>)
   case observer(Shadowcat)
 
-  public typealias S = Ledger
+  package typealias S = Ledger
 
   /// The node's state if it is a replica. This copies it.
   var replica: Replica? { if case .replica(let replica) = self { replica.value } else { nil } }
   /// The node's state if it is a client without a log. This copies it.
   var client: Client? { if case .client(let client) = self { client.value } else { nil } }
 
-  public mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
+  package mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
     // Consuming `self` keeps the role uniquely referenced, which avoids copying it.
     switch consume self {
     case .replica(var replica):
@@ -39,7 +39,7 @@ public enum LedgerNode: Node {
     }
   }
 
-  public var factsWhenStopped: [LedgerFact] {
+  package var factsWhenStopped: [LedgerFact] {
     switch self {
     case .client(let client): client.value.factsWhenStopped
     case .durableClient(let durable): durable.value.client.factsWhenStopped

@@ -1,8 +1,8 @@
-public import NocturneKit
+import NocturneKit
 
 /// The records that the ledger's nodes write to their stores.
 @Flattened
-public enum LedgerRecord: Labelled {
+package enum LedgerRecord: Labelled {
   case consensus(PBFTRecord<Ledger>)
   case local(LocalRecord)
   case reads(ReadRecord)
@@ -11,7 +11,7 @@ public enum LedgerRecord: Labelled {
 /// A record that is not replicated.
 @Canonical
 @Labelled("REJECTSUMMARY", "CLIENT", "HALTPROOF", "RESUME")
-public enum LocalRecord: Labelled {
+package enum LocalRecord: Labelled {
   case rejections(RejectionSummary)
   case client(ClientSnapshot)
   indirect case halt(ForkProof)

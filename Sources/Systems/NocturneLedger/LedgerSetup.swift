@@ -1,16 +1,16 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The constants of a cluster: the genesis, the settings and derived values. All nodes share it.
-public final class LedgerSetup: Canonical {
-  public let genesis: Genesis
-  public let plantedBug: PlantedBug?
-  public let timing: LedgerTiming
+package final class LedgerSetup: Canonical {
+  package let genesis: Genesis
+  package let plantedBug: PlantedBug?
+  package let timing: LedgerTiming
   /// The number of checkpoint intervals that log compaction keeps; 0 turns compaction off.
-  public let retention: UInt32
+  package let retention: UInt32
   /// Ascending by session, then by client.
-  public let subscriptions: [LedgerSubscription]
-  public let operators: OperatorSettings
-  public let reading: ReadSettings
+  package let subscriptions: [LedgerSubscription]
+  package let operators: OperatorSettings
+  package let reading: ReadSettings
   /// It is not encoded: code cannot be, and it is the same in all states of a search.
   let application: ApplicationSetup
 
@@ -61,13 +61,13 @@ public final class LedgerSetup: Canonical {
   }
 
   /// The safe quorum ⌈(n + f + 1) / 2⌉, whatever quorum the scenario or a mutant sets.
-  public static func quorum(replicas: UInt16, faults: UInt16) -> Int {
+  package static func quorum(replicas: UInt16, faults: UInt16) -> Int {
     (Int(replicas) + Int(faults)) / 2 + 1
   }
 
   /// The chain identifier: the hash of the genesis.
-  public var chain: Digest { consensus.chain }
-  public var quorum: Int { consensus.quorum }
+  package var chain: Digest { consensus.chain }
+  package var quorum: Int { consensus.quorum }
   var replicas: Int { Int(genesis.replicas) }
   var faults: Int { Int(genesis.faults) }
   var allReplicas: NodeSet { consensus.replicas }
@@ -80,11 +80,11 @@ public final class LedgerSetup: Canonical {
   /// The client that has this key in the genesis.
   func node(withKey key: PublicKey) -> NodeID? { clientsByKey[key] }
 
-  public static func == (left: LedgerSetup, right: LedgerSetup) -> Bool {
+  package static func == (left: LedgerSetup, right: LedgerSetup) -> Bool {
     left === right || left.canonicalBytes == right.canonicalBytes
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
+  package func encode(into writer: inout CanonicalWriter) {
     writer.encode(genesis)
     writer.encode(plantedBug)
     writer.encode(quorum)
@@ -95,7 +95,7 @@ public final class LedgerSetup: Canonical {
     writer.encode(reading)
   }
 
-  public convenience init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+  package convenience init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(
       genesis: try reader.decode(), plantedBug: try reader.decode(PlantedBug?.self),
       quorum: try reader.decode(Int.self), timing: try reader.decode(),
@@ -114,25 +114,25 @@ public final class LedgerSetup: Canonical {
 
 /// A client's subscription to the events of a session.
 @Canonical
-public struct LedgerSubscription: Hashable, Comparable, Canonical {
-  public var session: Name
-  public var client: UInt16
+package struct LedgerSubscription: Hashable, Comparable, Canonical {
+  package var session: Name
+  package var client: UInt16
 
-  public static func < (left: Self, right: Self) -> Bool {
+  package static func < (left: Self, right: Self) -> Bool {
     (left.session, left.client) < (right.session, right.client)
   }
 }
 
 /// The timeouts and delays of replicas and clients.
 @Canonical
-public struct LedgerTiming: Hashable, Canonical {
-  public var consensus = PBFTTimeouts()
+package struct LedgerTiming: Hashable, Canonical {
+  package var consensus = PBFTTimeouts()
   /// The time until a client's first retry, T_retry. It doubles up to `consensus.resendLimit`.
-  public var clientRetry = Ticks.milliseconds(400)
+  package var clientRetry = Ticks.milliseconds(400)
   /// The delay before a replica sends an outcome to its client and subscribers.
-  public var fanOut = Ticks.zero
+  package var fanOut = Ticks.zero
   /// The interval that one summary of rejected requests covers, T_rs.
-  public var summary = Ticks.seconds(10)
+  package var summary = Ticks.seconds(10)
 
   var clientBackoff: RetryPolicy { RetryPolicy(initial: clientRetry, limit: consensus.resendLimit) }
 }

@@ -1,11 +1,11 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The timers of clients and replicas.
 @Canonical
 @Labelled(
   "due", "retry", "think", "resend", "fan-out", "request", "view-change", "summary", "tick", "halt",
   "review", "poll", "query", "not-yet", "project")
-public enum LedgerTimer: Labelled {
+package enum LedgerTimer: Labelled {
   /// The next request of an open-loop client is due. The engine fires this timer.
   case due
   /// A client's request has timed out.
@@ -34,5 +34,5 @@ public enum LedgerTimer: Labelled {
   /// A replica repeats a failed write of its view.
   case project
 
-  public var slot: UInt64 { if case .fanOut(let slot, _) = self { slot } else { 0 } }
+  package var slot: UInt64 { if case .fanOut(let slot, _) = self { slot } else { 0 } }
 }

@@ -1,17 +1,17 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The optional features of the operators. By default all are off.
 @Canonical
-public struct OperatorSettings: Hashable, Canonical {
+package struct OperatorSettings: Hashable, Canonical {
   /// Whether replicas compare their peers' ANCHORs with their own log. Modes and halting imply it.
-  public var checksCoherence = false
+  package var checksCoherence = false
   /// The settings of the modes; nil keeps replicas in SYNC_WS unless they halt.
-  public var modes: ModeSettings?
+  package var modes: ModeSettings?
   /// Whether replicas halt on the proof of a fork. Each governor of the genesis is then a node.
-  public var halts = false
+  package var halts = false
   /// The time from the first report of a halt until the governors decide.
-  public var review = Ticks.seconds(2)
-  public var observers = 0
+  package var review = Ticks.seconds(2)
+  package var observers = 0
 
   var reportsModes: Bool { modes != nil || halts }
 }

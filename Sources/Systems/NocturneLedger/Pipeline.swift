@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The application that PBFT replicates: the stages that batch, validate, execute and reply.
 @Canonical
-public struct Pipeline: Canonical {
+package struct Pipeline: Canonical {
   var nightcrawler: Nightcrawler
   var magneto: Magneto
   var phoenix: Phoenix
@@ -73,44 +73,44 @@ public struct Pipeline: Canonical {
 }
 
 extension Pipeline: ReplicatedApplication {
-  public typealias S = Ledger
+  package typealias S = Ledger
 
   // MARK: Nightcrawler batches
 
-  public var hasPendingCommands: Bool { nightcrawler.pool.hasPendingCommands }
-  public var backlog: Backlog { nightcrawler.pool.backlog }
+  package var hasPendingCommands: Bool { nightcrawler.pool.hasPendingCommands }
+  package var backlog: Backlog { nightcrawler.pool.backlog }
 
-  public mutating func takeCommands(byteLimit: Int, _ context: inout Context<Ledger>) -> [(
+  package mutating func takeCommands(byteLimit: Int, _ context: inout Context<Ledger>) -> [(
     hash: Digest, command: SignedCommand
   )] {
     nightcrawler.takeBatch(byteLimit: byteLimit, &context)
   }
 
-  public mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
+  package mutating func didRepropose(_ batch: Batch<Ledger>, hashes: [Digest]) {
     nightcrawler.pool.didRepropose(batch.commands, hashes: hashes)
   }
 
-  public mutating func didStartRequestTimer() { nightcrawler.pool.didStartRequestTimer() }
+  package mutating func didStartRequestTimer() { nightcrawler.pool.didStartRequestTimer() }
 
-  public mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
+  package mutating func didEnterView(_ status: ReplicaStatus, _ context: inout Context<Ledger>) {
     nightcrawler.didEnterView(status, &context)
   }
 
   // MARK: Magneto validates
 
-  public func validate(_ batch: Batch<Ledger>, isFresh: Bool, _ context: inout Context<Ledger>)
+  package func validate(_ batch: Batch<Ledger>, isFresh: Bool, _ context: inout Context<Ledger>)
     -> Validation
   { magneto.validate(batch, nightcrawler.pool, &context) }
 
-  public func digest(of state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
+  package func digest(of state: LedgerState, _ context: inout Context<Ledger>) -> Digest? {
     state.digestIfWellFormed(setup: setup, &context)
   }
 
   // MARK: Nightcrawler executes
 
-  public var state: LedgerState { nightcrawler.state }
+  package var state: LedgerState { nightcrawler.state }
 
-  public mutating func execute(
+  package mutating func execute(
     _ batch: Batch<Ledger>, hashes: [Digest], _ status: ReplicaStatus,
     _ context: inout Context<Ledger>
   ) -> (outcomes: [OutcomeDigest], state: Digest) {
@@ -120,29 +120,29 @@ extension Pipeline: ReplicatedApplication {
     return (outcomes.digests, state)
   }
 
-  public mutating func install(_ snapshot: Snapshot<Ledger>, _ status: ReplicaStatus) {
+  package mutating func install(_ snapshot: Snapshot<Ledger>, _ status: ReplicaStatus) {
     nightcrawler.installState(snapshot.state, status)
     phoenix.restoreReplies(from: snapshot)
   }
 
   // MARK: Phoenix publishes
 
-  public mutating func didCommit(
+  package mutating func didCommit(
     _ slot: UInt64, _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) { phoenix.schedulePublication(slot, .committed, &log, &context) }
 
-  public mutating func didFinalise(
+  package mutating func didFinalise(
     _ slot: UInt64, isCatchingUp: Bool, _ log: inout ExecutionLog<Ledger>,
     _ context: inout Context<Ledger>
   ) {
     phoenix.didFinalise(slot, isCatchingUp: isCatchingUp, &log, &context)
   }
 
-  public mutating func cacheReplies(
+  package mutating func cacheReplies(
     for state: LedgerState, _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) -> [OutcomeReport] { phoenix.cacheReplies(for: state, &log, &context) }
 
-  public mutating func observe(
+  package mutating func observe(
     _ event: PBFTEvent, _ log: ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) {
     event.emitFact(replica: log.replica, setup, &context)

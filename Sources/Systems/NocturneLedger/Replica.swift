@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A replica of the ledger: the paper's pipeline of operators.
 ///
@@ -10,7 +10,7 @@ public import NocturneKit
 /// Xavier is PBFT. It drives these operators, which `Pipeline` connects. ``OperatorSettings`` turns
 /// on the optional features: coherence checks, modes, the halt on a fork, and observers.
 @Canonical
-public struct Replica: Canonical {
+package struct Replica: Canonical {
   var xavier: Xavier
   var coherence: Coherence?
   var modes: ModeController?

@@ -2,21 +2,21 @@ public import NocturneKit
 
 // Controls for a host that monitors the replica's health, and may take it out of service.
 extension PBFTReplica {
-  public var stableCheckpoint: CheckpointProof? { checkpoints.stable }
+  package var stableCheckpoint: CheckpointProof? { checkpoints.stable }
 
   /// The state at the stable checkpoint; nil if this replica has not reached it.
-  public var stableSnapshot: Snapshot<S>? {
+  package var stableSnapshot: Snapshot<S>? {
     guard let proof = checkpoints.stable, let saved = snapshots[proof.slot] else { return nil }
     return Snapshot(state: saved.state, header: saved.header, proof: proof)
   }
 
   /// Whether a quorum has certified a checkpoint that this replica has not executed.
-  public var isBehindCheckpoint: Bool {
+  package var isBehindCheckpoint: Bool {
     max(window.lowMark, checkpoints.ahead?.slot ?? 0) > log.lastExecuted
   }
 
   /// Whether a failed write still waits to be repeated.
-  public var hasFailedWrites: Bool { writes.all.contains { $0.hasFailed } }
+  package var hasFailedWrites: Bool { writes.all.contains { $0.hasFailed } }
 
   /// The highest slot that a peer has reported as stored.
   public func height(of peer: NodeID) -> UInt64 { peerProgress.heights[Int(peer.index)] }
@@ -24,7 +24,7 @@ extension PBFTReplica {
   /// Pauses or resumes proposals, PREPAREs and timeouts.
   ///
   /// A paused replica still keeps proposals, decides and executes slots, and joins view changes.
-  public mutating func setPaused(_ paused: Bool, _ context: inout Context<S>) {
+  package mutating func setPaused(_ paused: Bool, _ context: inout Context<S>) {
     guard paused != isPaused else { return }
     isPaused = paused
     updateRequestTimer(&context)
@@ -41,7 +41,7 @@ extension PBFTReplica {
   }
 
   /// Handles a stable checkpoint that the host has received in one of its own messages.
-  public mutating func learn(
+  package mutating func learn(
     _ checkpoint: CheckpointProof, from peer: NodeID, _ context: inout Context<S>
   ) {
     step(.received(S.wrap(message: .slots(SlotTransfer(stable: checkpoint))), from: peer), &context)
@@ -53,7 +53,7 @@ extension PBFTReplica {
   ///   - application: The application in its initial state.
   ///   - trusted: The slots and the snapshot to start from; none to start from the genesis.
   ///   - context: Sends the first FETCH.
-  public mutating func discardLog(
+  package mutating func discardLog(
     restartingWith application: Application, from trusted: [PBFTRecord<S>],
     _ context: inout Context<S>
   ) {

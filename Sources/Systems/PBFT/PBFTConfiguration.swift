@@ -24,10 +24,10 @@ public struct PBFTConfiguration: Canonical {
   public var retention: UInt64 = 0
   /// The maximum difference between a fresh batch's time and a backup's clock, Δ_ts.
   public var clockTolerance = Ticks.seconds(2)
-  public var timeouts = PBFTTimeouts()
+  package var timeouts = PBFTTimeouts()
 
   /// The default quorum is ⌈(n + f + 1) / 2⌉: any two such quorums share a correct replica.
-  public init(keys: [PublicKey], faults: Int, quorum: Int? = nil, plantedBug: PBFTMutant? = nil) {
+  package init(keys: [PublicKey], faults: Int, quorum: Int? = nil, plantedBug: PBFTMutant? = nil) {
     self.keys = keys
     self.faults = faults
     self.plantedBug = plantedBug
@@ -38,7 +38,7 @@ public struct PBFTConfiguration: Canonical {
   /// The configuration of a later epoch. It tolerates as many faults as its members allow, up to f.
   ///
   /// - Precondition: At least one replica is not removed.
-  public func inEpoch(_ epoch: UInt32, after origin: UInt64, without removed: [UInt16]) -> Self {
+  package func inEpoch(_ epoch: UInt32, after origin: UInt64, without removed: [UInt16]) -> Self {
     var next = self
     (next.epoch, next.origin, next.removed) = (epoch, origin, removed)
     let members = next.replicas.count
@@ -58,7 +58,9 @@ public struct PBFTConfiguration: Canonical {
   }
 
   /// The execution digest before slot 1.
-  public var genesisExecution: Digest { DomainSeparator(chain: chain).hash(chain, .executionStart) }
+  package var genesisExecution: Digest {
+    DomainSeparator(chain: chain).hash(chain, .executionStart)
+  }
 
   /// Whether this bug is planted in the run.
   public func mutant(_ bug: PBFTMutant) -> Bool { plantedBug == bug }
@@ -70,7 +72,7 @@ public struct PBFTConfiguration: Canonical {
     return primary
   }
 
-  public func isReplica(_ node: NodeID) -> Bool { isMember(node.index) }
+  package func isReplica(_ node: NodeID) -> Bool { isMember(node.index) }
   func isMember(_ replica: UInt16) -> Bool {
     Int(replica) < replicaCount && !removed.contains(replica)
   }
@@ -95,19 +97,19 @@ public struct PBFTConfiguration: Canonical {
 
 /// The initial values and limits of a replica's timeouts.
 @Canonical
-public struct PBFTTimeouts: Hashable, Canonical {
+package struct PBFTTimeouts: Hashable, Canonical {
   /// The time without progress before a replica resends, T_resend. Each attempt doubles it.
-  public var resend = Ticks.milliseconds(500)
-  public var resendLimit = Ticks.seconds(8)
+  package var resend = Ticks.milliseconds(500)
+  package var resendLimit = Ticks.seconds(8)
   /// The time that a backup waits for a command to be executed, T_req. View changes double it.
-  public var request = Ticks.milliseconds(500)
+  package var request = Ticks.milliseconds(500)
   /// The time that a replica waits for a NEWVIEW, T_vc. View changes double it.
-  public var viewChange = Ticks.seconds(1)
+  package var viewChange = Ticks.seconds(1)
   /// The upper limit for the backoff of the request and view-change timeouts.
-  public var limit = Ticks.seconds(64)
+  package var limit = Ticks.seconds(64)
 
-  public init() {}
+  package init() {}
 
   /// The backoff from ``resend`` to ``resendLimit``.
-  public var resendBackoff: RetryPolicy { RetryPolicy(initial: resend, limit: resendLimit) }
+  package var resendBackoff: RetryPolicy { RetryPolicy(initial: resend, limit: resendLimit) }
 }

@@ -88,14 +88,14 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
   }
 
   /// Continues execution, voting and proposing. Call it when the application has stopped waiting.
-  public mutating func resume(_ context: inout Context<S>) {
+  package mutating func resume(_ context: inout Context<S>) {
     executeDecidedSlots(&context)
     acceptProposals(&context)
     propose(&context)
   }
 
   /// Lets the host use the application together with the log, for example to repeat a reply.
-  public mutating func withApplication<Result>(
+  package mutating func withApplication<Result>(
     _ body: (inout Application, inout ExecutionLog<S>) -> Result
   ) -> Result {
     body(&application, &log)
@@ -126,7 +126,7 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
   var isActiveBackup: Bool { views.isActive && !isPrimary }
 
   /// The other members.
-  public var peers: NodeSet {
+  package var peers: NodeSet {
     var peers = configuration.replicas
     peers.remove(NodeID(Int(id)))
     return peers

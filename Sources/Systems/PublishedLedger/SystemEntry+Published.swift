@@ -1,9 +1,9 @@
-import Diagnostics
-public import NocturneKit
+import NocturneDiagnostics
+package import NocturneKit
 
 extension SystemEntry {
   /// The Nocturne ledger as its paper describes it, with all its flaws.
-  public static let publishedLedger = SystemEntry(
+  package static let publishedLedger = SystemEntry(
     Published.schema,
     Blueprint<PublishedNode>(
       properties: Published.propertyFile.all, requestTimer: .due,

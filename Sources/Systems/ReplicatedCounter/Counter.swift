@@ -1,5 +1,5 @@
-public import NocturneKit
-import PBFT
+package import NocturneKit
+import NocturnePBFT
 
 /// A counter that stays correct while up to f of its 3f + 1 replicas are Byzantine.
 ///
@@ -29,7 +29,7 @@ struct Counter: StateMachine {
 }
 
 extension SystemEntry {
-  public static let replicatedCounter = SystemEntry(
+  package static let replicatedCounter = SystemEntry(
     pbft: "replicated-counter", about: "A counter on the PBFT library, with generic clients",
     initialState: Counter())
 }

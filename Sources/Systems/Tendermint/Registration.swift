@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The values of `parameters:`, and the scenario's leaders and mutant.
 @Canonical
@@ -46,7 +46,7 @@ extension Replica {
 
 extension SystemEntry {
   /// Tendermint with a write-ahead log and generic clients.
-  public static let tendermint = SystemEntry(
+  package static let tendermint = SystemEntry(
     replicated: "tendermint", about: "Tendermint (Buchman, Kwon and Milosevic), with clients",
     parameters: Settings.parameters.map(\.declaration),
     stores: ["wal"], implements: [.quorum, .leaders],

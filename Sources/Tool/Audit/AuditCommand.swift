@@ -1,10 +1,10 @@
-package import Commands
-import Host
-import Cryptography
-import Machine
-import Outcomes
-import Reporting
-import Runner
+package import NocturneCommands
+import NocturneHost
+import NocturneCryptography
+import NocturneMachine
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 extension AuditCommands {
   package static let all = AuditCommands(

@@ -1,4 +1,4 @@
-package import Host
+package import NocturneHost
 package import NocturneKit
 import Synchronization
 

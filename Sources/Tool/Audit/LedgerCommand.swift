@@ -1,8 +1,8 @@
-public import Commands
+public import NocturneCommands
 public import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 extension Subcommand {
   /// The command `nocturne ledger`.

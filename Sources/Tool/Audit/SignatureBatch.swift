@@ -1,6 +1,6 @@
-import CSodium
-import Cryptography
-import Machine
+import NocturneCSodium
+import NocturneCryptography
+import NocturneMachine
 import Synchronization
 
 /// Signatures that wait for verification, in the order of the ledger.

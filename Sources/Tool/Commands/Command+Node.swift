@@ -1,8 +1,8 @@
-import ExternalNodes
-import Host
+import NocturneExternalNodes
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Runner
+import NocturneOutcomes
+import NocturneRunner
 
 extension Command {
   /// Moves a leading `--node` and its `--role`s after the subcommand, or drops them if that has no

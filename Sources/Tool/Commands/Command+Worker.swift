@@ -1,5 +1,5 @@
-import CPlatform
-import Host
+import NocturneCPlatform
+import NocturneHost
 
 extension Command {
   /// Runs the command in a supervised child process. Returns nil if this process must run it.

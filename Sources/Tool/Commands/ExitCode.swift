@@ -1,5 +1,5 @@
-import CPlatform
-import Outcomes
+import NocturneCPlatform
+import NocturneOutcomes
 
 /// The exit status of a command, from the least to the most severe. Values above 2 are from BSD's
 /// `sysexits.h`.
@@ -20,7 +20,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   case usage = 64
 
   /// Returns the more severe of two codes.
-  public func combined(with other: ExitCode) -> ExitCode {
+  package func combined(with other: ExitCode) -> ExitCode {
     Self.allCases.last { $0 == self || $0 == other } ?? self
   }
 

@@ -1,7 +1,7 @@
-package import ExternalNodes
+package import NocturneExternalNodes
 package import NocturneKit
-package import Outcomes
-package import Runner
+package import NocturneOutcomes
+package import NocturneRunner
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The parts of the child's system that all runs share.
 struct ExternalSystem: Sendable {

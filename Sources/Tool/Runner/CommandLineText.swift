@@ -1,6 +1,6 @@
-package import Diagnostics
-import Host
-import Reporting
+package import NocturneDiagnostics
+import NocturneHost
+import NocturneReporting
 import Synchronization
 
 /// A command line as text, so that diagnostics can point into it.

@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for selecting and running a scenario.
-public enum RunDiagnostic: String, DiagnosticCode {
+package enum RunDiagnostic: String, DiagnosticCode {
   case unknownScenario = "unknown-scenario"
   case unknownSystem = "no-such-system"
   case unknownCase = "unknown-case"
@@ -18,7 +18,7 @@ public enum RunDiagnostic: String, DiagnosticCode {
   case staleSpecs = "stale-specs"
   case trapped
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unknownScenario:
       Explanation(

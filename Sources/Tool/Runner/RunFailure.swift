@@ -1,7 +1,7 @@
-public import Diagnostics
+public import NocturneDiagnostics
 public import NocturneKit
-public import Host
-public import Outcomes
+public import NocturneHost
+public import NocturneOutcomes
 
 extension RuntimeFailure {
   /// Whether the child hangs or is not deterministic. Other failures may be due to one run, such as
@@ -62,7 +62,7 @@ public enum RunFailure: Error, CustomStringConvertible {
   }
 
   /// The errors that have a position in the scenario or the command line.
-  public var diagnostics: [Diagnostic] {
+  package var diagnostics: [Diagnostic] {
     switch self {
     case .diagnostics(let diagnostics), .usage(let diagnostics), .storage(let diagnostics),
       .internalFault(let diagnostics):

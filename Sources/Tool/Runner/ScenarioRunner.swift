@@ -1,7 +1,7 @@
-public import Diagnostics
-import Host
-public import Registration
-public import Scenarios
+public import NocturneDiagnostics
+import NocturneHost
+public import NocturneRegistration
+public import NocturneScenarios
 
 /// Runs, shrinks and checks the scenarios of a set of systems.
 ///
@@ -13,7 +13,7 @@ public import Scenarios
 /// other trap in a test. The replay command is printed first.
 public struct ScenarioRunner: Sendable {
   public let systems: Registry<SystemEntry>
-  public let models: Registry<ModelEntry>
+  package let models: Registry<ModelEntry>
   /// Called from any thread as the work advances. `total` is 0 if it is unknown.
   public var progress: (@Sendable (_ done: UInt64, _ total: UInt64) -> Void)?
 
@@ -23,8 +23,11 @@ public struct ScenarioRunner: Sendable {
     try? FileSystem.writeAll(Array($0.rendered.utf8), to: 2)
   }
 
-  public init(systems: Registry<SystemEntry>, models: Registry<ModelEntry> = []) {
-    (self.systems, self.models) = (systems, models)
+  public init(systems: Registry<SystemEntry>) { self.init(systems: systems, models: []) }
+
+  package init(systems: Registry<SystemEntry>, models: Registry<ModelEntry>) {
+    self.systems = systems
+    self.models = models
   }
 
   func load(_ selection: ScenarioSelection, command: String) throws(RunFailure) -> LoadedScenario {

@@ -1,12 +1,12 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for stored results.
-public enum StoredResultDiagnostic: String, DiagnosticCode {
+package enum StoredResultDiagnostic: String, DiagnosticCode {
   case unreadableRecord = "unreadable-record"
   case otherResult = "other-result"
   case noSavedBug = "no-saved-bug"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unreadableRecord:
       Explanation(

@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for commands and operands.
-public enum UsageDiagnostic: String, DiagnosticCode {
+package enum UsageDiagnostic: String, DiagnosticCode {
   case missingCommand = "missing-command"
   case unknownCommand = "unknown-command"
   case missingOperand = "missing-operand"
@@ -14,7 +14,7 @@ public enum UsageDiagnostic: String, DiagnosticCode {
   case fileSystem = "file-system"
   case childFailed = "child-failed"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .missingCommand:
       Explanation(

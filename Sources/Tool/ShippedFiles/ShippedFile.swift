@@ -1,13 +1,16 @@
-/// A scenario or a source file of an adapter, which is compiled into the program.
-public struct ShippedFile: Sendable {
+/// A scenario, or a source file of an adapter or a template, which is compiled into the program.
+package struct ShippedFile: Sendable {
   /// The path in the repository, such as `scenarios/examples/signed-vote.yaml`.
-  public let path: String
+  package let path: String
   /// The content, which ends with a newline.
-  public let text: String
+  package let text: String
 
   /// All files, sorted by path.
-  public static let all = embeddedFiles().map { ShippedFile(path: $0.path, text: $0.text) }
+  package static let all = embeddedFiles().map { ShippedFile(path: $0.path, text: $0.text) }
+
+  /// The URL from which this program's sources were cloned; their folder if they have no history.
+  public static let origin = repositoryOrigin
 
   /// The text of the file with this path; nil if there is none.
-  public static func text(of path: String) -> String? { all.first { $0.path == path }?.text }
+  package static func text(of path: String) -> String? { all.first { $0.path == path }?.text }
 }

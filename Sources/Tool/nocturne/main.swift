@@ -1,6 +1,6 @@
-import Audit
-import Catalog
-import Commands
+import NocturneAudit
+import NocturneCatalog
+import NocturneCommands
 
 Command.main(
   hasShippedSystems: true,

@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 import Testing
 
 @Suite("Cost model")

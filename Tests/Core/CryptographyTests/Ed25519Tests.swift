@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cryptography
+@testable import NocturneCryptography
 
 @Suite("Ed25519 over libsodium")
 struct Ed25519Tests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Cryptography
+@testable import NocturneCryptography
 
 @Suite("Keyed fingerprints")
 struct KeyedFingerprintTests {

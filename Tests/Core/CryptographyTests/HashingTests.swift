@@ -1,4 +1,4 @@
-import Cryptography
+import NocturneCryptography
 import Testing
 
 @Suite("Hash functions")

@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 import Testing
 
 /// One operation of a random script. Signatures are numbered in creation order.

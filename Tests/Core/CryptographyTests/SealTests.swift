@@ -1,8 +1,8 @@
-import CSodium
-import Determinism
+import NocturneCSodium
+import NocturneDeterminism
 import Testing
 
-@testable import Cryptography
+@testable import NocturneCryptography
 
 @Suite("Encryption between two nodes")
 struct SealTests {

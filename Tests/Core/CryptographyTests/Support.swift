@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 
 /// A body as the protocols sign it: slot, digest, replica.
 struct Vote: Canonical {
@@ -74,4 +74,4 @@ func hexText(_ bytes: [UInt8]) -> String {
 }
 
 /// Resolves the name clash with swift-testing's `Tag`.
-typealias Tag = Cryptography.Tag
+typealias Tag = NocturneCryptography.Tag

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
 /// A decoder must reject its input, or produce a value that encodes to exactly that input.

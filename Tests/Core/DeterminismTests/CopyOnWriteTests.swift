@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
 @Test("A change to a CopyOnWrite value leaves its copies as they were, and adds no byte")

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
 /// Wraps the noncopyable queue, because `#expect` copies its operands.

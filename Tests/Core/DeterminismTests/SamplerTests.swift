@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
 @Suite("Samplers")

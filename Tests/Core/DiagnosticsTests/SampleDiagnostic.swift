@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A small set of codes to test with.
 enum SampleDiagnostic: String, DiagnosticCode {

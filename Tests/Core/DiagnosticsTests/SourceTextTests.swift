@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 import Testing
 
 @Suite("Positions in a text")

@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
 @Suite("Derived encoding")

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
 @Suite("Nodes without an engine")

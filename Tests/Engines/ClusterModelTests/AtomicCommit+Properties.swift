@@ -1,8 +1,8 @@
-import Classics
-import Determinism
-import Diagnostics
-import Machine
-import TemporalLogic
+import NocturneClassics
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneMachine
+import NocturneTemporalLogic
 
 extension AtomicCommit {
   static let properties = PropertyFile<CommitFactProjection>(

@@ -1,10 +1,10 @@
-import Classics
-import ClusterModel
-import Cryptography
-import Faults
-import Machine
-import ModelChecking
-import TemporalLogic
+import NocturneClassics
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Two-phase commit as a cluster of nodes")

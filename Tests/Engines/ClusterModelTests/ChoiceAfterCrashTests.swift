@@ -1,9 +1,9 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
 import Testing
 
 /// A node writes a record, and tosses a coin if it finds the record after a restart.

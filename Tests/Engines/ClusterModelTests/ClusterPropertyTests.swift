@@ -1,11 +1,11 @@
-import Classics
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import TemporalLogic
+import NocturneClassics
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Properties of clusters")

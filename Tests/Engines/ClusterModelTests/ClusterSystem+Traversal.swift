@@ -1,7 +1,7 @@
-import Determinism
-import ModelChecking
+import NocturneDeterminism
+import NocturneModelChecking
 
-@testable import ClusterModel
+@testable import NocturneClusterModel
 
 extension ClusterSystem {
   /// Calls `body` with every reachable state, and whether that state is terminal.

@@ -1,14 +1,14 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 import Synchronization
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// The name is no part of the label, because symmetric messages must have the same type.
 private struct Name: Labelled {

@@ -1,14 +1,14 @@
-import Clients
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import TemporalLogic
-import TestScale
+import NocturneClients
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ClusterModel
+@testable import NocturneClusterModel
 @testable import NocturneLedger
 
 /// Builds small models of the ledger.
@@ -233,7 +233,7 @@ struct LedgerPipelineTests {
   }
 }
 
-@Suite("The ledger's pipeline with four replicas, state by state")
+@Suite("The ledger's pipeline with four replicas, state by state", .slow)
 struct LedgerPipelineTestsSlow {
   @Test("A silent primary is replaced, and every command eventually becomes final")
   func progress() throws {

@@ -1,10 +1,10 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import TemporalLogic
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
 /// One node sends a secret when another node asks for it.

@@ -1,12 +1,12 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-import Machine
-import TemporalLogic
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
+import NocturneTemporalLogic
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// Small protocols whose nodes follow a random transition table.
 enum RandomProtocol: System {

@@ -1,8 +1,8 @@
-import ClusterModel
-import Machine
-import ModelChecking
-import TemporalLogic
-import TestScale
+import NocturneClusterModel
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Random protocols, with and without reduction")
@@ -80,7 +80,7 @@ struct RandomProtocolTests {
   }
 }
 
-@Suite("A thousand random protocols")
+@Suite("A thousand random protocols", .slow)
 struct RandomProtocolTestsSlow {
   @Test(
     "Verdicts are equal with an adversary or a clock",

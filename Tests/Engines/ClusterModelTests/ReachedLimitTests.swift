@@ -1,9 +1,9 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
 import Testing
 
 private enum Timeouts: System {

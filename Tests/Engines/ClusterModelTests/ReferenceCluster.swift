@@ -1,8 +1,8 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// A naive reference model of a cluster: states are plain values, and no step is cached.
 ///

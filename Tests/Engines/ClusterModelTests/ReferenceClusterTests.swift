@@ -1,11 +1,11 @@
-import Classics
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import TestScale
+import NocturneClassics
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTestScale
 import Testing
 
 /// Writes to two stores at its first start, and remembers the records that a restart finds.
@@ -104,7 +104,7 @@ struct ReferenceClusterTests {
   }
 }
 
-@Suite("Larger clusters against the reference model")
+@Suite("Larger clusters against the reference model", .slow)
 struct ReferenceClusterTestsSlow {
   @Test(
     "More random protocols have the same state count", arguments: [false, true], [false, true])

@@ -1,11 +1,11 @@
-import Determinism
-import Faults
-import ModelChecking
-import TemporalLogic
-import TestScale
+import NocturneDeterminism
+import NocturneFaults
+import NocturneModelChecking
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ClusterModel
+@testable import NocturneClusterModel
 
 /// Compares the set search with the plain one on random protocols.
 private struct Comparison {
@@ -111,7 +111,7 @@ struct SetSearchTests {
   func few() throws { try Comparison.run(count: TestScale.count(150, quick: 15), from: 1) }
 }
 
-@Suite("The set search, on many protocols")
+@Suite("The set search, on many protocols", .slow)
 struct SetSearchTestsSlow {
   @Test("2,000 random protocols")
   func many() throws { try Comparison.run(count: 2_000, from: 1_000) }

@@ -1,13 +1,13 @@
-import Classics
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import TemporalLogic
+import NocturneClassics
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
-@testable import ClusterModel
+@testable import NocturneClusterModel
 
 @Suite("Symmetry reduction of clusters")
 struct SymmetryTests {

@@ -1,11 +1,11 @@
-import Classics
-import Determinism
+import NocturneClassics
+import NocturneDeterminism
 import Synchronization
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// Keeps blocks in memory.
 final class MemoryBlocks: BlockStore {

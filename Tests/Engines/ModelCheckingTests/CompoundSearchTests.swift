@@ -1,8 +1,8 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// A random weighted graph. An edge of length n is one compound step, or n single steps.
 struct WeightedGraph: TransitionSystem {

@@ -1,8 +1,8 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// Wraps a system so that its fingerprints collide.
 struct CollidingSystem: TransitionSystem {

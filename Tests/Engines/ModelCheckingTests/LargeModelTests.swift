@@ -1,9 +1,10 @@
-import Classics
-import Determinism
-import TemporalLogic
+import NocturneClassics
+import NocturneDeterminism
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 @Suite("Larger systems")
 struct LargeModelTests {
@@ -22,7 +23,7 @@ struct LargeModelTests {
   }
 }
 
-@Suite("Large systems")
+@Suite("Large systems", .slow)
 struct LargeModelTestsSlow {
   @Test("Visits exactly the published number of states of Paxos")
   func paxos() throws {

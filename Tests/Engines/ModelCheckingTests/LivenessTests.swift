@@ -1,9 +1,9 @@
-import Classics
-import Diagnostics
-import TemporalLogic
+import NocturneClassics
+import NocturneDiagnostics
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 extension TemporalProperty {
   /// Parses a formula, and uses its text as the property's name.

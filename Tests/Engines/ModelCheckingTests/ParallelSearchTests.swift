@@ -1,10 +1,10 @@
-import Classics
-import Determinism
+import NocturneClassics
+import NocturneDeterminism
 import Dispatch
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 /// Runs the workers on real threads, or sequentially in reverse order.
 struct TestPool: WorkerPool {

@@ -1,5 +1,5 @@
-import ModelChecking
-import TemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
 /// Small systems on which other model checkers gave wrong answers, from their bug trackers.

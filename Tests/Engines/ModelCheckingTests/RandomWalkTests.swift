@@ -1,9 +1,9 @@
-import Classics
-import Determinism
-import TemporalLogic
+import NocturneClassics
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 @Suite("Random walks")
 struct RandomWalkTests {

@@ -1,8 +1,8 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 @Suite("Reductions")
 struct ReductionTests {

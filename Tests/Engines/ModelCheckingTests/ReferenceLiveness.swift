@@ -1,7 +1,7 @@
-import ModelChecking
-import TemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
-@testable import struct TemporalLogic.Automaton
+@testable import struct NocturneTemporalLogic.Automaton
 
 /// A naive reference for liveness checking, independent of the checker's state graph.
 ///

@@ -1,5 +1,5 @@
-import ModelChecking
-import TemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// A naive reference for breadth-first search: one queue, dictionaries and full states.
 struct ReferenceSearch<System: TransitionSystem> {

@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 @Suite("Disk-backed data structures")
 struct SpilledDataTests {

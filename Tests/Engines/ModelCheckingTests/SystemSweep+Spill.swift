@@ -1,7 +1,7 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
-@testable import ModelChecking
+@testable import NocturneModelChecking
 
 extension SystemSweep {
   /// Describes a result for comparison, without its memory and disk use.

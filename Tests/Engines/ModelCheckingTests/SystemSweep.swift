@@ -1,10 +1,11 @@
-import Determinism
+import NocturneDeterminism
 import FoundationEssentials
-import TemporalLogic
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import ModelChecking
-@testable import struct TemporalLogic.Automaton
+@testable import NocturneModelChecking
+@testable import struct NocturneTemporalLogic.Automaton
 
 /// Differential tests: each search runs on random systems, and is compared with a naive reference.
 enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
@@ -224,7 +225,7 @@ struct SystemSweepTests {
 }
 
 /// Run by `.ci/long systems`, which may set a time limit for each sweep.
-@Suite("Searches of many random systems")
+@Suite("Searches of many random systems", .slow)
 struct SystemSweepTestsSlow {
   @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
   func same(sweep: SystemSweep) throws {

@@ -1,10 +1,10 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
-import TestScale
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// Five toy nodes that use every effect, under every kind of fault.

@@ -1,9 +1,9 @@
-import Determinism
-import Faults
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
 import Testing
 
-@testable import Simulation
+@testable import NocturneSimulation
 
 /// A toy's message has 12 bytes, and a link's delay is 10 µs.
 @Suite("Bandwidth of links and nodes")

@@ -1,9 +1,9 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TestScale
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTestScale
 import Testing
 
 @Suite("Divergence", .serialized)

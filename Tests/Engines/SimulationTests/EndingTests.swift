@@ -1,11 +1,11 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
-import TestScale
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Ends of runs")

@@ -1,10 +1,10 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
 import Synchronization
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 @Suite("The liveness phase")

@@ -1,10 +1,10 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Starting the liveness phase from a schedule")

@@ -1,8 +1,8 @@
-import Determinism
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Memory")

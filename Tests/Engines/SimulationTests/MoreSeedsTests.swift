@@ -1,7 +1,8 @@
+import NocturneTestScale
 import Testing
 
 /// Repeats the randomised tests with more seeds.
-@Suite("Simulations with more seeds")
+@Suite("Simulations with more seeds", .slow)
 struct MoreSimulationsSlow {
   @Test("Extreme plans", arguments: UInt64(40)..<1_000)
   func extremePlan(seed: UInt64) { ExtremePlanTests().extremePlan(seed: seed) }

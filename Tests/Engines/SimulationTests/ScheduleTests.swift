@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
 import Testing
 
 @Suite("Schedules")

@@ -1,9 +1,9 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Faults of stores")

@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Simulation
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneSimulation
 import Testing
 
 @Suite("Stores")

@@ -1,8 +1,8 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
 import Testing
 
 @Suite("Twins")

@@ -1,10 +1,10 @@
-import Determinism
-import Diagnostics
-import ModelChecking
-import Outcomes
-import TLAModel
-import TLAPlus
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneTLAModel
+import NocturneTLAPlus
+import NocturneTestScale
 import Testing
 
 /// The expected results are those of TLC.

@@ -1,13 +1,13 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 import FoundationEssentials
-import Host
-import ModelChecking
-import Outcomes
-import ShippedSpecs
-import TLAModel
-import TLAPlus
-import TestScale
+import NocturneHost
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneShippedSpecs
+import NocturneTLAModel
+import NocturneTLAPlus
+import NocturneTestScale
 import Testing
 
 /// Compiles a module `M` from its body. Other modules come before it.

@@ -1,5 +1,5 @@
-import Diagnostics
-import TLAPlus
+import NocturneDiagnostics
+import NocturneTLAPlus
 import Testing
 
 @Suite struct StepCheckerTests {

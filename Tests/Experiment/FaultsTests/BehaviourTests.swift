@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
-@testable import Faults
+@testable import NocturneFaults
 
 /// A node that sends nothing and has no protocol-specific attacks.
 private struct Mute: Node, Forging {
@@ -41,17 +41,18 @@ struct BehaviourTests {
     let behaviours = acts.enumerated().map {
       Behaviour($0.element, number: BehaviourSet($0.offset), from: Ticks(1), until: Ticks(9))
     }
-    for member: Faults.ByzantineWrapper<Mute> in [
-      Faults.ByzantineWrapper(Mute()),
-      Faults.ByzantineWrapper(Mute(), behaviours: behaviours, colluders: nodes),
+    for member: NocturneFaults.ByzantineWrapper<Mute> in [
+      NocturneFaults.ByzantineWrapper(Mute()),
+      NocturneFaults.ByzantineWrapper(Mute(), behaviours: behaviours, colluders: nodes),
     ] {
       let bytes = member.canonicalBytes
-      #expect(try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes) == member)
-      #expect(try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes).canonicalBytes == bytes)
+      #expect(try NocturneFaults.ByzantineWrapper<Mute>(canonicalBytes: bytes) == member)
+      #expect(
+        try NocturneFaults.ByzantineWrapper<Mute>(canonicalBytes: bytes).canonicalBytes == bytes)
     }
     for bytes: [UInt8] in [[0], [0, 0, 0, 1, 0, 0, 0, 1, 7]] {
       #expect(throws: CanonicalError.self) {
-        try Faults.ByzantineWrapper<Mute>(canonicalBytes: bytes)
+        try NocturneFaults.ByzantineWrapper<Mute>(canonicalBytes: bytes)
       }
     }
   }

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
-@testable import Faults
+@testable import NocturneFaults
 
 @Canonical
 private struct Ballot: Canonical {

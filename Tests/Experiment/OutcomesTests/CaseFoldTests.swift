@@ -1,9 +1,9 @@
-import Determinism
-import TemporalLogic
-import TestScale
+import NocturneDeterminism
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Outcomes
+@testable import NocturneOutcomes
 
 @Suite("Aggregating seeds into a case report")
 struct CaseFoldTests {

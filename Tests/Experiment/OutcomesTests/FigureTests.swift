@@ -1,8 +1,8 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import Outcomes
+@testable import NocturneOutcomes
 
 @Suite("Figures")
 struct FigureTests {

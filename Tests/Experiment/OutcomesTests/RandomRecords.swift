@@ -1,6 +1,6 @@
-import Determinism
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// Generates random run records with two properties and two stages.
 struct RandomRecords {

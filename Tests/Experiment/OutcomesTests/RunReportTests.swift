@@ -1,6 +1,6 @@
-import Determinism
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Outcomes")

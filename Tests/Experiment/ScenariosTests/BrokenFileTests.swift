@@ -1,5 +1,5 @@
-import Diagnostics
-import Scenarios
+import NocturneDiagnostics
+import NocturneScenarios
 import Testing
 
 @Suite("Diagnostics for invalid scenario files")

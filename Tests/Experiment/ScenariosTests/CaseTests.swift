@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-@testable import Scenarios
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+@testable import NocturneScenarios
 import Testing
 
 @Suite("Cases, sweeps and overrides")

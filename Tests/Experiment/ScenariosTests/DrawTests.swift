@@ -1,8 +1,8 @@
-import Determinism
-import Diagnostics
-import Faults
-@testable import Scenarios
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+@testable import NocturneScenarios
+import NocturneTestScale
 import Testing
 
 @Suite("Random draws")

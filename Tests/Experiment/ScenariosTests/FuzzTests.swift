@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
-import Scenarios
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
 @Suite("Loading terminates on any input")

@@ -1,9 +1,9 @@
-import Determinism
-import Diagnostics
-import Faults
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 import Testing
 
-@testable import Scenarios
+@testable import NocturneScenarios
 
 @Suite("Latency tables")
 struct LatencyTableTests {

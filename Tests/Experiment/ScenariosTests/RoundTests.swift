@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
-import Faults
-import Scenarios
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneScenarios
 import Testing
 
 @Suite("Rounds and triggers in scenario files")

@@ -1,5 +1,5 @@
-import Outcomes
-import Scenarios
+import NocturneOutcomes
+import NocturneScenarios
 
 /// Schemas for tests, modelled on the ledger's.
 enum SampleSystems {

@@ -1,4 +1,4 @@
-@testable import Scenarios
+@testable import NocturneScenarios
 
 /// Generates the JSON Schema of scenario files, for editors.
 ///

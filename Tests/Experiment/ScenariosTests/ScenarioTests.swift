@@ -1,11 +1,11 @@
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-import Machine
-import Outcomes
-import Scenarios
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTemporalLogic
 import Testing
 
 @Suite("A valid file gives scenarios with every default filled in")

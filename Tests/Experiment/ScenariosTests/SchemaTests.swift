@@ -1,8 +1,8 @@
-import Diagnostics
+import NocturneDiagnostics
 import FoundationEssentials
 import Testing
 
-@testable import Scenarios
+@testable import NocturneScenarios
 
 @Suite("Field declarations")
 struct SchemaTests {

@@ -1,6 +1,6 @@
-import Determinism
-import Diagnostics
-import Scenarios
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneScenarios
 import Testing
 
 @Suite("Topologies")

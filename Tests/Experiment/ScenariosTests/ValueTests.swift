@@ -1,8 +1,8 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 import Testing
 
-@testable import Scenarios
+@testable import NocturneScenarios
 
 @Suite("Values with units are read exactly")
 struct ValueTests {
@@ -42,14 +42,14 @@ struct ValueTests {
     for count in 0..<200 {
       step = step &* 6_364_136_223_846_793_005 &+ UInt64(count)
       let duration = Ticks(step >> UInt64(11 + count % 50))
-      let text = Determinism.durationText(duration)
+      let text = NocturneDeterminism.durationText(duration)
       #expect(try QuantityKind.duration.parse(text) == Int64(duration.microseconds), "\(text)")
     }
-    #expect(Determinism.durationText(Ticks(13_300)) == "13.3 ms")
-    #expect(Determinism.durationText(Ticks(160_064)) == "160.064 ms")
-    #expect(Determinism.durationText(Ticks(64)) == "64 us")
-    #expect(Determinism.durationText(.seconds(90)) == "90 s")
-    #expect(Determinism.durationText(.never) == "never")
+    #expect(NocturneDeterminism.durationText(Ticks(13_300)) == "13.3 ms")
+    #expect(NocturneDeterminism.durationText(Ticks(160_064)) == "160.064 ms")
+    #expect(NocturneDeterminism.durationText(Ticks(64)) == "64 us")
+    #expect(NocturneDeterminism.durationText(.seconds(90)) == "90 s")
+    #expect(NocturneDeterminism.durationText(.never) == "never")
   }
 
   @Test(

@@ -1,9 +1,9 @@
 // A program with deliberately broken systems, for the tests of `--verify` and of traps.
-import Registration
-import Commands
-import Determinism
-import Machine
-import Scenarios
+import NocturneRegistration
+import NocturneCommands
+import NocturneDeterminism
+import NocturneMachine
+import NocturneScenarios
 
 #if canImport(Darwin)
   import Darwin

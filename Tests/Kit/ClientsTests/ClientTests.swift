@@ -1,6 +1,6 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
 @Suite("The generic client, with a round trip of 20 ms")

@@ -1,5 +1,5 @@
-import Clients
-import Determinism
+import NocturneClients
+import NocturneDeterminism
 import Testing
 
 @Suite("Congestion control")

@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
 /// Every replica answers at once: 0 to a read, 1 to a write. A Byzantine replica may answer 9.

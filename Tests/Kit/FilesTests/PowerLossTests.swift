@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
-@testable import Files
+@testable import NocturneFiles
 
 private enum Bare: System {
   typealias Message = NoTimerOrRecord

@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneQuorums
 import Testing
 
 @Canonical

@@ -1,6 +1,6 @@
-import Determinism
-import Linearizability
-import TemporalLogic
+import NocturneDeterminism
+import NocturneLinearizability
+import NocturneTemporalLogic
 import Testing
 
 @Suite struct ConflictTests {

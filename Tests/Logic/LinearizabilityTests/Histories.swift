@@ -1,6 +1,6 @@
-import Determinism
-import Linearizability
-import TemporalLogic
+import NocturneDeterminism
+import NocturneLinearizability
+import NocturneTemporalLogic
 
 typealias Event = HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>
 

@@ -1,8 +1,8 @@
-import Determinism
-import Diagnostics
-import Linearizability
-import TemporalLogic
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneLinearizability
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite struct HistoryFileTests {

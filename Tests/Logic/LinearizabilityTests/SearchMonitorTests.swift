@@ -1,8 +1,8 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
-@testable import Linearizability
+@testable import NocturneLinearizability
 
 @Suite struct SearchMonitorTests {
   /// Feeds both monitors, and expects the same status after each event.

@@ -1,7 +1,7 @@
-import Determinism
-import Linearizability
-import TemporalLogic
-import TestScale
+import NocturneDeterminism
+import NocturneLinearizability
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite struct SearchTests {

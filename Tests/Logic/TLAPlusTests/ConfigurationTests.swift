@@ -1,12 +1,12 @@
-import Diagnostics
+import NocturneDiagnostics
 import Testing
 
-@testable import TLAPlus
+@testable import NocturneTLAPlus
 
 @Suite("TLC configurations")
 struct ConfigurationTests {
-  private func parse(_ text: String) throws -> TLAPlus.Configuration {
-    try TLAPlus.Configuration(parsing: SourceText(name: "M.cfg", text: text))
+  private func parse(_ text: String) throws -> NocturneTLAPlus.Configuration {
+    try NocturneTLAPlus.Configuration(parsing: SourceText(name: "M.cfg", text: text))
   }
 
   @Test("A reserved word of modules is a plain name")

@@ -1,7 +1,7 @@
-import Diagnostics
+import NocturneDiagnostics
 import Testing
 
-@testable import TLAPlus
+@testable import NocturneTLAPlus
 
 @Suite("TLA+ expressions")
 struct ExpressionSyntaxTests {

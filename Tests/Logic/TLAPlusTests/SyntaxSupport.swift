@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 
-@testable import TLAPlus
+@testable import NocturneTLAPlus
 
 func moduleText(_ body: String, named name: String = "M") -> SourceText {
   SourceText(name: name + ".tla", text: "---- MODULE \(name) ----\n\(body)\n====\n")
@@ -30,7 +30,7 @@ func tree(of text: String) throws(SpecError) -> String {
   return expression.tree
 }
 
-extension TLAPlus.Expression {
+extension NocturneTLAPlus.Expression {
   var tree: String {
     func list(_ head: String, _ parts: [Self], _ bounds: [Bound] = []) -> String {
       let bounds = bounds.map { bound in

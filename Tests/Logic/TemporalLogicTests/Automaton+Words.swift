@@ -1,4 +1,4 @@
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 extension Automaton {
   var edgeCount: Int { edges.reduce(0) { $0 + $1.count } }

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Sizes of automata")
 struct AutomatonSizeTests {

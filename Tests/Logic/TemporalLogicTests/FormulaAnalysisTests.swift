@@ -1,7 +1,7 @@
-import Diagnostics
+import NocturneDiagnostics
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Formula analysis")
 struct FormulaAnalysisTests {

@@ -1,4 +1,4 @@
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 extension FormulaStore {
   /// Prints a formula with parentheses around every operand, like Spot's option `-p`.

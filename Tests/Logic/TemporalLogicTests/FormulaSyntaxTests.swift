@@ -1,5 +1,5 @@
-import Diagnostics
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Syntax of formulas")

@@ -1,4 +1,5 @@
-import TemporalLogic
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// Counters modulo 4, each with a weakly fair increment. `zeroN` holds if counter N is 0.
@@ -132,7 +133,7 @@ struct GraphCostTests {
   }
 }
 
-@Suite("The cost of checking deep graphs")
+@Suite("The cost of checking deep graphs", .slow)
 struct GraphCostTestsSlow {
   /// A recursive search would overflow the stack.
   @Test("A million states in a line are searched to their end")

@@ -1,6 +1,6 @@
-import TemporalLogic
+import NocturneTemporalLogic
 
-@testable import struct TemporalLogic.Automaton
+@testable import struct NocturneTemporalLogic.Automaton
 
 /// A naive emptiness check for small graphs. It builds the whole product. For each set of
 /// eventually disabled actions, it finds the SCCs by transitive closure and tests each of them.

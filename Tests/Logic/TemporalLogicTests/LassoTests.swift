@@ -1,6 +1,6 @@
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Counterexamples on graphs")
 struct LassoTests {

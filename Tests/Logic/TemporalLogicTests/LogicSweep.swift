@@ -1,7 +1,8 @@
 import FoundationEssentials
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 /// Laws of LTL, tested on random formulas and words.
 enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
@@ -119,7 +120,7 @@ struct LogicSweepTests {
 }
 
 /// For `.ci/long logic`, which may set how many seconds each may take.
-@Suite("Laws of formulas, long run")
+@Suite("Laws of formulas, long run", .slow)
 struct LogicSweepTestsSlow {
   @Test("The law holds for random formulas", arguments: LogicSweep.allCases)
   func laws(law: LogicSweep) throws {

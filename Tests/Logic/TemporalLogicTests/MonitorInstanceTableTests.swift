@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Monitor instances")
 struct MonitorInstanceTableTests {

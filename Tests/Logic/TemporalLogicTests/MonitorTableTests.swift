@@ -1,7 +1,7 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 extension MonitorTable {
   func verdicts(along letters: [[String]]) -> [RunVerdict] {

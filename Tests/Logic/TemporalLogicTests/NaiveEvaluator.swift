@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The facts that hold at one position of a run.
 struct Snapshot {

@@ -1,9 +1,9 @@
-import Determinism
-import Diagnostics
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Monitors beside a naive evaluator")
 struct NaiveEvaluatorTests {
@@ -11,7 +11,7 @@ struct NaiveEvaluatorTests {
   func agree() { compareWithNaiveEvaluator(verdicts: TestScale.count(8_000, quick: 800), seed: 1) }
 }
 
-@Suite("Monitors beside a naive evaluator, on many runs")
+@Suite("Monitors beside a naive evaluator, on many runs", .slow)
 struct NaiveEvaluatorTestsSlow {
   @Test("100,000 verdicts")
   func agree() { compareWithNaiveEvaluator(verdicts: 100_000, seed: 2) }

@@ -1,9 +1,9 @@
-import Determinism
-import Diagnostics
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Monitoring quantified formulas")
 struct ParametricMonitorTests {
@@ -353,7 +353,7 @@ struct ParametricMonitorTests {
   }
 }
 
-@Suite("Monitoring quantified formulas, long run")
+@Suite("Monitoring quantified formulas, long run", .slow)
 struct ParametricMonitorTestsSlow {
   @Test("Agrees with the reference monitor", arguments: ParametricMonitorTests.formulas)
   func random(formula: String) throws {

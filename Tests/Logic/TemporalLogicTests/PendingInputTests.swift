@@ -1,5 +1,5 @@
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// A graph whose weakly fair actions have become pending inputs. Its strong ones stay bits.

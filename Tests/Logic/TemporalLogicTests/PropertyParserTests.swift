@@ -1,9 +1,9 @@
-import Determinism
-import Diagnostics
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Parsing property files")
 struct PropertyParserTests {

@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 import Testing
 
 @Suite("The property contract")

@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Draws formulas and words.
 struct RandomFormulas {

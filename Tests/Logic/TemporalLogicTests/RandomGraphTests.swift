@@ -1,6 +1,7 @@
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 /// Compares the checker with ``GraphOracle`` on random graphs, formulas and fairness constraints.
 enum RandomGraphs {
@@ -118,7 +119,7 @@ struct RandomGraphTests {
   }
 }
 
-@Suite("Formulas on many random graphs")
+@Suite("Formulas on many random graphs", .slow)
 struct RandomGraphTestsSlow {
   @Test("Agrees with a naive emptiness check", arguments: [false, true])
   func same(past: Bool) throws {

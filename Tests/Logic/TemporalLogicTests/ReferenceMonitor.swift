@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 /// A naive monitor: builds the whole word for each binding, and evaluates the formula on it.
 struct ReferenceMonitor {

@@ -1,8 +1,8 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 private struct Amounts: FactProjection {
   static let schema = FactSchema([

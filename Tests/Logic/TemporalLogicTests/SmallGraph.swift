@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// An explicit graph.
 struct SmallGraph: FairGraph {

@@ -1,7 +1,7 @@
-import Diagnostics
+import NocturneDiagnostics
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Formulas that never stop to demand")
 struct StandingDemandTests {

@@ -1,6 +1,6 @@
-import Determinism
+import NocturneDeterminism
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 /// A test fact: inserts or revokes one tuple.
 struct ToyFact: Sendable {

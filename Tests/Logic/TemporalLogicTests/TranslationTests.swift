@@ -1,7 +1,7 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import TemporalLogic
+@testable import NocturneTemporalLogic
 
 @Suite("Translation from LTL to automata")
 struct TranslationTests {

@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 import FoundationEssentials
-import TemporalLogic
+import NocturneTemporalLogic
 
 /// Reference results from Spot 2.12.1, SPIN 6.5.2, ltl3ba and ltl2ba.
 enum Vectors {

@@ -1,4 +1,4 @@
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Formulas on words")

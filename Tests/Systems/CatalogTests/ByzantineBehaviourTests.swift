@@ -1,15 +1,15 @@
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 import NocturneLedger
-import Outcomes
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("Byzantine behaviours of the ledger")
 struct ByzantineBehaviourTests {

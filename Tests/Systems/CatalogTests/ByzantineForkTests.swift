@@ -1,12 +1,12 @@
-import Diagnostics
+import NocturneDiagnostics
 import FoundationEssentials
 import NocturneLedger
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 /// Shipped scenarios on both sides of the boundary at which the ledger forks.
 @Suite("Forks that need a Byzantine replica")

@@ -1,11 +1,11 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneLedger
-import Outcomes
-import Scenarios
-import TemporalLogic
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTemporalLogic
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("A new primary that sends conflicting NEWVIEWs")
 struct ByzantineNewViewTests {

@@ -1,12 +1,12 @@
-import Diagnostics
+import NocturneDiagnostics
 @testable import NocturneLedger
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
-import Outcomes
+import NocturneOutcomes
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("Clients that crash")
 struct ClientCrashTests {

@@ -1,12 +1,12 @@
-import Cryptography
+import NocturneCryptography
 import NocturneLedger
-import Outcomes
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("The ledger's steps against XavierPBFT")
 struct ConsensusSpecTests {

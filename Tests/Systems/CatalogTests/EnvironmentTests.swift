@@ -1,13 +1,13 @@
-import Catalog
-import Cryptography
-import Determinism
-import Diagnostics
+import NocturneCatalog
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
 import NocturneLedger
-import Outcomes
-import Registration
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// The store, clock and network faults of a scenario take effect in the ledger's runs.

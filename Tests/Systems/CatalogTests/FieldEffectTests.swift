@@ -1,11 +1,11 @@
-import Catalog
-import Diagnostics
-import Outcomes
-import Registration
-import TestScale
+import NocturneCatalog
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneTestScale
 import Testing
 
-@testable import Scenarios
+@testable import NocturneScenarios
 
 @Suite("Every scenario field changes the run or is refused")
 struct FieldEffectTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import IntentAlgebra
+@testable import NocturneIntentAlgebra
 
 @Suite("The algebra of intents")
 struct IntentAlgebraTests {

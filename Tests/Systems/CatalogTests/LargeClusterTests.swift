@@ -1,12 +1,12 @@
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
-import Machine
-import Outcomes
-import Registration
-import Scenarios
-import Simulation
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
+import NocturneSimulation
 import Testing
 
 /// Flooding: node 0 starts a rumour, and every node passes it on once.

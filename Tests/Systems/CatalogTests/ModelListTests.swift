@@ -1,10 +1,10 @@
-import Catalog
-import Determinism
-import ModelChecking
-import Outcomes
-import Registration
-import Scenarios
-import TemporalLogic
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Models of the catalog")

@@ -1,13 +1,13 @@
-import Diagnostics
+import NocturneDiagnostics
 import FoundationEssentials
 import NocturneLedger
-import Outcomes
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 /// The shipped scenarios have one case for each mutant.
 @Suite("Scenarios of mutants")

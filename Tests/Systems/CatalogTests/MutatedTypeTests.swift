@@ -1,18 +1,18 @@
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Classics
-@testable import ComputeMarket
-@testable import Faults
-@testable import Flatnet
-@testable import HotStuff
+@testable import NocturneClassics
+@testable import NocturneComputeMarket
+@testable import NocturneFaults
+@testable import NocturneFlatnet
+@testable import NocturneHotStuff
 @testable import NocturneLedger
-@testable import PBFT
-@testable import PublishedLedger
-@testable import ReplicatedCounter
-@testable import SignedVote
-@testable import Tendermint
+@testable import NocturnePBFT
+@testable import NocturnePublishedLedger
+@testable import NocturneReplicatedCounter
+@testable import NocturneSignedVote
+@testable import NocturneTendermint
 
 @Suite("Mutations of every message type")
 struct MutatedTypeTests {

@@ -1,12 +1,12 @@
-import Cryptography
-import Diagnostics
+import NocturneCryptography
+import NocturneDiagnostics
 import NocturneLedger
-import Outcomes
-import Scenarios
-import TestScale
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 /// I5 as a property of two runs: with and without observers.
 @Suite("Observers")

@@ -1,14 +1,14 @@
-import Catalog
-import Cryptography
-import Diagnostics
+import NocturneCatalog
+import NocturneCryptography
+import NocturneDiagnostics
 import FoundationEssentials
-import Outcomes
-import Registration
-import Scenarios
-import TemporalLogic
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTemporalLogic
 import Testing
 
-@testable import PublishedLedger
+@testable import NocturnePublishedLedger
 
 @Suite("The design as published")
 struct PublishedDesignTests {

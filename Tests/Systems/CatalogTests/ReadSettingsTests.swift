@@ -1,7 +1,7 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneLedger
-import Registration
-import Scenarios
+import NocturneRegistration
+import NocturneScenarios
 import Testing
 
 @Suite("Settings of teleports, subscribers and reads")

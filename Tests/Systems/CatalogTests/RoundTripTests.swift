@@ -1,11 +1,11 @@
-import Catalog
-import Diagnostics
+import NocturneCatalog
+import NocturneDiagnostics
 import FoundationEssentials
-import Registration
-import TestScale
+import NocturneRegistration
+import NocturneTestScale
 import Testing
 
-@testable import Scenarios
+@testable import NocturneScenarios
 
 @Suite("Writing and drawing the shipped scenarios")
 struct RoundTripTests {

@@ -1,11 +1,11 @@
-import Catalog
-import Diagnostics
-import ModelChecking
+import NocturneCatalog
+import NocturneDiagnostics
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import TLAModel
-import TLAPlus
-import TestScale
+import NocturneOutcomes
+import NocturneTLAModel
+import NocturneTLAPlus
+import NocturneTestScale
 import Testing
 
 @Suite("The modules of specs/")
@@ -114,7 +114,7 @@ struct ShippedSpecTests {
 }
 
 /// Run in release.
-@Suite("The modules of specs/, slow")
+@Suite("The modules of specs/, slow", .slow)
 struct ShippedSpecTestsSlow {
   @Test(
     "The verdict, the counts and the length of the trace equal TLC's",

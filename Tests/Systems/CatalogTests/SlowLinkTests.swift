@@ -1,9 +1,9 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneLedger
-import Outcomes
-import Registration
-import Scenarios
-import TemporalLogic
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTemporalLogic
 import Testing
 
 @Suite("The ledger on slow links")

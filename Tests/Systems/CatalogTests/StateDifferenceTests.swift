@@ -1,8 +1,8 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("State differences")
 struct StateDifferenceTests {

@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("States as text")
 struct StateTextTests {

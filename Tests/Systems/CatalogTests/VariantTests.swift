@@ -1,9 +1,9 @@
-import Catalog
-import Cryptography
-import Diagnostics
-import Outcomes
-import Registration
-import Scenarios
+import NocturneCatalog
+import NocturneCryptography
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneScenarios
 import Testing
 
 @Suite("Variants with nodes of their own")

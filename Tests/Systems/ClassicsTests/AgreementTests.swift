@@ -1,10 +1,10 @@
-import Classics
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneClassics
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 @Suite("Agreement in the three-phase exchange")

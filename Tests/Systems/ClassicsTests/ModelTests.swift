@@ -1,6 +1,6 @@
-import Classics
-import ModelChecking
-import TemporalLogic
+import NocturneClassics
+import NocturneModelChecking
+import NocturneTemporalLogic
 import Testing
 
 /// The state counts here are regression values. `ModelCheckingTests` checks published counts.

@@ -1,7 +1,7 @@
-import Classics
-import Cryptography
-import Determinism
-import Machine
+import NocturneClassics
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import Testing
 
 /// Tests replica 1 of four in isolation. The quorum is three.

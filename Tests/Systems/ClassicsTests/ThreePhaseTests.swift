@@ -1,11 +1,11 @@
-import Classics
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneClassics
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 @Suite("The three-phase exchange")

@@ -1,10 +1,10 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import Outcomes
-import PBFT
+import NocturneOutcomes
+import NocturnePBFT
 import Testing
 
-@testable import ComputeMarket
+@testable import NocturneComputeMarket
 
 @Suite("The compute market")
 struct MarketTests {

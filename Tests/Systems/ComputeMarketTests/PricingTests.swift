@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import ComputeMarket
+@testable import NocturneComputeMarket
 
 @Suite("Prices")
 struct PricingTests {

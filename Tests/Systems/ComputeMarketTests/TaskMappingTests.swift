@@ -1,11 +1,11 @@
 import FoundationEssentials
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import TestScale
+import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
-@testable import ComputeMarket
+@testable import NocturneComputeMarket
 
 @Suite("The market refines RtaTask")
 struct TaskMappingTests {

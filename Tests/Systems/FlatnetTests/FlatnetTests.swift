@@ -1,12 +1,12 @@
-import Diagnostics
+import NocturneDiagnostics
 import FoundationEssentials
 import NocturneKit
-import Outcomes
-import PBFT
-import TestScale
+import NocturneOutcomes
+import NocturnePBFT
+import NocturneTestScale
 import Testing
 
-@testable import Flatnet
+@testable import NocturneFlatnet
 
 @Suite("MTOR FLATNET")
 struct FlatnetTests {

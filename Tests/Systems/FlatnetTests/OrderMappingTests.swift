@@ -1,10 +1,10 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import TestScale
+import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
-@testable import Flatnet
+@testable import NocturneFlatnet
 
 @Suite("FLATNET refines MtorOrder")
 struct OrderMappingTests {

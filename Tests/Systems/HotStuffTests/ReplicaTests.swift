@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import HotStuff
+@testable import NocturneHotStuff
 
 /// Replica 1 of four, with one client. Replica 0 leads the first 100 views.
 final class ReplicaTests {

@@ -1,12 +1,12 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 @testable import NocturneLedger
-@testable import PBFT
-import Outcomes
-import Simulation
-import TemporalLogic
+@testable import NocturnePBFT
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 import Testing
 
 /// A run of the ledger in the simulator, with a record of what a scenario cannot look at.

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 @testable import NocturneLedger
-@testable import PBFT
-import Quorums
+@testable import NocturnePBFT
+import NocturneQuorums
 import Testing
 
 @Suite("Canonical bytes of bodies and messages")

@@ -1,10 +1,10 @@
-import Cryptography
-import Determinism
-import Faults
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
 import Testing
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 @Suite("The state of attacks")
 struct ForgeryTests {

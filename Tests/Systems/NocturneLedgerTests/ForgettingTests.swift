@@ -1,10 +1,10 @@
-import Clients
-import Cryptography
-import Determinism
-import Machine
+import NocturneClients
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 @testable import NocturneLedger
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// Monitors discard data when replicas truncate their logs. This must not change any verdict.

@@ -1,10 +1,10 @@
-import Cryptography
-import Determinism
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneQuorums
 import Testing
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 @Suite("Proofs of a fork")
 struct ForkProofTests {
@@ -18,7 +18,8 @@ struct ForkProofTests {
     configuration = try #require(harness.nodes[0].consensus).configuration
   }
 
-  func votes(_ body: ProposalBody, _ tag: Cryptography.Tag, by signers: [Int]) -> [ReplicaSignature]
+  func votes(_ body: ProposalBody, _ tag: NocturneCryptography.Tag, by signers: [Int])
+    -> [ReplicaSignature]
   {
     signers.map {
       ReplicaSignature(

@@ -1,14 +1,14 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Quorums
-import Simulation
-import TestScale
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneQuorums
+import NocturneSimulation
+import NocturneTestScale
 import Testing
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// A Byzantine replica and client send random signed messages.
 @Suite("Fuzzed messages")
@@ -136,7 +136,7 @@ struct MessageFuzzer {
   }
 
   private func sign(
-    _ body: some Canonical, _ tag: Cryptography.Tag, by node: Int? = nil
+    _ body: some Canonical, _ tag: NocturneCryptography.Tag, by node: Int? = nil
   ) -> Signature {
     harness.sign(body, tag, by: node ?? replica)
   }
@@ -187,7 +187,7 @@ struct MessageFuzzer {
   }
 
   private mutating func ballot(
-    _ model: PhaseVote, _ tag: Cryptography.Tag
+    _ model: PhaseVote, _ tag: NocturneCryptography.Tag
   ) -> PhaseVote {
     let body = PhaseVote.Body(
       epoch: 0, view: number(near: 0), slot: number(near: model.body.slot),

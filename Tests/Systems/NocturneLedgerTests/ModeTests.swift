@@ -1,13 +1,13 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Quorums
-import Simulation
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneQuorums
+import NocturneSimulation
 import Testing
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// Drives replica 0 tick by tick. The defaults are T_w = T_rec = T_ws = 10 and T_hold = 5.
 @Suite("Modes")

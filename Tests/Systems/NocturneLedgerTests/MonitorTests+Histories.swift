@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 @testable import NocturneLedger
 
 extension MonitorTests {

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 @testable import NocturneLedger
 

@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 @testable import NocturneLedger
 
 /// Histories of replicas' views and rejection summaries.

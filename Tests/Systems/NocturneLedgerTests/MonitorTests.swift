@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 @testable import NocturneKit
 @testable import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 /// Runs each monitor on hand-written histories: violating, satisfying and empty.

@@ -1,7 +1,8 @@
+import NocturneTestScale
 import Testing
 
 /// Repeats the quick tests with more seeds.
-@Suite("The ledger with more seeds")
+@Suite("The ledger with more seeds", .slow)
 struct MoreSeedsSlow {
   @Test("Losses, duplicates and disorder", arguments: 4..<UInt64(24))
   func lossy(seed: UInt64) throws { try NormalCaseTests().lossy(seed: seed) }

@@ -1,5 +1,5 @@
 @testable import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 /// The scenarios `noc-mutants` and `noc-mutants-views` show that each mutant is caught.

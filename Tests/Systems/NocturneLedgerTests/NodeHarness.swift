@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
+import NocturneQuorums
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// A cluster taken apart, for tests of one node at a time.
 struct NodeHarness {

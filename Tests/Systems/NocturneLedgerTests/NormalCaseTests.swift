@@ -1,14 +1,14 @@
-import Clients
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneClients
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 @testable import NocturneLedger
-@testable import PBFT
-import Outcomes
-import Simulation
-import TemporalLogic
-import TestScale
+@testable import NocturnePBFT
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("The normal case")

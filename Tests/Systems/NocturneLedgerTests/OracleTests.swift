@@ -1,7 +1,7 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 @testable import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 /// Hand-written checks of three properties, as an oracle for their formulas.

@@ -1,7 +1,7 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 @testable import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 /// The properties that are decided at the end of a run, on timed histories.

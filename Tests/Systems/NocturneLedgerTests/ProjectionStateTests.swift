@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 @testable import NocturneLedger
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// The model checker's assumptions about the projection, on the histories of ``MonitorTests``.

@@ -1,6 +1,6 @@
-import Determinism
+import NocturneDeterminism
 @testable import NocturneLedger
-import TemporalLogic
+import NocturneTemporalLogic
 import Testing
 
 /// The properties exactly as the paper states them, with histories that refute the wrong ones.

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 @testable import NocturneLedger
-import TemporalLogic
-import TestScale
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Crash recovery")

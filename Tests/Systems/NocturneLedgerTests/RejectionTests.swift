@@ -1,11 +1,11 @@
-import Cryptography
-import Determinism
-import Machine
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
+import NocturneQuorums
 import Testing
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 @Suite("Rejected requests")
 struct RejectionTests {

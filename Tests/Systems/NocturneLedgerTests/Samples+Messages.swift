@@ -1,10 +1,10 @@
-import Clients
-import Cryptography
-import Determinism
-import Quorums
+import NocturneClients
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneQuorums
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// Random messages and records.
 extension Samples {

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneQuorums
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// Random messages about modes, halts and epochs.
 extension Samples {

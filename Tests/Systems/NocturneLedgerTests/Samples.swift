@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-import Quorums
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneQuorums
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// Random values of every body and message, for round trips.
 struct Samples {

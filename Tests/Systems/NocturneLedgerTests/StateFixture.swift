@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// A ledger state with signing keys, for tests of command execution.
 ///

@@ -1,10 +1,10 @@
-import Clients
-import Cryptography
-import Determinism
-import Machine
+import NocturneClients
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 import NocturneLedger
-import Outcomes
-import TestScale
+import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 /// Clusters whose primaries fail.

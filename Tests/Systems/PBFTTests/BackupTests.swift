@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import PBFT
+@testable import NocturnePBFT
 
 @Suite("A single PBFT backup")
 struct BackupTests {

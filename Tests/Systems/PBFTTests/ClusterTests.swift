@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
 @Suite("PBFT with an application that waits for data")

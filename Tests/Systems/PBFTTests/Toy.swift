@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A host without clients. Its replicas order the items 1 to 12, one at a time.
 ///

@@ -1,12 +1,12 @@
-import Diagnostics
-import ModelChecking
+import NocturneDiagnostics
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
-@testable import Clients
-@testable import PBFT
-@testable import ReplicatedCounter
+@testable import NocturneClients
+@testable import NocturnePBFT
+@testable import NocturneReplicatedCounter
 
 @Suite("The replicated counter")
 struct CounterTests {

@@ -1,8 +1,8 @@
 import NocturneKit
 import Testing
 
-@testable import Clients
-@testable import Tendermint
+@testable import NocturneClients
+@testable import NocturneTendermint
 
 /// Replica 3 of four, whose writes complete at once.
 private struct Fixture {

@@ -1,10 +1,10 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import TestScale
+import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
-@testable import Tendermint
+@testable import NocturneTendermint
 
 @Suite("Tendermint in simulation")
 struct TendermintTests {

@@ -1,9 +1,9 @@
-import Host
+import NocturneHost
 import NocturneKit
 import Synchronization
 import Testing
 
-@testable import Audit
+@testable import NocturneAudit
 @testable import NocturneLedger
 
 /// Turns switches on and off. It writes before it decides, so a receipt must undo that.

@@ -1,10 +1,10 @@
 import NocturneKit
 import Testing
 
-@testable import Audit
-@testable import Benchmarks
+@testable import NocturneAudit
+@testable import NocturneBenchmarks
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 extension SampleLedger {
   /// Slot 1 has three events. Slot 2 has a receipt. Slot 3 repeats a command. Slot 4 is empty.

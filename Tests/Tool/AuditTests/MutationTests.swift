@@ -1,8 +1,9 @@
 import NocturneKit
+import NocturneTestScale
 import Testing
 
-@testable import Audit
-@testable import Benchmarks
+@testable import NocturneAudit
+@testable import NocturneBenchmarks
 @testable import NocturneLedger
 
 /// A ledger as the bodies of its records. Its files always have correct lengths and checksums.
@@ -153,7 +154,7 @@ struct MutationTests {
   }
 }
 
-@Suite("Mutations of a ledger, in every byte")
+@Suite("Mutations of a ledger, in every byte", .slow)
 struct MutationTestsSlow {
   @Test("Every mutation fails the audit")
   func all() throws {

@@ -1,11 +1,11 @@
-import Host
+import NocturneHost
 import NocturneKit
 import Testing
 
-@testable import Audit
-@testable import Benchmarks
+@testable import NocturneAudit
+@testable import NocturneBenchmarks
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 typealias Files = [(path: String, bytes: [UInt8])]
 

@@ -1,6 +1,6 @@
-import Audit
-import CSodium
-import Host
+import NocturneAudit
+import NocturneCSodium
+import NocturneHost
 import NocturneKit
 import NocturneLedger
 import Synchronization

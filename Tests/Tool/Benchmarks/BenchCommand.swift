@@ -1,9 +1,9 @@
-package import Commands
-import Diagnostics
-import Host
-import Registration
-import Reporting
-package import Runner
+package import NocturneCommands
+import NocturneDiagnostics
+import NocturneHost
+import NocturneRegistration
+import NocturneReporting
+package import NocturneRunner
 
 /// The rows that run when none is named, in the order of the report.
 private let standardBenchmarks: [Benchmark] =
@@ -39,10 +39,8 @@ package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
         hint: "'.ci/bench' builds them"))
   }
   if !diagnostics.isEmpty { throw .diagnostics(diagnostics) }
-  guard isCrossModuleOptimised else {
-    console.writeErrorLine(
-      "error: this build was made without cross-module optimisation, so its speed says nothing; "
-        + "use 'swift build -c release' in the package itself")
+  guard BuildInfo.configuration == "release" else {
+    console.writeErrorLine("error: the speed of a debug build says nothing; use '.ci/bench'")
     return .unmet
   }
   let (results, hasFailedPeer) = measureMedians(
@@ -106,9 +104,3 @@ func measureMedians(
 private func median(_ values: [UInt64]) -> UInt64? {
   values.isEmpty ? nil : values.sorted()[(values.count - 1) / 2]
 }
-
-#if NOCTURNE_CROSS_MODULE
-  private let isCrossModuleOptimised = true
-#else
-  private let isCrossModuleOptimised = false
-#endif

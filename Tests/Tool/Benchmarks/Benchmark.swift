@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// One row of `nocturne-bench bench`: a workload that is compared with a baseline.
 struct Benchmark: Sendable {

@@ -1,5 +1,5 @@
-import Commands
-import Reporting
+import NocturneCommands
+import NocturneReporting
 
 /// The medians over all rounds of a benchmark.
 struct BenchmarkResult: Sendable {

@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// Benchmarks of the commands that people wait for. Each runs whole, in a process of its own.
 enum CommandBenchmarks {

@@ -1,5 +1,5 @@
-import Determinism
-import Host
+import NocturneDeterminism
+import NocturneHost
 
 /// The PHOLD benchmark on the event queue alone, with the same random numbers as `phold.cpp`.
 ///

@@ -1,8 +1,8 @@
-import Catalog
+import NocturneCatalog
 import NocturneKit
-import Host
-import ModelChecking
-import Outcomes
+import NocturneHost
+import NocturneModelChecking
+import NocturneOutcomes
 
 /// Benchmarks of the model checker: against SPIN, and two workers against one.
 enum ModelBenchmarks {

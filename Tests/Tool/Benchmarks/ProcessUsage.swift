@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// The CPU time and the peak memory of a program that has run.
 struct ProcessUsage {

@@ -1,7 +1,7 @@
-import Catalog
+import NocturneCatalog
 import NocturneKit
-import Outcomes
-import Runner
+import NocturneOutcomes
+import NocturneRunner
 
 /// Benchmarks that run scenarios, with ideal signatures and all properties checked.
 enum ScenarioBenchmarks {

@@ -1,7 +1,7 @@
 import NocturneKit
 
 @testable import NocturneLedger
-@testable import PBFT
+@testable import NocturnePBFT
 
 /// Makes a ledger's files with the replica's state machine and real signatures, but without a
 /// simulation. Tests and benchmarks of the audit use it.

@@ -1,6 +1,6 @@
-import Classics
+import NocturneClassics
 import NocturneKit
-import Simulation
+import NocturneSimulation
 
 /// Benchmarks of the simulator, with nodes that do almost no work.
 enum SimulatorBenchmarks {
@@ -111,7 +111,7 @@ enum SimulatorBenchmarks {
         .picoseconds(per: messages)
     }
     let wrappedNodes = cluster.map { id, node in
-      Faults.ByzantineWrapper(
+      NocturneFaults.ByzantineWrapper(
         node,
         behaviours: id == NodeID(0)
           ? [Behaviour(.amnesia, number: BehaviourSet(0), from: .never)] : [])

@@ -1,6 +1,6 @@
-import Diagnostics
-import Host
-import ShippedSpecs
+import NocturneDiagnostics
+import NocturneHost
+import NocturneShippedSpecs
 
 /// Benchmarks of `spec check` against TLC, each with one worker and in a process of its own.
 ///

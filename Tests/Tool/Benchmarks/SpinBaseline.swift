@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// A baseline that compiles and times a SPIN verifier in a temporary folder.
 struct SpinBaseline: Sendable {

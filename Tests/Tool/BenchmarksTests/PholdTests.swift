@@ -1,12 +1,12 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
 import Testing
 
-@testable import Benchmarks
+@testable import NocturneBenchmarks
 
 @Suite("PHOLD and the idle cluster")
 struct PholdTests {

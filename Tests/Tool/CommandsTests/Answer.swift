@@ -1,10 +1,10 @@
-import Audit
-import Catalog
-import Scenarios
-import Registration
+import NocturneAudit
+import NocturneCatalog
+import NocturneScenarios
+import NocturneRegistration
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 extension Program {
   static let shipped = Program(systems: Systems.all, models: Models.all, audit: .all)
@@ -55,7 +55,7 @@ func fileText(_ path: String) throws -> String {
 
 /// The path of the program with deliberately broken systems. It is built beside the tests.
 func fixtureProgram() throws -> String {
-  Path.join(Path.parent(of: try Subprocess.ownExecutable()), "ImpureProgram")
+  Path.join(Path.parent(of: try Subprocess.ownExecutable()), "NocturneImpureProgram")
 }
 
 func runFixtureProgram(_ words: [String]) throws -> Subprocess.Outcome {

@@ -1,9 +1,9 @@
-import Runner
+import NocturneRunner
 import NocturneKit
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("The answer on one screen")
 struct AnswerTests {

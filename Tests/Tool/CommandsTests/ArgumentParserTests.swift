@@ -1,11 +1,11 @@
-import Determinism
-import Diagnostics
-import Scenarios
-import TestScale
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneRunner
 
 @Suite("Argument parser")
 struct ArgumentParserTests {

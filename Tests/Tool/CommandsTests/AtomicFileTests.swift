@@ -1,8 +1,8 @@
 import FoundationEssentials
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 #if canImport(Darwin)
   import Darwin

@@ -1,11 +1,11 @@
-import Catalog
-import Registration
-import Scenarios
-import TestScale
+import NocturneCatalog
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("run --ledger and audit")
 struct AuditCommandTests {

@@ -1,9 +1,9 @@
 import FoundationEssentials
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Checkpoints of searches")
 struct CheckCheckpointTests {

@@ -1,10 +1,10 @@
-import Catalog
+import NocturneCatalog
 import NocturneKit
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("Checks of the shipped TLA+ modules")
 struct CheckModuleTests {

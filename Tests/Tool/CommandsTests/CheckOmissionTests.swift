@@ -1,8 +1,8 @@
 import Testing
 
-@testable import Benchmarks
-@testable import Commands
-@testable import Host
+@testable import NocturneBenchmarks
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("No setting or failure is dropped silently")
 struct CheckOmissionTests {

@@ -1,7 +1,7 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("Checks that start after a prefix")
 struct CheckPrefixTests {

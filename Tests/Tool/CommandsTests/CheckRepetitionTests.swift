@@ -1,6 +1,7 @@
+import NocturneTestScale
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 /// Repeats checks with one and two threads, and compares the documents byte for byte.
 enum CheckRepetition {
@@ -54,7 +55,7 @@ struct CheckRepetitionTests {
 }
 
 /// For `.ci/long systems`.
-@Suite("Repeated checks, a hundred times")
+@Suite("Repeated checks, a hundred times", .slow)
 struct CheckRepetitionTestsSlow {
   @Test("The document is the same each time, by one thread and by two")
   func same() {

@@ -1,13 +1,13 @@
-import Catalog
-import Scenarios
-import Outcomes
-import Reporting
-import Runner
-import TestScale
+import NocturneCatalog
+import NocturneScenarios
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("The report of check")
 struct CheckReportTests {

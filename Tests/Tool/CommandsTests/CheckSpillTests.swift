@@ -1,14 +1,14 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 import FoundationEssentials
-import ModelChecking
-import Registration
-import TestScale
+import NocturneModelChecking
+import NocturneRegistration
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("Searches that spill to disk")
 struct CheckSpillTests {

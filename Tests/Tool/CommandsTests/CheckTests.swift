@@ -1,7 +1,7 @@
-import Registration
+import NocturneRegistration
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("Checks of models")
 struct CheckTests {

@@ -1,8 +1,8 @@
-import Registration
+import NocturneRegistration
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Walks through models, and their graphs")
 struct CheckWalkTests {

@@ -1,8 +1,8 @@
-import Commands
-import TestScale
+import NocturneCommands
+import NocturneTestScale
 import Testing
 
-@testable import Host
+@testable import NocturneHost
 
 /// Runs `Tests/Fixtures/child.py`. Seed 10 is the first in which it misbehaves.
 @Suite("Nodes in a child process")

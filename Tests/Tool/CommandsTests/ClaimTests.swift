@@ -1,9 +1,9 @@
-import Diagnostics
-import Runner
-import TestScale
+import NocturneDiagnostics
+import NocturneRunner
+import NocturneTestScale
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 /// A list with one claim, `TOY-1`, whose fields are given.
 func toyClaims(_ fields: String) -> ClaimList {

@@ -1,10 +1,10 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Registration
+@testable import NocturneCommands
+@testable import NocturneRegistration
 
 @Suite("Cross-references")
 struct CrossReferenceTests {

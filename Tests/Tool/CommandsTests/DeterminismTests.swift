@@ -1,8 +1,8 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// A run does not depend on the number of threads, the signature mode, or tracing.
 @Suite("Shipped scenarios")
@@ -41,7 +41,7 @@ struct DeterminismTests {
 }
 
 /// The same tests for scenarios with many events.
-@Suite("Shipped scenarios that are long")
+@Suite("Shipped scenarios that are long", .slow)
 struct DeterminismTestsSlow {
   @Test("Digests do not depend on the number of jobs", arguments: RepeatedRuns.long)
   func jobs(scenario: String) { RepeatedRuns.jobs(scenario) }

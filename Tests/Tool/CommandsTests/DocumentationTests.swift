@@ -1,12 +1,12 @@
-import Catalog
-import Registration
-import Scenarios
-import TestScale
+import NocturneCatalog
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("Documents")
 struct DocumentationTests {

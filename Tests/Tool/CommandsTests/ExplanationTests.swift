@@ -1,9 +1,9 @@
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Canonical @Labelled @Facts
 private enum Call: Facts {

@@ -1,9 +1,9 @@
-import Registration
-import TestScale
+import NocturneRegistration
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// Mutants that skip a signature or quorum check accept forged messages.
 @Suite("Forged messages")
@@ -117,7 +117,7 @@ struct FabricationTests {
   }
 }
 
-@Suite("Forged messages, slow")
+@Suite("Forged messages, slow", .slow)
 struct FabricationTestsSlow {
   @Test("A Byzantine replica may withhold the message needed for finality")
   func withheld() throws {

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// `Tests/Viewer` tests the script of these pages in a browser.
 @Suite("Failure pages, and short ways to results")

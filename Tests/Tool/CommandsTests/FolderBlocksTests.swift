@@ -1,9 +1,9 @@
-import Determinism
+import NocturneDeterminism
 import FoundationEssentials
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Blocks in a folder")
 struct FolderBlocksTests {

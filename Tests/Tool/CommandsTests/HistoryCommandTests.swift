@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Linearizability on the command line")
 struct HistoryCommandTests {

@@ -1,18 +1,18 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Host
-import Outcomes
-import Registration
-import Reporting
-import Scenarios
-import TemporalLogic
-import TestScale
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneHost
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("Hunting")
 struct HuntTests {
@@ -25,7 +25,8 @@ struct HuntTests {
   {
     var options = HuntOptions(runs: runs)
     change(&options)
-    return try runner.hunt("signed-vote", case: name, set: ["byzantine": "[]"], options: options)
+    return try runner.huntReport(
+      "signed-vote", case: name, set: ["byzantine": "[]"], options: options)
   }
 
   @Test("A hunt finds a fork that no seed of the scenario shows")
@@ -106,12 +107,12 @@ struct HuntTests {
     #expect(answer.output.contains("The files of 1 run passed the audit"), "\(answer)")
     var options = HuntOptions(runs: 1)
     options.auditor = ("ledger", { $0.isEmpty ? nil : "wrong" })
-    #expect(try runner.hunt(file, options: options).violations.map(\.property) == ["Audit"])
+    #expect(try runner.huntReport(file, options: options).violations.map(\.property) == ["Audit"])
   }
 
   @Test("Equal blocks do not excuse a different order of execution")
   func order() throws {
-    let report = try runner.hunt(
+    let report = try runner.huntReport(
       "tendermint", set: ["mutant": "ordersByArrival", "clients.count": "3"],
       options: HuntOptions(runs: 1))
     #expect(report.violations.map(\.property) == ["SameOrder"])
@@ -121,7 +122,7 @@ struct HuntTests {
   func reduced() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
-    let report = try runner.hunt(file, options: HuntOptions(runs: 12))
+    let report = try runner.huntReport(file, options: HuntOptions(runs: 12))
     #expect(report.text.contains("checked only safety, with n=4"), "\(report.text)")
   }
 
@@ -129,12 +130,12 @@ struct HuntTests {
   func gaps() throws {
     var options = HuntOptions(runs: 20)
     options.strategies = [.seeds]
-    let mute = try runner.hunt(
+    let mute = try runner.huntReport(
       "signed-vote", case: "correct", set: ["links.default.loss": "100 %"], options: options)
     #expect(
       mute.coverage.unreached(.fact) == ["decided"]
         && mute.text.contains("never emitted by a correct node: decided"))
-    let cut = try runner.hunt(
+    let cut = try runner.huntReport(
       "signed-vote", case: "correct", set: ["limits.events": "5"], options: options)
     #expect(cut.verdict == .inconclusive)
   }
@@ -143,7 +144,7 @@ struct HuntTests {
   func furtherProperty() throws {
     var options = HuntOptions(runs: 18)
     options.seed = 7
-    let report = try runner.hunt("hotstuff", options: options)
+    let report = try runner.huntReport("hotstuff", options: options)
     #expect(report.violations.isEmpty && !report.coverage.unreached(.checked).contains("Progress"))
   }
 
@@ -221,7 +222,7 @@ struct HuntTests {
 
   @Test("The scenario's own faults stay, and its own first seed always counts")
   func ownFaults() throws {
-    let silent = try runner.hunt(
+    let silent = try runner.huntReport(
       "hotstuff",
       set: [
         "links.default.loss": "100 %", "formulas.None": "'G !committed(height: 1)'",
@@ -229,7 +230,7 @@ struct HuntTests {
       ],
       options: HuntOptions(runs: 60))
     #expect(silent.verdict == .notFound)
-    let never = try runner.hunt(
+    let never = try runner.huntReport(
       "hotstuff", set: ["formulas.Never": "'F committed(height: 999)'"],
       options: HuntOptions(runs: 1)
     )
@@ -258,7 +259,7 @@ struct HuntTests {
     "A correct system that is only slow is not reported", .needsFullScale,
     arguments: ["tendermint", "hotstuff"])
   func noFalseStall(scenario: String) throws {
-    let report = try runner.hunt(scenario, options: HuntOptions(runs: 500))
+    let report = try runner.huntReport(scenario, options: HuntOptions(runs: 500))
     #expect(report.verdict == .notFound && report.coverage.unreached(.checked).isEmpty)
     #expect(report.strategies.allSatisfy { $0.refused == 0 })
   }
@@ -270,7 +271,7 @@ struct HuntTests {
   func calm(mutant: String) throws {
     var options = HuntOptions(runs: 60)
     (options.strategies, options.failFast) = ([.calm], 1)
-    let report = try runner.hunt(
+    let report = try runner.huntReport(
       "all-faults", case: "n4", set: ["mutant": mutant], options: options)
     #expect(report.violations.map(\.verdict).contains(.presumablyViolated) == (mutant != "none"))
   }
@@ -279,10 +280,10 @@ struct HuntTests {
   func beyondTheBound() throws {
     var options = HuntOptions(runs: 50)
     options.strategies = [.seeds]
-    let alone = try runner.hunt(
+    let alone = try runner.huntReport(
       "signed-vote", case: "broken", set: ["unsafe": "true"], options: options)
     #expect(alone.violations.contains { $0.property == "Agreement" })
-    let report = try runner.hunt(
+    let report = try runner.huntReport(
       "signed-vote", case: "broken",
       set: ["unsafe": "true", "formulas.Valid": "'G !decided(value: 7)'"], options: options)
     #expect(report.verdict == .notFound && report.text.contains("left out"))
@@ -314,7 +315,7 @@ struct HuntTests {
   func afterGST() throws {
     var options = HuntOptions(runs: TestScale.count(100, quick: 30))
     options.strategies = [.swarm, .triggers]
-    let report = try runner.hunt("tendermint", set: ["gst": "100 ms"], options: options)
+    let report = try runner.huntReport("tendermint", set: ["gst": "100 ms"], options: options)
     #expect(report.skipped.map(\.name).contains("outages and store faults after 100 ms"))
     #expect(report.verdict == .notFound)
   }

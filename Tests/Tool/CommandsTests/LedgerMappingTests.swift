@@ -1,8 +1,8 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// A stricter guard in either module fails `coverage` or `check`. A weaker one lets a mutant pass.
 @Suite("The ledger's mappings to EventLedger and Hysteresis")

@@ -1,8 +1,8 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Reporting
+@testable import NocturneCommands
+@testable import NocturneReporting
 
 @Suite("Figures of load and latency")
 struct LoadFigureTests {

@@ -1,8 +1,8 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 /// A replica is CALM for 3 s and BUSY for 1 s, in turns.
 private enum Seasons: System {

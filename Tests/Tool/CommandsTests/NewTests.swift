@@ -1,9 +1,9 @@
-import Runner
-import ShippedFiles
+import NocturneRunner
+import NocturneShippedFiles
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("New scenarios and systems")
 struct NewTests {
@@ -37,13 +37,30 @@ struct NewTests {
       #expect(!text.contains("{{") && !path.contains("{{") && !text.contains("signed-vote"))
       // A package binds its own copy of the module.
       #expect(!text.contains("SpecLibrary"))
-      // A committed path would break the build for a colleague.
-      #expect(text.contains(ReferenceTests.root) == path.hasSuffix(".nocturne-sources"))
+      #expect(!text.contains("signedVote") && !text.contains("package import"))
+      #expect(text.contains(ShippedFile.origin) == path.hasSuffix("Package.swift"))
       if path.contains("/Sources/"), path.hasSuffix(".swift") { lines += text.count { $0 == "\n" } }
     }
     #expect((50...130).contains(lines))
     #expect(try FileSystem.entryNames(in: folder.path) == ["PingPong"])
     #expect(Command.main(words, console: console) == .inputOutput)
+  }
+
+  @Test(
+    "A system depends on the URL or the folder that is given",
+    arguments: [
+      ("https://example.org/a/sim.git", #"url: "https://example.org/a/sim.git""#, "sim"),
+      ("git@example.org:sim", #"url: "git@example.org:sim""#, "sim"),
+      (#"file:///a "b"/c/"#, #"url: "file:///a \"b\"/c/""#, "c"),
+      (".", #"path: "\#(ReferenceTests.root)""#, Path.name(of: ReferenceTests.root)),
+    ])
+  func dependency(place: String, declaration: String, identity: String) throws {
+    let folder = try TemporaryFolder()
+    let words = ["new", "system", "Commands", "--folder", folder.path, "--package"]
+    #expect(Command.main(words + [folder.path], console: CapturedConsole()) == .inputOutput)
+    #expect(Command.main(words + [place], console: CapturedConsole()) == .met)
+    let manifest = try fileText(Path.join(folder.path, "Commands/Package.swift"))
+    #expect(manifest.contains(declaration) && manifest.contains(#"package: "\#(identity)""#))
   }
 
   /// Tests/Adapters/python runs these folders.
@@ -57,7 +74,6 @@ struct NewTests {
   func otherLanguage(language: String, node: String, adapter: String) throws {
     let folder = try TemporaryFolder()
     let console = CapturedConsole()
-    // Swift has a module of this name.
     let words = ["new", "system", "TemporalLogic", "--language", language, "--folder", folder.path]
     #expect(Command.main(words, console: console) == .met)
     let top = Path.join(folder.path, "TemporalLogic")
@@ -106,12 +122,9 @@ struct NewTests {
 
   @Test(
     "Names of systems that would not work are refused",
-    arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "Catalog", "A/B", "A.B"])
+    arguments: ["", "pingPong", "Ping-Pong", "1Ping", "Äpfel", "Type", "NocturneX", "A/B", "A.B"])
   func badSystems(name: String) {
-    #expect(
-      NameValidator.violatedNamingRule(
-        system: name, modules: SourceTree.modules(in: ReferenceTests.root))
-        != nil)
+    #expect(NameValidator.violatedNamingRule(system: name) != nil)
   }
 
   @Test("Lengths end at 64")

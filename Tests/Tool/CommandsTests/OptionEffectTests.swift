@@ -1,8 +1,8 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// Adds every option of the table to command lines of every kind. `@` stands for the test's folder.
 @Suite("Every option takes effect or is refused")

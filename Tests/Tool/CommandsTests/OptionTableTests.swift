@@ -1,7 +1,7 @@
-import Runner
+import NocturneRunner
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("Option table")
 struct OptionTableTests {

@@ -1,8 +1,8 @@
 import FoundationEssentials
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("The user's files are never overwritten")
 struct OverwriteProtectionTests {

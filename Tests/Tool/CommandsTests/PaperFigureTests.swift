@@ -1,9 +1,9 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 /// Each of n replicas counts 1 `start`, n `greetings` and 0 to 9 `dice`. So the sums are n and n².
 private enum Census: System {

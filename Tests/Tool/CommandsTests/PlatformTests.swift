@@ -1,9 +1,9 @@
 import Synchronization
-import Reporting
+import NocturneReporting
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 #if canImport(Darwin)
   import Darwin

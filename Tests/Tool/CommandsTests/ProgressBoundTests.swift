@@ -1,13 +1,13 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Registration
-import Scenarios
-import TestScale
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("The derived liveness deadline after GST")
 final class ProgressBoundTests {

@@ -1,9 +1,9 @@
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("'holds' is a proof within the bounds")
 struct ProofTests {
@@ -160,7 +160,7 @@ struct Pacemaker: Forging {
   func signableMessages(given _: [Views.Message], _: inout Context<Views>) -> [Views.Message] { [] }
 }
 
-@Suite("The larger proofs of the ledger")
+@Suite("The larger proofs of the ledger", .slow)
 struct ProofTestsSlow {
   @Test(
     "The case is proved, and its bounds are wide enough to show a mutant",

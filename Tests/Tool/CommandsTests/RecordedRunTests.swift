@@ -1,9 +1,9 @@
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 #if canImport(Darwin)
   import Darwin

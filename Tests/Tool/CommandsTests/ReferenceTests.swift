@@ -1,10 +1,10 @@
 import FoundationEssentials
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 /// `results/reference/digests.tsv` holds what seed 1 of every shipped scenario must give anywhere:
 /// in debug and in release, in any process, on any machine.

@@ -1,4 +1,4 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
 #if canImport(FoundationEssentials)
@@ -7,9 +7,9 @@ import Testing
   import Foundation
 #endif
 
-@testable import Commands
-@testable import Host
-@testable import Reporting
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneReporting
 
 @Suite("Reports, shards and the index")
 struct ReportTests {

@@ -1,14 +1,14 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Faults
-import Registration
-import Scenarios
-import Simulation
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneRegistration
+import NocturneScenarios
+import NocturneSimulation
 import Testing
 
-@testable import Commands
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneRunner
 
 @Suite("Errors in schedules")
 struct RunFailureTests {

@@ -1,4 +1,4 @@
-@testable import Scenarios
+@testable import NocturneScenarios
 
 /// Writes the tables of the scenario reference, from the field declarations and from examples.
 struct ScenarioFieldTables {

@@ -1,11 +1,11 @@
-import Catalog
-import Diagnostics
-import Machine
-import Registration
+import NocturneCatalog
+import NocturneDiagnostics
+import NocturneMachine
+import NocturneRegistration
 import Testing
 
-@testable import Host
-@testable import Scenarios
+@testable import NocturneHost
+@testable import NocturneScenarios
 
 /// In each section of the page, a comment names top-level fields. The rest of it is generated.
 @Suite("The scenario reference")

@@ -1,8 +1,8 @@
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("One screen")
 struct ScreenTests {

@@ -1,11 +1,11 @@
-import Determinism
-import Outcomes
-import Reporting
-import TestScale
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneReporting
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Seed sweeps")
 final class SeedSweepTests {

@@ -1,17 +1,17 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Outcomes
-import Registration
-import Reporting
-import Scenarios
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
 import Synchronization
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("The cost of shrinking")
 struct ShrinkBoundTests {

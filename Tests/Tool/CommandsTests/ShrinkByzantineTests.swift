@@ -1,13 +1,13 @@
-import Catalog
-import Diagnostics
-import Faults
-import Registration
-import Scenarios
-import TestScale
+import NocturneCatalog
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Shrinking runs with Byzantine nodes and faulty stores")
 struct ShrinkByzantineTests {
@@ -130,7 +130,7 @@ struct ShrinkByzantineTests {
   }
 }
 
-@Suite("Shrinking runs with Byzantine nodes and faulty stores, slow")
+@Suite("Shrinking runs with Byzantine nodes and faulty stores, slow", .slow)
 struct ShrinkByzantineTestsSlow {
   @Test(
     "Each necessary behaviour is kept", arguments: ShrinkByzantineTests.byzantineRuns.dropFirst())

@@ -1,12 +1,13 @@
-import Catalog
-import Diagnostics
-import Faults
-import Registration
-import Scenarios
+import NocturneCatalog
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneRegistration
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Shrinking liveness failures")
 struct ShrinkLivenessTests {
@@ -116,7 +117,7 @@ struct ShrinkLivenessTests {
   }
 }
 
-@Suite("Shrinking liveness failures, slow")
+@Suite("Shrinking liveness failures, slow", .slow)
 struct ShrinkLivenessTestsSlow {
   @Test("The other mutants shrink too", arguments: ShrinkLivenessTests.subjects.dropFirst())
   func healed(subject: ShrinkLivenessTests.Subject) throws {

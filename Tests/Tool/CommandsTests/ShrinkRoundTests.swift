@@ -1,14 +1,14 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Faults
-import Registration
-import Reporting
-import Scenarios
-import TestScale
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
+import NocturneTestScale
 import Testing
 
-@testable import Runner
+@testable import NocturneRunner
 
 @Suite("Shrinking rounds and triggers")
 struct ShrinkRoundTests {

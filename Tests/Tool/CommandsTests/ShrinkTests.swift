@@ -1,19 +1,19 @@
-import Catalog
-import Determinism
-import Diagnostics
-import Faults
-import Outcomes
-import Registration
-import Reporting
-import Scenarios
-import Simulation
-import TemporalLogic
-import TestScale
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
+import NocturneSimulation
+import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("Shrinking failing runs")
 struct ShrinkTests {
@@ -296,7 +296,7 @@ struct ShrinkTests {
   }
 }
 
-@Suite("Shrinking more failing runs")
+@Suite("Shrinking more failing runs", .slow)
 struct ShrinkTestsSlow {
   @Test(
     "A shrunk run is a scenario that passes, and smaller",

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("Cases that differ in their system")
 struct SideBySideTests {

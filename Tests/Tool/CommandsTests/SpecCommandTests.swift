@@ -1,9 +1,9 @@
-import ShippedSpecs
+import NocturneShippedSpecs
 import Testing
 
-@testable import Benchmarks
-@testable import Commands
-@testable import Host
+@testable import NocturneBenchmarks
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("spec check and spec parse")
 struct SpecCommandTests {

@@ -1,9 +1,9 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Benchmarks
-@testable import Commands
-@testable import Host
+@testable import NocturneBenchmarks
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Models beside SPIN")
 struct SpinTests {

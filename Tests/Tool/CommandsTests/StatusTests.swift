@@ -1,14 +1,14 @@
-import Catalog
-import Scenarios
-import Determinism
+import NocturneCatalog
+import NocturneScenarios
+import NocturneDeterminism
 import FoundationEssentials
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
 
 @Suite("One status for a run and its stored results")
 final class StatusTests {

@@ -1,8 +1,8 @@
 import Synchronization
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Thread pool")
 struct ThreadPoolTests {

@@ -1,8 +1,8 @@
 import NocturneKit
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("Values, logs and states in traces")
 struct TraceDetailTests {

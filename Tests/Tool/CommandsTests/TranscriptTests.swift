@@ -1,6 +1,6 @@
-@testable import Commands
+@testable import NocturneCommands
 import FoundationEssentials
-@testable import Host
+@testable import NocturneHost
 import Testing
 
 /// Each file in `Tests/Fixtures/Transcripts/` holds command lines and all they print: results as

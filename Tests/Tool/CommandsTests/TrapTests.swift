@@ -1,8 +1,8 @@
-import Host
-import TestScale
+import NocturneHost
+import NocturneTestScale
 import Testing
 
-@testable import Commands
+@testable import NocturneCommands
 
 @Suite("Traps and the worker process")
 final class TrapTests {

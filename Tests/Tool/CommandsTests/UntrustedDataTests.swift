@@ -1,12 +1,12 @@
 import FoundationEssentials
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 import Testing
 
-@testable import Commands
-@testable import Host
-@testable import Runner
-@testable import Scenarios
+@testable import NocturneCommands
+@testable import NocturneHost
+@testable import NocturneRunner
+@testable import NocturneScenarios
 
 /// The tables are switches over all cases, or come from what a command writes. So a new field, kind
 /// of input or place of output is tested too.

@@ -1,8 +1,8 @@
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Commands
-@testable import Host
+@testable import NocturneCommands
+@testable import NocturneHost
 
 @Suite("'report' has the worst result of its folder")
 final class WorstResultTests {

@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import ExternalNodes
+@testable import NocturneExternalNodes
 
 @Suite("Mutating one field of a JSON body")
 struct FieldMutationTests {

@@ -1,7 +1,7 @@
-import Scenarios
+import NocturneScenarios
 import Testing
 
-@testable import ExternalNodes
+@testable import NocturneExternalNodes
 
 @Suite("Starting a child")
 struct HelloTests {

@@ -1,8 +1,8 @@
-import Scenarios
-import Determinism
+import NocturneScenarios
+import NocturneDeterminism
 import Testing
 
-@testable import ExternalNodes
+@testable import NocturneExternalNodes
 
 func parse(_ text: String) throws -> JSON { try JSON(parsing: Array(text.utf8)) }
 

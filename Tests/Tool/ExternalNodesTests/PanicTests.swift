@@ -1,4 +1,4 @@
-@testable import ExternalNodes
+@testable import NocturneExternalNodes
 import NocturneKit
 import Testing
 

@@ -1,7 +1,7 @@
-import Outcomes
+import NocturneOutcomes
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("The report tree")
 struct BlockTests {

@@ -1,9 +1,9 @@
-import Diagnostics
-import Outcomes
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneTemporalLogic
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("JSON documents")
 struct DocumentTests {

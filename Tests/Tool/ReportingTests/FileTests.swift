@@ -1,8 +1,8 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("Files")
 struct FileTests {

@@ -1,7 +1,7 @@
 import FoundationEssentials
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("JSON objects")
 struct JSONObjectTests {

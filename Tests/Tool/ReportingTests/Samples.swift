@@ -1,8 +1,8 @@
-import Determinism
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 
-@testable import Reporting
+@testable import NocturneReporting
 
 /// Synthetic reports for tests.
 enum Samples {

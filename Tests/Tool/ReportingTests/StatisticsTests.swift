@@ -1,9 +1,9 @@
-import Determinism
-import Outcomes
-import TestScale
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("Statistics")
 struct StatisticsTests {

@@ -1,8 +1,8 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 import Testing
 
-@testable import Reporting
+@testable import NocturneReporting
 
 @Suite("Text reports")
 struct TextReportTests {

@@ -1,10 +1,10 @@
-import Catalog
-import Host
+import NocturneCatalog
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
-import TestScale
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
+import NocturneTestScale
 import Testing
 
 @Suite("Clients that stop for good")
@@ -55,13 +55,16 @@ struct DeadClientTests {
   @Test("A hunt demands progress for the other clients", .needsFullScale)
   func hunt() throws {
     var options = HuntOptions(runs: 1_000)
-    (options.strategies, options.failFast) = ([.swarm], 1)
-    let report = try ScenarioRunner(systems: Systems.all).hunt(
-      "tendermint",
-      set: [
-        "mutant": "neverRepeatsReply", "clients.count": "2",
-        "crashes": "[{node: client 0, at: 1 ms}]",
-      ], options: options)
+    options.strategies = [.swarm]
+    options.failFast = 1
+    let report = try #require(throws: UnmetHunt.self) {
+      try ScenarioRunner(systems: Systems.all).hunt(
+        "tendermint",
+        set: [
+          "mutant": "neverRepeatsReply", "clients.count": "2",
+          "crashes": "[{node: client 0, at: 1 ms}]",
+        ], options: options)
+    }.report
     #expect(report.violations.map(\.property) == ["Progress"])
   }
 

@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 import Testing
 
-@testable import Runner
+@testable import NocturneRunner
 
 @Suite("Delta debugging")
 struct DeltaDebuggingTests {

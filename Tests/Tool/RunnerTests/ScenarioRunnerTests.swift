@@ -1,12 +1,12 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 import Synchronization
 import Testing
 
-@testable import SignedVote
+@testable import NocturneSignedVote
 
 @Suite("Scenarios as library calls")
 struct ScenarioRunnerTests {
@@ -50,6 +50,20 @@ struct ScenarioRunnerTests {
       try runner.run("signed-vote", case: "correct", seeds: 1...2, set: ["limits.events": "5"])
     }
     #expect(error.report.outcome == .inconclusive && "\(error)".contains("replay: nocturne"))
+  }
+
+  @Test("A hunt throws if it finds a bug or checks nothing, with the command that repeats it")
+  func hunt() throws {
+    let options = HuntOptions(runs: 20)
+    try runner.hunt("signed-vote", case: "correct", options: options)
+    let fork = try #require(throws: UnmetHunt.self) {
+      try runner.hunt("signed-vote", case: "broken", set: ["n": "4"], options: options)
+    }
+    #expect("\(fork)".contains("hunt signed-vote --case broken --set n=4 --runs 20 --seed 1"))
+    let cut = try #require(throws: UnmetHunt.self) {
+      try runner.hunt("signed-vote", case: "correct", set: ["limits.events": "1"], options: options)
+    }
+    #expect(cut.report.outcome == .inconclusive)
   }
 
   @Test("A canary that is not caught throws")

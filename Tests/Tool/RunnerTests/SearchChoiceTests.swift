@@ -1,8 +1,8 @@
-import ClusterModel
-import ModelChecking
+import NocturneClusterModel
+import NocturneModelChecking
 import Testing
 
-@testable import Registration
+@testable import NocturneRegistration
 
 @Suite("The choice of a search")
 struct SearchChoiceTests {

@@ -1,9 +1,9 @@
 import NocturneKit
-import Outcomes
-import Runner
+import NocturneOutcomes
+import NocturneRunner
 import Testing
 
-@testable import SignedVote
+@testable import NocturneSignedVote
 
 @Suite("Steps against a specification")
 struct StepCheckingTests {

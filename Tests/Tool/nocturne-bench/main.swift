@@ -1,7 +1,7 @@
-import Audit
-import Benchmarks
-import Catalog
-import Commands
+import NocturneAudit
+import NocturneBenchmarks
+import NocturneCatalog
+import NocturneCommands
 
 // The whole program, because the benchmarks of `spec check` start it again as a child.
 Command.main(

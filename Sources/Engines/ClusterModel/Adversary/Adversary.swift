@@ -1,7 +1,7 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
+package import NocturneCryptography
+package import NocturneDeterminism
+package import NocturneFaults
+package import NocturneMachine
 
 /// The Byzantine nodes of a search. It lists what they can send, given what they have received.
 ///
@@ -14,7 +14,7 @@ public import Machine
 ///
 /// - Source: the intruder of Dolev and Yao, *On the security of public key protocols* (IEEE Trans.
 ///   Information Theory 29, 1983).
-public final class Adversary<N: Forging> {
+package final class Adversary<N: Forging> {
   private let runner: NodeRunner<N>
   private let bounds: ClusterBounds
   private var honestCode: HonestCode<N>
@@ -22,7 +22,7 @@ public final class Adversary<N: Forging> {
   private var sendable = EnvelopeSet<N.S>()
 
   /// The Byzantine nodes are those of ``ClusterBounds/adversary``.
-  public init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds) {
+  package init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds) {
     runner = NodeRunner(cluster, cryptographer, coalitions: [bounds.adversary.nodes])
     (self.bounds, honestCode) = (bounds, HonestCode(runner, bounds))
   }
@@ -30,7 +30,7 @@ public final class Adversary<N: Forging> {
   /// Whether a Byzantine node can send a message at `time`, after they have received `overheard`.
   ///
   /// Call it in the order of one run: a message that could be sent earlier can still be sent.
-  public func canSend(_ sent: Envelope<N.S>, given overheard: [Envelope<N.S>], at time: Ticks)
+  package func canSend(_ sent: Envelope<N.S>, given overheard: [Envelope<N.S>], at time: Ticks)
     -> Bool
   {
     if sendable.contains(sent) { return true }

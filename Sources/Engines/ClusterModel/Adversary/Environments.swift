@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// The part of a state that belongs to no node: the time, and the adversary's knowledge.
 @Canonical

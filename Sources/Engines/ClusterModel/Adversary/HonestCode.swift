@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// An input of a Byzantine node's honest code, with its ID or the index of its store.
 private enum HonestEvent {

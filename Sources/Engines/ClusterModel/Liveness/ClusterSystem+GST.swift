@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 // A run may stop with a liveness obligation open, because a node must ask again for a message.
 // Exploring every timing of that request takes too many states. So a state of rest can be GST: the

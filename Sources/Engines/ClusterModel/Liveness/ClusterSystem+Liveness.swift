@@ -1,6 +1,6 @@
-import Determinism
-public import ModelChecking
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneModelChecking
+import NocturneTemporalLogic
 
 extension ClusterSystem {
   /// Checks temporal formulas on all fair runs, by the product with an automaton.
@@ -13,7 +13,7 @@ extension ClusterSystem {
   /// A formula is over ``propositions``, or it is that of the property over facts with the same
   /// name. A quantified one is checked for each binding that occurs.
   /// - Precondition: ``ClusterSetting/isFair`` is set.
-  public func checkLiveness(_ properties: [TemporalProperty], _ limits: SearchLimits)
+  package func checkLiveness(_ properties: [TemporalProperty], _ limits: SearchLimits)
     throws(ExplorationError) -> Exploration
   {
     precondition(isFair, "the system has no idle moves")

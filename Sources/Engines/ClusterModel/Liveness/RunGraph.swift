@@ -1,6 +1,6 @@
-import Determinism
-import ModelChecking
-import TemporalLogic
+import NocturneDeterminism
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// The state graph of a cluster, with the letters of one formula instance.
 ///

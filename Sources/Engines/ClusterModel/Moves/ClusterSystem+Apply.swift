@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A run as far as it is known: its last state, and the way there.
 struct PartialRun: Sendable {

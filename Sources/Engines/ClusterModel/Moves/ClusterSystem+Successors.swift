@@ -1,5 +1,5 @@
-import Determinism
-public import ModelChecking
+import NocturneDeterminism
+package import NocturneModelChecking
 
 /// The moves that are possible in a state.
 struct EnabledMoves {
@@ -10,7 +10,7 @@ struct EnabledMoves {
 }
 
 extension ClusterSystem {
-  public mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
+  package mutating func appendInitialStates(to buffer: inout SuccessorBuffer) {
     for run in initialRuns { buffer.emit(Int(actionTable.actionIndex(.start, at: 0)), run.row) }
   }
 
@@ -44,7 +44,7 @@ extension ClusterSystem {
     return runs
   }
 
-  public mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
+  package mutating func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
     if canonicaliser.foundAsymmetry { return buffer.reportFailure() }
     if row[monitorWord] >= cache.monitorSummaries.count { refreshCache() }
     if emitsIdleMoves || stabilises || cache.monitorSummaries[Int(row[monitorWord])].hasPulse {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A transition of one node's local state, with its effects on the rest of the cluster.
 struct Move: Sendable {

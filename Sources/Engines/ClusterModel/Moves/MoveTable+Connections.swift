@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 // The rules of `ConnectionEvent`. The simulator has the same ones in `Simulator+Connections`.
 //

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// Lists the moves from each local state, and gives each move an ID.
 final class MoveTable: StepTableUser {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// An event that changes a node, such as a delivery, a timer firing or a crash.
 struct Event {

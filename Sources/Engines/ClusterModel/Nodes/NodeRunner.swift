@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 
 /// Runs single steps of nodes, outside any simulation.
 struct NodeRunner<N: Node> {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// Runs the nodes' code, and turns its effects into IDs. A result does not depend on the inbox.
 final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {

@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 /// Holds the messages, timers and snapshots behind the IDs, and interns new ones.
 final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {

@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 /// The only code of a search that depends on the node type. The rest works on IDs.
 ///

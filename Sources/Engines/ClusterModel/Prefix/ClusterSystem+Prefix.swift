@@ -1,14 +1,14 @@
-import Determinism
-public import Faults
-import Machine
-import ModelChecking
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
 
 /// The error for a prefix item that cannot be executed.
-public struct PrefixError: Error, Sendable {
+package struct PrefixError: Error, Sendable {
   /// The index of the item, from 0.
-  public let item: Int
+  package let item: Int
   /// The cause of the failure, as a clause for a diagnostic.
-  public let reason: String
+  package let reason: String
 }
 
 /// One execution of a prefix. There are several only if nodes or the adversary have a choice.
@@ -28,7 +28,7 @@ extension ClusterSystem {
   private static let (maxPrefixSteps, maxPrefixRuns) = (5_000, 256)
 
   /// The number of steps in the longest execution of the prefix; nil without a prefix.
-  public var prefixLength: Int? {
+  package var prefixLength: Int? {
     prefixStarts.isEmpty ? nil : initialRuns.map { $0.moves.count - nodeCount }.max()
   }
 
@@ -39,7 +39,7 @@ extension ClusterSystem {
   /// - Precondition: ``ClusterSetting/prefixGoals`` has the `until` formulas of `prefix`. The
   ///   setting has no interchangeable nodes.
   /// - Throws: An error that names the first item that cannot happen.
-  public mutating func start(after prefix: [PrefixStep]) throws(PrefixError) {
+  package mutating func start(after prefix: [PrefixStep]) throws(PrefixError) {
     if prefix.isEmpty { return }
     var runs = initialRuns.map { started in
       var run = PrefixRun(start: started.row, run: started)

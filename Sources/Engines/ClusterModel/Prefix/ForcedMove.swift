@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// A pending input during a prefix, such as a message in flight.
 struct PrefixInput: Equatable, Sendable {

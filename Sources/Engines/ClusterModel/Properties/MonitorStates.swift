@@ -1,6 +1,6 @@
-public import Determinism
-import Machine
-import TemporalLogic
+public import NocturneDeterminism
+import NocturneMachine
+import NocturneTemporalLogic
 
 /// The attributes of a monitor state that a search reads.
 struct MonitorSummary: Sendable {

@@ -1,6 +1,6 @@
-import Determinism
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
 
 /// Interns the states of a step monitor. In a search that checks steps, they take the place of
 /// ``MonitorStates``, and a node's event takes the place of its batch of facts.

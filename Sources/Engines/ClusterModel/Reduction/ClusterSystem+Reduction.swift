@@ -1,16 +1,16 @@
-import Determinism
-import ModelChecking
+import NocturneDeterminism
+import NocturneModelChecking
 
 extension ClusterSystem {
   /// The cluster under partial-order reduction: each step joins a node's invisible moves with its
   /// next visible move. The result is valid only without ``SearchRecord/needsSingleSteps``.
-  public var compound: Self? {
+  package var compound: Self? {
     var system = self
     (system.isCompound, system.moveCache, system.conditionalMoveCache) = (true, [], LookupTable())
     return system
   }
 
-  public mutating func splitIntoSingleSteps(
+  package mutating func splitIntoSingleSteps(
     ofStep ordinal: Int, from before: Span<UInt32>, in compound: inout Self, at row: Span<UInt32>
   ) -> [Int]? {
     guard let id = compound.enabledMoves(from: before).ids.dropFirst(ordinal).first else {

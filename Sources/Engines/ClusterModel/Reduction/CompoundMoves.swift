@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// Partial-order reduction by compound moves: a node's silent moves, followed by one visible move.
 ///

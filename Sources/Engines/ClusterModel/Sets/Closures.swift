@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Computes the local states that a node can reach without a new output, and remembers them.
 final class Closures {

@@ -1,9 +1,9 @@
-import Determinism
-import Faults
-public import ModelChecking
+import NocturneDeterminism
+import NocturneFaults
+package import NocturneModelChecking
 
 /// The way in which a set search delivers messages.
-public enum SetDelivery: Sendable {
+package enum SetDelivery: Sendable {
   /// A sent message stays deliverable. A proof then covers any loss, duplication and order.
   case repeated
   /// Messages arrive as the bounds say, so each node's local state counts what it has received.
@@ -11,7 +11,7 @@ public enum SetDelivery: Sendable {
 }
 
 /// The reason why a set search has no verdict, although it has reached no limit.
-public enum SetObstacle: Equatable, Sendable {
+package enum SetObstacle: Equatable, Sendable {
   /// A node changes each time that a message of this type arrives again.
   case countsDuplicates(String)
   /// With duplicates, a node keeps sending new messages of this type.
@@ -32,7 +32,7 @@ public enum SetObstacle: Equatable, Sendable {
 
 extension ClusterSystem {
   /// Nil unless ``exploreSets(_:_:)`` has given up.
-  public var setObstacle: SetObstacle? { shared { $0.meter.obstacle } }
+  package var setObstacle: SetObstacle? { shared { $0.meter.obstacle } }
 
   /// Searches for finite runs that violate the properties over facts, with sets of local states.
   ///
@@ -44,7 +44,7 @@ extension ClusterSystem {
   ///   no drops on reliable links. A `set` network needs ``SetDelivery/repeated``.
   /// - Throws: `ExplorationError.notRepeatable` if a counterexample does not replay.
   @inline(never)
-  public func exploreSets(_ delivery: SetDelivery, _ options: SearchOptions)
+  package func exploreSets(_ delivery: SetDelivery, _ options: SearchOptions)
     throws(ExplorationError) -> Exploration
   {
     let (search, runs) = shared { tables in

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Interns ascending lists of IDs, and remembers how they relate. ID 0 is the empty list.
 final class IDSets {

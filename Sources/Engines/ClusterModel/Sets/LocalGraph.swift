@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The local states of a set search, and the moves between them. The graph grows on demand.
 ///

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The moves of one run that leads to a state of a set search. They are found from the last one.
 struct SetPath {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import ModelChecking
+import NocturneDeterminism
+import NocturneFaults
+import NocturneModelChecking
 
 /// A search for safety in which a state has, for each node, the set of its possible local states.
 ///

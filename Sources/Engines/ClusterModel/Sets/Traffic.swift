@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The part of a move that other nodes and the properties can see.
 struct Output {

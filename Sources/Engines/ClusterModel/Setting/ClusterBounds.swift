@@ -1,61 +1,61 @@
-public import Determinism
-public import Faults
+package import NocturneDeterminism
+package import NocturneFaults
 
 /// Budgets for faults, timers and requests. A search explores every run within these budgets.
-public struct ClusterBounds: Hashable, Sendable {
+package struct ClusterBounds: Hashable, Sendable {
   /// The delivery semantics: `set`, `bag` or `fifo`.
-  public var network: NetworkSemantics
+  package var network: NetworkSemantics
   /// The passing of time; nil for a frozen clock, which reads 0 and lets a timer fire at any
   /// moment.
-  public var clock: SteppedClock?
+  package var clock: SteppedClock?
   /// The maximum number of timer firings at each node; nil for no limit.
-  public var timers: Int?
+  package var timers: Int?
   /// Limits by kind of timer, which replace ``timers``. Unlisted kinds never fire.
-  public var timerKinds: [TimerBound]?
+  package var timerKinds: [TimerBound]?
   /// The labels of the timers that fire without a limit, such as the pause of a client.
-  public var freeTimers: [UInt8] = []
+  package var freeTimers: [UInt8] = []
   /// The number of views; nil for no limit. A node's timers do not fire in the last view.
-  public var views: UInt32?
+  package var views: UInt32?
   /// The labels of the messages that stay in flight for ever.
-  public var undelivered: [UInt8] = []
+  package var undelivered: [UInt8] = []
   /// Whether a node takes other inputs while it has a write in flight.
-  public var hasSlowWrites = true
+  package var hasSlowWrites = true
   /// The maximum number of lost messages. A `set` network needs no drops, because it may leave any
   /// message undelivered. A message to a crashed node is lost without charge.
-  public var drops = 0
+  package var drops = 0
   /// The maximum number of duplicated messages. A `set` network duplicates without limit.
-  public var duplicates = 0
+  package var duplicates = 0
   /// The maximum number of crashes, over all nodes.
-  public var crashes = 0
+  package var crashes = 0
   /// The nodes that may crash; nil for all nodes.
-  public var crashing: NodeSet?
+  package var crashing: NodeSet?
   /// The maximum number of restarts, over all nodes.
-  public var restarts = 0
+  package var restarts = 0
   /// The nodes that may stay down. Any other restarts in the end, while the budget lasts.
-  public var mayStayDown = NodeSet()
+  package var mayStayDown = NodeSet()
   /// Whether a link can drop only the messages of a node that is down.
-  public var hasReliableLinks = false
+  package var hasReliableLinks = false
   /// The maximum number of failed writes.
-  public var storeFaults = 0
+  package var storeFaults = 0
   /// The maximum number of requests, over all clients.
-  public var requests = 0
-  public var adversary = AdversaryBounds()
+  package var requests = 0
+  package var adversary = AdversaryBounds()
 
   /// Creates bounds that allow no faults and no requests.
-  public init(network: NetworkSemantics, timers: Int? = nil) {
+  package init(network: NetworkSemantics, timers: Int? = nil) {
     (self.network, self.timers) = (network, timers)
   }
 }
 
 /// Limits the consecutive firings of one kind of timer at each node. The count starts again when
 /// the node cancels such a timer, since that shows progress.
-public struct TimerBound: Hashable, Sendable {
+package struct TimerBound: Hashable, Sendable {
   /// The label that identifies the kind of timer.
-  public let label: UInt8
+  package let label: UInt8
   /// The maximum number of consecutive firings.
-  public let count: UInt8
+  package let count: UInt8
 
-  public init(_ label: UInt8, _ count: UInt8) { (self.label, self.count) = (label, count) }
+  package init(_ label: UInt8, _ count: UInt8) { (self.label, self.count) = (label, count) }
 }
 
 extension ClusterBounds {

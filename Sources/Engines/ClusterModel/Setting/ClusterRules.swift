@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneTemporalLogic
 
 /// The part of a ``ClusterSetting`` that does not depend on the node type.
 final class ClusterRules: Sendable {

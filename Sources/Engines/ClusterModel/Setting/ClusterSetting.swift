@@ -1,96 +1,96 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import ModelChecking
-public import Outcomes
-public import TemporalLogic
+package import NocturneCryptography
+package import NocturneDeterminism
+package import NocturneFaults
+package import NocturneMachine
+package import NocturneModelChecking
+package import NocturneOutcomes
+package import NocturneTemporalLogic
 
 /// The input to model checking: a cluster, its fault budgets, its adversary and its properties.
-public struct ClusterSetting<N: Node> {
+package struct ClusterSetting<N: Node> {
   /// A client with an open load.
-  public struct OpenLoad {
-    public let node: NodeID
+  package struct OpenLoad {
+    package let node: NodeID
     /// The number of its requests; nil if the load has no end.
-    public let count: UInt64?
+    package let count: UInt64?
 
-    public init(_ node: NodeID, count: UInt64? = nil) { (self.node, self.count) = (node, count) }
+    package init(_ node: NodeID, count: UInt64? = nil) { (self.node, self.count) = (node, count) }
   }
 
   /// A predicate on node state. It holds in a global state if it holds for at least one node.
-  public struct Proposition: Sendable {
+  package struct Proposition: Sendable {
     /// The name used in formulas.
-    public let name: String
+    package let name: String
     /// Evaluates the predicate, given a node's index and state.
-    public let holds: @Sendable (Int, N) -> Bool
+    package let holds: @Sendable (Int, N) -> Bool
 
-    public init(_ name: String, _ holds: @escaping @Sendable (Int, N) -> Bool) {
+    package init(_ name: String, _ holds: @escaping @Sendable (Int, N) -> Bool) {
       (self.name, self.holds) = (name, holds)
     }
   }
 
   /// The nodes in their initial states.
-  public var cluster: Cluster<N>
+  package var cluster: Cluster<N>
   /// The cryptographer that created the nodes' keys. The search needs exclusive use of it.
-  public var cryptographer: CryptoProvider
-  public var bounds: ClusterBounds
+  package var cryptographer: CryptoProvider
+  package var bounds: ClusterBounds
   /// The Byzantine nodes. Properties ignore their facts, and fairness does not apply to them.
-  public var byzantineNodes = NodeSet()
+  package var byzantineNodes = NodeSet()
   /// Lists what the nodes of ``ClusterBounds/adversary`` can send; see ``addAdversary(_:)``.
   var forge: (([Envelope<N.S>], _ tick: UInt32, _ mustStop: () -> Bool) -> ForgeryList<N.S>)?
   /// Byzantine nodes that run as two copies with one key, as in Twins.
-  public var twins: [Twin] = []
+  package var twins: [Twin] = []
   /// Byzantine nodes that share their keys.
-  public var coalitions: [NodeSet] = []
+  package var coalitions: [NodeSet] = []
   /// The nodes between which the links are connections, if the system has those. Such a search
   /// needs a `bag` or `fifo` network, and allows no reduction, prefix, Twins or adversary.
-  public var connectedNodes = NodeSet()
-  public var operatorRequests: [OperatorRequest] = []
-  public var requests: [OpenLoad] = []
+  package var connectedNodes = NodeSet()
+  package var operatorRequests: [OperatorRequest] = []
+  package var requests: [OpenLoad] = []
   /// The input that makes a client submit its next request.
-  public var requestTimer: N.S.Timer?
+  package var requestTimer: N.S.Timer?
   /// The state predicates that ``modelProperties`` refer to.
-  public var propositions: [Proposition] = []
+  package var propositions: [Proposition] = []
   /// Properties of the nodes' states.
-  public var modelProperties: [ModelProperty] = []
+  package var modelProperties: [ModelProperty] = []
   /// Properties of the facts that nodes emit.
-  public var properties: [Property<N.S.Fact>] = []
+  package var properties: [Property<N.S.Fact>] = []
   /// Checks every step against a specification. A search with it must have no ``properties``, no
   /// reduction and no checkpoints.
-  public var stepMonitor: (any StepMonitor<N>)?
+  package var stepMonitor: (any StepMonitor<N>)?
   /// The monitors that name the TLA+ actions of a counterexample's steps. They decide nothing.
-  public var tracedMonitors: [any StepMonitor<N>] = []
+  package var tracedMonitors: [any StepMonitor<N>] = []
   /// The `until` formulas of the prefix, in order. See ``ClusterSystem/start(after:)``.
-  public var prefixGoals: [Property<N.S.Fact>] = []
+  package var prefixGoals: [Property<N.S.Fact>] = []
   /// Whether there is a prefix, which may crash nodes.
-  public var hasPrefix = false
+  package var hasPrefix = false
   /// Whether a simulation has bandwidths or CPU costs, so that a crash can lose a step's output.
-  public var sendingTakesTime = false
+  package var sendingTakesTime = false
   /// Whether the system is for ``ClusterSystem/checkLiveness(_:_:)``. It then has more states.
-  public var isFair = false
+  package var isFair = false
   /// Whether a run that a timer budget stops continues after GST. It needs ``isFair``.
-  public var stabilises = false
+  package var stabilises = false
   /// Polled while steps are computed. Once it is true, states have no further successors; see
   /// ``SearchRecord/isStopped``.
-  public var shouldStop: @Sendable () -> Bool = { false }
+  package var shouldStop: @Sendable () -> Bool = { false }
   /// How many more polls follow a stop. They let a search reach a point that it can save.
-  public var pollsAfterStop = 0
+  package var pollsAfterStop = 0
   /// Groups of interchangeable nodes, for symmetry reduction. The search verifies the symmetry; see
   /// ``ClusterSystem/asymmetry``.
-  public var interchangeable: [NodeSet] = []
+  package var interchangeable: [NodeSet] = []
   /// The protocol's views; nil to read them from its messages and timers.
-  public var views: ViewStructure<N>?
+  package var views: ViewStructure<N>?
   /// Lists the fields that differ between two states of a node. If nil, traces show whole states.
-  public var differences: (@Sendable (N, N) -> [StateChange])?
+  package var differences: (@Sendable (N, N) -> [StateChange])?
   /// Lists the parts of a node or a message. If set, traces include states and messages.
-  public var describe: (@Sendable (Any) -> [ValuePart])?
+  package var describe: (@Sendable (Any) -> [ValuePart])?
   /// The projection whose propositions a trace shows in place of the facts.
-  public var tracedProjection: (any FactProjection.Type)?
+  package var tracedProjection: (any FactProjection.Type)?
   /// Describes a node's state for traces.
-  public var describeNode: @Sendable (N) -> String
+  package var describeNode: @Sendable (N) -> String
 
   /// Creates a setting without properties or Byzantine nodes.
-  public init(
+  package init(
     _ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds,
     describeNode: @escaping @Sendable (N) -> String
   ) {
@@ -153,7 +153,7 @@ public struct ClusterSetting<N: Node> {
 extension ClusterSetting where N: Forging {
   /// Lets the nodes of ``ClusterBounds/adversary`` send what the adversary can forge. Without it
   /// they are silent.
-  public mutating func addAdversary(_ adversary: Adversary<N>) {
+  package mutating func addAdversary(_ adversary: Adversary<N>) {
     forge = { adversary.forge(from: $0, atTick: $1, mustStop: $2) }
   }
 }

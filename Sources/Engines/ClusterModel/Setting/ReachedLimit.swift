@@ -1,12 +1,12 @@
-public import Determinism
-public import Machine
+package import NocturneDeterminism
+package import NocturneMachine
 
 /// A limit that has withheld a step from a search.
 @Canonical
-public struct ReachedLimit: Hashable, Canonical {
+package struct ReachedLimit: Hashable, Canonical {
   /// The kinds of limit, named after their fields in a scenario.
   @Canonical
-  public enum Kind: Hashable, Canonical {
+  package enum Kind: Hashable, Canonical {
     /// A timer did not fire. The subject is its name.
     case timers
     /// A timer, message or forgery of a later view was withheld.
@@ -50,10 +50,10 @@ public struct ReachedLimit: Hashable, Canonical {
     case early
   }
 
-  public let kind: Kind
-  public let subject: String
+  package let kind: Kind
+  package let subject: String
 
-  public init(_ kind: Kind, _ subject: String = "") { (self.kind, self.subject) = (kind, subject) }
+  package init(_ kind: Kind, _ subject: String = "") { (self.kind, self.subject) = (kind, subject) }
 }
 
 /// A set of limits. Its order does not depend on the order of insertion.
@@ -74,22 +74,22 @@ struct ReachedLimits: Canonical {
 
 /// Everything that a search learns besides its states and verdicts.
 @Canonical
-public struct SearchRecord: Canonical {
+package struct SearchRecord: Canonical {
   var reached = ReachedLimits()
   /// Whether the system has listed any forgery.
-  public internal(set) var hasForgeries = false
+  package internal(set) var hasForgeries = false
   /// The scenario's Byzantine behaviours that have changed something.
-  public internal(set) var injected: BehaviourSet = []
+  package internal(set) var injected: BehaviourSet = []
   /// Whether a property depended on facts that its monitor had discarded.
-  public internal(set) var hasDiscardedFacts = false
+  package internal(set) var hasDiscardedFacts = false
   /// Whether a property depended on the step at which a pulse ends. Partial-order reduction does
   /// not preserve that.
-  public internal(set) var needsSingleSteps = false
+  package internal(set) var needsSingleSteps = false
   /// Whether the time ran out while steps were computed, so that some are missing.
-  public internal(set) var isStopped = false
+  package internal(set) var isStopped = false
   /// The shortest and the longest positive delay of a timer; 0 if none was set.
-  public private(set) var shortestDelay = Ticks.zero
-  public private(set) var longestDelay = Ticks.zero
+  package private(set) var shortestDelay = Ticks.zero
+  package private(set) var longestDelay = Ticks.zero
 
   mutating func addTimerDelay(_ delay: Ticks) {
     if delay > .zero, shortestDelay == .zero || delay < shortestDelay { shortestDelay = delay }
@@ -97,5 +97,5 @@ public struct SearchRecord: Canonical {
   }
 
   /// The limits that have withheld a step.
-  public var limits: [ReachedLimit] { reached.all }
+  package var limits: [ReachedLimit] { reached.all }
 }

@@ -1,4 +1,4 @@
-public import Machine
+public import NocturneMachine
 
 /// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/stabilises``.
 ///
@@ -12,12 +12,12 @@ public struct ViewStructure<N: Node>: Sendable {
   ///   - view: The current view of a node; nil for a node without views, such as a client.
   ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
   ///     in the last view too.
-  public init(view: @escaping @Sendable (N) -> UInt32?, resendTimers: [UInt8] = []) {
+  package init(view: @escaping @Sendable (N) -> UInt32?, resendTimers: [UInt8] = []) {
     (self.view, self.resendTimers) = (view, resendTimers)
   }
 
   /// Adapts the structure to a node type that wraps `N`.
-  public func adaptedToWrapper<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N)
+  package func adaptedToWrapper<Outer: Node>(_ inner: @escaping @Sendable (Outer) -> N)
     -> ViewStructure<Outer>
   {
     .init(view: { [view] in view(inner($0)) }, resendTimers: resendTimers)

@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The time at which a timer is due, as far as a search knows it.
 ///

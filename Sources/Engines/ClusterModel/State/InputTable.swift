@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The properties of an input that a search needs, whatever its type.
 struct InputSummary {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Interns values: maps the fingerprint of each value's canonical bytes to a dense ID.
 ///

@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A node's state and stores, without its inbox.
 @Canonical

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Saves and restores the interning tables, so that a resumed search assigns the same IDs.
 extension SearchTables {

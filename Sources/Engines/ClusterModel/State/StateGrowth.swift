@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-public import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+package import NocturneOutcomes
 
 /// Notes which bounded events lay on the way to each snapshot when it was found.
 struct SnapshotOrigins {
@@ -39,7 +39,7 @@ struct SnapshotOrigins {
 extension ClusterSystem {
   /// Describes what has multiplied the states so far; nil before any node has started.
   @inline(never)
-  public func measureGrowth() -> StateGrowth? { shared { $0.measureGrowth() } }
+  package func measureGrowth() -> StateGrowth? { shared { $0.measureGrowth() } }
 }
 
 extension SearchTables {

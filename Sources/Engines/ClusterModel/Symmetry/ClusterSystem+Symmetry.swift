@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The kinds of ID in a state.
 enum StatePart {
@@ -79,14 +79,14 @@ struct SymmetryCanonicaliser: Sendable {
 
 extension ClusterSystem {
   /// Whether any nodes are declared interchangeable.
-  public var hasSymmetry: Bool { canonicaliser.permutations.all.count > 1 }
+  package var hasSymmetry: Bool { canonicaliser.permutations.all.count > 1 }
 
   /// Two nodes that were declared interchangeable but behave differently. If this is not nil,
   /// results obtained with symmetry reduction are invalid.
-  public var asymmetry: (String, String)? { shared { $0.symmetry.asymmetry } }
+  package var asymmetry: (String, String)? { shared { $0.symmetry.asymmetry } }
 
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
-  public mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
+  package mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
     let (facts, shared) = (row[monitorWord], hasEnvironment ? row[environmentWord] : 0)
     guard
       let first = canonicaliser.monitorStates[facts] ?? cachePermutedStates(of: facts, .monitor),

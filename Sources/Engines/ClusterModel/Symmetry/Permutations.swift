@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A partial map of IDs that is its own inverse.
 struct SelfInverseIDMap: Sendable {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// Verifies the declared symmetry. Each transition is repeated with two nodes swapped, and must
 /// give the swapped result. Pairing the results also defines how a swap maps states, messages and

@@ -1,12 +1,12 @@
-import Determinism
-import Faults
-public import ModelChecking
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+package import NocturneModelChecking
+import NocturneOutcomes
 
 extension ClusterSystem {
   /// Describes each node's state and inbox, the remaining budgets, the time, and the messages that
   /// the adversary has overheard.
-  public func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
+  package func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     var all = (0..<nodeCount).flatMap { nodeIndex in
       let (name, local) = (actionTable.nodeNames[nodeIndex], row[nodeIndex])
       return shared {
@@ -34,7 +34,7 @@ extension ClusterSystem {
   }
 
   /// Describes a step's changes: new inbox entries, changed node fields, and changed budgets.
-  public func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
+  package func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
     let (before, after) = (describeVariables(of: row), describeVariables(of: next))
     let changed = (0..<nodeCount).filter { row[$0] != next[$0] }
     let newInputs = changed.compactMap { nodeIndex -> ModelVariable? in
@@ -62,7 +62,7 @@ extension ClusterSystem {
   }
 
   /// Returns the action's name, followed by its message or timer.
-  public mutating func describeStep(
+  package mutating func describeStep(
     action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
     let (before, after) = (row.indices.map { row[$0] }, next.indices.map { next[$0] })

@@ -1,7 +1,7 @@
-import Determinism
-public import Faults
-import Machine
-public import ModelChecking
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
+package import NocturneModelChecking
 
 extension ClusterSystem {
   /// Returns the moves of a path, after those of the nodes' starts and of the prefix.
@@ -17,7 +17,7 @@ extension ClusterSystem {
   /// Converts a path to a schedule that the simulator can replay.
   /// - Parameter path: A path from an initial state.
   /// - Returns: The steps, and the index of the loop's first step; nil unless the loop has a move.
-  public mutating func schedule(for path: StatePath) -> (steps: [Schedule.Step], loopStart: Int?) {
+  package mutating func schedule(for path: StatePath) -> (steps: [Schedule.Step], loopStart: Int?) {
     let steps = moves(of: path).enumerated().map { index, traced -> Schedule.Step? in
       if traced.move.isReset {
         let (one, other) = (NodeID(Int(traced.move.node)), NodeID(Int(traced.move.store)))

@@ -1,6 +1,6 @@
-import Determinism
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
 
 extension NodeValues {
   func describe(input: UInt32) -> String {

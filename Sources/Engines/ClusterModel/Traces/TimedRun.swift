@@ -1,10 +1,10 @@
-import Determinism
-import Machine
-public import ModelChecking
+import NocturneDeterminism
+import NocturneMachine
+package import NocturneModelChecking
 
 extension ClusterSystem {
   /// Whether a counterexample of a frozen clock goes another way if each timer takes its time.
-  public mutating func needsFrozenClock(for path: StatePath) -> Bool {
+  package mutating func needsFrozenClock(for path: StatePath) -> Bool {
     let moves = moves(of: path)
     return moves.drop { $0.move.kind != .timer }.contains(where: \.move.readsClock)
       && !shared { $0.typed.nodes.repeatsWithTime(moves, isLoop: path.stem != nil) }

@@ -1,11 +1,11 @@
-import Determinism
-public import ModelChecking
+import NocturneDeterminism
+package import NocturneModelChecking
 
 extension ClusterSystem {
   /// Whether the timers of a counterexample cannot fire in its order, given their true delays.
   ///
   /// Off the clock's grid, a search knows only a part of that order; see `Deadline`.
-  public mutating func needsImpossibleTimerOrder(for path: StatePath) -> Bool {
+  package mutating func needsImpossibleTimerOrder(for path: StatePath) -> Bool {
     let moves = moves(of: path)
     guard bounds.clock != nil, moves.contains(where: \.move.leavesGrid) else { return false }
     return shared { !TimerOrder(moves, $0.steps).isPossible }

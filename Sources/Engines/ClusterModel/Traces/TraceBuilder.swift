@@ -1,22 +1,22 @@
-import Determinism
-import Faults
-import Machine
-public import ModelChecking
-public import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+package import NocturneModelChecking
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension ClusterSystem {
   /// Converts a path to the events that a simulation would report. They include the prefix.
   ///
   /// `property` is the name of the property whose violation is to be explained.
-  public mutating func trace(of path: StatePath, explaining property: String) -> ExampleTrace {
+  package mutating func trace(of path: StatePath, explaining property: String) -> ExampleTrace {
     let moves = moves(of: path)
     return shared { $0.typed.nodes.buildTrace(moves, explaining: property) }
   }
 
   /// Returns the state before the prefix that leads to an initial state, and the prefix's length;
   /// nil without a prefix.
-  public func prefix(before initial: Int) -> (start: [UInt32], length: Int)? {
+  package func prefix(before initial: Int) -> (start: [UInt32], length: Int)? {
     prefixStarts.isEmpty
       ? nil : (prefixStarts[initial], initialRuns[initial].moves.count - nodeCount)
   }

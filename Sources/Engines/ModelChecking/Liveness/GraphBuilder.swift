@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Finds all states of a system and the steps between them, breadth first.
 struct GraphBuilder<System: TransitionSystem>: ~Copyable {

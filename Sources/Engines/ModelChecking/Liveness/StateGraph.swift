@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// A system's state graph, stored as compact adjacency arrays.
 ///

@@ -1,7 +1,7 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// The share of the runs within the bounds that a search has covered.
-public enum Coverage: Comparable, Hashable, Sendable {
+package enum Coverage: Comparable, Hashable, Sendable {
   /// The search stopped early, or looked at a sample.
   case partial
   /// The search covered every run, or an equivalent run.
@@ -9,9 +9,9 @@ public enum Coverage: Comparable, Hashable, Sendable {
 }
 
 /// The evidence that a search found about one property. It determines the verdict.
-public struct Evidence: Hashable, Sendable {
+package struct Evidence: Hashable, Sendable {
   /// The kind of run that proves or refutes a property. It was replayed on the unreduced system.
-  public enum Run: Sendable {
+  package enum Run: Sendable {
     /// The run violates the property.
     case counterexample
     /// The run reaches the state that a reachability property asks for.
@@ -22,19 +22,19 @@ public struct Evidence: Hashable, Sendable {
     case improbable
   }
 
-  public var run: Run?
-  public var coverage: Coverage
+  package var run: Run?
+  package var coverage: Coverage
   /// Whether the property asks that some state is reachable.
-  public var needsWitness = false
+  package var needsWitness = false
   /// Whether any of the property's events happened.
-  public var isExercised = true
+  package var isExercised = true
   /// Whether the search has ignored runs on which a random choice avoids an outcome for ever.
-  public var reliesOnChance = false
+  package var reliesOnChance = false
 
-  public init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
+  package init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
 
   /// The verdict. Without a deciding run, only a complete search proves anything.
-  public var verdict: Verdict {
+  package var verdict: Verdict {
     switch (run, coverage) {
     case (.counterexample, _): .violated
     case (.witness, _): .holds

@@ -1,25 +1,25 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// A Boolean formula over propositions, without temporal operators.
-public struct PropositionalFormula: Sendable {
+package struct PropositionalFormula: Sendable {
   /// Evaluates the condition on the bit set of true propositions.
-  public let isMet: @Sendable (UInt64) -> Bool
+  package let isMet: @Sendable (UInt64) -> Bool
   /// The propositions that the condition depends on, as a bit set.
-  public let reads: UInt64
+  package let reads: UInt64
 
   /// Creates a condition from a closure, which must depend only on the bits in `reads`.
-  public init(reads: UInt64, _ isMet: @escaping @Sendable (UInt64) -> Bool) {
+  package init(reads: UInt64, _ isMet: @escaping @Sendable (UInt64) -> Bool) {
     (self.reads, self.isMet) = (reads, isMet)
   }
 
   /// Requires every proposition in `all` to be true, and every proposition in `none` to be false.
-  public init(all: UInt64, none: UInt64 = 0) {
+  package init(all: UInt64, none: UInt64 = 0) {
     self.init(reads: all | none) { $0 & all == all && $0 & none == 0 }
   }
 
   /// Compiles a formula, given the proposition names in bit order. Returns nil if the formula has a
   /// temporal operator or an unknown proposition.
-  public init?(_ formula: FormulaID, in store: FormulaStore, propositions: [String]) {
+  package init?(_ formula: FormulaID, in store: FormulaStore, propositions: [String]) {
     guard store.isPropositional(formula) else { return nil }
     let parts = store.subformulas(of: formula)
     var steps: [(form: Operator, bit: UInt64, operands: [Int])] = []

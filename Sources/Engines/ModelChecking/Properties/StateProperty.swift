@@ -4,7 +4,7 @@
 /// includes steps that leave the state constraint.
 public struct StateProperty: Sendable {
   /// Whether the condition must hold everywhere or somewhere.
-  public enum Quantifier: Hashable, Sendable {
+  package enum Quantifier: Hashable, Sendable {
     /// An invariant of states or steps.
     case always
     /// The condition is reachable; guards against vacuity.
@@ -12,20 +12,21 @@ public struct StateProperty: Sendable {
   }
 
   public let name: String
-  public let quantifier: Quantifier
-  public let condition: PropositionalFormula
+  package let quantifier: Quantifier
+  package let condition: PropositionalFormula
 
-  public init(_ name: String, _ quantifier: Quantifier, _ condition: PropositionalFormula) {
+  package init(_ name: String, _ quantifier: Quantifier, _ condition: PropositionalFormula) {
     (self.name, self.quantifier, self.condition) = (name, quantifier, condition)
   }
 
   /// Creates an invariant.
-  public static func always(_ name: String, _ condition: PropositionalFormula) -> StateProperty {
+  package static func always(_ name: String, _ condition: PropositionalFormula) -> StateProperty {
     StateProperty(name, .always, condition)
   }
 
   /// Creates a reachability property.
-  public static func sometimes(_ name: String, _ condition: PropositionalFormula) -> StateProperty {
+  package static func sometimes(_ name: String, _ condition: PropositionalFormula) -> StateProperty
+  {
     StateProperty(name, .sometimes, condition)
   }
 }

@@ -1,4 +1,4 @@
-public import TemporalLogic
+public import NocturneTemporalLogic
 
 /// An LTL formula that every fair run must satisfy.
 ///
@@ -9,11 +9,11 @@ public struct TemporalProperty: Sendable {
   /// The formula, evaluated at the first position. It may use past operators.
   public let formula: FormulaID
   /// The store that owns `formula`.
-  public let store: FormulaStore
+  package let store: FormulaStore
   /// Those of `FormulaProperty.standingLetters`; empty if the atoms have no lifetimes.
   public let standingLetters: [Bool]
 
-  public init(
+  package init(
     _ name: String, _ formula: FormulaID, in store: FormulaStore, standingLetters: [Bool] = []
   ) {
     (self.name, self.formula, self.store) = (name, formula, store)

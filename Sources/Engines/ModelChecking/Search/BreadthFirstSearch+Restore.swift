@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension BreadthFirstSearch {
   /// The counts and block list from a checkpoint's `head` block.

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension BreadthFirstSearch {
   /// Appends a worker's new states to the next frontier.

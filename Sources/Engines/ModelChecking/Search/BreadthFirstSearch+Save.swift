@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension BreadthFirstSearch {
   private var rowsPerBlock: Int { 1 << 16 }

@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// A parallel breadth-first search whose result does not depend on the number of workers.
 ///

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// Configures the checkpoints from which another process can resume a breadth-first search.
 ///
@@ -13,7 +13,7 @@ public struct CheckpointOptions: Sendable {
   /// Called after each checkpoint is written.
   public let onSave: @Sendable () -> Void
 
-  public init(
+  package init(
     _ store: any BlockStore, isDue: @escaping @Sendable (_ states: Int) -> Bool,
     onSave: @escaping @Sendable () -> Void = {}
   ) {

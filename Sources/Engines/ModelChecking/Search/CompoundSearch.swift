@@ -1,5 +1,5 @@
-import Determinism
-import TemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// A shortest-path search over compound steps, each weighted by its number of single steps.
 ///

@@ -1,31 +1,31 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// The result of a search: for invariant violations, witnesses and deadlocks, or for fair runs
 /// that violate temporal formulas.
 public struct Exploration: Sendable {
-  public let counts: ExplorationCounts
+  package let counts: ExplorationCounts
   /// The limit that ended the search; nil if it completed or stopped at a violation.
-  public let limit: SearchLimits.Reason?
+  package let limit: SearchLimits.Reason?
   /// The share of all runs that the search covered.
-  public let coverage: Coverage
+  package let coverage: Coverage
   /// One result per property, in the order given.
-  public let properties: [PropertyResult]
+  package let properties: [PropertyResult]
   /// A path to a deadlock, if there is one.
-  public let deadlock: StatePath?
+  package let deadlock: StatePath?
   /// A path to a state in which the system reported an error, if there is one.
-  public let failure: StatePath?
+  package let failure: StatePath?
   /// The fingerprint size; nil if the search used no fingerprints to identify states.
   public let fingerprintBits: Int?
 
   /// An upper bound on the probability that a fingerprint collision hid a state, such as `1.2e-9`.
-  public var collisionProbability: String {
+  package var collisionProbability: String {
     guard let fingerprintBits else { return "0" }
     return CollisionProbability(states: counts.distinct, bits: fingerprintBits).description
   }
 
-  public var isComplete: Bool { coverage == .complete }
+  package var isComplete: Bool { coverage == .complete }
 
-  public subscript(name: String) -> PropertyResult? { properties.first { $0.name == name } }
+  package subscript(name: String) -> PropertyResult? { properties.first { $0.name == name } }
 }
 
 extension Exploration {
@@ -41,12 +41,12 @@ extension Exploration {
 }
 
 /// The result of checking one property.
-public struct PropertyResult: Hashable, Sendable {
-  public let name: String
-  public package(set) var evidence: Evidence
-  public var verdict: Verdict { evidence.verdict }
+package struct PropertyResult: Hashable, Sendable {
+  package let name: String
+  package var evidence: Evidence
+  package var verdict: Verdict { evidence.verdict }
   /// The counterexample or witness, if the search found one.
-  public let path: StatePath?
+  package let path: StatePath?
 
   package init(
     _ name: String, path: StatePath? = nil, coverage: Coverage, needsWitness: Bool = false

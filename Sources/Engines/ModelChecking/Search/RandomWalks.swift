@@ -1,14 +1,14 @@
-public import Determinism
-import TemporalLogic
+package import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// Random walks, for state spaces too large to explore. They can find violations, but cannot prove
 /// their absence.
 public struct RandomWalks: Sendable {
-  public var seed: Seed
+  package var seed: Seed
   public var walks: Int
   public var steps: Int
 
-  public init(seed: Seed, walks: Int, steps: Int) {
+  package init(seed: Seed, walks: Int, steps: Int) {
     (self.seed, self.walks, self.steps) = (seed, walks, steps)
   }
 

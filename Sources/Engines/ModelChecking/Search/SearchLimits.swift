@@ -1,7 +1,7 @@
 /// Resource limits. A search that reaches a limit is inconclusive about undecided properties.
-public struct SearchLimits: Sendable {
+package struct SearchLimits: Sendable {
   /// The limit that ended a search.
-  public enum Reason: String, Sendable {
+  package enum Reason: String, Sendable {
     case states
     case memory
     /// ``SearchLimits/shouldStop`` returned true.
@@ -10,19 +10,19 @@ public struct SearchLimits: Sendable {
   }
 
   /// The maximum number of distinct states. A search may overshoot by a few thousand.
-  public var states: Int
+  package var states: Int
   /// The memory limit for the search's data and the system's own tables.
-  public var bytes: Int
+  package var bytes: Int
   /// The maximum depth, counted as in TLC: an initial state has depth 1.
-  public var depth: Int
+  package var depth: Int
   /// Polled periodically. If it reads the clock, the point of stopping is not deterministic.
-  public var shouldStop: @Sendable () -> Bool
+  package var shouldStop: @Sendable () -> Bool
   /// Called periodically with the number of distinct states found so far.
-  public var onProgress: @Sendable (_ distinct: Int) -> Void = { _ in }
+  package var onProgress: @Sendable (_ distinct: Int) -> Void = { _ in }
   /// The memory that the search causes outside its own tables, such as for a child process.
-  public var otherBytes: @Sendable () -> Int = { 0 }
+  package var otherBytes: @Sendable () -> Int = { 0 }
 
-  public init(
+  package init(
     states: Int = .max, bytes: Int = .max, depth: Int = .max,
     shouldStop: @escaping @Sendable () -> Bool = { false }
   ) {

@@ -1,17 +1,17 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The options of a search. The number of workers never affects the result.
 public struct SearchOptions: Sendable {
   /// The method of recognising visited states.
-  public enum StateComparison: Sendable {
+  package enum StateComparison: Sendable {
     /// Compares hashes, which may miss a state; see ``Exploration/collisionProbability``.
     case fingerprint64, fingerprint128
     /// Stores and compares full states.
     case exact
   }
 
-  public var stateComparison = StateComparison.fingerprint64
-  public var limits = SearchLimits()
+  package var stateComparison = StateComparison.fingerprint64
+  package var limits = SearchLimits()
   /// Whether the search ends at the first depth with a violation. Otherwise it continues, to decide
   /// the other properties and count all states.
   public var stopsAtViolation = true
@@ -26,8 +26,8 @@ public struct SearchOptions: Sendable {
   /// Enables checkpoints. Breadth-first search only.
   public var checkpoints: CheckpointOptions?
   /// Enables spilling to disk at the memory limit. Breadth-first search only.
-  public var spill: SpillOptions?
-  public var workers: any WorkerPool = SingleWorker()
+  package var spill: SpillOptions?
+  package var workers: any WorkerPool = SingleWorker()
 
   /// `round` is the minimum number of states expanded between two checks of the limits. `batch` is
   /// the number that a lone worker expands at once. Fewer than four batches are not parallelised.

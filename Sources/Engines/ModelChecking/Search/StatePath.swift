@@ -1,33 +1,33 @@
-import Determinism
-public import TemporalLogic
+import NocturneDeterminism
+public import NocturneTemporalLogic
 
 /// A run from an initial state, obtained by replaying it on the system. It may end in a loop.
-public struct StatePath: Hashable, Sendable {
+package struct StatePath: Hashable, Sendable {
   /// A step of a path.
-  public struct Step: Hashable, Sendable {
+  package struct Step: Hashable, Sendable {
     /// The action's index; nil for a stuttering step.
-    public let action: Int?
+    package let action: Int?
     /// The step's index among the successors of its source state; nil for a stuttering step.
-    public let ordinal: Int?
+    package let ordinal: Int?
     /// The propositions true of the step itself, as a bit set.
-    public let pulses: UInt64
+    package let pulses: UInt64
     /// The target state.
-    public let row: [UInt32]
+    package let row: [UInt32]
   }
 
   /// The index of ``initial`` among the system's initial states.
-  public let start: Int
-  public let initial: [UInt32]
-  public private(set) var steps: [Step] = []
+  package let start: Int
+  package let initial: [UInt32]
+  package private(set) var steps: [Step] = []
   /// The number of steps before the loop, which repeats for ever; nil for a finite run.
-  public package(set) var stem: Int?
+  package var stem: Int?
   /// The reason why the loop satisfies each fairness condition.
-  public internal(set) var fairness: [FairnessEvidence] = []
+  package internal(set) var fairness: [FairnessEvidence] = []
 
   /// The final state.
-  public var last: [UInt32] { steps.last?.row ?? initial }
+  package var last: [UInt32] { steps.last?.row ?? initial }
   /// The initial state, and the state after each step.
-  public var states: [[UInt32]] { [initial] + steps.map(\.row) }
+  package var states: [[UInt32]] { [initial] + steps.map(\.row) }
 
   /// Replays a path on a system.
   ///
@@ -36,7 +36,7 @@ public struct StatePath: Hashable, Sendable {
   ///   - start: The index of the initial state.
   ///   - system: The system.
   /// - Throws: ``ExplorationError/notRepeatable`` if an index is out of range.
-  public init<System: TransitionSystem>(
+  package init<System: TransitionSystem>(
     replaying ordinals: [Int?], from start: Int, on system: inout System
   ) throws(ExplorationError) {
     var buffer = SuccessorBuffer(width: system.width)

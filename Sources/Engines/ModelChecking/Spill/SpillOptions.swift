@@ -1,15 +1,15 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// Lets a breadth-first search continue on disk when it reaches ``SearchLimits/bytes``.
 ///
 /// Verdicts, paths and state counts are unchanged. The system's own tables stay in memory.
-public struct SpillOptions: Sendable {
+package struct SpillOptions: Sendable {
   /// The store for spilled data. The search needs exclusive use of it.
-  public let store: any ScratchStore
+  package let store: any ScratchStore
   /// Called between rounds with the number of bytes on disk.
-  public let onProgress: @Sendable (_ bytes: Int) -> Void
+  package let onProgress: @Sendable (_ bytes: Int) -> Void
 
-  public init(
+  package init(
     _ store: any ScratchStore, onProgress: @escaping @Sendable (_ bytes: Int) -> Void = { _ in }
   ) {
     (self.store, self.onProgress) = (store, onProgress)

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The disk-backed queues and visited keys of a breadth-first search.
 ///

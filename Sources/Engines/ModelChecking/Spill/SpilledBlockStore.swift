@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The blocks that a search has spilled to disk. Reading a block verifies its checksum.
 final class SpilledBlockStore {

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A state's fingerprint, used as its key in the visited table.
 @usableFromInline

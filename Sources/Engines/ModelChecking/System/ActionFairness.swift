@@ -1,4 +1,4 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// A weak or strong fairness condition on an action, or on a disjunction of actions.
 ///
@@ -7,11 +7,11 @@ public import TemporalLogic
 /// - Source: Lamport, *The temporal logic of actions* (TOPLAS 16, 1994), §5.3 and §5.4.
 public struct ActionFairness: Hashable, Sendable {
   /// The condition's strength and its name in reports, such as `WF deliver 0->1`.
-  public let condition: Fairness
+  package let condition: Fairness
   /// The indices of the actions.
   public let actions: [Int]
 
-  public init(_ condition: Fairness, actions: [Int]) {
+  package init(_ condition: Fairness, actions: [Int]) {
     (self.condition, self.actions) = (condition, actions)
   }
 }

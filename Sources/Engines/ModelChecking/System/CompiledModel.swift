@@ -1,5 +1,5 @@
-import Diagnostics
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneTemporalLogic
 
 /// A transition system written in Swift, with its properties and with descriptions for traces.
 public protocol CompiledModel: TransitionSystem {
@@ -25,13 +25,13 @@ public struct ModelVariable: Hashable, Sendable {
   public let name: String
   public let value: String
 
-  public init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
+  package init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
 }
 
 /// A property of a model, as a formula over its propositions.
 public struct ModelProperty: Hashable, Sendable {
   /// The interpretation of a property's formula.
-  public enum Kind: Hashable, Sendable {
+  package enum Kind: Hashable, Sendable {
     /// An invariant. It has no temporal operators.
     case always
     /// Reachable; guards against vacuity. It has no temporal operators.
@@ -41,7 +41,7 @@ public struct ModelProperty: Hashable, Sendable {
   }
 
   public let name: String
-  public let kind: Kind
+  package let kind: Kind
   /// The formula, in the syntax of `Dialect.nocturne`.
   public let formula: String
   /// A one-sentence summary, without a full stop.
@@ -49,7 +49,7 @@ public struct ModelProperty: Hashable, Sendable {
   /// The equivalent TLA+ operator, such as `Teleport!Fresh`; nil if there is none.
   public let tla: String?
 
-  public init(_ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil) {
+  package init(_ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil) {
     (self.name, self.kind, self.formula, self.about) = (name, kind, formula, about)
     self.tla = tla
   }
@@ -57,7 +57,7 @@ public struct ModelProperty: Hashable, Sendable {
   /// Compiles an invariant or reachability property. Returns nil for a temporal property.
   ///
   /// - Parameter propositions: The proposition names, in bit order.
-  public func asStateProperty(_ propositions: [String]) -> StateProperty? {
+  package func asStateProperty(_ propositions: [String]) -> StateProperty? {
     if kind == .temporal { return nil }
     let (formula, store) = parseFormula()
     guard let condition = PropositionalFormula(formula, in: store, propositions: propositions)
@@ -68,7 +68,7 @@ public struct ModelProperty: Hashable, Sendable {
   }
 
   /// The parsed temporal property; nil for an invariant or reachability property.
-  public var asTemporalProperty: TemporalProperty? {
+  package var asTemporalProperty: TemporalProperty? {
     guard kind == .temporal else { return nil }
     let (formula, store) = parseFormula()
     return TemporalProperty(name, formula, in: store)
@@ -98,7 +98,7 @@ extension CompiledModel {
   ) -> String { actions[action] }
 
   /// The invariants and reachability properties.
-  public var stateProperties: [StateProperty] {
+  package var stateProperties: [StateProperty] {
     properties.compactMap { $0.asStateProperty(propositions) }
   }
 }

@@ -24,7 +24,7 @@ public struct SuccessorBuffer: ~Copyable {
   /// The number of single steps in each compound step; empty for an unreduced system.
   private(set) var lengths: [UInt32] = []
 
-  public init(width: Int) {
+  package init(width: Int) {
     precondition(width > 0, "width \(width)")
     self.width = width
     // Safe: the element types are trivial. Each allocation is freed in `deinit` or `grow`.
@@ -78,7 +78,7 @@ public struct SuccessorBuffer: ~Copyable {
   ///   - length: The number of single steps, at least 1.
   ///   - row: The state to copy.
   ///   - change: Turns the copy into the successor.
-  public mutating func emit(
+  package mutating func emit(
     _ action: Int, length: Int, copying row: Span<UInt32>,
     _ change: (inout MutableSpan<UInt32>) -> Void
   ) {
@@ -88,7 +88,7 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   /// Reports an error in the state being expanded, such as an undefined expression.
-  public mutating func reportFailure() { hasFailed = true }
+  package mutating func reportFailure() { hasFailed = true }
 
   @inlinable
   @inline(__always)
@@ -107,7 +107,7 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   /// Discards the steps after the first `count`.
-  public mutating func truncate(to count: Int) {
+  package mutating func truncate(to count: Int) {
     if lengths.count > count { lengths.removeLast(lengths.count - count) }
     precondition(count <= emittedCount, "\(count) of \(emittedCount) steps")
     emittedCount = count
@@ -152,18 +152,18 @@ public struct SuccessorBuffer: ~Copyable {
   }
 
   /// Returns the target state of the step at `index`.
-  public func successorState(_ index: Int) -> [UInt32] {
+  package func successorState(_ index: Int) -> [UInt32] {
     withState(index) { row in row.indices.map { row[$0] } }
   }
 
-  public func actionIndex(_ index: Int) -> Int {
+  package func actionIndex(_ index: Int) -> Int {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the precondition checked the index.
     return unsafe Int(actions[index])
   }
 
   /// Returns the propositions true of a step itself, as a bit set.
-  public func stepPropositions(_ index: Int) -> UInt64 {
+  package func stepPropositions(_ index: Int) -> UInt64 {
     precondition(index < count, "step \(index) of \(count)")
     // Safe: the precondition checked the index.
     return unsafe pulses[index]

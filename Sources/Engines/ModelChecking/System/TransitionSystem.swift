@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// A state machine that the model checker can explore.
 ///

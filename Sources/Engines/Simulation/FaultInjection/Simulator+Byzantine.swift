@@ -1,6 +1,6 @@
-public import Determinism
-import Faults
-import Machine
+package import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 // Performs the effects of Byzantine nodes, and counts them per behaviour.
 extension Simulator {
@@ -35,7 +35,7 @@ extension Simulator {
   }
 
   /// Whether a Byzantine behaviour has changed something at a node.
-  public func hasInjected(_ behaviour: String, at node: NodeID) -> Bool {
+  package func hasInjected(_ behaviour: String, at node: NodeID) -> Bool {
     hosts[Int(node.index)].injected.numbers.contains { plan.behaviours[$0] == behaviour }
   }
 

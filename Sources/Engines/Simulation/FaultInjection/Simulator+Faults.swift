@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // Planned faults: crashes, restarts, pauses, partitions and clock errors.
 extension Simulator {

@@ -1,8 +1,8 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // The liveness phase: a quorum stabilises, and the faults of all other nodes become permanent.
 extension Simulator {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 // Pauses of one task. The node gets their start and their end as inputs.
 extension Simulator {

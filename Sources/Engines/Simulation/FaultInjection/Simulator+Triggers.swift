@@ -1,7 +1,7 @@
-public import Determinism
-public import Faults
-import Machine
-public import TemporalLogic
+package import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
+package import NocturneTemporalLogic
 
 /// The steps that a trigger has seen so far.
 struct TriggerState {
@@ -53,7 +53,7 @@ extension Simulator {
   }
 
   /// Lets triggers wait for the propositions that a projection derives. Call it before the run.
-  public func watchPropositions(of projection: any FactProjection.Type, besides labels: [String]) {
+  package func watchPropositions(of projection: any FactProjection.Type, besides labels: [String]) {
     let isNeeded = plan.faults.triggers.contains {
       if case .fact(let label) = $0.event { label >= labels.count } else { false }
     }
@@ -78,7 +78,7 @@ extension Simulator {
 
   /// Whether each trigger has hit, each partition of a round has dropped a message, and each
   /// request of the operator has reached a node.
-  public var injectedRules: (triggers: [Bool], rounds: [Bool], requests: [Bool]) {
+  package var injectedRules: (triggers: [Bool], rounds: [Bool], requests: [Bool]) {
     (
       triggers.map { $0.faults.contains(where: begunFaults.contains) },
       plan.faults.rounds.indices.map { !roundsWithoutDrops.contains($0) },
@@ -87,10 +87,10 @@ extension Simulator {
   }
 
   /// The number of a client's requests that have completed or were refused.
-  public func answerCount(of client: NodeID) -> Int { meter.nodes[Int(client.index)].answered }
+  package func answerCount(of client: NodeID) -> Int { meter.nodes[Int(client.index)].answered }
 
   /// The store faults that have hit a write or a crash.
-  public var injectedStoreFaults: [StoreFault] { tally.storeFaults }
+  package var injectedStoreFaults: [StoreFault] { tally.storeFaults }
 
   /// Whether a partition of its round drops a message. Counts the partition as injected then.
   func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {

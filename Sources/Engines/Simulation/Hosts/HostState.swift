@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 /// The reasons why a node cannot handle an input now. Empty if the node is ready.
 struct BlockingReasons: OptionSet {

@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Counts the seconds in which a request completed, and those in which clients waited in vain.
 ///

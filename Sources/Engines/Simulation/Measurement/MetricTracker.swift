@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Records the counters and gauges of the correct nodes over time. Times are in microseconds.
 struct MetricTracker {

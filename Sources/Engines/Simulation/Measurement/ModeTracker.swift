@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Records the modes of one node. Its totals stay exact when the band merges short spans.
 struct ModeTracker {

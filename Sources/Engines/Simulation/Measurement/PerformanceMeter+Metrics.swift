@@ -1,7 +1,7 @@
-import Cryptography
-import Determinism
-import Machine
-import Outcomes
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
 
 /// The performance measurements of one node.
 struct NodeMetrics {

@@ -1,6 +1,6 @@
-import Determinism
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
 
 /// Computes throughput and latency from the milestones of requests.
 ///

@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Measures the recovery time after one fault, and the longest service gap during it.
 struct RecoveryTracker {

@@ -1,6 +1,6 @@
-import Faults
-import Machine
-import Outcomes
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 /// The message and fault counters of a run.
 struct RunCounters {

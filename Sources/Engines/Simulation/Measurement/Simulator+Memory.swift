@@ -1,7 +1,7 @@
-import Determinism
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // Deterministic memory accounting: the result is the same in every build and process.
 extension Simulator {

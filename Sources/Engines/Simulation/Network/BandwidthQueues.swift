@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// A copy of a message on a path with limited bandwidth.
 struct MessageTransfer: Sendable {

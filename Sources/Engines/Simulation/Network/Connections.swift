@@ -1,6 +1,6 @@
-import Determinism
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
 
 /// The connections between the servers of a run, with what is on its way in each direction.
 ///

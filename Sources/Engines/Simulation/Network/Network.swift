@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The directed links of a cluster, with their profiles and random streams.
 ///

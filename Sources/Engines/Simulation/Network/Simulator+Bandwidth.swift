@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 // A transfer has one entry in the event queue: first its arrival at a limited downlink, then its
 // delivery. Both use the same sequence number, so that the journal finds the sender's step.

@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 // The rules of `ConnectionEvent`. The model checker has the same ones in `MoveTable+Connections`.
 extension Simulator {

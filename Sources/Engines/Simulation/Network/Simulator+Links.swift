@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 // The slow path of sending: partitions, GST, Twins, reordering, corruption and duplication.
 extension Simulator {

@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The messages that partitions hold back on reliable links, and those of dead nodes after GST.
 ///

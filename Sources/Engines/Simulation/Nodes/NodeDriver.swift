@@ -1,7 +1,7 @@
-public import Determinism
-public import Faults
-public import Machine
-public import Outcomes
+public import NocturneDeterminism
+package import NocturneFaults
+public import NocturneMachine
+public import NocturneOutcomes
 
 /// How the simulator runs and inspects the nodes of one type.
 ///
@@ -10,13 +10,13 @@ public import Outcomes
 public struct NodeDriver<N: Node>: Sendable {
   /// Returns the message that a Byzantine node sends for `wanted`, perhaps with new signatures; nil
   /// if the node cannot forge it. `overheard` has what other nodes have sent to Byzantine nodes.
-  public typealias MessageInjector =
+  package typealias MessageInjector =
     @Sendable (
       _ wanted: Envelope<N.S>, _ overheard: [Envelope<N.S>], _ context: inout Context<N.S>
     ) -> N.S.Message?
 
   /// Signs the Byzantine messages that a schedule injects; nil if injection is unsupported.
-  public var messageInjector: MessageInjector?
+  package var messageInjector: MessageInjector?
   /// Computes the state changes of a step. If set, trace entries include these changes.
   public var diffStates: (@Sendable (_ before: N, _ after: N) -> [StateChange])?
   /// Lists the parts of a node or a message. If set, trace entries include states and messages.

@@ -1,7 +1,7 @@
-import Determinism
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The part of a run that depends on the system's types: nodes, messages, timers and monitors.
 ///

@@ -1,7 +1,7 @@
-import Determinism
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The way in which a property demands progress.
 enum ProgressKind: Equatable {

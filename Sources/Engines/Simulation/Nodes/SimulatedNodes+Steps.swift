@@ -1,9 +1,9 @@
-import Cryptography
-public import Determinism
-import Faults
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneCryptography
+public import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // The path of every event. `NodeDriver` has it specialised for each system, so keep it short.
 extension SimulatedNodes {

@@ -1,9 +1,9 @@
-import Cryptography
-import Determinism
-import Faults
-public import Machine
-import Outcomes
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+public import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The nodes of a run, with the typed values that the simulator refers to by index.
 @usableFromInline

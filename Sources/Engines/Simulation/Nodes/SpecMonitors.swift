@@ -1,6 +1,6 @@
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The monitors that check a run's steps against TLA+ modules, and their results so far.
 struct SpecMonitors<N: Node> {

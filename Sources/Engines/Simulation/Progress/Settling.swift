@@ -1,8 +1,8 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The one rule for progress. After its duration a run goes on, unmeasured, until a bound.
 ///

@@ -1,10 +1,10 @@
-public import Determinism
-import Outcomes
+package import NocturneDeterminism
+import NocturneOutcomes
 
 /// The settings for the unmeasured part of a run, which follows its duration.
-public struct SettlingPlan: Sendable {
+package struct SettlingPlan: Sendable {
   /// The reason to go on after the duration.
-  public enum Goal: Sendable {
+  package enum Goal: Sendable {
     /// The run ends with its duration, and whatever is pending then stays so.
     case none
     /// Every property gets its verdict.
@@ -16,10 +16,10 @@ public struct SettlingPlan: Sendable {
   }
 
   /// The scenario's `settle`.
-  public var factor = ProgressBound.defaultSettle
+  package var factor = ProgressBound.defaultSettle
   /// The end of the last fault with fixed times. The simulator adds those of triggers.
-  public var endOfFaults = Ticks.zero
-  public var goal = Goal.allVerdicts
+  package var endOfFaults = Ticks.zero
+  package var goal = Goal.allVerdicts
   /// Replaces the plan's event limit after the duration, if set.
-  public var eventLimit: UInt64?
+  package var eventLimit: UInt64?
 }

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 extension Simulator {
   /// Prepares the immediate delivery of a Byzantine node's message from a schedule.

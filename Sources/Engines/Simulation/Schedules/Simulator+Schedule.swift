@@ -1,8 +1,8 @@
-import Cryptography
-import Determinism
-public import Faults
-import Machine
-public import Outcomes
+import NocturneCryptography
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
+package import NocturneOutcomes
 
 extension Simulator {
   /// Performs the steps of a schedule, then continues in time order if the schedule asks for it.
@@ -11,7 +11,7 @@ extension Simulator {
   /// happen when a step reaches their time.
   ///
   /// - Throws: `ScheduleError` at the first impossible step, unless the schedule skips such steps.
-  public func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
+  package func run(_ schedule: Schedule) throws(ScheduleError) -> RunRecord.EndReason {
     isScripted = true
     let started = try startNodes(schedule)
     for (position, step) in schedule.steps.enumerated() where !started.contains(position) {

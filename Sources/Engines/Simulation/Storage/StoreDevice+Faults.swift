@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// A store fault with the random stream that decides when it occurs.
 struct StoreFaultSource {

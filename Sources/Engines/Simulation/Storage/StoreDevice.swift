@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// A simulated disk: the durable records and pending writes of one store.
 struct StoreDevice {

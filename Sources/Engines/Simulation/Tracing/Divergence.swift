@@ -1,18 +1,18 @@
-import Determinism
+import NocturneDeterminism
 
 /// The first difference between two runs that should be identical.
 ///
 /// `Entry` represents an event, for example as a trace entry or a line of text.
-public struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
+package struct Divergence<Entry: Equatable & Sendable>: Equatable, Sendable {
   /// The number of the first differing event, from 1. One run may have ended before this event.
-  public var event: UInt64
+  package var event: UInt64
   /// The first run's events around the difference.
-  public var first: [Entry]
+  package var first: [Entry]
   /// The second run's events around the difference.
-  public var second: [Entry]
+  package var second: [Entry]
 
   /// The result of comparing two runs.
-  public enum Comparison: Equatable, Sendable {
+  package enum Comparison: Equatable, Sendable {
     /// The runs are identical.
     case none
     /// The first event that differs.
@@ -30,7 +30,7 @@ extension Divergence {
   /// differing digest, and only the events of that interval are compared.
   ///
   /// `context` is the number of events to include before and after the difference.
-  public static func find<Failure: Error>(
+  package static func find<Failure: Error>(
     _ first: RepeatableRun<Entry, Failure>, _ second: RepeatableRun<Entry, Failure>,
     context: UInt64 = 8
   ) throws(Failure) -> Comparison {

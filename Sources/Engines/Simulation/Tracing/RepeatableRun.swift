@@ -1,27 +1,27 @@
 /// The periodic digests of a run, used to locate where two runs diverge.
-public struct RunDigests: Equatable, Sendable {
+package struct RunDigests: Equatable, Sendable {
   /// The number of events between two digests.
-  public static var interval: UInt64 { TraceRecorder.snapshotInterval }
+  package static var interval: UInt64 { TraceRecorder.snapshotInterval }
 
   /// The running trace digest after every ``interval`` events.
-  public var digests: [UInt64]
+  package var digests: [UInt64]
   /// The total number of events in the run.
-  public var events: UInt64
+  package var events: UInt64
 
-  public init(digests: [UInt64], events: UInt64) {
+  package init(digests: [UInt64], events: UInt64) {
     self.digests = digests
     self.events = events
   }
 }
 
 /// A run that can be repeated on demand, for example in a new process each time.
-public struct RepeatableRun<Entry: Equatable & Sendable, Failure: Error> {
+package struct RepeatableRun<Entry: Equatable & Sendable, Failure: Error> {
   /// Repeats the run and returns its periodic digests.
-  public var digests: () throws(Failure) -> RunDigests
+  package var digests: () throws(Failure) -> RunDigests
   /// Repeats the run and returns the entries for a range of event numbers, counted from 1.
-  public var entries: (Range<UInt64>) throws(Failure) -> [Entry]
+  package var entries: (Range<UInt64>) throws(Failure) -> [Entry]
 
-  public init(
+  package init(
     digests: @escaping () throws(Failure) -> RunDigests,
     entries: @escaping (Range<UInt64>) throws(Failure) -> [Entry]
   ) {

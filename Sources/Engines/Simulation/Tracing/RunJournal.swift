@@ -1,19 +1,19 @@
-import Determinism
-public import Faults
-public import Outcomes
+import NocturneDeterminism
+package import NocturneFaults
+package import NocturneOutcomes
 
 /// The causal history of a run, and the schedule that replays it. Recorded only on request.
-public struct RunJournal: Sendable {
+package struct RunJournal: Sendable {
   /// The causes of each event.
-  public internal(set) var history = CausalHistory()
+  package internal(set) var history = CausalHistory()
   /// The replayable events, in order.
-  public internal(set) var steps: [Entry] = []
+  package internal(set) var steps: [Entry] = []
 
   /// An event with the schedule step that replays it.
-  public struct Entry: Equatable, Sendable {
+  package struct Entry: Equatable, Sendable {
     /// The number of the event, counted from 1.
-    public var event: UInt64
-    public var step: Schedule.Step
+    package var event: UInt64
+    package var step: Schedule.Step
   }
 
   /// Marks `event` as the cause of the queue entries numbered above `after`, up to the next range.

@@ -1,8 +1,8 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // Builds trace entries for the requested events. All other events cost only one range check.
 extension Simulator {

@@ -1,7 +1,7 @@
-import Determinism
-import Faults
-import Machine
-import Outcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 // Records the cause of each event and the schedule step that replays it, if the run has a journal.
 extension Simulator {

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Outcomes
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Hashes the events of a run as they happen.
 ///

@@ -1,5 +1,5 @@
-package import Determinism
-package import Faults
+package import NocturneDeterminism
+package import NocturneFaults
 
 /// A kind of fault that a fault model does not allow.
 package struct ExcessFault: Hashable, Sendable {

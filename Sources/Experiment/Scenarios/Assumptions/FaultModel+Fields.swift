@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 extension FaultModel {
   /// Accepts `assumes:`. An omitted field keeps the value that the system declares.

@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension CaseExpansion.ExpandedCase {
   /// Returns the case's place on the curves of `scaling:`. Reports an error if no sweep matches.

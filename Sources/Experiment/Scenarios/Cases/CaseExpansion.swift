@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Builds the YAML tree of each case. Applies overrides from `cases:`, then `sweep:`, then `--set`.
 struct CaseExpansion {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Parses and validates the YAML tree of one case.
 struct CaseReader {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// An entry of `cases:`: a named set of overrides.
 struct CaseSpec: Equatable, Sendable {

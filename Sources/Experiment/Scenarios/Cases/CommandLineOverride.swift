@@ -1,13 +1,13 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A `--set KEY=VALUE` override from the command line.
-public struct CommandLineOverride: Hashable, Sendable {
+package struct CommandLineOverride: Hashable, Sendable {
   /// A field path, such as `links.default.delay`, or the name of a `let:` variable.
-  public var key: String
+  package var key: String
   /// The value in YAML syntax.
-  public var value: String
+  package var value: String
 
-  public init(key: String, value: String) {
+  package init(key: String, value: String) {
     self.key = key
     self.value = value
   }

@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 extension RandomFieldPlan {
   /// Builds the rules from a case's `draw:` section, and reports invalid rules.

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The rules of `draw:`, by which each seed selects faults and their intensity.
 ///

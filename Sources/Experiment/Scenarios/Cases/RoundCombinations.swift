@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The values of `rounds:` in which each range of rounds has a leader, and one side or two.
 ///

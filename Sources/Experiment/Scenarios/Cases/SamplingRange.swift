@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The inclusive range of a `between:` draw, such as `[1 ms, 20 ms]`.
 struct SamplingRange: Sendable {

@@ -1,9 +1,9 @@
-import Determinism
-public import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 extension ScenarioCase {
   /// The case's offered load and its coordinates in the parameter sweep.
-  public var point: SweepPoint {
+  package var point: SweepPoint {
     // Request rates and outstanding requests cannot be added, so a mixed load counts only rates.
     var (rate, outstanding) = (UInt128(0), 0)
     for group in scenario.clientGroups {

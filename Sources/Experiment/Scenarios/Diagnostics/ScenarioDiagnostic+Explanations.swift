@@ -1,8 +1,8 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 extension ScenarioDiagnostic {
   /// The text that `nocturne explain` prints. A test checks that every code has one.
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     guard let entry = Self.entries.first(where: { $0.code == self }) else {
       preconditionFailure("\(rawValue) has no explanation")
     }

@@ -1,7 +1,7 @@
-public import Diagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for scenario files.
-public enum ScenarioDiagnostic: String, DiagnosticCode {
+package enum ScenarioDiagnostic: String, DiagnosticCode {
   case fileTooLarge = "file-too-large"
   case notUTF8 = "not-utf-8"
   case controlCharacter = "control-character"

@@ -1,6 +1,6 @@
-import Determinism
-import Diagnostics
-import Faults
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 
 extension Fault {
   /// A Byzantine behaviour with its options.

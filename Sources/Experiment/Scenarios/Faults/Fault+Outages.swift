@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension Fault {
   static let crashType = FieldType.mapping("a crash", Self(.crash, of: [])) {

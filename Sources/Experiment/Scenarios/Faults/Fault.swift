@@ -1,6 +1,6 @@
-public import Determinism
-public import Faults
-public import Machine
+public import NocturneDeterminism
+public import NocturneFaults
+public import NocturneMachine
 
 /// One fault of a scenario, in whichever field the file has written it.
 ///
@@ -24,7 +24,7 @@ public struct Fault: Equatable, Sendable {
 
   /// The steps that start a fault. The fields are those of a `FaultTrigger`.
   public struct Trigger: Equatable, Sendable {
-    public var event: FaultTrigger.Event
+    package var event: FaultTrigger.Event
     public var occurrences: ClosedRange<UInt64>
     public var delay = Ticks.zero
     /// The time for which the fault then lasts.
@@ -40,7 +40,7 @@ public struct Fault: Equatable, Sendable {
   public struct Separation: Equatable, Sendable {
     /// The other sides. After a trigger, none stands for all other nodes.
     public var others: [NodeSet]
-    public var shape: Partition.Shape
+    package var shape: Partition.Shape
     /// The types of message and the slots to which a partition of rounds is limited.
     public var messages: [UInt8] = []
     public var slots: ClosedRange<UInt64>?
@@ -101,19 +101,19 @@ extension Fault {
   /// Whether it crashes or pauses a node for good. A liveness phase may still bring that back.
   public var stopsForGood: Bool { isEndless && (effect == .crash || effect == .pause()) }
   /// Whether it crashes a node and restarts it.
-  public var restarts: Bool { effect == .crash && !isEndless }
+  package var restarts: Bool { effect == .crash && !isEndless }
 
   /// Nil unless it is a partition.
-  public var separation: Separation? {
+  package var separation: Separation? {
     get { if case .partition(let separation) = effect { separation } else { nil } }
     set { effect = newValue.map(Effect.partition) ?? effect }
   }
 
   /// Its nodes, and the other sides of a partition.
-  public var sides: [NodeSet] { [nodes] + (separation?.others ?? []) }
+  package var sides: [NodeSet] { [nodes] + (separation?.others ?? []) }
 
   /// The task that it pauses, if any.
-  public internal(set) var task: Int? {
+  package internal(set) var task: Int? {
     get { if case .pause(let task) = effect { task } else { nil } }
     set { effect = .pause(task: newValue) }
   }
@@ -125,7 +125,7 @@ extension Fault {
   }
 
   /// Nil unless it is a fault of links.
-  public var linkEffect: LinkEffect? {
+  package var linkEffect: LinkEffect? {
     if case .link(let effect, _) = effect { effect } else { nil }
   }
 

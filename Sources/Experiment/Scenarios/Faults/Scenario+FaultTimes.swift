@@ -1,7 +1,7 @@
-package import Determinism
-import Faults
-import Machine
-public import Outcomes
+package import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+package import NocturneOutcomes
 
 extension Scenario {
   /// The last fixed time at which a fault begins or ends. GST and a liveness phase end faults too.
@@ -14,7 +14,7 @@ extension Scenario {
   }
 
   /// The intervals of the planned faults, sorted by start time and limited in number.
-  public var faultWindows: [FaultWindow] {
+  package var faultWindows: [FaultWindow] {
     // A link rule with times has one window, whatever it changes.
     let ofLinks = linkEntries.map(\.value).filter(\.isTimed).compactMap {
       window($0.holds ? "hold" : "links", [$0.from, $0.to], from: $0.since, until: $0.until)

@@ -1,6 +1,6 @@
-public import Determinism
-public import Faults
-import Machine
+public import NocturneDeterminism
+public import NocturneFaults
+import NocturneMachine
 
 extension Scenario {
   /// The faults that a file has under one top-level field.
@@ -26,7 +26,7 @@ extension Scenario {
   }
 
   /// The path of a fault's item under `crashes:`, `pauses:` or `triggers:`, for a diagnostic.
-  public func path(of fault: Fault) -> String {
+  package func path(of fault: Fault) -> String {
     "\(fault.field).\(self[field: fault.field].firstIndex(of: fault) ?? 0)"
   }
 

@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 // A rule of `links:` is stored as one fault for each effect, and a `LinkRule` with the rest. That
 // keeps the rule's place among the others, because later rules override earlier ones.

@@ -1,5 +1,5 @@
-public import Determinism
-public import Faults
+public import NocturneDeterminism
+public import NocturneFaults
 
 /// The `check:` section of a scenario: the bounds and expected results of model checking.
 public struct CheckSettings: Equatable, Sendable {
@@ -16,10 +16,10 @@ public struct CheckSettings: Equatable, Sendable {
   enum FileCoverage: String, CaseIterable, Sendable { case sampled }
 
   /// The treatment of the replicas' protocol in a search of a ledger's application.
-  public enum Consensus: String, CaseIterable, Sendable { case assumed, explored }
+  package enum Consensus: String, CaseIterable, Sendable { case assumed, explored }
 
   /// A bound on the number of timeouts at each node.
-  public enum TimerBounds: Hashable, Sendable {
+  package enum TimerBounds: Hashable, Sendable {
     /// One bound for all timers together.
     case all(Int)
     /// A bound per timer name. Timers that are not listed never fire.
@@ -29,11 +29,11 @@ public struct CheckSettings: Equatable, Sendable {
 
   /// The number of times that a timer may fire in a row. The count is reset when the timer is
   /// cancelled or the node restarts.
-  public struct TimerLimit: Hashable, Sendable {
-    public let name: String
+  package struct TimerLimit: Hashable, Sendable {
+    package let name: String
     /// The timer's index in the system's list of timers.
-    public let label: UInt8
-    public let count: Int
+    package let label: UInt8
+    package let count: Int
   }
 
   /// The maximum number of faults of each kind in one execution.
@@ -42,23 +42,23 @@ public struct CheckSettings: Equatable, Sendable {
   }
 
   /// The resource limits of a model check.
-  public struct Limits: Hashable, Sendable {
+  package struct Limits: Hashable, Sendable {
     /// The maximum number of distinct states.
-    public var states: UInt64 = 50_000_000
+    package var states: UInt64 = 50_000_000
     /// The memory limit in bytes.
-    public var memory: UInt64 = 4 << 30
+    package var memory: UInt64 = 4 << 30
   }
 
   /// The maximum bound on commands, timeouts or faults. The model counts each in five bits.
-  public static let maxBound = 31
+  package static let maxBound = 31
 
   /// The overrides that apply only to model checking, by field path.
   public var overrides: [Named<String>] = []
   var prefixItems: [Verbatim<PrefixStep>] = []
-  public var consensus = Consensus.assumed
-  public var network = NetworkSemantics.bag
+  package var consensus = Consensus.assumed
+  package var network = NetworkSemantics.bag
   /// Nil for a frozen clock.
-  public var clock: SteppedClock?
+  package var clock: SteppedClock?
   /// The total number of commands from all clients.
   public var commands = 1
   var chosenTimers: TimerBounds?
@@ -80,17 +80,19 @@ public struct CheckSettings: Equatable, Sendable {
   /// The reduction to use unless `--reduce` is given.
   public var reduction: Reduction?
   var files: FileCoverage?
-  public var limits = Limits()
+  package var limits = Limits()
   var expected = Verbatim<[ScenarioExpectation]>([])
   /// The paths of the fields that the scenario writes, such as `timers` and `budgets.crash`. Only a
   /// limit that is written may narrow a proof.
   public internal(set) var statedFields: [String] = []
 
   /// The scripted run after which the search starts. Each item is named by its text.
-  public var prefix: [Named<PrefixStep>] { prefixItems.map { Named($0.source.flowText, $0.value) } }
+  package var prefix: [Named<PrefixStep>] {
+    prefixItems.map { Named($0.source.flowText, $0.value) }
+  }
   /// How often each node's timers may fire.
-  public var timers: TimerBounds { chosenTimers ?? (clock == nil ? .all(0) : .unlimited) }
-  public var expectations: [ScenarioExpectation] { expected.value }
+  package var timers: TimerBounds { chosenTimers ?? (clock == nil ? .all(0) : .unlimited) }
+  package var expectations: [ScenarioExpectation] { expected.value }
 
   /// Only the settings that decide what the `say` steps of a schedule may send.
   package var adversaryOnly: Self {
@@ -101,7 +103,7 @@ public struct CheckSettings: Equatable, Sendable {
       statedFields: statedFields.filter { kept.contains(where: $0.hasPrefix) })
   }
 
-  public var withoutSymmetry: Self {
+  package var withoutSymmetry: Self {
     var check = self
     check.symmetry = []
     return check

@@ -1,15 +1,15 @@
-public import Determinism
-import Diagnostics
+package import NocturneDeterminism
+import NocturneDiagnostics
 
 /// One line of a scenario's `events:`, which a client submits to a ledger.
-public struct ClientEvent: Equatable, Sendable {
+package struct ClientEvent: Equatable, Sendable {
   /// When the client submits the event, counted from the start of the load.
-  public private(set) var time: Ticks
+  package private(set) var time: Ticks
   /// The client's name, or its index in decimal.
-  public let client: String
-  public let session: String
-  public let type: String
-  public let payload: JSON
+  package let client: String
+  package let session: String
+  package let type: String
+  package let payload: JSON
   /// The line as it was written.
   private(set) var line: JSON
 
@@ -163,7 +163,7 @@ public struct ClientEvent: Equatable, Sendable {
 
 extension [ClientEvent] {
   /// The name of each client, by index. Named clients are in the order of their first lines.
-  public var clients: [String] {
+  package var clients: [String] {
     var seen = Set<String>()
     let names = map(\.client).filter { seen.insert($0).inserted }
     guard names.first?.isDigits == true else { return names }
@@ -171,7 +171,7 @@ extension [ClientEvent] {
   }
 
   /// The events of each client, by time. Events at the same time keep the order of their lines.
-  public var byClient: [[ClientEvent]] {
+  package var byClient: [[ClientEvent]] {
     let groups = Dictionary(grouping: self, by: \.client)
     return clients.map { (groups[$0] ?? []).sorted { $0.time < $1.time } }
   }

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// Clients that share one load and one request mix.
 public struct ClientGroup: Hashable, Sendable {
@@ -19,7 +19,7 @@ public struct ClientGroup: Hashable, Sendable {
   package init() {}
 
   /// The path of the group's fields, as `--set` writes it.
-  public var path: String { name.map { "clients.groups.\($0)" } ?? "clients" }
+  package var path: String { name.map { "clients.groups.\($0)" } ?? "clients" }
 
   /// The number of clients in the section `clients:`.
   var total: Int { groups.isEmpty ? count : groups.reduce(0) { $0 + $1.value.count } }
@@ -97,7 +97,7 @@ extension Scenario {
   public var activeClientGroups: [ClientGroup] { clientGroups.filter { $0.count > 0 } }
 
   /// The requests of all clients with this kind of load; nil if one has no limit.
-  public func offeredCommands(_ model: ClientLoadSettings.LoopKind) -> Int? {
+  package func offeredCommands(_ model: ClientLoadSettings.LoopKind) -> Int? {
     let groups = activeClientGroups.filter { $0.load.model == model }
     let counts = groups.compactMap { group in
       group.load.eventTimes?.joined().count ?? group.load.commands.map { $0 * group.count }
@@ -106,13 +106,13 @@ extension Scenario {
   }
 
   /// `open`, `closed`, or `mixed` if the client groups differ.
-  public var loadModelName: String {
+  package var loadModelName: String {
     let models = activeClientGroups.map(\.load.model)
     return models.contains(.closed) ? (models.contains(.open) ? "mixed" : "closed") : "open"
   }
 
   /// The time at which the last open-loop load ends; nil if any client is closed-loop.
-  public var loadEnd: Ticks? {
+  package var loadEnd: Ticks? {
     let ends = activeClientGroups.map { plannedEndTime(of: $0.load) }
     return ends.contains(nil) ? nil : ends.compactMap(\.self).max()
   }

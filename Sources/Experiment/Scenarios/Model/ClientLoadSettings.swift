@@ -1,9 +1,9 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The timing of a client's commands.
 public struct ClientLoadSettings: Hashable, Sendable {
   /// Open-loop or closed-loop load.
-  public enum LoopKind: String, CaseIterable, Sendable {
+  package enum LoopKind: String, CaseIterable, Sendable {
     /// The client sends at a given rate, regardless of replies.
     case open
     /// The client sends the next command when it gets a reply.
@@ -11,7 +11,7 @@ public struct ClientLoadSettings: Hashable, Sendable {
   }
 
   /// The arrival process of an open-loop load.
-  public enum ArrivalProcess: String, CaseIterable, Sendable {
+  package enum ArrivalProcess: String, CaseIterable, Sendable {
     /// Commands are evenly spaced.
     case constant
     case poisson
@@ -19,8 +19,8 @@ public struct ClientLoadSettings: Hashable, Sendable {
     case burst
   }
 
-  public var model = LoopKind.open
-  public var pattern = ArrivalProcess.constant
+  package var model = LoopKind.open
+  package var pattern = ArrivalProcess.constant
   var chosenRate: Rate?
   /// The field `every`, if it is written in place of `rate`.
   public internal(set) var interval: Ticks?
@@ -47,7 +47,7 @@ public struct ClientLoadSettings: Hashable, Sendable {
   }
 
   /// The rate of one client's commands, or of its bursts.
-  public var rate: Rate { chosenRate ?? Rate(1, per: interval ?? .seconds(1)) }
+  package var rate: Rate { chosenRate ?? Rate(1, per: interval ?? .seconds(1)) }
 
   /// The number of open-loop commands that become due simultaneously.
   var batchSize: Int { pattern == .burst ? burst : 1 }

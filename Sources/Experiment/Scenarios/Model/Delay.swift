@@ -1,5 +1,5 @@
-public import Determinism
-import Faults
+public import NocturneDeterminism
+import NocturneFaults
 
 /// A constant or randomly distributed delay.
 public struct Delay: Hashable, Sendable, CustomStringConvertible {

@@ -1,6 +1,6 @@
-import Determinism
-import Faults
-import TemporalLogic
+import NocturneDeterminism
+import NocturneFaults
+import NocturneTemporalLogic
 
 extension SystemSchema {
   /// The names that formulas and traces have for an emitted fact.

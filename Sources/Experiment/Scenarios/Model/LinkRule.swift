@@ -1,30 +1,30 @@
-public import Determinism
-public import Faults
+package import NocturneDeterminism
+package import NocturneFaults
 
 /// An entry of `links:`: settings for the links from some nodes to others.
 ///
 /// The fields are those of `LinkProfile`. A nil field keeps its value from earlier rules.
-public struct LinkRule: Hashable, Sendable {
-  public var from: NodeSet
-  public var to: NodeSet
-  public var delay: Delay?
-  public var jitter: Delay?
-  public var relay: Delay?
-  public internal(set) var loss: Probability?
-  public internal(set) var duplicate: Probability?
-  public internal(set) var reorder: Reordering?
-  public internal(set) var corrupt: Probability?
+package struct LinkRule: Hashable, Sendable {
+  package var from: NodeSet
+  package var to: NodeSet
+  package var delay: Delay?
+  package var jitter: Delay?
+  package var relay: Delay?
+  package internal(set) var loss: Probability?
+  package internal(set) var duplicate: Probability?
+  package internal(set) var reorder: Reordering?
+  package internal(set) var corrupt: Probability?
   /// The link's bandwidth; 0 means unlimited.
-  public var bytesPerSecond: UInt64?
-  public var isOrdered: Bool?
+  package var bytesPerSecond: UInt64?
+  package var isOrdered: Bool?
   /// The rule applies to the messages that are sent from `since` on, and before `until`.
-  public var since = Ticks.zero
-  public var until = Ticks.never
+  package var since = Ticks.zero
+  package var until = Ticks.never
   /// Whether the links hold those messages, and release them at `until`.
-  public internal(set) var holds = false
+  package internal(set) var holds = false
 
   /// Whether the rule applies to only a part of the run.
-  public var isTimed: Bool { since > .zero || until != .never }
+  package var isTimed: Bool { since > .zero || until != .never }
 
   package init(
     from: NodeSet, to: NodeSet, delay: Delay? = nil, since: Ticks = .zero, until: Ticks = .never
@@ -35,7 +35,7 @@ public struct LinkRule: Hashable, Sendable {
   }
 
   /// Overwrites the fields of `profile` that this rule sets.
-  public func apply(to profile: inout LinkProfile) {
+  package func apply(to profile: inout LinkProfile) {
     if let delay { profile.delay = delay.sampler }
     if let jitter { profile.jitter = jitter == .none ? nil : jitter.sampler }
     if let relay { profile.relay = relay == .noRelay ? nil : relay.sampler }

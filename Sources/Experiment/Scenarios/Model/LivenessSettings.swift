@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The `liveness:` section: a quorum of correct replicas stabilises and must then make progress.
 public struct LivenessSettings: Hashable, Sendable {
@@ -22,7 +22,7 @@ public struct LivenessSettings: Hashable, Sendable {
   package init() {}
 
   /// The deadline in the syntax of scenario files.
-  public var withinText: String { durationText(within) }
+  package var withinText: String { durationText(within) }
 
   static let type = FieldType.mapping("a liveness phase", Self()) {
     Field("core", \.chosenCore, .nodes, ifNil: "the first `quorum` correct replicas")

@@ -1,6 +1,6 @@
-public import Cryptography
-public import Determinism
-package import Faults
+public import NocturneCryptography
+public import NocturneDeterminism
+package import NocturneFaults
 
 /// A named entry of `classes:`: the hardware of some nodes.
 public struct NodeClass: Equatable, Sendable {

@@ -1,4 +1,4 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The nodes of one role, such as the replicas. They have consecutive IDs.
 public struct NodeGroup: Hashable, Sendable {
@@ -11,10 +11,10 @@ public struct NodeGroup: Hashable, Sendable {
   public let first: NodeID
   public let count: Int
 
-  public var nodes: NodeSet { NodeSet((0..<count).map(node)) }
+  package var nodes: NodeSet { NodeSet((0..<count).map(node)) }
 
   /// Returns the ID of the group's node at `index`, from 0.
-  public func node(_ index: Int) -> NodeID { NodeID(Int(first.index) + index) }
+  package func node(_ index: Int) -> NodeID { NodeID(Int(first.index) + index) }
 }
 
 extension [NodeGroup] {

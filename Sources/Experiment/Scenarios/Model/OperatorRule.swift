@@ -1,5 +1,5 @@
-package import Determinism
-import Machine
+package import NocturneDeterminism
+import NocturneMachine
 
 /// An item of `operator:`: one request to some servers.
 package struct OperatorRule: Hashable, Sendable {

@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 /// An entry of `paper:`, before its figure is known.
 struct PaperEntry: Equatable, Sendable {

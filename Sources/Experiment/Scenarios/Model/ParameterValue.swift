@@ -1,4 +1,4 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The type of a system's parameter.
 public enum ParameterKind: Hashable, Sendable {
@@ -16,7 +16,7 @@ public enum ParameterKind: Hashable, Sendable {
 }
 
 /// The value of a system's parameter.
-public enum ParameterValue: Hashable, Sendable {
+package enum ParameterValue: Hashable, Sendable {
   case count(Int)
   case duration(Ticks)
   case probability(Probability)

@@ -1,15 +1,15 @@
-public import Determinism
+public import NocturneDeterminism
 
 /// The parameters of a system or the options of a behaviour, by name.
 ///
 /// A typed getter returns nil if the schema has no parameter of that name and type.
 public struct Parameters: Hashable, Sendable {
   /// The values in the order of the schema.
-  public internal(set) var values: [Named<ParameterValue>] = []
+  package internal(set) var values: [Named<ParameterValue>] = []
   /// The parameters that the scenario sets explicitly. A system can refuse those without effect.
   public package(set) var written: [String] = []
 
-  public subscript(name: String) -> ParameterValue? {
+  package subscript(name: String) -> ParameterValue? {
     values.first { $0.name == name }?.value
   }
 
@@ -32,7 +32,7 @@ public struct Parameters: Hashable, Sendable {
     if case .probability(let value) = self[name] { value } else { nil }
   }
 
-  public func rate(_ name: String) -> Rate? {
+  package func rate(_ name: String) -> Rate? {
     if case .rate(let value) = self[name] { value } else { nil }
   }
 
@@ -45,7 +45,7 @@ public struct Parameters: Hashable, Sendable {
     if case .boolean(let value) = self[name] { value } else { nil }
   }
 
-  public func word(_ name: String) -> String? {
+  package func word(_ name: String) -> String? {
     if case .word(let value) = self[name] { value } else { nil }
   }
 

@@ -1,5 +1,5 @@
-import Determinism
-import Faults
+import NocturneDeterminism
+import NocturneFaults
 
 /// An entry of `partitions:`.
 struct PartitionRule: Equatable, Sendable {

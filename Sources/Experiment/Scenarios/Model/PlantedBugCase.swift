@@ -1,16 +1,16 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// A configuration that is known to fail. Every seed sweep runs it, to show that failures are
 /// detected.
-public struct PlantedBugCase: Sendable {
+package struct PlantedBugCase: Sendable {
   /// The canary's overrides, in the syntax of `--set`.
-  public let values: [Named<String>]
+  package let values: [Named<String>]
   /// The case with the overrides applied.
-  public let scenarioCase: ScenarioCase
+  package let scenarioCase: ScenarioCase
   /// The seeds to run. At least one of them must expose the planted bug.
-  public let seeds: SeedRange
+  package let seeds: SeedRange
   /// The properties of which the planted bug must violate at least one. Empty means any property.
-  public let breaks: [String]
+  package let breaks: [String]
 }
 
 /// An entry of `canary:`, before its overrides are applied.

@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
-import Faults
-import TemporalLogic
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneTemporalLogic
 
 /// An item of `check: prefix:` that stands for many steps.
 struct PrefixItem: Equatable, Sendable {

@@ -1,5 +1,5 @@
-package import Determinism
-import Diagnostics
+package import NocturneDeterminism
+import NocturneDiagnostics
 
 /// An entry of `roles:`: some nodes that run one program. It never names the executable, so that a
 /// scenario from a stranger is safe to run.

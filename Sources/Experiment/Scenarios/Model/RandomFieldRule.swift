@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 
 /// An entry of `draw:`: the rule by which each seed picks a random value for a field.
-public struct RandomFieldRule: Hashable, Sendable {
+package struct RandomFieldRule: Hashable, Sendable {
   var chance = Probability.always
   var values: [String] = []
   var ends: [String] = []

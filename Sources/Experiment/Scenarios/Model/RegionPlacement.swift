@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// The section `regions:`: the assignment of nodes to geographic regions.
 package struct RegionPlacement: Equatable, Sendable {

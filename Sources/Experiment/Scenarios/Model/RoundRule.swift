@@ -1,5 +1,5 @@
-package import Determinism
-public import Faults
+package import NocturneDeterminism
+public import NocturneFaults
 
 /// The leader that a scenario chooses for some rounds.
 package struct ChosenLeader: Equatable, Sendable {

@@ -1,18 +1,18 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The resource limits of a run. Reaching a limit makes the run inconclusive.
-public struct RunLimits: Hashable, Sendable {
+package struct RunLimits: Hashable, Sendable {
   /// The maximum number of events, such as deliveries and timeouts.
-  public var events: UInt64 = 20_000_000
+  package var events: UInt64 = 20_000_000
   /// The memory limit in bytes.
-  public var memory: UInt64 = 4 << 30
-  public var virtualTime = Ticks.never
+  package var memory: UInt64 = 4 << 30
+  package var virtualTime = Ticks.never
 
   package init() {}
 
   /// The most events while virtual time stands still. A scenario that changes ``events`` has no
   /// such limit.
-  public func eventsInOneInstant(nodes: Int) -> UInt64 {
+  package func eventsInOneInstant(nodes: Int) -> UInt64 {
     events == Self().events ? 250_000 + 8 * UInt64(nodes * nodes) : .max
   }
 

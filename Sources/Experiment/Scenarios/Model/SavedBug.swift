@@ -1,11 +1,11 @@
-public import TemporalLogic
+package import NocturneTemporalLogic
 
 /// The `bug:` section, which makes a run that a hunt has saved into a regression test.
 ///
 /// The symptom and the needs together identify the bug.
-public struct SavedBug: Hashable, Sendable {
+package struct SavedBug: Hashable, Sendable {
   /// A kind of fault that a bug may need.
-  public enum Need: String, CaseIterable, Sendable {
+  package enum Need: String, CaseIterable, Sendable {
     case byzantine = "a Byzantine node"
     case death = "a dead node"
     case restart = "a restart"
@@ -22,13 +22,13 @@ public struct SavedBug: Hashable, Sendable {
   private var property = ""
   private var verdict = Verdict.violated
   private var panic = ""
-  public package(set) var needs: [Need] = []
+  package var needs: [Need] = []
   /// The number of seeds that are tried after the file's own.
-  public package(set) var furtherSeeds = 100
+  package var furtherSeeds = 100
   /// Whether the user has accepted the bug, so that it does not fail a build.
-  public private(set) var isKnown = false
+  package private(set) var isKnown = false
 
-  public var symptom: Symptom {
+  package var symptom: Symptom {
     Symptom(property: property, verdict: verdict, signature: panic.isEmpty ? nil : panic)
   }
 

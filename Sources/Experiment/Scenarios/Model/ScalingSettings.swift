@@ -1,13 +1,13 @@
-public import Outcomes
+package import NocturneOutcomes
 
 /// The section `scaling:`: the growth of figures over a sweep.
-public struct ScalingSettings: Equatable, Sendable {
+package struct ScalingSettings: Equatable, Sendable {
   /// The swept field, as `sweep:` or the names of the cases write it.
-  public var against = ""
+  package var against = ""
   private var figures = Verbatim<[ScalingLaw]>([])
 
   /// The expected growth of each figure.
-  public var laws: [ScalingLaw] { figures.value }
+  package var laws: [ScalingLaw] { figures.value }
 
   static let type = FieldType.mapping("scaling", Self()) {
     Field("against", \.against, .textWithMaxLength(1_000), .required)
@@ -82,9 +82,9 @@ private struct ExpectedGrowth: Equatable {
 }
 
 /// The place of a case on the curves of `scaling:`.
-public struct ScalingPosition: Sendable {
+package struct ScalingPosition: Sendable {
   /// The name of the case without the swept size.
-  public let curve: String
+  package let curve: String
   /// The value of the swept field.
-  public let size: UInt64
+  package let size: UInt64
 }

@@ -1,7 +1,7 @@
-public import Determinism
-public import Faults
-public import Outcomes
-import TemporalLogic
+package import NocturneDeterminism
+package import NocturneFaults
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 // The things that a scenario asks for, besides its expectations.
 extension Scenario {
@@ -11,7 +11,7 @@ extension Scenario {
   }
 
   /// The properties that some run must exercise: those that the file defines or lists.
-  public var namedProperties: [String] {
+  package var namedProperties: [String] {
     guard requiresCoverage else { return [] }
     return chosenProperties != nil ? properties : formulas.map(\.name)
   }
@@ -19,7 +19,7 @@ extension Scenario {
   /// Says so if every server is Byzantine or always down, because no property then sees a fact.
   ///
   /// - Parameter adversary: The Byzantine nodes that only a model check has.
-  public func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
+  package func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
     let dead = nodes { $0.stopsForGood && $0.times?.from == .zero }.subtracting(revivedNodes)
     let faulty = dead.union(faultPlan.byzantine).union(adversary)
     guard requiresCoverage, serverNodes.subtracting(faulty).isEmpty else { return [] }
@@ -37,7 +37,7 @@ extension Scenario {
   ///   - begun: The crashes, pauses and partitions that have begun.
   ///   - storeFaults: The faults of a store that have hit a write or a crash.
   ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
-  public func listedFaults(
+  package func listedFaults(
     in run: Measurements, rules: (triggers: [Bool], rounds: [Bool], requests: [Bool]),
     begun: [FaultStart], storeFaults: (String) -> [StoreFault],
     hasInjected: (String, NodeID) -> Bool
@@ -107,7 +107,7 @@ extension Scenario {
   }
 
   /// Returns the Byzantine behaviours that the file lists, with whether each has changed something.
-  public func listedBehaviours(_ hasInjected: (String, NodeID) -> Bool) -> [ListedFault] {
+  package func listedBehaviours(_ hasInjected: (String, NodeID) -> Bool) -> [ListedFault] {
     byzantine.enumerated().flatMap { index, group in
       group.behaviours.map(\.kind).enumerated().filter { $1 != "twins" }.map { position, kind in
         let isShared = byzantine.count { $0.behaviours.contains { $0.kind == kind } } > 1

@@ -1,6 +1,6 @@
-import Cryptography
-public import Determinism
-import Diagnostics
+import NocturneCryptography
+package import NocturneDeterminism
+import NocturneDiagnostics
 
 extension Scenario {
   /// Lets `clients.count` default to the number of clients that the events name.
@@ -44,13 +44,13 @@ extension Scenario {
   }
 
   /// The number of events that correct clients submit at the times of their lines.
-  public var timedEventCount: Int {
+  package var timedEventCount: Int {
     clientGroups.flatMap { zip($0.nodes, $0.load.eventTimes ?? []) }
       .reduce(0) { $0 + (byzantineNodes.contains($1.0) ? 0 : $1.1.count) }
   }
 
   /// The number of events that repeating clients have not come to, given each client's answers.
-  public func unreachedEventCount(answers: (NodeID) -> Int) -> Int {
+  package func unreachedEventCount(answers: (NodeID) -> Int) -> Int {
     let clients = clientGroups.flatMap { group in group.nodes.map { ($0, group.load.hasOwnTiming) }
     }
     return zip(clients, events.byClient).reduce(0) { sum, next in

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Faults
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
 
 extension Scenario {
   /// The top-level fields of a scenario file.

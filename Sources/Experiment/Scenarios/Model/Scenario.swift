@@ -1,9 +1,9 @@
-public import Cryptography
-public import Determinism
-public import Faults
-public import Machine
-public import Outcomes
-public import TemporalLogic
+public import NocturneCryptography
+public import NocturneDeterminism
+public import NocturneFaults
+package import NocturneMachine
+package import NocturneOutcomes
+package import NocturneTemporalLogic
 
 /// One case of a scenario file, validated and with all defaults filled in.
 ///
@@ -30,7 +30,7 @@ public struct Scenario: Equatable, Sendable {
   package var roles: [Named<ProgramRole>] = []
   package var clients = ClientGroup()
   /// The events that the clients submit, in the order of their lines; none for a generated load.
-  public package(set) var events: [ClientEvent] = []
+  package var events: [ClientEvent] = []
   package var topology = Topology.full
   /// The faults of all fields, each with one effect. The fields themselves exist only in YAML.
   public package(set) var faults: [Fault] = [] {
@@ -58,12 +58,12 @@ public struct Scenario: Equatable, Sendable {
   /// The length of a run in virtual time.
   public package(set) var duration = Ticks.seconds(60)
   /// The bound on progress, as a multiple of the duration or of the end of the last fault.
-  public package(set) var settle = ProgressBound.defaultSettle
+  package var settle = ProgressBound.defaultSettle
   /// The time from which latency and throughput are measured.
   public package(set) var warmup = Ticks.zero
-  public package(set) var limits = RunLimits()
+  package var limits = RunLimits()
   /// The seeds that are run if the command line names none.
-  public package(set) var seeds = SeedRange(1, 1)
+  package var seeds = SeedRange(1, 1)
   package var chosenCrypto: CryptoMode?
   var writtenFormulas: [Verbatim<PropertyFormula>] = []
   package var chosenProperties: [String]?
@@ -72,7 +72,7 @@ public struct Scenario: Equatable, Sendable {
   /// The settings for checking progress after GST; nil if the file has no `liveness:` section.
   public package(set) var liveness: LivenessSettings?
   /// The fields that each seed draws at random, by path.
-  public internal(set) var draw: [Named<RandomFieldRule>] = []
+  package internal(set) var draw: [Named<RandomFieldRule>] = []
   var canaries: [PlantedBugEntry] = []
   var script: [ScheduleItem]?
   /// The bounds for model checking.
@@ -84,16 +84,16 @@ public struct Scenario: Equatable, Sendable {
   package var asksForCoverage = true
   var paperFigures = Verbatim<[PaperFigure]>([])
   /// The expected growth of figures over a sweep.
-  public internal(set) var scaling: ScalingSettings?
+  package internal(set) var scaling: ScalingSettings?
   /// The bug that this scenario shows, if a hunt has saved it.
-  public package(set) var bug: SavedBug?
+  package var bug: SavedBug?
 
   // MARK: The values that follow from the fields
 
   /// The clients and their load; none in a system without clients.
   public internal(set) var clientGroups: [ClientGroup] = []
   /// The link rules with their faults. Later rules override earlier rules.
-  public internal(set) var links: [LinkRule] = []
+  package internal(set) var links: [LinkRule] = []
   /// The properties to check.
   public internal(set) var properties: [String] = []
   /// A scripted order of events, if any.
@@ -107,27 +107,27 @@ public struct Scenario: Equatable, Sendable {
   /// The nodes in each geographic region. ``links`` includes the delays between regions.
   public var regions: [Named<NodeSet>] { placement.regions }
   /// The bandwidth of nodes; later rules override earlier ones.
-  public var bandwidth: [NodeBandwidth] {
+  package var bandwidth: [NodeBandwidth] {
     namedBandwidth.map(\.value) + classes.compactMap(\.value.bandwidth)
   }
   /// The global stabilisation time; `Ticks.never` for an asynchronous network.
   public var gst: Ticks { chosenGST ?? .never }
-  public var crypto: CryptoMode { chosenCrypto ?? .memo }
+  package var crypto: CryptoMode { chosenCrypto ?? .memo }
   /// Whether the file sets `crypto:` explicitly.
-  public var hasChosenCrypto: Bool { chosenCrypto != nil }
+  package var hasChosenCrypto: Bool { chosenCrypto != nil }
   /// Additional properties that the file defines as temporal formulas.
-  public var formulas: [PropertyFormula] { writtenFormulas.map(\.value) }
+  package var formulas: [PropertyFormula] { writtenFormulas.map(\.value) }
   /// The expected verdicts and metrics.
-  public var expectations: [ScenarioExpectation] { expected.value }
+  package var expectations: [ScenarioExpectation] { expected.value }
   /// Whether some seed must inject each listed fault, and exercise each named property. A scripted
   /// run never has to.
-  public var requiresCoverage: Bool { asksForCoverage && script == nil }
+  package var requiresCoverage: Bool { asksForCoverage && script == nil }
   /// The figures that a paper states, with their marks.
-  public var paper: [PaperFigure] { paperFigures.value }
+  package var paper: [PaperFigure] { paperFigures.value }
 }
 
 extension Scenario {
-  public var operatorRequests: [OperatorRequest] {
+  package var operatorRequests: [OperatorRequest] {
     operatorRules.map {
       OperatorRequest(
         kind: $0.kind, member: $0.member, at: $0.time, to: $0.receivers ?? serverNodes)

@@ -1,7 +1,7 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// An item of `schedule:`: either a step or the final `then:`.
 struct ScheduleItem: Equatable, Sendable {

@@ -1,6 +1,6 @@
-import Determinism
-public import Faults
-import Machine
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneMachine
 
 /// A store's write latency, and its protection against corrupt records.
 public struct StoreSettings: Hashable, Sendable {
@@ -74,7 +74,7 @@ extension StoreFault {
 
 extension Scenario {
   /// The faults of the store with this name.
-  public func faults(ofStore name: String) -> [StoreFault] {
+  package func faults(ofStore name: String) -> [StoreFault] {
     self[field: "stores"].map { StoreFault($0, in: faultModel) }
       .filter { stores[Int($0.store.index)].name == name }
   }

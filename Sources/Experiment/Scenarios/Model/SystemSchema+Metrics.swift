@@ -1,5 +1,5 @@
-import Faults
-import Outcomes
+import NocturneFaults
+import NocturneOutcomes
 
 extension SystemSchema {
   /// The metrics that every system reports.
@@ -22,7 +22,7 @@ extension SystemSchema {
     ["min", "mean"] + LatencyRecord.percentiles.map(\.name) + ["max"]
 
   /// All metrics that `expect:` may name.
-  public var allFigures: [MetricDefinition] {
+  package var allFigures: [MetricDefinition] {
     stages.flatMap { stage in
       metrics("\(stage).", Self.latencyFigures, .microseconds) + metrics("\(stage).", ["count"])
     } + Self.commonFigures + behaviourFigures + modeFigures + figures

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The shape of an undirected, connected graph. It does not fix the number of nodes.
 package struct Topology: Equatable, Sendable {

@@ -1,5 +1,5 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The parsers for `expect:` sections.
 enum ExpectationParser {

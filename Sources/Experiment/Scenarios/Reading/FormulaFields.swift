@@ -1,5 +1,5 @@
-import Diagnostics
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneTemporalLogic
 
 /// The parser for `formulas:`, the temporal properties that a scenario defines.
 enum FormulaFields {

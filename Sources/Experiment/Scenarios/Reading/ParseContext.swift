@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// The shared state for reading, validating or writing one case: its names and its diagnostics.
 final class ParseContext {

@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
-import Faults
-import Machine
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneMachine
 
 /// The reason why an edited scenario is invalid.
 package struct InvalidScenario: Error {

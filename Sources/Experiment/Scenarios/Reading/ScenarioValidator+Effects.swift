@@ -1,7 +1,7 @@
-import Cryptography
-import Determinism
-import Diagnostics
-import Faults
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 
 /// Detects fields that are set but cannot affect the run.
 extension ScenarioValidator {

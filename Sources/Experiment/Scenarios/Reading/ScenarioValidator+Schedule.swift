@@ -1,6 +1,6 @@
-import Determinism
-import Diagnostics
-import Faults
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 
 extension ScenarioValidator {
   /// Checks that the system supports injected messages, and that their senders are Byzantine.

@@ -1,6 +1,6 @@
-import Determinism
-import Diagnostics
-import Faults
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFaults
 
 /// Validates the constraints between the fields of a scenario, whether it was read or edited.
 struct ScenarioValidator {

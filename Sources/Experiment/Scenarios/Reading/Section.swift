@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// One mapping of a scenario, as validation sees it: which fields it sets, and where.
 ///

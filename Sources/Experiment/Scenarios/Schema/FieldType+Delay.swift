@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension FieldType where Value == Delay {
   /// Accepts a constant duration, or a distribution such as `{uniform: [20 ms, 30 ms]}`.

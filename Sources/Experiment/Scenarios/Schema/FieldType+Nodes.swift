@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension FieldType where Value == NodeID {
   /// Accepts exactly one node, such as `replica 0`.

@@ -1,5 +1,5 @@
-import Cryptography
-import Determinism
+import NocturneCryptography
+import NocturneDeterminism
 
 extension FieldType where Value == String {
   /// Accepts any text up to a maximum length.

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A YAML mapping with declared fields, and the type that holds them.
 struct Mapping<Root: Sendable>: Sendable {

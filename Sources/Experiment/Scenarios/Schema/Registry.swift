@@ -14,7 +14,7 @@ public struct Registry<Entry: RegistryEntry>: RandomAccessCollection, Expressibl
   public private(set) var names: [String] = []
   private var getters: [@Sendable () -> Entry] = []
 
-  public init(_ entries: [Entry] = []) {
+  package init(_ entries: [Entry] = []) {
     for entry in entries { self = adding(entry.name, entry) }
   }
 
@@ -24,7 +24,7 @@ public struct Registry<Entry: RegistryEntry>: RandomAccessCollection, Expressibl
   /// `static let`.
   ///
   /// - Precondition: The entry has this name.
-  public func adding(_ name: String, _ entry: @autoclosure @escaping @Sendable () -> Entry) -> Self
+  package func adding(_ name: String, _ entry: @autoclosure @escaping @Sendable () -> Entry) -> Self
   {
     var registry = self
     registry.names.append(name)
@@ -42,7 +42,7 @@ public struct Registry<Entry: RegistryEntry>: RandomAccessCollection, Expressibl
   }
 
   /// The entry with this name, if any.
-  public subscript(named name: String) -> Entry? { names.firstIndex(of: name).map { self[$0] } }
+  package subscript(named name: String) -> Entry? { names.firstIndex(of: name).map { self[$0] } }
 }
 
 extension SystemSchema: RegistryEntry {}

@@ -1,5 +1,5 @@
 /// A feature of scenario files that a system may not support.
-public enum ScenarioFeature: String, CaseIterable, Sendable {
+package enum ScenarioFeature: String, CaseIterable, Sendable {
   case partitions, crashes, pauses, byzantine, clocks, gst, schedule, liveness, draw, check
   case storeFaults = "store faults"
   case messageInjection = "say"

@@ -1,12 +1,12 @@
 extension SystemSchema {
   /// The name of the store that holds a node's files.
-  public static let fileStore = "files"
+  package static let fileStore = "files"
   /// The parameter that is an older spelling of `assumes.storage`.
   package static let powerLoss = "powerLoss"
 
   /// Declares that the nodes have files. I/O errors leave the fault model, because most programs
   /// stop at one. To keep them, set `faultModel.storage` after this call.
-  public mutating func addFiles() {
+  package mutating func addFiles() {
     if !stores.contains(where: { $0.name == Self.fileStore }) {
       stores.append(Store(Self.fileStore))
     }

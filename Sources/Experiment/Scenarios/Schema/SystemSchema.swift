@@ -1,7 +1,7 @@
-public import Determinism
-public import Machine
-public import Outcomes
-public import TemporalLogic
+public import NocturneDeterminism
+public import NocturneMachine
+package import NocturneOutcomes
+public import NocturneTemporalLogic
 
 /// The names and defaults that a system offers to scenario files.
 ///
@@ -27,7 +27,7 @@ public struct SystemSchema: Sendable {
   /// The names of the message types.
   public var messages: [String] = []
   /// Decodes a message and returns the name of its type; nil if the bytes are not a message.
-  public var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
+  package var messageType: @Sendable ([UInt8]) -> String? = { _ in nil }
   public var timers: [String] = []
   /// Whether the links between servers are connections.
   public var hasConnections = false
@@ -74,9 +74,9 @@ public struct SystemSchema: Sendable {
   /// The gauges that nodes report by `Metric.gauge`. Expectations can name only these.
   public var gauges: [String] = []
   /// The system-specific metrics.
-  public var figures: [MetricDefinition] = []
+  package var figures: [MetricDefinition] = []
   /// The supported scenario features. Using any other feature produces a diagnostic.
-  public var supportedFeatures: [ScenarioFeature] = ScenarioFeature.allCases
+  package var supportedFeatures: [ScenarioFeature] = ScenarioFeature.allCases
   /// The optional settings that the nodes use. A file that sets any other is rejected.
   public var implements: [OptionalNodeSetting] = []
   /// System-specific defaults for scenario fields such as `n`, by field path.
@@ -233,12 +233,12 @@ extension SystemSchema {
   }
 
   /// A metric that a run reports.
-  public struct MetricDefinition: Hashable, Sendable {
+  package struct MetricDefinition: Hashable, Sendable {
     /// The dotted name, such as `messages.sent`.
-    public var name: String
-    public var unit: MetricUnit
+    package var name: String
+    package var unit: MetricUnit
 
-    public init(_ name: String, _ unit: MetricUnit) {
+    package init(_ name: String, _ unit: MetricUnit) {
       self.name = name
       self.unit = unit
     }

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Evaluates a linear expression such as `160.064 ms + 3 * $replicaDelay`.
 ///

@@ -1,5 +1,5 @@
-import CData
-import Determinism
+import NocturneCData
+import NocturneDeterminism
 
 /// Measured round-trip times between regions, parsed from CSV: one row per pair, or a matrix.
 ///

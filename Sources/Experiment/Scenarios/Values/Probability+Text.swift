@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension Probability {
   /// Reads `0.5 %`, `200 ppm`, or a fraction `1/200`, which is rounded to the nearest part per

@@ -1,12 +1,12 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// An exact rate: `count` events per `span`, in lowest terms.
-public struct Rate: Hashable, Sendable {
-  public let count: UInt64
-  public let span: Ticks
+package struct Rate: Hashable, Sendable {
+  package let count: UInt64
+  package let span: Ticks
 
   /// - Precondition: `count` and `span` are positive.
-  public init(_ count: UInt64, per span: Ticks) {
+  package init(_ count: UInt64, per span: Ticks) {
     precondition(count > 0 && span > .zero, "a rate needs a positive count and span")
     var (left, right) = (count, span.microseconds)
     while right != 0 { (left, right) = (right, left % right) }
@@ -17,7 +17,7 @@ public struct Rate: Hashable, Sendable {
 
 extension Rate: CustomStringConvertible {
   /// The exact rate in the syntax of scenario files, such as `200/s` or `1 per 3 s`.
-  public var description: String {
+  package var description: String {
     for (unit, length) in Self.units {
       let (product, overflow) = count.multipliedReportingOverflow(by: length)
       if !overflow, product % span.microseconds == 0 {

@@ -1,20 +1,20 @@
-import Determinism
-package import Faults
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneFaults
+import NocturneTemporalLogic
 
 extension Scenario {
   /// The scenario as a file, without the fields that have their defaults.
   ///
   /// A field uses flow style if it fits on a line, and block style otherwise. Variables stand as
   /// their values, so a file that draws a variable is refused: write a sampled scenario instead.
-  public var yaml: String {
+  package var yaml: String {
     var lines: [String] = []
     for entry in written().entries { Self.appendYAMLLines(entry, indent: "", to: &lines) }
     return lines.map { $0 + "\n" }.joined()
   }
 
   /// The effective value of every field, including defaults, by path.
-  public var settings: [Named<String>] {
+  package var settings: [Named<String>] {
     var full = self
     (full.chosenVariant, full.chosenCrypto, full.chosenGST) = (variant, crypto, gst)
     (full.chosenFaults, full.chosenQuorum) = (cluster.faults, cluster.quorum)

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A node of a YAML document, with its source location.
 ///

@@ -1,5 +1,5 @@
-import CFYAML
-import Diagnostics
+import NocturneCFYAML
+import NocturneDiagnostics
 
 /// Parses YAML 1.2 into a tree with source locations. This is the only file that calls libfyaml.
 ///

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Builds a YAML tree from parser events, without recursion, and enforces the size limits.
 struct YAMLTreeBuilder {

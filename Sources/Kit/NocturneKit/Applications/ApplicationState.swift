@@ -1,7 +1,7 @@
-import Cryptography
-public import Determinism
-public import Scenarios
-public import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+public import NocturneScenarios
+public import NocturneTemporalLogic
 
 /// The state of a ledger's application, as one event sees it: a JSON value for each key.
 public struct ApplicationState {
@@ -77,9 +77,9 @@ package struct ApplicationRow: Canonical {
 
 /// A fact that an application has emitted.
 @Canonical
-public struct ApplicationFact: Canonical {
-  public let name: String
-  public let values: [FactDatum]
+package struct ApplicationFact: Canonical {
+  package let name: String
+  package let values: [FactDatum]
 
   fileprivate func check(among declared: [Proposition]) throws(ApplicationError) {
     guard let fields = declared.first(where: { $0.name == name })?.fields else {

@@ -1,6 +1,6 @@
-import Diagnostics
-public import Scenarios
-public import TemporalLogic
+import NocturneDiagnostics
+public import NocturneScenarios
+public import NocturneTemporalLogic
 
 /// The rules of a ledger: the function `fold` of the Nocturne paper, section 4.2.
 ///

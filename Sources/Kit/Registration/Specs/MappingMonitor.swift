@@ -1,7 +1,7 @@
-import Determinism
-import Machine
-import Outcomes
-import TLAPlus
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTLAPlus
 
 /// Passes an engine's events through a refinement mapping, and checks the resulting steps.
 ///

@@ -1,12 +1,12 @@
-import ClusterModel
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import ModelChecking
-import Outcomes
-import Scenarios
-import TLAPlus
+import NocturneClusterModel
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneScenarios
+import NocturneTLAPlus
 
 extension MappedCluster {
   /// - Parameter adversary: The Byzantine nodes that only a model check has.

@@ -1,9 +1,9 @@
-public import Determinism
-public import Diagnostics
-public import Machine
-import ShippedSpecs
-import Outcomes
-public import TLAPlus
+public import NocturneDeterminism
+public import NocturneDiagnostics
+public import NocturneMachine
+import NocturneShippedSpecs
+import NocturneOutcomes
+public import NocturneTLAPlus
 
 /// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
 public struct SpecBinding: Sendable {

@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 import Synchronization
-import TLAPlus
+import NocturneTLAPlus
 
 /// Parses a module once, and keeps its compiled forms for the next runs with the same constants.
 final class SpecCompiler: Sendable {

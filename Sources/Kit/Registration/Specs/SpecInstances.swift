@@ -1,7 +1,7 @@
-import Determinism
-import Diagnostics
-import Outcomes
-import TLAPlus
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneTLAPlus
 
 /// The running instances of a module. It checks the steps that a mapping produces.
 struct SpecInstances {

@@ -1,6 +1,6 @@
-public import Determinism
-public import Machine
-public import Scenarios
+public import NocturneDeterminism
+public import NocturneMachine
+public import NocturneScenarios
 
 /// A refinement mapping: it translates the steps of nodes into steps of a TLA+ module.
 ///

@@ -1,5 +1,5 @@
-public import Determinism
-public import TLAPlus
+public import NocturneDeterminism
+public import NocturneTLAPlus
 
 /// The output of a refinement mapping: the steps of the module for one step of a node.
 ///
@@ -49,7 +49,7 @@ public struct SpecSteps: Sendable {
   }
 
   /// Ends a running instance, and frees its state.
-  public mutating func end(instance: Int) { items.append((instance, .end)) }
+  package mutating func end(instance: Int) { items.append((instance, .end)) }
 
   /// Reports a step that has no translation. This is a violation.
   public mutating func fail(_ reason: String) { items.append((0, .failure(reason))) }
@@ -59,7 +59,7 @@ public struct SpecSteps: Sendable {
 public struct SpecValues: ExpressibleByDictionaryLiteral, Sendable {
   public var pairs: [(name: String, value: TLAValue)]
 
-  public init(_ pairs: [(name: String, value: TLAValue)]) { self.pairs = pairs }
+  package init(_ pairs: [(name: String, value: TLAValue)]) { self.pairs = pairs }
 
   public init(dictionaryLiteral pairs: (String, TLAValue)...) { self.pairs = pairs }
 }

@@ -1,7 +1,7 @@
-package import Determinism
-import Outcomes
-package import Scenarios
-package import TLAPlus
+package import NocturneDeterminism
+import NocturneOutcomes
+package import NocturneScenarios
+package import NocturneTLAPlus
 
 extension SystemEntry {
   /// Returns a copy whose runs check every step, as with `--spec`.

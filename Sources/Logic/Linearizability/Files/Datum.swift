@@ -127,7 +127,7 @@ struct Numeral: CustomStringConvertible {
 
 extension RegisterModel.Value {
   /// Reads one value of EDN or JSON; nil if the text is anything else.
-  public init?(edn text: String) { self.init(text, isJSON: false) }
+  package init?(edn text: String) { self.init(text, isJSON: false) }
 
   init?(_ text: String, isJSON: Bool) {
     var reader = EDNReader(Array(text.utf8))

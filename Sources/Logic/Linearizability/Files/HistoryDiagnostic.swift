@@ -1,13 +1,13 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The errors in history files.
-public enum HistoryDiagnostic: String, DiagnosticCode {
+package enum HistoryDiagnostic: String, DiagnosticCode {
   case syntax = "history-syntax"
   case entry = "history-entry"
   case order = "history-order"
   case clock = "history-clock"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .syntax:
       Explanation(

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension HistoryFile {
   private typealias Line = ArraySlice<UInt8>

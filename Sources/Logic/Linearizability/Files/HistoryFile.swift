@@ -1,21 +1,21 @@
-import Determinism
-public import Diagnostics
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneDiagnostics
+import NocturneTemporalLogic
 
 /// A history that Jepsen has recorded, of one register or of a key-value store.
 ///
 /// As in Jepsen, `fail` means that the operation had no effect, and `info` that this is unknown.
-public struct HistoryFile {
+package struct HistoryFile {
   /// The events, each with its process and line.
-  public private(set) var events:
+  package private(set) var events:
     [(
       event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>, client: Int,
       position: UInt64
     )] = []
   /// The first error in the file.
-  public private(set) var error: Diagnostic?
+  package private(set) var error: Diagnostic?
   /// The first time that contradicts the order of the file. It is an error if the order matters.
-  public private(set) var disorder: Diagnostic?
+  package private(set) var disorder: Diagnostic?
 
   /// The fields of one entry, in any format.
   struct Entry {
@@ -59,7 +59,7 @@ public struct HistoryFile {
   private var latest: (index: Stamp?, invoke: Stamp?, ok: Stamp?)
 
   /// Reads EDN, JSON or a log. `hasKeys` is false for a single register.
-  public init(
+  package init(
     name: String, bytes: [UInt8], isQuotable: Bool = true, hasKeys: Bool,
     initial: RegisterModel.Value = .empty
   ) {
@@ -96,7 +96,7 @@ public struct HistoryFile {
   }
 
   /// Checks the history; nil if the file has an error, or if its ``disorder`` changes the verdict.
-  public func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck? {
+  package func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck? {
     guard error == nil else { return nil }
     var check = HistoryCheck(events, model: KeyValueModel(initialState: initial), limit: limit)
     if disorder != nil {

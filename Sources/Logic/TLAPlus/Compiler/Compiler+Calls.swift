@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension Compiler {
   /// Finds the symbol of `I(a)!J!name`.

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension Compiler {
   /// A line of the configuration's `CONSTANTS`.

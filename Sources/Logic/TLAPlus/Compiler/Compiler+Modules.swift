@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension Compiler {
   /// One use of a module: the root, or an `INSTANCE`. The modules that it extends belong to it.

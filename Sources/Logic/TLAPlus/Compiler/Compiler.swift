@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Turns expressions into nodes. It compiles only what the configuration uses.
 ///

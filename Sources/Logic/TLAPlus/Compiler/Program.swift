@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 import Synchronization
 
 /// The compiled expressions of a specification. They change only in `Specification.init`.

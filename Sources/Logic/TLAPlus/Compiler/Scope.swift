@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The names that are visible at one place, under one choice of arguments and substitutions.
 final class Scope {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension Evaluator {
   /// The reason why a formula is false.

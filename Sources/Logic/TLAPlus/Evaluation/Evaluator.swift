@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Evaluates the nodes of a program. One thread may use it at a time.
 final class Evaluator: Workspace {

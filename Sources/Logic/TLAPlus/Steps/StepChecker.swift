@@ -1,10 +1,10 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A state of a specification. It is valid only for that ``Specification`` and its copies.
-public struct SpecState: Hashable, Sendable {
+package struct SpecState: Hashable, Sendable {
   /// One interned value per variable. Equal states have equal words, but the words can differ
   /// between processes.
-  public var words: [UInt32]
+  package var words: [UInt32]
 }
 
 /// A change to a variable, or to the part of it at a path, as in `EXCEPT ![a][b]`.
@@ -19,21 +19,21 @@ public enum SpecUpdate: Sendable {
 }
 
 /// The reason why a specification does not allow a step or an initial state.
-public struct StepMismatch: Sendable {
+package struct StepMismatch: Sendable {
   /// The action that came closest, with its arguments, such as `Commit(2)`.
-  public var nearest: String
+  package var nearest: String
   /// The text of that action's first false conjunct, on one line.
-  public var conjunct: String
+  package var conjunct: String
   /// The conjunct's place, with the source line and a caret.
-  public var place: Diagnostic
+  package var place: Diagnostic
   /// The variables and bound names that the conjunct reads. A primed variable ends in `'`.
-  public var values: [(name: String, value: String)]
+  package var values: [(name: String, value: String)]
   /// The parts of the state that the step changed, such as `view[2]`.
-  public var changes: [(name: String, before: String, after: String)]
+  package var changes: [(name: String, before: String, after: String)]
 }
 
 /// The result of checking one step.
-public enum StepMatch: Sendable {
+package enum StepMatch: Sendable {
   case stutter
   /// A step of the action with this index in ``Specification/actions``.
   case action(Int)
@@ -56,8 +56,8 @@ struct StepHints {
 /// Checks given states and steps against a specification. One thread may use it at a time.
 ///
 /// Every method throws if an expression has no value.
-public final class StepChecker {
-  public let specification: Specification
+package final class StepChecker {
+  package let specification: Specification
   private let evaluator: Evaluator
   private let variables: [String]
   /// For each action name that a hint has used, the next-state relation restricted to that action.
@@ -73,7 +73,7 @@ public final class StepChecker {
     case conditional(Node, then: Relation?, else: Relation?)
   }
 
-  public init(_ specification: Specification) {
+  package init(_ specification: Specification) {
     (self.specification, variables) = (specification, specification.variables)
     evaluator = Evaluator(specification.program)
   }
@@ -84,7 +84,7 @@ public final class StepChecker {
   }
 
   /// Makes a state from a value for each variable.
-  public func makeState(_ values: [(name: String, value: TLAValue)]) throws(SpecError) -> SpecState
+  package func makeState(_ values: [(name: String, value: TLAValue)]) throws(SpecError) -> SpecState
   {
     var state = SpecState(words: variables.map { _ in Value.unset.word })
     for (name, value) in values { try apply(.assign(name, value), to: &state) }
@@ -94,7 +94,7 @@ public final class StepChecker {
   }
 
   /// Changes a state. Assigning to a new key extends a function.
-  public func apply(_ update: SpecUpdate, to state: inout SpecState) throws(SpecError) {
+  package func apply(_ update: SpecUpdate, to state: inout SpecState) throws(SpecError) {
     try evaluator.run(at: moduleSpan) { () throws(Failed) in
       switch update {
       case .assign(let name, let path, let value), .insert(let name, let path, let value),
@@ -132,7 +132,7 @@ public final class StepChecker {
   }
 
   /// Returns nil if the state satisfies the initial predicate.
-  public func checkInitial(_ state: SpecState) throws(SpecError) -> StepMismatch? {
+  package func checkInitial(_ state: SpecState) throws(SpecError) -> StepMismatch? {
     try evaluator.run(at: moduleSpan) { () throws(Failed) in
       let initial = try behaviour().initial
       evaluator.load(state.words.span)
@@ -148,7 +148,7 @@ public final class StepChecker {
   ///   - action: If set, only the actions of this name may match.
   ///   - witnesses: Values for the names that `\E` binds in the actions. Such a quantifier is not
   ///     enumerated, so its set may be large or infinite. The value must be in the set.
-  public func checkStep(
+  package func checkStep(
     from state: SpecState, to next: SpecState, action: String? = nil,
     witnesses: [(name: String, value: TLAValue)] = []
   ) throws(SpecError) -> StepMatch {
@@ -167,7 +167,7 @@ public final class StepChecker {
   }
 
   /// Returns the first invariant of the configuration that is false in a state; nil if all hold.
-  public func checkInvariants(_ state: SpecState) throws(SpecError) -> StepMismatch? {
+  package func checkInvariants(_ state: SpecState) throws(SpecError) -> StepMismatch? {
     try evaluator.run(at: moduleSpan) { () throws(Failed) -> StepMismatch? in
       evaluator.load(state.words.span)
       for property in specification.properties {
@@ -182,7 +182,7 @@ public final class StepChecker {
   }
 
   /// Returns a hash of each variable's content. Unlike the words, it is equal in all processes.
-  public func hashes(of state: SpecState) -> [UInt64] {
+  package func hashes(of state: SpecState) -> [UInt64] {
     state.words.map { evaluator.heap.hash(Value(word: $0)) }
   }
 

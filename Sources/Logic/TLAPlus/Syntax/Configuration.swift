@@ -1,9 +1,9 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A model configuration in TLC's `.cfg` format.
 ///
 /// The spans of its names refer to ``source``, and have the file index `file`.
-public struct Configuration: Sendable {
+package struct Configuration: Sendable {
   /// The file index of a configuration's spans.
   static let file = -1
 
@@ -23,7 +23,7 @@ public struct Configuration: Sendable {
     case definition(Name)
   }
 
-  public let source: SourceText
+  package let source: SourceText
   var assignments: [Assignment] = []
   var specification: Name?
   var initial: Name?
@@ -37,15 +37,15 @@ public struct Configuration: Sendable {
   var alias: Name?
   var postconditions: [Name] = []
   var possibilities: [Name] = []
-  public var checksDeadlock = true
+  package var checksDeadlock = true
   /// The model values and strings, in order of appearance.
   var words: [String] = []
 
-  public var invariantNames: [String] { invariants.map(\.text) }
-  public var propertyNames: [String] { properties.map(\.text) }
+  package var invariantNames: [String] { invariants.map(\.text) }
+  package var propertyNames: [String] { properties.map(\.text) }
 
   /// Parses a configuration. In a module's file, it stands between `---- CONFIG M ----` and `====`.
-  public init(parsing source: SourceText) throws(SpecError) {
+  package init(parsing source: SourceText) throws(SpecError) {
     self.source = source
     var tokens = try Lexer.tokens(in: try Self.section(of: source))
     // The reserved words of a module are plain names here, as they are for TLC.

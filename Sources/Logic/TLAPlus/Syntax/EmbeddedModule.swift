@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// The built-in modules that are written in TLA+. A user's module of the same name wins.
 ///

@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Splits a module or a configuration into tokens. The longest token wins, as in SANY.
 struct Lexer {

@@ -4,7 +4,7 @@ extension ModuleSet {
   /// It reads only the syntax, and does not follow named instances.
   ///
   /// - Returns: Nil if no module defines the operator.
-  public func actions(affecting name: String) -> [String]? {
+  package func actions(affecting name: String) -> [String]? {
     guard let formula = body(of: name) else { return nil }
     let read = calls(in: [formula]).map(\.name.text)
     return (body(of: "Next").map { actions(in: $0, depth: 0) } ?? []).filter { action in

@@ -1,21 +1,21 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A parsed module, with all modules that it extends or instantiates.
-public struct ModuleSet: Sendable {
+package struct ModuleSet: Sendable {
   /// The files. The root module is first.
-  public private(set) var sources: [SourceText] = []
+  package private(set) var sources: [SourceText] = []
   /// The top-level module of each file. The root is first. A ``StandardModule`` has no file.
   private(set) var modules: [Module] = []
   /// The identifiers and strings of all files, in the order in which TLC first meets them.
   private(set) var words: [String] = []
   /// The files that are ignored, and the names that two imports define differently.
-  public private(set) var warnings: [Diagnostic] = []
+  package private(set) var warnings: [Diagnostic] = []
 
   /// The name of the root module.
-  public var name: String { modules[0].name.text }
+  package var name: String { modules[0].name.text }
 
   /// The operators, instances and named assumptions that the root module itself defines.
-  public var definitions: [(name: String, line: Int)] {
+  package var definitions: [(name: String, line: Int)] {
     let names = modules[0].units.compactMap { unit -> Name? in
       switch unit {
       case .definition(let definition, _): definition.name
@@ -32,7 +32,7 @@ public struct ModuleSet: Sendable {
   /// - Parameters:
   ///   - root: The module's file.
   ///   - find: Returns the file of a module; nil if there is none.
-  public init(root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
+  package init(root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
     var loader = ModuleLoader()
     try loader.load(root, find: find)
     sources = loader.files.map(\.parser.source)

@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 extension NameCheck {
   /// Checks an expression, or with an `arity` above 0 an operator that is passed as an argument.

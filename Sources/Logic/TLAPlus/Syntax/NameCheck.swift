@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Checks that each name is defined once, before its use, and gets the right arguments.
 struct NameCheck {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// How an operator symbol is parsed.
 ///

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension Parser {
   private static let sectionKeywords = """

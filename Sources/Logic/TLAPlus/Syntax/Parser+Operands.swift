@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension Parser {
   /// An expression that does not begin with another expression.

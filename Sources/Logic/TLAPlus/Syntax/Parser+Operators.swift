@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 extension Parser {
   var nextOperator: OperatorSymbol? { OperatorSymbol.all[next.mark] }

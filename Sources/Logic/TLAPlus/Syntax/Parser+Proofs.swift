@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 // A proof has no closing token, so it is parsed to find its end. Its levels are not checked.
 extension Parser {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A recursive-descent parser for one file. It stops at the first error.
 ///

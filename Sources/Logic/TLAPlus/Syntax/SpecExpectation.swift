@@ -1,30 +1,30 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The result that a configuration expects, from its comment
 /// `\* expect: verdict=violated violated=Agreement traceStates=5`.
-public struct SpecExpectation: Hashable, Sendable {
+package struct SpecExpectation: Hashable, Sendable {
   /// The verdict of TLC.
-  public enum Verdict: String, CaseIterable, Sendable {
+  package enum Verdict: String, CaseIterable, Sendable {
     case holds, violated, deadlock
     /// TLC cannot check the formula.
     case refused
   }
 
-  public var verdict: Verdict
+  package var verdict: Verdict
   /// The name of the violated invariant or property.
-  public var violated: String?
+  package var violated: String?
   /// The number of states in the counterexample.
-  public var traceStates: Int?
-  public var distinct: Int?
-  public var generated: Int?
-  public var depth: Int?
+  package var traceStates: Int?
+  package var distinct: Int?
+  package var generated: Int?
+  package var depth: Int?
 
-  public init(verdict: Verdict) { self.verdict = verdict }
+  package init(verdict: Verdict) { self.verdict = verdict }
 
   /// Reads the first `\* expect:` line of a configuration; nil if it has none.
   ///
   /// - Throws: If the line has no verdict, an unknown field or a bad value.
-  public init?(in source: SourceText) throws(SpecError) {
+  package init?(in source: SourceText) throws(SpecError) {
     let prefix = Array("\\* expect:".utf8)
     let lines = (1...source.lineCount).lazy.map(source.lineBytes)
     guard let line = lines.first(where: { $0.starts(with: prefix) }) else { return nil }

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A module whose operators are built in.
 struct StandardModule: Sendable {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A token of a module or a configuration.
 struct Token: Sendable {

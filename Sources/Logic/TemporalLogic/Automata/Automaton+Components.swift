@@ -81,7 +81,7 @@ extension Automaton {
   }
 
   /// Whether the automaton accepts no word.
-  public var isEmpty: Bool { !computeSCCs().isAccepting.contains(true) }
+  package var isEmpty: Bool { !computeSCCs().isAccepting.contains(true) }
 
   /// Removes states that are on no accepting run, and marks outside accepting SCCs.
   mutating func removeUselessStates() {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension Automaton {
   /// The powerset construction. The result is deterministic and complete, and has no marks.

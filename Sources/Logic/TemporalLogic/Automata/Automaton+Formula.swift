@@ -6,7 +6,7 @@ extension Automaton {
   ///
   /// The automaton has all the formula's atoms in order, even if no label uses them. It is not
   /// minimised: for the common properties, simplifying the formula makes it almost as small.
-  public static func translate(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
+  package static func translate(_ formula: FormulaID, in store: FormulaStore) -> Automaton? {
     var store = store
     let names = store.atomNames(in: formula)
     // Reject an oversized formula before the cost of rewriting it.

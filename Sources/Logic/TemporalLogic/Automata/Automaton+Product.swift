@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension Automaton {
   /// The synchronous product, which accepts the intersection of the languages; nil if too large.

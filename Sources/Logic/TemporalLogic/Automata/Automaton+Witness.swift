@@ -1,6 +1,6 @@
 extension Automaton {
   /// Returns an accepted word, not always the shortest; nil if the language is empty.
-  public func findAcceptedWord() -> Word? {
+  package func findAcceptedWord() -> Word? {
     let components = computeSCCs()
     guard let prefix = shortestPath(from: initial, to: components.isInAcceptingSCC) else {
       return nil

@@ -4,14 +4,14 @@
 ///
 /// - Source: Couvreur, *On-the-fly verification of linear temporal logic* (FM 1999); Duret-Lutz and
 ///   others, *From Spot 2.0 to Spot 2.10* (CAV 2022).
-public struct Automaton: Sendable {
+package struct Automaton: Sendable {
   /// A transition of the automaton.
-  public struct Edge: Hashable, Sendable {
+  package struct Edge: Hashable, Sendable {
     /// The guard: a Boolean function whose variables are indices into ``Automaton/atoms``.
-    public var label: BDD
+    package var label: BDD
     /// The acceptance marks, as a bit set.
-    public var marks: UInt64
-    public var target: Int
+    package var marks: UInt64
+    package var target: Int
 
     init(_ label: BDD, _ marks: UInt64, to target: Int) {
       (self.label, self.marks, self.target) = (label, marks, target)
@@ -19,16 +19,16 @@ public struct Automaton: Sendable {
   }
 
   /// The names of the atomic propositions, indexed by BDD variable.
-  public var atoms: [String]
+  package var atoms: [String]
   /// The number of acceptance marks. With 0, every infinite run is accepting.
-  public var markCount: Int
+  package var markCount: Int
   /// The outgoing edges of each state.
-  public var edges: [[Edge]]
-  public var initial: Int
+  package var edges: [[Edge]]
+  package var initial: Int
   /// Owns the BDDs of the edge labels.
   var diagrams: BDDStore
 
-  public var stateCount: Int { edges.count }
+  package var stateCount: Int { edges.count }
   var allMarks: UInt64 { markCount == 64 ? .max : 1 << UInt64(markCount) &- 1 }
 
   /// Gives each edge the marks that `marks` returns for its source state and the edge.

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A handle to a binary decision diagram. Within one store, equal functions have equal handles.
 public struct BDD: Hashable, Comparable, Sendable {
@@ -9,9 +9,9 @@ public struct BDD: Hashable, Comparable, Sendable {
   init(_ index: Int32) { self.index = index }
 
   /// The constant false.
-  public static let never = BDD(0)
+  package static let never = BDD(0)
   /// The constant true.
-  public static let always = BDD(1)
+  package static let always = BDD(1)
 
   /// A nonzero key for lookup tables.
   var key: UInt64 { UInt64(UInt32(bitPattern: index)) + 1 }

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Numbers the states of a construction in the order in which it finds them.
 struct StateNumbering<Key: LookupKey, State> {

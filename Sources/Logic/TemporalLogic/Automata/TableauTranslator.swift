@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Couvreur's tableau translation from LTL in negation normal form to automata.
 ///

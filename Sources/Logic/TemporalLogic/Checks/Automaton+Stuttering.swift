@@ -1,7 +1,7 @@
 /// Two stutter-equivalent words, only one of which satisfies a formula.
-public struct StutteringCounterexample: Equatable, Sendable {
-  public let holds: Word
-  public let fails: Word
+package struct StutteringCounterexample: Equatable, Sendable {
+  package let holds: Word
+  package let fails: Word
 }
 
 /// The result of a stutter-invariance check.

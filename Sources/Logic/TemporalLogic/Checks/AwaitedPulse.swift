@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// The mistake in `G (p -> F q)` if p stays true and q lasts one step: q is demanded for ever.
 struct AwaitedPulse {

@@ -1,10 +1,10 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 extension FormulaAnalysis {
   /// Returns warnings about likely mistakes in the formula, each with a suggestion.
   ///
   /// The warnings point at `range` in `text`, or at the whole text if `range` is nil.
-  public func diagnostics(
+  package func diagnostics(
     of formula: FormulaID, in store: FormulaStore, _ text: SourceText, at range: Range<Int>? = nil
   ) -> [Diagnostic] {
     var store = store

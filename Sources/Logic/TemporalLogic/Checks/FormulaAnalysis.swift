@@ -1,22 +1,22 @@
 /// The satisfiability, validity, class and stutter invariance of a formula, over infinite words.
-public struct FormulaAnalysis: Sendable {
-  public let isSatisfiable: Bool
+package struct FormulaAnalysis: Sendable {
+  package let isSatisfiable: Bool
   /// Whether every word satisfies the formula.
-  public let isValid: Bool
+  package let isValid: Bool
   /// The lowest class in the Manna–Pnueli hierarchy; nil if a size limit was reached.
-  public let propertyClass: PropertyClass?
+  package let propertyClass: PropertyClass?
   /// Whether repeating letters never changes the formula's value; nil if a size limit was reached.
-  public let isStutterInvariant: Bool?
+  package let isStutterInvariant: Bool?
   /// A counterexample to stutter invariance, if one was found.
-  public let stutterWitness: StutteringCounterexample?
+  package let stutterWitness: StutteringCounterexample?
 
   /// Whether both the class and stutter invariance were decided.
-  public var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
+  package var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
 
   /// Analyses a formula. Fails if its automaton, or that of its negation, is too large.
   ///
   /// - Complexity: Up to doubly exponential in the formula, but capped by size limits.
-  public init?(_ formula: FormulaID, in store: FormulaStore) {
+  package init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
     guard let holds = Automaton.translate(formula, in: store),

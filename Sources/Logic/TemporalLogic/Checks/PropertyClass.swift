@@ -3,7 +3,7 @@
 /// - Source: Manna and Pnueli, *A hierarchy of temporal properties* (PODC 1990); as sets of words
 ///   they are those of Landweber, *Decision problems for ω-automata* (Math. Systems Theory 3,
 ///   1969).
-public enum PropertyClass: String, CaseIterable, Sendable {
+package enum PropertyClass: String, CaseIterable, Sendable {
   /// Every violation has a finite bad prefix, as for `G p`. A property that is both safety and
   /// guarantee is classified as safety.
   case safety

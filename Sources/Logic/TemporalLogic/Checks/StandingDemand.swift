@@ -2,7 +2,7 @@ extension FormulaProperty {
   /// Whether the formula may never stop to demand something, as `G F p` and `F G p` do.
   ///
   /// So may `G (p -> F q)`, if q can become false again while p stays true.
-  public var isEndless: Bool {
+  package var isEndless: Bool {
     isAboutSteadyState || standingLetters.contains(true)
   }
 
@@ -10,7 +10,7 @@ extension FormulaProperty {
   /// In `G (up -> F leads)`, that is the letter with both facts, if `leads` is revocable.
   ///
   /// It is for a search, which tries each restart itself. So a crash counts as latched.
-  public var standingLetters: [Bool] {
+  package var standingLetters: [Bool] {
     guard let table = text.table else { return [] }
     var found = table.letters.map { _ in false }
     for part in parts {

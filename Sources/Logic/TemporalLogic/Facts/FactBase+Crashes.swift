@@ -1,7 +1,7 @@
-public import Determinism
+import NocturneDeterminism
 
 /// The crash or the restart of a node, as formulas see it.
-public enum NodeChange: UInt8, Canonical {
+package enum NodeChange: UInt8, Canonical {
   case crash, restart
 }
 

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The database of facts that currently hold on a run.
 ///
@@ -130,7 +130,7 @@ public struct FactBase: Sendable {
   }
 
   /// Returns the fingerprint that represents `text` in tuples, and keeps the text for reports.
-  public mutating func internName(_ text: String) -> UInt64 {
+  package mutating func internName(_ text: String) -> UInt64 {
     let value = FactDatum.text(text).code
     if names[value] == nil { names.insert(value, text) }
     return value
@@ -203,7 +203,7 @@ public struct FactBase: Sendable {
   /// must not be revoked or queried afterwards.
   ///
   /// - Precondition: There is one value for each field.
-  public mutating func garbageCollectFact(_ proposition: Int, _ values: FactValues) {
+  package mutating func garbageCollectFact(_ proposition: Int, _ values: FactValues) {
     if !keepsAllFacts { removeFact(proposition, values, .released) }
   }
 
@@ -240,7 +240,7 @@ public struct FactBase: Sendable {
 
   /// Records that a fact arrived for a garbage-collected slot. Properties that use the proposition
   /// become inconclusive.
-  public mutating func recordFactForPrunedSlot(_ proposition: Int, slot: UInt64) {
+  package mutating func recordFactForPrunedSlot(_ proposition: Int, slot: UInt64) {
     if isUsedByFormula(proposition), !lateFacts.contains(where: { $0.proposition == proposition }) {
       lateFacts.append((proposition, slot, origin.step))
     }
@@ -260,7 +260,7 @@ public struct FactBase: Sendable {
 
   /// Garbage-collects the facts up to and including `slot`. Call this once no correct node will
   /// emit facts about those slots.
-  public mutating func collectGarbage(upTo slot: UInt64) {
+  package mutating func collectGarbage(upTo slot: UInt64) {
     guard slot >= horizon, slot < .max, !keepsAllFacts else { return }
     horizon = slot + 1
     for projectionID in projections.indices

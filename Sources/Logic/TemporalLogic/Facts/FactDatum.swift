@@ -1,4 +1,4 @@
-public import Determinism
+@_exported public import NocturneDeterminism
 
 /// One value of a fact: a number or a string.
 @Canonical
@@ -9,7 +9,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   case negative(UInt64)
 
   /// Creates a number of either sign.
-  public init(_ integer: Int64) {
+  package init(_ integer: Int64) {
     self = integer < 0 ? .negative(integer.magnitude) : .number(integer.magnitude)
   }
 
@@ -18,7 +18,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
 
   /// The bits that formulas compare: two's complement for a negative number. For a string, 62 bits
   /// of a hash.
-  public var code: UInt64 {
+  package var code: UInt64 {
     switch self {
     case .number(let number): return number
     case .negative(let magnitude): return 0 &- magnitude
@@ -30,7 +30,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   }
 
   /// Whether this is a string.
-  public var isText: Bool { if case .text = self { true } else { false } }
+  package var isText: Bool { if case .text = self { true } else { false } }
 
   /// The value as a formula writes it, on one line.
   public var description: String {
@@ -62,14 +62,14 @@ extension FactBase {
   /// Records that a proposition holds, and keeps its strings for reports.
   ///
   /// - Precondition: There is one value for each field.
-  public mutating func insert(_ proposition: Int, _ data: [FactDatum]) {
+  package mutating func insert(_ proposition: Int, _ data: [FactDatum]) {
     if isUsedByFormula(proposition) { insert(proposition, intern(data)) }
   }
 
   /// Records that a revocable proposition no longer holds.
   ///
   /// - Precondition: There is one value for each field.
-  public mutating func revoke(_ proposition: Int, _ data: [FactDatum]) {
+  package mutating func revoke(_ proposition: Int, _ data: [FactDatum]) {
     if isUsedByFormula(proposition) { revoke(proposition, intern(data)) }
   }
 

@@ -1,17 +1,17 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// Follows the facts of a run through their projection, so that a trace shows what formulas see.
-public struct FactNamer: Sendable {
+package struct FactNamer: Sendable {
   private var projection: any FactProjection
   private var base: FactBase
   /// Whether each tuple that was ever true is true now.
   private var isTrue = LookupTable<UInt64, Bool>()
   private var latestChanges: [FactBase.LoggedChange] = []
   /// For each proposition, the last step at which it held for new values.
-  public private(set) var lastNewFacts = OrderedMap<String, RunPosition>()
+  package private(set) var lastNewFacts = OrderedMap<String, RunPosition>()
 
   /// Starts a run with these correct nodes.
-  public init(_ type: any FactProjection.Type, correct: NodeSet) {
+  package init(_ type: any FactProjection.Type, correct: NodeSet) {
     (projection, base) = (type.init(), FactBase(type.schema, projections: []))
     base.log = []
     projection.runDidStart(correct: correct, &base)
@@ -19,13 +19,13 @@ public struct FactNamer: Sendable {
   }
 
   /// Takes the next fact of a correct node.
-  public mutating func observe(_ fact: Any, _ change: FactChange, at moment: RunPosition) {
+  package mutating func observe(_ fact: Any, _ change: FactChange, at moment: RunPosition) {
     projection.project(untyped: fact, change, at: moment, &base)
     takeChanges(at: moment)
   }
 
   /// Takes the start of the liveness phase.
-  public mutating func networkDidStabilise(
+  package mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition
   ) {
     projection.networkDidStabilise(core: core, within: bound, at: moment, &base)
@@ -33,7 +33,7 @@ public struct FactNamer: Sendable {
   }
 
   /// The propositions that the last call has changed, such as `+final(replica: 1)`.
-  public var latestTexts: [String] {
+  package var latestTexts: [String] {
     latestChanges.map { change in
       let proposition = base.schema.propositions[change.proposition]
       let sign = change.kind == .removed ? "-" : proposition.lifetime == .pulsed ? "" : "+"
@@ -45,7 +45,7 @@ public struct FactNamer: Sendable {
   }
 
   /// The names of the propositions that the last call has made true.
-  public var latestNames: [String] {
+  package var latestNames: [String] {
     latestChanges.filter { $0.kind == .inserted }.map {
       base.schema.propositions[$0.proposition].name
     }
@@ -71,7 +71,7 @@ public struct FactNamer: Sendable {
 
 extension FactSchema {
   /// Numbers facts in one byte: first the emitted labels, then the names that only formulas have.
-  public func names(after labels: [String]) -> [String] {
+  package func names(after labels: [String]) -> [String] {
     // The last proposition is `crashed`, which no step emits.
     Array(
       (labels + propositions.dropLast().map(\.name).filter { !labels.contains($0) }).prefix(256))

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The step and node that first emitted a fact.
 struct FactOrigin: Equatable, Sendable {

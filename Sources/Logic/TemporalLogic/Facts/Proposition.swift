@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A named relation that formulas can use, such as `decided(slot, value)`.
 ///
@@ -28,7 +28,7 @@ public struct Proposition: Sendable {
     case durable
 
     /// Whether a fact with this lifetime can be revoked.
-    public var canBeRevoked: Bool { self == .revocable || self == .durable }
+    package var canBeRevoked: Bool { self == .revocable || self == .durable }
   }
 
   public let name: String
@@ -116,7 +116,7 @@ public struct FactSchema: Sendable {
     self.parameters = parameters
   }
 
-  public func propositionIndex(of name: String) -> Int? {
+  package func propositionIndex(of name: String) -> Int? {
     propositions.firstIndex { $0.name == name }
   }
 }
@@ -124,7 +124,7 @@ public struct FactSchema: Sendable {
 /// The values of a fact, in the order of its proposition's fields.
 @frozen
 public struct FactValues: Equatable, Sendable {
-  public static var maxCount: Int { 8 }
+  package static var maxCount: Int { 8 }
 
   @usableFromInline var storage: InlineArray<8, UInt64> = .init(repeating: 0)
   public private(set) var count: Int

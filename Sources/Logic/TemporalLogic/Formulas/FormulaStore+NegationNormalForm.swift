@@ -4,7 +4,7 @@ extension FormulaStore {
   /// The results use only literals, `&`, `|`, `X`, `F`, `G`, `U`, `R`, `W` and `M`.
   ///
   /// - Precondition: The formula has no past operators.
-  public mutating func negationNormalForm(_ root: FormulaID) -> (
+  package mutating func negationNormalForm(_ root: FormulaID) -> (
     formula: FormulaID, negation: FormulaID
   ) {
     let original = self

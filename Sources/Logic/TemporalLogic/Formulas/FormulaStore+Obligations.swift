@@ -36,7 +36,7 @@ extension FormulaProperty {
   ///
   /// `G (p -> F q) & G (q -> F p)` may always be pending, although both parts are met. Only
   /// the parts show how old the oldest obligation is.
-  public var obligations: [Self] {
+  package var obligations: [Self] {
     let parts = text.obligationCache.parts.withLock { stored in
       if stored == nil { stored = splitIntoObligations() }
       return stored ?? []
@@ -45,7 +45,7 @@ extension FormulaProperty {
   }
 
   /// The most obligations that follow from each other, such as 2 for `F (p & F q)`.
-  public var stageCount: Int {
+  package var stageCount: Int {
     if obligations.isEmpty { return 1 }
     let store = text.store
     return store.fold(text.formula) { (part, depths: [Int]) in
@@ -56,7 +56,7 @@ extension FormulaProperty {
   }
 
   /// Whether no finite run can meet the formula, as for `G F p` and `F G p`. Decided by its syntax.
-  public var isAboutSteadyState: Bool { text.isAboutSteadyState }
+  package var isAboutSteadyState: Bool { text.isAboutSteadyState }
 
   private func splitIntoObligations() -> [ParsedProperty] {
     guard text.bound == nil, !isSafety, text.splitsIntoGoals else { return [] }

@@ -3,11 +3,11 @@ extension FormulaStore {
   /// once negations are pushed inwards, it has no `F`, `U` or `M`.
   ///
   /// - Source: Sistla, *Safety, liveness and fairness in temporal logic* (FAC 6, 1994).
-  public func isSafety(_ formula: FormulaID) -> Bool { !shape(of: formula).hasEventuality }
+  package func isSafety(_ formula: FormulaID) -> Bool { !shape(of: formula).hasEventuality }
 
   /// Whether a finite part of a run can fulfil each eventuality of the formula, as in
   /// `G (p -> F q)` and unlike `F G p` and `G F p`. Decided by its syntax.
-  public func hasFiniteWitnesses(_ formula: FormulaID) -> Bool {
+  package func hasFiniteWitnesses(_ formula: FormulaID) -> Bool {
     !shape(of: formula).isEndless
   }
 
@@ -19,7 +19,7 @@ extension FormulaStore {
   }
 
   /// Whether the order of the letters in a loop can matter. With only `F` and `G` it cannot.
-  public func dependsOnOrderInLoop(_ formula: FormulaID) -> Bool {
+  package func dependsOnOrderInLoop(_ formula: FormulaID) -> Bool {
     subformulas(of: formula).map(topOperator).contains {
       !$0.isBoolean && ![.eventually, .always, .once, .historically].contains($0)
     }

@@ -2,7 +2,7 @@ extension FormulaStore {
   /// Rebuilds a formula bottom-up, and flattens nested `and` and nested `or`.
   ///
   /// Calls `make` with each operator and its rebuilt operands.
-  public mutating func rebuildBottomUp(
+  package mutating func rebuildBottomUp(
     _ root: FormulaID, _ make: (inout FormulaStore, Operator, [FormulaID]) -> FormulaID
   ) -> FormulaID {
     let parts = subformulas(of: root)

@@ -4,7 +4,7 @@ extension FormulaStore {
   ///
   /// - Source: Duret-Lutz, *Spot's Temporal Logic Formulas* (tl.pdf, version 2.12), §2.2.2 and
   ///   §2.3.3.
-  public mutating func makeSimplified(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
+  package mutating func makeSimplified(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     switch op {
     case .true: return Self.true
     case .false: return Self.false

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A handle to a formula in a ``FormulaStore``. Within a store, equal formulas have equal IDs.
 public struct FormulaID: Hashable, Comparable, Sendable {
@@ -15,7 +15,7 @@ public struct FormulaID: Hashable, Comparable, Sendable {
 /// A store of hash-consed LTL formulas. Each formula is stored once, after its operands.
 ///
 /// So a pass over a formula can be a loop over an array, and deep input cannot overflow the stack.
-public struct FormulaStore: Sendable {
+package struct FormulaStore: Sendable {
   struct Node: Sendable {
     let op: Operator
     /// The index into `atoms`; -1 if the node is not an atom.
@@ -33,46 +33,46 @@ public struct FormulaStore: Sendable {
   private var chainHeads = LookupTable<UInt64, Int32>()
   private var nextInChain: [Int32] = []
   /// The names of the atomic propositions.
-  public private(set) var atoms: [String] = []
+  package private(set) var atoms: [String] = []
   private var formulaOfAtom = OrderedMap<String, FormulaID>()
 
   /// Creates a store that contains only `false` and `true`.
-  public init() {
+  package init() {
     _ = findOrAddFormula(.false, [])
     _ = findOrAddFormula(.true, [])
   }
 
-  public static let `false` = FormulaID(0)
-  public static let `true` = FormulaID(1)
+  package static let `false` = FormulaID(0)
+  package static let `true` = FormulaID(1)
 
-  public func topOperator(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
+  package func topOperator(_ id: FormulaID) -> Operator { nodes[Int(id.index)].op }
 
   /// Whether the formula has no temporal operator.
-  public func isPropositional(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
+  package func isPropositional(_ id: FormulaID) -> Bool { nodes[Int(id.index)].isBoolean }
 
-  public func operands(_ id: FormulaID) -> ArraySlice<FormulaID> {
+  package func operands(_ id: FormulaID) -> ArraySlice<FormulaID> {
     let node = nodes[Int(id.index)]
     return operands[Int(node.first)..<Int(node.first + node.count)]
   }
 
   /// The first operand, which must exist.
-  public func leftOperand(_ id: FormulaID) -> FormulaID {
+  package func leftOperand(_ id: FormulaID) -> FormulaID {
     operands[Int(nodes[Int(id.index)].first)]
   }
 
   /// The second operand, which must exist.
-  public func rightOperand(_ id: FormulaID) -> FormulaID {
+  package func rightOperand(_ id: FormulaID) -> FormulaID {
     operands[Int(nodes[Int(id.index)].first) + 1]
   }
 
   /// The formula's index in ``atoms``; nil if it is not an atom.
-  public func atomIndex(_ id: FormulaID) -> Int? {
+  package func atomIndex(_ id: FormulaID) -> Int? {
     let node = nodes[Int(id.index)]
     return node.op == .atom ? Int(node.atom) : nil
   }
 
   /// Finds or creates the atomic proposition with this name.
-  public mutating func makeAtom(_ name: String) -> FormulaID {
+  package mutating func makeAtom(_ name: String) -> FormulaID {
     if let known = formulaOfAtom[name] { return known }
     let id = FormulaID(nodes.count)
     nodes.append(
@@ -88,7 +88,7 @@ public struct FormulaStore: Sendable {
   /// Applies an operator to operands, without simplification.
   ///
   /// - Precondition: The number of operands matches the operator's arity.
-  public mutating func make(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
+  package mutating func make(_ op: Operator, _ parts: [FormulaID]) -> FormulaID {
     precondition(op != .atom)
     switch op {
     case .and, .or: precondition(parts.count >= 2)
@@ -97,9 +97,9 @@ public struct FormulaStore: Sendable {
     return findOrAddFormula(op, parts)
   }
 
-  public mutating func make(_ op: Operator, _ part: FormulaID) -> FormulaID { make(op, [part]) }
+  package mutating func make(_ op: Operator, _ part: FormulaID) -> FormulaID { make(op, [part]) }
 
-  public mutating func make(
+  package mutating func make(
     _ op: Operator, _ left: FormulaID, _ right: FormulaID
   ) -> FormulaID { make(op, [left, right]) }
 
@@ -127,7 +127,7 @@ public struct FormulaStore: Sendable {
   }
 
   /// The distinct subformulas, each after its operands. The last is `root`.
-  public func subformulas(of root: FormulaID) -> [FormulaID] {
+  package func subformulas(of root: FormulaID) -> [FormulaID] {
     var isPart = [Bool](repeating: false, count: Int(root.index) + 1)
     isPart[Int(root.index)] = true
     var found: [FormulaID] = []
@@ -152,12 +152,12 @@ public struct FormulaStore: Sendable {
   }
 
   /// Returns the names of the propositions in a formula, in the order of ``atoms``.
-  public func atomNames(in formula: FormulaID) -> [String] {
+  package func atomNames(in formula: FormulaID) -> [String] {
     subformulas(of: formula).compactMap(atomIndex).map { atoms[$0] }
   }
 
   /// The nesting depth of operators. A chain of `and`, or of `or`, counts as one level.
-  public func nestingDepth(of root: FormulaID) -> Int {
+  package func nestingDepth(of root: FormulaID) -> Int {
     fold(root) { part, depths in
       zip(operands(part), depths).map { $1 + (isSameConnective($0, of: part) ? 0 : 1) }.max() ?? 0
     }

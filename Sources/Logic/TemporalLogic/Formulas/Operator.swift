@@ -3,7 +3,7 @@
 /// - Source: Manna and Pnueli, *The Temporal Logic of Reactive and Concurrent Systems* (1992),
 ///   chapter 3; for finite words De Giacomo and Vardi, *Linear Temporal Logic and Linear Dynamic
 ///   Logic on Finite Traces* (IJCAI 2013).
-public enum Operator: UInt8, CaseIterable, Sendable {
+package enum Operator: UInt8, CaseIterable, Sendable {
   case `true`, `false`
   /// An atomic proposition.
   case atom
@@ -26,7 +26,7 @@ public enum Operator: UInt8, CaseIterable, Sendable {
   case since, triggered
 
   /// The number of operands; for ``and`` and ``or``, the minimum.
-  public var arity: Int {
+  package var arity: Int {
     switch self {
     case .true, .false, .atom: 0
     case .not, .next, .strongNext, .weakNext, .eventually, .always, .previous, .weakPrevious, .once,
@@ -39,9 +39,9 @@ public enum Operator: UInt8, CaseIterable, Sendable {
   }
 
   /// Whether this is a constant, an atom or a Boolean connective.
-  public var isBoolean: Bool { rawValue <= Operator.iff.rawValue }
+  package var isBoolean: Bool { rawValue <= Operator.iff.rawValue }
 
-  public var isPast: Bool { rawValue >= Operator.previous.rawValue }
+  package var isPast: Bool { rawValue >= Operator.previous.rawValue }
 
   var isNextOrPrevious: Bool {
     [.next, .strongNext, .weakNext, .previous, .weakPrevious].contains(self)

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// An automaton's edges, compiled for fast matching against letters given as bit sets.
 struct CompiledEdgeTable: Sendable {

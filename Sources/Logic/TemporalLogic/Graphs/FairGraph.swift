@@ -2,7 +2,7 @@
 ///
 /// The graph numbers its states, and may generate them on demand. Propositions label steps, not
 /// states. Repeated calls must return the same results in the same order.
-public protocol FairGraph {
+package protocol FairGraph {
   /// The proposition names, indexed by their bit in ``GraphStep/letter``. At most 64.
   var propositions: [String] { get }
   /// The fairness constraints, indexed by their bit in ``GraphStep/taken``. At most 64.
@@ -38,36 +38,36 @@ public protocol FairGraph {
 /// Several steps of one state, between which chance decides. They have different ordinals.
 ///
 /// A fair run that makes the choice infinitely often takes each outcome infinitely often.
-public struct RandomChoice: Sendable {
+package struct RandomChoice: Sendable {
   /// The least ordinal among the outcomes.
   let first: Int
   let outcomeCount: Int
 
-  public init(first: Int, outcomeCount: Int) {
+  package init(first: Int, outcomeCount: Int) {
     (self.first, self.outcomeCount) = (first, outcomeCount)
   }
 }
 
 extension FairGraph {
-  public var hasPendingInputs: Bool { false }
-  public var hasRandomChoices: Bool { false }
+  package var hasPendingInputs: Bool { false }
+  package var hasRandomChoices: Bool { false }
 
-  public mutating func randomChoice(of step: GraphStep, from state: Int) -> RandomChoice? { nil }
+  package mutating func randomChoice(of step: GraphStep, from state: Int) -> RandomChoice? { nil }
 
-  public mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64] { [] }
+  package mutating func inputsLeftWaiting(by step: GraphStep, from state: Int) -> [UInt64] { [] }
 }
 
 /// A transition of a ``FairGraph``.
-public struct GraphStep: Hashable, Sendable {
-  public var target: Int
+package struct GraphStep: Hashable, Sendable {
+  package var target: Int
   /// The propositions that hold on this step, as a bit set over ``FairGraph/propositions``.
-  public var letter: UInt64
+  package var letter: UInt64
   /// The fair actions that this step takes, as a bit set over ``FairGraph/fairness``.
-  public var taken: UInt64
+  package var taken: UInt64
   /// A number of the graph's choice, to distinguish steps that are otherwise equal.
-  public var ordinal: Int
+  package var ordinal: Int
 
-  public init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0, ordinal: Int = 0) {
+  package init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0, ordinal: Int = 0) {
     (self.target, self.letter, self.taken, self.ordinal) = (target, letter, taken, ordinal)
   }
 }
@@ -75,9 +75,9 @@ public struct GraphStep: Hashable, Sendable {
 /// A fairness constraint on an action, like `WF` and `SF` in TLA+.
 ///
 /// - Source: Lamport, *The temporal logic of actions* (TOPLAS 16, 1994), §5.3 and §5.4.
-public struct Fairness: Hashable, Sendable {
+package struct Fairness: Hashable, Sendable {
   /// Weak or strong fairness.
-  public enum Strength: Hashable, Sendable {
+  package enum Strength: Hashable, Sendable {
     /// The action is taken infinitely often, or disabled infinitely often.
     case weak
     /// The action is taken infinitely often, or eventually always disabled.
@@ -85,13 +85,13 @@ public struct Fairness: Hashable, Sendable {
   }
 
   /// The name that reports use, such as `WF deliver 0->1`.
-  public var name: String
-  public var strength: Strength
+  package var name: String
+  package var strength: Strength
 
-  public static func weak(_ name: String) -> Fairness { Fairness(name, .weak) }
-  public static func strong(_ name: String) -> Fairness { Fairness(name, .strong) }
+  package static func weak(_ name: String) -> Fairness { Fairness(name, .weak) }
+  package static func strong(_ name: String) -> Fairness { Fairness(name, .strong) }
 
-  public init(_ name: String, _ strength: Strength) {
+  package init(_ name: String, _ strength: Strength) {
     (self.name, self.strength) = (name, strength)
   }
 }

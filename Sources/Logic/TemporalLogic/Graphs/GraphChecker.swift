@@ -2,10 +2,10 @@
 ///
 /// The search handles fairness directly, so fairness adds no automaton states. Each counterexample
 /// is verified against the formula before it is returned.
-public struct GraphChecker: Sendable {
+package struct GraphChecker: Sendable {
   private let formula: FormulaID
   private let store: FormulaStore
-  public let stuttering: StutteringPolicy
+  package let stuttering: StutteringPolicy
   private let maxStates: Int
   private let shouldStop: @Sendable () -> Bool
   /// The automaton of the negated formula.
@@ -15,7 +15,7 @@ public struct GraphChecker: Sendable {
   /// `shouldStop` is polled during it.
   ///
   /// - Throws: ``GraphError/formulaTooLarge``.
-  public init(
+  package init(
     _ formula: FormulaID, in store: FormulaStore, stuttering: StutteringPolicy,
     maxStates: Int = .max, shouldStop: @escaping @Sendable () -> Bool = { false }
   ) throws(GraphError) {
@@ -37,7 +37,8 @@ public struct GraphChecker: Sendable {
   /// Without a fair run, every formula holds. Check the formula `false` to detect this.
   ///
   /// - Throws: A ``GraphError`` if the graph does not fit the formula, or has a deadlock.
-  public func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphCheckResult {
+  package func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphCheckResult
+  {
     let (propositions, fairness) = (graph.propositions, graph.fairness)
     if propositions.count > 64 { throw .tooManyPropositions(count: propositions.count) }
     if fairness.count > 64 { throw .tooManyFairnessConstraints(count: fairness.count) }
@@ -76,31 +77,31 @@ public struct GraphChecker: Sendable {
 }
 
 /// The result of checking a formula on a graph.
-public struct GraphCheckResult: Hashable, Sendable {
+package struct GraphCheckResult: Hashable, Sendable {
   /// `holds`, `violated`, `vacuous` if the graph has no initial state, or `inconclusive` if the
   /// limit was reached.
-  public let verdict: Verdict
+  package let verdict: Verdict
   /// The verified counterexample, if the verdict is `violated`.
-  public internal(set) var lasso: LassoPath?
+  package internal(set) var lasso: LassoPath?
   /// The reason why the counterexample satisfies each fairness condition.
-  public internal(set) var fairness: [FairnessEvidence] = []
-  public internal(set) var counts = SearchStatistics()
+  package internal(set) var fairness: [FairnessEvidence] = []
+  package internal(set) var counts = SearchStatistics()
   /// Whether the formula holds only because random choices are fair; see ``RandomChoice``.
-  public internal(set) var reliesOnChance = false
+  package internal(set) var reliesOnChance = false
 }
 
 /// Statistics of an emptiness check. They are the same on every machine.
-public struct SearchStatistics: Hashable, Sendable {
+package struct SearchStatistics: Hashable, Sendable {
   /// The number of product states visited.
-  public var states = 0
+  package var states = 0
   /// The number of product edges followed.
-  public var transitions = 0
+  package var transitions = 0
   /// The number of strongly connected components (SCCs) completed.
-  public var components = 0
+  package var components = 0
   /// The number of SCCs searched again because of strong fairness.
-  public var decompositions = 0
+  package var decompositions = 0
   /// The number of edges followed while searching SCCs again.
-  public var repeated = 0
+  package var repeated = 0
 }
 
 /// An error that prevents checking a formula on a graph.

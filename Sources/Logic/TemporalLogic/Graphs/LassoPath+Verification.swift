@@ -4,7 +4,7 @@ extension LassoPath {
   ///
   /// - Returns: The reason why the run satisfies each fairness condition.
   /// - Throws: The first check that fails.
-  public func verify<Graph: FairGraph>(
+  package func verify<Graph: FairGraph>(
     against formula: FormulaID, in store: FormulaStore, on graph: inout Graph,
     stuttering: StutteringPolicy
   ) throws(LassoError) -> [FairnessEvidence] {
@@ -64,9 +64,9 @@ extension LassoPath {
 }
 
 /// The reason why a cycle satisfies a fairness condition.
-public struct FairnessEvidence: Hashable, Sendable {
+package struct FairnessEvidence: Hashable, Sendable {
   /// The ways to satisfy a fairness condition. Steps of the cycle count from 0.
-  public enum Reason: Hashable, Sendable {
+  package enum Reason: Hashable, Sendable {
     /// This step takes the action.
     case taken(step: Int)
     /// The action is disabled just before this step.
@@ -75,12 +75,12 @@ public struct FairnessEvidence: Hashable, Sendable {
     case neverEnabled
   }
 
-  public let condition: Fairness
-  public let reason: Reason
+  package let condition: Fairness
+  package let reason: Reason
 }
 
 /// The reason why a walk is not a counterexample. Positions count from 0, through stem and cycle.
-public enum LassoError: Error, Hashable, Sendable {
+package enum LassoError: Error, Hashable, Sendable {
   case noCycle
   /// The walk does not start in an initial state.
   case notInitial(state: Int)

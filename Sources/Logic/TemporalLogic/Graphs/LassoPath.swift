@@ -1,20 +1,20 @@
 /// An infinite path in a ``FairGraph``: a stem, then a cycle.
-public struct LassoPath: Hashable, Sendable {
+package struct LassoPath: Hashable, Sendable {
   /// A graph step with its source state.
-  public struct Step: Hashable, Sendable {
-    public var source: Int
-    public var step: GraphStep
-    public var isStutter: Bool
+  package struct Step: Hashable, Sendable {
+    package var source: Int
+    package var step: GraphStep
+    package var isStutter: Bool
 
-    public init(from source: Int, _ step: GraphStep, isStutter: Bool = false) {
+    package init(from source: Int, _ step: GraphStep, isStutter: Bool = false) {
       (self.source, self.step, self.isStutter) = (source, step, isStutter)
     }
   }
 
   /// The steps before the cycle; may be empty.
-  public var stem: [Step]
+  package var stem: [Step]
   /// The steps that repeat forever.
-  public var cycle: [Step]
+  package var cycle: [Step]
 
   /// The same infinite run, written with the shortest cycle and then the shortest stem.
   func withShortestStemAndCycle() -> LassoPath {
@@ -40,7 +40,7 @@ public struct LassoPath: Hashable, Sendable {
   /// Returns the propositions that hold at each step of the path.
   ///
   /// - Parameter propositions: The name of each bit of ``GraphStep/letter``.
-  public func propositionTrace(_ propositions: [String]) -> Word {
+  package func propositionTrace(_ propositions: [String]) -> Word {
     func truePropositions(_ step: Step) -> [String] {
       if step.step.letter == 0 { return [] }
       return propositions.indices.filter { step.step.letter >> UInt64($0) & 1 == 1 }

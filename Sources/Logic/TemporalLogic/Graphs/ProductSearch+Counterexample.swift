@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 extension ProductSearch {
   /// The parent pointers of a breadth-first search, reusable across searches.

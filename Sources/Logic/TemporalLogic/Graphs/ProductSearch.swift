@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// An on-the-fly emptiness check: searches the product of a graph and a Büchi automaton for a fair
 /// accepting run. It uses explicit stacks instead of recursion.

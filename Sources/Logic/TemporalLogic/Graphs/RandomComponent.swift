@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// A strongly connected part of the product, in a graph with random choices.
 ///

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Formula progression: after each letter, computes the condition on the rest of the word.
 ///

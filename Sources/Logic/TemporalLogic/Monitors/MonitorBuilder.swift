@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Builds and minimises the deterministic Moore machine behind a ``MonitorTable``.
 struct MonitorBuilder {

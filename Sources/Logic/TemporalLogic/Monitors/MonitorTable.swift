@@ -15,7 +15,7 @@ public struct MonitorTable: Sendable {
   @usableFromInline
   private(set) var verdicts: [RunVerdict]
 
-  public var stateCount: Int { verdicts.count }
+  package var stateCount: Int { verdicts.count }
   var letters: Range<UInt64> { 0..<1 << UInt64(atoms.count) }
 
   /// The successor state. Ignores the bits of `letter` beyond `atoms.count`.
@@ -35,10 +35,10 @@ public struct MonitorTable: Sendable {
   }
 
   /// The maximum size of the transition table.
-  public static var maxEntries: Int { 1 << 18 }
+  package static var maxEntries: Int { 1 << 18 }
 
   /// Fails if the table is too large, or if a past operator contains a future operator.
-  public init?(_ formula: FormulaID, in store: FormulaStore) {
+  package init?(_ formula: FormulaID, in store: FormulaStore) {
     let atoms = store.atomNames(in: formula)
     guard atoms.count <= 12, let builder = MonitorBuilder(formula, in: store, atoms: atoms) else {
       return nil

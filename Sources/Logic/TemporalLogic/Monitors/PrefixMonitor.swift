@@ -1,5 +1,5 @@
 /// The three-valued (LTL₃) verdict of a formula on a finite prefix.
-public enum PrefixVerdict: String, CaseIterable, Sendable {
+package enum PrefixVerdict: String, CaseIterable, Sendable {
   /// Every continuation satisfies the formula.
   case `true`
   /// Every continuation violates the formula.
@@ -12,7 +12,7 @@ public enum PrefixVerdict: String, CaseIterable, Sendable {
 ///
 /// - Source: Bauer, Leucker and Schallhart, *Runtime verification for LTL and TLTL* (TOSEM 20,
 ///   2011), §3.
-public struct PrefixMonitor: Sendable {
+package struct PrefixMonitor: Sendable {
   /// The automata of the formula and of its negation.
   private let (holds, fails): (Automaton, Automaton)
   /// The current states of each, ascending. None is left once it accepts no continuation.
@@ -20,7 +20,7 @@ public struct PrefixMonitor: Sendable {
   private(set) var failing: [Int]
 
   /// Fails if the formula's automata are too large.
-  public init?(_ formula: FormulaID, in store: FormulaStore) {
+  package init?(_ formula: FormulaID, in store: FormulaStore) {
     var store = store
     let negated = store.make(.not, formula)
     guard let holds = Automaton.translate(formula, in: store),
@@ -32,13 +32,13 @@ public struct PrefixMonitor: Sendable {
   }
 
   /// Consumes a letter, given as the names of the true propositions.
-  public mutating func observeStep(_ letter: [String]) {
+  package mutating func observeStep(_ letter: [String]) {
     holding = holds.successors(of: holding, by: letter)
     failing = fails.successors(of: failing, by: letter)
   }
 
   /// The verdict on the letters consumed so far.
-  public var verdict: PrefixVerdict {
+  package var verdict: PrefixVerdict {
     failing.isEmpty ? .true : holding.isEmpty ? .false : .inconclusive
   }
 }

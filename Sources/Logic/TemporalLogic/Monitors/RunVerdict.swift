@@ -14,7 +14,7 @@ public enum RunVerdict: String, CaseIterable, Sendable {
 
   /// Refines a three-valued verdict. `holds` is the formula's value on the prefix as a finite word,
   /// with a strong `X`.
-  public init(_ prefix: PrefixVerdict, holdsSoFar holds: Bool) {
+  package init(_ prefix: PrefixVerdict, holdsSoFar holds: Bool) {
     self =
       switch prefix {
       case .true: .true
@@ -24,5 +24,5 @@ public enum RunVerdict: String, CaseIterable, Sendable {
   }
 
   /// Whether no continuation can change the verdict.
-  public var isFinal: Bool { self == .true || self == .false }
+  package var isFinal: Bool { self == .true || self == .false }
 }

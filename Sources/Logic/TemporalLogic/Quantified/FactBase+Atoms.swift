@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 // Evaluation of atoms. Tables are accessed in place, because a copy costs reference counting.
 extension FactBase {

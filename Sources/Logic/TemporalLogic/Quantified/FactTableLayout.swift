@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Collects the tables and indexes that a set of formulas needs.
 struct FactTableLayout {

@@ -2,20 +2,20 @@
 ///
 /// A string has no order. And a formula about `"7"` would miss every fact with `7`. So the source
 /// of the facts must refuse such values.
-public struct FieldConstraint: Sendable {
+package struct FieldConstraint: Sendable {
   /// The index of the proposition in its schema.
-  public let proposition: Int
+  package let proposition: Int
   /// The index of the field in its proposition.
-  public let field: Int
+  package let field: Int
   /// The value to refuse; nil for every string.
   let value: FactDatum?
   /// The error message for a refused value.
-  public let refusal: String
+  package let refusal: String
 }
 
 extension [FieldConstraint] {
   /// Returns an error message if a fact breaks a constraint.
-  public func refusal(of data: [FactDatum], in proposition: Int) -> String? {
+  package func refusal(of data: [FactDatum], in proposition: Int) -> String? {
     first {
       $0.proposition == proposition
         && ($0.value == nil ? data[$0.field].isText : data[$0.field] == $0.value)

@@ -1,15 +1,15 @@
-public import Determinism
+package import NocturneDeterminism
 
 /// The status of a property at some point in a run.
-public struct PropertyStatus: Hashable, Sendable {
-  public var isViolated = false
-  public var isPending = false
+package struct PropertyStatus: Hashable, Sendable {
+  package var isViolated = false
+  package var isPending = false
   /// Whether the run has triggered the property, so that it does not hold vacuously.
-  public var isExercised = false
+  package var isExercised = false
   /// Whether the verdict depends on garbage-collected facts.
-  public var dependsOnCollectedFacts = false
+  package var dependsOnCollectedFacts = false
 
-  public init(
+  package init(
     isViolated: Bool, isPending: Bool = false, isExercised: Bool,
     dependsOnCollectedFacts: Bool = false
   ) {
@@ -20,20 +20,20 @@ public struct PropertyStatus: Hashable, Sendable {
 
 // Support for the model checker, which keeps a copy of the monitor in each state.
 extension FormulaSetMonitor {
-  public mutating func prepareForSearch(keepsAllFacts: Bool, hasCrashes: Bool) {
+  package mutating func prepareForSearch(keepsAllFacts: Bool, hasCrashes: Bool) {
     if !hasCrashes { base.holders = nil }
     base.keepsAllFacts = keepsAllFacts
     for index in monitors.indices { monitors[index].history = nil }
     for index in base.projections.indices { base.projections[index].storesOnlyFingerprints = false }
   }
 
-  public func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
+  package func isRelevant(_ fact: Projection.Fact) -> Bool { projection.isRelevant(fact, base) }
 
-  public func isAffected(by change: NodeChange) -> Bool { base.isAffected(by: change) }
+  package func isAffected(by change: NodeChange) -> Bool { base.isAffected(by: change) }
 
-  public var hasPulses: Bool { base.hasSingleStepFacts }
+  package var hasPulses: Bool { base.hasSingleStepFacts }
 
-  public mutating func endPulsesIfIrrelevant() -> Bool {
+  package mutating func endPulsesIfIrrelevant() -> Bool {
     guard hasPulses else { return true }
     var (later, next) = (self, moment)
     next.step += 1
@@ -48,12 +48,12 @@ extension FormulaSetMonitor {
     return !hasPulses
   }
 
-  public func bindings(of property: Int) -> [FactValues] {
+  package func bindings(of property: Int) -> [FactValues] {
     let monitor = monitors[property]
     return monitor.currentBindings(base).map(monitor.valuesOfForallVariables)
   }
 
-  public func letter(of property: Int, for binding: FactValues) -> UInt64 {
+  package func letter(of property: Int, for binding: FactValues) -> UInt64 {
     let monitor = monitors[property]
     let occurs = !monitor.plan.property.hasFixedBindings && bindings(of: property).contains(binding)
     let values = monitor.plan.atoms.map {
@@ -62,13 +62,13 @@ extension FormulaSetMonitor {
     return (values + [occurs]).reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) }
   }
 
-  public func status(_ property: Int) -> PropertyStatus { monitors[property].status(base) }
+  package func status(_ property: Int) -> PropertyStatus { monitors[property].status(base) }
 
   /// Encodes the monitor's state. Equal encodings give equal future verdicts, ignoring time.
   ///
   /// - Returns: False after garbage collection, or if the projection cannot encode its state. The
   ///   caller must then identify the state by the full history of facts.
-  public func encodeState(into writer: inout CanonicalWriter) -> Bool {
+  package func encodeState(into writer: inout CanonicalWriter) -> Bool {
     if base.horizon > 0 || !projection.encodeState(into: &writer) { return false }
     base.encodeState(into: &writer)
     for monitor in monitors { monitor.encodeState(into: &writer) }

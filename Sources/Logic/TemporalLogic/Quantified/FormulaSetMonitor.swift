@@ -1,8 +1,8 @@
-public import Determinism
-import Diagnostics
+package import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Monitors several formulas on one run, over a shared ``FactBase``.
-public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitoring {
+package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitoring {
   var projection = Projection()
   var base: FactBase
   var monitors: [ParametricMonitor]
@@ -46,7 +46,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     for text in properties.flatMap(\.strings) { _ = base.internName(text) }
   }
 
-  public mutating func runDidStart(correct: NodeSet) {
+  package mutating func runDidStart(correct: NodeSet) {
     projection.runDidStart(correct: correct, &base)
     for monitor in monitors.indices {
       monitors[monitor].instantiateForAllBindings(base, at: moment)
@@ -54,7 +54,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     evaluateStep()
   }
 
-  public mutating func observe(
+  package mutating func observe(
     _ fact: Projection.Fact, _ change: FactChange, at moment: RunPosition
   ) {
     advance(to: moment)
@@ -79,13 +79,13 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     }
   }
 
-  public mutating func observe(_ change: NodeChange, at moment: RunPosition) {
+  package mutating func observe(_ change: NodeChange, at moment: RunPosition) {
     guard isAffected(by: change) else { return }
     advance(to: moment)
     base.apply(change, of: NodeID(Int(moment.node)))
   }
 
-  public mutating func networkDidStabilise(
+  package mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition
   ) {
     advance(to: moment)
@@ -93,7 +93,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     evaluateStep()
   }
 
-  public mutating func advance(to next: RunPosition) {
+  package mutating func advance(to next: RunPosition) {
     if next.step != moment.step || next.microseconds > moment.microseconds {
       evaluateStep()
       if base.hasSingleStepFacts { endPulses(before: next) }
@@ -122,13 +122,13 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     }
   }
 
-  public mutating func endLastStep() {
+  package mutating func endLastStep() {
     evaluateStep()
     base.expireSingleStepFacts()
     evaluateStep()
   }
 
-  public mutating func evaluateStep() {
+  package mutating func evaluateStep() {
     if base.isDirty { return reevaluateChangedFacts() }
     for monitor in timedMonitors { monitors[monitor].checkDeadline(base, at: moment) }
   }
@@ -162,7 +162,7 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     }
   }
 
-  public mutating func popUnreportedViolation() -> (property: Int, violation: Violation)? {
+  package mutating func popUnreportedViolation() -> (property: Int, violation: Violation)? {
     for monitor in monitors.indices where !reported[monitor] {
       if let violation = monitors[monitor].violation {
         reported[monitor] = true
@@ -172,25 +172,25 @@ public struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitorin
     return nil
   }
 
-  public func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
+  package func finalResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
     monitors[property].finalResult(base, at: moment)
   }
 
-  public func steadyResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
+  package func steadyResult(_ property: Int, end moment: RunPosition) -> MonitorResult {
     monitors[property].steadyResult(base, at: moment)
   }
 
-  public mutating func startOfOldestWait(_ property: Int) -> UInt64? {
+  package mutating func startOfOldestWait(_ property: Int) -> UInt64? {
     monitors[property].startOfOldestWait()
   }
 
-  public var memory: MonitorMemoryUsage {
+  package var memory: MonitorMemoryUsage {
     monitors.map(\.memory).reduce(into: base.memory + projection.memory) { $0 = $0 + $1 }
   }
 }
 
 /// The interface through which engines check several formulas on one run.
-public protocol FormulaSetMonitoring<Fact>: Sendable {
+package protocol FormulaSetMonitoring<Fact>: Sendable {
   associatedtype Fact
 
   /// Called before the first fact, with the set of correct nodes.

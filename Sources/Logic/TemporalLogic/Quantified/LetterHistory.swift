@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The letters that each instance of a formula has read in one run.
 ///

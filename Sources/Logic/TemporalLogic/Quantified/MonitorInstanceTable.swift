@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// The monitor instances of a quantified property, keyed by variable binding.
 struct MonitorInstanceTable: Sendable {

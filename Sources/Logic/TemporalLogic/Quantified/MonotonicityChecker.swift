@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Checks `increasing x -> y`: with the other variables fixed, a greater x must have a greater y.
 struct MonotonicityChecker: Sendable {

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Monitors one quantified property by trace slicing: one monitor instance per variable binding.
 ///

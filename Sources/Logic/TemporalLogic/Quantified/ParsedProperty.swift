@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// An argument of a proposition in a formula.
 enum PatternArgument: Equatable, Sendable {

@@ -1,5 +1,5 @@
-public import Determinism
-public import Diagnostics
+public import NocturneDeterminism
+public import NocturneDiagnostics
 
 /// Maps a system's facts to the propositions that its formulas use.
 ///
@@ -72,16 +72,16 @@ public struct PropertyFile<Projection: FactProjection>: Sendable {
   }
 
   /// All errors in the file. Compiles every property.
-  public var diagnostics: [Diagnostic] {
+  package var diagnostics: [Diagnostic] {
     var layout = FactTableLayout(Projection.schema)
     return syntaxErrors + properties.flatMap { PropertyPlanner.makePlan($0, &layout).diagnostics }
   }
 
   /// The names of the properties that have no syntax error, in the order of the file.
-  public var names: [String] { properties.map(\.name) }
+  package var names: [String] { properties.map(\.name) }
 
   /// - Precondition: ``names`` contains the name.
-  public func property(_ name: String) -> Property<Projection.Fact> {
+  package func property(_ name: String) -> Property<Projection.Fact> {
     guard let text = properties.first(where: { $0.name == name }) else {
       preconditionFailure("there is no property '\(name)'; \(syntaxErrors.rendered)")
     }

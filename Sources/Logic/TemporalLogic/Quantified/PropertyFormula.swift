@@ -1,19 +1,19 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A user's formula over a system's propositions, such as an entry of a scenario's `formulas:`.
-public struct PropertyFormula: Sendable {
+package struct PropertyFormula: Sendable {
   let text: ParsedProperty
 
   /// The name of the property.
-  public var name: String { text.name }
+  package var name: String { text.name }
 
   /// The values of facts that the formula cannot check.
-  public var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
+  package var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
 
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
   /// - Returns: The formula and any warnings, or nil and the errors.
-  public static func read(
+  package static func read(
     name: String, _ text: SourceText, _ schema: FactSchema
   ) -> (formula: PropertyFormula?, diagnostics: [Diagnostic]) {
     var (property, diagnostics) = PropertyParser.read(text, name: name, schema)
@@ -32,7 +32,7 @@ public struct PropertyFormula: Sendable {
   }
 
   /// Combines the formula with a system's projection into a property that engines can check.
-  public func makeProperty<Projection: FactProjection>(
+  package func makeProperty<Projection: FactProjection>(
     _ projection: Projection.Type
   ) -> Property<Projection.Fact> { Property(text, projection) }
 }

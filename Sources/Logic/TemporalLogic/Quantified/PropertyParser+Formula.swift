@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 // Parsing of temporal and Boolean operators.
 extension PropertyParser {

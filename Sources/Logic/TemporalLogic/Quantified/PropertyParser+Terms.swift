@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 // Parsing of state predicates: patterns, queries and arithmetic terms.
 extension PropertyParser {

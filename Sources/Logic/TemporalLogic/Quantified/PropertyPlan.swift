@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// A pattern compiled to an index lookup.
 struct IndexLookup: Sendable {

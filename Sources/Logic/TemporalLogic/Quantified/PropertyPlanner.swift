@@ -1,5 +1,5 @@
-import Determinism
-import Diagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Compiles a parsed property into a state machine and the table lookups that feed it.
 struct PropertyPlanner {

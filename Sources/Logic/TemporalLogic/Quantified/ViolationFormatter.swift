@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Describes violations and pending obligations for reports.
 struct ViolationFormatter {

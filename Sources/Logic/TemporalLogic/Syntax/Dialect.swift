@@ -1,5 +1,5 @@
 /// A concrete syntax for LTL: operator spellings and precedence.
-public enum Dialect: String, CaseIterable, Sendable {
+package enum Dialect: String, CaseIterable, Sendable {
   /// Spot's precedence, with SPIN's, Spot's and Unicode spellings, plus past operators. Parentheses
   /// are required where Spot and SPIN would disagree.
   case nocturne

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A flat sequence of operands and infix operators, before precedence is applied.
 struct FlatInfixExpression {

@@ -1,13 +1,13 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// A parser for propositional LTL formulas.
 ///
 /// Prefix operators bind tightest. The ``Dialect`` sets the precedence of infix operators.
-public struct FormulaParser {
-  public static let maxBytes = 1 << 20
-  public static let maxParenthesisDepth = 256
+package struct FormulaParser {
+  package static let maxBytes = 1 << 20
+  package static let maxParenthesisDepth = 256
   /// The maximum nesting depth of operators. A chain of `&`, or of `|`, counts as one level.
-  public static let maxOperatorDepth = 1_000
+  package static let maxOperatorDepth = 1_000
 
   private let text: SourceText
   private let dialect: Dialect
@@ -37,7 +37,7 @@ public struct FormulaParser {
   ///   - keepsNames: Whether to read `Final` as a name instead of `F inal`.
   ///   - store: Receives the formula.
   /// - Returns: The formula and any warnings, or nil and an error.
-  public static func read(
+  package static func read(
     _ text: SourceText, dialect: Dialect = .nocturne, isLenient: Bool = false,
     keepsNames: Bool = false, into store: inout FormulaStore
   ) -> (formula: FormulaID?, diagnostics: [Diagnostic]) {

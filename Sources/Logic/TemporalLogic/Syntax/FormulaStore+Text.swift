@@ -1,9 +1,9 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension FormulaStore {
   /// Prints a formula, truncated after about `maxLength` characters. Nested binary operators get
   /// parentheses, so that all dialects group them alike.
-  public func formatFormula(_ root: FormulaID, maxLength: Int = .max) -> String {
+  package func formatFormula(_ root: FormulaID, maxLength: Int = .max) -> String {
     var text = ""
     // An explicit stack avoids recursion on deep formulas.
     var pending: [FormulaTextFragment] = [.formula(root)]

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 // Tokens that occur only in property declarations.
 extension Lexer {

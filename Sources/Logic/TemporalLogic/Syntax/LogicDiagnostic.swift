@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for formulas and properties. ``explanation`` describes each code.
-public enum LogicDiagnostic: String, DiagnosticCode {
+package enum LogicDiagnostic: String, DiagnosticCode {
   case badFormula = "bad-formula"
   case ambiguousFormula = "ambiguous-formula"
   case badTable = "bad-table"
@@ -17,7 +17,7 @@ public enum LogicDiagnostic: String, DiagnosticCode {
   case unknownProposition = "unknown-proposition"
   case unboundFormula = "unbound-formula"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .badFormula:
       Explanation(

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// An operator that is bounded in steps: `F[2..3] p` stands for `X X (p | X p)`.
 ///

@@ -1,15 +1,15 @@
 /// A finite or lasso-shaped sequence of letters. A letter lists the propositions true at one step.
-public struct Word: Hashable, Sendable {
+package struct Word: Hashable, Sendable {
   /// The letters before the cycle.
-  public var prefix: [[String]]
+  package var prefix: [[String]]
   /// The letters that repeat forever; empty for a finite word.
-  public var cycle: [[String]]
+  package var cycle: [[String]]
 
-  public init(prefix: [[String]], cycle: [[String]] = []) {
+  package init(prefix: [[String]], cycle: [[String]] = []) {
     (self.prefix, self.cycle) = (prefix, cycle)
   }
 
-  public var count: Int { prefix.count + cycle.count }
+  package var count: Int { prefix.count + cycle.count }
 
   /// Parses letters such as `p+q.-.r`: `.` separates letters, `+` joins propositions, and `-` is
   /// the empty letter. A name that is not an identifier needs quotes.
@@ -18,7 +18,7 @@ public struct Word: Hashable, Sendable {
   ///   - text: The text to parse.
   ///   - names: The formula's atoms. An unquoted atom such as `proc.cs` is rejected, not split.
   /// - Returns: Nil if the text is malformed.
-  public static func parseLetters(_ text: String, among names: [String] = []) -> [[String]]? {
+  package static func parseLetters(_ text: String, among names: [String] = []) -> [[String]]? {
     if text.isEmpty { return [] }
     let (dot, plus) = (UInt8(ascii: "."), UInt8(ascii: "+"))
     // Append a dot, so that a separator follows every name.
@@ -59,7 +59,7 @@ public struct Word: Hashable, Sendable {
   }
 
   /// Formats letters in the syntax of ``parseLetters(_:among:)``.
-  public static func formatLetters(_ letters: [[String]]) -> String {
+  package static func formatLetters(_ letters: [[String]]) -> String {
     letters.map { $0.isEmpty ? "-" : $0.map(quotedIfNeeded).joined(separator: "+") }.joined(
       separator: ".")
   }

@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 
 /// Evaluates every subformula at every position of a word, without automata.
 ///
@@ -7,9 +7,9 @@ import Determinism
 ///
 /// - Complexity: O(subformulas × positions)
 /// - Source: Markey and Schnoebelen, *Model checking a path* (CONCUR 2003), §4.
-public struct WordEvaluator: Sendable {
+package struct WordEvaluator: Sendable {
   /// The semantics of `X p` at the last position of a finite word.
-  public enum NextOperatorSemantics: Sendable {
+  package enum NextOperatorSemantics: Sendable {
     /// `X p` is false at the last position.
     case strong
     /// `X p` is true at the last position.
@@ -17,7 +17,7 @@ public struct WordEvaluator: Sendable {
   }
 
   /// Whether the whole formula holds at the first position.
-  public private(set) var holds = false
+  package private(set) var holds = false
   /// The length of the unrolled word.
   private let positions: Int
   /// The position that follows the last position; nil for a finite word.
@@ -25,7 +25,7 @@ public struct WordEvaluator: Sendable {
   private let reading: NextOperatorSemantics
 
   /// - Precondition: The word is not empty.
-  public init(
+  package init(
     _ formula: FormulaID, in store: FormulaStore, on word: Word,
     next reading: NextOperatorSemantics = .strong
   ) {
@@ -62,7 +62,7 @@ public struct WordEvaluator: Sendable {
   }
 
   /// The number of truth values that an evaluation computes: subformulas × positions.
-  public static func truthTableSize(of formula: FormulaID, in store: FormulaStore, on word: Word)
+  package static func truthTableSize(of formula: FormulaID, in store: FormulaStore, on word: Word)
     -> Int
   {
     store.subformulas(of: formula).count

@@ -6,15 +6,15 @@ public import NocturneKit
 /// Each decision is triggered by a timer, so the model checker tries it in every state.
 ///
 /// - Source: Gray and Lamport, *Consensus on transaction commit* (TODS 31, 2006), §3.
-public enum AtomicCommit: System {
-  public typealias Message = CommitMessage
-  public typealias Timer = CommitTimer
-  public typealias Fact = CommitFact
+package enum AtomicCommit: System {
+  package typealias Message = CommitMessage
+  package typealias Timer = CommitTimer
+  package typealias Fact = CommitFact
 
   /// Creates the resource managers, followed by the coordinator.
   ///
   /// `preparedNeeded` is the number of PREPARED votes required to commit; nil requires all.
-  public static func makeCluster(
+  package static func makeCluster(
     managers: Int, preparedNeeded: Int? = nil
   ) -> Cluster<AtomicCommitNode> {
     let manager = AtomicCommitNode.Manager(coordinator: NodeID(managers))

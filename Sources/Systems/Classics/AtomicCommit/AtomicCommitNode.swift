@@ -1,22 +1,22 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A participant of two-phase commit.
 @Canonical
-public enum AtomicCommitNode: Node, Forging {
-  public typealias S = AtomicCommit
+package enum AtomicCommitNode: Node, Forging {
+  package typealias S = AtomicCommit
 
   /// A resource manager.
   @Canonical
-  public struct Manager: Canonical {
+  package struct Manager: Canonical {
     /// The phase of a resource manager.
-    public enum State: UInt8, Canonical, CaseIterable, Sendable {
+    package enum State: UInt8, Canonical, CaseIterable, Sendable {
       case working
       case prepared
       case committed, aborted
     }
 
     let coordinator: NodeID
-    public private(set) var state = State.working
+    package private(set) var state = State.working
 
     mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
       switch input {
@@ -48,18 +48,18 @@ public enum AtomicCommitNode: Node, Forging {
 
   /// The transaction coordinator.
   @Canonical
-  public struct Coordinator: Canonical {
+  package struct Coordinator: Canonical {
     /// The coordinator's decision.
-    public enum State: UInt8, Canonical, CaseIterable, Sendable {
+    package enum State: UInt8, Canonical, CaseIterable, Sendable {
       case undecided
       case committed, aborted
     }
 
     let managers: NodeSet
     let needed: UInt16
-    public private(set) var state = State.undecided
+    package private(set) var state = State.undecided
     /// The managers whose PREPARED has arrived.
-    public private(set) var prepared = NodeSet()
+    package private(set) var prepared = NodeSet()
 
     mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
       switch input {
@@ -78,7 +78,7 @@ public enum AtomicCommitNode: Node, Forging {
   case manager(Manager)
   case coordinator(Coordinator)
 
-  public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
+  package mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
     switch self {
     case .manager(var manager):
       manager.step(input, &context)
@@ -89,5 +89,5 @@ public enum AtomicCommitNode: Node, Forging {
     }
   }
 
-  public func signableMessages(given _: [S.Message], _: inout Context<S>) -> [S.Message] { [] }
+  package func signableMessages(given _: [S.Message], _: inout Context<S>) -> [S.Message] { [] }
 }

@@ -1,5 +1,5 @@
-public import ModelChecking
-public import TemporalLogic
+public import NocturneModelChecking
+package import NocturneTemporalLogic
 
 /// The alternating bit protocol over two lossy FIFO channels.
 ///
@@ -17,7 +17,7 @@ public struct AlternatingBit: CompiledModel {
 
   /// Creates the model. `channels` is the fairness of delivery: with weak fairness, a channel may
   /// lose every message.
-  public init(
+  package init(
     capacity: Int, checksSequenceBit: Bool = true, channels: Fairness.Strength = .strong
   ) {
     precondition((1...8).contains(capacity), "a capacity of \(capacity)")

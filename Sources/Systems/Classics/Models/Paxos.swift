@@ -1,4 +1,4 @@
-public import ModelChecking
+public import NocturneModelChecking
 
 /// Single-decree Paxos with three acceptors and two values. The network is a set of messages.
 ///
@@ -11,7 +11,7 @@ public struct Paxos: CompiledModel {
   /// The size of a phase 1 quorum. A value below 2 is a planted bug.
   public let promisesNeeded: Int
 
-  public init(ballots: Int = 3, promisesNeeded: Int = 2) {
+  package init(ballots: Int = 3, promisesNeeded: Int = 2) {
     precondition((1...3).contains(ballots), "\(ballots) ballots")
     (self.ballots, self.promisesNeeded) = (ballots, promisesNeeded)
   }

@@ -1,5 +1,5 @@
-public import ModelChecking
-import TemporalLogic
+public import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// Peterson's mutual exclusion of two processes.
 ///
@@ -11,7 +11,7 @@ public struct Peterson: CompiledModel {
   /// Weak fairness for each process that has left its non-critical section.
   public let fairness: [ActionFairness]
 
-  public init(skipsWaiting: Bool = false, isFair: Bool = true) {
+  package init(skipsWaiting: Bool = false, isFair: Bool = true) {
     self.skipsWaiting = skipsWaiting
     fairness =
       isFair ? (0..<2).map { ActionFairness(.weak("WF go \($0)"), actions: [2 * $0 + 1]) } : []

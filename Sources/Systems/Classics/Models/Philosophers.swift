@@ -1,5 +1,5 @@
-public import ModelChecking
-public import TemporalLogic
+public import NocturneModelChecking
+package import NocturneTemporalLogic
 
 /// The dining philosophers. Each takes the left fork, then the right fork, eats, and releases both.
 ///
@@ -12,13 +12,13 @@ public struct Philosophers: CompiledModel {
   public var isLastLeftHanded = true
   public private(set) var fairness: [ActionFairness] = []
 
-  public init(seats: Int, isLastLeftHanded: Bool = true) {
+  package init(seats: Int, isLastLeftHanded: Bool = true) {
     precondition((2...16).contains(seats), "\(seats) seats")
     (self.seats, self.isLastLeftHanded) = (seats, isLastLeftHanded)
   }
 
   /// Returns the model with a fairness constraint for each philosopher.
-  public func withFairness(_ strength: Fairness.Strength) -> Philosophers {
+  package func withFairness(_ strength: Fairness.Strength) -> Philosophers {
     var fair = self
     fair.fairness = (0..<seats).map {
       ActionFairness(

@@ -1,5 +1,5 @@
-public import ModelChecking
-import TemporalLogic
+public import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// Dijkstra's self-stabilising token ring: from any state, it converges to one circulating token.
 ///
@@ -19,7 +19,7 @@ public struct TokenRing: CompiledModel {
   public let hasBottom: Bool
   public let fairness: [ActionFairness]
 
-  public init(machines: Int, values: Int? = nil, hasBottom: Bool = true, isFair: Bool = true) {
+  package init(machines: Int, values: Int? = nil, hasBottom: Bool = true, isFair: Bool = true) {
     precondition((2...16).contains(machines), "\(machines) machines")
     (self.machines, self.values, self.hasBottom) = (machines, values ?? machines, hasBottom)
     fairness = isFair ? [ActionFairness(.weak("WF ring"), actions: Array(0..<machines))] : []

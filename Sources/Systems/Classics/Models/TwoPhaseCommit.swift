@@ -1,5 +1,5 @@
-public import ModelChecking
-import TemporalLogic
+public import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// Two-phase commit. The network is a set, so a message can be received any number of times.
 ///
@@ -14,7 +14,7 @@ public struct TwoPhaseCommit: CompiledModel {
   public let fairness: [ActionFairness]
   public let hasSymmetry: Bool
 
-  public init(
+  package init(
     managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true, isSymmetric: Bool = false
   ) {
     precondition((1...10).contains(managers), "\(managers) managers")

@@ -1,5 +1,5 @@
-public import ModelChecking
-import TemporalLogic
+public import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// ``TwoPhaseCommit`` over a network that is a multiset: receiving a message consumes it.
 ///
@@ -11,7 +11,7 @@ public struct TwoPhaseCommitBag: CompiledModel {
   /// The model over a set of messages. It has the same parameters, actions and properties.
   @usableFromInline let original: TwoPhaseCommit
 
-  public init(managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true) {
+  package init(managers: Int, preparedNeeded: Int? = nil, isFair: Bool = true) {
     original = TwoPhaseCommit(managers: managers, preparedNeeded: preparedNeeded, isFair: isFair)
   }
 

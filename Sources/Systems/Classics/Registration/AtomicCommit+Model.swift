@@ -1,4 +1,4 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
 
 extension AtomicCommit {

@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 extension ModelEntry {
   /// The textbook models, in the order in which `nocturne list` shows them.
-  public static let classics = [
+  package static let classics = [
     twoPhaseCommit, twoPhaseCommitBag, atomicCommit, paxos, philosophers, peterson, alternatingBit,
     tokenRing,
   ]

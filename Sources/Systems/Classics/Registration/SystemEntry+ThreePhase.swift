@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 extension SystemEntry {
   /// The system `three-phase`: PBFT's normal case, used for benchmarks.
-  public static let threePhase = SystemEntry(
+  package static let threePhase = SystemEntry(
     threePhaseSchema,
     Blueprint<ThreePhaseReplica>(
       properties: ThreePhase.properties, formulas: ThreePhase.formulas,

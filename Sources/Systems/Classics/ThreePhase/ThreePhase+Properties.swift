@@ -1,16 +1,16 @@
-public import NocturneKit
+package import NocturneKit
 
 extension ThreePhase {
   /// The properties for simulation. The monitor is written by hand because this system is a
   /// benchmark: ``formulas`` costs 60 ns more per event at n = 4.
-  public static let properties: [Property<ThreePhaseFact>] = [
+  package static let properties: [Property<ThreePhaseFact>] = [
     Property("Agreement", "No two correct replicas decide one slot for different payloads.") {
       AgreementMonitor()
     }
   ]
 
   /// The same properties as temporal formulas, for the model checker.
-  public static let formulas = PropertyFile<ThreePhaseProjection>(
+  package static let formulas = PropertyFile<ThreePhaseProjection>(
     SourceText(
       name: "ThreePhase.properties",
       text: """
@@ -55,8 +55,8 @@ struct AgreementMonitor: Monitor {
 }
 
 /// Maps each ``ThreePhaseFact`` to the proposition of the same name.
-public struct ThreePhaseProjection: FactProjection {
-  public static let schema = FactSchema([
+package struct ThreePhaseProjection: FactProjection {
+  package static let schema = FactSchema([
     Proposition("proposed", [.init("slot", .number)], "The leader has proposed a slot."),
     Proposition(
       "decided",
@@ -64,9 +64,9 @@ public struct ThreePhaseProjection: FactProjection {
       "A replica has decided a slot for a payload."),
   ])
 
-  public init() {}
+  package init() {}
 
-  public mutating func project(
+  package mutating func project(
     _ fact: ThreePhaseFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     switch fact {
@@ -76,5 +76,5 @@ public struct ThreePhaseProjection: FactProjection {
     }
   }
 
-  public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
+  package func encodeState(into writer: inout CanonicalWriter) -> Bool { true }
 }

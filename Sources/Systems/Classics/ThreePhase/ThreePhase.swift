@@ -23,22 +23,22 @@ public enum ThreePhase: System {
   }
 
   /// The parameters of a cluster.
-  public struct Configuration: Sendable {
-    public var replicas: Int
-    public var quorum: Int
+  package struct Configuration: Sendable {
+    package var replicas: Int
+    package var quorum: Int
     /// The payload size of every message, in bytes.
-    public var payload: Int
+    package var payload: Int
     /// Whether messages are signed, and verified on receipt.
-    public var isSigned: Bool
+    package var isSigned: Bool
     /// The number of distinct payloads that the leader chooses from. Equivocation needs at least 2.
-    public var payloads = 1
+    package var payloads = 1
     /// The number of slots that the leader proposes.
-    public var slots: UInt64
+    package var slots: UInt64
     /// The time after which the leader abandons a slot.
-    public var timeout = Ticks.seconds(2)
+    package var timeout = Ticks.seconds(2)
 
     /// Uses quorums of ⌈(n + f + 1)/2⌉ with f = ⌊(n − 1)/3⌋, so any two share a correct replica.
-    public init(replicas: Int, payload: Int = 500, isSigned: Bool = false, slots: UInt64 = .max) {
+    package init(replicas: Int, payload: Int = 500, isSigned: Bool = false, slots: UInt64 = .max) {
       self.replicas = replicas
       self.quorum = (replicas + (replicas - 1) / 3) / 2 + 1
       self.payload = payload
@@ -47,7 +47,7 @@ public enum ThreePhase: System {
     }
   }
 
-  public static func makeCluster(
+  package static func makeCluster(
     _ configuration: Configuration, _ cryptographer: CryptoProvider
   ) -> Cluster<ThreePhaseReplica> {
     let keys = (0..<configuration.replicas).map {

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 extension BehaviourDefinition<MarketNode> {
   static var market: [Self] {

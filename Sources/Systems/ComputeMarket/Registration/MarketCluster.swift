@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 extension Scenario {
   /// The region of each node. Nodes that `regions:` does not place share one more region.

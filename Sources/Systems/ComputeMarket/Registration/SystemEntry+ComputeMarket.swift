@@ -1,9 +1,9 @@
-public import NocturneKit
-import PBFT
+package import NocturneKit
+import NocturnePBFT
 
 extension SystemEntry {
   /// The system `compute-market`: the marketplace of the RTAIOS paper, repaired or as published.
-  public static let computeMarket = SystemEntry(
+  package static let computeMarket = SystemEntry(
     Market.schema,
     Blueprint<MarketNode>(
       properties: Market.propertyFile.all, requestTimer: .client(.due),

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A class of commands in which a newer one replaces an older one: same author, kind and lane.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// The router's constant knowledge of the other nodes.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 @Canonical
 struct ReplicatedState: Canonical {

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// The attacks of Byzantine nodes. `MarketBehaviours.swift` describes each one.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 // Anti-entropy: neighbours compare summaries, and pull what they lack. It repairs lost messages,
 // and merges the sides of a partition. Cuts travel the same way.

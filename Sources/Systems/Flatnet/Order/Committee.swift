@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// A committee member's bookkeeping for PBFT. Positions are values of ``TentativeItem/arrival``.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// One write to a node's log. It omits other nodes' tentative intents, which can be pulled.
 @Canonical

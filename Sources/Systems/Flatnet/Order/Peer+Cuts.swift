@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 // Applying cuts, and firing effects.
 extension Peer {

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// The refinement mapping from the nodes to `specs/flatnet/MtorOrder`.
 ///

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 extension Flatnet {
   static let parameters: [ParameterField<Settings>] = [

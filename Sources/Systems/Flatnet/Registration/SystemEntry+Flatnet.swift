@@ -1,9 +1,9 @@
-public import NocturneKit
-import PBFT
+package import NocturneKit
+import NocturnePBFT
 
 extension SystemEntry {
   /// MTOR FLATNET, as repaired and as published. `variant:` can choose for each part separately.
-  public static let flatnet = SystemEntry(
+  package static let flatnet = SystemEntry(
     Flatnet.schema,
     Blueprint<FlatnetNode>(
       properties: Flatnet.propertyFile.all, behaviours: BehaviourDefinition.flatnet,

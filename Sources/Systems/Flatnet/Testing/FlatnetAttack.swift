@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 /// The attacks of a Byzantine node in a run. ``BehaviourDefinition/flatnet`` describes each.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneKit
-import PBFT
+import NocturnePBFT
 
 extension Peer: AttackableApplication {
   func falsify(_ state: UInt64, asOf slot: UInt64) -> UInt64 { slot + 1 }

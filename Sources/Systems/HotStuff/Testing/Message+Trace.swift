@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 extension HotStuff.Message: TraceDescribable {
   /// A block holds only its parent's digest, so reflection would name it after its parent.

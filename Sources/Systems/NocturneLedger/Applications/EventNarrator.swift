@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Collects the ledger's events during a run, to describe a failure of the application by them.
 struct EventNarrator: FailureNarrator {

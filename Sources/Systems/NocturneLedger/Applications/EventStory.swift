@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The events that have led to a failure of an application, for the terminal and the page.
 struct EventStory {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The payload of a command that carries a user's own event.
 @Canonical
@@ -9,7 +9,7 @@ struct EventPayload: Canonical {
 
 /// The part of a genesis that users' own events need.
 @Canonical
-public struct GenesisApplication: Canonical {
+package struct GenesisApplication: Canonical {
   /// Nil if there is no application. Then the ledger accepts every event.
   var name: String?
   /// The name of each of the first clients. Other keys may not submit events.
@@ -55,7 +55,7 @@ struct ApplicationSetup: Sendable {
 
 /// An event, and all that the application has done for it.
 @Canonical
-public struct FoldedEvent: Canonical {
+package struct FoldedEvent: Canonical {
   let event: ApplicationEvent
   let effect: ApplicationEffect
   /// The keys that it has read; nil for all.

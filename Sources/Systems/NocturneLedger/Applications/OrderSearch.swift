@@ -1,6 +1,6 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Checks an application under each order that the ledger could give its events, breadth first.
 ///

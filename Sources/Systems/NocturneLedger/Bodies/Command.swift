@@ -1,26 +1,26 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A client's request to the ledger.
 @Canonical
-public struct Command: Canonical {
+package struct Command: Canonical {
   /// The maximum payload size: 64 KiB.
-  public static let payloadLimit = 1 << 16
+  package static let payloadLimit = 1 << 16
 
-  public var client: PublicKey
+  package var client: PublicKey
   /// One of the client's independent command streams. Each lane executes in ``sequence`` order.
-  public var lane: UInt16
+  package var lane: UInt16
   /// The sequence number within the lane, from 1.
-  public var sequence: UInt64
-  public var session: Name
-  public var kind: CommandKind
+  package var sequence: UInt64
+  package var session: Name
+  package var kind: CommandKind
   /// The arguments, in the format of ``kind``; at most ``payloadLimit`` bytes.
-  public var payload: [UInt8]
+  package var payload: [UInt8]
   /// If set, the command is rejected unless this is the session's current head (compare-and-swap).
-  public var expectedHead: LatestSessionEvent?
+  package var expectedHead: LatestSessionEvent?
   /// The last slot in which the command may execute.
-  public var expireSlot: UInt64?
+  package var expireSlot: UInt64?
   /// The client's clock in microseconds; advisory.
-  public var clientTime: UInt64 = 0
+  package var clientTime: UInt64 = 0
 
   func validate() throws(InvalidValue) {
     guard payload.count <= Self.payloadLimit else {
@@ -35,22 +35,22 @@ public struct Command: Canonical {
 
 /// The latest event in a session's hash chain.
 @Canonical
-public struct LatestSessionEvent: Hashable, Canonical {
+package struct LatestSessionEvent: Hashable, Canonical {
   /// The event's sequence number; 0 if the session has no events.
-  public var sequence: UInt64
+  package var sequence: UInt64
   /// The event's hash; the hash of the session's name if it has no events.
-  public var hash: Digest
+  package var hash: Digest
 }
 
 /// A command with its client's signature, which may be unverified.
 @Canonical
-public struct SignedCommand: Canonical {
-  public var command: Command
-  public var signature: Signature
+package struct SignedCommand: Canonical {
+  package var command: Command
+  package var signature: Signature
 }
 
 /// The operation that a command requests.
-public enum CommandKind: UInt8, CaseIterable, Canonical {
+package enum CommandKind: UInt8, CaseIterable, Canonical {
   /// Changes the values and counters of a session.
   case stateTransition
   /// Moves an object to another virtual node of its domain.

@@ -1,29 +1,29 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The initial configuration of a ledger. Its hash is the chain ID.
-public struct Genesis: Canonical {
+package struct Genesis: Canonical {
   /// The number of replicas n.
-  public var replicas: UInt16
+  package var replicas: UInt16
   /// The number of Byzantine replicas that the ledger tolerates, f.
-  public var faults: UInt16
-  public var replicaKeys: [PublicKey]
-  public var clientKeys: [PublicKey]
+  package var faults: UInt16
+  package var replicaKeys: [PublicKey]
+  package var clientKeys: [PublicKey]
   /// The keys of the governors, who may register and revoke keys and quarantine domains.
-  public var governorKeys: [PublicKey]
+  package var governorKeys: [PublicKey]
   /// The number of governor signatures that a quarantine order needs.
-  public var governorThreshold: UInt16
+  package var governorThreshold: UInt16
   /// The sessions that are open from the start, ascending by name.
-  public var sessions: [GenesisSession]
+  package var sessions: [GenesisSession]
   /// The domains, ascending by name.
-  public var domains: [GenesisDomain]
-  public var parameters: GenesisParameters
+  package var domains: [GenesisDomain]
+  package var parameters: GenesisParameters
   /// Set in version 2 of the encoding, and nil in version 1.
-  public var application: GenesisApplication?
+  package var application: GenesisApplication?
 
   /// The chain identifier: SHA-256 of the canonical bytes.
-  public var chain: Digest { Hashing.sha256(canonicalBytes) }
+  package var chain: Digest { Hashing.sha256(canonicalBytes) }
 
-  public func encode(into writer: inout CanonicalWriter) {
+  package func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(application == nil ? 1 : 2))
     writer.put(replicas)
     writer.put(faults)
@@ -40,7 +40,7 @@ public struct Genesis: Canonical {
 
 extension Genesis {
   /// - Throws: `CanonicalError`, also for another version or unsorted names.
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+  package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let version: UInt32 = try reader.take()
     guard version == 1 || version == 2 else {
       throw .unknownTag(UInt64(version), at: reader.offset - 4)
@@ -64,11 +64,11 @@ extension Genesis {
 
 /// A session that is open from the start.
 @Canonical
-public struct GenesisSession: Canonical {
-  public var name: Name
-  public var domain: Name
+package struct GenesisSession: Canonical {
+  package var name: Name
+  package var domain: Name
   /// The keys that may use the session, sorted. If empty, every key may.
-  public var access: [PublicKey] = []
+  package var access: [PublicKey] = []
 
   func validate() throws(InvalidValue) {
     try access.requireAscending("keys", by: \.self)
@@ -77,21 +77,21 @@ public struct GenesisSession: Canonical {
 
 /// A domain: a set of virtual nodes, and the initial placement of objects on them.
 @Canonical
-public struct GenesisDomain: Canonical {
+package struct GenesisDomain: Canonical {
   /// An object and the virtual node on which it starts.
   @Canonical
-  public struct InitialObjectPlacement: Canonical {
-    public var object: Name
-    public var node: Name
+  package struct InitialObjectPlacement: Canonical {
+    package var object: Name
+    package var node: Name
   }
 
-  public var name: Name
+  package var name: Name
   /// The virtual nodes, strictly ascending.
-  public var nodes: [Name] = []
+  package var nodes: [Name] = []
   /// The objects, strictly ascending.
-  public var objects: [InitialObjectPlacement] = []
+  package var objects: [InitialObjectPlacement] = []
   /// The number of slots by which a replica may stay behind another (Λ in the paper).
-  public var lag: UInt32 = 16
+  package var lag: UInt32 = 16
 
   func validate() throws(InvalidValue) {
     try nodes.requireAscending("nodes", by: \.self)
@@ -101,19 +101,19 @@ public struct GenesisDomain: Canonical {
 
 /// The limits that all replicas must share.
 @Canonical
-public struct GenesisParameters: Hashable, Canonical {
+package struct GenesisParameters: Hashable, Canonical {
   /// The distance between PBFT's low and high watermarks, W.
-  public var window: UInt32 = 64
+  package var window: UInt32 = 64
   /// The maximum number of commands in a new batch.
-  public var batchLimit: UInt32 = 64
+  package var batchLimit: UInt32 = 64
   /// The number of slots between checkpoints, K.
-  public var checkpointInterval: UInt32 = 16
+  package var checkpointInterval: UInt32 = 16
   /// The maximum number of lanes (independent command streams) of a client.
-  public var lanes: UInt16 = 16
+  package var lanes: UInt16 = 16
   /// The maximum number of rejection receipts that a client gets for wrong sequence numbers, in one
   /// checkpoint interval.
-  public var receiptLimit: UInt16 = 64
+  package var receiptLimit: UInt16 = 64
   /// The maximum difference between a new proposal's timestamp and a backup's clock, in
   /// microseconds.
-  public var clockTolerance: UInt64 = 2_000_000
+  package var clockTolerance: UInt64 = 2_000_000
 }

@@ -1,18 +1,18 @@
-public import NocturneKit
+import NocturneKit
 
 /// The name of a session, domain, virtual node, object, key or counter: 1 to 64 printable ASCII
 /// characters, without spaces.
 ///
 /// ASCII avoids any dependence on Unicode normalisation.
 @Canonical
-public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
+package struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// The maximum length in bytes.
-  public static let limit = 64
+  package static let limit = 64
 
-  public let text: String
+  package let text: String
 
   /// Returns nil unless the text has 1 to 64 bytes, each from 0x21 to 0x7E.
-  public init?(_ text: String) {
+  package init?(_ text: String) {
     let count = text.utf8.count
     guard count > 0, count <= Self.limit, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
       return nil
@@ -21,14 +21,14 @@ public struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
   }
 
   /// - Precondition: The text is a valid name.
-  public init(known text: String) {
+  package init(known text: String) {
     guard let name = Self(text) else { preconditionFailure("'\(text)' is no name") }
     self = name
   }
 
-  public static func < (left: Self, right: Self) -> Bool { left.text < right.text }
+  package static func < (left: Self, right: Self) -> Bool { left.text < right.text }
 
-  public var description: String { text }
+  package var description: String { text }
 
   func validate() throws(InvalidValue) {
     guard Self(text) != nil else {

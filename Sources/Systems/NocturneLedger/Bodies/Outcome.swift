@@ -1,19 +1,19 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The result of a command: an event if it was accepted, or a receipt if it was rejected.
-public enum Outcome: Hashable, Canonical {
+package enum Outcome: Hashable, Canonical {
   case event(LedgerEvent)
   case receipt(RejectionReceipt)
 
   /// The hash of the command.
-  public var command: Digest {
+  package var command: Digest {
     switch self {
     case .event(let event): event.command
     case .receipt(let receipt): receipt.command
     }
   }
 
-  public var slot: UInt64 {
+  package var slot: UInt64 {
     switch self {
     case .event(let event): event.slot
     case .receipt(let receipt): receipt.slot
@@ -21,7 +21,7 @@ public enum Outcome: Hashable, Canonical {
   }
 
   /// The position of the command in its batch.
-  public var index: UInt32 {
+  package var index: UInt32 {
     switch self {
     case .event(let event): event.index
     case .receipt(let receipt): receipt.index
@@ -33,14 +33,14 @@ public enum Outcome: Hashable, Canonical {
     if case .receipt(let receipt) = self { receipt.reason == .discarded } else { false }
   }
 
-  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> OutcomeDigest {
+  package func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> OutcomeDigest {
     switch self {
     case .event(let event): OutcomeDigest(kind: .event, hash: crypto.hash(event, .event))
     case .receipt(let receipt): OutcomeDigest(kind: .receipt, hash: crypto.hash(receipt, .receipt))
     }
   }
 
-  public func encode(into writer: inout CanonicalWriter) {
+  package func encode(into writer: inout CanonicalWriter) {
     switch self {
     case .event(let event):
       writer.encode(OutcomeDigest.Kind.event)
@@ -51,7 +51,7 @@ public enum Outcome: Hashable, Canonical {
     }
   }
 
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+  package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     switch try reader.decode(OutcomeDigest.Kind.self) {
     case .event: self = .event(try reader.decode())
     case .receipt: self = .receipt(try reader.decode())
@@ -62,25 +62,25 @@ public enum Outcome: Hashable, Canonical {
 
 /// The kind and hash of an outcome. A slot's record has one for each command.
 @Canonical
-public struct OutcomeDigest: Hashable, Canonical {
+package struct OutcomeDigest: Hashable, Canonical {
   /// The possible results of executing a command.
-  public enum Kind: UInt8, Canonical {
+  package enum Kind: UInt8, Canonical {
     /// The command was skipped, for example as a duplicate.
     case none
     case event
     case receipt
   }
 
-  public var kind: Kind
+  package var kind: Kind
   /// The hash of the event or receipt; zero if the command was skipped.
-  public var hash: Digest
+  package var hash: Digest
 
-  public static let none = OutcomeDigest(kind: .none, hash: .zero)
+  package static let none = OutcomeDigest(kind: .none, hash: .zero)
 
   /// The leaf in the slot's Merkle tree: SHA-256(kind ‖ hash).
-  public var leaf: Digest { leaf(nil) }
+  package var leaf: Digest { leaf(nil) }
 
-  public func leaf(_ cache: HashCache?) -> Digest {
+  package func leaf(_ cache: HashCache?) -> Digest {
     MerkleTree.outcomeLeaf(kind: kind.rawValue, hash: hash, cache)
   }
 

@@ -1,11 +1,11 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The reason why a command was rejected. The labels are the names that the protocol gives them.
 @Labelled(
   "DUPLICATE_SEQ", "OUT_OF_ORDER", "STALE_HEAD", "INVARIANT_VIOLATION", "FORBIDDEN",
   "UNKNOWN_SESSION", "SESSION_CLOSED", "EXPIRED", "KEY_REVOKED", "TELEPORT_NOT_OWNER",
   "TELEPORT_VERSION", "DOMAIN_QUARANTINED", "EPOCH_SUPERSEDED", "DISCARDED")
-public enum RejectionReason: UInt8, CaseIterable, Labelled {
+package enum RejectionReason: UInt8, CaseIterable, Labelled {
   /// The client has already used this sequence number in this lane.
   case duplicateSequence = 1
   /// A command with a lower sequence number is missing.
@@ -33,31 +33,31 @@ public enum RejectionReason: UInt8, CaseIterable, Labelled {
 }
 
 /// The record of a rejected command.
-public struct RejectionReceipt: Hashable, Canonical {
-  public var epoch: UInt32
-  public var slot: UInt64
+package struct RejectionReceipt: Hashable, Canonical {
+  package var epoch: UInt32
+  package var slot: UInt64
   /// The index of the command in its batch.
-  public var index: UInt32
+  package var index: UInt32
   /// The hash of the command.
-  public var command: Digest
-  public var client: PublicKey
-  public var lane: UInt16
+  package var command: Digest
+  package var client: PublicKey
+  package var lane: UInt16
   /// The command's sequence number within its lane.
-  public var clientSequence: UInt64
-  public var session: Name
+  package var clientSequence: UInt64
+  package var session: Name
   /// The session sequence number that the command would have had; nil if validation failed before
   /// it reached the session's head.
-  public var attemptedSequence: UInt64?
-  public var reason: RejectionReason
+  package var attemptedSequence: UInt64?
+  package var reason: RejectionReason
   /// The number of the validation rule that failed; 0 if the epoch ended.
-  public var failedRule: UInt8
+  package var failedRule: UInt8
   /// The slot's timestamp in microseconds, plus ``index`` to make it unique.
-  public var time: UInt64
+  package var time: UInt64
   /// The application's reason, if it has discarded the event.
-  public var note = ""
+  package var note = ""
 
   // Written by hand, because only a receipt of the application has a note.
-  public func encode(into writer: inout CanonicalWriter) {
+  package func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(slot)
     writer.put(index)
@@ -75,7 +75,7 @@ public struct RejectionReceipt: Hashable, Canonical {
 }
 
 extension RejectionReceipt {
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+  package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
     (epoch, slot, index) = (try reader.take(), try reader.take(), try reader.take())
     (command, client) = (try reader.decode(), try reader.decode())

@@ -1,14 +1,14 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A client of the ledger. It signs commands, and retries each until its outcome is proved final.
 @Canonical
-public struct Client: Canonical {
+package struct Client: Canonical {
   /// The maximum number of out-of-order events that are buffered per session.
   static let maxBufferedEvents = 4_096
 
   let setup: LedgerSetup
   let workload: LedgerWorkload
-  public var load: ClientLoad
+  package var load: ClientLoad
   /// The replica that gets new requests: replica 0 at first, then the last to answer a retry.
   var contact: UInt16 = 0
   var lanes: [ClientLane]
@@ -23,7 +23,7 @@ public struct Client: Canonical {
   var served = ServedOffers()
   /// The latest resumption that the client has verified; nil in the first epoch.
   var resumption: ResumeBody?
-  public internal(set) var congestion: CongestionControl?
+  package internal(set) var congestion: CongestionControl?
 
   init(setup: LedgerSetup, index: UInt16, workload: LedgerWorkload) {
     self.setup = setup
@@ -153,17 +153,18 @@ public struct Client: Canonical {
 }
 
 extension Client: LoadGenerator {
-  public var freeLane: Int? { lanes.firstIndex { $0.open.count < workload.perLane } }
+  package var freeLane: Int? { lanes.firstIndex { $0.open.count < workload.perLane } }
 
-  public var pacingTimer: LedgerTimer? { .retry(lane: CongestionControl.pacingLane) }
+  package var pacingTimer: LedgerTimer? { .retry(lane: CongestionControl.pacingLane) }
 
-  public func thinkTimer(after request: UInt64) -> LedgerTimer { .think(request: request) }
+  package func thinkTimer(after request: UInt64) -> LedgerTimer { .think(request: request) }
 
-  public func recordRequestDue(_ request: UInt64, _ context: inout Context<Ledger>) {
+  package func recordRequestDue(_ request: UInt64, _ context: inout Context<Ledger>) {
     context.observe(.offered(request: request))
   }
 
-  public mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<Ledger>) {
+  package mutating func sendRequest(_ request: UInt64, lane: Int, _ context: inout Context<Ledger>)
+  {
     lanes[lane].sequence += 1
     var command = makeCommand(seed: request)
     (command.lane, command.sequence) = (UInt16(lane), lanes[lane].sequence)

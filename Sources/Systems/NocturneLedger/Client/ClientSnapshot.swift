@@ -1,9 +1,9 @@
-public import NocturneKit
+import NocturneKit
 
 /// The state that a client needs after a crash: its sequence numbers, pending requests and
 /// reads, subscription cursors, and what it knows of the ledger.
 @Canonical
-public struct ClientSnapshot: Canonical {
+package struct ClientSnapshot: Canonical {
   /// A request without a final outcome.
   @Canonical
   struct Request: Canonical {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A client with a write-ahead log, so that it can recover from a crash.
 ///
@@ -8,7 +8,7 @@ public import NocturneKit
 /// - Source: The output commit rule of Strom and Yemini, *Optimistic Recovery in Distributed
 ///   Systems* (TOCS 1985), §3.
 @Canonical
-public struct DurableClient: Canonical {
+package struct DurableClient: Canonical {
   /// The messages and facts that are held back until one log write completes.
   @Canonical
   struct OutputAwaitingWrite: Canonical {

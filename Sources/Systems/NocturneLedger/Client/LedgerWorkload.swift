@@ -1,39 +1,39 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The commands that a client sends, and their timing. The default is one addition to a counter.
 @Canonical
-public struct LedgerWorkload: Hashable, Canonical {
+package struct LedgerWorkload: Hashable, Canonical {
   /// The change that each command makes.
-  public enum Operation: UInt8, CaseIterable, Canonical {
+  package enum Operation: UInt8, CaseIterable, Canonical {
     /// Adds 1 to a counter.
     case add
     /// Sets a value of ``LedgerWorkload/valueBytes`` bytes.
     case put
   }
 
-  public var arrivals = Arrivals.closed(outstanding: 1, think: .zero, commands: 1)
+  package var arrivals = Arrivals.closed(outstanding: 1, think: .zero, commands: 1)
   /// The sessions that the commands use, round robin.
-  public var sessions = [Name(known: "main")]
-  public var operation = Operation.add
+  package var sessions = [Name(known: "main")]
+  package var operation = Operation.add
   /// The number of keys that the commands use, round robin; at least 1.
-  public var keys: UInt32 = 16
-  public var valueBytes: UInt32 = 16
+  package var keys: UInt32 = 16
+  package var valueBytes: UInt32 = 16
   /// The number of independent command streams; at least 1.
-  public var lanes: UInt16 = 16
+  package var lanes: UInt16 = 16
   /// The number of requests in flight per lane. The protocol allows 1; more tests the replicas'
   /// sequence number checks.
-  public var perLane: UInt16 = 1
+  package var perLane: UInt16 = 1
   /// Whether new requests go to all replicas, instead of one that forwards them to the primary.
-  public var sendsToAllReplicas = false
+  package var sendsToAllReplicas = false
   /// Whether the client uses `CongestionControl`.
-  public var controlsCongestion = true
+  package var controlsCongestion = true
   /// With the value k, every k-th command is a teleport; 0 for none.
-  public var teleportEvery: UInt16 = 0
+  package var teleportEvery: UInt16 = 0
   /// With the value k, every k-th command opens a session; 0 for none. Overrides `teleportEvery`.
-  public var openEvery: UInt16 = 0
+  package var openEvery: UInt16 = 0
   /// The number of times that the client reads back each write; at most 255.
-  public var reads: UInt16 = 0
-  public var trust = TrustLevel.local
+  package var reads: UInt16 = 0
+  package var trust = TrustLevel.local
 
   var learnsFromOutcomes: Bool { teleportEvery > 0 || reads > 0 }
 

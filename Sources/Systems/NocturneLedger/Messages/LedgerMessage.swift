@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// All messages of the ledger. The order of the names fixes their tags on the wire.
 @Flattened(
@@ -6,7 +6,7 @@ public import NocturneKit
   "OUTCOME", "DELIVER", "VIEWCHANGE", "NEWVIEW", "STATE", "FETCHBATCH", "BATCH", "HAVE", "WANT",
   "MODEVOTE", "COMPARE", "HALTPROOF", "REPORT", "DRAFT", "ENDORSE", "RESUME", "ASKEPOCH",
   "NEWEPOCH", "STATUS", "SUBSCRIBE", "HISTORY", "QUERY", "ANSWER")
-public enum LedgerMessage: Labelled {
+package enum LedgerMessage: Labelled {
   case consensus(PBFTMessage<Ledger>)
   case client(LedgerClientMessage)
   case operators(OperatorMessage)
@@ -16,7 +16,7 @@ public enum LedgerMessage: Labelled {
 /// The messages between clients and replicas.
 @Canonical
 @Labelled("REQUEST", "NACK", "OUTCOME", "DELIVER")
-public enum LedgerClientMessage: Labelled {
+package enum LedgerClientMessage: Labelled {
   /// A command, from its client or relayed by a backup.
   case request(SignedCommand)
   case refusal(RequestNack)
@@ -25,7 +25,7 @@ public enum LedgerClientMessage: Labelled {
   /// An event for a subscriber of its session.
   indirect case deliver(OutcomeReport)
 
-  public var slot: UInt64 {
+  package var slot: UInt64 {
     switch self {
     case .outcome(let report), .deliver(let report): report.header.slot
     case .request, .refusal: 0

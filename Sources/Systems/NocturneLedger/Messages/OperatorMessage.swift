@@ -1,11 +1,11 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The messages about modes, halts and epochs, and those to observers.
 @Canonical
 @Labelled(
   "MODEVOTE", "COMPARE", "HALTPROOF", "REPORT", "DRAFT", "ENDORSE", "RESUME", "ASKEPOCH",
   "NEWEPOCH", "STATUS")
-public enum OperatorMessage: Labelled {
+package enum OperatorMessage: Labelled {
   /// A replica's health, with its stable checkpoint. Sent to all peers on every tick.
   indirect case modeVote(Signed<ModeVote>, stable: CheckpointProof?)
   /// The certificates of recent slots, for a peer whose ANCHOR differs.

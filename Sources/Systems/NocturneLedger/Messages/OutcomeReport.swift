@@ -1,10 +1,10 @@
-public import NocturneKit
+package import NocturneKit
 
 /// An outcome with the evidence that a client needs to verify it.
 @Canonical
-public struct OutcomeReport: Canonical {
+package struct OutcomeReport: Canonical {
   /// Whether one replica or a quorum vouches for the outcome.
-  public enum FinalityLevel: UInt8, CaseIterable, Canonical {
+  package enum FinalityLevel: UInt8, CaseIterable, Canonical {
     /// The outcome is durable at the sender.
     case committed
     /// The outcome is durable at a quorum, and cannot be lost.
@@ -13,19 +13,19 @@ public struct OutcomeReport: Canonical {
 
   /// The signatures that authenticate the header.
   @Canonical
-  public enum Evidence: Hashable, Canonical {
+  package enum Evidence: Hashable, Canonical {
     /// The sender's signed statement that it has stored the slot.
     case anchor(ReplicaSignature)
     case proof(FinalityProof)
   }
 
-  public var outcome: Outcome
+  package var outcome: Outcome
   /// The Merkle path from the outcome to the root in the header.
-  public var path: MerklePath
-  public var header: ExecutionHeader
-  public var backing: Evidence
+  package var path: MerklePath
+  package var header: ExecutionHeader
+  package var backing: Evidence
 
-  public var level: FinalityLevel { if case .anchor = backing { .committed } else { .final } }
+  package var level: FinalityLevel { if case .anchor = backing { .committed } else { .final } }
 
   func validate() throws(InvalidValue) {
     guard outcome.slot == header.slot, outcome.index == path.index else {

@@ -1,13 +1,13 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A NACK: a replica did not queue a request. It is only advice; the client retries anyway.
-public typealias RequestNack = Signed<RequestNackBody>
+package typealias RequestNack = Signed<RequestNackBody>
 
 /// The signed part of a NACK.
 @Canonical
-public struct RequestNackBody: Hashable, Canonical {
+package struct RequestNackBody: Hashable, Canonical {
   /// The reason for a NACK.
-  public enum Reason: UInt8, CaseIterable, Canonical {
+  package enum Reason: UInt8, CaseIterable, Canonical {
     /// The request pool is full, or holds too many requests of this client's lane.
     case busy
     /// The replica's mode accepts no requests.
@@ -24,14 +24,14 @@ public struct RequestNackBody: Hashable, Canonical {
     }
   }
 
-  public var epoch: UInt32
-  public var command: Digest
-  public var reason: Reason
+  package var epoch: UInt32
+  package var command: Digest
+  package var reason: Reason
   /// The raw value of the replica's ``ReplicaMode``.
-  public var mode: UInt8
-  public var replica: UInt16
+  package var mode: UInt8
+  package var replica: UInt16
 }
 
 extension Signed where Content == RequestNackBody {
-  public typealias Reason = RequestNackBody.Reason
+  package typealias Reason = RequestNackBody.Reason
 }

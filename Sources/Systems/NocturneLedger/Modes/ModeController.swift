@@ -1,10 +1,10 @@
-public import NocturneKit
+import NocturneKit
 
 /// The signed part of a MODEVOTE.
 @Canonical
-public struct ModeVote: Hashable, Canonical {
+package struct ModeVote: Hashable, Canonical {
   /// A replica's opinion of its own health. A vote also counts for the earlier kinds.
-  public enum Kind: UInt8, Canonical {
+  package enum Kind: UInt8, Canonical {
     case alive
     /// Healthy enough for SYNC_FV.
     case readyToVerify
@@ -12,11 +12,11 @@ public struct ModeVote: Hashable, Canonical {
     case readyForNormal
   }
 
-  public var epoch: UInt32
-  public var kind: Kind
+  package var epoch: UInt32
+  package var kind: Kind
   /// Increases with each vote of a replica, so that a replayed vote does not count again.
-  public var tick: UInt64
-  public var replica: UInt16
+  package var tick: UInt64
+  package var replica: UInt16
 }
 
 /// Decides a replica's mode from its health and its peers' votes (`Protocol.md`, "Modes").

@@ -1,8 +1,8 @@
-public import NocturneKit
+import NocturneKit
 
 /// A replica's mode of operation (`Protocol.md`, "Modes").
 @Labelled("SYNC_WS", "DEGRADED_SOFT", "SYNC_FV", "DEGRADED_HARD")
-public enum ReplicaMode: UInt8, CaseIterable, Labelled, FactValue, CustomStringConvertible {
+package enum ReplicaMode: UInt8, CaseIterable, Labelled, FactValue, CustomStringConvertible {
   /// SYNC_WS: normal operation.
   case normal
   /// DEGRADED_SOFT: the replica follows the log, but sends no PREPARE and serves no client.
@@ -13,9 +13,9 @@ public enum ReplicaMode: UInt8, CaseIterable, Labelled, FactValue, CustomStringC
   case halted
 
   /// The name that the paper gives the mode.
-  public var description: String { labelText }
+  package var description: String { labelText }
 
-  public var factValue: UInt64 { UInt64(rawValue) }
+  package var factValue: UInt64 { UInt64(rawValue) }
 
   /// Whether the replica accepts requests and queries, and takes part in ordering.
   var isServing: Bool { self == .normal || self == .verifying }
@@ -26,8 +26,8 @@ public enum ReplicaMode: UInt8, CaseIterable, Labelled, FactValue, CustomStringC
 }
 
 /// A kind of message that a replica may send only in some modes.
-public enum ReplicaService: UInt8, Canonical, FactValue {
+package enum ReplicaService: UInt8, Canonical, FactValue {
   case vote, committedOutcome, finalOutcome
 
-  public var factValue: UInt64 { UInt64(rawValue) }
+  package var factValue: UInt64 { UInt64(rawValue) }
 }

@@ -1,15 +1,15 @@
-public import NocturneKit
+import NocturneKit
 
 /// A REPORT: the log of a halted replica. All of it is verifiable, so it needs no signature.
 @Canonical
-public struct HaltReport: Canonical {
-  public var proof: ForkProof
+package struct HaltReport: Canonical {
+  package var proof: ForkProof
   /// The state at the replica's stable checkpoint.
-  public var snapshot: Snapshot<Ledger>?
+  package var snapshot: Snapshot<Ledger>?
   /// The slots of this epoch that the replica holds.
-  public var records: [SlotRecord<Ledger>]
+  package var records: [SlotRecord<Ledger>]
   /// Evidence for a conflict that only the comparison of the reports reveals.
-  public var viewChanges: [ViewChange]
+  package var viewChanges: [ViewChange]
 }
 
 /// Decides from the reports where the ledger continues.

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A governor. After a halt, a threshold of them begin a new epoch.
 ///
@@ -6,7 +6,7 @@ public import NocturneKit
 /// it. Each governor logs a draft before it signs, and signs at most one draft per epoch. Halted
 /// replicas resend their reports, and the first governor then resends its own messages.
 @Canonical
-public struct Governor: Canonical {
+package struct Governor: Canonical {
   let index: UInt16
   private(set) var epochs: Epochs
   private var reports = OrderedMap<UInt16, HaltReport>()

@@ -1,28 +1,28 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The governors' decision to begin a new epoch after a fork. This is the part that they sign.
 @Canonical
-public struct ResumeBody: Hashable, Canonical {
+package struct ResumeBody: Hashable, Canonical {
   /// The new epoch.
-  public var epoch: UInt32
+  package var epoch: UInt32
   /// The trusted starting point: a stable checkpoint, or 0 for the genesis.
-  public var baseSlot: UInt64
-  public var baseExecution: Digest
+  package var baseSlot: UInt64
+  package var baseExecution: Digest
   /// The last slot that the new epoch keeps.
-  public var cut: UInt64
-  public var cutExecution: Digest
+  package var cut: UInt64
+  package var cutExecution: Digest
   /// The digest of the batch in slot `cut + 1`. It holds the commands that were cut.
-  public var batch: Digest
+  package var batch: Digest
   /// The replicas that this fork or an earlier one has shown to be faulty, ascending.
-  public var removed: [UInt16]
+  package var removed: [UInt16]
 }
 
 /// A ``ResumeBody`` with the governors' signatures.
 @Canonical
-public struct ResumeCertificate: Hashable, Canonical {
-  public var body: ResumeBody
+package struct ResumeCertificate: Hashable, Canonical {
+  package var body: ResumeBody
   /// Ascending by governor index.
-  public var endorsements: [ReplicaSignature]
+  package var endorsements: [ReplicaSignature]
 
   /// Whether at least `needed` governors have signed; by default the threshold of the genesis.
   func isSigned(by needed: Int? = nil, _ setup: LedgerSetup, _ context: inout Context<Ledger>)
@@ -41,14 +41,14 @@ public struct ResumeCertificate: Hashable, Canonical {
 
 /// A RESUME: the certificate, and all that a replica needs to verify it and to begin the epoch.
 @Canonical
-public struct Resumption: Canonical {
-  public var certificate: ResumeCertificate
+package struct Resumption: Canonical {
+  package var certificate: ResumeCertificate
   /// The fork that ended the previous epoch.
-  public var proof: ForkProof
+  package var proof: ForkProof
   /// The state at the base; nil for the genesis.
-  public var base: Snapshot<Ledger>?
+  package var base: Snapshot<Ledger>?
   /// The slots after the base. The last is the *resume slot*, `cut + 1`.
-  public var records: [SlotRecord<Ledger>]
+  package var records: [SlotRecord<Ledger>]
 
   var body: ResumeBody { certificate.body }
 

@@ -1,5 +1,5 @@
-public import NocturneKit
-import Diagnostics
+package import NocturneKit
+import NocturneDiagnostics
 
 extension LedgerProjection {
   /// Indices into the propositions of ``schema``.
@@ -14,7 +14,7 @@ extension LedgerProjection {
   enum ParameterID: Int { case within, replicas, quorum, lag }
 
   /// The propositions and parameters that formulas can name.
-  public static let schema = FactSchema(
+  package static let schema = FactSchema(
     corePropositions + OperatorFact.propositions + ReadFact.propositions,
     parameters: ["within", "replicas", "quorum", "lag"])
 
@@ -153,5 +153,5 @@ extension Ledger {
   static let propertyFiles = propertyTexts.map { PropertyFile<LedgerProjection>($0) }
 
   /// The ledger's properties. Those that end in `_pub` are the forms published in the paper.
-  public static let properties = propertyFiles.flatMap(\.all)
+  package static let properties = propertyFiles.flatMap(\.all)
 }

@@ -1,9 +1,9 @@
-public import NocturneKit
+package import NocturneKit
 
 // Support for the model checker, which stores a projection with each state.
 extension LedgerProjection {
   /// Whether the fact can affect any formula that is being checked.
-  public func isRelevant(_ fact: LedgerFact, _ base: FactBase) -> Bool {
+  package func isRelevant(_ fact: LedgerFact, _ base: FactBase) -> Bool {
     func isUsedByFormula(_ proposition: PropositionID...) -> Bool {
       proposition.contains { base.isUsedByFormula($0.rawValue) }
     }
@@ -44,7 +44,7 @@ extension LedgerProjection {
     }
   }
 
-  public func encodeState(into writer: inout CanonicalWriter) -> Bool {
+  package func encodeState(into writer: inout CanonicalWriter) -> Bool {
     horizon.encode(into: &writer)
     writer.encode(lastSubmitted)
     for last in lastDelivered {

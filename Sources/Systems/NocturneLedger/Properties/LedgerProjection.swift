@@ -1,7 +1,7 @@
-public import NocturneKit
+package import NocturneKit
 
 /// Translates the ledger's facts into the propositions that formulas use.
-public struct LedgerProjection: FactProjection {
+package struct LedgerProjection: FactProjection {
   private(set) var horizon = GarbageCollectionHorizon()
   /// The highest submitted request ID, by client. A client's IDs increase.
   private(set) var lastSubmitted = OrderedMap<UInt64, UInt64>()
@@ -24,16 +24,16 @@ public struct LedgerProjection: FactProjection {
     }
   }
 
-  public init() {}
+  package init() {}
 
-  public mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
+  package mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
     (horizon.correct, operators.correct) = (correct, correct)
   }
 
-  public var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: outcomes.bytes) }
+  package var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: outcomes.bytes) }
 
   /// Records GST, and the time within which progress is required.
-  public mutating func networkDidStabilise(
+  package mutating func networkDidStabilise(
     core: NodeSet, within bound: UInt64, at moment: RunPosition, _ base: inout FactBase
   ) {
     base.set(parameter: ParameterID.within.rawValue, to: bound)
@@ -43,7 +43,7 @@ public struct LedgerProjection: FactProjection {
     heights.recordStabilisation(core: core, &base)
   }
 
-  public mutating func project(
+  package mutating func project(
     _ fact: LedgerFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     if needsOutcomeTracking(base) { updateStoredOutcomes(fact, &base) }

@@ -1,10 +1,10 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The facts about coherence, modes, halts and observers.
 ///
 /// Nodes emit the first group. `OperatorTracker` derives the second.
 @Canonical @Labelled @Facts
-public enum OperatorFact: Facts {
+package enum OperatorFact: Facts {
   case domainState(replica: UInt16, slot: UInt64, domain: Int, digest: Digest)
   case lagAlarm(replica: UInt16, peer: UInt16)
   case quarantined(replica: UInt16, peer: UInt16)
@@ -29,12 +29,12 @@ public enum OperatorFact: Facts {
   case resumed(cut: UInt64, execution: Digest, uncontested: UInt64)
   case execAfterResume(epoch: UInt32, slot: UInt64, execution: Digest)
 
-  public static let pulsed = [
+  package static let pulsed = [
     "tick", "entered", "served", "resuming", "began", "addressed", "observed", "switched",
     "resumed",
   ]
   /// A crash must not count as the end of a halt or of a recovery.
-  public static let durable = ["mode", "recovering"]
+  package static let durable = ["mode", "recovering"]
 }
 
 extension OperatorFact: FeatureFact {

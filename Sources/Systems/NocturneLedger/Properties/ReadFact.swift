@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The facts about teleports, subscribers and reads. `summaries` describes each.
 @Canonical @Labelled @Facts
-public enum ReadFact: Facts {
+package enum ReadFact: Facts {
   case owners(object: Item, count: Int)
   case moved(object: Item, before: UInt64, after: UInt64, events: Int, node: Name, target: Name)
   case teleported(object: Item, version: UInt64, epoch: UInt32, slot: UInt64, index: UInt32)
@@ -18,7 +18,7 @@ public enum ReadFact: Facts {
   case givenUp(read: UInt64)
   case stopped(client: UInt16)
 
-  public static let pulsed = ["owners", "moved", "projected", "read"]
+  package static let pulsed = ["owners", "moved", "projected", "read"]
 }
 
 extension ReadFact: FeatureFact {
@@ -45,18 +45,18 @@ extension Context<Ledger> {
 }
 
 extension Name: FactValue {
-  public static var factKind: ValueKind { .name }
-  public var factValue: UInt64 { text.factValue }
-  public var factDatum: FactDatum { .text(text) }
+  package static var factKind: ValueKind { .name }
+  package var factValue: UInt64 { text.factValue }
+  package var factDatum: FactDatum { .text(text) }
 }
 
 extension Item: FactValue {
-  public static var factKind: ValueKind { .digest }
-  public var factValue: UInt64 { fingerprint }
+  package static var factKind: ValueKind { .digest }
+  package var factValue: UInt64 { fingerprint }
 }
 
 extension TrustLevel: FactValue {
-  public var factValue: UInt64 { UInt64(rawValue) }
+  package var factValue: UInt64 { UInt64(rawValue) }
 }
 
 extension Canonical {

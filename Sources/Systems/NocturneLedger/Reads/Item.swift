@@ -1,8 +1,8 @@
-public import NocturneKit
+import NocturneKit
 
 /// The address of something that a client can read: a value, a counter or an object's placement.
 @Canonical
-public struct Item: Hashable, Comparable, Canonical, CustomStringConvertible {
+package struct Item: Hashable, Comparable, Canonical, CustomStringConvertible {
   enum Kind: UInt8, CaseIterable, Canonical {
     case value, counter, object
   }
@@ -12,11 +12,11 @@ public struct Item: Hashable, Comparable, Canonical, CustomStringConvertible {
   var scope: Name
   var name: Name
 
-  public static func < (left: Self, right: Self) -> Bool {
+  package static func < (left: Self, right: Self) -> Bool {
     (left.kind.rawValue, left.scope, left.name) < (right.kind.rawValue, right.scope, right.name)
   }
 
-  public var description: String { "\(kind) \(scope)/\(name)" }
+  package var description: String { "\(kind) \(scope)/\(name)" }
 
   /// The item's key in its domain's Merkle map.
   var key: DomainKey {

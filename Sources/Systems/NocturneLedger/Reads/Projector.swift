@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The part of a replica that keeps a view of the final slots, and a cache (`Protocol.md`, P12).
 ///
@@ -96,6 +96,6 @@ struct Projector: Canonical {
 /// The records in the store `views`.
 @Canonical
 @Labelled("READVIEW")
-public enum ReadRecord: Labelled {
+package enum ReadRecord: Labelled {
   case view(ReadView)
 }

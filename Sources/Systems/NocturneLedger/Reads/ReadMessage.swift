@@ -1,9 +1,9 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The messages of subscribers and readers.
 @Canonical
 @Labelled("SUBSCRIBE", "HISTORY", "QUERY", "ANSWER")
-public enum ReadMessage: Labelled {
+package enum ReadMessage: Labelled {
   /// A request for a session's live events, and for the next page of its history.
   indirect case subscribe(Signed<SubscribeBody>)
   /// Consecutive final events of one session, each with its proof.
@@ -18,7 +18,7 @@ public enum ReadMessage: Labelled {
 
 /// The signed part of a SUBSCRIBE.
 @Canonical
-public struct SubscribeBody: Hashable, Canonical {
+package struct SubscribeBody: Hashable, Canonical {
   var client: PublicKey
   var session: Name
   /// The sequence number of the last event that the subscriber has delivered.
@@ -26,7 +26,7 @@ public struct SubscribeBody: Hashable, Canonical {
 }
 
 /// The evidence that a client demands for an answer.
-public enum TrustLevel: UInt8, CaseIterable, Canonical {
+package enum TrustLevel: UInt8, CaseIterable, Canonical {
   /// The signature of one replica. A Byzantine replica can make the client accept a false value.
   case local
   /// Equal answers of f + 1 replicas.
@@ -37,7 +37,7 @@ public enum TrustLevel: UInt8, CaseIterable, Canonical {
 
 /// The signed part of a QUERY.
 @Canonical
-public struct QueryBody: Hashable, Canonical {
+package struct QueryBody: Hashable, Canonical {
   var client: PublicKey
   /// The ID of the read, unique within the run. An answer to an earlier read cannot match it.
   var read: UInt64
@@ -51,7 +51,7 @@ public struct QueryBody: Hashable, Canonical {
 
 /// The signed part of an ANSWER.
 @Canonical
-public struct AnswerBody: Hashable, Canonical {
+package struct AnswerBody: Hashable, Canonical {
   var query: QueryBody
   var replica: UInt16
   /// The last slot that the answer reflects; nil for "not yet".
@@ -62,7 +62,7 @@ public struct AnswerBody: Hashable, Canonical {
 
 /// The evidence that an item is in the state after a final slot.
 @Canonical
-public struct StateProof: Canonical {
+package struct StateProof: Canonical {
   /// The path from the item's entry to ``domainRoot``.
   var entryPath: MerklePath
   var domainRoot: Digest
@@ -74,18 +74,18 @@ public struct StateProof: Canonical {
 
 /// The settings of subscribers and readers that all nodes share.
 @Canonical
-public struct ReadSettings: Hashable, Canonical {
+package struct ReadSettings: Hashable, Canonical {
   /// Whether subscribers join by SUBSCRIBE. Otherwise replicas know them from the start, and a lost
   /// DELIVER is not repeated.
-  public var hasHandover = false
+  package var hasHandover = false
   /// The time from a subscriber's start to its first SUBSCRIBE.
-  public var joinAfter = Ticks.zero
+  package var joinAfter = Ticks.zero
   /// The time between a subscriber's SUBSCRIBEs, T_poll.
-  public var poll = Ticks.milliseconds(500)
+  package var poll = Ticks.milliseconds(500)
   /// Whether replicas keep a view and answer queries.
-  public var hasViews = false
+  package var hasViews = false
   /// The longest time that a replica holds a query before it answers "not yet", T_q.
-  public var queryWait = Ticks.milliseconds(200)
+  package var queryWait = Ticks.milliseconds(200)
 }
 
 extension Tag {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// An item's value in a view.
 @Canonical
@@ -11,7 +11,7 @@ struct ViewRow: Hashable, Canonical {
 /// The fold of the log up to a cursor. It is one record, so that the rows and the cursor become
 /// durable together.
 @Canonical
-public struct ReadView: Canonical {
+package struct ReadView: Canonical {
   /// The last slot that was folded.
   var cursor: UInt64 = 0
   /// The execution digest of that slot. It binds the view to one history.

@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 extension SystemEntry {
   /// The Nocturne event ledger, with the paper's flaws corrected.
-  public static let nocturne = SystemEntry(
+  package static let nocturne = SystemEntry(
     nocturneSchema,
     ledgerBlueprint(Ledger.properties).withProjection(LedgerProjection.self)
   ).namingVariant("repaired").withExport(.ledger)

@@ -1,19 +1,19 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A copy of the part of a replica's state that observers may see. It holds no payload.
 @Canonical
-public struct ObservedStatus: Hashable, Canonical {
-  public var mode: ReplicaMode
-  public var epoch: UInt32
-  public var view: UInt32
+package struct ObservedStatus: Hashable, Canonical {
+  package var mode: ReplicaMode
+  package var epoch: UInt32
+  package var view: UInt32
   /// The last durable slot. Observers never see a slot that a crash could undo.
-  public var height: UInt64
+  package var height: UInt64
   /// The execution digest at ``height``; zero if the log does not have it.
-  public var execution: Digest
-  public var lastFinal: UInt64
+  package var execution: Digest
+  package var lastFinal: UInt64
   /// The weight of the recent failures; 0 without modes.
-  public var failures: UInt32
-  public var queuedRequests: Int
+  package var failures: UInt32
+  package var queuedRequests: Int
 
   /// A signature would cost the replica time, and so disturb it.
   var checksum: UInt64 { Fingerprint.hash128(canonicalBytes).low }
@@ -25,7 +25,7 @@ public struct ObservedStatus: Hashable, Canonical {
 /// It never sends, so it holds no lock and occupies no replica. A replica sends its status when
 /// that changes, without a signature, a timer or any state about its observers.
 @Canonical
-public struct Shadowcat: Canonical {
+package struct Shadowcat: Canonical {
   private(set) var replicas = OrderedMap<UInt16, ObservedStatus>()
 
   mutating func step(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {

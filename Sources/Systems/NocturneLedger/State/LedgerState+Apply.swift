@@ -1,10 +1,10 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The results of executing a batch, in the order of its commands.
-public struct SlotOutcomes: Sendable {
+package struct SlotOutcomes: Sendable {
   /// The outcome of each command; nil if it was skipped.
-  public var bodies: [Outcome?] = []
-  public var digests: [OutcomeDigest] = []
+  package var bodies: [Outcome?] = []
+  package var digests: [OutcomeDigest] = []
   /// One for each command that has reached the application.
   var effects: [FoldedEvent] = []
 }
@@ -13,7 +13,7 @@ extension LedgerState {
   /// Executes the next slot's commands in order. The result is deterministic.
   ///
   /// - Precondition: The batch is for the next slot, and `hashes` are its commands' hashes.
-  public mutating func apply(
+  package mutating func apply(
     _ batch: Batch<Ledger>, hashes: [Digest], setup: LedgerSetup,
     crypto: inout some CryptoVerifier & ~Copyable
   ) -> SlotOutcomes {

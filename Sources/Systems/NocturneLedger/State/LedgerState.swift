@@ -1,13 +1,13 @@
-public import NocturneKit
+import NocturneKit
 
 /// The replicated state machine. It changes only by ``apply(_:hashes:setup:crypto:)``.
 @Canonical
-public struct LedgerState: Canonical {
-  public internal(set) var epoch: UInt32 = 0
+package struct LedgerState: Canonical {
+  package internal(set) var epoch: UInt32 = 0
   /// The last slot that was applied; 0 before the first.
-  public internal(set) var slot: UInt64 = 0
+  package internal(set) var slot: UInt64 = 0
   /// The last timestamp used, in microseconds. Later events get greater timestamps.
-  public internal(set) var lastTime: UInt64 = 0
+  package internal(set) var lastTime: UInt64 = 0
   /// Sorted by name.
   var domains: [DomainState] = []
   var keys = MerkleMap<PublicKey, KeyStatus>()
@@ -18,7 +18,7 @@ public struct LedgerState: Canonical {
   var executedDigest = Digest.zero
 
   /// The state before slot 1.
-  public init(setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable) {
+  package init(setup: LedgerSetup, crypto: inout some CryptoVerifier & ~Copyable) {
     let genesis = setup.genesis
     for domain in genesis.domains {
       var state = DomainState(name: domain.name)

@@ -1,9 +1,9 @@
-public import NocturneKit
+import NocturneKit
 
 /// A bug that can be planted in the ledger's own code. `PBFTMutant` has the bugs of Xavier.
 ///
 /// Each use reads `if setup.mutant(.name) { … }`. Deleting those statements leaves the protocol.
-public enum LedgerMutant: UInt8, CaseIterable, Canonical {
+package enum LedgerMutant: UInt8, CaseIterable, Canonical {
   // MARK: Nightcrawler
 
   /// Gives every event of a session the sequence number 1.
@@ -196,20 +196,20 @@ extension PBFTMutant {
 
 /// Any mutant that a scenario of the ledger can select.
 @Canonical
-public enum PlantedBug: CaseIterable, Canonical {
+package enum PlantedBug: CaseIterable, Canonical {
   case ledger(LedgerMutant)
   case consensus(PBFTMutant)
 
-  public static let allCases =
+  package static let allCases =
     LedgerMutant.allCases.map(ledger) + PBFTMutant.allCases.map(consensus)
 
-  public init?(named name: String) {
+  package init?(named name: String) {
     guard let bug = Self.allCases.first(where: { $0.name == name }) else { return nil }
     self = bug
   }
 
   /// The name in scenario files.
-  public var name: String {
+  package var name: String {
     switch self {
     case .ledger(let mutant): "\(mutant)"
     case .consensus(let mutant): mutant.name
@@ -217,7 +217,7 @@ public enum PlantedBug: CaseIterable, Canonical {
   }
 
   /// The name of the property that the bug violates.
-  public var breaks: String {
+  package var breaks: String {
     switch self {
     case .ledger(let mutant): mutant.brokenProperty
     case .consensus(let mutant): mutant.brokenProperty

@@ -1,25 +1,24 @@
-public import NocturneKit
-
-@_exported public import PBFT
+@_exported public import NocturneKit
+@_exported public import NocturnePBFT
 
 /// The pipeline stage that orders and stores batches by PBFT (`Protocol.md`, P4–P6, P8, P15, P16).
 ///
 /// This file adapts the ledger's types to the library. Xavier's state is internal to the library.
-public typealias Xavier = PBFTReplica<Pipeline>
+package typealias Xavier = PBFTReplica<Pipeline>
 
 extension Ledger: PBFTSystem {
-  public typealias Command = SignedCommand
-  public typealias State = LedgerState
-  public typealias OutcomeHash = OutcomeDigest
-  public typealias CachedReply = OutcomeReport
+  package typealias Command = SignedCommand
+  package typealias State = LedgerState
+  package typealias OutcomeHash = OutcomeDigest
+  package typealias CachedReply = OutcomeReport
 
-  public static func wrap(message: PBFTMessage<Ledger>) -> LedgerMessage { .consensus(message) }
+  package static func wrap(message: PBFTMessage<Ledger>) -> LedgerMessage { .consensus(message) }
 
-  public static func unwrap(message: LedgerMessage) -> PBFTMessage<Ledger>? {
+  package static func unwrap(message: LedgerMessage) -> PBFTMessage<Ledger>? {
     if case .consensus(let message) = message { message } else { nil }
   }
 
-  public static func wrap(timer: PBFTTimer) -> LedgerTimer {
+  package static func wrap(timer: PBFTTimer) -> LedgerTimer {
     switch timer {
     case .resend: .resend
     case .request: .request
@@ -27,7 +26,7 @@ extension Ledger: PBFTSystem {
     }
   }
 
-  public static func unwrap(timer: LedgerTimer) -> PBFTTimer? {
+  package static func unwrap(timer: LedgerTimer) -> PBFTTimer? {
     switch timer {
     case .resend: .resend
     case .request: .request
@@ -38,27 +37,27 @@ extension Ledger: PBFTSystem {
     }
   }
 
-  public static func wrap(record: PBFTRecord<Ledger>) -> LedgerRecord { .consensus(record) }
+  package static func wrap(record: PBFTRecord<Ledger>) -> LedgerRecord { .consensus(record) }
 
-  public static func unwrap(record: LedgerRecord) -> PBFTRecord<Ledger>? {
+  package static func unwrap(record: LedgerRecord) -> PBFTRecord<Ledger>? {
     if case .consensus(let record) = record { record } else { nil }
   }
 
-  public static func isConsistent(_ state: LedgerState, with header: ExecutionHeader) -> Bool {
+  package static func isConsistent(_ state: LedgerState, with header: ExecutionHeader) -> Bool {
     state.slot == header.slot && state.epoch == header.epoch
   }
 
   /// The paper's rule, which the property S5 checks.
-  public static var breaksTiesByDigest: Bool { true }
+  package static var breaksTiesByDigest: Bool { true }
 }
 
 extension SignedCommand: LaneCommand {
-  public var laneKey: LaneKey { LaneKey(command) }
-  public var sequence: UInt64 { command.sequence }
-  public var payloadSize: Int { command.payload.count }
+  package var laneKey: LaneKey { LaneKey(command) }
+  package var sequence: UInt64 { command.sequence }
+  package var payloadSize: Int { command.payload.count }
 
   /// The hash of the command without its signature.
-  public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
+  package func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {
     crypto.hash(command, .command)
   }
 
@@ -68,11 +67,11 @@ extension SignedCommand: LaneCommand {
 }
 
 extension OutcomeDigest: OutcomeCommitment {
-  public static var noOutcome: OutcomeDigest { .none }
+  package static var noOutcome: OutcomeDigest { .none }
 }
 
 extension LedgerNode: SpecifiedPBFTNode {
-  public static func event(in fact: LedgerFact) -> PBFTEvent? {
+  package static func event(in fact: LedgerFact) -> PBFTEvent? {
     switch fact {
     case .view(_, let view): .view(view)
     case .ordered(_, let slot, let batch): .decided(slot: slot, batch: batch)

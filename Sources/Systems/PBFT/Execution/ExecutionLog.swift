@@ -22,7 +22,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
     baseExecution = configuration.genesisExecution
   }
 
-  public var lastExecuted: UInt64 { base + UInt64(entries.count) }
+  package var lastExecuted: UInt64 { base + UInt64(entries.count) }
   var lastExecution: Digest {
     entries.isEmpty ? baseExecution : entries[entries.count - 1].execution
   }
@@ -36,7 +36,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   }
 
   /// The entries known to be final, including those from before a state transfer.
-  public var finalEntries: [LogEntry<S>] {
+  package var finalEntries: [LogEntry<S>] {
     let proven = entriesBeforeGap.lastIndex { $0.proof != nil } ?? -1
     return entriesBeforeGap.prefix(proven + 1) + entries.filter { $0.header.slot <= lastFinal }
   }
@@ -48,7 +48,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   // MARK: Proofs
 
   /// Returns this replica's signed statement that it has stored a slot. Send it only when true.
-  public mutating func signAnchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
+  package mutating func signAnchor(for slot: UInt64, _ context: inout Context<S>) -> Anchor? {
     guard let index = index(of: slot) else { return nil }
     let body = AnchorBody(
       epoch: entries[index].header.epoch, slot: slot, execution: entries[index].execution,
@@ -68,7 +68,7 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   }
 
   /// The shortest proof that a slot is final; nil if the log has none.
-  public func finalityProof(for slot: UInt64) -> FinalityProof? {
+  package func finalityProof(for slot: UInt64) -> FinalityProof? {
     guard slot <= lastFinal, let first = index(of: slot),
       let signed = (first...(index(of: lastFinal) ?? first)).first(where: {
         entries[$0].proof != nil

@@ -14,7 +14,7 @@ public struct LogEntry<S: PBFTSystem>: Canonical {
   var ticket: WriteTicket?
   var ownAnchorSignature: Signature?
   /// A quorum's signatures for this very slot. They also make all earlier slots final.
-  public internal(set) var proof: FinalityProof?
+  package internal(set) var proof: FinalityProof?
 }
 
 /// A link in the hash chain of executed slots. Its hash is the slot's *execution digest*.
@@ -30,7 +30,7 @@ public struct ExecutionHeader: Hashable, Canonical {
   /// The digest of the replicated state after the slot.
   public var state: Digest
 
-  public init(
+  package init(
     epoch: UInt32, slot: UInt64, previous: Digest, batch: Digest, outcomes: Digest, state: Digest
   ) {
     (self.epoch, self.slot, self.previous) = (epoch, slot, previous)
@@ -50,7 +50,7 @@ public struct SlotRecord<S: PBFTSystem>: Canonical {
   /// One hash for each command of the batch.
   public var outcomes: [S.OutcomeHash]
 
-  public func outcomeMerkleTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
+  package func outcomeMerkleTree(chain: Digest, _ cache: HashCache?) -> MerkleTree {
     MerkleTree(of: outcomes.map { $0.leaf(cache) }, in: DomainSeparator(chain: chain), cache)
   }
 

@@ -1,25 +1,25 @@
-public import NocturneKit
+package import NocturneKit
 
 /// Two conflicting quorum certificates. They prove that more than f replicas are faulty.
 ///
 /// - Source: Sheng, Wang, Nayak, Kannan and Viswanath, *BFT Protocol Forensics* (CCS 2021), §4.
 @Canonical
-public struct ForkProof: Hashable, Canonical {
-  public var first: SlotCertificate
-  public var second: SlotCertificate
+package struct ForkProof: Hashable, Canonical {
+  package var first: SlotCertificate
+  package var second: SlotCertificate
   /// VIEWCHANGEs that show who is at fault, if the certificates are COMMITs of different views.
-  public var viewChanges: [ViewChange]
+  package var viewChanges: [ViewChange]
 
   /// Keeps the VIEWCHANGEs only if they are needed.
-  public init(_ one: SlotCertificate, _ other: SlotCertificate, viewChanges: [ViewChange]) {
+  package init(_ one: SlotCertificate, _ other: SlotCertificate, viewChanges: [ViewChange]) {
     (first, second) = one.view <= other.view ? (one, other) : (other, one)
     self.viewChanges = first.view == second.view ? [] : viewChanges
   }
 
-  public var slot: UInt64 { first.slot }
+  package var slot: UInt64 { first.slot }
 
   /// The proof with further evidence.
-  public func adding(_ changes: [ViewChange]) -> Self {
+  package func adding(_ changes: [ViewChange]) -> Self {
     Self(first, second, viewChanges: viewChanges + changes.filter { !viewChanges.contains($0) })
   }
 }
@@ -30,7 +30,7 @@ extension PBFTConfiguration {
   /// The set has at least 2Q − n replicas. For COMMITs of different views, the proof must hold the
   /// VIEWCHANGEs of the first NEWVIEW that dropped the earlier batch. Without them the set may be
   /// smaller.
-  public func culprits(of proof: ForkProof, _ crypto: inout some CryptoVerifier & ~Copyable)
+  package func culprits(of proof: ForkProof, _ crypto: inout some CryptoVerifier & ~Copyable)
     -> NodeSet?
   {
     let (first, second) = (proof.first, proof.second)
@@ -70,11 +70,11 @@ extension PBFTConfiguration {
 
 extension PBFTReplica {
   /// The VIEWCHANGEs that began the current view, as evidence for a ``ForkProof``.
-  public var lastViewChanges: [ViewChange] { views.lastNewView?.body.viewChanges ?? [] }
+  package var lastViewChanges: [ViewChange] { views.lastNewView?.body.viewChanges ?? [] }
 
   /// The certificates of one window of slots, up to `slot`. A peer on another history can find the
   /// conflict in them.
-  public func certificates(through slot: UInt64) -> [SlotCertificate] {
+  package func certificates(through slot: UInt64) -> [SlotCertificate] {
     (slot - min(slot, configuration.window)..<slot).flatMap {
       log.entryIncludingBeforeGap($0 + 1)?.certificates ?? []
     }
@@ -82,11 +82,11 @@ extension PBFTReplica {
 
   /// The last slot from before a state transfer, if exactly the next slot is still missing. If that
   /// lasts, the transferred state belongs to another history.
-  public var slotBeforeUnclosedGap: UInt64? { firstSlotOfGap == log.base ? log.base - 1 : nil }
+  package var slotBeforeUnclosedGap: UInt64? { firstSlotOfGap == log.base ? log.base - 1 : nil }
 
   /// Returns a proof from the peer's first certificate that conflicts with this log; nil if there
   /// is none, or if it is invalid.
-  public func findFork(
+  package func findFork(
     in certificates: [SlotCertificate], viewChanges: [ViewChange], _ context: inout Context<S>
   ) -> ForkProof? {
     for theirs in certificates {

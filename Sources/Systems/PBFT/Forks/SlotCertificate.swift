@@ -4,11 +4,11 @@ public import NocturneKit
 @Canonical
 public struct SlotCertificate: Hashable, Canonical {
   /// The type of message that the quorum signed.
-  public enum Kind: UInt8, Canonical {
+  package enum Kind: UInt8, Canonical {
     case commits, anchors, checkpoints
   }
 
-  public var kind: Kind
+  package var kind: Kind
   public var epoch: UInt32
   public var slot: UInt64
   /// The batch digest for COMMITs, and otherwise the execution digest.
@@ -20,7 +20,7 @@ public struct SlotCertificate: Hashable, Canonical {
   public var endorsements: [ReplicaSignature]
 
   /// Whether the certificates conflict. If both are valid, more than f replicas are faulty.
-  public func conflicts(with other: Self) -> Bool {
+  package func conflicts(with other: Self) -> Bool {
     kind == other.kind && epoch == other.epoch && slot == other.slot && digest != other.digest
   }
 
@@ -38,7 +38,7 @@ extension SlotCertificate {
 
 extension LogEntry {
   /// The commit certificate, and the proof of finality if it is for this very slot.
-  public var certificates: [SlotCertificate] {
+  package var certificates: [SlotCertificate] {
     let commits = SlotCertificate(committing: record, digest: header.batch)
     guard let proof else { return [commits] }
     let isCheckpoint = proof.kind == .checkpoints
@@ -54,7 +54,7 @@ extension LogEntry {
 
 extension PBFTConfiguration {
   /// Whether a quorum of this epoch has signed the certificate.
-  public func isValid(
+  package func isValid(
     _ certificate: SlotCertificate, _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
     guard certificate.epoch == epoch, certificate.slot > origin else { return false }

@@ -25,7 +25,7 @@ public struct Batch<S: PBFTSystem>: Canonical {
   var isLarge: Bool { commands.count > 16 || commands.contains { $0.isLarge } }
 
   /// The hashes of the commands; nil if they are not strictly ascending.
-  public func commandHashesIfSorted(_ crypto: inout some CryptoVerifier & ~Copyable) -> [Digest]? {
+  package func commandHashesIfSorted(_ crypto: inout some CryptoVerifier & ~Copyable) -> [Digest]? {
     var hashes: [Digest] = []
     hashes.reserveCapacity(commands.count)
     for command in commands {

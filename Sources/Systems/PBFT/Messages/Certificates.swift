@@ -6,20 +6,20 @@ public struct ReplicaSignature: Hashable, Canonical {
   public var replica: UInt16
   public var signature: Signature
 
-  public init(replica: UInt16, signature: Signature) {
+  package init(replica: UInt16, signature: Signature) {
     (self.replica, self.signature) = (replica, signature)
   }
 }
 
 extension [ReplicaSignature] {
   /// The list with a replica's signature inserted in order, or replaced.
-  public func adding(_ signature: Signature, of replica: UInt16) -> Self {
+  package func adding(_ signature: Signature, of replica: UInt16) -> Self {
     filter { $0.replica < replica } + [ReplicaSignature(replica: replica, signature: signature)]
       + filter { $0.replica > replica }
   }
 
   /// Throws unless the signatures are strictly ascending by replica, so that none counts twice.
-  public func requireAscendingReplicas() throws(InvalidValue) {
+  package func requireAscendingReplicas() throws(InvalidValue) {
     try requireAscending("endorsements", by: \.replica)
   }
 }
@@ -79,18 +79,18 @@ extension CheckpointProof {
 
 /// Proves that a slot is final: a quorum signed its header, or a later header chained to it.
 @Canonical
-public struct FinalityProof: Hashable, Canonical {
+package struct FinalityProof: Hashable, Canonical {
   /// The type of message that the quorum signed.
-  public enum Kind: UInt8, CaseIterable, Canonical {
+  package enum Kind: UInt8, CaseIterable, Canonical {
     case anchors, checkpoints
   }
 
   /// The headers after the slot's own, up to the signed header.
-  public var chain: [ExecutionHeader]
-  public var kind: Kind
-  public var endorsements: [ReplicaSignature]
+  package var chain: [ExecutionHeader]
+  package var kind: Kind
+  package var endorsements: [ReplicaSignature]
 
-  public init(chain: [ExecutionHeader] = [], kind: Kind, endorsements: [ReplicaSignature]) {
+  package init(chain: [ExecutionHeader] = [], kind: Kind, endorsements: [ReplicaSignature]) {
     (self.chain, self.kind, self.endorsements) = (chain, kind, endorsements)
   }
 

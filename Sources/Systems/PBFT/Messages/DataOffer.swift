@@ -8,7 +8,7 @@ public import NocturneKit
 public struct DataOffer: Canonical {
   /// Identifies the offered request, proposal, batch or slots.
   @Canonical
-  public enum ContentID: Canonical {
+  package enum ContentID: Canonical {
     /// A client's request. The host handles these offers; the replica ignores them.
     case request(LaneKey, Digest)
     case proposal(ProposalBody)
@@ -16,14 +16,14 @@ public struct DataOffer: Canonical {
     case slots(SlotRange)
   }
 
-  public let subject: ContentID
+  package let subject: ContentID
   /// The number of offers that the sender had served so far. It identifies an outdated WANT.
   let serial: UInt64
 }
 
 /// The large messages that a node recently sent on request, so that it does not send them twice.
 @Canonical
-public struct ServedOffers: Canonical {
+package struct ServedOffers: Canonical {
   @Canonical
   struct ServedOffer: Canonical {
     let subject: DataOffer.ContentID
@@ -35,14 +35,14 @@ public struct ServedOffers: Canonical {
   private var count: UInt64 = 0
   private var latest: [ServedOffer] = []
 
-  public init() {}
+  package init() {}
 
-  public func makeOffer(_ subject: DataOffer.ContentID) -> DataOffer {
+  package func makeOffer(_ subject: DataOffer.ContentID) -> DataOffer {
     DataOffer(subject: subject, serial: count)
   }
 
   /// Records a WANT. Returns false if the data was already sent to this node after the offer.
-  public mutating func markServedIfNew(_ offer: DataOffer, from receiver: NodeID) -> Bool {
+  package mutating func markServedIfNew(_ offer: DataOffer, from receiver: NodeID) -> Bool {
     let body = ServedOffer(subject: offer.subject, receiver: receiver)
     if latest.suffix(Int(clamping: count - min(count, offer.serial))).contains(body) {
       return false

@@ -47,12 +47,12 @@ public struct Snapshot<S: PBFTSystem>: Canonical {
   public var replies: [S.CachedReply] = []
 
   /// Whether the state, the header and the proof are of one slot and epoch.
-  public var isConsistent: Bool {
+  package var isConsistent: Bool {
     header.slot == proof.slot && header.epoch == proof.epoch && S.isConsistent(state, with: header)
   }
 
   /// Whether the proof is about this header.
-  public func hasCertifiedHeader(_ context: inout Context<S>) -> Bool {
+  package func hasCertifiedHeader(_ context: inout Context<S>) -> Bool {
     header.digest(&context) == proof.execution && header.state == proof.state
   }
 

@@ -61,7 +61,7 @@ extension PBFTConfiguration {
   }
 
   /// Whether a quorum of this epoch has signed the checkpoint.
-  public func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoVerifier & ~Copyable)
+  package func isValid(_ proof: CheckpointProof, _ crypto: inout some CryptoVerifier & ~Copyable)
     -> Bool
   {
     proof.epoch == epoch && proof.slot > 0 && isCheckpointSlot(proof.slot)

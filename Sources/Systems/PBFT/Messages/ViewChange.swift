@@ -13,7 +13,7 @@ public struct ViewChangeBody: Hashable, Canonical {
   public var prepared: [PreparedCertificate]
   public var replica: UInt16
 
-  public var stableSlot: UInt64 { checkpoint?.slot ?? 0 }
+  package var stableSlot: UInt64 { checkpoint?.slot ?? 0 }
 }
 
 extension ViewChangeBody {

@@ -29,7 +29,7 @@ public struct AnchorBody: Hashable, Canonical {
   public var execution: Digest
   public var replica: UInt16
 
-  public init(epoch: UInt32, slot: UInt64, execution: Digest, replica: UInt16) {
+  package init(epoch: UInt32, slot: UInt64, execution: Digest, replica: UInt16) {
     (self.epoch, self.slot, self.execution, self.replica) = (epoch, slot, execution, replica)
   }
 
@@ -52,7 +52,7 @@ public struct CheckpointBody: Hashable, Canonical {
   public var state: Digest
   public var replica: UInt16
 
-  public init(epoch: UInt32, slot: UInt64, execution: Digest, state: Digest, replica: UInt16) {
+  package init(epoch: UInt32, slot: UInt64, execution: Digest, state: Digest, replica: UInt16) {
     (self.epoch, self.slot, self.replica) = (epoch, slot, replica)
     (self.execution, self.state) = (execution, state)
   }

@@ -19,7 +19,7 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   /// Returns the sequence number of a lane's last executed command; 0 before the first.
   public typealias LastSequenceLookup = (LaneKey) -> UInt64
 
-  public static var maxPerLane: Int { 4 }
+  package static var maxPerLane: Int { 4 }
   private static var maxWaiting: Int { 1 << 16 }
 
   private var queue = RequestQueue<Command>()

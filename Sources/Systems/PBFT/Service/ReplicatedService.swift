@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The system in which PBFT replicas run a ``StateMachine`` for generic clients.
 enum ReplicatedService<M: StateMachine>: PBFTSystem, ClientSystem {

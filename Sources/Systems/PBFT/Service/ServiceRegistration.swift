@@ -1,5 +1,5 @@
 public import NocturneKit
-import Diagnostics
+import NocturneDiagnostics
 
 extension SystemEntry {
   /// Registers a state machine that `n` PBFT replicas run for generic clients.

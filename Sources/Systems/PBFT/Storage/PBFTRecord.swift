@@ -12,7 +12,7 @@ public enum PBFTRecord<S: PBFTSystem>: Labelled {
   case newView(NewView)
   indirect case snapshot(Snapshot<S>)
 
-  public var epoch: UInt32 {
+  package var epoch: UInt32 {
     switch self {
     case .accepted(let proposal): proposal.body.epoch
     case .prepared(let certificate): certificate.body.epoch

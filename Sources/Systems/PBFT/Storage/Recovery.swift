@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 // Crash recovery. A restarted replica never contradicts a vote that it has logged.
 extension PBFTReplica {
@@ -15,7 +15,7 @@ extension PBFTReplica {
   // MARK: Restoring the state
 
   /// Rebuilds the log, the view and the votes. Unlike a start, it does not contact the peers.
-  public mutating func restoreState(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
+  package mutating func restoreState(from records: [PBFTRecord<S>], _ context: inout Context<S>) {
     var stable: CheckpointProof?
     for case .stable(let proof) in records where proof.slot > stable?.slot ?? 0 { stable = proof }
     restoreLog(from: records, stableSlot: stable?.slot ?? 0, &context)

@@ -1,14 +1,14 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A node whose facts report PBFT's views and decisions, so that `PBFTMapping` can follow it.
-public protocol SpecifiedPBFTNode: PBFTNode {
+package protocol SpecifiedPBFTNode: PBFTNode {
   /// The event that a fact reports. Only `view` and `decided` are needed; others may give nil.
   static func event(in fact: S.Fact) -> PBFTEvent?
 }
 
 extension SpecBinding {
   /// Binds the replicas of a system to the module `XavierPBFT`.
-  public static func pbft<N: SpecifiedPBFTNode>(_ node: N.Type) -> SpecBinding {
+  package static func pbft<N: SpecifiedPBFTNode>(_ node: N.Type) -> SpecBinding {
     SpecBinding(shipped: "XavierPBFT", mapping: PBFTMapping<N>.self)
   }
 }

@@ -92,7 +92,7 @@ public enum PBFTMutant: UInt8, CaseIterable, Canonical {
   /// The name in scenario files.
   public var name: String { "\(self)" }
 
-  public init?(named name: String) {
+  package init?(named name: String) {
     guard let mutant = Self.allCases.first(where: { $0.name == name }) else { return nil }
     self = mutant
   }

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
 
 /// The types that the two baselines of §13 share. Nothing is signed, and clients trust one reply.

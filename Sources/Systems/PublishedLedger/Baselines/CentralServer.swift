@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 /// One trusted server that orders all writes, as in operational transformation.
 ///
@@ -48,7 +48,7 @@ struct CentralServer: Forging {
 
 extension SystemEntry {
   /// The paper's second baseline: a central server with a durable log.
-  public static let centralServer = Baseline.entry(
+  package static let centralServer = Baseline.entry(
     about: "A baseline: one central server",
     check: {
       $0.cluster.replicas == 1

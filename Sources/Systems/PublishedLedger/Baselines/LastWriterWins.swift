@@ -1,4 +1,4 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A replica of a last-writer-wins register, a state-based CRDT.
 ///
@@ -65,7 +65,7 @@ struct RegisterReplica: Forging {
 
 extension SystemEntry {
   /// The paper's first baseline: a last-writer-wins register that replicas merge by gossip.
-  public static let lastWriterWins = Baseline.entry(
+  package static let lastWriterWins = Baseline.entry(
     about: "A baseline: a last-writer-wins CRDT", check: { _ in [] },
     replica: { RegisterReplica(replicas: $0.replicas.count) })
 }

@@ -1,5 +1,5 @@
-import Cryptography
-import Machine
+import NocturneCryptography
+import NocturneMachine
 
 @Canonical
 private enum Change: Canonical {

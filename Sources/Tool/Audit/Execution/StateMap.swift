@@ -1,5 +1,5 @@
-import Cryptography
-import Machine
+import NocturneCryptography
+import NocturneMachine
 
 /// A sorted map with a Merkle tree over its entries. It hashes only the nodes above a change.
 struct StateMap<Key: Canonical & Comparable, Value: Canonical> {

@@ -1,5 +1,5 @@
-import Cryptography
-import Machine
+import NocturneCryptography
+import NocturneMachine
 
 /// A name: 1 to 64 printable ASCII characters, without spaces.
 @Canonical

@@ -1,6 +1,6 @@
-package import Host
-import Cryptography
-import Machine
+package import NocturneHost
+import NocturneCryptography
+import NocturneMachine
 
 /// The files of a ledger, on disk or in memory.
 package struct LedgerFiles: Sendable {

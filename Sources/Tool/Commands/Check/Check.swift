@@ -1,7 +1,7 @@
 import NocturneKit
-import Host
-import ModelChecking
-import Runner
+import NocturneHost
+import NocturneModelChecking
+import NocturneRunner
 
 extension Subcommand {
   static let check = Subcommand(

@@ -1,11 +1,11 @@
 import NocturneKit
-import Outcomes
-import Diagnostics
-import Host
-import Registration
-import Reporting
-import Runner
-import Scenarios
+import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneHost
+import NocturneRegistration
+import NocturneReporting
+import NocturneRunner
+import NocturneScenarios
 
 /// Runs the searches of `nocturne check`, writes their results, and prints the report.
 struct CheckCommand {

@@ -1,7 +1,7 @@
-import Outcomes
-import Host
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 /// Writes the result folder of one search.
 ///

@@ -1,7 +1,7 @@
 import NocturneKit
-import Host
-import ModelChecking
-import Runner
+import NocturneHost
+import NocturneModelChecking
+import NocturneRunner
 
 /// `check --explore`: lists the enabled steps of a state, and takes the step that the user chooses.
 struct InteractiveExplorer {

@@ -1,6 +1,6 @@
-import Diagnostics
-import Reporting
-import Runner
+import NocturneDiagnostics
+import NocturneReporting
+import NocturneRunner
 
 /// A statement of a paper, with the experiments that decide it.
 struct Claim {

@@ -1,10 +1,10 @@
-import Host
-import ModelChecking
+import NocturneHost
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
-import TLAModel
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
+import NocturneTLAModel
 
 /// The result of an experiment for one property or figure.
 struct ClaimObservation {

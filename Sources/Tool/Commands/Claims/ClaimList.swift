@@ -1,6 +1,6 @@
-import Diagnostics
-import Scenarios
-import ShippedSpecs
+import NocturneDiagnostics
+import NocturneScenarios
+import NocturneShippedSpecs
 
 /// The claims and flaws of some files, with the errors in those files.
 struct ClaimList {

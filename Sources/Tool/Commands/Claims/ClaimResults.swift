@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// The verdicts that experiments have given to claims. Predictions have no part in them.
 struct ClaimResults {

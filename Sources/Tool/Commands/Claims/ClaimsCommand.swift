@@ -1,7 +1,7 @@
-import Diagnostics
-import Host
-import Reporting
-import Runner
+import NocturneDiagnostics
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 extension Subcommand {
   static let claims = Subcommand(

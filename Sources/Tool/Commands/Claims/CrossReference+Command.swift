@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
-import Reporting
-import Runner
-import ShippedSpecs
+import NocturneDiagnostics
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
+import NocturneShippedSpecs
 
 extension Invocation {
   /// Performs `spec xref`.

@@ -1,8 +1,8 @@
-import Host
-import ModelChecking
+import NocturneHost
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Runner
+import NocturneOutcomes
+import NocturneRunner
 
 /// The links between claims, properties, TLA+ operators, their actions and scenarios.
 struct CrossReference {

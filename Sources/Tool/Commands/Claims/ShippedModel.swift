@@ -1,6 +1,6 @@
-import Diagnostics
-import ShippedSpecs
-import TLAPlus
+import NocturneDiagnostics
+import NocturneShippedSpecs
+import NocturneTLAPlus
 
 /// A configuration under `specs/`, with its root module.
 struct ShippedModel {

@@ -1,19 +1,19 @@
-import Diagnostics
-public import Host
+import NocturneDiagnostics
+package import NocturneHost
 import Synchronization
 
 /// A console that records its output, for tests.
-public final class CapturedConsole: Console {
+package final class CapturedConsole: Console {
   private let texts = Mutex((output: "", errors: ""))
   private let input: Mutex<[String]>
 
-  public let isTerminal: Bool
-  public let logsProgress: Bool
-  public let width: Int
-  public let failure: FileError?
+  package let isTerminal: Bool
+  package let logsProgress: Bool
+  package let width: Int
+  package let failure: FileError?
 
   /// `input` is the lines that `readLine` returns, in order.
-  public init(
+  package init(
     isTerminal: Bool = false, logsProgress: Bool = false, width: Int = 80,
     failure: FileError? = nil, input: [String] = []
   ) {
@@ -24,28 +24,28 @@ public final class CapturedConsole: Console {
     self.failure = failure
   }
 
-  public func write(_ text: String) {
+  package func write(_ text: String) {
     texts.withLock { $0.output += text.printable(.stream) }
   }
 
-  public func writeError(_ text: String) {
+  package func writeError(_ text: String) {
     texts.withLock { $0.errors += text.printable(.stream) }
   }
 
-  public func replaceLastLine(_ line: String) {
+  package func replaceLastLine(_ line: String) {
     texts.withLock { $0.errors += "\r" + line + "\u{1B}[K" }
   }
 
   /// Returns the next line of input, and echoes it as a terminal does.
-  public func readLine(prompt: String) -> String? {
+  package func readLine(prompt: String) -> String? {
     let line = input.withLock { $0.isEmpty ? nil : $0.removeFirst() }
     write(prompt + (line.map { $0 + "\n" } ?? ""))
     return line
   }
 
   /// The text written to standard output so far.
-  public var output: String { texts.withLock { $0.output } }
+  package var output: String { texts.withLock { $0.output } }
 
   /// The text written to standard error so far.
-  public var errors: String { texts.withLock { $0.errors } }
+  package var errors: String { texts.withLock { $0.errors } }
 }

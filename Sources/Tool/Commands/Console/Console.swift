@@ -1,11 +1,11 @@
-import Diagnostics
-public import Host
-import Reporting
+import NocturneDiagnostics
+package import NocturneHost
+import NocturneReporting
 
 /// The standard streams of a command. Tests replace them with a ``CapturedConsole``.
 ///
 /// Any thread may write. The text of one call is never interleaved with another's.
-public protocol Console: AnyObject, Sendable {
+package protocol Console: AnyObject, Sendable {
   /// Writes to standard output.
   func write(_ text: String)
   func writeError(_ text: String)
@@ -24,9 +24,9 @@ public protocol Console: AnyObject, Sendable {
 
 extension Console {
   /// Writes exactly one line, whatever names and messages it holds.
-  public func writeLine(_ line: String) { write(line.printable() + "\n") }
+  package func writeLine(_ line: String) { write(line.printable() + "\n") }
 
-  public func writeErrorLine(_ line: String) { writeError(line.printable(.leftMargin) + "\n") }
+  package func writeErrorLine(_ line: String) { writeError(line.printable(.leftMargin) + "\n") }
 
   /// Writes a report as text, wrapped at the console's width.
   func writeReport(@Blocks _ blocks: () -> [Block]) { write(blocks().text(width: width)) }

@@ -1,5 +1,5 @@
-import Host
-import Runner
+import NocturneHost
+import NocturneRunner
 
 /// Advises someone who waits for a debug build how to get a faster program.
 enum DebugBuildNote {

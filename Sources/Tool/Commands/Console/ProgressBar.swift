@@ -1,12 +1,12 @@
-public import Host
-import Reporting
+import NocturneHost
+import NocturneReporting
 import Synchronization
 
 /// A terminal line that shows progress, rate and time left. Any thread may update it.
 ///
 /// It appears after one second and is redrawn at most ten times a second. Without a terminal, it
 /// writes a line after 10, 20, 40 s and so on, and at least every five minutes.
-public final class ProgressBar: Sendable {
+package final class ProgressBar: Sendable {
   private struct State {
     var done: UInt64 = 0
     var lastDrawn: UInt64 = 0
@@ -28,7 +28,7 @@ public final class ProgressBar: Sendable {
   ///   - parts: The number of progress steps in one item.
   ///   - clock: A monotonic clock in microseconds.
   ///   - console: The destination.
-  public init(
+  package init(
     on console: any Console, total: UInt64, unit: String, parts: UInt64 = 1,
     clock: @escaping @Sendable () -> UInt64 = { ProcessClock.elapsedMicroseconds }
   ) {
@@ -41,13 +41,13 @@ public final class ProgressBar: Sendable {
 
   }
 
-  public func advance(by pieces: UInt64 = 1) { updateAndRedraw { $0 + pieces } }
+  package func advance(by pieces: UInt64 = 1) { updateAndRedraw { $0 + pieces } }
 
   /// Sets the number of completed steps.
-  public func setProgress(_ pieces: UInt64) { updateAndRedraw { _ in pieces } }
+  package func setProgress(_ pieces: UInt64) { updateAndRedraw { _ in pieces } }
 
   /// Sets the text at the end of the progress line.
-  public func setSuffix(_ more: String) { state.withLock { $0.more = more } }
+  package func setSuffix(_ more: String) { state.withLock { $0.more = more } }
 
   private func updateAndRedraw(_ done: (UInt64) -> UInt64) {
     guard console.isTerminal || console.logsProgress else { return }
@@ -69,7 +69,7 @@ public final class ProgressBar: Sendable {
   }
 
   /// Erases the progress line.
-  public func finish() {
+  package func finish() {
     state.withLock { state in
       if state.isShown { console.replaceLastLine("") }
       state.isShown = false

@@ -1,8 +1,8 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 /// The last steps of `hunt` and of `merge`: shrinking the bugs, saving the result and printing it.
 struct HuntEnding {

@@ -1,8 +1,8 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 /// Writes a running hunt to disk, so that a kill loses no bug and little time.
 final class HuntJournal {

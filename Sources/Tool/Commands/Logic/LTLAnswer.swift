@@ -1,6 +1,6 @@
-import Diagnostics
-import Reporting
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneReporting
+import NocturneTemporalLogic
 
 /// The result of a `nocturne ltl` command, as text and as JSON.
 enum LTLAnswer {

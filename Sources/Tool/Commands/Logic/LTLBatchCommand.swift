@@ -1,8 +1,8 @@
-import Runner
-import Diagnostics
-import Host
-import Reporting
-import TemporalLogic
+import NocturneRunner
+import NocturneDiagnostics
+import NocturneHost
+import NocturneReporting
+import NocturneTemporalLogic
 
 /// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
 struct LTLBatchCommand {

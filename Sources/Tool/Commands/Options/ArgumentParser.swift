@@ -1,13 +1,13 @@
-public import Diagnostics
-import Runner
+package import NocturneDiagnostics
+import NocturneRunner
 
 /// Parses a command line according to ``OptionTable``.
-public struct ArgumentParser {
+package struct ArgumentParser {
   /// The errors of an invalid command line.
-  public struct Failure: Error {
-    public let command: Command?
+  package struct Failure: Error {
+    package let command: Command?
     /// The diagnostics, from left to right.
-    public let diagnostics: [Diagnostic]
+    package let diagnostics: [Diagnostic]
   }
 
   private static let maxDiagnostics = 20

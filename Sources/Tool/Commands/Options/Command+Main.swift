@@ -1,9 +1,9 @@
-import Diagnostics
-import Host
-public import Registration
-import Reporting
-import Runner
-import Scenarios
+import NocturneDiagnostics
+import NocturneHost
+public import NocturneRegistration
+import NocturneReporting
+import NocturneRunner
+import NocturneScenarios
 import Synchronization
 
 extension Command {
@@ -22,10 +22,8 @@ extension Command {
   ///
   /// Most commands start the program again as a worker process, so code before this call runs
   /// twice.
-  public static func main(
-    systems: @autoclosure () -> [SystemEntry], models: @autoclosure () -> [ModelEntry] = []
-  ) -> ExitCode {
-    main(Program(systems: Registry(systems()), models: Registry(models())))
+  public static func main(systems: @autoclosure () -> [SystemEntry]) -> ExitCode {
+    main(Program(systems: Registry(systems())))
   }
 
   /// Runs this process's command line. `program` is lazy, because a supervisor does not need it.

@@ -1,5 +1,5 @@
-import Registration
-import Scenarios
+import NocturneRegistration
+import NocturneScenarios
 
 /// Generates shell completion scripts from the commands and the option table.
 struct CompletionScript {

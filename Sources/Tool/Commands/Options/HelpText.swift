@@ -1,5 +1,5 @@
-import Host
-import Runner
+import NocturneHost
+import NocturneRunner
 
 /// Generates the help text from the commands and the option table.
 struct HelpText {

@@ -1,6 +1,6 @@
-import Runner
-import Registration
-import Scenarios
+import NocturneRunner
+import NocturneRegistration
+import NocturneScenarios
 
 /// The options that would have no effect, given the rest of the command line. The parser refuses
 /// them.

@@ -1,7 +1,7 @@
 /// A command-line option. ``OptionTable`` lists them all.
-public struct Option: Sendable {
+package struct Option: Sendable {
   /// Whether an option takes a value, and how often it may appear.
-  public enum Kind: Sendable {
+  package enum Kind: Sendable {
     case flag
     /// Takes a value and appears at most once.
     case value
@@ -10,7 +10,7 @@ public struct Option: Sendable {
   }
 
   /// The syntax of an option's value.
-  public enum ValueFormat: Hashable, Sendable {
+  package enum ValueFormat: Hashable, Sendable {
     /// Any non-empty text.
     case text
     /// A trace for an LTL formula, such as `p+q.-.r`; may be empty.
@@ -35,17 +35,17 @@ public struct Option: Sendable {
   }
 
   /// The name without the leading dashes.
-  public let name: String
-  public let kind: Kind
-  public let form: ValueFormat
+  package let name: String
+  package let kind: Kind
+  package let form: ValueFormat
   /// The value's name in the help.
-  public let metavariable: String
+  package let metavariable: String
   /// The help text: one sentence without a full stop.
-  public let doc: String
+  package let doc: String
   /// The commands that accept this option.
-  public let commands: [Command]
+  package let commands: [Command]
   /// The names of the options that conflict with this one.
-  public let excludes: [String]
+  package let excludes: [String]
 
   static func flag(
     _ name: String, _ commands: [Command], excludes: [String] = [], _ doc: String

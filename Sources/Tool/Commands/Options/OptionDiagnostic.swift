@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for command-line options.
-public enum OptionDiagnostic: String, DiagnosticCode {
+package enum OptionDiagnostic: String, DiagnosticCode {
   case unknown = "unknown-option"
   case repeated = "repeated-option"
   case conflicting = "conflicting-options"
@@ -10,7 +10,7 @@ public enum OptionDiagnostic: String, DiagnosticCode {
   case unexpectedValue = "unexpected-value"
   case badValue = "bad-option-value"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unknown:
       Explanation(

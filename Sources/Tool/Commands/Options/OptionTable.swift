@@ -1,15 +1,15 @@
 import NocturneKit
-import Reporting
-import Runner
+import NocturneReporting
+import NocturneRunner
 
 /// The options of every program. Parsing, help and shell completion are derived from this table,
 /// and from what a program's systems add.
 ///
 /// A new option needs a static constant and an entry in ``all``. If it does not always apply, it
 /// also needs a rule in `IneffectiveOptions`.
-public enum OptionTable {
+package enum OptionTable {
   /// All options, in the order of the help.
-  public static let all: [Option] = [
+  package static let all: [Option] = [
     .seed, .seeds, .runs, .strategy, .bugs, .latency, .precision, .jobs, .failFast, .variant, .case,
     .set,
     .crypto,
@@ -31,32 +31,32 @@ public enum OptionTable {
 extension Option {
   // MARK: Selecting runs
 
-  public static let seed = valueOption(
+  package static let seed = valueOption(
     "seed", "S", .seed, [.hunt, .run, .capacity, .replay, .shrink, .check, .spec],
     excludes: ["seeds"],
     "The seed, below 2^53 (default: the scenario's; for 'hunt' and for random walks, 1)")
-  public static let seeds = valueOption(
+  package static let seeds = valueOption(
     "seeds", "A..B", .seeds, [.run, .capacity], excludes: ["seed"],
     "One run for each seed from A to B, both included")
-  public static let jobs = valueOption(
+  package static let jobs = valueOption(
     "jobs", "N", .integer(1...1024), [.hunt, .run, .capacity, .audit],
     "Work with N threads; the results do not depend on N (default: the processors)")
-  public static let failFast = valueOption(
+  package static let failFast = valueOption(
     "fail-fast", "N", .integer(1...(1 << 53)), [.hunt, .run],
     "End each case, or a hunt, after N failing runs; the results are those of the runs so far")
-  public static let variant = valueOption(
+  package static let variant = valueOption(
     "variant", "V", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "The variant of the system or model (default: the scenario's, or the first)")
-  public static let `case` = valueOption(
+  package static let `case` = valueOption(
     "case", "NAME", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "Only the case of this name")
-  public static let set = repeatableOption(
+  package static let set = repeatableOption(
     "set", "KEY=VALUE", .setting, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "Override a field of the scenario, such as 'links.default.loss=0.5 %'")
-  public static let crypto = valueOption(
+  package static let crypto = valueOption(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.hunt, .run, .capacity, .replay, .shrink],
     "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
-  public static let spec = flag(
+  package static let spec = flag(
     "spec", [.hunt, .run, .replay, .shrink, .check],
     "Check that the system's TLA+ modules allow every step of the nodes")
 
@@ -64,41 +64,41 @@ extension Option {
     .hunt, .run, .capacity, .replay, .shrink, .check, .report, .merge, .list, .new, .audit, .ledger,
     .explain,
   ]
-  public static let node = valueOption(
+  package static let node = valueOption(
     "node", "COMMAND", .text, nodeCommands,
     "Use the nodes or the ledger's application of this program, in any language; it is split into words, and no shell runs it"
   )
-  public static let role = repeatableOption(
+  package static let role = repeatableOption(
     "role", "NAME=COMMAND", .text, nodeCommands,
     "With --node: the program of this role of the scenario (default: that of --node)")
-  public static let nodeTimeout = valueOption(
+  package static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
     "With --node: how long the program may take for one reply (default: 10 s)")
 
   // MARK: Run output
 
-  public static let verify = flag(
+  package static let verify = flag(
     "verify", [.run], excludes: ["emit", "shard"],
     "Run everything twice, in two processes, and compare byte for byte")
-  public static let each = flag(
+  package static let each = flag(
     "each", [.run, .merge], "Report every seed, not only those that fail")
-  public static let explain = flag(
+  package static let explain = flag(
     "explain", [.run, .merge], "Print the causal history of expected violations too")
-  public static let until = valueOption(
+  package static let until = valueOption(
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
-  public static let only = repeatableOption(
+  package static let only = repeatableOption(
     "only", "NODE", .text, [.replay],
     "With --until: show the state of this node only, such as 'replica 1'")
-  public static let files = valueOption(
+  package static let files = valueOption(
     "files", "DIR", .path, [.replay],
     "Write the nodes' files, at the end or after --until, to a new folder")
-  public static let trace = valueOption(
+  package static let trace = valueOption(
     "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
     "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
-  public static let emit = valueOption(
+  package static let emit = valueOption(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
     "Check nothing, and print 'digests', 'marks', or the events A..B")
-  public static let out = valueOption(
+  package static let out = valueOption(
     "out", "PATH", .path,
     [
       .hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results,
@@ -106,177 +106,177 @@ extension Option {
     ],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink', 'report' and 'build' the file to write"
   )
-  public static let property = repeatableOption(
+  package static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],
     "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
-  public static let budget = valueOption(
+  package static let budget = valueOption(
     "budget", "N", .integer(1...1_000_000), [.hunt, .shrink],
     "Run at most this many candidates for shrinking (default: 6000; in a hunt, 1500)")
 
-  public static let shard = valueOption(
+  package static let shard = valueOption(
     "shard", "I/N", .text, [.hunt, .run], excludes: ["verify", "emit", "report"],
     "Make only the I-th of N parts of the runs; 'merge' joins the parts")
-  public static let report = flag(
+  package static let report = flag(
     "report", [.hunt, .run, .capacity, .merge], excludes: ["shard"],
     "Also write a page in HTML, with plots")
-  public static let format = valueOption(
+  package static let format = valueOption(
     "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
     "The form of the report (default: as the name of --out says, or html)")
-  public static let compare = valueOption(
+  package static let compare = valueOption(
     "compare", "BASELINE", .path, [.report], excludes: ["format"],
     "Compare verdicts and figures with those of another result, seed by seed")
-  public static let threshold = valueOption(
+  package static let threshold = valueOption(
     "threshold", "PERCENT", .integer(0...1_000), [.report],
     "With --compare: the least difference that counts (default: 2)")
 
   // MARK: Hunting
 
-  public static let runs = valueOption(
+  package static let runs = valueOption(
     "runs", "N", .integer(1...(1 << 32)), [.hunt], excludes: ["time"],
     "Make exactly N runs; the same command then always gives the same result")
-  public static let strategy = valueOption(
+  package static let strategy = valueOption(
     "strategy", "NAMES", .words(HuntStrategy.allCases.map(\.rawValue)), [.hunt],
     "Use only these strategies (default: all)")
 
-  public static let bugs = valueOption(
+  package static let bugs = valueOption(
     "bugs", "DIR", .path, [.hunt],
     "Run the saved failures in this folder first; those with 'known: true' do not fail the hunt")
 
   // MARK: Capacity
 
-  public static let latency = repeatableOption(
+  package static let latency = repeatableOption(
     "latency", "FIGURE=TIME", .text, [.capacity],
     "An upper bound, such as final.p99=300ms; it replaces that figure's bound under 'expect:'")
 
-  public static let precision = valueOption(
+  package static let precision = valueOption(
     "precision", "PERCENT", .integer(3...100), [.capacity],
     "Make the runs longer until the 95 % interval is within so many percent")
 
   // MARK: Benchmarks
 
-  public static let peers = valueOption(
+  package static let peers = valueOption(
     "peers", "DIR", .path, [.bench], "The folder of the programs to compare with")
-  public static let rounds = valueOption(
+  package static let rounds = valueOption(
     "rounds", "N", .integer(1...99), [.bench], "How often each is measured (default: 5)")
 
   // MARK: Model checking
 
-  public static let bounds = valueOption(
+  package static let bounds = valueOption(
     "bounds", "KEY=VALUE,…", .text, [.check], "How large the model is, as 'managers=4'")
-  public static let search = valueOption(
+  package static let search = valueOption(
     "search", "HOW", .word(ModelCheckRequest.Search.allCases.map(\.rawValue)), [.check],
     "The search order (default: bfs, which gives shortest counterexamples)")
-  public static let reduce = valueOption(
+  package static let reduce = valueOption(
     "reduce", "WHAT", .words(["none", "sets", "por", "symmetry"]), [.check],
     "Explore fewer states (default: check.reduce, or sets if a scenario has many)")
-  public static let workers = valueOption(
+  package static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check, .spec],
     "Search breadth first with N threads; the result does not depend on N (default: the processors)"
   )
-  public static let walks = valueOption(
+  package static let walks = valueOption(
     "walks", "N", .integer(1...1_000_000_000), [.check, .spec],
     "With '--search random' or '--simulate': how many walks (default: 1000)")
-  public static let steps = valueOption(
+  package static let steps = valueOption(
     "steps", "N", .integer(1...1_000_000_000), [.check],
     "With '--search random': how many steps a walk has at most (default: 100)")
-  public static let states = valueOption(
+  package static let states = valueOption(
     "states", "N", .amount(.states), [.check, .spec], "Stop after this many states")
-  public static let memory = valueOption(
+  package static let memory = valueOption(
     "memory", "SIZE", .amount(.memory), [.check, .spec],
     "Stop when the search needs this much memory (default: 4 GiB)"
   )
-  public static let time = valueOption(
+  package static let time = valueOption(
     "time", "DURATION", .amount(.time), [.hunt, .check, .spec], excludes: ["runs"],
     "Stop after this much time")
-  public static let depth = valueOption(
+  package static let depth = valueOption(
     "depth", "N", .integer(1...1_000_000_000), [.check, .spec],
     "Follow no path of more than N states; an initial state alone is 1")
-  public static let spill = valueOption(
+  package static let spill = valueOption(
     "spill", "DIR", .path, [.check, .spec], excludes: ["checkpoint", "resume", "graph", "explore"],
     "Continue a breadth-first search in this folder when --memory is full; the files are temporary"
   )
-  public static let checkpoint = valueOption(
+  package static let checkpoint = valueOption(
     "checkpoint", "DIR", .path, [.check], excludes: ["resume", "spill", "graph", "explore"],
     "Save a breadth-first search in this folder, periodically and at its end"
   )
-  public static let resume = valueOption(
+  package static let resume = valueOption(
     "resume", "DIR", .path, [.check], excludes: ["checkpoint", "spill", "graph", "explore"],
     "Resume the search saved in this folder, and keep saving it; give the same model and options"
   )
-  public static let checkpointEvery = valueOption(
+  package static let checkpointEvery = valueOption(
     "checkpoint-every", "DURATION", .amount(.time), [.check],
     "How long to search between two checkpoints (default: 10 min)")
-  public static let noExpect = flag(
+  package static let noExpect = flag(
     "no-expect", [.check, .spec], "Expect nothing: end with 1 on any violation or deadlock")
-  public static let graph = valueOption(
+  package static let graph = valueOption(
     "graph", "FILE.dot", .path, [.check],
     excludes: ["explore", "save", "spill", "checkpoint", "resume", "json"],
     "Write the state graph in DOT, up to --states states (default: 1000), and check nothing"
   )
-  public static let save = valueOption(
+  package static let save = valueOption(
     "save", "FILE.yaml", .path, [.check], excludes: ["graph", "explore"],
     "Save a counterexample as a scenario that 'run' replays")
-  public static let explore = flag(
+  package static let explore = flag(
     "explore", [.check], excludes: ["graph", "save", "spill", "checkpoint", "resume", "json"],
     "Walk through the states by hand, and check nothing")
 
   // MARK: TLA+
 
-  public static let config = valueOption(
+  package static let config = valueOption(
     "config", "FILE.cfg", .path, [.spec], "The model, in TLC's format (default: MODULE.cfg)")
-  public static let library = repeatableOption(
+  package static let library = repeatableOption(
     "library", "DIR", .path, [.spec], "A further folder in which to look for imported modules")
-  public static let simulate = flag(
+  package static let simulate = flag(
     "simulate", [.spec], "Check safety on random walks, in place of the whole search")
-  public static let noDeadlock = flag(
+  package static let noDeadlock = flag(
     "no-deadlock", [.spec], "Allow states without a next step, as 'CHECK_DEADLOCK FALSE' does")
 
   // MARK: Lists
 
-  public static let scenarios = flag("scenarios", [.list], "Only the scenarios")
-  public static let systems = flag("systems", [.list], "Only the systems")
-  public static let models = flag("models", [.list], "Only the models that 'check' explores")
-  public static let mutants = flag("mutants", [.list], "Only the mutants and what each breaks")
-  public static let propositions = valueOption(
+  package static let scenarios = flag("scenarios", [.list], "Only the scenarios")
+  package static let systems = flag("systems", [.list], "Only the systems")
+  package static let models = flag("models", [.list], "Only the models that 'check' explores")
+  package static let mutants = flag("mutants", [.list], "Only the mutants and what each breaks")
+  package static let propositions = valueOption(
     "propositions", "SYSTEM", .text, [.list], "The facts that the properties of a system may name")
-  public static let parameters = valueOption(
+  package static let parameters = valueOption(
     "parameters", "SYSTEM", .text, [.list],
     "The parameters, costs and Byzantine behaviours of a system, with their defaults")
 
   // MARK: Formulas
 
-  public static let dialect = valueOption(
+  package static let dialect = valueOption(
     "dialect", "D", .word(Dialect.allCases.map(\.rawValue)), [.ltl],
     "How formulas are spelled and grouped (default: nocturne)")
-  public static let prefix = valueOption(
+  package static let prefix = valueOption(
     "prefix", "W", .letters, [.ltl], excludes: ["finite"], "What comes before the cycle of the word"
   )
-  public static let cycle = valueOption(
+  package static let cycle = valueOption(
     "cycle", "W", .letters, [.ltl], excludes: ["finite"], "What the word repeats for ever")
-  public static let finite = valueOption(
+  package static let finite = valueOption(
     "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A word that ends")
-  public static let task = valueOption(
+  package static let task = valueOption(
     "task", "T", .word(LTLBatchCommand.RowOperation.allCases.map(\.rawValue)), [.ltl],
     "What 'batch' does with every row (default: eval)")
 
   // MARK: Claims
 
-  public static let run = flag(
+  package static let run = flag(
     "run", [.claims], "Run the evidence, and compare its verdicts with the predictions")
 
   // MARK: Templates and output formats
 
-  public static let language = valueOption(
+  package static let language = valueOption(
     "language", "L", .word(TemplateLanguage.allCases.map(\.rawValue)), [.new],
     "The language of a new system (default: swift)")
-  public static let from = valueOption(
+  package static let from = valueOption(
     "from", "SCENARIO", .text, [.new], "Copy this scenario, under the new name")
-  public static let folder = valueOption(
+  package static let folder = valueOption(
     "folder", "DIR", .path, [.new], "Make it below this folder (default: the current one)")
-  public static let package = valueOption(
-    "package", "DIR", .path, [.new], "The sources of nocturne that a new system depends on")
-  public static let json = flag(
+  package static let package = valueOption(
+    "package", "URL|DIR", .path, [.new], "Where a new system in Swift finds Nocturne")
+  package static let json = flag(
     "json",
     [
       .hunt, .run, .capacity, .replay, .check, .spec, .shrink, .list, .ltl, .audit, .bench, .report,
@@ -285,10 +285,10 @@ extension Option {
     ],
     excludes: ["emit", "graph", "explore", "format"],
     "One JSON document on standard output")
-  public static let quiet = flag(
+  package static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
-  public static let verbose = flag(
+  package static let verbose = flag(
     "verbose", [.hunt, .capacity, .run, .replay, .merge, .check, .spec], excludes: ["quiet"],
     "Print the whole report instead of one screen")
-  public static let help = flag("help", Command.allCases, "Show this text")
+  package static let help = flag("help", Command.allCases, "Show this text")
 }

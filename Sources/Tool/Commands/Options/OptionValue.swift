@@ -1,10 +1,10 @@
-public import Determinism
-import Diagnostics
-import Linearizability
-public import Runner
+package import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneLinearizability
+package import NocturneRunner
 
 /// The value of an option, checked against the format that the option requires.
-public enum OptionValue: Hashable, Sendable {
+package enum OptionValue: Hashable, Sendable {
   case text(String)
   case number(UInt64)
   case seeds(SeedRange)

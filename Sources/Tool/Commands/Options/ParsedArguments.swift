@@ -1,23 +1,23 @@
-public import Determinism
-public import Runner
+package import NocturneDeterminism
+package import NocturneRunner
 
 /// A valid command line: its command, operands and typed option values.
-public struct ParsedArguments: Sendable {
-  public let command: Command
+package struct ParsedArguments: Sendable {
+  package let command: Command
   /// The words that are not options, in order.
-  public let operands: [String]
+  package let operands: [String]
   /// The options given, in order, by name; a flag's value is nil.
   let options: [(name: String, value: OptionValue?)]
 
-  public func has(_ option: Option) -> Bool {
+  package func has(_ option: Option) -> Bool {
     options.contains { $0.name == option.name }
   }
 
   /// Returns the value of a text, path or keyword option; nil if it was not given.
-  public func stringValue(_ option: Option) -> String? { stringValues(option).first }
+  package func stringValue(_ option: Option) -> String? { stringValues(option).first }
 
   /// All values of a repeated text option.
-  public func stringValues(_ option: Option) -> [String] {
+  package func stringValues(_ option: Option) -> [String] {
     options.compactMap { given in
       guard given.name == option.name, case .text(let text)? = given.value else { return nil }
       return text
@@ -25,13 +25,13 @@ public struct ParsedArguments: Sendable {
   }
 
   /// Returns the value of a numeric option; nil if it was not given.
-  public func uint64Value(_ option: Option) -> UInt64? {
+  package func uint64Value(_ option: Option) -> UInt64? {
     for case (option.name, .number(let number)?) in options { return number }
     return nil
   }
 
   /// The value of an integer option whose range fits in `Int`.
-  public func intValue(_ option: Option) -> Int? { uint64Value(option).map { Int($0) } }
+  package func intValue(_ option: Option) -> Int? { uint64Value(option).map { Int($0) } }
 
   /// The words that give a flag, a number or a text again; empty if the option was not given.
   func words(of option: Option) -> [String] {
@@ -48,14 +48,14 @@ public struct ParsedArguments: Sendable {
   }
 
   /// The seeds of `--seed` or `--seeds`; nil when neither was given.
-  public var seeds: SeedRange? {
+  package var seeds: SeedRange? {
     if let seed = uint64Value(.seed) { return SeedRange(seed, seed) }
     for case (Option.seeds.name, .seeds(let range)?) in options { return range }
     return nil
   }
 
   /// The overrides of `--set`, in order.
-  public var settings: [Setting] {
+  package var settings: [Setting] {
     options.compactMap { option in
       guard case .setting(let setting)? = option.value else { return nil }
       return setting

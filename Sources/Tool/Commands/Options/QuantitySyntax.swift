@@ -1,5 +1,5 @@
 /// The syntax of a limit with a unit, such as `50M` states, `4 GiB` or `30 s`.
-public struct QuantitySyntax: Hashable, Sendable {
+package struct QuantitySyntax: Hashable, Sendable {
   /// A unit and its size in the base unit.
   struct Unit: Hashable, Sendable {
     var name: String

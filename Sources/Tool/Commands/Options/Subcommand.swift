@@ -1,15 +1,15 @@
-package import Runner
+package import NocturneRunner
 
 /// A subcommand: its help texts, its operands and its implementation.
-public struct Subcommand: Sendable {
+package struct Subcommand: Sendable {
   /// Performs a command. All output goes to the console; the caller prints an error.
   package typealias Action = @Sendable (Invocation) throws(RunFailure) -> ExitCode
 
   /// One sentence without a full stop, in the imperative.
-  public let summary: String
+  package let summary: String
   /// Further help, printed after the summary; may be empty.
-  public let details: String
-  public let operands: Operands
+  package let details: String
+  package let operands: Operands
   /// The options that come with the command, if it is not part of every program.
   let options: [Option]
   let action: Action
@@ -41,9 +41,9 @@ package struct Invocation {
 }
 
 /// The positional arguments that a command accepts.
-public struct Operands: Sendable {
+package struct Operands: Sendable {
   /// The kind of the operands, for validation and shell completion.
-  public enum Kind: Sendable {
+  package enum Kind: Sendable {
     case text
     /// The path of a scenario, or its name under `scenarios/`.
     case scenario
@@ -54,17 +54,17 @@ public struct Operands: Sendable {
   }
 
   /// The form in the usage line, such as `SCENARIO…`.
-  public let usage: String
+  package let usage: String
   /// The allowed number of operands.
-  public let count: ClosedRange<Int>
-  public let kind: Kind
+  package let count: ClosedRange<Int>
+  package let kind: Kind
 
-  public init(_ usage: String, count: ClosedRange<Int>, kind: Kind = .text) {
+  package init(_ usage: String, count: ClosedRange<Int>, kind: Kind = .text) {
     self.usage = usage
     self.count = count
     self.kind = kind
   }
 
-  public static let none = Operands("", count: 0...0)
-  public static let many = Int.max
+  package static let none = Operands("", count: 0...0)
+  package static let many = Int.max
 }

@@ -1,9 +1,9 @@
 import NocturneKit
-import Host
-import Outcomes
-import Reporting
-import Runner
-import Simulation
+import NocturneHost
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
+import NocturneSimulation
 
 /// Tests determinism by repeating all runs in a second process.
 ///

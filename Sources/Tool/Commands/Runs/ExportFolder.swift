@@ -1,6 +1,6 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Runner
+import NocturneRunner
 
 /// The folder into which `run` or `replay` writes a system's `RunExport`.
 struct ExportFolder {

@@ -1,8 +1,8 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 extension FailurePage {
   /// Writes the page to `<results>/<subject>/pages/`, and prints its path.

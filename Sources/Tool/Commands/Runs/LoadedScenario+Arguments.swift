@@ -1,8 +1,8 @@
-import Outcomes
+import NocturneOutcomes
 import NocturneKit
-import Host
-import Reporting
-import Runner
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 extension ParsedArguments {
   /// Combines a scenario's name with the case, seeds and overrides on this command line.

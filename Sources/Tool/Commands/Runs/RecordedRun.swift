@@ -1,8 +1,8 @@
 import NocturneKit
-import Host
-import Outcomes
-import Reporting
-import Runner
+import NocturneHost
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 /// A stored result that `replay` repeats.
 struct RecordedRun {

@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// The paths below a folder of results. That folder may be a stranger's, so a command must get
 /// every path that it writes or removes from here.

@@ -1,7 +1,7 @@
-import Runner
-import Determinism
-import Outcomes
-import Reporting
+import NocturneRunner
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneReporting
 
 /// One row of `results list`: a result, a damaged result, or unfinished work.
 struct ResultRow {

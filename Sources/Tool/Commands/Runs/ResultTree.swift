@@ -1,8 +1,8 @@
-import Reporting
-import Determinism
-import Host
-import Outcomes
-import Runner
+import NocturneReporting
+import NocturneDeterminism
+import NocturneHost
+import NocturneOutcomes
+import NocturneRunner
 
 /// The results under one folder, compared with the planned cases to detect missing results.
 struct ResultTree {

@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
-import Outcomes
-import Reporting
-import Runner
+import NocturneDiagnostics
+import NocturneHost
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 extension RunFailure {
   /// A usage error that points to the value of `option`.

@@ -1,7 +1,7 @@
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 /// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical

@@ -1,8 +1,8 @@
-import Outcomes
+import NocturneOutcomes
 import NocturneKit
-import Host
-import Reporting
-import Runner
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 // The output of `run --emit`, for programs that compare runs.
 extension ScenarioRun {

@@ -1,8 +1,8 @@
 import NocturneKit
-import Host
-import Outcomes
-import Reporting
-import Runner
+import NocturneHost
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 /// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {

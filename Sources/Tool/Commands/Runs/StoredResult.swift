@@ -1,8 +1,8 @@
-import Cryptography
-import Host
-import Outcomes
-import Reporting
-import Runner
+import NocturneCryptography
+import NocturneHost
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials

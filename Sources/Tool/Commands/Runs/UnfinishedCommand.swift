@@ -1,6 +1,6 @@
-import Host
-import Reporting
-import Runner
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 /// A file among the results that stands for a command until it has ended without an error.
 ///

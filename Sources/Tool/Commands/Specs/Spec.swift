@@ -1,10 +1,10 @@
-import Host
-import ModelChecking
+import NocturneHost
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
-import TLAModel
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
+import NocturneTLAModel
 
 extension Subcommand {
   static let specification = Subcommand(

@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
-import Runner
-import ShippedSpecs
-import TLAPlus
+import NocturneDiagnostics
+import NocturneHost
+import NocturneRunner
+import NocturneShippedSpecs
+import NocturneTLAPlus
 
 /// The module and the configuration that a `spec` command line names.
 struct SpecFiles {

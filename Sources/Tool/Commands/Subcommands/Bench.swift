@@ -1,4 +1,4 @@
-import Runner
+import NocturneRunner
 
 extension Subcommand {
   static let bench = Subcommand(

@@ -1,5 +1,5 @@
-import Host
-import Runner
+import NocturneHost
+import NocturneRunner
 
 extension Subcommand {
   static let build = Subcommand(

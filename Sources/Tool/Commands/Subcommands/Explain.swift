@@ -1,8 +1,8 @@
-import Runner
+import NocturneRunner
 import NocturneKit
-import ModelChecking
-import Outcomes
-import Reporting
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneReporting
 
 extension Subcommand {
   static let explain = Subcommand(

@@ -1,8 +1,8 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 
 extension Subcommand {
   static let history = Subcommand(
@@ -19,13 +19,13 @@ extension Subcommand {
 }
 
 extension Option {
-  public static let model = valueOption(
+  package static let model = valueOption(
     "model", "MODEL", .word(["register", "kv"]), [.history],
     "One register with compare-and-set, or one for each key (default: register)")
-  public static let initial = valueOption(
+  package static let initial = valueOption(
     "initial", "VALUE", .datum, [.history],
     "The value of each register at the start, in EDN or JSON (default: nil)")
-  public static let limit = valueOption(
+  package static let limit = valueOption(
     "limit", "N", .integer(1...2_000_000_000), [.history],
     "Give up on a file after N steps of the search (default: \(HistoryCheck.defaultLimit))")
 }

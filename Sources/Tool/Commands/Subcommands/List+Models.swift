@@ -1,8 +1,8 @@
-import ModelChecking
-import Outcomes
-import Registration
-import Reporting
-import Scenarios
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
 
 extension ModelEntry {
   /// The model's entry in `list`.

@@ -1,6 +1,6 @@
 import NocturneKit
-import Reporting
-import Runner
+import NocturneReporting
+import NocturneRunner
 
 extension Subcommand {
   static let list = Subcommand(

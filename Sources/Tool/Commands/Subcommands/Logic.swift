@@ -1,7 +1,7 @@
-import Diagnostics
-import Reporting
-import Runner
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneReporting
+import NocturneRunner
+import NocturneTemporalLogic
 
 extension Subcommand {
   static let logic = Subcommand(

@@ -1,16 +1,17 @@
-import Registration
-import Diagnostics
-import Host
-import Reporting
-import Runner
+import NocturneRegistration
+import NocturneDiagnostics
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
+import NocturneShippedFiles
 
 extension Subcommand {
   static let new = Subcommand(
     summary: "Make a scenario file, or a package with your own system",
     details: """
       'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
-      folder MyProtocol. An existing file is never overwritten. A system in Swift needs a \
-      checkout of Nocturne; other languages do not.
+      folder MyProtocol. An existing file is never overwritten. A system in Swift depends on \
+      the repository from which this program was built.
       """,
     operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"]))
   ) { call throws(RunFailure) in try call.createFromTemplate() }
@@ -21,13 +22,11 @@ extension Invocation {
     let kind = arguments.operands[0]
     let name = arguments.operands[1]
     let folder = arguments.stringValue(.folder) ?? ""
-    let sources = Result { () throws(FileError) in try findNocturneSources() }
     let language = arguments.stringValue(.language).flatMap(TemplateLanguage.init) ?? .swift
     let problem =
       kind == "scenario"
       ? NameValidator.violatedNamingRule(scenario: name)
-      : NameValidator.violatedNamingRule(
-        system: name, in: language, modules: (try? sources.map(SourceTree.modules).get()) ?? [])
+      : NameValidator.violatedNamingRule(system: name, in: language)
     if let problem {
       throw line.usageError(
         UsageDiagnostic.badName, at: 2, "'\(name)' cannot name a \(kind)", hint: problem)
@@ -38,7 +37,7 @@ extension Invocation {
       let made =
         kind == "scenario"
         ? try scenario.writeFile(name, below: folder)
-        : try systemTemplate(in: language, from: sources).writeFolder(name, below: folder)
+        : try systemTemplate(in: language).writeFolder(name, below: folder)
       // The files of the adapter are many, and the user need not read them.
       let start = Path.join(folder, name).count
       let own = made.filter {
@@ -58,35 +57,25 @@ extension Invocation {
     }
   }
 
-  private func systemTemplate(
-    in language: TemplateLanguage, from sources: Result<String, FileError>
-  ) throws(FileError) -> Template {
+  private func systemTemplate(in language: TemplateLanguage) throws(FileError) -> Template {
     switch language {
-    case .swift: try .systemPackage(from: sources.get())
+    case .swift: try .swiftSystem(dependingOn: nocturnePackage())
     case .python: try .pythonSystem(program: Subprocess.ownExecutable())
     case .go: try .goSystem(program: Subprocess.ownExecutable())
     case .rust: try .rustSystem(program: Subprocess.ownExecutable())
     }
   }
 
-  /// The absolute path of the sources that a new package in Swift depends on.
-  private func findNocturneSources() throws(FileError) -> String {
-    if let named = arguments.stringValue(.package) {
-      guard SourceTree.exists(at: named) else {
-        throw FileError("use", named, reason: "it does not hold the sources of nocturne")
-      }
-      return named.hasPrefix("/") ? named : Path.join(try FileSystem.currentFolder(), named)
+  private func nocturnePackage() throws(FileError) -> Template.Dependency {
+    let place = arguments.stringValue(.package) ?? ShippedFile.origin
+    // As for Git, a colon before the first slash makes a URL.
+    if place.prefix(while: { $0 != "/" }).contains(":") { return .url(place) }
+    guard SourceTree.exists(at: place), let path = FileSystem.realPath(of: place) else {
+      throw FileError(
+        "use", place,
+        reason: "it does not hold Nocturne's sources; give their URL or folder with --package")
     }
-    let manifest = Path.join(try FileSystem.currentFolder(), "Package.swift")
-    for path in [try Subprocess.ownExecutable(), manifest] {
-      if let folder = SourceTree.findRoot(near: path) { return folder }
-    }
-    throw FileError(
-      "find", "the sources of nocturne",
-      reason: """
-        a system in Swift is built with them. Install Swift 6.2 or later, clone Nocturne's repository, \
-        run its .ci/setup, and add '--package FOLDER'. '--language python', 'go' and 'rust' need no sources
-        """)
+    return .path(path)
   }
 }
 
@@ -105,13 +94,13 @@ enum NameValidator {
     return "lower-case letters and digits, joined by single dashes, \(longest) at most: lossy-link"
   }
 
-  /// Returns the rule that a system's name breaks, or nil. In Swift it must not be in `modules`.
-  static func violatedNamingRule(
-    system name: String, in language: TemplateLanguage = .swift, modules: [String] = []
-  ) -> String? {
-    let taken = language == .swift ? reserved + modules : []
-    if taken.contains(where: { $0.lowercased() == name.lowercased() }) {
-      return "Swift or this package uses the name already"
+  /// Returns the rule that a system's name breaks, or nil.
+  static func violatedNamingRule(system name: String, in language: TemplateLanguage = .swift)
+    -> String?
+  {
+    let lower = name.lowercased()
+    if language == .swift, reserved.contains(lower) || lower.hasPrefix("nocturne") {
+      return "Swift or Nocturne uses the name already"
     }
     let bytes = Array(name.utf8)
     let isRight =
@@ -138,7 +127,7 @@ enum NameValidator {
 
   /// Names that Swift reserves.
   private static let reserved = [
-    "Any", "Foundation", "Protocol", "Self", "Swift", "Testing", "Type",
+    "any", "foundation", "protocol", "self", "swift", "synchronization", "testing", "type",
   ]
 
   private static func isLowercase(_ byte: UInt8) -> Bool { (0x61...0x7A).contains(byte) }

@@ -1,7 +1,7 @@
 import NocturneKit
-import Outcomes
-import Reporting
-import Runner
+import NocturneOutcomes
+import NocturneReporting
+import NocturneRunner
 import Synchronization
 
 extension Subcommand {

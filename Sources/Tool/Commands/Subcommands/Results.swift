@@ -1,6 +1,6 @@
-import Host
-import Reporting
-import Runner
+import NocturneHost
+import NocturneReporting
+import NocturneRunner
 
 extension Subcommand {
   static let results = Subcommand(

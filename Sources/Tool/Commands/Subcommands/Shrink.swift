@@ -1,9 +1,9 @@
-import Diagnostics
-import Host
-import Registration
-import Reporting
-import Runner
-import Scenarios
+import NocturneDiagnostics
+import NocturneHost
+import NocturneRegistration
+import NocturneReporting
+import NocturneRunner
+import NocturneScenarios
 
 extension Subcommand {
   static let shrink = Subcommand(

@@ -1,4 +1,4 @@
-import Reporting
+import NocturneReporting
 
 extension Subcommand {
   static let version = Subcommand(
@@ -12,11 +12,11 @@ extension Subcommand {
 }
 
 /// The configuration and the platform of this build.
-enum BuildInfo {
+package enum BuildInfo {
   #if DEBUG
-    static let configuration = "debug"
+    package static let configuration = "debug"
   #else
-    static let configuration = "release"
+    package static let configuration = "release"
   #endif
 
   #if arch(x86_64)

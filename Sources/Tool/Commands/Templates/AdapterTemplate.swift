@@ -1,5 +1,5 @@
-import Host
-import ShippedFiles
+import NocturneHost
+import NocturneShippedFiles
 
 /// A language that `new system` can write a system in.
 enum TemplateLanguage: String, CaseIterable {
@@ -103,7 +103,7 @@ extension Template {
   }
 
   /// A file that is compiled in, with a placeholder for the name of the signed vote.
-  private static func shipped(_ path: String) -> String {
+  static func shipped(_ path: String) -> String {
     guard let text = ShippedFile.text(of: path) else { preconditionFailure("\(path) is missing") }
     return text.replacing("signed-vote", with: "{{DASHED}}")
   }

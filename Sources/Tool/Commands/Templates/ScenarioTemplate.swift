@@ -1,7 +1,7 @@
-import Diagnostics
-import Host
-import Runner
-import Scenarios
+import NocturneDiagnostics
+import NocturneHost
+import NocturneRunner
+import NocturneScenarios
 
 extension Template {
   /// A fault-free scenario for the program's first system.

@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 
 /// The files that `nocturne new` creates. In paths and contents, `{{NAME}}` stands for the given
 /// name, and `{{DASHED}}` for its kebab-case form.

@@ -1,7 +1,7 @@
-import Host
-import ModelChecking
+import NocturneHost
+import NocturneModelChecking
 package import NocturneKit
-package import Outcomes
+package import NocturneOutcomes
 import Synchronization
 
 /// The program of `--node`, if it is a ledger's application. The ledger's own nodes call it.

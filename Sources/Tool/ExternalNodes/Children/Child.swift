@@ -1,6 +1,6 @@
-import Scenarios
-import Host
-import Outcomes
+import NocturneScenarios
+import NocturneHost
+import NocturneOutcomes
 
 /// The command of `--node`, and how long its child may take for a reply.
 package struct NodeCommand: Sendable {

@@ -1,6 +1,6 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The lines between the engines and one child, during one run or search. Not thread-safe.
 ///

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The steps that a search has taken, as a tree. It returns to a state by sending a history again.
 ///

@@ -1,5 +1,5 @@
-import Host
-import Outcomes
+import NocturneHost
+import NocturneOutcomes
 import Synchronization
 
 /// Distinguishes a process that the machine has killed or frozen from one that fails by itself.

@@ -1,4 +1,4 @@
-import Scenarios
+import NocturneScenarios
 
 /// A line that a child writes during a step. The step goes on when the child has the answer.
 enum Question {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// One attempt at a run, in one child.
 struct RunAttempt {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 import Synchronization
 
 /// The link between the nodes of one run or search and the child that holds their states.

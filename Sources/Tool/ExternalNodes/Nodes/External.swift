@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The system of the child process. Its names come from ``Hello/current``.
 enum External: ClientSystem {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// A replica whose state is in the child process.
 struct ExternalReplica: Node {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Checks `NoPanic` in a run. Unlike a formula, it can quote the panic.
 struct PanicMonitor: Monitor {

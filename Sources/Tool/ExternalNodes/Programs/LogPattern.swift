@@ -1,4 +1,4 @@
-import Host
+import NocturneHost
 import NocturneKit
 
 /// A text to look for in log lines, such as `became leader at term {term}`.

@@ -1,6 +1,6 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The processes of a child whose nodes are programs: one for each instance. Not thread-safe.
 ///

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// A role of the scenario, with the values of one of its nodes filled in.
 struct NodeRole: Sendable {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The tasks that have really waited in a run. A pause stops none if no task comes to its place.
 struct PausedTasks {

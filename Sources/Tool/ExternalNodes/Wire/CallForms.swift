@@ -1,4 +1,4 @@
-import Scenarios
+import NocturneScenarios
 
 /// The syntax of some calls. Each is a list of its name and its values.
 struct CallForms {

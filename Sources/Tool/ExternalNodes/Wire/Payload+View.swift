@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 // Shows a child's values in its own notation. `Guides/WireProtocol.md` lists Python's `$` keys.
 extension Payload: CustomValueView {

@@ -1,5 +1,5 @@
-import Outcomes
-import Determinism
+import NocturneOutcomes
+import NocturneDeterminism
 
 // The confidence interval of a capacity: the loads that neither surely meet nor surely miss.
 extension CaseCapacity {

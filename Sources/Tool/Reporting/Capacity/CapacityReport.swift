@@ -1,5 +1,5 @@
-import Determinism
-package import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 /// The result of `capacity`, as text, as a page and as JSON.
 package struct CapacityReport: HasRequirements {

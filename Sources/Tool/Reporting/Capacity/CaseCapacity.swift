@@ -1,5 +1,5 @@
-package import Determinism
-package import Outcomes
+package import NocturneDeterminism
+package import NocturneOutcomes
 
 /// The runs of one case at one load.
 package struct LoadProbe {

@@ -1,10 +1,10 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The default output of `check`: what holds and against whom, or a counterexample.
 ///
 /// It fits on one screen, unless that would hide a case that failed or did not finish.
-public struct CheckSummary: Sendable {
+package struct CheckSummary: Sendable {
   private static let (maxSentences, maxTraceLines, maxVerdictLines) = (3, 20, 4)
 
   /// The failed cases, then the inconclusive ones, then the proofs, then the expected failures.
@@ -13,14 +13,14 @@ public struct CheckSummary: Sendable {
 
   /// `pages` is the path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
-  public init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
+  package init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
     let order = Array(cases.indices).failedFirst { !cases[$0].violations.isEmpty }.sorted {
       cases[$0].record.outcome > cases[$1].record.outcome
     }
     (self.cases, page) = (order.map { cases[$0] }, pages?[order[0]])
   }
 
-  public var text: String {
+  package var text: String {
     let first = cases[0].record
     let subject = ([first.model] + first.settings + ["\(cases.count) cases"]).joined(
       separator: ", ")

@@ -1,9 +1,9 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension ModelCheckReport {
   /// The full report, for `--verbose` and `report.txt`. It has no timings, so it is repeatable.
-  public var text: String { blocks.text }
+  package var text: String { blocks.text }
 
   /// `report.html`. The command reproduces it.
   func html(command: String) -> String {

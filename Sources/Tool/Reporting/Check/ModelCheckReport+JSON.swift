@@ -1,10 +1,10 @@
-public import Diagnostics
-package import Outcomes
-import TemporalLogic
+package import NocturneDiagnostics
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension ModelCheckReport {
   /// Renders the output of `--json`. Several cases are written as the array `cases`.
-  public static func json(_ cases: [Self], exit: Int, diagnostics: [Diagnostic] = []) -> String {
+  package static func json(_ cases: [Self], exit: Int, diagnostics: [Diagnostic] = []) -> String {
     var json = cases.first?.json ?? [:]
     if cases.count > 1 {
       json = [

@@ -1,18 +1,18 @@
-import Diagnostics
-public import Outcomes
-import TemporalLogic
+import NocturneDiagnostics
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The report of one model-checking search, as text, JSON or HTML.
-public struct ModelCheckReport: Sendable {
-  public var record: ModelCheckResult
+package struct ModelCheckReport: Sendable {
+  package var record: ModelCheckResult
   /// The command that repeats the search, without `--property`.
-  public var command: String
+  package var command: String
   /// The properties that `--property` chose; empty for the default ones.
-  public var chosenProperties: [String] = []
+  package var chosenProperties: [String] = []
   /// Whether the command takes `--property`.
   var canChooseProperty = true
   /// The counterexample that `--save` wrote, if any.
-  public var saved: (property: String, path: String)?
+  package var saved: (property: String, path: String)?
   /// The command that repeats the saved counterexample on the whole ledger.
   package var ledgerReplay: String?
   /// The command that hunts in the same case; nil for a model.
@@ -20,16 +20,16 @@ public struct ModelCheckReport: Sendable {
   /// The command that checks the same model with one bound raised.
   package var largerCommand: String?
   /// The CPU time of the search, in microseconds.
-  public var cpuUs: UInt64 = 0
+  package var cpuUs: UInt64 = 0
   /// The peak memory of the process.
-  public var peakBytes: UInt64 = 0
+  package var peakBytes: UInt64 = 0
 
-  public init(_ record: ModelCheckResult, command: String) {
+  package init(_ record: ModelCheckResult, command: String) {
     (self.record, self.command) = (record, command)
   }
 
   /// The first line of a report: the subject, and whether its expectations are met.
-  public var headline: String {
+  package var headline: String {
     let reason = record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""
     return "\(record.outcome.word) \(subject)\(reason)".printable()
   }
@@ -135,7 +135,7 @@ public struct ModelCheckReport: Sendable {
   }
 
   /// The command that repeats the search for one property.
-  public func replayCommand(for property: String) -> String {
+  package func replayCommand(for property: String) -> String {
     if let ledgerReplay, saved?.property == property { return ledgerReplay }
     guard canChooseProperty else { return command }
     // The panic may be in the mapping, which runs only with `--spec`.

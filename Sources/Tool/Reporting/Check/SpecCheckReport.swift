@@ -1,32 +1,32 @@
-public import Diagnostics
-public import Outcomes
-public import TLAModel
-public import TLAPlus
-import TemporalLogic
+package import NocturneDiagnostics
+package import NocturneOutcomes
+package import NocturneTLAModel
+package import NocturneTLAPlus
+import NocturneTemporalLogic
 
 /// The result of `spec check`, compared with the configuration's expectation.
-public struct SpecCheckReport: HasRequirements, Sendable {
+package struct SpecCheckReport: HasRequirements, Sendable {
   let modulePath: String
   let configurationPath: String
-  public var expectation: SpecExpectation?
+  package var expectation: SpecExpectation?
   /// Nil if the specification was refused.
-  public var result: SpecCheck?
-  public var diagnostics: [Diagnostic] = []
-  public var isInterrupted = false
+  package var result: SpecCheck?
+  package var diagnostics: [Diagnostic] = []
+  package var isInterrupted = false
   /// The CPU time of loading and checking.
-  public var cpuUs: UInt64 = 0
-  public var peakBytes: UInt64 = 0
+  package var cpuUs: UInt64 = 0
+  package var peakBytes: UInt64 = 0
 
-  public init(modulePath: String, configurationPath: String) {
+  package init(modulePath: String, configurationPath: String) {
     (self.modulePath, self.configurationPath) = (modulePath, configurationPath)
   }
 
   /// Whether the specification was refused, and that was not expected.
-  public var isRefused: Bool {
+  package var isRefused: Bool {
     result == nil && !(isUnsupported && expectation?.verdict == .refused)
   }
 
-  public var requirements: [Requirement] {
+  package var requirements: [Requirement] {
     record?.requirements ?? [Requirement("the specification", isMet: !isRefused)]
   }
 
@@ -90,7 +90,7 @@ public struct SpecCheckReport: HasRequirements, Sendable {
   /// - Parameters:
   ///   - command: The command that repeats the check.
   ///   - isBrief: Whether to show only changes, and only the last steps of a long trace.
-  public func text(command: String, isBrief: Bool) -> String {
+  package func text(command: String, isBrief: Bool) -> String {
     guard let report = searchReport(command: command) else {
       return "\(configurationPath): it cannot be checked, as expected\n"
     }
@@ -106,7 +106,7 @@ public struct SpecCheckReport: HasRequirements, Sendable {
   }
 
   /// The output of `--json`.
-  public func json(exit: Int) -> String {
+  package func json(exit: Int) -> String {
     let (counts, backTo) = (result?.record.counts ?? .init(), result?.trace?.tlcForm.backTo)
     let kind = result == nil ? (isUnsupported ? "unsupported" : "parse") : result?.kind?.rawValue
     let isStuttering = result?.kind == .temporal && backTo == nil

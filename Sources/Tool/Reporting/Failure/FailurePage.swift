@@ -1,7 +1,7 @@
-import Determinism
-package import Linearizability
-package import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneLinearizability
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The page on which one steps through a failure. It is one file, and makes no request.
 ///

@@ -1,6 +1,6 @@
-import Diagnostics
-package import Outcomes
-package import TemporalLogic
+import NocturneDiagnostics
+package import NocturneOutcomes
+package import NocturneTemporalLogic
 
 /// A run as an operator sees it: faults, client operations and log lines on one time line.
 package struct ServerLog {

@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 /// A run in the form that `Sources/Viewer/data.js` reads.
 ///

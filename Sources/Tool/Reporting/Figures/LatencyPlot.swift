@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension CaseReport {
   /// The name of a statistic of the latency that clients see, such as `final.p99`.

@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// A chart with one band for each node, which shows the node's modes over time.
 struct ModeBands: Figure {

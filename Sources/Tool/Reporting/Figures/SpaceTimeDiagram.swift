@@ -1,4 +1,4 @@
-public import Outcomes
+package import NocturneOutcomes
 
 /// An SVG diagram with a vertical line for each node and an arrow for each message.
 ///
@@ -6,9 +6,9 @@ public import Outcomes
 ///
 /// - Source: Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978),
 ///   figure 1.
-public struct SpaceTimeDiagram: Figure {
+package struct SpaceTimeDiagram: Figure {
   /// The maximum number of events in a diagram of the end of a trace.
-  public static let maxEvents = 120
+  package static let maxEvents = 120
 
   private let entries: [TraceEntry]
   private let violating: [UInt64]
@@ -29,7 +29,7 @@ public struct SpaceTimeDiagram: Figure {
 
   /// Creates a diagram of `entries`, which must be in order and include their causes. The steps in
   /// `violating` are highlighted.
-  public init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
+  package init(_ entries: [TraceEntry], violating: [UInt64] = [], caption: String) {
     // Hide a node's first start, unless it sends a message that the diagram shows.
     let entries = entries.replacingDigestsWithNames().filter { one in
       one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
@@ -47,13 +47,13 @@ public struct SpaceTimeDiagram: Figure {
   }
 
   /// Draws the causal history of a violation; nil if it was not computed.
-  public init?(_ property: PropertySummary) {
+  package init?(_ property: PropertySummary) {
     guard let past = property.past, ServerLog(past) == nil else { return nil }
     self.init(past.steps, violating: past.violating, caption: property.verdictSentence(runs: 1))
   }
 
   /// Draws the causal history of the case's most important violation; nil if there is none.
-  public init?(_ item: CaseReport) {
+  package init?(_ item: CaseReport) {
     guard let property = item.notable.first(where: { $0.past != nil }) else { return nil }
     self.init(property)
   }
@@ -79,7 +79,7 @@ public struct SpaceTimeDiagram: Figure {
   }
 
   /// A complete SVG document, which can also be embedded in HTML.
-  public var svg: String { markup.text }
+  package var svg: String { markup.text }
 
   private var top: Int { 58 + 18 * caption.count }
   private var right: Int { Self.left + nodeSpacing * nodes.count }

@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 
 /// A checksum in the last line of a generated file. It detects damage and edits by the user.
-public enum ChecksumLine {
+package enum ChecksumLine {
   private static let marker = " seal "
 
   /// Returns `text` followed by a comment line with its checksum.
@@ -10,14 +10,14 @@ public enum ChecksumLine {
   ///   - text: The file's contents, ending in a newline.
   ///   - comment: The file's comment marker, such as `#`.
   ///   - others: Further files that the checksum covers.
-  public static func appendingChecksum(
+  package static func appendingChecksum(
     _ text: String, comment: String, with others: [ResultFolder.File] = []
   ) -> String {
     "\(text)\(comment)\(marker)\(digest(of: Array(text.utf8), others))\(comment == "<!--" ? " -->" : "")\n"
   }
 
   /// Whether `bytes` ends in a checksum line that matches the text before it and `others`.
-  public static func hasValidChecksum(_ bytes: [UInt8], with others: [ResultFolder.File] = [])
+  package static func hasValidChecksum(_ bytes: [UInt8], with others: [ResultFolder.File] = [])
     -> Bool
   {
     let newline = UInt8(ascii: "\n")

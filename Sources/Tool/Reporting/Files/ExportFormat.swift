@@ -1,9 +1,9 @@
-import Diagnostics
-import Determinism
-import Outcomes
+import NocturneDiagnostics
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// The output formats of `report --format`.
-public enum ExportFormat: String, CaseIterable, Sendable {
+package enum ExportFormat: String, CaseIterable, Sendable {
   /// One row for each metric of each case.
   case csv
   /// One line of JSON for each case.

@@ -1,7 +1,7 @@
-import Determinism
+import NocturneDeterminism
 
 /// Converts arbitrary text to safe file names.
-public enum FileName {
+package enum FileName {
   /// Names with more bytes are shortened. A path then still fits in a line.
   static let maxLength = 64
   /// The name that is reserved for the empty text.
@@ -12,7 +12,7 @@ public enum FileName {
   /// Letters, digits and `-_=,+.` are kept, and other bytes are percent-encoded. So is a leading or
   /// repeated dot, which prevents hidden files and path traversal. A long name is truncated, and
   /// ends in `~` and a hash.
-  public static func percentEncoded(_ text: String) -> String {
+  package static func percentEncoded(_ text: String) -> String {
     if text.isEmpty { return empty }
     var name = ""
     var previous = UInt8(ascii: ".")

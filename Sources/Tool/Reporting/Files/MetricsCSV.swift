@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 /// Renders `figures.csv`, which has one row for each metric of each case.
 enum MetricsCSV {

@@ -1,14 +1,14 @@
-import Determinism
-public import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 /// The path and the files of a result folder, in memory. The caller writes them to disk.
-public struct ResultFolder: Sendable {
+package struct ResultFolder: Sendable {
   /// A file's name and contents.
-  public struct File: Equatable, Sendable {
-    public var name: String
-    public var bytes: [UInt8]
+  package struct File: Equatable, Sendable {
+    package var name: String
+    package var bytes: [UInt8]
 
-    public init(_ name: String, _ bytes: [UInt8]) { (self.name, self.bytes) = (name, bytes) }
+    package init(_ name: String, _ bytes: [UInt8]) { (self.name, self.bytes) = (name, bytes) }
 
     init(_ name: String, _ text: String) { self.init(name, Array(text.utf8)) }
   }
@@ -17,26 +17,26 @@ public struct ResultFolder: Sendable {
   ///
   /// A seed sweep uses its range, such as `1-200`. Overrides are appended to the case, as in
   /// `n=4,mutant=skipWAL`. So repeating a command gives the same path.
-  public let path: String
+  package let path: String
   /// The files in the order in which they are to be written.
-  public let files: [File]
+  package let files: [File]
 
   /// The file that holds the command, and a checksum of the whole folder.
-  public static let commandFile = "run.txt"
+  package static let commandFile = "run.txt"
   /// All other file names that a result folder can contain.
-  public static let otherFiles =
+  package static let otherFiles =
     ["result.json", "report.txt", "report.html", "figures.csv", recordFile]
     + TraceFormat.allCases.map(\.fileName)
   /// The binary file with the planned runs and their full results, including histograms.
-  public static let recordFile = "record.bin"
+  package static let recordFile = "record.bin"
 
   /// Creates a folder that holds only ``recordFile`` and ``commandFile``.
-  public init(record: [UInt8], at path: String, settings: RunSettings) {
+  package init(record: [UInt8], at path: String, settings: RunSettings) {
     self.init(path, settings, [File(Self.recordFile, record)])
   }
 
   /// Creates the folder for a result of `hunt`.
-  public init(
+  package init(
     _ report: HuntReport, exit: Int, record: [UInt8], at path: String, settings: RunSettings
   ) {
     self.init(
@@ -48,7 +48,7 @@ public struct ResultFolder: Sendable {
   }
 
   /// Returns the folder's path for a case and a range of seeds.
-  public static func path(
+  package static func path(
     scenario: String, variant: String, caseName: String, changes: [String], from: UInt64, to: UInt64
   ) -> String {
     // An unnamed case is called `default`. That name is dropped if there are overrides.
@@ -61,7 +61,7 @@ public struct ResultFolder: Sendable {
   }
 
   /// The folder suffix of an incomplete run, which keeps it from replacing a complete result.
-  public static func incompleteRunSuffix(of report: RunReport) -> String {
+  package static func incompleteRunSuffix(of report: RunReport) -> String {
     report.isInterrupted ? ".interrupted" : report.hasFailedFast ? ".partial" : ""
   }
 
@@ -77,7 +77,7 @@ public struct ResultFolder: Sendable {
   ///   - trace: The events to write as text and JSON Lines.
   ///   - form: An additional trace format.
   ///   - page: The contents of `report.html`.
-  public init(
+  package init(
     _ report: RunReport, case index: Int, exit: Int, changes: [String] = [], settings: RunSettings,
     record: [UInt8] = [], trace: [TraceEntry]? = nil, form: TraceFormat? = nil,
     page: FullReport? = nil
@@ -113,7 +113,7 @@ public struct ResultFolder: Sendable {
   ///
   /// CPU time and peak memory are omitted, so that the files are reproducible. `changes` lists the
   /// case and the options that affect the result, as `key=value`.
-  public init(_ document: ModelCheckReport, exit: Int, changes: [String], settings: RunSettings) {
+  package init(_ document: ModelCheckReport, exit: Int, changes: [String], settings: RunSettings) {
     var document = document
     (document.cpuUs, document.peakBytes, document.saved) = (0, 0, nil)
     let record = document.record

@@ -1,5 +1,5 @@
-import Determinism
-package import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 /// The output of `report`. Every format names each result that has not passed.
 package struct ResultsDocument {

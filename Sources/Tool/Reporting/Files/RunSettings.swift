@@ -1,11 +1,11 @@
 /// The contents of `run.txt`: the command that produced a result, and all effective settings.
-public struct RunSettings: Sendable {
+package struct RunSettings: Sendable {
   /// The command's arguments, starting with `nocturne`, with every option that affects the result.
-  public var command: [String]
+  package var command: [String]
   /// Every setting by its path in the scenario, with its value, in the order of the schema.
-  public var settings: [(path: String, value: String)]
+  package var settings: [(path: String, value: String)]
 
-  public init(command: [String], settings: [(path: String, value: String)]) {
+  package init(command: [String], settings: [(path: String, value: String)]) {
     self.command = command
     self.settings = settings
   }
@@ -13,7 +13,7 @@ public struct RunSettings: Sendable {
   /// The command, an empty line, and one line `path = value` for each setting.
   ///
   /// Paths and values with control characters are shell-quoted.
-  public var text: String {
+  package var text: String {
     var text = ShellQuoting.commandLine(command) + "\n\n"
     for setting in settings {
       text += "\(Self.quoteIfNeeded(setting.path)) = \(Self.quoteIfNeeded(setting.value))\n"

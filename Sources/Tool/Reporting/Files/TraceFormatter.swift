@@ -1,8 +1,8 @@
-import Determinism
-public import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 /// Renders a trace as plain text or as JSON Lines.
-public enum TraceFormatter {
+package enum TraceFormatter {
   /// Renders one aligned line per event. Forgeries, facts and drops are indented below it.
   ///
   /// ```text
@@ -10,7 +10,7 @@ public enum TraceFormatter {
   ///                   forged by doublePrepare
   ///                   +prepared(0, 1)
   /// ```
-  public static func plainText(_ entries: [TraceEntry]) -> String {
+  package static func plainText(_ entries: [TraceEntry]) -> String {
     // Long values get a line of their own, so that one message does not widen the whole column.
     func isLong(_ entry: TraceEntry) -> Bool { entry.values.utf8.count > 64 }
     func isEmpty(_ entry: TraceEntry) -> Bool { entry.length == 0 && entry.payload == 0 }
@@ -40,7 +40,7 @@ public enum TraceFormatter {
   }
 
   /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
-  public static func jsonLines(_ entries: [TraceEntry]) -> String {
+  package static func jsonLines(_ entries: [TraceEntry]) -> String {
     entries.map { entry in
       let rest: JSONObject = [
         "length": entry.length, "payload": entry.payload.canonicalBytes.hex,

@@ -1,7 +1,7 @@
-public import Outcomes
+package import NocturneOutcomes
 
 /// The output formats of `replay --trace`.
-public enum TraceFormat: String, CaseIterable, Sendable {
+package enum TraceFormat: String, CaseIterable, Sendable {
   /// One human-readable line per event.
   case text
   /// Only faults, facts and log lines.
@@ -20,14 +20,14 @@ public enum TraceFormat: String, CaseIterable, Sendable {
   case dot
 
   /// The name of the trace file in a result folder.
-  public var fileName: String {
+  package var fileName: String {
     "trace." + (self == .text ? "txt" : rawValue)
       + (self == .perfetto || self == .itf ? ".json" : "")
   }
 }
 
 /// Renders a trace incrementally, while the run is in progress.
-public struct TraceWriter: Sendable {
+package struct TraceWriter: Sendable {
   private let form: TraceFormat
   private var nodes: [String] = []
   /// The node, time and vector clock of every event so far, to link deliveries to their sends.
@@ -36,10 +36,10 @@ public struct TraceWriter: Sendable {
   private var last: [TraceEntry] = []
   private var hasBegun = false
 
-  public init(_ form: TraceFormat) { self.form = form }
+  package init(_ form: TraceFormat) { self.form = form }
 
   /// Renders the next events. All events of the run must be passed, in order, with their causes.
-  public mutating func renderNextEvents(_ entries: [TraceEntry]) -> String {
+  package mutating func renderNextEvents(_ entries: [TraceEntry]) -> String {
     defer { hasBegun = true }
     let head = hasBegun ? "" : frame.head
     switch form {
@@ -57,7 +57,7 @@ public struct TraceWriter: Sendable {
   }
 
   /// Renders the final events and the format's footer. `item` is the report of the traced run.
-  public mutating func renderFinalEvents(_ entries: [TraceEntry], of item: CaseReport) -> String {
+  package mutating func renderFinalEvents(_ entries: [TraceEntry], of item: CaseReport) -> String {
     let text = renderNextEvents(entries) + frame.tail
     guard form == .svg else { return text }
     let caption = "Steps \(last.first?.step ?? 0) to \(last.last?.step ?? 0) of: \(item.replay)"

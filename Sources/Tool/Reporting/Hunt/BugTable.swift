@@ -1,4 +1,4 @@
-import TemporalLogic
+import NocturneTemporalLogic
 
 /// The bugs of a hunt and of its folder, one in each row, the most urgent first.
 struct BugTable {

@@ -1,10 +1,10 @@
-public import Determinism
+package import NocturneDeterminism
 
 extension HuntReport {
   /// The parts of a system that simulated runs have reached.
-  public struct Coverage: Equatable, Sendable {
+  package struct Coverage: Equatable, Sendable {
     /// The things that a hunt can miss.
-    public enum Kind: String, CaseIterable, Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
       /// A property that was pending at the end of a run to which no liveness phase can be added.
       case progress
       /// A property that a scenario beyond the fault bound expects to fail.
@@ -65,7 +65,7 @@ extension HuntReport {
     }
 
     /// The names of a kind that no run has reached, sorted.
-    public func unreached(_ kind: Kind) -> [String] {
+    package func unreached(_ kind: Kind) -> [String] {
       let needsRun = ![.checked, .case, .leftOut].contains(kind)
       guard isMeasured || !needsRun else { return [] }
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
@@ -79,14 +79,14 @@ extension HuntReport {
 }
 
 extension HuntReport.Coverage: Canonical {
-  public func encode(into writer: inout CanonicalWriter) {
+  package func encode(into writer: inout CanonicalWriter) {
     writer.encode(isMeasured)
     for kind in Kind.allCases {
       for names in [listed, reached] { writer.encode(names[kind]?.sorted()) }
     }
   }
 
-  public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
+  package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     isMeasured = try reader.decode()
     for kind in Kind.allCases {
       listed[kind] = try [String]?(decoding: &reader).map(Set.init)

@@ -1,5 +1,5 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The results of one or more hunts, in the formats of `report`.
 package struct HuntDocument {

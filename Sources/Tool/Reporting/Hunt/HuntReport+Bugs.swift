@@ -1,14 +1,14 @@
-public import Determinism
-import Outcomes
-public import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+package import NocturneTemporalLogic
 
 // The rules by which failures become bugs, and by which a bug is new or known.
 extension HuntReport {
   /// A symptom, and the kinds of fault without which it vanishes.
   @Canonical
-  public struct Bug: Canonical {
-    public let symptom: Symptom
-    public let needs: [String]
+  package struct Bug: Canonical {
+    package let symptom: Symptom
+    package let needs: [String]
 
     package init(_ symptom: Symptom, needs: [String]) {
       self.symptom = symptom
@@ -23,13 +23,13 @@ extension HuntReport {
 
   /// A file of `--bugs`.
   @Canonical
-  public struct BugFile: Canonical {
-    public let path: String
-    public let bug: Bug
+  package struct BugFile: Canonical {
+    package let path: String
+    package let bug: Bug
     /// Whether the user has marked the bug as known.
-    public let isKnown: Bool
+    package let isKnown: Bool
     /// Whether its seeds have a violation that is no known bug.
-    public package(set) var hasFailed = false
+    package var hasFailed = false
 
     package init(path: String, _ bug: Bug, isKnown: Bool) {
       self.path = path
@@ -39,7 +39,7 @@ extension HuntReport {
   }
 
   /// The standing of a bug, compared with the files of `--bugs`.
-  public enum Status: String, CaseIterable, Sendable {
+  package enum Status: String, CaseIterable, Sendable {
     case new
     case backAgain = "back again"
     case known
@@ -47,12 +47,12 @@ extension HuntReport {
   }
 
   /// The most bugs that a hunt saves. A panic whose text has values is another bug in every run.
-  public static let maxSavedBugs = 20
+  package static let maxSavedBugs = 20
 
   /// Whether a further bug would be saved.
   package var hasRoom: Bool { violations.count { $0.file == nil } < Self.maxSavedBugs }
 
-  public func status(of violation: Violation) -> Status {
+  package func status(of violation: Violation) -> Status {
     if violation.isKnown { return .known }
     return bugFiles.contains { $0.bug == violation.bug && !$0.isKnown } ? .backAgain : .new
   }
@@ -61,7 +61,7 @@ extension HuntReport {
   package var unaccepted: [Violation] { violations.filter { !$0.isKnown } }
 
   /// The files whose bug neither their own runs nor the hunt have shown.
-  public var noLongerFound: [BugFile] {
+  package var noLongerFound: [BugFile] {
     bugFiles.filter { file in !violations.contains { $0.bug == file.bug } }
   }
 

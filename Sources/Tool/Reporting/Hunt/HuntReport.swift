@@ -1,36 +1,36 @@
-public import Determinism
-public import Diagnostics
-public import Outcomes
-public import TemporalLogic
+public import NocturneDeterminism
+package import NocturneDiagnostics
+public import NocturneOutcomes
+package import NocturneTemporalLogic
 
 /// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
 @Canonical
 public struct HuntReport: HasRequirements, Canonical {
   /// The runs of one strategy.
   @Canonical
-  public struct Strategy: Canonical, JSONRecord {
-    public let name: String
-    public var runs: UInt64 = 0
-    public var failed: UInt64 = 0
+  package struct Strategy: Canonical, JSONRecord {
+    package let name: String
+    package var runs: UInt64 = 0
+    package var failed: UInt64 = 0
     /// The runs that a limit ended early.
-    public var reachedLimit: UInt64 = 0
+    package var reachedLimit: UInt64 = 0
     /// The runs that were not made, because the system does not accept their faults.
-    public var refused: UInt64 = 0
+    package var refused: UInt64 = 0
 
     package init(name: String) { self.name = name }
   }
 
   /// A strategy or a fault that the hunt has left out.
   @Canonical
-  public struct Skipped: Canonical {
-    public let name: String
-    public let reason: String
+  package struct Skipped: Canonical {
+    package let name: String
+    package let reason: String
   }
 
   /// The name under which a trap in a node is reported.
-  public static let trapProperty = "NoTrap"
+  package static let trapProperty = "NoTrap"
   /// The name under which a failed audit is reported.
-  public static let auditProperty = "Audit"
+  package static let auditProperty = "Audit"
 
   public let scenario: String
   /// The case and the overrides of the command line.
@@ -38,12 +38,12 @@ public struct HuntReport: HasRequirements, Canonical {
   /// The folder of `--bugs`, if any.
   public var bugFolder: String?
   /// Those of its files that have been run.
-  public var bugFiles: [BugFile] = []
+  package var bugFiles: [BugFile] = []
   /// The fault model of each case.
-  public var faultScopes: [FaultScope] = []
-  public var strategies: [Strategy] = []
+  package var faultScopes: [FaultScope] = []
+  package var strategies: [Strategy] = []
   /// The strategies that cannot be used for the scenario, and the faults that it refuses.
-  public private(set) var skipped: [Skipped] = []
+  package private(set) var skipped: [Skipped] = []
   /// In the order in which they were found.
   public var violations: [Violation] = []
   /// The failures of further bugs, after ``maxSavedBugs``.
@@ -54,7 +54,7 @@ public struct HuntReport: HasRequirements, Canonical {
   public var lostProcesses = 0
   /// The reason for the first refused run.
   public var firstRefusal: String?
-  public var coverage = Coverage()
+  package var coverage = Coverage()
   /// The runs that met a pending property only after their duration.
   public var continuedRuns: UInt64 = 0
   /// The runs that have demanded no progress.
@@ -68,7 +68,7 @@ public struct HuntReport: HasRequirements, Canonical {
   public var cpuUs: UInt64?
   public var isInterrupted = false
   /// The things that the scenario asks for, and that no run has checked.
-  public var gaps: [Requirement] = []
+  package var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
   public var ignoredFacts: String?
   /// The runs to which the hunt has added the pause of a single task, such as a goroutine.
@@ -76,7 +76,7 @@ public struct HuntReport: HasRequirements, Canonical {
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   public var spinPlaces: [String] = []
   /// The bound on progress of the run that came closest to it.
-  public var progress: ProgressBound?
+  package var progress: ProgressBound?
   /// The failure of the child process of `--node` that ended the hunt.
   public var childFailure: RuntimeFailure?
 
@@ -90,7 +90,7 @@ public struct HuntReport: HasRequirements, Canonical {
     }
   }
 
-  public var requirements: [Requirement] {
+  package var requirements: [Requirement] {
     let hasEnded = strategies.contains { $0.runs > $0.reachedLimit + $0.refused }
     let reasons = [
       isInterrupted ? "it was interrupted" : nil, childFailure.map { _ in "your program failed" },
@@ -103,13 +103,13 @@ public struct HuntReport: HasRequirements, Canonical {
   }
 
   /// `violated`, also by a known bug, or `notFound`; `inconclusive` if something was not checked.
-  public var verdict: Verdict {
+  package var verdict: Verdict {
     violations.contains { $0.verdict != .inconclusive }
       ? .violated : isMet ? .notFound : .inconclusive
   }
 
   /// Renders the JSON document.
-  public func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
+  package func json(exit: Int, diagnostics: [Diagnostic] = []) -> String {
     json.output(of: "hunt", exit: exit, diagnostics: diagnostics)
   }
 
@@ -140,5 +140,5 @@ public struct HuntReport: HasRequirements, Canonical {
   }
 
   /// The whole report, as `--verbose` prints it.
-  public var text: String { HuntSummary(self, isVerbose: true).text }
+  package var text: String { HuntSummary(self, isVerbose: true).text }
 }

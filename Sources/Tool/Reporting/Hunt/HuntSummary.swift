@@ -1,5 +1,5 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The output of `hunt`: each failure, or else what was tried and what was not.
 package struct HuntSummary {

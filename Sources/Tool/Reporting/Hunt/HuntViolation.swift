@@ -1,12 +1,12 @@
-public import Determinism
-package import Outcomes
-public import TemporalLogic
+public import NocturneDeterminism
+package import NocturneOutcomes
+public import NocturneTemporalLogic
 
 extension HuntReport {
   /// A bug, and a run that shows it.
   @Canonical
   public struct Violation: Canonical {
-    public let symptom: Symptom
+    package let symptom: Symptom
     public var explanation: String
     /// The description or the formula of the property; empty if it has none.
     public var meaning = ""
@@ -50,7 +50,7 @@ extension HuntReport {
     public var verdict: Verdict { symptom.verdict }
     /// The type and the frames of a panic, an exit or a hang.
     public var signature: String? { symptom.signature }
-    public var bug: Bug { Bug(symptom, needs: needs) }
+    package var bug: Bug { Bug(symptom, needs: needs) }
     package var title: String { symptom.title }
 
     /// Makes it the failure of a saved file, which needs no other file.

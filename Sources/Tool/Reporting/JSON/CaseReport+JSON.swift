@@ -1,6 +1,6 @@
-import Determinism
-package import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension CaseReport: JSONRecord {
   package var json: JSONObject {

@@ -1,10 +1,10 @@
-package import Diagnostics
-package import Outcomes
+package import NocturneDiagnostics
+package import NocturneOutcomes
 
 /// The version of this program, as `version` and every JSON document give it.
-public enum ProductVersion {
+package enum ProductVersion {
   /// A semantic version. A breaking change to the command line or its JSON raises the major number.
-  public static let text = "0.1.0"
+  package static let text = "0.1.0"
 }
 
 extension JSONObject {

@@ -1,18 +1,18 @@
-import Determinism
-public import Diagnostics
-public import Outcomes
+import NocturneDeterminism
+package import NocturneDiagnostics
+public import NocturneOutcomes
 
 /// The JSON document of `run` and `replay`, and `result.json`.
-public struct RunJSONDocument: Sendable {
+package struct RunJSONDocument: Sendable {
   /// One report per scenario of the command line.
-  public var reports: [RunReport]
-  public var exit: Int
-  public var diagnostics: [Diagnostic]
+  package var reports: [RunReport]
+  package var exit: Int
+  package var diagnostics: [Diagnostic]
   /// The step given to `replay --until`, and the printed state of each node after it.
-  public var stop: (step: UInt64, state: [(node: String, state: String)])?
+  package var stop: (step: UInt64, state: [(node: String, state: String)])?
 
   /// Creates the document. With exit code 64 or 65, only the diagnostics are written.
-  public init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = []) {
+  package init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = []) {
     (self.reports, self.exit, self.diagnostics) = (reports, exit, diagnostics)
   }
 
@@ -20,7 +20,7 @@ public struct RunJSONDocument: Sendable {
   ///
   /// A single scenario is written at the top level, and several go into the array `runs`. With
   /// `isPretty`, the output is indented and ends in a newline.
-  public func json(command: String, isPretty: Bool = false) -> String {
+  package func json(command: String, isPretty: Bool = false) -> String {
     var json: JSONObject = [:]
     if exit != 64, exit != 65, exit != 74 || !reports.isEmpty {
       let isMet = exit == 0 && reports.allSatisfy(\.isMet)

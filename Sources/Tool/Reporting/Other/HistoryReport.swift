@@ -1,7 +1,7 @@
-package import Diagnostics
-package import Linearizability
-package import Outcomes
-import TemporalLogic
+package import NocturneDiagnostics
+package import NocturneLinearizability
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The result of `history check`, as JSON and as text.
 package struct HistoryReport: HasRequirements {

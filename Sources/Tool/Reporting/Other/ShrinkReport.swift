@@ -1,19 +1,19 @@
-public import Diagnostics
-public import Outcomes
+package import NocturneDiagnostics
+package import NocturneOutcomes
 
 /// The result of `shrink`, as JSON and as text.
-public struct ShrinkReport: Sendable {
+package struct ShrinkReport: Sendable {
   /// The size of a failing run, up to its violation.
-  public struct FailingRunSize: Equatable, JSONRecord, Sendable {
-    public var nodes: Int
+  package struct FailingRunSize: Equatable, JSONRecord, Sendable {
+    package var nodes: Int
     /// The number of injected faults.
-    public var faults: UInt64
+    package var faults: UInt64
     /// The number of node inputs and crashes. Starts are not counted.
-    public var steps: UInt64
+    package var steps: UInt64
     /// The number of delivered messages.
-    public var messages: UInt64
+    package var messages: UInt64
 
-    public init(nodes: Int, faults: UInt64, steps: UInt64, messages: UInt64) {
+    package init(nodes: Int, faults: UInt64, steps: UInt64, messages: UInt64) {
       self.nodes = nodes
       self.faults = faults
       self.steps = steps
@@ -21,7 +21,7 @@ public struct ShrinkReport: Sendable {
     }
 
     /// The size in words, such as `4 nodes, 1 fault, 12 steps`.
-    public var text: String {
+    package var text: String {
       "\(nodes, of: "node"), \(faults, of: "fault"), \(steps, of: "step")"
     }
 
@@ -38,34 +38,34 @@ public struct ShrinkReport: Sendable {
     }
   }
 
-  public var scenario: String
-  public var caseName: String
-  public var seed: UInt64
+  package var scenario: String
+  package var caseName: String
+  package var seed: UInt64
   /// The property that both the original and the shrunk run violate.
-  public var property: String
+  package var property: String
   /// Whether the result is a scripted schedule rather than a timed scenario.
-  public var isScripted: Bool
-  public var before: FailingRunSize
-  public var after: FailingRunSize
+  package var isScripted: Bool
+  package var before: FailingRunSize
+  package var after: FailingRunSize
   /// The number of an application's events in the scenario, if they explain the failure.
-  public var events: (before: UInt64, after: UInt64)?
+  package var events: (before: UInt64, after: UInt64)?
   /// The number of smaller runs that were tried.
-  public var candidates: Int
+  package var candidates: Int
   /// The path of the output file, if one was written.
-  public var out: String?
+  package var out: String?
   /// Whether shrinking stopped before the run was minimal.
-  public var isIncomplete: Bool
+  package var isIncomplete: Bool
   /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
-  public var stoppedBeforeScripting = false
+  package var stoppedBeforeScripting = false
   /// Whether the run is that of a program, and has too many steps for a readable schedule.
-  public var isTooLongForSchedule = false
+  package var isTooLongForSchedule = false
   /// The violation in the shrunk run, in words.
-  public var explanation = ""
-  public var faultScope = FaultScope()
+  package var explanation = ""
+  package var faultScope = FaultScope()
   /// The reason why the shrunk file does not repeat the failure. That is a fault of Nocturne.
-  public var replayFailure: String?
+  package var replayFailure: String?
 
-  public init(
+  package init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
     before: FailingRunSize, after: FailingRunSize, candidates: Int, isIncomplete: Bool
   ) {
@@ -81,7 +81,7 @@ public struct ShrinkReport: Sendable {
   }
 
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
-  public func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
+  package func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
     let json: JSONObject = [
       "scenario": scenario, "case": caseName, "seed": seed, "property": property,
       "scripted": isScripted, "before": before, "after": after, "candidates": candidates,
@@ -92,7 +92,7 @@ public struct ShrinkReport: Sendable {
   }
 
   /// The summary for the terminal, with the sizes before and after shrinking.
-  public var text: String { blocks.text }
+  package var text: String { blocks.text }
 
   @Blocks private var blocks: [Block] {
     Block.title(

@@ -1,20 +1,20 @@
-import Diagnostics
-public import TLAPlus
+import NocturneDiagnostics
+package import NocturneTLAPlus
 
 /// The output of `spec parse` for a valid module.
-public struct SpecParseReport: Sendable {
+package struct SpecParseReport: Sendable {
   private let modules: ModuleSet
 
-  public init(_ modules: ModuleSet) { self.modules = modules }
+  package init(_ modules: ModuleSet) { self.modules = modules }
 
-  public var text: String {
+  package var text: String {
     let definitions = NumberFormat.pluralised(modules.definitions.count, "definition")
     let lines = ["\(modules.name): the syntax and the names are valid; \(definitions)"]
     let imports = modules.sources.dropFirst().map { "imports " + $0.name.printable() }
     return (lines + imports).joined(separator: "\n")
   }
 
-  public var json: String {
+  package var json: String {
     let json: JSONObject = [
       "module": modules.name, "files": modules.sources.map(\.name),
       "definitions": modules.definitions.jsonObjects { ["name": $0.name, "line": $0.line] },

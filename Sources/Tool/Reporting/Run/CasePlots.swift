@@ -1,6 +1,6 @@
-import Determinism
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension CaseTopics {
   /// The mode bands above the request rate, on one time axis. `modes` selects the colours.

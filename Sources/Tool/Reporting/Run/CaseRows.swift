@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 // The figures of a case, as rows of one screen.
 extension CaseReport {

@@ -1,6 +1,6 @@
-import Determinism
-import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The blocks about one case, by topic.
 struct CaseTopics {

@@ -1,14 +1,14 @@
-import Determinism
-public import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The full report of `run`: `report.txt`, `report.html`, and the output of `--verbose`.
 ///
 /// Text and page have the same blocks. Text goes case by case, and the page topic by topic. The
 /// lines that begin with `verdict:`, `digest:` or `replay:` are never wrapped.
-public struct FullReport {
+package struct FullReport {
   /// The maximum number of cases that a page shows in detail. It keeps the file small.
-  public static let maxCases = 40
+  package static let maxCases = 40
   private static let maxPlottedCases = 8
   /// Longer lists are truncated.
   static let maxListLength = 20
@@ -19,7 +19,7 @@ public struct FullReport {
   private let cases: [CaseTopics]
 
   /// Creates the report. `commands` reproduce it. Each diagram is named after its case.
-  public init(
+  package init(
     _ report: RunReport, commands: [String] = [],
     diagrams: [(name: String, diagram: SpaceTimeDiagram)] = []
   ) {
@@ -29,8 +29,8 @@ public struct FullReport {
     }
   }
 
-  public var text: String { byCase.text }
-  public var html: String { byTopic.html(title: report.subject) }
+  package var text: String { byCase.text }
+  package var html: String { byTopic.html(title: report.subject) }
 
   /// Only the parts about all cases, which suit a comment on a pull request.
   var briefBlocks: [Block] {

@@ -1,5 +1,5 @@
-import Outcomes
-import TemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension RunReport {
   /// A suite for each case, and one for the laws of scaling.

@@ -1,6 +1,6 @@
-import Determinism
-public import Outcomes
-import TemporalLogic
+import NocturneDeterminism
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension RunReport {
   /// The first sentence of a report without violations. It says so if the runs showed nothing.
@@ -11,7 +11,7 @@ extension RunReport {
   }
 
   /// The overall result in a few words, such as `PASSED`.
-  public var conclusion: String {
+  package var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
     return outcomeText + (isRefused ? ", but a module is NOT checked" : "")

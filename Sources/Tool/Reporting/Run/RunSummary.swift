@@ -1,10 +1,10 @@
-import Diagnostics
-import Determinism
-public import Outcomes
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneDeterminism
+package import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.
-public struct RunSummary: Sendable {
+package struct RunSummary: Sendable {
   private static let maxStepLines = 10
 
   private let report: RunReport
@@ -16,11 +16,11 @@ public struct RunSummary: Sendable {
   /// - Parameters:
   ///   - folder: Holds the full results.
   ///   - next: The command to go on with; nil for the one that replays a run.
-  public init(_ report: RunReport, folder: String?, next: String? = nil) {
+  package init(_ report: RunReport, folder: String?, next: String? = nil) {
     (self.report, self.folder, self.next) = (report, folder, next)
   }
 
-  public var text: String {
+  package var text: String {
     Screen(
       outcome: report.outcome, subject: report.subject, gist: gist, failures: failures,
       evidence: evidence, details: details, scope: scope, ending: ending, report: folder
@@ -28,7 +28,7 @@ public struct RunSummary: Sendable {
   }
 
   /// One line about a case, for a shard.
-  public static func progressLine(for item: CaseReport) -> String {
+  package static func progressLine(for item: CaseReport) -> String {
     "\(item.name): \(item.outcome.word); \(item.verdictCountsText)".printable(.leftMargin)
   }
 

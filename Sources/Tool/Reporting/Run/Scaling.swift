@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension ScalingCurve {
   /// Formats an exponent that is given in thousandths.

@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Plots a parameter sweep: latency against throughput if the load varies, or else against the
 /// swept field.

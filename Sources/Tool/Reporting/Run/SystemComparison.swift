@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Puts the systems of a scenario side by side, if its cases differ in `system`.
 struct SystemComparison {

@@ -1,12 +1,12 @@
-import Determinism
-public import Outcomes
+import NocturneDeterminism
+package import NocturneOutcomes
 
 /// Compares the performance of a result with a baseline, on the seeds that both have.
 ///
 /// Median latency, 99th percentile and throughput are each tested with a `PairedSignificanceTest`.
-public struct BaselineComparison: Sendable {
+package struct BaselineComparison: Sendable {
   /// The result of a comparison. The cases are ordered from best to worst.
-  public enum ComparisonVerdict: String, CaseIterable, Sendable {
+  package enum ComparisonVerdict: String, CaseIterable, Sendable {
     /// Any difference is within the threshold.
     case noDifference = "no difference"
     /// Significantly faster, and by more than the threshold.
@@ -46,10 +46,10 @@ public struct BaselineComparison: Sendable {
   private var rows: [MetricComparison] = []
   private let percent: Int
   /// An answer that overrides the statistics, such as `failed`, and the reason for it.
-  public var overridingAnswer: (answer: String, reason: String)?
+  package var overridingAnswer: (answer: String, reason: String)?
 
   /// Compares each case with its baseline. Differences of up to `percent` percent are ignored.
-  public init(
+  package init(
     _ cases: [(name: String, samples: [SeedPerformance], baseline: [SeedPerformance])], percent: Int
   ) {
     self.percent = percent
@@ -88,7 +88,7 @@ public struct BaselineComparison: Sendable {
   }
 
   /// The worst result over all cases and metrics.
-  public var answer: ComparisonVerdict {
+  package var answer: ComparisonVerdict {
     let answers = rows.map(\.answer)
     return ComparisonVerdict.allCases.last(where: answers.contains) ?? .tooFewSeeds
   }
@@ -120,7 +120,7 @@ public struct BaselineComparison: Sendable {
   }
 
   /// Renders the overall result, then a table with one row per metric.
-  public func renderText(of subject: String, against baseline: String) -> String {
+  package func renderText(of subject: String, against baseline: String) -> String {
     func column(_ title: String, _ values: @escaping (MetricComparison) -> [Double])
       -> Table.Column<MetricComparison>
     {
@@ -158,7 +158,7 @@ public struct BaselineComparison: Sendable {
 
   private var answerText: String { overridingAnswer?.answer ?? answer.rawValue }
 
-  public func json(exit: Int) -> String {
+  package func json(exit: Int) -> String {
     let rows = rows.jsonObjects { row in
       [
         "case": row.name, "figure": row.figure, "seeds": row.seeds,

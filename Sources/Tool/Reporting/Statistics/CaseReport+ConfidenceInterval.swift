@@ -1,5 +1,5 @@
-import Determinism
-import Outcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// Estimates the error of a figure from its values in independent groups of seeds.
 ///

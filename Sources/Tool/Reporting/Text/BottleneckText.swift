@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension CaseReport {
   /// A description of the bottleneck; nil if the system keeps up with the load.

@@ -1,4 +1,4 @@
-package import Outcomes
+package import NocturneOutcomes
 
 extension FaultScope: JSONRecord {}
 

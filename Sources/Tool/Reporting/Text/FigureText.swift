@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension PaperFigure.Mark {
   /// The mark in the words of reports.

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Formats numbers for reports, independently of the locale.
 package enum NumberFormat {

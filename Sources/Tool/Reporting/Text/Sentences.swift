@@ -1,6 +1,6 @@
-import Determinism
-public import Outcomes
-package import TemporalLogic
+import NocturneDeterminism
+package import NocturneOutcomes
+package import NocturneTemporalLogic
 
 // The sentences that all report formats share.
 
@@ -184,7 +184,7 @@ extension CaseReport {
   }
 
   /// The violated property that reports name first.
-  public var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
+  package var mainViolation: PropertySummary? { notable.first { $0.verdict == .violated } }
 
   /// The violated or stalled property that reports name first.
   package var mainFailure: PropertySummary? {

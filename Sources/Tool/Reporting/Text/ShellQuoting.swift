@@ -1,10 +1,10 @@
 /// Quotes command-line arguments for a POSIX shell.
-public enum ShellQuoting {
+package enum ShellQuoting {
   /// Quotes an argument if necessary.
   ///
   /// Arguments with control characters use `$'…'` (POSIX 2024, bash, zsh), so that a command always
   /// fits on one line.
-  public static func quoted(_ word: String) -> String {
+  package static func quoted(_ word: String) -> String {
     if word.unicodeScalars.contains(where: { $0.properties.generalCategory == .control }) {
       return quoteWithOctalEscapes(word)
     }
@@ -14,7 +14,7 @@ public enum ShellQuoting {
   }
 
   /// Quotes the arguments and joins them into a command line.
-  public static func commandLine(_ words: [String]) -> String {
+  package static func commandLine(_ words: [String]) -> String {
     words.map(quoted).joined(separator: " ")
   }
 

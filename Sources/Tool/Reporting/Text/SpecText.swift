@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 extension SpecResult {
   /// The coverage, such as `VoteOnce: 12 of 12 steps match, in 40 steps of nodes; …`.

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Wraps and truncates text for the terminal.
 enum Text {

@@ -1,6 +1,6 @@
-import Diagnostics
-import Outcomes
-import TemporalLogic
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// Prints a run: events for nodes, and changed variables for other models.
 struct TracePrinter {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension [Block] {
   /// The blocks as Markdown, without figures.

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// HTML or SVG. Interpolated text is escaped; interpolated markup is not.
 package struct Markup: ExpressibleByStringInterpolation {

@@ -1,4 +1,4 @@
-import Outcomes
+import NocturneOutcomes
 
 /// The answer of `run`, `hunt`, `check` or `capacity`. All four have these parts, in this order.
 struct Screen {

@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// A table of a report.
 package struct Table {

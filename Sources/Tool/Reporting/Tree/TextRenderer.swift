@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 extension [Block] {
   /// The blocks as text of 100 columns.

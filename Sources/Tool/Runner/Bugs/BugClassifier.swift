@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// Finds out whether a failure is one of the earlier bugs, and else which faults it needs.
 struct BugClassifier {

@@ -1,7 +1,7 @@
-import Host
+import NocturneHost
 package import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// A folder of saved failures, as `hunt --bugs` and `run` take it. Only the user writes to it.
 package struct BugFolder: Sendable {

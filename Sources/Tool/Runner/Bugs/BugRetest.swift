@@ -1,6 +1,6 @@
 package import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// The runs of a saved failure: its own seed, and then further ones with the same faults.
 ///

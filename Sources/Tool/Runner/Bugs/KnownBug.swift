@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// A bug that the user has marked as known, and that its file still shows.
 ///

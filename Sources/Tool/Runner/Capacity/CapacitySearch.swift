@@ -1,7 +1,7 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
-package import Reporting
+import NocturneOutcomes
+package import NocturneReporting
 
 /// Searches each case for the highest open load that meets its latency bounds.
 package struct CapacitySearch {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// How the latency changes under a load. If that is 2 % too high, it rises by 2 % of the time.
 struct LatencyTrend {

@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 extension CaseReport {
   /// Decides whether the scenario's load is within the capacity.

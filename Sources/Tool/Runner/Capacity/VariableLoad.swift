@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// A case whose open load can be set to any rate, by overrides that `run --set` takes too.
 ///

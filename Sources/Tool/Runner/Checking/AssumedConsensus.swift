@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The rules of a search that runs only a ledger's application, and not the replicas.
 struct AssumedConsensus {

@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The diagnostic codes for an invalid model, scenario or option of `check`.
-public enum CheckDiagnostic: String, DiagnosticCode {
+package enum CheckDiagnostic: String, DiagnosticCode {
   case unknownSubject = "no-such-model"
   case unsupportedField = "not-explored"
   case cannotSave = "not-saved"
@@ -10,7 +10,7 @@ public enum CheckDiagnostic: String, DiagnosticCode {
   case unsupportedReduction = "no-such-reduction"
   case engineFailure = "not-explorable"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unknownSubject:
       Explanation(

@@ -1,9 +1,9 @@
 package import NocturneKit
-package import Diagnostics
-import Host
-import ModelChecking
-import Outcomes
-package import Reporting
+package import NocturneDiagnostics
+import NocturneHost
+import NocturneModelChecking
+import NocturneOutcomes
+package import NocturneReporting
 
 /// The search of one model or one case of a scenario.
 package struct CheckJob {

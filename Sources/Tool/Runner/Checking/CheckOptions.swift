@@ -1,20 +1,20 @@
 public import NocturneKit
-import Host
-public import ModelChecking
+import NocturneHost
+package import NocturneModelChecking
 
 /// The options of a call to `check`. They correspond to the options of `nocturne check`.
 public struct CheckOptions: Sendable {
   /// The names of the properties to check; empty for the model's or the scenario's defaults.
   public var properties: [String]
   /// Overrides of a model's size parameters, or of a scenario's budgets.
-  public var bounds: [Setting]
+  package var bounds: [Setting]
   public var variant: String?
   /// Nil uses the scenario's `check.reduce`, or else the set search if there are many states.
   public var reductions: [CheckSettings.Reduction]?
   public var search = ModelCheckRequest.Search.bfs
   /// Applies only to a random search.
-  public var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
-  public var workers = processorCount
+  package var walks = RandomWalks(seed: .standard, walks: 1_000, steps: 100)
+  package var workers = processorCount
   /// If true, every violation is a failure, even an expected one.
   public var ignoresExpectations = false
   /// Whether every step is checked against the system's TLA+ modules.
@@ -26,7 +26,7 @@ public struct CheckOptions: Sendable {
   public var maxMilliseconds: UInt64?
   public var maxDepth: Int?
 
-  public var checkpoint: CheckpointFolder?
+  package var checkpoint: CheckpointFolder?
   /// The folder in which a search continues when its memory is full.
   public var spillFolder: String?
 

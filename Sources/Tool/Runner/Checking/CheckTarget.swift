@@ -1,5 +1,5 @@
-package import Diagnostics
-package import Outcomes
+package import NocturneDiagnostics
+package import NocturneOutcomes
 package import NocturneKit
 
 /// A compiled model or one case of a scenario, validated and ready for the model checker.

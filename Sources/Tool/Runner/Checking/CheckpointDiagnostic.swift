@@ -1,7 +1,7 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The codes for errors of `check --checkpoint` and `check --resume`.
-public enum CheckpointDiagnostic: String, DiagnosticCode {
+package enum CheckpointDiagnostic: String, DiagnosticCode {
   case unsupportedSearch = "not-checkpointed"
   case noCheckpoint = "no-checkpoint"
   case folderInUse = "taken-checkpoint"
@@ -9,7 +9,7 @@ public enum CheckpointDiagnostic: String, DiagnosticCode {
   case fromAnotherSearch = "other-checkpoint"
   case writeFailed = "unwritten-checkpoint"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unsupportedSearch:
       Explanation(

@@ -1,18 +1,20 @@
 import NocturneKit
-import Diagnostics
-import Host
-import ModelChecking
+import NocturneDiagnostics
+import NocturneHost
+import NocturneModelChecking
 import Synchronization
 
 /// The folder in which a breadth-first search is saved, so that it can be resumed.
-public struct CheckpointFolder: Sendable {
-  public let path: String
+package struct CheckpointFolder: Sendable {
+  package let path: String
   /// Whether the search continues from the checkpoint in the folder.
-  public let resumes: Bool
+  package let resumes: Bool
   /// The search time between two checkpoints.
-  public var intervalMilliseconds: UInt64 = 600_000
+  package var intervalMilliseconds: UInt64 = 600_000
 
-  public init(_ path: String, resumes: Bool = false) { (self.path, self.resumes) = (path, resumes) }
+  package init(_ path: String, resumes: Bool = false) {
+    (self.path, self.resumes) = (path, resumes)
+  }
 
   var optionName: String { resumes ? "resume" : "checkpoint" }
 

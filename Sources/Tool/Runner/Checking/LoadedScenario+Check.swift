@@ -1,5 +1,5 @@
 import NocturneKit
-import Diagnostics
+import NocturneDiagnostics
 
 extension LoadedScenario {
   /// Loads one case again, with the overrides of its `check.with` and of `--bounds`.

@@ -1,7 +1,7 @@
 import NocturneKit
-import Diagnostics
-import ModelChecking
-import Outcomes
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
 
 /// A model with its chosen variant and bounds.
 struct ModelCheckTarget: CheckTarget {

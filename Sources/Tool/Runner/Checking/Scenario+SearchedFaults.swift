@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 extension Scenario {
   /// Compares the budgets of a search with the fault model.

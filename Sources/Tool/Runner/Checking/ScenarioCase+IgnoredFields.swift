@@ -1,7 +1,7 @@
-import Reporting
+import NocturneReporting
 import NocturneKit
-import Diagnostics
-import Outcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 extension Scenario {
   /// The scenario's faults that the search has no budget for, each with the name of that budget.

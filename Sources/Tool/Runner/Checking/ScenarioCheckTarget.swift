@@ -1,7 +1,7 @@
 package import NocturneKit
-import ModelChecking
-package import Diagnostics
-package import Outcomes
+import NocturneModelChecking
+package import NocturneDiagnostics
+package import NocturneOutcomes
 
 /// One case of a scenario, with the overrides of its `check:` section applied.
 package struct ScenarioCheckTarget: CheckTarget, Sendable {

@@ -1,7 +1,7 @@
 import NocturneKit
-import Diagnostics
-public import Outcomes
-import Reporting
+import NocturneDiagnostics
+public import NocturneOutcomes
+import NocturneReporting
 
 /// The error of a check whose expectations are unmet or undecided.
 public struct UnmetCheck: Error, CustomStringConvertible {

@@ -1,13 +1,13 @@
-public import Diagnostics
+package import NocturneDiagnostics
 
 /// The codes for errors of `check --spill`.
-public enum SpillDiagnostic: String, DiagnosticCode {
+package enum SpillDiagnostic: String, DiagnosticCode {
   case unsupportedSearch = "not-spilled"
   case folderInUse = "taken-spill-folder"
   case writeFailed = "unwritten-spill"
   case damaged = "damaged-spill"
 
-  public var explanation: Explanation {
+  package var explanation: Explanation {
     switch self {
     case .unsupportedSearch:
       Explanation(

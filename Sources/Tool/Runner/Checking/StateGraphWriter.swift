@@ -1,4 +1,4 @@
-import ModelChecking
+import NocturneModelChecking
 package import NocturneKit
 
 /// Writes a model's state graph in Graphviz's DOT language, breadth first.

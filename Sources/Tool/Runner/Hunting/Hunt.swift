@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
+import NocturneDiagnostics
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// The runs of a hunt so far. They are made in parallel, and counted in the order of their numbers.
 struct Hunt {

@@ -1,7 +1,7 @@
-import Simulation
+import NocturneSimulation
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// Makes the simulations that belong to one run of a hunt, and turns their failures into files.
 final class HuntSimulator {

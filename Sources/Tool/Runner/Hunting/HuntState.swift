@@ -1,12 +1,12 @@
-import Host
-public import NocturneKit
-package import Outcomes
-package import Reporting
-import Simulation
+import NocturneHost
+import NocturneKit
+package import NocturneOutcomes
+package import NocturneReporting
+import NocturneSimulation
 
 /// All that a hunt has learnt so far. It can be saved, resumed, and merged with other shards.
 @Canonical
-public struct HuntState: Canonical {
+package struct HuntState: Canonical {
   /// The faults that a case lists, and its runs that had them all.
   @Canonical
   struct OwnFaults: Canonical {

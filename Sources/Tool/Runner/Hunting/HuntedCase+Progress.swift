@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 // The simulator decides progress. A hunt only chooses whether a run has a liveness phase.
 extension HuntedCase {

@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
+import NocturneDiagnostics
+import NocturneHost
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// One case of a scenario, prepared so that any thread can make any run of a hunt.
 struct HuntedCase: Sendable {

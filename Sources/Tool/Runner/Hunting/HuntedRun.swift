@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 /// The result of one run of a hunt.
 struct HuntedRun: Sendable {

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// A smaller form of a scenario, for cheap runs that look only for violations of safety.
 struct ReducedScenario: Sendable {

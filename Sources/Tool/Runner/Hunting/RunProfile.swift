@@ -1,7 +1,7 @@
-import Reporting
-import Simulation
+import NocturneReporting
+import NocturneSimulation
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// The times, rounds and events of one run of a scenario. A hunt aims its faults at these.
 struct RunProfile: Sendable {

@@ -1,8 +1,8 @@
-import Diagnostics
-import Host
+import NocturneDiagnostics
+import NocturneHost
 import NocturneKit
-import Outcomes
-public import Reporting
+import NocturneOutcomes
+public import NocturneReporting
 
 /// The options of a hunt. They correspond to the options of `nocturne hunt`.
 public struct HuntOptions: Sendable {
@@ -14,12 +14,12 @@ public struct HuntOptions: Sendable {
   public var seed: UInt64 = 1
   public var strategies = HuntStrategy.allCases
   /// The number of threads. The result of a given number of runs does not depend on it.
-  public var jobs = processorCount
+  package var jobs = processorCount
   /// The hunt stops after this many failing runs, if set.
   public var failFast: UInt64?
   /// This process makes only the runs `number`, `number + count` and so on, counted from 1.
   /// It shares the work among the strategies by its own runs.
-  public var shard: (number: UInt64, count: UInt64) = (1, 1)
+  package var shard: (number: UInt64, count: UInt64) = (1, 1)
   /// Whether the user is waiting. After each bug, the hunt then makes only as many runs again.
   package var endsSoonAfterBug = false
   /// The saved failures, which run first.
@@ -35,19 +35,41 @@ public struct HuntOptions: Sendable {
   public init(runs: UInt64?) { self.runs = runs }
 }
 
+/// The error of a hunt that has found a bug, or has left a property unchecked.
+public struct UnmetHunt: Error, CustomStringConvertible {
+  public let report: HuntReport
+  /// The bugs, and the command that finds, shrinks and saves them.
+  public let description: String
+}
+
 extension ScenarioRunner {
-  /// Searches for violations with all strategies, as `nocturne hunt` does. It writes no file.
+  /// Searches for violations under drawn faults, as `nocturne hunt` does. It writes no file.
   ///
-  /// - Returns: One unshrunk run for each bug, and the work that was done.
-  /// - Throws: ``RunFailure`` if the scenario is invalid.
-  /// - Precondition: `options` has a strategy, at least one job, and a shard from 1 to its count.
+  /// - Parameters:
+  ///   - scenario: A path, or the name of a file under `scenarios/`.
+  ///   - caseName: The only case to hunt in; nil for all cases.
+  ///   - overrides: Field paths and YAML values, as for `--set`.
+  ///   - options: The number of runs, the seed and the strategies.
+  /// - Returns: A report without a bug.
+  /// - Throws: ``UnmetHunt``, or ``RunFailure`` if the scenario is invalid.
+  /// - Precondition: `options` has a strategy, and at least one job.
+  @discardableResult
   public func hunt(
     _ scenario: String, case caseName: String? = nil,
     set overrides: KeyValuePairs<String, String> = [:], options: HuntOptions
-  ) throws(RunFailure) -> HuntReport {
+  ) throws -> HuntReport {
     let selection = try ScenarioSelection(
       scenario, caseName, nil, overrides, nil, checksSpecs: false)
-    return try hunt(load(selection, command: "hunt"), options: options).report
+    let report = try hunt(load(selection, command: "hunt"), options: options).report
+    if report.isMet { return report }
+    var words = ["hunt", scenario] + (caseName.map { ["--case", $0] } ?? [])
+    words += overrides.flatMap { ["--set", "\($0)=\($1)"] }
+    words += ["--runs", "\(options.runs ?? report.runs)", "--seed", "\(options.seed)"]
+    if options.strategies != HuntStrategy.allCases {
+      words += ["--strategy", options.strategies.map(\.rawValue).joined(separator: ",")]
+    }
+    let summary = HuntSummary(report, isVerbose: false, next: CommandLineText.shellLine(words))
+    throw UnmetHunt(report: report, description: summary.text)
   }
 
   /// Makes a hunt, or the rest of one.
@@ -66,7 +88,8 @@ extension ScenarioRunner {
     let known = options.bugs?.knownBugs(jobs: options.jobs, auditor: options.auditor) ?? []
     input.known = known.map(\.bug.symptom).withoutDuplicates
     var hunt = try Hunt(input, options)
-    (hunt.state, hunt.onBug) = (earlier ?? hunt.state, onBug)
+    hunt.state = earlier ?? hunt.state
+    hunt.onBug = onBug
     onBatch(hunt.state)
     options.bugs?.retest(&hunt.state, among: known, options)
     // The preparation must not use up a short hunt's time.

@@ -1,6 +1,6 @@
-package import Diagnostics
-package import Host
-import Scenarios
+package import NocturneDiagnostics
+package import NocturneHost
+import NocturneScenarios
 
 /// A file of input, which may be a stranger's. It may also be a path or a link that the stranger
 /// has chosen, to have a private file printed in an error.

@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 extension SystemEntry {
   /// The hint for a `--property` that is not among the `known` ones.

@@ -1,7 +1,7 @@
 package import NocturneKit
-package import Diagnostics
-import Host
-import Outcomes
+package import NocturneDiagnostics
+import NocturneHost
+import NocturneOutcomes
 
 /// A loaded and validated scenario, with its selected cases and seeds.
 package struct LoadedScenario: Sendable {

@@ -1,8 +1,8 @@
-package import Diagnostics
-package import Host
-import Reporting
-import Scenarios
-import ShippedFiles
+package import NocturneDiagnostics
+package import NocturneHost
+import NocturneReporting
+import NocturneScenarios
+import NocturneShippedFiles
 package import Synchronization
 
 /// Finds a scenario by path, or by name: first under `scenarios/`, then among the shipped ones.

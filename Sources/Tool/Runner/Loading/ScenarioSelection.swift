@@ -1,18 +1,18 @@
-public import NocturneKit
+package import NocturneKit
 
 /// A scenario's name, and the choices that replace the defaults in its file.
-public struct ScenarioSelection: Sendable {
+package struct ScenarioSelection: Sendable {
   /// A path, or the name of a file under `scenarios/`.
-  public var scenario: String
+  package var scenario: String
   /// Nil selects all cases.
-  public var caseName: String?
-  public var settings: [Setting]
-  public var crypto: CryptoMode?
-  public var seeds: SeedRange?
+  package var caseName: String?
+  package var settings: [Setting]
+  package var crypto: CryptoMode?
+  package var seeds: SeedRange?
   /// Whether every step is checked against the system's TLA+ modules.
-  public var checksSpecs = false
+  package var checksSpecs = false
 
-  public init(
+  package init(
     _ scenario: String, caseName: String? = nil, settings: [Setting] = [],
     crypto: CryptoMode? = nil, seeds: SeedRange? = nil
   ) {
@@ -38,15 +38,15 @@ public struct ScenarioSelection: Sendable {
 
 /// An override of one field of a scenario, as in `--set KEY=VALUE`.
 @Canonical
-public struct Setting: Hashable, Canonical {
+package struct Setting: Hashable, Canonical {
   /// The field's path, such as `links.default.loss`.
-  public let key: String
+  package let key: String
   /// The value, in YAML.
-  public let value: String
+  package let value: String
   /// The text `KEY=VALUE`.
   package var argument: String { "\(key)=\(value)" }
 
-  public init(key: String, value: String) {
+  package init(key: String, value: String) {
     self.key = key
     self.value = value
   }

@@ -1,6 +1,6 @@
-package import Diagnostics
-import Host
-import ShippedSpecs
+package import NocturneDiagnostics
+import NocturneHost
+import NocturneShippedSpecs
 
 /// Finds a checkout of Nocturne.
 package enum SourceTree {
@@ -10,7 +10,7 @@ package enum SourceTree {
   }
 
   /// The tree that contains `path`.
-  package static func findRoot(near path: String) -> String? {
+  private static func findRoot(near path: String) -> String? {
     var folder = Path.parent(of: path)
     while !folder.isEmpty, folder != "/" {
       if exists(at: folder) { return folder }
@@ -49,13 +49,5 @@ package enum SourceTree {
       message: "this program was built before the file was changed, added or deleted",
       hint: "it uses its own copy of specs/, so build it again")
     return [diagnostic]
-  }
-
-  /// The names of the modules in the tree at `folder`.
-  package static func modules(in folder: String) -> [String] {
-    let sources = Path.join(folder, "Sources")
-    return ((try? FileSystem.entryNames(in: sources)) ?? []).flatMap {
-      (try? FileSystem.entryNames(in: Path.join(sources, $0))) ?? []
-    }
   }
 }

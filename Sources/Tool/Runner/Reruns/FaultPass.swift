@@ -1,5 +1,5 @@
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Takes faults out of a failing run while its symptom stays. The kinds that remain are its needs.
 ///

@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Reporting
+import NocturneOutcomes
+import NocturneReporting
 
 extension LoadedScenario {
   /// A stuck node may poll for ever, so a repeated run needs a limit.

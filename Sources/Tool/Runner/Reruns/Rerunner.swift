@@ -1,6 +1,6 @@
-import Host
+import NocturneHost
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Runs a failure again: with a changed scenario, with other seeds, or from its saved file.
 struct Rerunner {

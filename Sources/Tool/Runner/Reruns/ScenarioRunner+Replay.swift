@@ -1,6 +1,6 @@
-import Diagnostics
+import NocturneDiagnostics
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 extension ScenarioRunner {
   /// The reason why the text of a saved failure does not repeat it.

@@ -1,6 +1,6 @@
-import Simulation
+import NocturneSimulation
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Decides whether a simplified scenario (a candidate) still shows the failure of an original run.
 struct CandidateRunner {

@@ -1,8 +1,8 @@
-import Reporting
+import NocturneReporting
 package import NocturneKit
-import Diagnostics
-import Outcomes
-import Simulation
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneSimulation
 
 /// Converts a path of the model checker into a scenario that the simulator replays.
 ///

@@ -1,6 +1,6 @@
-import Outcomes
+import NocturneOutcomes
 import NocturneKit
-import Simulation
+import NocturneSimulation
 
 // The scenarios under which a schedule can repeat a run.
 extension FailingRun {

@@ -1,7 +1,7 @@
-import Outcomes
+import NocturneOutcomes
 import NocturneKit
-import Reporting
-import Simulation
+import NocturneReporting
+import NocturneSimulation
 
 /// A run that violates a property or leaves a liveness property pending, with its inputs.
 struct FailingRun {

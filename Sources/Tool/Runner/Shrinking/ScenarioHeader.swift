@@ -1,4 +1,4 @@
-import Diagnostics
+import NocturneDiagnostics
 
 /// Formats the header comment of a generated scenario file.
 enum ScenarioHeader {

@@ -1,8 +1,8 @@
 public import NocturneKit
-import Diagnostics
-import Host
-import Outcomes
-public import Reporting
+import NocturneDiagnostics
+import NocturneHost
+import NocturneOutcomes
+package import NocturneReporting
 
 /// The options of a call to `shrink`.
 public struct ShrinkOptions: Sendable {
@@ -15,7 +15,7 @@ public struct ShrinkOptions: Sendable {
   /// Whether a step that the system's TLA+ modules do not allow is a violation too.
   public var checksSpecs = false
   /// Called with the size of the original run, and then of each smaller one.
-  public var onSmaller: (@Sendable (ShrinkReport.FailingRunSize) -> Void)?
+  package var onSmaller: (@Sendable (ShrinkReport.FailingRunSize) -> Void)?
   /// Asked before each candidate. If it returns true, the smallest run so far is the result.
   public var isStopped: @Sendable () -> Bool = { Interrupt.isRequested }
 
@@ -29,7 +29,7 @@ public struct ShrinkResult {
   /// The text of a scenario file that reproduces the violation.
   public let scenario: String
   /// The seed, the property, and the run's size before and after.
-  public let summary: ShrinkReport
+  package let summary: ShrinkReport
 }
 
 extension ScenarioRunner {

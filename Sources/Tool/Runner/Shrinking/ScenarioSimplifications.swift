@@ -1,4 +1,4 @@
-import Reporting
+import NocturneReporting
 import NocturneKit
 
 /// The edits that simplify a scenario. None removes `limits:`, which protects every run.

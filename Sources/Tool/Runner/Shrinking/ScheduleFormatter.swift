@@ -1,6 +1,6 @@
 import NocturneKit
-import Outcomes
-import Simulation
+import NocturneOutcomes
+import NocturneSimulation
 
 /// Formats a schedule as commented YAML.
 struct ScheduleFormatter {

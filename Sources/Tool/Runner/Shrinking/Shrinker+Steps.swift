@@ -1,5 +1,5 @@
 import NocturneKit
-import Simulation
+import NocturneSimulation
 
 // The passes over a schedule.
 extension Shrinker {

@@ -1,7 +1,7 @@
 import NocturneKit
-import Simulation
-import Outcomes
-import Reporting
+import NocturneSimulation
+import NocturneOutcomes
+import NocturneReporting
 
 /// Minimises a failing run while it keeps its signature, and stays within its fault model.
 ///

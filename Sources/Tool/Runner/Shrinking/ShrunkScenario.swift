@@ -1,7 +1,7 @@
 import NocturneKit
-import Outcomes
-import Reporting
-import Simulation
+import NocturneOutcomes
+import NocturneReporting
+import NocturneSimulation
 
 /// Formats a shrunk run as an editable scenario file.
 struct ShrunkScenario {

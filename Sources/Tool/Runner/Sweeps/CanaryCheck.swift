@@ -1,6 +1,6 @@
 import NocturneKit
-import Host
-import Outcomes
+import NocturneHost
+import NocturneOutcomes
 
 /// Runs a scenario's canaries: variants with a known bug, which the properties must catch.
 struct CanaryCheck {

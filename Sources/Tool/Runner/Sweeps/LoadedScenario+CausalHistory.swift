@@ -1,8 +1,8 @@
 package import NocturneKit
-import Host
-import Simulation
-package import Outcomes
-package import Reporting
+import NocturneHost
+import NocturneSimulation
+package import NocturneOutcomes
+package import NocturneReporting
 
 extension LoadedScenario {
   /// Violations after this step get no causal history, because recording it takes too much memory.

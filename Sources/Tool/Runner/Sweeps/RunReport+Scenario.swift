@@ -1,6 +1,6 @@
 package import NocturneKit
-package import Outcomes
-import Reporting
+package import NocturneOutcomes
+import NocturneReporting
 
 extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.

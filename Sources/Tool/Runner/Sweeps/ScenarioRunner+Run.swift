@@ -1,6 +1,6 @@
-public import Cryptography
-public import Outcomes
-import Reporting
+public import NocturneCryptography
+public import NocturneOutcomes
+import NocturneReporting
 import Synchronization
 
 /// The options of a call to `run`.

@@ -1,7 +1,7 @@
 package import NocturneKit
-import Host
-package import Outcomes
-import Reporting
+import NocturneHost
+package import NocturneOutcomes
+import NocturneReporting
 
 /// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.
 package struct ScenarioSweep {

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 
 /// A minimal system for testing contexts and nodes.
 enum Bell: System {

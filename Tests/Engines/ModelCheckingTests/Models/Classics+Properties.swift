@@ -1,5 +1,5 @@
-import Classics
-import ModelChecking
+import NocturneClassics
+import NocturneModelChecking
 
 extension TwoPhaseCommit {
   static let checked = TwoPhaseCommit(managers: 3).stateProperties

@@ -1,5 +1,5 @@
-import ModelChecking
-import TemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// A system given by adjacency lists, with one action and the initial state 0.
 struct ExplicitGraph: TransitionSystem {

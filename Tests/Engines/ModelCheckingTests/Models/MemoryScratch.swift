@@ -1,4 +1,4 @@
-import Determinism
+import NocturneDeterminism
 import Synchronization
 
 /// An in-memory store with fault injection.

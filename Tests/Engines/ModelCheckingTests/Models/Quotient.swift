@@ -1,4 +1,4 @@
-import ModelChecking
+import NocturneModelChecking
 
 /// Wraps a system, and replaces every state by its canonical form under symmetry.
 struct Quotient<Whole: TransitionSystem>: TransitionSystem {

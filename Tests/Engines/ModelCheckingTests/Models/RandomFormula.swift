@@ -1,6 +1,6 @@
-import Determinism
-import ModelChecking
-import TemporalLogic
+import NocturneDeterminism
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// Generates random LTL formulas.
 struct RandomFormula {

@@ -1,5 +1,5 @@
-import Determinism
-import ModelChecking
+import NocturneDeterminism
+import NocturneModelChecking
 
 /// Random processes that share two variables. In a symmetric program, all run the same code.
 struct RandomProgram: TransitionSystem {

@@ -1,5 +1,5 @@
-import ModelChecking
-import TemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// A one-variable system in the style of TLA+: a next-state relation, and fairness on other
 /// relations. A step takes every action whose relation it satisfies.

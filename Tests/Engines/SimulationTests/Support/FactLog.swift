@@ -1,6 +1,6 @@
-import Machine
+import NocturneMachine
 import Synchronization
-import TemporalLogic
+import NocturneTemporalLogic
 
 /// A property that logs all facts and is never violated.
 final class FactLog: Sendable {

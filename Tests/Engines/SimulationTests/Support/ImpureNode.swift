@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 import Synchronization
 
 /// A nondeterministic node. It sends itself numbers that, from some point on, depend on a global

@@ -1,5 +1,5 @@
-import Determinism
-import Machine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A system whose nodes follow rules that each test defines.
 enum Toy: System {

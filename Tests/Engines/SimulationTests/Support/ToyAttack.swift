@@ -1,10 +1,10 @@
-import Cryptography
-import Determinism
-import Faults
-import Machine
-import Outcomes
-import Simulation
-import TemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTemporalLogic
 
 extension ToyNode: Forging {
   /// Numbers above a thousand are badly signed.
@@ -38,7 +38,7 @@ func simulate(
   _ nodes: [ToyNode], attacks: [ToyAttack], coalitions: [NodeSet]? = nil,
   properties: [Property<ToyFact>] = [],
   _ change: (inout SimulationPlan) -> Void = { _ in }
-) -> Outcome<Faults.ByzantineWrapper<ToyNode>> {
+) -> Outcome<NocturneFaults.ByzantineWrapper<ToyNode>> {
   var plan = SimulationPlan(seed: 1)
   plan.profiles = [LinkProfile(delay: .constantDelay(Ticks(10)))]
   plan.captured = 1..<10_000
@@ -58,7 +58,7 @@ func simulate(
   let faults = plan.faults
   let cluster = Cluster(toys: nodes).map { node, toy in
     let acts = behaviours[Int(node.index)]
-    return Faults.ByzantineWrapper(
+    return NocturneFaults.ByzantineWrapper(
       toy, behaviours: acts, colluders: acts.isEmpty ? [] : faults.colluders(of: node))
   }
   do {
@@ -68,7 +68,7 @@ func simulate(
   }
 }
 
-extension Outcome where N == Faults.ByzantineWrapper<ToyNode> {
+extension Outcome where N == NocturneFaults.ByzantineWrapper<ToyNode> {
   /// Returns a node's inputs since its last start.
   func log(_ node: Int) -> [String] { nodes[node].node.log }
 

@@ -1,6 +1,6 @@
-import Cryptography
-import Determinism
-import Machine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneMachine
 
 /// A node that responds to each input with scripted actions, and logs its inputs.
 struct ToyNode: Node {

@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import HotStuff
+@testable import NocturneHotStuff
 
 @Test("The adversary of HotStuff lists the honest messages, and more knowledge removes none")
 func hotStuffAdversary() throws {

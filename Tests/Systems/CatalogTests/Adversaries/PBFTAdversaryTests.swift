@@ -1,11 +1,11 @@
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Flatnet
+@testable import NocturneFlatnet
 @testable import NocturneLedger
-@testable import PBFT
-@testable import ReplicatedCounter
+@testable import NocturnePBFT
+@testable import NocturneReplicatedCounter
 
 @Suite("The adversary of PBFT lists the honest messages, and more knowledge removes none")
 struct PBFTAdversaryTests {

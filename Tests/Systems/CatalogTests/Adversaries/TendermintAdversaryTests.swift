@@ -1,7 +1,7 @@
 import NocturneKit
 import Testing
 
-@testable import Tendermint
+@testable import NocturneTendermint
 
 @Test("The adversary of Tendermint lists the honest messages, and more knowledge removes none")
 func tendermintAdversary() throws {

@@ -1,4 +1,4 @@
-import Classics
+import NocturneClassics
 import NocturneKit
 import Testing
 

@@ -1,9 +1,9 @@
-import ClusterModel
-import ModelChecking
+import NocturneClusterModel
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Simulation
-import TestScale
+import NocturneOutcomes
+import NocturneSimulation
+import NocturneTestScale
 import Testing
 
 /// Two nodes that log their inputs, and send in every kind of step.

@@ -1,7 +1,7 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Runner
+import NocturneOutcomes
+import NocturneRunner
 import Testing
 
 /// Runs a system under random faults, and compares the two engines in both directions.

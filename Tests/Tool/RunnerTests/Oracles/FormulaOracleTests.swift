@@ -1,8 +1,8 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Runner
-import TestScale
+import NocturneOutcomes
+import NocturneRunner
+import NocturneTestScale
 import Testing
 
 @Suite("Random formulas against a direct evaluation")
@@ -22,7 +22,7 @@ struct FormulaOracleTests {
   }
 }
 
-@Suite("Many random formulas against a direct evaluation")
+@Suite("Many random formulas against a direct evaluation", .slow)
 struct FormulaOracleTestsSlow {
   @Test("10,000 formulas get the verdicts that the fair runs give them", arguments: 1...4)
   func verdicts(part: Int) throws {

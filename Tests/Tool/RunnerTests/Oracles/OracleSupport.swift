@@ -1,9 +1,9 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
-@testable import Runner
+@testable import NocturneRunner
 
 /// Random draws that depend only on the given numbers.
 struct Dice {

@@ -1,6 +1,6 @@
-import ModelChecking
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
+import NocturneOutcomes
 
 /// Looks for a path of the checker on which the correct nodes change as in a simulated run.
 struct PathSearch {

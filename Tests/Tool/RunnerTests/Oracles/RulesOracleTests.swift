@@ -1,6 +1,6 @@
-import Catalog
+import NocturneCatalog
 import NocturneKit
-import TestScale
+import NocturneTestScale
 import Testing
 
 @Suite("One set of rules for both engines")
@@ -22,7 +22,7 @@ struct RulesOracleTests {
   func allSystems() { #expect(Set(SmallCase.all.map(\.system)) == Set(Systems.all.names)) }
 }
 
-@Suite("One set of rules for both engines, on many runs")
+@Suite("One set of rules for both engines, on many runs", .slow)
 struct RulesOracleTestsSlow {
   @Test("2,000 random protocols", arguments: UInt64(1)...4)
   func randomProtocols(part: UInt64) throws {

@@ -1,8 +1,8 @@
-import ClusterModel
-import ModelChecking
+import NocturneClusterModel
+import NocturneModelChecking
 import NocturneKit
-import Outcomes
-import Simulation
+import NocturneOutcomes
+import NocturneSimulation
 import Testing
 
 /// Two nodes that set random timers, and log their first inputs.

@@ -1,8 +1,8 @@
-public import NocturneKit
+package import NocturneKit
 
 /// The attacks of the ledger's Byzantine nodes in a run.
 @Canonical
-public enum LedgerAttack: Forger {
+package enum LedgerAttack: Forger {
   case consensus(PBFTAttack<LedgerNode>)
   /// A replica sends false outcomes to clients.
   case forgeReceipt
@@ -13,7 +13,7 @@ public enum LedgerAttack: Forger {
   case operators(OperatorAttack)
   case reads(ReadAttack)
 
-  public mutating func rewriteEffects(
+  package mutating func rewriteEffects(
     _ effects: inout InterceptedEffects<Ledger>, after input: Input<Ledger>, at node: LedgerNode,
     among colluders: NodeSet, _ context: inout Context<Ledger>
   ) {
@@ -59,7 +59,7 @@ public enum LedgerAttack: Forger {
 
 /// The state of a client that floods the replicas at a fixed rate.
 @Canonical
-public struct RequestSpam: Canonical {
+package struct RequestSpam: Canonical {
   /// The maximum number of requests in one step, however long the client was idle.
   static let maxBurst: UInt64 = 1_000
 

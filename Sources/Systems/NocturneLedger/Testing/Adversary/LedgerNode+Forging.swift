@@ -1,18 +1,18 @@
-public import NocturneKit
+package import NocturneKit
 
 // Extends PBFT's adversary to the messages between replicas and clients.
 extension LedgerNode: PBFTNode {
-  public typealias Forgery = LedgerAttack
+  package typealias Forgery = LedgerAttack
 
-  public var consensus: Xavier? {
+  package var consensus: Xavier? {
     if case .replica(let replica) = self { replica.value.xavier } else { nil }
   }
 
-  public static func command(in message: LedgerMessage) -> SignedCommand? {
+  package static func command(in message: LedgerMessage) -> SignedCommand? {
     if case .client(.request(let request)) = message { request } else { nil }
   }
 
-  public static func withBrokenSignature(_ message: LedgerMessage) -> LedgerMessage? {
+  package static func withBrokenSignature(_ message: LedgerMessage) -> LedgerMessage? {
     switch message {
     case .consensus(let message): return message.withBrokenSignature.map { .consensus($0) }
     case .reads(let message): return .reads(message.withBrokenSignature)
@@ -26,7 +26,7 @@ extension LedgerNode: PBFTNode {
     }
   }
 
-  public func impersonations(of message: LedgerMessage, as other: NodeID) -> [LedgerMessage] {
+  package func impersonations(of message: LedgerMessage, as other: NodeID) -> [LedgerMessage] {
     guard let adversary, adversary.replica.configuration.isReplica(other) else { return [] }
     if case .consensus(let message) = message {
       return adversary.impersonate(other, in: message).map { .consensus($0) }
@@ -38,7 +38,7 @@ extension LedgerNode: PBFTNode {
   }
 
   /// Adds requests, NACKs and outcomes. A scenario's validation refuses the other types.
-  public func addHostMessages(
+  package func addHostMessages(
     to list: inout ForgeryEnumeration<Pipeline>, _ context: inout Context<Ledger>
   ) {
     // A correct replica may pass an unsigned request back inside a batch.
@@ -59,7 +59,7 @@ extension LedgerNode: PBFTNode {
     list.forgeries.badlySigned += replies.invalid.map(LedgerMessage.client)
   }
 
-  public func signedForInjection(
+  package func signedForInjection(
     _ message: LedgerMessage, given observed: [LedgerMessage], _ context: inout Context<Ledger>
   )
     -> LedgerMessage?
@@ -78,7 +78,7 @@ extension LedgerNode: PBFTNode {
 
 extension Pipeline: AttackableApplication {
   /// Corrupts the head of each session of the genesis.
-  public func falsify(_ genuine: LedgerState, asOf slot: UInt64) -> LedgerState {
+  package func falsify(_ genuine: LedgerState, asOf slot: UInt64) -> LedgerState {
     var state = genuine
     state.slot = slot
     state.lastTime &+= 1
@@ -90,11 +90,11 @@ extension Pipeline: AttackableApplication {
     return state
   }
 
-  public func client(of request: SignedCommand) -> NodeID? {
+  package func client(of request: SignedCommand) -> NodeID? {
     setup.node(withKey: request.command.client)
   }
 
-  public func isInjectable(_ request: SignedCommand, _ context: inout Context<Ledger>) -> Bool {
+  package func isInjectable(_ request: SignedCommand, _ context: inout Context<Ledger>) -> Bool {
     request.signature == .zero || request.hasValidSignature(&context)
   }
 }

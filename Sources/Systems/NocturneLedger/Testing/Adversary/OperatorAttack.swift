@@ -1,7 +1,7 @@
-public import NocturneKit
+import NocturneKit
 
 /// The attacks on modes, halts, resurrections and observation.
-public enum OperatorAttack: UInt8, Canonical {
+package enum OperatorAttack: UInt8, Canonical {
   /// A replica sends proofs and comparisons that show no fork, and repeats old proofs.
   case falseHalt
   /// A replica or governor sends resumptions that too few governors have signed.

@@ -1,7 +1,7 @@
-public import NocturneKit
+import NocturneKit
 
 /// The attacks on subscribers and readers, and on the replicas that serve them.
-public enum ReadAttack: UInt8, CaseIterable, Canonical {
+package enum ReadAttack: UInt8, CaseIterable, Canonical {
   /// A replica sends histories with gaps, in the wrong order, and with false events.
   case forgeHistory
   /// A replica sends false and stale answers: one for each check that a client makes.

@@ -16,7 +16,7 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   var id: UInt16 { replica.id }
 
   /// The signatures of all colluding replicas: too few for a quorum, unless more than f collude.
-  public func colluderSignatures<Body: Canonical>(
+  package func colluderSignatures<Body: Canonical>(
     _ tag: Tag, except excluded: UInt16? = nil, _ context: inout Context<S>,
     body: (_ replica: UInt16) -> Body
   ) -> [ReplicaSignature] {
@@ -36,7 +36,7 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   }
 
   /// Adds an invalid signature for each replica that is missing.
-  public func paddedWithInvalidSignatures(_ endorsements: [ReplicaSignature]) -> [ReplicaSignature]
+  package func paddedWithInvalidSignatures(_ endorsements: [ReplicaSignature]) -> [ReplicaSignature]
   {
     configuration.replicas.map { node in
       endorsements.first { $0.replica == node.index }
@@ -105,7 +105,7 @@ extension PBFTMessage {
 }
 
 extension Signed {
-  public var withBrokenSignature: Self {
+  package var withBrokenSignature: Self {
     var copy = self
     copy.signature.corrupt()
     return copy

@@ -68,7 +68,7 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
   }
 
   /// Adds proposals of an invalid command for slot 1, in the views that this replica leads.
-  public mutating func addProposals(ofInvalid command: S.Command, _ context: inout Context<S>) {
+  package mutating func addProposals(ofInvalid command: S.Command, _ context: inout Context<S>) {
     let batch = Batch<S>(slot: 1, time: 0, epoch: replica.epoch, commands: [command])
     for view in views where replica.isPrimary(of: view) {
       addInvalid(.prePrepare(Proposal(signing: batch, view: view, &context)))

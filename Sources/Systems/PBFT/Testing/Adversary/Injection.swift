@@ -30,7 +30,7 @@ extension ByzantineReplica {
     }
   }
 
-  public func signAgain<Body: Canonical>(
+  package func signAgain<Body: Canonical>(
     _ endorsements: [ReplicaSignature], _ tag: Tag, _ context: inout Context<S>,
     body: (_ replica: UInt16) -> Body
   ) -> [ReplicaSignature]? {
