@@ -23,7 +23,7 @@ jobs:
           environment-name: yaml
           micromamba-root-path: /opt/conda
           create-args: libfyaml=0.9.6
-      - run: PKG_CONFIG_PATH=/opt/conda/envs/yaml/lib/pkgconfig .ci/package --out packages
+      - run: PKG_CONFIG_PATH=/opt/conda/envs/yaml/lib/pkgconfig .ci/packaging/package --out packages
       - name: The tag is the program's version
         if: github.ref_type == 'tag'
         run: ls packages/nocturne-"${GITHUB_REF_NAME#v}"-linux-*.tar.gz
@@ -44,4 +44,4 @@ jobs:
         with:
           name: packages
           path: packages
-      - run: .ci/try-package packages
+      - run: .ci/packaging/try-package packages

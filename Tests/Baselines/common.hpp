@@ -1,4 +1,4 @@
-// Shared by the C++ baselines. `.ci/bench` builds and runs them.
+// Shared by the C++ baselines. `.ci/benchmarks/bench` builds and runs them.
 #pragma once
 #include <cinttypes>
 #include <cmath>

@@ -1,5 +1,5 @@
 name: ledger
-about: A kernel of .ci/instructions.py, in which the ledger and its monitors do most of the work.
+about: A kernel of .ci/benchmarks/instructions.py, in which the ledger and its monitors do most of the work.
 system: nocturne
 n: 4
 crypto: ideal

@@ -1,5 +1,5 @@
 name: simulator
-about: A kernel of .ci/instructions.py, in which the simulator does most of the work.
+about: A kernel of .ci/benchmarks/instructions.py, in which the simulator does most of the work.
 system: three-phase
 n: 16
 crypto: ideal

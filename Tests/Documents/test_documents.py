@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SCRIPTS = Path(__file__).resolve().parents[2] / ".ci"
+SCRIPTS = Path(__file__).resolve().parents[2] / ".ci/docs"
 sys.path.insert(0, str(SCRIPTS))
 from manual import Manual
 

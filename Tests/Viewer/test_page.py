@@ -1,4 +1,4 @@
-"""The failure page in Chromium. `.ci/pages` runs these tests; NOCTURNE names the program."""
+"""The failure page in Chromium. `.ci/checks/pages` runs these tests; NOCTURNE names the program."""
 
 import ast
 import os

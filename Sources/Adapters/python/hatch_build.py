@@ -1,4 +1,4 @@
-"""Adds the program and its documents to the wheel, if `.ci/package` has prepared them."""
+"""Adds the program and its documents to the wheel, if `.ci/packaging/package` has prepared them."""
 
 import os
 

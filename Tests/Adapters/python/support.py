@@ -1,4 +1,4 @@
-"""Shared by the tests. `.ci/adapters` runs them under pytest."""
+"""Shared by the tests. `.ci/checks/adapters` runs them under pytest."""
 
 import os
 import subprocess

@@ -36,11 +36,11 @@ package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
     diagnostics.append(
       CommandLineText(["bench", "--peers", folder]).diagnostic(
         UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
-        hint: "'.ci/bench' builds them"))
+        hint: "'.ci/benchmarks/bench' builds them"))
   }
   if !diagnostics.isEmpty { throw .diagnostics(diagnostics) }
   guard BuildInfo.configuration == "release" else {
-    console.writeErrorLine("error: the speed of a debug build says nothing; use '.ci/bench'")
+    console.writeErrorLine("error: the speed of a debug build says nothing; use '.ci/benchmarks/bench'")
     return .unmet
   }
   let (results, hasFailedPeer) = measureMedians(

@@ -158,7 +158,7 @@ struct SpecCommandTests {
     #expect(throws: FileError.self) { try SpecBenchmarks.measureTLC(jar: jar, on: []) }
   }
 
-  /// Where `.ci/bench spec-check` leaves TLC.
+  /// Where `.ci/benchmarks/bench spec-check` leaves TLC.
   private static let jar = Path.join(ReferenceTests.root, ".build/tlc/tlacli/tla2tools.jar")
 
   @Test(

@@ -7,7 +7,7 @@ fuzz_target() {
   begun=$cpu
   while [ "$used" -lt "$length" ]; do
     echo "fuzz: $target for $((length - used)) s"
-    if ! .build/fuzz/release/Fuzz "$target" ".build/fuzz/corpus/$target" -max_total_time="$((length - used))" \
+    if ! .build/fuzz/release/NocturneFuzz "$target" ".build/fuzz/corpus/$target" -max_total_time="$((length - used))" \
       -max_len=8192 -timeout=10 -rss_limit_mb=2048 -print_final_stats=1 \
       -artifact_prefix=".build/fuzz/crashes/$target-" >"$log" 2>&1; then
       tail -30 "$log" >&2
@@ -51,8 +51,8 @@ seed_corpus() {
 fuzz() {
   local target crashes=0 inputs
   export NOCTURNE_FUZZ=1 SWIFT_BACKTRACE=enable=no
-  swift_build -c release --scratch-path .build/fuzz --product Fuzz
-  for target in $(.build/fuzz/release/Fuzz --list); do
+  swift_build -c release --scratch-path .build/fuzz --product NocturneFuzz
+  for target in $(.build/fuzz/release/NocturneFuzz --list); do
     mkdir -p ".build/fuzz/corpus/$target" .build/fuzz/crashes
     seed_corpus "$target"
     inputs=0

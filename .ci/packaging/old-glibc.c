@@ -1,5 +1,5 @@
 // The static libraries of Swift and C++ name two functions that glibc 2.34 lacks, or has only in
-// an older version. `.ci/package` links these in their place.
+// an older version. `.ci/packaging/package` links these in their place.
 #include <math.h>
 #include <stdint.h>
 #include <stdlib.h>

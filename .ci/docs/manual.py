@@ -6,7 +6,7 @@ import shutil
 from pathlib import Path
 from urllib.parse import quote, unquote
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 # The first prefix that fits gives a file's place in the copy.
 PLACES = {
     "Sources/Guides": "guides",

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares `nocturne spec check` with the results that tlaplus/Examples records in its manifests.
 
-    .ci/examples.py NOCTURNE EXAMPLES [--library DIR]… [--seconds N] [NAME…]
+    .ci/checks/examples.py NOCTURNE EXAMPLES [--library DIR]… [--seconds N] [NAME…]
 
 EXAMPLES is a checkout of that repository; nothing is fetched. Many models need the folders of
 CommunityModules and of the TLAPS library. NAME selects the models whose path contains it.

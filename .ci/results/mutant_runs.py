@@ -4,7 +4,7 @@ import argparse, collections, concurrent.futures, json, math, os, signal, subpro
 
 # The command line, and the output of `nocturne list`. `mutants.py` fills them.
 options, listing = argparse.Namespace(), {}
-COMMAND = " ".join([".ci/mutants.py PROGRAM", *sys.argv[2:]])
+COMMAND = " ".join([".ci/results/mutants.py PROGRAM", *sys.argv[2:]])
 Answer = collections.namedtuple("Answer", "exit json cpu")
 
 

@@ -20,7 +20,7 @@ from pathlib import Path
 
 import tomllib
 
-ROOT = Path(__file__).resolve().parents[1]
+ROOT = Path(__file__).resolve().parents[2]
 TABLES = ROOT / "Tests/HuntBenchmark"
 SCRATCH = tempfile.TemporaryDirectory()
 RESULTS = Path(SCRATCH.name, "results")

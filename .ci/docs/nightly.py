@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""usage: .ci/nightly.py PROGRAM
+"""usage: .ci/docs/nightly.py PROGRAM
 
 Runs the Slurm jobs of Nightly.md on a cluster of one machine, which it starts on loopback.
 Checks that guide's workflow with actionlint. It needs Slurm, MUNGE and actionlint on the PATH.

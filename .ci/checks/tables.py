@@ -12,7 +12,7 @@ from statistics import NormalDist
 
 getcontext().prec = 60
 FOLDER = (
-    pathlib.Path(__file__).resolve().parent.parent / "Sources" / "Core" / "Determinism" / "Tables"
+    pathlib.Path(__file__).resolve().parents[2] / "Sources" / "Core" / "Determinism" / "Tables"
 )
 PI = Decimal("3.14159265358979323846264338327950288419716939937510582097494459")
 LN2 = Decimal(2).ln()
@@ -72,7 +72,7 @@ def power_table(cells=256):
 def source(name, summary, entries):
     """The text of the Swift file that holds a table."""
     lines = [
-        "// Written by .ci/tables.py, which `.ci/tables.py --check` compares: edit that instead.",
+        "// Written by .ci/checks/tables.py, which `.ci/checks/tables.py --check` compares: edit that instead.",
         "// swift-format-ignore-file",
         "",
         f"/// {summary}",
@@ -107,7 +107,7 @@ def main():
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(text, encoding="utf-8")
     for path in stale:
-        print(f"{path}:1:1: error: differs from what .ci/tables.py writes", file=sys.stderr)
+        print(f"{path}:1:1: error: differs from what .ci/checks/tables.py writes", file=sys.stderr)
     return 1 if stale else 0
 
 

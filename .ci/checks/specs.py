@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Runs TLC on the configurations in specs/, and compares each result with its `expect` line.
 
-    .ci/specs.py JAR                  all configurations
-    .ci/specs.py JAR Teleport …       those whose names have this prefix (with or without MC)
-    .ci/specs.py JAR --write …        replaces the `expect` lines with TLC's results
-    .ci/specs.py JAR --table …        also prints the rows of results/specs.md
-    .ci/specs.py JAR --nocturne PROGRAM …   also runs `PROGRAM spec check`, which must agree with TLC
+    .ci/checks/specs.py JAR                  all configurations
+    .ci/checks/specs.py JAR Teleport …       those whose names have this prefix (with or without MC)
+    .ci/checks/specs.py JAR --write …        replaces the `expect` lines with TLC's results
+    .ci/checks/specs.py JAR --table …        also prints the rows of results/specs.md
+    .ci/checks/specs.py JAR --nocturne PROGRAM …   also runs `PROGRAM spec check`, which must agree with TLC
 
 JAR is tla2tools.jar. specs/README.md explains where to get it, and the format of `expect` lines.
 TLC runs with one worker, so that its search is breadth-first and its traces are shortest.
@@ -22,7 +22,7 @@ import sys
 import tempfile
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 SPECS = ROOT / "specs"
 EXPECT = "\\* expect: "
 CLAIMS = "\\* claims: "

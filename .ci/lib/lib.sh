@@ -1,5 +1,5 @@
-# Shared by the scripts of this folder: stages with their times, and the repository's root.
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# Shared by the scripts of .ci: stages with their times, and the repository's root.
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 # Results that tests leave stay out of the checkout's own.
 export NOCTURNE_RESULTS=$PWD/.build/results
@@ -61,13 +61,23 @@ swift_build() {
   }
 }
 
+# swift_test ARGUMENTS…: `swift test` without the lines of the tests that pass.
+# It also fails if no test has run, or if one has ended the process with `exit(0)`.
+swift_test() {
+  NO_COLOR=1 swift test "$@" 2>&1 | awk '
+    /Test run with [1-9].* passed/ { passed = 1; print; next }
+    !/^(◇|✔|\[[0-9]+\/[0-9]+\]|remark: Incremental)/ { print }
+    END { exit !passed }'
+}
+
 build_program() { stage "Build the program in release" 1700 swift_build -c release --product nocturne; }
 
 # own_system PROGRAM: a newcomer's first step, a package from the template. It reuses the checkout's libraries.
 own_system() (
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
-  "$1" new system MyProtocol --folder "$folder"
+  export SWIFTPM_BUILD_DIR=$PWD/.build
+  "$1" new system MyProtocol --folder "$folder" --package .
   cd "$folder/MyProtocol"
   ./nocturne run my-protocol --spec
 )

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes results/claims.md to standard output.
 
-    nocturne claims --run --json | .ci/claims.py
+    nocturne claims --run --json | .ci/results/claims.py
 
 Every verdict on the page is one that the run has obtained. Predictions appear only where they differ.
 """
