@@ -75,7 +75,8 @@ struct FuzzTarget: Sendable {
   /// A valid ledger of one slot with two commands.
   private static let ledger: [(path: String, bytes: [UInt8])] = {
     var configuration = LedgerConfiguration()
-    (configuration.parameters.lanes, configuration.workload.lanes) = (2, 2)
+    configuration.parameters.lanes = 2
+    configuration.workload.lanes = 2
     guard var ledger = try? ScriptedLedger(configuration) else { preconditionFailure("no ledger") }
     ledger.appendFullSlot()
     ledger.seal()

@@ -18,7 +18,8 @@ extension FuzzTarget {
     } catch {
       return _ = ChildFailure(error, in: first, called: "hello")
     }
-    var (tape, number) = ([Conversation.Exchange](), 1)
+    var tape = [Conversation.Exchange]()
+    var number = 1
     for line in repeatElement(lines.dropFirst(), count: 4).joined() {
       tape.append(([], "{\"seq\":\(number),".utf8 + line))
       if !line.starts(with: "\"choose\"".utf8) { number += 1 }

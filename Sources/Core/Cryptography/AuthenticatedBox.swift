@@ -15,7 +15,9 @@ enum AuthenticatedBox {
   /// The X25519 key that both owners can compute; nil if `peer` is not a valid public key.
   static func sharedKey(seed: Bytes32, own: PublicKey, peer: PublicKey) -> [UInt8]? {
     let empty = [UInt8](repeating: 0, count: Bytes32.count)
-    var (secret, point, shared) = (empty, empty, empty)
+    var secret = empty
+    var point = empty
+    var shared = empty
     // Safe: libsodium reads 64 bytes of an Ed25519 secret key, and every other key has 32 bytes.
     guard unsafe crypto_sign_ed25519_sk_to_curve25519(&secret, seed.bytes + own.bytes) == 0,
       unsafe crypto_sign_ed25519_pk_to_curve25519(&point, peer.bytes) == 0,

@@ -27,7 +27,8 @@ package struct MerklePath: Hashable, Canonical {
     var scratch = CanonicalWriter()
     var hash = MerkleTree.leafHash(digest, &scratch, cache)
     var rest = siblings[...]
-    var (position, width) = (index, self.count)
+    var position = index
+    var width = self.count
     while width > 1 {
       if position ^ 1 < width {
         guard let sibling = rest.popFirst() else { return false }
@@ -44,7 +45,9 @@ package struct MerklePath: Hashable, Canonical {
 
   /// The number of siblings on the path from a leaf to the root.
   private static func siblingCount(index: UInt32, count: UInt32) -> Int {
-    var (position, width, length) = (index, count, 0)
+    var position = index
+    var width = count
+    var length = 0
     while width > 1 {
       if position ^ 1 < width { length += 1 }
       position /= 2

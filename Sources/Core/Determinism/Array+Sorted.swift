@@ -4,7 +4,8 @@ extension Array {
   /// - Precondition: All elements that satisfy `isBefore` come first.
   @inlinable
   public func prefixCount(where isBefore: (Element) -> Bool) -> Int {
-    var (low, high) = (0, count)
+    var low = 0
+    var high = count
     while low < high {
       let middle = (low + high) / 2
       if isBefore(self[middle]) { low = middle + 1 } else { high = middle }

@@ -79,7 +79,8 @@ public enum Fingerprint {
     } else {
       var offset = 0
       if count >= 48 {
-        var (state1, state2) = (state, state)
+        var state1 = state
+        var state2 = state
         repeat {
           state = multiplyAndXorHalves(
             load64(bytes, offset) ^ secrets.1, load64(bytes, offset + 8) ^ state)

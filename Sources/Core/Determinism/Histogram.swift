@@ -160,7 +160,8 @@ extension Histogram: Canonical {
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     self.init(digits: try reader.decode())
     for _ in 0..<(try reader.readElementCount()) {
-      let (value, times): (UInt64, UInt64) = (try reader.take(), try reader.take())
+      let value: UInt64 = try reader.take()
+      let times: UInt64 = try reader.take()
       guard isEmpty || value > maxRecorded, value <= Self.maxTrackableValue, times > 0,
         times <= .max - count,
         layout.lowerBound(at: bucketIndex(of: value)) == value
@@ -168,6 +169,7 @@ extension Histogram: Canonical {
       record(value, count: times)
     }
     sum = UInt128(try reader.take(UInt64.self)) << 64 | UInt128(try reader.take(UInt64.self))
-    (minRecorded, maxRecorded) = (try reader.take(), try reader.take())
+    minRecorded = try reader.take()
+    maxRecorded = try reader.take()
   }
 }

@@ -157,11 +157,13 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   @usableFromInline
   @inline(never)
   func mergeOverflowArrays(with other: Self, _ operation: (UInt64, UInt64) -> UInt64) -> [UInt16]? {
-    var (left, right) = ((overflow ?? [])[...], (other.overflow ?? [])[...])
+    var left = (overflow ?? [])[...]
+    var right = (other.overflow ?? [])[...]
     var merged: [UInt16] = []
     while !left.isEmpty || !right.isEmpty {
       let next = Swift.min(left.first ?? .max, right.first ?? .max)
-      let (isLeft, isRight) = (left.first == next, right.first == next)
+      let isLeft = left.first == next
+      let isRight = right.first == next
       if isLeft { left.removeFirst() }
       if isRight { right.removeFirst() }
       if operation(isLeft ? 1 : 0, isRight ? 1 : 0) == 1 { merged.append(next) }
@@ -185,7 +187,8 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
 
     @inlinable
     init(words: InlineBitSet, overflow: [UInt16]?) {
-      (self.words, self.overflow) = (words, overflow)
+      self.words = words
+      self.overflow = overflow
     }
 
     @inlinable

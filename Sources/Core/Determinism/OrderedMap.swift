@@ -83,7 +83,8 @@ public struct OrderedMap<Key: Comparable, Value> {
   /// - Complexity: O(log(count))
   @inlinable
   public func lowerBoundIndex(of key: Key) -> Int {
-    var (low, high) = (0, storage.count)
+    var low = 0
+    var high = storage.count
     while low < high {
       let middle = (low + high) / 2
       if storage[middle].key < key { low = middle + 1 } else { high = middle }

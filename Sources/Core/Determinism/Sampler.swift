@@ -87,7 +87,8 @@ public struct Sampler: Hashable, Sendable {
     guard standardDeviation <= maxDuration else { throw .tooLong(standardDeviation) }
     let whole = try Sampler(.normal, mean, scale: standardDeviation)
     // Binary search for the smallest random word that gives a non-negative sample.
-    var (low, high) = (UInt64(0), UInt64(1) << 63)
+    var low = UInt64(0)
+    var high = UInt64(1) << 63
     while low < high {
       let middle = low + (high - low) / 2
       let below = whole.formula.normalDistanceFromMean(tail: middle) > mean

@@ -65,7 +65,8 @@ public struct Diagnostic: Hashable, Sendable {
     length = end > range.lowerBound ? text.scalarCount(range.lowerBound..<end) : 1
     let excerpt = text.excerpt(
       of: position.line, around: position.column, width: Self.maxExcerptWidth)
-    (sourceLine, omittedColumns) = (excerpt.text, excerpt.leftOut)
+    sourceLine = excerpt.text
+    omittedColumns = excerpt.leftOut
   }
 
   /// The line, from 1.

@@ -58,7 +58,8 @@ package enum DidYouMean {
         }
         current.append(cost)
       }
-      (beforeLast, last) = (last, current)
+      beforeLast = last
+      last = current
     }
     return last[right.count]
   }

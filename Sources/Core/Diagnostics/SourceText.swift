@@ -16,8 +16,10 @@ public struct SourceText: Sendable {
     self.bytes = bytes
     self.isQuotable = isQuotable
     // A plain loop, because this module is not optimised and generic algorithms are slow in it.
-    var (starts, offset) = ([0], 0)
-    let (newline, count) = (UInt8(ascii: "\n"), bytes.count)
+    var starts = [0]
+    var offset = 0
+    let newline = UInt8(ascii: "\n")
+    let count = bytes.count
     while offset < count {
       if bytes[offset] == newline { starts.append(offset + 1) }
       offset += 1

@@ -22,7 +22,8 @@ package struct ConnectionLabels: Sendable {
     if labels.isEmpty { return nil }
     precondition(
       labels.count == 2 && labels[0] != labels[1], "each connection event needs its own message")
-    (connected, disconnected) = (labels[0], labels[1])
+    connected = labels[0]
+    disconnected = labels[1]
   }
 
   /// The event that a message reports; nil for a message that nodes send.

@@ -35,7 +35,9 @@ extension Context {
   public mutating func scheduleStep(onCores cores: Int)
     -> (parallel: CPUTime, total: CPUTime, cores: Int)
   {
-    var (parallel, serial, used) = (CPUTime.zero, accumulatedCost.nanoseconds, 1)
+    var parallel = CPUTime.zero
+    var serial = accumulatedCost.nanoseconds
+    var used = 1
     for jobs in parallelGroups where serial != .max {
       var loads = [CPUTime](repeating: .zero, count: min(cores, jobs.count))
       for job in jobs {
@@ -43,7 +45,8 @@ extension Context {
         loads[core] = loads[core] + job
         serial -= job.nanoseconds
       }
-      (parallel, used) = (parallel + (loads.max() ?? .zero), max(used, loads.count))
+      parallel = parallel + (loads.max() ?? .zero)
+      used = max(used, loads.count)
     }
     parallelGroups.removeAll(keepingCapacity: true)
     return (parallel, parallel + CPUTime(nanoseconds: serial), used)

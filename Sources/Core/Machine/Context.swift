@@ -185,7 +185,8 @@ public struct Context<S: System>: ~Copyable {
     let possible = weights.indices.filter { weights[$0] > 0 }
     if possible.count == 1 { return possible[0] }
     if case .scripted = choices { return possible[choose(possible.count)] }
-    var (index, remainder) = (0, choose(weights.reduce(0, +)))
+    var index = 0
+    var remainder = choose(weights.reduce(0, +))
     while remainder >= weights[index] {
       remainder -= weights[index]
       index += 1

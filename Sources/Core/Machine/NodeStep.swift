@@ -16,8 +16,11 @@ public struct NodeStep<N: Node> {
 
   public init(node: NodeID, isByzantine: Bool, state: N, input: Input<N.S>, effects: [Effect<N.S>])
   {
-    (self.node, self.isByzantine, self.state) = (node, isByzantine, state)
-    (self.input, self.effects) = (input, effects)
+    self.node = node
+    self.isByzantine = isByzantine
+    self.state = state
+    self.input = input
+    self.effects = effects
   }
 
   /// The facts that the step emitted and did not retract, in order.

@@ -13,7 +13,8 @@ public struct OperatorRequest: Hashable, Canonical {
     public let namesMember: Bool
 
     public init(_ name: String, namesMember: Bool = false) {
-      (self.name, self.namesMember) = (name, namesMember)
+      self.name = name
+      self.namesMember = namesMember
     }
   }
 
@@ -26,7 +27,10 @@ public struct OperatorRequest: Hashable, Canonical {
   public var receivers: NodeSet
 
   public init(kind: UInt8, member: NodeID? = nil, at time: Ticks, to receivers: NodeSet) {
-    (self.kind, self.member, self.time, self.receivers) = (kind, member, time, receivers)
+    self.kind = kind
+    self.member = member
+    self.time = time
+    self.receivers = receivers
   }
 }
 

@@ -11,5 +11,8 @@ public struct TaskPause: Hashable, Canonical {
   /// Says which task waits, counted from 1; nil at the end of the pause.
   public var task: UInt32?
 
-  public init(id: UInt32, task: UInt32?) { (self.id, self.task) = (id, task) }
+  public init(id: UInt32, task: UInt32?) {
+    self.id = id
+    self.task = task
+  }
 }

@@ -71,12 +71,16 @@ package struct ClusterSystem: CompiledModel {
     let permutations = Permutations(of: setting.interchangeable, among: rules.nodeIndices.count)
     shared = LockedTables(SearchTables(steps, TypedCode(NodeSteps(setting, steps)), permutations))
     canonicaliser = SymmetryCanonicaliser(permutations)
-    (actionTable, routes, lastTick) = (rules.actionTable, rules.routes, rules.lastTick)
+    actionTable = rules.actionTable
+    routes = rules.routes
+    lastTick = rules.lastTick
     nodeCount = actionTable.nodeNames.count
-    (bounds, actions) = (setting.bounds, actionTable.names)
+    bounds = setting.bounds
+    actions = actionTable.names
     hasEnvironment = bounds.clock != nil || bounds.adversary.isActive
     hasConnections = !rules.connectedNodes.isEmpty
-    (isFair, stabilises) = (setting.isFair, rules.stabilises)
+    isFair = setting.isFair
+    stabilises = rules.stabilises
     width = nodeCount + 4 + (hasEnvironment ? 1 : 0) + (stabilises ? 3 : 0)
     firstMonitorBit = UInt64(setting.propositions.count)
     var invariants = setting.properties.map {
@@ -89,7 +93,8 @@ package struct ClusterSystem: CompiledModel {
       flags = ["mismatch"]
     }
     propositions = setting.propositions.map(\.name) + flags
-    (properties, factProperties) = (setting.modelProperties + invariants, invariants.map(\.name))
+    properties = setting.modelProperties + invariants
+    factProperties = invariants.map(\.name)
     initialRuns = startAllNodes()
   }
 

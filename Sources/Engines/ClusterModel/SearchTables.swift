@@ -14,7 +14,8 @@ final class SearchTables: StepTableUser {
   var environments: Environments { symmetry.environments }
 
   init(_ steps: StepTable, _ typed: TypedCode, _ permutations: Permutations) {
-    (self.steps, self.typed) = (steps, typed)
+    self.steps = steps
+    self.typed = typed
     symmetry = SymmetryCheck(steps, typed, permutations)
     moves = MoveTable(symmetry)
     compound = CompoundMoves(moves)

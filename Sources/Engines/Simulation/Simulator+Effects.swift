@@ -69,7 +69,8 @@ extension Simulator {
   /// Adds to the counts of sent messages and bytes.
   @inline(__always)
   func countSentMessages(of number: UInt32, copies: Int) {
-    let (label, length) = (Int(slab[number].label), UInt64(slab[number].length))
+    let label = Int(slab[number].label)
+    let length = UInt64(slab[number].length)
     tally.byType[label].sent += UInt64(copies)
     tally.byType[label].bytes += length * UInt64(copies)
   }

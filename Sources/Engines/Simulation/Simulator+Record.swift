@@ -54,7 +54,8 @@ extension Simulator {
     recorder.finish(into: &record)
     record.ending = ending
     record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }
-    (record.properties, record.specs) = (verdicts(at: end, ending), nodes.specResults)
+    record.properties = verdicts(at: end, ending)
+    record.specs = nodes.specResults
     // The violation is the run's answer, so the other properties are no open questions.
     if ending == .violation { record.properties.removeAll { $0.result.verdict == .inconclusive } }
     if ending == .eventLimit { record.measured.standstill = describeStandstill() }
@@ -115,7 +116,8 @@ extension Simulator {
       var settling = Settling(self, after: record)
       record = settling.decide()
     }
-    (record.totalEvents, record.stoppedNodes) = (recorder.events, stoppedNodes)
+    record.totalEvents = recorder.events
+    record.stoppedNodes = stoppedNodes
     assertInvariants(isAtRest: record.ending == .quiet)
     return record
   }

@@ -54,7 +54,10 @@ extension Simulator {
     return true
   }
 
-  func stopAtViolation() { (exceededLimit, eventBudget) = (exceededLimit ?? .violation, 0) }
+  func stopAtViolation() {
+    exceededLimit = exceededLimit ?? .violation
+    eventBudget = 0
+  }
 
   var eventsInThisInstant: UInt64 { max(recorder.events, instant.firstEvent) - instant.firstEvent }
 
@@ -120,7 +123,8 @@ extension Simulator {
 
   /// Whether the operating system of a crashed node takes this input.
   private func isForKernel(_ entry: EventQueue.Entry) -> Bool {
-    let (host, kind) = (Int(entry.to), EventClass(order: entry.order))
+    let host = Int(entry.to)
+    let kind = EventClass(order: entry.order)
     guard hosts[host].hasKernel, hosts[host].blockedBy.contains(.down) else { return false }
     return kind == .timer || kind == .delivery && nodes.isForKernel(message: entry.slot)
   }

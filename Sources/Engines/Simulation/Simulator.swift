@@ -155,20 +155,26 @@ public final class Simulator {
   ) {
     let count = members.count + plan.faults.twins.count
     precondition(!members.isEmpty && count < Int(UInt16.max), "a cluster of \(count) nodes")
-    (self.nodes, self.system, self.members) = (nodes, system, members)
-    (messageLabels, factTypeCount) = (labels.messages, labels.facts.count)
-    (self.cryptographer, self.plan) = (cryptographer, plan)
+    self.nodes = nodes
+    self.system = system
+    self.members = members
+    messageLabels = labels.messages
+    factTypeCount = labels.facts.count
+    self.cryptographer = cryptographer
+    self.plan = plan
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
-    (hostCount, injectsMessages) = (count, plan.schedule?.injectsMessages == true)
-    (self.connections, hasConnections) = (connections, connections != nil)
-    (hasReliableLinks, holdsMessages) = (
-      plan.hasReliableLinks, plan.hasReliableLinks || plan.synchrony != nil && !hasConnections
-    )
+    hostCount = count
+    injectsMessages = plan.schedule?.injectsMessages == true
+    self.connections = connections
+    hasConnections = connections != nil
+    hasReliableLinks = plan.hasReliableLinks
+    holdsMessages = plan.hasReliableLinks || plan.synchrony != nil && !hasConnections
     alwaysUsesSlowPath = plan.needsSlowPath || hasConnections
     triggers = plan.faults.triggers.map { _ in TriggerState() }
     roundsWithoutDrops = Array(plan.faults.rounds.indices)
     clocks = members.indices.map { NodeClock(NodeID($0), plan.faults.clocks) }
-    (hasClocks, clockEpoch) = (clocks.contains { $0 != nil }, plan.faults.clockEpoch)
+    hasClocks = clocks.contains { $0 != nil }
+    clockEpoch = plan.faults.clockEpoch
     effectiveTwins = plan.faults.twins.map { _ in false }
     encodesMessages =
       plan.computesDigest || !plan.bandwidth.isEmpty

@@ -10,7 +10,8 @@ extension SpecCheck {
   mutating func checkLiveness(
     _ safety: TLASystem, _ options: SearchOptions, exact: SearchOptions, _ evaluator: StateEvaluator
   ) throws(SpecCheckError) {
-    let (checks, specification) = (safety.livenessChecks(), safety.specification)
+    let checks = safety.livenessChecks()
+    let specification = safety.specification
     if let constraint = (specification.constraints + specification.actionConstraints).first,
       !checks.isEmpty
     {
@@ -20,7 +21,8 @@ extension SpecCheck {
     for (var system, properties) in checks where kind == nil && record.limit == nil {
       try check(properties, on: system, safety, exact, evaluator)
       guard record.limit == "states", exact.limits.states < options.limits.states else { continue }
-      (system.usesView, record.limit) = (true, nil)
+      system.usesView = true
+      record.limit = nil
       try check(properties, on: system, safety, options, evaluator)
       if kind != nil || record.limit != nil { return }
       record.limit = "states"
@@ -42,15 +44,20 @@ extension SpecCheck {
     guard let result else { preconditionFailure("a system failed without an error") }
     if let violation = result.properties.first(where: { $0.path != nil }), let run = violation.path
     {
-      (kind, violated, trace) = (.temporal, violation.name, .init(run, evaluator))
+      kind = .temporal
+      violated = violation.name
+      trace = .init(run, evaluator)
     } else {
       record.limit = result.limit?.rawValue
     }
   }
 
   private static func path(to state: [UInt32], in safety: TLASystem) -> [[UInt32]] {
-    var (system, options) = (safety, SearchOptions())
-    (system.target, options.checksDeadlock, options.usesSymmetry) = (state, false, false)
+    var system = safety
+    var options = SearchOptions()
+    system.target = state
+    options.checksDeadlock = false
+    options.usesSymmetry = false
     let result = try? ModelChecker(system).explore([system.stateProperties[0]], options)
     return result?.properties[0].path?.states ?? [state]
   }

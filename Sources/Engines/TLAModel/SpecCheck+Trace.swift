@@ -14,7 +14,8 @@ extension ExampleTrace {
     self.init()
     initial = values[0]
     steps = states.indices.dropFirst().map { index in
-      let (before, after) = (states[index - 1], states[index])
+      let before = states[index - 1]
+      let after = states[index]
       let changes = evaluator.changes(from: before, to: after).map { Variable($0.name, $0.after) }
       return Step(
         action: evaluator.describeStep(from: before, to: after), changes: changes,
@@ -25,7 +26,8 @@ extension ExampleTrace {
   init(_ run: StatePath, _ evaluator: StateEvaluator) {
     self.init(states: run.states, evaluator)
     for index in steps.indices where steps[index].changes.isEmpty { steps[index].action = nil }
-    (stem, fairness) = (run.stem, run.fairness)
+    stem = run.stem
+    fairness = run.fairness
   }
 
   /// The run as TLC prints it: without stuttering steps, and with each state of a loop once.
@@ -42,8 +44,11 @@ extension ExampleTrace {
 extension ModelCheckResult.StateSpaceCounts {
   package init(_ counts: ExplorationCounts) {
     self.init()
-    (distinct, generated, depth) = (counts.distinct, counts.generated, counts.depth)
-    (initial, deadlocks) = (counts.initial, counts.deadlocks)
+    distinct = counts.distinct
+    generated = counts.generated
+    depth = counts.depth
+    initial = counts.initial
+    deadlocks = counts.deadlocks
     actions = counts.actions.map {
       ModelCheckResult.ActionCoverage(name: $0.name, taken: $0.taken, distinct: $0.distinct)
     }

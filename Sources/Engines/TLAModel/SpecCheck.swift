@@ -42,9 +42,13 @@ package struct SpecCheck: Sendable {
     _ specification: Specification, _ options: SearchOptions, walks: RandomWalks? = nil
   ) throws(SpecCheckError) {
     var options = options
-    (options.checksDeadlock, options.stopsAtViolation) = (specification.checksDeadlock, true)
+    options.checksDeadlock = specification.checksDeadlock
+    options.stopsAtViolation = true
     // The registers must see the states one by one, and in order.
-    if specification.setsRegisters { (options.workers, options.batch) = (SingleWorker(), 1) }
+    if specification.setsRegisters {
+      options.workers = SingleWorker()
+      options.batch = 1
+    }
     record = ModelCheckResult(
       model: "", variant: "", search: walks == nil ? "bfs" : "random",
       workers: options.workers.count, isComplete: false, limit: nil, counts: .init(),
@@ -63,12 +67,14 @@ package struct SpecCheck: Sendable {
       ]))
     do {
       if let place = try evaluator.checkAssumptions(printing: &printed) {
-        (kind, diagnostics) = (.assume, [place])
+        kind = .assume
+        diagnostics = [place]
       }
     } catch { try report(error) }
     if isOpen, specification.hasBehaviour { try search(specification, options, walks, evaluator) }
     if isOpen, walks == nil, record.counts.distinct > 0, let name = unwitnessed.first {
-      (kind, violated) = (.impossible, name)
+      kind = .impossible
+      violated = name
     }
     if isOpen { try checkPostconditions(of: specification, walks: walks?.walks, evaluator) }
     record.isComplete = isOpen && walks == nil
@@ -131,9 +137,8 @@ package struct SpecCheck: Sendable {
       return try report(error)
     }
     guard let result else { preconditionFailure("a system failed without an error") }
-    (record.counts, record.collisionProbability) = (
-      .init(result.counts), result.collisionProbability
-    )
+    record.counts = .init(result.counts)
+    record.collisionProbability = result.collisionProbability
     unwitnessed = result.properties.suffix(system.specification.possibilities.count)
       .filter { $0.path == nil }.map(\.name)
     try reportFirstViolation(result, &system, checksDeadlock: options.checksDeadlock)
@@ -193,7 +198,8 @@ package struct SpecCheck: Sendable {
     for (name, formula) in specification.postconditions where isOpen {
       do {
         if try evaluator.test(formula) { continue }
-        (kind, violated) = (.postcondition, name)
+        kind = .postcondition
+        violated = name
         diagnostics +=
           evaluator.explain([formula], "this part of \(name) is false").map { [$0] } ?? []
       } catch { try report(error) }
@@ -269,7 +275,8 @@ package struct SpecCheck: Sendable {
   private mutating func explainViolation(at states: [[UInt32]], _ system: inout TLASystem)
     throws(SpecError)
   {
-    let (evaluator, last) = (system.evaluator, states[states.count - 1])
+    let evaluator = system.evaluator
+    let last = states[states.count - 1]
     let before = states.dropLast().last
     for kind in [Kind.invariant, .action] {
       let state = kind == .action ? before ?? last : last
@@ -279,7 +286,8 @@ package struct SpecCheck: Sendable {
           kind == .invariant
           ? property.invariants : before == nil ? property.initial : property.steps
         if try evaluator.test(predicates) { continue }
-        (self.kind, violated) = (kind, property.name)
+        self.kind = kind
+        violated = property.name
         let place = kind == .action && before != nil ? "for the last step" : "in the last state"
         let note = evaluator.explain(predicates, "this part of \(property.name) is false \(place)")
         return diagnostics += note.map { [$0] } ?? []

@@ -9,9 +9,14 @@ extension TLASystem {
   /// A system has at most 64 propositions. Conjuncts that do not fit get another search.
   package func livenessChecks() -> [(system: TLASystem, properties: [TemporalProperty])] {
     var empty = TLASystem(specification)
-    (empty.propositions, empty.pulses, empty.isForLiveness) = ([], 0, true)
-    (empty.stateAtoms, empty.stepAtoms, empty.initialAtoms) = ([], [], [])
-    (empty.witnessAtoms, empty.usesView) = ([], false)
+    empty.propositions = []
+    empty.pulses = 0
+    empty.isForLiveness = true
+    empty.stateAtoms = []
+    empty.stepAtoms = []
+    empty.initialAtoms = []
+    empty.witnessAtoms = []
+    empty.usesView = false
     empty.fairness = specification.fairness.map {
       ActionFairness(Fairness($0.name, $0.isStrong ? .strong : .weak), actions: [])
     }
@@ -23,7 +28,8 @@ extension TLASystem {
         func adding(to check: (system: TLASystem, properties: [TemporalProperty]))
           -> (system: TLASystem, properties: [TemporalProperty])
         {
-          var (system, store) = (check.system, store)
+          var system = check.system
+          var store = store
           var formula = system.translate(conjunct, &store)
           if assumed != FormulaStore.true { formula = store.make(.implies, [assumed, formula]) }
           return (system, check.properties + [TemporalProperty(property.name, formula, in: store)])

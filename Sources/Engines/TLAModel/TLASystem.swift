@@ -27,7 +27,9 @@ package struct TLASystem: TransitionSystem {
   /// the possibilities.
   package private(set) var stateProperties: [StateProperty] = []
   package private(set) var hasFailed = false
-  var (stateAtoms, stepAtoms, initialAtoms): ([Atom], [Atom], [Atom]) = ([], [], [])
+  var stateAtoms: [Atom] = []
+  var stepAtoms: [Atom] = []
+  var initialAtoms: [Atom] = []
   /// The possibilities. Only a state or step inside the constraints is a witness.
   var witnessAtoms: [Atom] = []
   /// Whether the system is for a liveness search. As in TLC, it then emits no state that is outside
@@ -58,7 +60,8 @@ package struct TLASystem: TransitionSystem {
   /// - Precondition: The specification has a behaviour.
   package init(_ specification: Specification) {
     precondition(specification.hasBehaviour, "a module of assumptions has no states")
-    (self.specification, width) = (specification, specification.width)
+    self.specification = specification
+    width = specification.width
     successor = Array(repeating: 0, count: width)
     stateProperties = [.always(Self.evaluation, .init(all: 0, none: addProposition("error")))]
     for property in specification.properties {
@@ -69,7 +72,8 @@ package struct TLASystem: TransitionSystem {
       }
       if !property.initial.isEmpty || !property.steps.isEmpty {
         let bit = addProposition(property.name + " step")
-        (pulses, bits) = (pulses | bit, bits | bit)
+        pulses = pulses | bit
+        bits = bits | bit
         initialAtoms.append(Atom(predicates: property.initial, bit: bit, isNegated: true))
         stepAtoms.append(Atom(predicates: property.steps, bit: bit, isNegated: true))
       }

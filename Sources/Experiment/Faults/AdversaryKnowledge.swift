@@ -8,7 +8,8 @@ package struct Envelope<S: System>: Canonical {
   package let message: S.Message
 
   package init(_ message: S.Message, from sender: NodeID) {
-    (self.message, self.sender) = (message, sender)
+    self.message = message
+    self.sender = sender
   }
 }
 
@@ -28,8 +29,10 @@ public struct AdversaryKnowledge<S: System>: Sendable {
   package init(
     _ messages: [S.Message], colluders: NodeSet, views: UInt32? = nil, lastSlot: UInt64? = nil
   ) {
-    (self.messages, self.colluders) = (messages, colluders)
-    (self.views, self.lastSlot) = (views, lastSlot)
+    self.messages = messages
+    self.colluders = colluders
+    self.views = views
+    self.lastSlot = lastSlot
   }
 }
 
@@ -56,6 +59,7 @@ public struct Forgeries<S: System>: Sendable {
   public var knownPartCount: Int?
 
   public init(_ messages: [S.Message] = [], badlySigned: [S.Message] = []) {
-    (self.messages, self.badlySigned) = (messages, badlySigned)
+    self.messages = messages
+    self.badlySigned = badlySigned
   }
 }

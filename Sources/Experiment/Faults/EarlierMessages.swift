@@ -65,7 +65,8 @@ struct EarlierMessages<S: System>: Canonical {
     var mayIndex = entries.count < 8 || random.randomBelow(3) == 0
     var order = Array(entries.indices)
     random.shuffle(&order)
-    let (kind, name) = (ObjectIdentifier(type(of: field.value)), field.isNumber ? field.name : nil)
+    let kind = ObjectIdentifier(type(of: field.value))
+    let name = field.isNumber ? field.name : nil
     for position in order {
       if entries[position].index.values.isEmpty {
         guard mayIndex else { continue }

@@ -120,7 +120,9 @@ package struct DownLimit: Equatable, Sendable {
   package var recoveryFact: UInt8?
 
   package init(_ count: Int, of nodes: NodeSet, recoveryFact: UInt8? = nil) {
-    (self.count, self.nodes, self.recoveryFact) = (count, nodes, recoveryFact)
+    self.count = count
+    self.nodes = nodes
+    self.recoveryFact = recoveryFact
   }
 }
 

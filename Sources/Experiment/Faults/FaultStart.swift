@@ -8,6 +8,8 @@ package struct FaultStart: Equatable, Sendable {
 
   /// - Parameter node: Ignored for a partition.
   package init(_ kind: FaultKind, of node: NodeID? = nil, at time: Ticks) {
-    (self.kind, self.node, self.time) = (kind, kind == .partition ? nil : node, time)
+    self.kind = kind
+    self.node = kind == .partition ? nil : node
+    self.time = time
   }
 }

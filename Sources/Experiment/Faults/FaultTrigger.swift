@@ -44,6 +44,9 @@ package struct FaultTrigger: Equatable, Sendable {
   package var until = Ticks.never
 
   package init(_ fault: Action, after event: Event, at nodes: NodeSet, for duration: Ticks) {
-    (self.fault, self.event, self.nodes, self.duration) = (fault, event, nodes, duration)
+    self.fault = fault
+    self.event = event
+    self.nodes = nodes
+    self.duration = duration
   }
 }

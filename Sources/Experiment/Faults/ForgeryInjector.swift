@@ -19,7 +19,9 @@ public struct ForgeryInjector<S: System>: Canonical {
   ///   - receivers: The nodes among which it chooses the receivers.
   ///   - times: The most steps after which it sends.
   package init(chance: Probability, label: UInt8? = nil, to receivers: NodeSet, times: Int) {
-    (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)
+    self.chance = chance.partsPerBillion
+    self.label = label
+    self.receivers = receivers
     stepsLeft = UInt32(clamping: times)
   }
 

@@ -33,7 +33,8 @@ public struct LinkProfile: Equatable, Sendable {
     public let profile: LinkProfile
 
     package init(at time: Ticks, to profile: LinkProfile) {
-      (self.time, self.profile) = (time, profile)
+      self.time = time
+      self.profile = profile
     }
   }
 
@@ -108,7 +109,10 @@ package struct LinkGuarantee: Sendable {
   /// The promise to keep the order, without a bound on the delay.
   package static let ordered = Self()
 
-  private init() { (isOrdered, maxDelay) = (true, .never) }
+  private init() {
+    isOrdered = true
+    maxDelay = .never
+  }
 
   /// Returns nil if the link can lose or damage a message. It ignores `changes` and `heldUntil`.
   package init?(_ link: LinkProfile) {

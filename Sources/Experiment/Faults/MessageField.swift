@@ -16,7 +16,9 @@ struct MessageField {
   init(_ message: any Canonical, count: Int) { self.init(message, name: nil, range: 0..<count) }
 
   private init(_ value: any Canonical, name: String?, range: Range<Int>) {
-    (self.value, self.name, self.range) = (value, name, range)
+    self.value = value
+    self.name = name
+    self.range = range
   }
 
   var isNumber: Bool { type(of: value) is any BinaryInteger.Type || type(of: value) == Bool.self }
@@ -30,7 +32,8 @@ struct MessageField {
   /// A derived encoding ends with the encodings of the parts. If a hand-written one does not, the
   /// value has no parts.
   func parts(in bytes: [UInt8]) -> [MessageField] {
-    var (parts, end) = ([MessageField](), range.upperBound)
+    var parts = [MessageField]()
+    var end = range.upperBound
     for (name, part) in Self.children(of: value).reversed() {
       let encoded = part.canonicalBytes
       let start = end - encoded.count

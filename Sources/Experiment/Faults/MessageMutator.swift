@@ -54,7 +54,9 @@ public struct MessageMutator<S: System>: Canonical {
   package init(
     chance: Probability, label: UInt8? = nil, to receivers: NodeSet = [], signs: Bool = true
   ) {
-    (self.chance, self.label, self.receivers) = (chance.partsPerBillion, label, receivers)
+    self.chance = chance.partsPerBillion
+    self.label = label
+    self.receivers = receivers
     self.signs = signs
   }
 
@@ -179,7 +181,8 @@ public struct MessageMutator<S: System>: Canonical {
   /// Gives the content another type with the same fields, as from PREPARE to COMMIT.
   @_semantics("optimize.sil.specialize.generic.never")
   private func changeType(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
-    let (bytes, tags) = (message.canonicalBytes, S.Message.labels.indices)
+    let bytes = message.canonicalBytes
+    let tags = S.Message.labels.indices
     // The tag of a case comes first. That of a nested enumeration follows it.
     let others = bytes.indices.prefix(2).flatMap { position in
       tags.compactMap { tag in

@@ -9,6 +9,8 @@ package struct NodeBandwidth: Hashable, Sendable {
   package var outgoing: UInt64?
 
   package init(_ nodes: NodeSet, incoming: UInt64? = nil, outgoing: UInt64? = nil) {
-    (self.nodes, self.incoming, self.outgoing) = (nodes, incoming, outgoing)
+    self.nodes = nodes
+    self.incoming = incoming
+    self.outgoing = outgoing
   }
 }

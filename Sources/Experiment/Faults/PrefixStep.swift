@@ -25,7 +25,9 @@ package enum PrefixStep: Equatable, Sendable {
     package var labels: [UInt8]
 
     package init(from senders: NodeSet?, to receivers: NodeSet?, labels: [UInt8]) {
-      (self.senders, self.receivers, self.labels) = (senders, receivers, labels)
+      self.senders = senders
+      self.receivers = receivers
+      self.labels = labels
     }
   }
 

@@ -22,7 +22,8 @@ public struct Reordering: Hashable, Sendable {
   public var period = Ticks.never
 
   public init(chance: Probability = .never, by: Ticks = .zero) {
-    (self.chance, self.by) = (chance, by)
+    self.chance = chance
+    self.by = by
   }
 
   /// The longest extra delay that a message can get.

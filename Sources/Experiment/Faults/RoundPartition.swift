@@ -19,7 +19,8 @@ package struct RoundPartition: Equatable, Sendable {
   package var isOneWay = false
 
   package init(rounds: ClosedRange<UInt32>, sides: [NodeSet]) {
-    (self.rounds, self.sides) = (rounds, sides)
+    self.rounds = rounds
+    self.sides = sides
   }
 
   /// Whether the partition drops a message with this type, view and slot on a link.

@@ -59,7 +59,8 @@ public struct Schedule: Equatable, Sendable {
     package init(
       _ action: Action, at time: Ticks? = nil, keepsCopy: Bool = false, flippedBit: Int? = nil
     ) {
-      (self.keepsCopy, self.flippedBit) = (keepsCopy, flippedBit)
+      self.keepsCopy = keepsCopy
+      self.flippedBit = flippedBit
       self.action = action
       self.at = time
     }

@@ -13,7 +13,8 @@ package struct SteppedClock: Hashable, Sendable {
   /// - Precondition: `step` is positive.
   package init(step: Ticks, until: Ticks) {
     precondition(step > .zero, "a clock with a step of 0")
-    (self.step, self.until) = (step, until)
+    self.step = step
+    self.until = until
   }
 
   /// The number of steps from 0 to the end.

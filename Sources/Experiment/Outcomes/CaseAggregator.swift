@@ -86,8 +86,10 @@ package struct CaseAggregator: Sendable {
       precondition(previous.seed < next.seed, "seed \(previous.seed) was added twice")
     }
     var report = CaseReport(name: name, parameters: parameters)
-    (report.loadModel, report.faultScope) = (loadModel, faultScope)
-    (report.point, report.leadsWithMismatch) = (point, leadsWithMismatch)
+    report.loadModel = loadModel
+    report.faultScope = faultScope
+    report.point = point
+    report.leadsWithMismatch = leadsWithMismatch
     report.runs = UInt64(seeds.count)
     copyMeasurementsToReport(&report)
     let unused = report.measured.memory.stores.filter { $0.value == 0 }.map {
@@ -99,7 +101,9 @@ package struct CaseAggregator: Sendable {
     report.figures = expectations.figures.map { name, unit, limit in
       var figure = MetricCheckResult(name: name, unit: unit, limit: limit, in: report)
       if seeds.count > 1, let missed = totals.missedCounts.first(where: { $0.name == name }) {
-        (figure.value, figure.seed, figure.isMet) = (missed.value, missed.seed, false)
+        figure.value = missed.value
+        figure.seed = missed.seed
+        figure.isMet = false
       }
       return figure
     }
@@ -159,7 +163,8 @@ package struct CaseAggregator: Sendable {
       var summary = PropertySummary(
         name: tally.name, tla: tally.tla, expectation: expectations.expectedVerdict(tally.name),
         result: tally.result)
-      (summary.violations, summary.failures) = (tally.violations, tally.failures)
+      summary.violations = tally.violations
+      summary.failures = tally.failures
       for (index, failure) in tally.failures.enumerated() {
         summary.failures[index].replay = replay(failure.firstSeed)
       }

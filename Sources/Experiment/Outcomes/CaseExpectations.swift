@@ -37,7 +37,8 @@ package struct CaseExpectations: Sendable {
   }
 
   private func lostEvents(in measured: Measurements, runs: UInt64) -> [Requirement] {
-    let (due, answered) = (UInt64(events) * runs, measured.load.completed + measured.load.rejected)
+    let due = UInt64(events) * runs
+    let answered = measured.load.completed + measured.load.rejected
     let unreached = requiresAllEvents ? measured.unreachedEvents : 0
     guard answered < due || unreached > 0, !figures.contains(where: { $0.name == "completed" }),
       !properties.contains(where: { $0.expectation.verdicts.contains(.violated) })

@@ -101,7 +101,8 @@ extension Measurements {
   /// `messages.*`, `messages.<TYPE>.*`, `faults.<kind>.*` and `crypto.*`.
   package func total(of name: String) -> MetricValue? {
     let parts = name.split(separator: ".", omittingEmptySubsequences: false)
-    let (subject, last) = (parts.count == 3 ? parts[1] : "", parts[parts.count - 1])
+    let subject = parts.count == 3 ? parts[1] : ""
+    let last = parts[parts.count - 1]
     // A type of message or fault that never occurred has no entry, and counts as 0.
     let type = messages.byType.first { $0.label == subject }
     let fault = faults.first { $0.kind == subject }

@@ -9,7 +9,10 @@ package struct ExampleTrace: Equatable, Sendable {
     package var name: String
     package var value: String
 
-    package init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
+    package init(_ name: String, _ value: String) {
+      self.name = name
+      self.value = value
+    }
   }
 
   /// One transition of a model.
@@ -22,7 +25,9 @@ package struct ExampleTrace: Equatable, Sendable {
     package var state: [Variable]
 
     package init(action: String?, changes: [Variable], state: [Variable] = []) {
-      (self.action, self.changes, self.state) = (action, changes, state)
+      self.action = action
+      self.changes = changes
+      self.state = state
     }
   }
 
@@ -46,6 +51,7 @@ package struct ExampleTrace: Equatable, Sendable {
   package var mismatch: SpecMismatch?
 
   package init(events: [TraceEntry] = [], violatingSteps: [UInt64] = []) {
-    (self.events, self.violatingSteps) = (events, violatingSteps)
+    self.events = events
+    self.violatingSteps = violatingSteps
   }
 }

@@ -13,6 +13,7 @@ package struct FaultScope: Canonical {
   package var causeOfStall: String?
 
   package init(assumes: String = "", beyond: [String] = []) {
-    (self.assumes, self.beyond) = (assumes, beyond)
+    self.assumes = assumes
+    self.beyond = beyond
   }
 }

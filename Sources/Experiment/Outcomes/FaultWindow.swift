@@ -28,7 +28,10 @@ package struct FaultWindow: Canonical {
   package var isConstant: Bool { from == .zero && until == .never }
 
   package init(_ kind: String, _ nodes: String, from: Ticks, until: Ticks) {
-    (self.kind, self.nodes, self.from, self.until) = (kind, nodes, from, until)
+    self.kind = kind
+    self.nodes = nodes
+    self.from = from
+    self.until = until
   }
 
   /// Returns the windows that occur in both lists, each with the worse of the two measurements.

@@ -12,7 +12,9 @@ package struct FigureRange: Canonical {
 
   /// Creates the range of one run.
   package init(_ name: String, _ value: UInt64) {
-    (self.name, lowest, highest) = (name, value, value)
+    self.name = name
+    lowest = value
+    highest = value
   }
 
   /// Creates the range of one run for a share, rounded down to parts per billion.
@@ -26,7 +28,8 @@ package struct FigureRange: Canonical {
   }
 
   mutating func merge(_ other: Self) {
-    (lowest, highest) = (min(lowest, other.lowest), max(highest, other.highest))
+    lowest = min(lowest, other.lowest)
+    highest = max(highest, other.highest)
     runs &+= other.runs
   }
 }
@@ -61,11 +64,13 @@ extension CaseReport {
     let unit: MetricUnit
     var isZeroIfAbsent = false
     if name.hasPrefix("counters.") {
-      (unit, isZeroIfAbsent) = (.count, runs > 0)
+      unit = .count
+      isZeroIfAbsent = runs > 0
     } else if name.hasPrefix("gauges.") {
       unit = .count
     } else if name.hasPrefix("modes."), name.hasSuffix(".share") {
-      (unit, isZeroIfAbsent) = (.partsPerBillion, rangeOverSeeds("modes.changes") != nil)
+      unit = .partsPerBillion
+      isZeroIfAbsent = rangeOverSeeds("modes.changes") != nil
     } else if name.hasPrefix("modes.") {
       unit = name.hasSuffix(".first") ? .microseconds : .count
     } else {

@@ -14,7 +14,10 @@ package struct ListedFault: Canonical {
   private var runs: UInt64 = 1
 
   package init(_ name: String, kind: String, path: String, isInjected: Bool) {
-    (self.name, self.kind, self.path, self.isInjected) = (name, kind, path, isInjected)
+    self.name = name
+    self.kind = kind
+    self.path = path
+    self.isInjected = isInjected
   }
 
   /// The kind of an entry that is no fault, but must occur like one.
@@ -49,7 +52,8 @@ package struct ListedFault: Canonical {
   package static func merge(_ others: [Self], into faults: inout [Self]) {
     faults.merge(others, by: \.name) {
       $0.runs &+= $1.runs
-      ($0.path, $0.isInjected) = (min($0.path, $1.path), $0.isInjected || $1.isInjected)
+      $0.path = min($0.path, $1.path)
+      $0.isInjected = $0.isInjected || $1.isInjected
     }
     faults.sort { $0.name < $1.name }
   }

@@ -157,7 +157,9 @@ package struct NamedCount: Canonical {
   package var value: UInt64
 
   package init(_ name: String, _ value: UInt64, at node: String = "") {
-    (self.name, self.node, self.value) = (name, node, value)
+    self.name = name
+    self.node = node
+    self.value = value
   }
 
   /// Sums the counts for each name and node, and sorts them: `replica 9` before `replica 10`.

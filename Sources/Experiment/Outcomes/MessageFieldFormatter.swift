@@ -37,9 +37,8 @@ package struct MessageFieldFormatter: Sendable {
     if let text = (message as? any TraceDescribable)?.traceDescription { return (" " + text, nil) }
     // Skip `view` and `slot`, which every trace line already shows.
     let printed = (message.view > 0 ? ["view"] : []) + (message.slot > 0 ? ["slot"] : [])
-    let (numbers, digests) = (
-      Self.numericFields(in: message), Self.digestFields(in: message, label: "value")
-    )
+    let numbers = Self.numericFields(in: message)
+    let digests = Self.digestFields(in: message, label: "value")
     let text = numbers.filter { !printed.contains($0.label) }.map { " \($0) \($1)" }.joined()
     guard let first = digests.first, digests.allSatisfy({ $0.hex == first.hex }) else {
       if numbers.isEmpty { labelsWithoutValues.append(message.label) }

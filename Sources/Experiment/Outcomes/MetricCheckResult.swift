@@ -44,13 +44,14 @@ package struct MetricCheckResult: Canonical {
       let maximum = report.metricValue(parts[0] + ".max")
     {
       range.upperBound = maximum.upperBound ?? maximum.value
-      (isMet, isUndecided, hasFewSamples) = (
-        range.meets(limit), range.isUndecided(against: limit), true
-      )
+      isMet = range.meets(limit)
+      isUndecided = range.isUndecided(against: limit)
+      hasFewSamples = true
     }
     // If a limit stopped the run, counts are lower bounds, and other metrics could rise or fall.
     if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {
-      (isMet, isUndecided) = (false, true)
+      isMet = false
+      isUndecided = true
     }
   }
 }

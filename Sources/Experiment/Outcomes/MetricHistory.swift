@@ -13,7 +13,10 @@ package struct MetricHistory: Canonical {
   package var gauges: [Curve]
 
   package init(seed: UInt64, until: Ticks, counters: [Curve], gauges: [Curve]) {
-    (self.seed, self.until, self.counters, self.gauges) = (seed, until, counters, gauges)
+    self.seed = seed
+    self.until = until
+    self.counters = counters
+    self.gauges = gauges
   }
 
   /// The lowest and the highest value in a window. Samples alone could hide an oscillation.
@@ -23,11 +26,15 @@ package struct MetricHistory: Canonical {
     package var highest: UInt64
 
     /// Creates the extremes of one value.
-    package init(_ value: UInt64) { (lowest, highest) = (value, value) }
+    package init(_ value: UInt64) {
+      lowest = value
+      highest = value
+    }
 
     /// Widens the extremes to include `other`.
     package mutating func include(_ other: Self) {
-      (lowest, highest) = (min(lowest, other.lowest), max(highest, other.highest))
+      lowest = min(lowest, other.lowest)
+      highest = max(highest, other.highest)
     }
   }
 

@@ -11,7 +11,9 @@ package struct ModeHistory: Canonical {
   package var bands: [Band]
 
   package init(seed: UInt64, until: Ticks, bands: [Band]) {
-    (self.seed, self.until, self.bands) = (seed, until, bands)
+    self.seed = seed
+    self.until = until
+    self.bands = bands
   }
 
   /// The state of a node during a span.

@@ -76,8 +76,13 @@ public struct ModelCheckResult: Sendable {
     model: String, variant: String, search: String, workers: Int, isComplete: Bool,
     limit: String?, counts: StateSpaceCounts, collisionProbability: String
   ) {
-    (self.model, self.variant, self.search, self.workers) = (model, variant, search, workers)
-    (self.isComplete, self.limit, self.counts) = (isComplete, limit, counts)
+    self.model = model
+    self.variant = variant
+    self.search = search
+    self.workers = workers
+    self.isComplete = isComplete
+    self.limit = limit
+    self.counts = counts
     self.collisionProbability = collisionProbability
   }
 
@@ -91,7 +96,9 @@ public struct ModelCheckResult: Sendable {
     package let hint: String?
 
     package init(field: String, withheld: String, hint: String?) {
-      (self.field, self.withheld, self.hint) = (field, withheld, hint)
+      self.field = field
+      self.withheld = withheld
+      self.hint = hint
     }
   }
 
@@ -135,7 +142,9 @@ public struct ModelCheckResult: Sendable {
     package var distinct: Int
 
     package init(name: String, taken: Int, distinct: Int) {
-      (self.name, self.taken, self.distinct) = (name, taken, distinct)
+      self.name = name
+      self.taken = taken
+      self.distinct = distinct
     }
   }
 
@@ -168,8 +177,12 @@ public struct ModelCheckResult: Sendable {
       name: String, about: String, tla: String? = nil, verdict: Verdict, expected: Verdict?,
       example: ExampleTrace?
     ) {
-      (self.name, self.about, self.tla, self.verdict) = (name, about, tla, verdict)
-      (self.expected, self.example) = (expected, example)
+      self.name = name
+      self.about = about
+      self.tla = tla
+      self.verdict = verdict
+      self.expected = expected
+      self.example = example
     }
 
     /// Whether the verdict is as expected; nil if there is no expectation.

@@ -16,10 +16,12 @@ package struct PairedSignificanceTest: Sendable {
   @inline(never)
   package init(_ pairs: [(UInt64, UInt64)]) {
     func ratio(of pick: (Int) -> Int) -> UInt64 {
-      var (numerator, denominator): (UInt128, UInt128) = (0, 0)
+      var numerator: UInt128 = 0
+      var denominator: UInt128 = 0
       for index in pairs.indices {
         let pair = pairs[pick(index)]
-        (numerator, denominator) = (numerator + UInt128(pair.0), denominator + UInt128(pair.1))
+        numerator = numerator + UInt128(pair.0)
+        denominator = denominator + UInt128(pair.1)
       }
       return UInt64(clamping: max(numerator, 1) * 1_000_000 / max(denominator, 1))
     }
@@ -34,7 +36,8 @@ package struct PairedSignificanceTest: Sendable {
     let observed = abs(differences.reduce(0, +))
     let patterns = 1 << min(pairs.count, 14)
     let extreme = (0..<patterns).count { pattern in
-      var (sum, signs): (Int128, UInt64) = (0, UInt64(pattern))
+      var sum: Int128 = 0
+      var signs: UInt64 = UInt64(pattern)
       for (index, difference) in differences.enumerated() {
         if pairs.count > 14, pattern > 0, index % 64 == 0 { signs = stream.next() }
         sum += signs & 1 == 0 ? difference : -difference

@@ -33,8 +33,13 @@ package struct PaperFigure: Canonical {
     name: String, unit: String, says: MetricBound, source: String, quote: String?, mark: Mark,
     why: String
   ) {
-    (self.name, self.unit, self.says) = (name, unit, says)
-    (self.source, self.quote, self.mark, self.why) = (source, quote, mark, why)
+    self.name = name
+    self.unit = unit
+    self.says = says
+    self.source = source
+    self.quote = quote
+    self.mark = mark
+    self.why = why
   }
 
   /// Compares the figure with a case. The result is met if the case confirms the mark.
@@ -51,7 +56,10 @@ package struct PaperFigure: Canonical {
       result = sides.first(where: \.isMet) ?? sides.first(where: \.isUndecided) ?? sides[0]
       result.limit = says
     }
-    if result.value == nil { (result.isMet, result.isUndecided) = (false, report.limit != nil) }
+    if result.value == nil {
+      result.isMet = false
+      result.isUndecided = report.limit != nil
+    }
     return result
   }
 }

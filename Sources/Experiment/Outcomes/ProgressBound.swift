@@ -20,7 +20,9 @@ package struct ProgressBound: Canonical {
   package var steadyProperties: [String] = []
 
   package init(settle: UInt64, duration: Ticks, endOfFaults: Ticks) {
-    (self.settle, self.duration, base) = (settle, duration, max(duration, endOfFaults))
+    self.settle = settle
+    self.duration = duration
+    base = max(duration, endOfFaults)
   }
 
   /// The latest end of the run.

@@ -23,12 +23,16 @@ package struct Requirement: Canonical {
 
   /// Creates a requirement that was decided.
   package init(_ subject: String, isMet: Bool) {
-    (self.subject, result) = (subject, isMet ? .met : .unmet)
+    self.subject = subject
+    result = isMet ? .met : .unmet
   }
 
   /// Creates a requirement that was not checked.
   package init(_ subject: String, uncheckedBecause reason: String, path: String? = nil) {
-    (self.subject, result, self.reason, self.path) = (subject, .inconclusive, reason, path)
+    self.subject = subject
+    result = .inconclusive
+    self.reason = reason
+    self.path = path
   }
 
   /// Compares a property's verdict with its expectation. `reason` explains an inconclusive verdict.

@@ -12,7 +12,9 @@ public struct RuntimeFailure: CustomStringConvertible, Error, Canonical {
   public var child: ChildFailure?
 
   package init(seed: UInt64, event: TraceEntry?, child: ChildFailure? = nil) {
-    (self.seed, self.event, self.child) = (seed, event, child)
+    self.seed = seed
+    self.event = event
+    self.child = child
   }
 
   public var description: String {
@@ -57,6 +59,8 @@ public struct ChildFailure: Error, Canonical {
   package var isAbort: Bool { kind == .exited || kind == .timedOut }
 
   package init(_ kind: Kind, _ summary: String, details: [String] = []) {
-    (self.kind, self.summary, self.details) = (kind, summary, details)
+    self.kind = kind
+    self.summary = summary
+    self.details = details
   }
 }

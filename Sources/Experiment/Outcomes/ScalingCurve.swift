@@ -45,7 +45,9 @@ package struct ScalingCurve: Canonical {
   /// Creates a curve with the one point of `report`. If seeds differ, the highest value counts.
   package init(name: String, against: String, law: ScalingLaw, size: UInt64, in report: CaseReport)
   {
-    (self.name, self.against, self.law) = (name, against, law)
+    self.name = name
+    self.against = against
+    self.law = law
     let value = report.metricValue(law.figure, against: .below(.max))
     let milli = value.map { $0.numerator * 1_000 / UInt128($0.denominator) }
     points = [

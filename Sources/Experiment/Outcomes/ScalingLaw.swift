@@ -15,8 +15,11 @@ package struct ScalingLaw: Canonical {
   package var paper: Growth?
 
   package init(figure: String, unit: String, lowest: Int64?, highest: Int64?, paper: Growth?) {
-    (self.figure, self.unit, self.paper) = (figure, unit, paper)
-    (self.lowest, self.highest) = (lowest, highest)
+    self.figure = figure
+    self.unit = unit
+    self.paper = paper
+    self.lowest = lowest
+    self.highest = highest
   }
 
   /// An order of growth.
@@ -55,14 +58,21 @@ enum LogLogFit {
   /// Returns the slope in thousandths; nil if a coordinate is 0, or if all x are equal.
   static func exponent(_ points: [(x: UInt128, y: UInt128)]) -> Int64? {
     guard points.allSatisfy({ $0.x > 0 && $0.y > 0 }) else { return nil }
-    var (sumX, sumY, sumXX, sumXY): (Int128, Int128, Int128, Int128) = (0, 0, 0, 0)
+    var sumX: Int128 = 0
+    var sumY: Int128 = 0
+    var sumXX: Int128 = 0
+    var sumXY: Int128 = 0
     for point in points {
-      let (x, y) = (logarithm(point.x), logarithm(point.y))
-      (sumX, sumY) = (sumX + x, sumY + y)
-      (sumXX, sumXY) = (sumXX + x * x, sumXY + x * y)
+      let x = logarithm(point.x)
+      let y = logarithm(point.y)
+      sumX = sumX + x
+      sumY = sumY + y
+      sumXX = sumXX + x * x
+      sumXY = sumXY + x * y
     }
     let count = Int128(points.count)
-    let (variance, covariance) = (count * sumXX - sumX * sumX, count * sumXY - sumX * sumY)
+    let variance = count * sumXX - sumX * sumX
+    let covariance = count * sumXY - sumX * sumY
     guard variance > 0 else { return nil }
     return Int64(clamping: (covariance * 2_000 + covariance.signum() * variance) / (2 * variance))
   }
@@ -75,7 +85,8 @@ enum LogLogFit {
     for _ in 0..<32 {
       mantissa = (mantissa * mantissa) >> 63
       let bit = mantissa >> 64
-      (result, mantissa) = (result * 2 + Int128(bit), mantissa >> bit)
+      result = result * 2 + Int128(bit)
+      mantissa = mantissa >> bit
     }
     return result
   }

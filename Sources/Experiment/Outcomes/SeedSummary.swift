@@ -57,6 +57,8 @@ package struct SeedPerformance: Canonical {
   package var offeredMilli: UInt64? = 1_000
 
   package init(seed: UInt64, p50: UInt64?, p99: UInt64?) {
-    (self.seed, self.p50, self.p99) = (seed, p50, p99)
+    self.seed = seed
+    self.p50 = p50
+    self.p99 = p99
   }
 }

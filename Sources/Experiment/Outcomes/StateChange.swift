@@ -41,6 +41,9 @@ public struct ValuePart: Canonical {
   public var text: String
 
   package init(depth: UInt8, key: String, shape: Shape, text: String) {
-    (self.depth, self.key, self.shape, self.text) = (depth, key, shape, text)
+    self.depth = depth
+    self.key = key
+    self.shape = shape
+    self.text = text
   }
 }

@@ -5,7 +5,10 @@ package struct StateGrowth: Sendable {
     package let name: String
     package let values: Int
 
-    package init(_ name: String, values: Int) { (self.name, self.values) = (name, values) }
+    package init(_ name: String, values: Int) {
+      self.name = name
+      self.values = values
+    }
   }
 
   /// A kind of event that a field of the scenario bounds.
@@ -16,7 +19,10 @@ package struct StateGrowth: Sendable {
     /// The share of the node's local states that were found after such an event.
     package var percent = 0
 
-    package init(_ event: String, field: String) { (self.event, self.field) = (event, field) }
+    package init(_ event: String, field: String) {
+      self.event = event
+      self.field = field
+    }
   }
 
   /// The name of the node that has the most local states.
@@ -28,6 +34,7 @@ package struct StateGrowth: Sendable {
   package var causes: [Cause] = []
 
   package init(node: String, localStates: Int) {
-    (self.node, self.localStates) = (node, localStates)
+    self.node = node
+    self.localStates = localStates
   }
 }

@@ -18,8 +18,11 @@ package struct SweepPoint: Canonical {
 
     package init(_ name: String, dimension: String, steps: UInt64, unit: String, unitSteps: UInt64)
     {
-      (self.name, self.dimension, self.steps) = (name, dimension, steps)
-      (self.unit, self.unitSteps) = (unit, unitSteps)
+      self.name = name
+      self.dimension = dimension
+      self.steps = steps
+      self.unit = unit
+      self.unitSteps = unitSteps
     }
   }
 

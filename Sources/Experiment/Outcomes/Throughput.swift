@@ -21,7 +21,9 @@ package struct Throughput: Canonical {
   package var keepsUp: Bool? { demanded.map { completed >= $0 - $0 / 33 } }
 
   mutating func merge(_ other: Self) {
-    (from, until, time) = (min(from, other.from), max(until, other.until), time + other.time)
+    from = min(from, other.from)
+    until = max(until, other.until)
+    time = time + other.time
     completed &+= other.completed
     if let more = other.demanded { demanded = (demanded ?? 0) &+ more }
   }

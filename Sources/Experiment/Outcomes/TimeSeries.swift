@@ -87,7 +87,8 @@ package struct TimeSeries: Canonical {
   /// Doubles the window width by merging neighbouring windows.
   package mutating func doubleWindowWidth() {
     let narrow = self
-    (widthUs, windows) = (2 * widthUs, [])
+    widthUs = 2 * widthUs
+    windows = []
     merge(narrow)
   }
 }

@@ -65,7 +65,9 @@ package struct TraceEntry: Canonical {
     package var reason: MessageStatistics.DropReason
 
     package init(label: String, to: String, reason: MessageStatistics.DropReason) {
-      (self.label, self.to, self.reason) = (label, to, reason)
+      self.label = label
+      self.to = to
+      self.reason = reason
     }
   }
 

@@ -32,7 +32,8 @@ struct VerdictAccumulator: Canonical {
       mine.count = count
     }
     failures.sort { $0.firstSeed < $1.firstSeed }
-    let (mine, theirs) = (result.verdict.severity, other.result.verdict.severity)
+    let mine = result.verdict.severity
+    let theirs = other.result.verdict.severity
     guard theirs > mine || theirs == mine && other.seed < seed else { return }
     result = other.result
     seed = other.seed

@@ -222,7 +222,8 @@ struct ScenarioLoader {
 
   /// Validates the boundary values of the case's random fields, before any seed runs.
   private mutating func validateRandomFields(_ drawPlan: RandomFieldPlan, of scenario: Scenario) {
-    var (seen, readKeys) = ([Diagnostic](), Set<String>())
+    var seen = [Diagnostic]()
+    var readKeys = Set<String>()
     for sample in drawPlan.boundarySamples {
       guard samples < Self.maxSamples, !hasTooManyErrors, !sampleBudget.isExceeded else { return }
       samples += 1

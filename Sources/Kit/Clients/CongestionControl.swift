@@ -58,7 +58,8 @@ public struct CongestionControl: Canonical {
     let share = min(max(Self.crowdProbes / max(clients, 1), 1), Self.clientProbes)
     let isCrowd = share < Self.clientProbes && clients * lanes > Self.crowdProbes
     guard lanes > 2 * Self.clientProbes || isCrowd else { return nil }
-    (self.clients, maxProbes) = (clients, share)
+    self.clients = clients
+    maxProbes = share
     window = CongestionWindow(timeout: timeout, minRequests: share)
   }
 
@@ -99,15 +100,18 @@ public struct CongestionControl: Canonical {
   package mutating func didComplete(_ entry: Entry, at now: Ticks) {
     window.didComplete(
       after: now - entry.sentAt, sawOutage: entry.sawSilence || entry.latest > entry.first)
-    (answers, unansweredProbes) = (answers + 1, 0)
+    answers = answers + 1
+    unansweredProbes = 0
     answered = max(answered, entry.isProbe ? entry.latest : entry.first)
     if entry.isProbe { probes -= 1 }
   }
 
   /// Returns whether to send a request again, now that it has timed out.
   package mutating func allowsRetry(_ entry: inout Entry) -> Bool {
-    let (isSilent, wasProbe) = (entry.answers == answers, entry.isProbe)
-    (entry.answers, entry.isProbe) = (answers, false)
+    let isSilent = entry.answers == answers
+    let wasProbe = entry.isProbe
+    entry.answers = answers
+    entry.isProbe = false
     if isSilent { entry.sawSilence = true }
     if wasProbe { probes -= 1 }
     if entry.latest > answered {
@@ -117,7 +121,8 @@ public struct CongestionControl: Canonical {
         isProbeWanted = !wasProbe
         return false
       }
-      (probes, entry.isProbe) = (probes + 1, true)
+      probes = probes + 1
+      entry.isProbe = true
       if isInCrowd { unansweredProbes += 1 }
       // A small client gets too few answers to learn of an overload from them alone.
       if unansweredProbes > 2 * maxProbes { window.halve() }

@@ -30,7 +30,8 @@ struct CongestionWindow: Canonical {
   private var pacingLatency = Ticks.zero
 
   init(timeout: Ticks, minRequests: Int) {
-    (self.timeout, minSize) = (timeout, minRequests * Self.unit)
+    self.timeout = timeout
+    minSize = minRequests * Self.unit
     // A client that waits longer can risk a longer queue.
     size = Int(min(max(timeout.microseconds / 25_000, 16), 1 << 16)) * Self.unit
   }
@@ -48,7 +49,10 @@ struct CongestionWindow: Canonical {
     return lastSend + Ticks(pacingLatency.microseconds / UInt64(size * 3 / (2 * Self.unit))) - now
   }
 
-  mutating func didSend(at now: Ticks) { (inFlight, lastSend) = (inFlight + 1, now) }
+  mutating func didSend(at now: Ticks) {
+    inFlight = inFlight + 1
+    lastSend = now
+  }
 
   mutating func halve() { size = max(size / 2, minSize) }
 
@@ -62,7 +66,8 @@ struct CongestionWindow: Canonical {
     baseline = max(baseline, sample)
     if inFlight * Self.unit <= minSize { slowAnswers.append(latency) }
     guard slowAnswers.count == Self.slowAnswersNeeded, let least = slowAnswers.min() else { return }
-    (baseline, slowAnswers) = (least, [])
+    baseline = least
+    slowAnswers = []
   }
 
   /// - Parameter sawOutage: Whether the latency says more about an outage than about a queue.

@@ -61,6 +61,9 @@ public struct ClientReply<Result: Canonical>: Canonical {
 
   @inlinable
   public init(request: UInt64, replica: NodeID, result: Result, slot: UInt64 = 0) {
-    (self.request, self.replica, self.result, self.slot) = (request, replica, result, slot)
+    self.request = request
+    self.replica = replica
+    self.result = result
+    self.slot = slot
   }
 }

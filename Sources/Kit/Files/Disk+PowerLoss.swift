@@ -22,7 +22,9 @@ extension Disk {
     after.apply(.powerLoss(loss))
     var lines = unsyncedNames.dropFirst(loss.keptNames).map { $0.description(in: cache) }
     for file in loss.files.keys {
-      let (old, new, name) = (cache[file], after.cache[file], after.cache.name(of: file))
+      let old = cache[file]
+      let new = after.cache[file]
+      let name = after.cache.name(of: file)
       if old.length != new.length {
         lines.append("'\(name)' has the length \(new.length), not \(old.length)")
       }

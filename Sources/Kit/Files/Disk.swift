@@ -39,7 +39,9 @@ struct Disk {
     case .powerLoss(let loss):
       syncNames(loss.keptNames)
       for file in loss.files { synced[file.key] = content(of: file.key, keeping: file.value) }
-      (cache, unsyncedNames, unsynced) = (synced, [], OrderedMap())
+      cache = synced
+      unsyncedNames = []
+      unsynced = OrderedMap()
     }
     cache.apply(change)
   }
@@ -76,7 +78,8 @@ struct Disk {
   }
 
   private func content(of file: Inode, keeping kept: PowerLoss.File) -> FileContent {
-    var (content, left) = (synced[file], kept.writes)
+    var content = synced[file]
+    var left = kept.writes
     for edit in unsynced[file]?.edits.prefix(max(0, kept.edits)) ?? [] {
       switch edit {
       case .resize(let length): content.resize(to: length)

@@ -35,7 +35,9 @@ extension Volume {
   /// The path of a folder ends in a slash.
   package func allFiles(maxBytes: Int) -> [(path: String, bytes: [UInt8])]? {
     var files: [(path: String, bytes: [UInt8])] = []
-    var (pending, room, names) = ([("/", Inode.root)], maxBytes, tree.names)
+    var pending = [("/", Inode.root)]
+    var room = maxBytes
+    var names = tree.names
     while let (path, inode) = pending.popLast() {
       room -= tree[inode].length
       if room < 0 { return nil }

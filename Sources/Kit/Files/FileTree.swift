@@ -80,7 +80,8 @@ struct FileTree: Canonical {
         place.inode = place.folders.popLast() ?? .root
       } else if !name.elementsEqual(".".utf8) {
         let entry = FolderEntry(folder: folder, name: Array(name))
-        (place.entry, place.inode) = (entry, names[entry])
+        place.entry = entry
+        place.inode = names[entry]
         place.folders.append(folder)
       }
     }
@@ -109,13 +110,15 @@ struct FileTree: Canonical {
   }
 
   func path(of entry: FolderEntry) -> String {
-    var (path, folder) = (entry.text, entry.folder)
+    var path = entry.text
+    var folder = entry.folder
     // Bit rot can put a folder into itself.
     for _ in names where folder != .home {
       guard let parent = names.first(where: { $0.value == folder })?.key else {
         return (folder == .root ? "/" : "…/") + path
       }
-      (path, folder) = (parent.text + "/" + path, parent.folder)
+      path = parent.text + "/" + path
+      folder = parent.folder
     }
     return path
   }

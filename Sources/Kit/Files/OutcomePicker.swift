@@ -7,7 +7,10 @@ struct OutcomePicker {
   private var room: Int
 
   /// - Parameter subject: The outcomes' name in the result of a search that omits some.
-  init(_ subject: String, limit: Int) { (self.subject, room) = (subject, limit) }
+  init(_ subject: String, limit: Int) {
+    self.subject = subject
+    room = limit
+  }
 
   /// Returns a number in `0..<count`. It prefers both ends, which stand for "all" and "none".
   mutating func pick<S>(_ count: Int, _ context: inout Context<S>) -> Int {

@@ -45,7 +45,8 @@ extension Volume {
   }
 
   mutating func duplicate(_ descriptor: Int) throws(FileFailure) -> Int {
-    let (index, new) = (try index(of: descriptor), freeDescriptor)
+    let index = try index(of: descriptor)
+    let new = freeDescriptor
     openFiles[index].descriptors.append(new)
     return new
   }
@@ -55,7 +56,8 @@ extension Volume {
   {
     guard count >= 0, offset ?? 0 >= 0 else { throw .invalid }
     let index = try index(of: descriptor)
-    let (file, start) = (openFiles[index], offset ?? openFiles[index].position)
+    let file = openFiles[index]
+    let start = offset ?? openFiles[index].position
     guard file.flags.contains(.read) else { throw .badDescriptor }
     if file.inode.isFolder { throw .isFolder }
     let bytes = tree[file.inode].read(start..<start + min(count, .max - start))

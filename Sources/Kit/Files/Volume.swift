@@ -26,7 +26,8 @@ package struct Volume: Canonical {
   private var changes: [FileChange] = []
 
   package init(store: StoreID, crashKinds: CrashKinds) {
-    (self.store, self.crashKinds) = (store, crashKinds)
+    self.store = store
+    self.crashKinds = crashKinds
   }
 
   /// Removes the new changes. Each must reach the store before any later effect of the node.
@@ -59,7 +60,9 @@ package struct Volume: Canonical {
           ? "files: all was synced, so neither a process crash nor a power loss loses anything"
           : "files: process crash, which keeps the page cache")
     }
-    (tree, openFiles, listings) = (disk.cache, [], OrderedMap())
+    tree = disk.cache
+    openFiles = []
+    listings = OrderedMap()
   }
 
   /// Closes all descriptors, because their process has ended.
@@ -99,7 +102,8 @@ package struct Volume: Canonical {
   /// Makes a change, unless the store fails.
   mutating func make<S>(_ kind: FileChange.Kind, _ context: inout Context<S>) throws(FileFailure) {
     if isInMemory { return tree.apply(kind) }
-    let (change, outcome) = (FileChange(kind: kind), context.outcomeOfWrite(to: store))
+    let change = FileChange(kind: kind)
+    let outcome = context.outcomeOfWrite(to: store)
     let note = outcome == .stored ? "" : outcome == .failed ? ": EIO" : ": EIO, but it is done"
     context.log("files: " + change.description(in: tree) + note)
     if outcome != .failed {
@@ -125,7 +129,8 @@ package struct CrashKinds: Canonical {
   let hasPowerLoss: Bool
 
   package init(hasProcessCrashes: Bool, hasPowerLoss: Bool) {
-    (self.hasProcessCrashes, self.hasPowerLoss) = (hasProcessCrashes, hasPowerLoss)
+    self.hasProcessCrashes = hasProcessCrashes
+    self.hasPowerLoss = hasPowerLoss
   }
 
   package func choosesPowerLoss<S>(_ context: inout Context<S>) -> Bool {

@@ -34,7 +34,10 @@ public struct CatchUp<Offer: Canonical>: Canonical {
       previous = nil
       return nil
     }
-    (peer, previous, waited, offers[next.key]) = (next.key, next.key, 0, nil)
+    peer = next.key
+    previous = next.key
+    waited = 0
+    offers[next.key] = nil
     return (next.key, next.value)
   }
 
@@ -46,7 +49,10 @@ public struct CatchUp<Offer: Canonical>: Canonical {
     } else if sender == peer, 4 * waited < maxWait {
       maxWait = max(maxWait / 2, Self.waits.lowerBound)
     }
-    if sender == peer { (peer, waited) = (nil, 0) }
+    if sender == peer {
+      peer = nil
+      waited = 0
+    }
   }
 
   /// Counts one period of the node's timer. After too many, the next peer can have its turn.
@@ -55,6 +61,7 @@ public struct CatchUp<Offer: Canonical>: Canonical {
     waited += 1
     guard waited >= maxWait else { return }
     overdue.insert(asked)
-    (peer, waited) = (nil, 0)
+    peer = nil
+    waited = 0
   }
 }

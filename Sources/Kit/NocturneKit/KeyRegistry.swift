@@ -36,7 +36,8 @@ public struct KeyRegistry: Canonical {
 
   /// Throws for a registry that was too large to be encoded in full.
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let (start, expected) = (reader.offset, try reader.take(UInt64.self))
+    let start = reader.offset
+    let expected = try reader.take(UInt64.self)
     self.init(try reader.decode([PublicKey].self))
     guard fingerprint == expected, count <= Self.decodableCount else {
       throw .notCanonical("a registry without its keys", at: start)

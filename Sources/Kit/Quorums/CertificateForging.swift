@@ -41,8 +41,10 @@ extension CertificateForging {
     let ownVotes = forgeries.messages.compactMap(Self.vote)
     let colluders = knowledge.colluders.intersection(validators.all)
     var votes = overheardVotes(in: knowledge.messages, &context)
-    var (bodies, next) = (votes.tallies.map(\.body), 0)
-    var (listed, invalid) = (0, [QuorumCertificate<VoteBody>]())
+    var bodies = votes.tallies.map(\.body)
+    var next = 0
+    var listed = 0
+    var invalid = [QuorumCertificate<VoteBody>]()
     // A quorum of colluders certifies its own votes, and each certificate may allow more votes.
     while true {
       if colluders.count >= validators.quorum {

@@ -14,7 +14,10 @@ public struct ValidatorSet: Canonical {
   public let all: NodeSet
 
   public init(keys: [PublicKey], quorum: Int, faults: Int) {
-    (self.keys, self.quorum, self.faults, all) = (keys, quorum, faults, NodeSet(keys.indices))
+    self.keys = keys
+    self.quorum = quorum
+    self.faults = faults
+    all = NodeSet(keys.indices)
   }
 
   /// Takes `quorum` and `f` from a scenario. Register the system with `implements: [.quorum]`.

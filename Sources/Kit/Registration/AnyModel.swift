@@ -19,12 +19,16 @@ struct AnyModel: CompiledModel {
 
   init(_ model: some CompiledModel) {
     self.model = model
-    (width, actions, propositions) = (model.width, model.actions, model.propositions)
-    (pulses, fairness) = (model.pulses, model.fairness)
-    (hasSymmetry, hasConstraint) = (model.hasSymmetry, model.hasConstraint)
-    (properties, mayTerminate, networkName) = (
-      model.properties, model.mayTerminate, model.networkName
-    )
+    width = model.width
+    actions = model.actions
+    propositions = model.propositions
+    pulses = model.pulses
+    fairness = model.fairness
+    hasSymmetry = model.hasSymmetry
+    hasConstraint = model.hasConstraint
+    properties = model.properties
+    mayTerminate = model.mayTerminate
+    networkName = model.networkName
   }
 
   var compound: Self? { model.compound.map { Self($0) } }

@@ -91,8 +91,11 @@ public struct Blueprint<N: Node>: Sendable {
     _ requestTimer: N.S.Timer?, _ nodes: Nodes,
     _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) {
-    (self.properties, self.formulas) = (properties, formulas)
-    (self.requestTimer, self.nodes, self.cluster) = (requestTimer, nodes, cluster)
+    self.properties = properties
+    self.formulas = formulas
+    self.requestTimer = requestTimer
+    self.nodes = nodes
+    self.cluster = cluster
   }
 
   /// Nil if the nodes cannot be Byzantine.

@@ -29,7 +29,8 @@ struct ForgingSupport<N: Forging>: ByzantineSupport {
   var behaviours: [SystemSchema.Behaviour] { definitions.map { $0.behaviour } }
 
   func simulate(_ setup: SimulationSetup<N>) throws(ScheduleError) -> RunOutcome {
-    let (scenario, faults) = (setup.scenario, setup.scenario.faultPlan)
+    let scenario = setup.scenario
+    let faults = setup.scenario.faultPlan
     let wrapped = setup.cluster.withByzantineBehaviours(
       of: scenario, definitions, epoch: faults.clockEpoch)
     let signer = InjectionSigner(setup.cluster, scenario, setup.cryptographer)

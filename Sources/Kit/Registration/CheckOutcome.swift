@@ -27,7 +27,8 @@ package struct CheckOutcome: Sendable {
   package let scripts: [ScriptedCounterexample]
 
   package init(record: ModelCheckResult, scripts: [ScriptedCounterexample]) {
-    (self.record, self.scripts) = (record, scripts)
+    self.record = record
+    self.scripts = scripts
   }
 
   /// Adds the results of a second search of the same scenario. If both have checked a property, a

@@ -7,7 +7,8 @@ extension CheckSettings {
   /// The bounds of the `check:` section, in the engine's form.
   var bounds: ClusterBounds {
     var bounds = ClusterBounds(network: network)
-    (bounds.clock, bounds.adversary) = (clock, byzantine)
+    bounds.clock = clock
+    bounds.adversary = byzantine
     switch timers {
     case .unlimited: break
     case .all(let count): bounds.timers = count
@@ -15,7 +16,8 @@ extension CheckSettings {
       bounds.timerKinds = counts.map { TimerBound($0.label, UInt8(clamping: $0.count)) }
     }
     bounds.views = views.map { UInt32($0) }
-    (bounds.undelivered, bounds.hasSlowWrites) = (undelivered, hasSlowWrites)
+    bounds.undelivered = undelivered
+    bounds.hasSlowWrites = hasSlowWrites
     bounds.drops = budgets.drop
     bounds.duplicates = budgets.duplicate
     bounds.crashes = budgets.crash

@@ -49,7 +49,8 @@ extension CheckSettings {
   private func describe(_ kind: ReachedLimit.Kind, _ subjects: [String], _ record: SearchRecord)
     -> (path: String, withheld: String, line: String)
   {
-    let (closure, names) = ("byzantine.closure.\(kind)", subjects.joined(separator: ", "))
+    let closure = "byzantine.closure.\(kind)"
+    let names = subjects.joined(separator: ", ")
     let noun = subjects.count == 1 ? "timer" : "timers"
     switch kind {
     case .timers:

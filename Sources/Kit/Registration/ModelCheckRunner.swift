@@ -20,7 +20,9 @@ struct ModelCheckRunner {
     _ searches: ModelSearchFunctions, _ request: ModelCheckRequest,
     temporal: [TemporalProperty] = []
   ) {
-    (self.searches, self.request, replacements) = (searches, request, temporal)
+    self.searches = searches
+    self.request = request
+    replacements = temporal
   }
 
   /// Checks the requested properties. The arguments are copied to the record.
@@ -67,7 +69,8 @@ struct ModelCheckRunner {
     if states != nil, request.options.usesPartialOrderReduction { record.reductions = ["por"] }
     if states != nil, request.options.usesSymmetry { record.reductions.append("symmetry") }
     if let delivery = request.setDelivery {
-      (record.reductions, record.workers) = (["sets"], 1)
+      record.reductions = ["sets"]
+      record.workers = 1
       record.coversAnyDelivery = delivery == .repeated && record.isComplete
     }
     // With several workers, the sample of states depends on their timing.
@@ -101,7 +104,8 @@ struct ModelCheckRunner {
     let all = model.properties + (declaresNoDeadlock ? [] : [.noDeadlock])
     return all.filter { request.properties.contains($0.name) }.map { property in
       var evidence = Evidence(run: nil, coverage: .partial)
-      var (example, premises) = (nil as ExampleTrace?, [String]())
+      var example = nil as ExampleTrace?
+      var premises = [String]()
       if property == .noDeadlock, let states {
         example = states.deadlock.map { makeTrace($0, for: property.name) }
         evidence = Evidence(run: example == nil ? nil : .counterexample, coverage: states.coverage)
@@ -137,7 +141,8 @@ struct ModelCheckRunner {
   }
 
   private func makeTrace(_ path: StatePath, for property: String) -> ExampleTrace {
-    var (model, cluster) = (model, cluster)
+    var model = model
+    var cluster = cluster
     let prefix = cluster?.prefix(before: path.start)
     let start = prefix?.start ?? path.initial
     var trace = cluster?.trace(of: path, explaining: property) ?? ExampleTrace()
@@ -145,7 +150,8 @@ struct ModelCheckRunner {
     trace.steps = trace.events.filter { $0.step > 0 }.prefix(prefix?.length ?? 0)
       .map(ExampleTrace.Step.init(scripted:))
     trace.prefixLength = trace.steps.count
-    (trace.stem, trace.fairness) = (path.stem.map { $0 + trace.prefixLength }, path.fairness)
+    trace.stem = path.stem.map { $0 + trace.prefixLength }
+    trace.fairness = path.fairness
     for (row, step) in zip(path.states, path.steps) {
       let changes = model.changedVariables(from: row.span, to: step.row.span)
       let action = step.action.map {

@@ -36,8 +36,11 @@ public struct ModelEntry: RegistryEntry {
     variants: [ModelVariant], engine: SearchSpecialisation<Model> = .shared,
     make: @escaping @Sendable (_ variant: String, _ bounds: [Int]) -> Model
   ) {
-    (self.name, self.about, self.network) = (name, about, network)
-    (self.bounds, self.variants) = (bounds, variants)
+    self.name = name
+    self.about = about
+    self.network = network
+    self.bounds = bounds
+    self.variants = variants
     let sample = make(variants[0].name, bounds.map(\.defaultValue))
     properties = sample.properties + (sample.mayTerminate ? [] : [.noDeadlock])
     reductions = (sample.compound == nil ? [] : ["por"]) + (sample.hasSymmetry ? ["symmetry"] : [])
@@ -59,8 +62,13 @@ public struct ModelEntry: RegistryEntry {
   /// - Precondition: `specs/` has the module, its wrapper and a configuration.
   package init(_ name: String, module: String, about: String) {
     let model = ModuleModel(module)
-    (self.name, self.about, network, engine) = (name, "\(about) (\(module).tla)", nil, .tla)
-    (bounds, variants, properties) = (model.bounds, model.variants, model.properties)
+    self.name = name
+    self.about = "\(about) (\(module).tla)"
+    network = nil
+    engine = .tla
+    bounds = model.bounds
+    variants = model.variants
+    properties = model.properties
     reductions = variants.contains { $0.reductions != [] } ? ["symmetry"] : []
     walk = { variant, bounds throws(ModelCheckError) in
       do throws(SpecError) { return try model.walk(variant, bounds) } catch {
@@ -111,7 +119,10 @@ package struct ModelBound: Hashable, Sendable {
   package let defaultValue: Int
 
   package init(_ name: String, _ range: ClosedRange<Int>, defaultValue: Int, about: String) {
-    (self.name, self.range, self.defaultValue, self.about) = (name, range, defaultValue, about)
+    self.name = name
+    self.range = range
+    self.defaultValue = defaultValue
+    self.about = about
   }
 }
 
@@ -128,7 +139,9 @@ package struct ModelVariant: Hashable, Sendable {
   package internal(set) var reductions: [String]?
 
   package init(_ name: String, about: String, violates: [String] = []) {
-    (self.name, self.about, self.violates) = (name, about, violates)
+    self.name = name
+    self.about = about
+    self.violates = violates
   }
 }
 
@@ -169,7 +182,9 @@ public struct ModelCheckRequest: Sendable {
 
   /// Requests a full search that continues after a violation.
   package init(variant: String, bounds: [Int?], properties: [String], walks: RandomWalks) {
-    (self.variant, self.bounds, self.properties) = (variant, bounds, properties)
+    self.variant = variant
+    self.bounds = bounds
+    self.properties = properties
     self.walks = walks
     options.stopsAtViolation = false
     options.usesSymmetry = false

@@ -69,7 +69,8 @@ struct ModuleModel: Sendable {
   func check(_ request: ModelCheckRequest, as name: String) throws(ModelCheckError)
     -> ModelCheckResult
   {
-    let (own, known) = (configurations(of: request.variant), properties)
+    let own = configurations(of: request.variant)
+    let known = properties
     let chosen = (known + [.noDeadlock]).withoutRepeats.filter {
       request.properties.contains($0.name)
     }
@@ -98,12 +99,14 @@ struct ModuleModel: Sendable {
     as name: String
   ) throws(ModelCheckError) -> ModelCheckResult {
     var record = try search(for: properties, with: model, request)
-    (record.model, record.variant) = (name, request.variant)
+    record.model = name
+    record.variant = request.variant
     record.bounds = constants(request.bounds, over: model)
     record.properties = record.properties.compactMap { result in
       var result = result
       guard let property = properties.first(where: { $0.name == result.name }) else { return nil }
-      (result.about, result.tla) = (property.about, property.tla)
+      result.about = property.about
+      result.tla = property.tla
       return result
     }
     let open = properties.filter { !record.properties.map(\.name).contains($0.name) }

@@ -28,9 +28,8 @@ package enum NodeStatePrinter {
   static func multilineText(_ value: Any) -> String {
     var lines: [String] = []
     func append(_ value: Any, named name: String?, depth: Int) {
-      let (view, margin) = (
-        ValueView(of: value, depth: depth), String(repeating: "  ", count: depth + 1)
-      )
+      let view = ValueView(of: value, depth: depth)
+      let margin = String(repeating: "  ", count: depth + 1)
       if view.parts.isEmpty || view.shape == .set {
         return lines.append(margin + (name.map { $0 + ": " } ?? "") + singleLineText(of: value))
       }

@@ -26,10 +26,13 @@ package struct ProgressDemand: Equatable, Sendable {
 extension ProgressDemand {
   init<Fact>(_ formula: FormulaProperty<Fact>?) {
     guard let formula else { return }
-    (isLiveness, isEndless) = (formula.isLiveness, formula.isEndless)
+    isLiveness = formula.isLiveness
+    isEndless = formula.isEndless
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
-    (awaitsHealing, needsLivenessPhase) = (formula.names("healed"), formula.needsLivenessPhase)
-    (namesCrashed, namesAbandoned) = (formula.names("crashed"), formula.names("abandoned"))
+    awaitsHealing = formula.names("healed")
+    needsLivenessPhase = formula.needsLivenessPhase
+    namesCrashed = formula.names("crashed")
+    namesAbandoned = formula.names("abandoned")
   }
 }
 

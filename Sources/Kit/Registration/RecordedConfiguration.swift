@@ -23,7 +23,8 @@ struct RecordedConfiguration: Sendable {
     guard let result = try? SpecExpectation(in: source), result.verdict != .refused else {
       return nil
     }
-    (self.source, self.result) = (source, result)
+    self.source = source
+    self.result = result
     let lines = source.text.split(separator: "\n", omittingEmptySubsequences: false)
     let named = lines.first { $0.hasPrefix(#"\* variants:"#) }.map { Self.words($0).dropFirst(2) }
     variants = named?.map(String.init) ?? [Self.variant(ofFile: source.name)]

@@ -32,6 +32,8 @@ package struct RunExport: Sendable {
     _ name: String, about: String,
     make: @escaping @Sendable ([FinishedNode], CryptoProvider) -> Content
   ) {
-    (self.name, self.about, self.make) = (name, about, make)
+    self.name = name
+    self.about = about
+    self.make = make
   }
 }

@@ -28,7 +28,8 @@ struct ScenarioChecker<N: Node> {
     var own = request
     own.properties.removeAll(where: specs.map(\.property).contains)
     var outcomes = own.properties.isEmpty ? [] : [try checkProperties(own)]
-    (own.options.usesPartialOrderReduction, own.options.usesSymmetry) = (false, false)
+    own.options.usesPartialOrderReduction = false
+    own.options.usesSymmetry = false
     own.properties = []
     for spec in specs {
       outcomes.append(try runSingleSearch(own, .init(), spec: spec).outcome)
@@ -52,7 +53,8 @@ struct ScenarioChecker<N: Node> {
   @_semantics("optimize.sil.specialize.generic.never")
   private func checkProperties(_ request: ModelCheckRequest) throws(ModelCheckError) -> CheckOutcome
   {
-    var (checked, unchecked) = ([Property<N.S.Fact>](), [ModelCheckResult.CheckedProperty]())
+    var checked = [Property<N.S.Fact>]()
+    var unchecked = [ModelCheckResult.CheckedProperty]()
     for name in request.properties {
       let property = blueprint.searchedProperty(name, in: scenario)
       if let reason = obstacle(toChecking: property) {
@@ -106,7 +108,8 @@ struct ScenarioChecker<N: Node> {
       property.formula?.hasSafetyPart == true || !temporal.contains { $0.name == property.name }
     }
     var later = request
-    (later.options.usesPartialOrderReduction, later.options.usesSymmetry) = (false, false)
+    later.options.usesPartialOrderReduction = false
+    later.options.usesSymmetry = false
     if finite.isEmpty, !temporal.isEmpty {
       return try runSingleSearch(later, .init(checked: temporal, isFair: true)).outcome
     }
@@ -130,14 +133,16 @@ struct ScenarioChecker<N: Node> {
       !(temporal + safety).isEmpty
     {
       var record = first.record
-      (record.isComplete, record.specs) = (false, [])
+      record.isComplete = false
+      record.specs = []
       record.properties = (temporal + safety).map {
         .init(name: $0.name, about: "", verdict: .inconclusive, expected: nil, example: nil)
       }
       return first.merged(
         with: CheckOutcome(record: record, scripts: []), inOrder: request.properties)
     }
-    (later.options.checkpoints, later.options.spill) = (nil, nil)
+    later.options.checkpoints = nil
+    later.options.spill = nil
     var outcome = first
     for plan in [
       SearchPlan<N>(checked: temporal, isFair: true),
@@ -158,12 +163,14 @@ struct ScenarioChecker<N: Node> {
       throw .unsupported(
         "check.prefix", "after a prefix, the reductions are '--reduce sets' and '--reduce por'")
     }
-    var (request, plan) = (request, plan)
+    var request = request
+    var plan = plan
     // Both reductions assume that a move changes only its own node, and adds to other inboxes.
     if ConnectionLabels(of: N.S.self) != nil
       || scenario.faultModel.links == .reliable && settings.budgets.drop > 0
     {
-      (request.options.usesPartialOrderReduction, request.options.usesSymmetry) = (false, false)
+      request.options.usesPartialOrderReduction = false
+      request.options.usesSymmetry = false
     }
     request.properties = spec.map { [$0.property] } ?? plan.checked.map(\.name)
     plan.tracedSpecs = specs
@@ -281,7 +288,8 @@ extension ClusterSystem {
         continue
       }
       for index in result.properties.indices where result.properties[index].name == name {
-        (result.properties[index].verdict, result.properties[index].example) = (.inconclusive, nil)
+        result.properties[index].verdict = .inconclusive
+        result.properties[index].example = nil
         result.properties[index].addPremise(doubt)
         result.properties[index].doubt = doubt
       }

@@ -31,7 +31,8 @@ extension SearchChoice {
       outcome: CheckOutcome, obstacle: SetObstacle?
     )
   ) throws(ModelCheckError) -> CheckOutcome {
-    var (attempts, outcomes) = ([Attempt](), [CheckOutcome]())
+    var attempts = [Attempt]()
+    var outcomes = [CheckOutcome]()
     while true {
       switch next(after: attempts) {
       case .answer(let index): return outcomes[index].noting(obstacles(in: attempts))

@@ -78,11 +78,16 @@ struct SearchSetup<N: Node> {
     setting.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
     if blueprint.projection?.keepsNames == false { setting.tracedProjection = blueprint.projection }
     let faults = scenario.faultPlan
-    (setting.byzantineNodes, setting.twins) = (faults.byzantine, faults.twins)
-    (setting.coalitions, setting.views) = (faults.coalitions, views)
-    (setting.isFair, setting.stabilises) = (plan.isFair, check.stabilises)
-    (setting.interchangeable, setting.shouldStop) = (check.symmetry, plan.shouldStop)
-    (setting.properties, setting.prefixGoals) = (plan.checked + (plan.awaited ?? []), plan.goals)
+    setting.byzantineNodes = faults.byzantine
+    setting.twins = faults.twins
+    setting.coalitions = faults.coalitions
+    setting.views = views
+    setting.isFair = plan.isFair
+    setting.stabilises = check.stabilises
+    setting.interchangeable = check.symmetry
+    setting.shouldStop = plan.shouldStop
+    setting.properties = plan.checked + (plan.awaited ?? [])
+    setting.prefixGoals = plan.goals
     // Some tenths of a second.
     setting.pollsAfterStop = plan.savesCheckpoints ? 20_000 : 0
     setting.hasPrefix = !check.prefix.isEmpty

@@ -23,7 +23,8 @@ extension SimulationPlan {
     }
     self.stores = { _, store in storeProfiles[Int(store.index)] }
     configureProcessors(scenario)
-    (connectedNodes, operatorRequests) = (scenario.nodesExceptClients, scenario.operatorRequests)
+    connectedNodes = scenario.nodesExceptClients
+    operatorRequests = scenario.operatorRequests
     faults = scenario.faultPlan
     hasReliableLinks = scenario.faultModel.links == .reliable
     faults.stores = Self.storeFaults(scenario, stores: stores)
@@ -45,7 +46,8 @@ extension SimulationPlan {
     eventLimit = scenario.limits.events
     instantLimit = scenario.limits.eventsInOneInstant(nodes: scenario.nodeCount)
     memoryLimit = scenario.limits.memory
-    (settling.factor, settling.endOfFaults) = (scenario.settle, scenario.endOfFaults)
+    settling.factor = scenario.settle
+    settling.endOfFaults = scenario.endOfFaults
     schedule = Self.schedule(of: scenario, stores: stores)
     faultWindows = scenario.faultWindows
     configureClientLoad(scenario, due: due)
@@ -53,7 +55,8 @@ extension SimulationPlan {
 
   /// Plans the open-loop arrivals, and the measurement of all clients.
   private mutating func configureClientLoad(_ scenario: Scenario, due: (any Labelled)?) {
-    let (groups, clients) = (scenario.activeClientGroups, scenario.clientNodes)
+    let groups = scenario.activeClientGroups
+    let clients = scenario.clientNodes
     if let due {
       loads = groups.flatMap { Self.openLoopLoadPlans(of: $0, scenario, seed: seed, due: due) }
     }
@@ -72,7 +75,8 @@ extension SimulationPlan {
 
   /// Sets the cores and costs of all nodes, and those of each class.
   private mutating func configureProcessors(_ scenario: Scenario) {
-    let (classes, coreCount) = (scenario.classes.map(\.value), scenario.cores)
+    let classes = scenario.classes.map(\.value)
+    let coreCount = scenario.cores
     cores = { node in classes.first { $0.nodes.contains(node) }?.cores ?? coreCount }
     costs = Self.costModel(scenario.costs)
     for hardware in classes where !hardware.costs.isEmpty {

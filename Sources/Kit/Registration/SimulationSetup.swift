@@ -29,7 +29,8 @@ struct SimulationSetup<N: Node> {
     _ nodes: Cluster<Wrapped>, _ driver: NodeDriver<Wrapped>, behaviours: [String] = [],
     unwrap: @escaping @Sendable (Wrapped) -> N
   ) throws(ScheduleError) -> RunOutcome where Wrapped.S == N.S {
-    var (plan, driver) = (makePlan(), driver)
+    var plan = makePlan()
+    var driver = driver
     plan.behaviours = behaviours
     if request.keptEvents != nil {
       driver.diffStates = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
@@ -37,7 +38,8 @@ struct SimulationSetup<N: Node> {
     if request.keepsValues {
       driver.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
     }
-    var (monitors, refused) = ([any StepMonitor<Wrapped>](), [SpecResult]())
+    var monitors = [any StepMonitor<Wrapped>]()
+    var refused = [SpecResult]()
     for binding in request.specs {
       do {
         monitors.append(
@@ -104,7 +106,8 @@ struct SimulationSetup<N: Node> {
     plan.linkGuarantees = request.linkGuarantees
     let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
     plan.eventLimit = min(limit, request.maxEventsInDuration)
-    (plan.settling.eventLimit, plan.settling.goal) = (limit, request.goal)
+    plan.settling.eventLimit = limit
+    plan.settling.goal = request.goal
     return plan
   }
 }

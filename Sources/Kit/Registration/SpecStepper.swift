@@ -10,7 +10,8 @@ final class SpecStepper: SteppableModel {
   private(set) var errors: [Diagnostic] = []
 
   init(_ specification: Specification) {
-    (self.specification, evaluator) = (specification, StateEvaluator(specification))
+    self.specification = specification
+    evaluator = StateEvaluator(specification)
   }
 
   /// - Throws: If an `ASSUME` is false.

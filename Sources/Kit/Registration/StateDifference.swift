@@ -45,9 +45,8 @@ struct StateDifference {
   }
 
   private mutating func compareUnequal(_ before: Any, _ after: Any, at path: String) {
-    let (old, new) = (
-      ValueView(of: before, depth: keys.count), ValueView(of: after, depth: keys.count)
-    )
+    let old = ValueView(of: before, depth: keys.count)
+    let new = ValueView(of: after, depth: keys.count)
     let isOtherCase = new.shape == .record && old.parts.first?.key != new.parts.first?.key
     if old.shape != new.shape || old.text != new.text || isOtherCase {
       record(path, before, after)
@@ -67,7 +66,8 @@ struct StateDifference {
       isUnnamed
         ? path : path.isEmpty ? key : new.shape == .record ? "\(path).\(key)" : "\(path)[\(key)]"
     }
-    let (before, after) = (Self.indicesByKey(old), Self.indicesByKey(new))
+    let before = Self.indicesByKey(old)
+    let after = Self.indicesByKey(new)
     guard before.count == old.parts.count, after.count == new.parts.count else { return false }
     let kept = new.shape == .map && !path.isEmpty ? new.parts.compactMap { before[$0.key] } : []
     if kept != kept.sorted() { return false }
@@ -98,13 +98,15 @@ struct StateDifference {
   private mutating func compareLists(_ old: [Any], _ new: [Any], at path: String) {
     let common = min(old.count, new.count)
     let unequal = (0..<common).filter { !Self.areEqual(old[$0], new[$0]) }
-    var (changed, removed, inserted) = (
-      unequal, Array(common..<old.count), Array(common..<new.count)
-    )
+    var changed = unequal
+    var removed = Array(common..<old.count)
+    var inserted = Array(common..<new.count)
     if let first = unequal.first, max(old.count, new.count) - first <= Self.maxShifted {
       let edits = new[first...].difference(from: old[first...], by: Self.areEqual)
       if edits.count < changed.count + removed.count + inserted.count {
-        (changed, removed, inserted) = ([], [], [])
+        changed = []
+        removed = []
+        inserted = []
         for edit in edits.removals + edits.insertions {
           switch edit {
           case .remove(let offset, _, _): removed.append(first + offset)

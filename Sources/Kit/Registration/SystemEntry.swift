@@ -71,10 +71,12 @@ public struct SystemEntry: Sendable {
     schema.publishedProperties = blueprint.properties.filter { $0.published != nil }.map(\.name)
     schema.facts = blueprint.facts
     let hasConnections = ConnectionLabels(of: N.S.self) != nil
-    (schema.hasConnections, schema.operatorRequests) = (hasConnections, N.S.operatorRequests)
+    schema.hasConnections = hasConnections
+    schema.operatorRequests = N.S.operatorRequests
     var twins = Self.twins
     if hasConnections {
-      (twins.isAvailable, twins.unavailableReason) = (false, "a connection has only two ends")
+      twins.isAvailable = false
+      twins.unavailableReason = "a connection has only two ends"
     }
     schema.behaviours = blueprint.behaviours + [twins] + schema.behaviours
     schema.supportedFeatures.removeAll {
@@ -130,7 +132,8 @@ public struct SystemEntry: Sendable {
     precondition(
       !([self] + otherVariants).contains { $0.schema.variants.contains(name) },
       "'\(schema.name)' has the variant '\(name)' twice")
-    var (system, variant) = (self, entry.namingVariant(name))
+    var system = self
+    var variant = entry.namingVariant(name)
     variant.schema.name = schema.name
     system.otherVariants.append(variant)
     system.schema.otherVariants.append(variant.schema)

@@ -29,10 +29,15 @@ package struct ValueView {
   /// The depth at which containers are shown as `…`. It also ends a cycle of references.
   static let maxDepth = 24
 
-  package init(scalar text: String) { (shape, self.text) = (.scalar, text) }
+  package init(scalar text: String) {
+    shape = .scalar
+    self.text = text
+  }
 
   package init(_ shape: ValuePart.Shape, _ opening: String, _ parts: [Part]) {
-    (self.shape, text, self.parts) = (shape, opening, parts)
+    self.shape = shape
+    text = opening
+    self.parts = parts
   }
 
   package init(list items: [Any], opening: String = "[") {

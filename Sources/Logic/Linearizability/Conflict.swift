@@ -38,7 +38,8 @@ package struct Conflict: Equatable, Sendable {
     func column(_ rank: Int?) -> Int { scale * ranks.count { $0 < rank ?? .max } }
     let width = column(rows.contains { $0.last == nil } ? nil : ranks.last)
     let lines = rows.map { row in
-      let (left, right) = (column(row.first), column(row.last))
+      let left = column(row.first)
+      let right = column(row.last)
       let bar =
         String(repeating: " ", count: left) + "|"
         + String(repeating: row.last == nil ? "." : "-", count: right - left - 1)
@@ -98,7 +99,8 @@ struct ConflictReducer<Model: SequentialModel> {
 
   /// Removes ever smaller blocks of calls, the oldest first.
   private func minimised(_ calls: [Int]) -> [Int] {
-    var (calls, size) = (calls, calls.count)
+    var calls = calls
+    var size = calls.count
     while size > 1 {
       size = (size + 1) / 2
       var index = 0
@@ -125,7 +127,8 @@ struct ConflictReducer<Model: SequentialModel> {
     for call in kept { isKept[call] = true }
     var goal = 0
     for (index, (number, _)) in history.events.enumerated() where end(number) > cut {
-      let (call, record) = (search.calls[number], history.records[number])
+      let call = search.calls[number]
+      let record = history.records[number]
       if index == record.first {
         if index > horizon || record.hasFailed || call.isReadOnly && !isKept[number] { continue }
         numbers[number] = trial.invoke(call.operation, isReadOnly: call.isReadOnly)
@@ -174,7 +177,8 @@ struct ConflictReducer<Model: SequentialModel> {
   }
 
   private func row(_ call: Int) -> Conflict.Row {
-    let (record, model) = (history.records[call], history.model)
+    let record = history.records[call]
+    let model = history.model
     let result = search.calls[call].result.map { model.describe(result: history.results[$0]) }
     return Conflict.Row(
       client: record.client,

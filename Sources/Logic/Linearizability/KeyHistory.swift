@@ -86,7 +86,8 @@ final class KeyHistory<Model: SequentialModel> {
 
   /// Ends a call with its result, or as failed if `result` is nil.
   func end(_ call: Int, with result: Model.Result?, at position: UInt64) {
-    (records[call].last, records[call].hasFailed) = (events.count, result == nil)
+    records[call].last = events.count
+    records[call].hasFailed = result == nil
     events.append((call, position))
     guard let result else { return search.cancel(call) }
     search.complete(

@@ -37,7 +37,9 @@ package struct LinearizabilityMonitor<Fact, Model: SequentialModel>: Monitor {
     model: Model, limit: (base: Int, perOperation: Int) = (50_000_000, 10_000),
     event: @escaping (Fact) -> HistoryEvent<Model.Operation, Model.Result>?
   ) {
-    (history, self.event, self.limit) = (PartitionedHistory(model), event, limit)
+    history = PartitionedHistory(model)
+    self.event = event
+    self.limit = limit
   }
 
   package mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)

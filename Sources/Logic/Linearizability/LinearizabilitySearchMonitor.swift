@@ -27,7 +27,8 @@ struct LinearizabilitySearchMonitor<Fact, Model: SequentialModel>: SearchMonitor
   private var orders = [Order()]
 
   init(model: Model, event: @escaping (Fact) -> HistoryEvent<Model.Operation, Model.Result>?) {
-    (self.model, self.event) = (model, event)
+    self.model = model
+    self.event = event
   }
 
   var status: PropertyStatus {
@@ -51,7 +52,8 @@ struct LinearizabilitySearchMonitor<Fact, Model: SequentialModel>: SearchMonitor
     if operations[id] == nil || answers[id].map({ $0 != result }) == true { orders = [] }
     if answers[id] != nil { return }
     // Any open operations may take effect first, in any order.
-    var (open, kept) = (orders, [Order]())
+    var open = orders
+    var kept = [Order]()
     var isKnown = LookupTable<Fingerprint128, Bool>()
     while var order = open.popLast() {
       guard isKnown.insert(Fingerprint.hash128(order.canonicalBytes), true) == nil else { continue }
@@ -65,7 +67,8 @@ struct LinearizabilitySearchMonitor<Fact, Model: SequentialModel>: SearchMonitor
           let key = model.key(of: other.value)
           let applied = model.apply(other.value, to: order.states[key] ?? model.initialState)
           var next = order
-          (next.states[key], next.results[other.key]) = (applied.state, applied.result)
+          next.states[key] = applied.state
+          next.results[other.key] = applied.result
           open.append(next)
         }
       }

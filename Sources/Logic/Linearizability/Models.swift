@@ -99,7 +99,8 @@ public struct KeyValueModel: SequentialModel, Sendable {
     public var action: RegisterModel.Operation
 
     package init(key: String, _ action: RegisterModel.Operation) {
-      (self.key, self.action) = (key, action)
+      self.key = key
+      self.action = action
     }
   }
 

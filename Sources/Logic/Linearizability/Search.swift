@@ -80,7 +80,10 @@ struct Search {
   private var links: [(value: Int32, next: Int32)] = []
 
   /// Creates a search that may start in any of the states `roots`.
-  init(_ cache: TransitionCache, roots: [Int32] = [0]) { (self.cache, self.roots) = (cache, roots) }
+  init(_ cache: TransitionCache, roots: [Int32] = [0]) {
+    self.cache = cache
+    self.roots = roots
+  }
 
   // MARK: Events
 
@@ -95,7 +98,8 @@ struct Search {
   /// Adds a return. If `result` is nil, the call may have any result, or no effect at all.
   mutating func complete(_ call: Int, result: Int32?, isReadOnly: Bool) {
     cancel(call)
-    (calls[call].result, calls[call].isReadOnly) = (result, isReadOnly)
+    calls[call].result = result
+    calls[call].isReadOnly = isReadOnly
     // Resume at the last state that gives this result. That saves most of the backtracking.
     let fit = frames(sinceStartOf: call).last {
       cache.apply(calls[call].operation, to: path[$0].state).result == result
@@ -151,7 +155,8 @@ struct Search {
       }
       if cache.steps >= limit { return nil }
       if frame.version != version {
-        (path[path.count - 1].cursor, path[path.count - 1].version) = (-1, version)
+        path[path.count - 1].cursor = -1
+        path[path.count - 1].version = version
         continue
       }
       if advance(from: frame) { continue }
@@ -162,7 +167,8 @@ struct Search {
 
   /// Extends the path by the frame's next move. Returns false if no move is left.
   private mutating func advance(from frame: Frame) -> Bool {
-    let (top, open) = (path.count - 1, overlapping[frame.deadline])
+    let top = path.count - 1
+    let open = overlapping[frame.deadline]
     if frame.cursor == .max { return false }
     if frame.cursor < 0, let read = firstMatchingRead(among: open, in: frame.state) {
       // A read changes nothing, so no other move can be better.
@@ -255,14 +261,19 @@ struct Search {
     -> Bool
   {
     var frame = parent
-    (frame.state, frame.call, frame.earlierUse, frame.cursor) = (state, call, calls[call].frame, -1)
+    frame.state = state
+    frame.call = call
+    frame.earlierUse = calls[call].frame
+    frame.cursor = -1
     frame.stateBefore = isGuess ? parent.state : -1
     if !isGuess {
       var bits = SplitMix64(state: UInt64(call))
       frame.hash = (frame.hash.high ^ bits.next(), frame.hash.low ^ bits.next())
-      (frame.guesses.blocked, frame.firstGuess) = (frame.guesses.counted, path.count + 1)
+      frame.guesses.blocked = frame.guesses.counted
+      frame.firstGuess = path.count + 1
     }
-    (calls[call].frame, frame.mark) = (path.count, failedGuesses.count)
+    calls[call].frame = path.count
+    frame.mark = failedGuesses.count
     if isDeadEnd(frame, key(frame)) || isGuess && isDeadEnd(frame, provisionalKey(frame)) {
       calls[call].frame = frame.earlierUse
       return false
@@ -310,9 +321,8 @@ struct Search {
   /// A frame after a guess leaves some moves to the frame before it. So its failure holds only
   /// for that earlier state, and only until the next return.
   private func provisionalKey(_ frame: Frame) -> Fingerprint128 {
-    let (key, context) = (
-      key(frame), mix64(UInt64(returns.count) << 32 | UInt64(frame.stateBefore))
-    )
+    let key = key(frame)
+    let context = mix64(UInt64(returns.count) << 32 | UInt64(frame.stateBefore))
     return Fingerprint128(high: key.high &+ context, low: key.low ^ context)
   }
 

@@ -20,8 +20,12 @@ package struct EvaluationLimits: Sendable {
   /// Limits that allow a few milliseconds of work, for fuzzing.
   package static var small: EvaluationLimits {
     var limits = EvaluationLimits()
-    (limits.work, limits.elements, limits.valueBytes) = (100_000, 2_000, 16 << 20)
-    (limits.stackBytes, limits.nodes, limits.garbageBytes) = (1 << 20, 20_000, 1 << 10)
+    limits.work = 100_000
+    limits.elements = 2_000
+    limits.valueBytes = 16 << 20
+    limits.stackBytes = 1 << 20
+    limits.nodes = 20_000
+    limits.garbageBytes = 1 << 10
     return limits
   }
 }

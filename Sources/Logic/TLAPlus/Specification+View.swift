@@ -6,7 +6,8 @@ extension Specification {
   /// same future, and the view hides no violation.
   package var hiddenVariablesThatMatter: [String] {
     guard let view, let next = behaviour?.next else { return [] }
-    var (shown, pending) = ([Int](), [view.uncached])
+    var shown = [Int]()
+    var pending = [view.uncached]
     while let node = pending.popLast() {
       if node.operation == .register { shown.append(node.index) }
       if [.tuple, .record].contains(node.operation) { pending += node.operands.map(\.uncached) }

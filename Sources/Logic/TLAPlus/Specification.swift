@@ -76,7 +76,8 @@ package struct Specification: @unchecked Sendable {
   ) throws(SpecError) {
     let compiler = Compiler(modules, configuration, limits)
     let root = try compiler.loadRoot(configuration, constants: constants)
-    (program, checksDeadlock) = (compiler.program, configuration.checksDeadlock)
+    program = compiler.program
+    checksDeadlock = configuration.checksDeadlock
     collector = GarbageCollector(program.store)
     func formula(_ name: Name, upTo level: Level) throws(SpecError) -> SpecPredicate {
       try compiler.compile(name, in: root, upTo: level)
@@ -172,7 +173,8 @@ package struct Specification: @unchecked Sendable {
   private mutating func addBehaviour(
     _ configuration: Configuration, _ compiler: Compiler, _ root: Scope
   ) throws(SpecError) {
-    var (initial, next): ([SpecPredicate], [SpecPredicate]) = ([], [])
+    var initial: [SpecPredicate] = []
+    var next: [SpecPredicate] = []
     if let name = configuration.initial {
       initial = [try compiler.compile(name, in: root, upTo: .state)]
     }

@@ -17,7 +17,8 @@ package final class StateEvaluator {
   private var entries = 0
 
   package init(_ specification: Specification) {
-    (self.specification, evaluator) = (specification, Evaluator(specification.program))
+    self.specification = specification
+    evaluator = Evaluator(specification.program)
     permuter = specification.hasSymmetry ? Permuter() : nil
     permit = specification.collector.makePermit()
   }
@@ -168,11 +169,15 @@ package final class StateEvaluator {
   /// Evaluates the assumptions, and returns the place of the first false one.
   package func checkAssumptions(printing printed: inout [String]) throws(SpecError) -> Diagnostic? {
     evaluator.printed = []
-    defer { (printed, evaluator.printed) = (evaluator.printed ?? [], nil) }
+    defer {
+      printed = evaluator.printed ?? []
+      evaluator.printed = nil
+    }
     for assumption in specification.assumptions {
       evaluator.begin()
       if try test(assumption) { continue }
-      (printed, evaluator.printed) = (evaluator.printed ?? [], nil)
+      printed = evaluator.printed ?? []
+      evaluator.printed = nil
       defer { evaluator.printed = printed }
       let span = evaluator.program[assumption.node].span
       return explain([assumption], "this assumption is false")

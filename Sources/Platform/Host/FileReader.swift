@@ -22,7 +22,8 @@ package final class FileReader {
     // Standard input may be a socket, which no path opens. Safe: the C call only borrows the path.
     let descriptor = unsafe path == FileSystem.standardInput ? dup(0) : nocturne_open_read(path)
     guard descriptor >= 0 else { throw FileError("read", path, code: descriptor) }
-    (self.path, self.descriptor) = (path, descriptor)
+    self.path = path
+    self.descriptor = descriptor
   }
 
   deinit { close(descriptor) }

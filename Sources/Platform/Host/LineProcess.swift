@@ -27,7 +27,8 @@ package final class LineProcess {
   /// The end of what the child has written to its standard error.
   package private(set) var errorTail: [UInt8] = []
   /// The start of what the child has written there during the last exchange, and its whole length.
-  private var (errorHead, recentErrorBytes) = ([UInt8](), 0)
+  private var errorHead = [UInt8]()
+  private var recentErrorBytes = 0
 
   /// The standard error of the last exchange. If it is long, a note replaces its middle.
   package var recentErrors: [UInt8] {
@@ -60,8 +61,10 @@ package final class LineProcess {
   /// - Parameter defaults: Environment variables that the child gets unless they are set.
   /// - Precondition: `words` is not empty.
   package init(_ words: [String], defaults: [String: String]) throws(FileError) {
-    (input, output) = (try Pipe(words[0]), try Pipe(words[0]))
-    (errors, lifeline) = (try Pipe(words[0]), try Pipe(words[0]))
+    input = try Pipe(words[0])
+    output = try Pipe(words[0])
+    errors = try Pipe(words[0])
+    lifeline = try Pipe(words[0])
     let script = ["/bin/sh", "-c", "exec >&- 2>&-; read line; kill -s KILL 0"]
     keeper = try Self.spawn(script, [:], Array(repeating: lifeline.reading, count: 3), group: 0)
     let environment = ProcessInfo.processInfo.environment.merging(defaults) { set, _ in set }
@@ -125,12 +128,16 @@ package final class LineProcess {
   package func exchange(
     _ line: [UInt8], timeoutMicroseconds: UInt64, shouldStop: () -> Bool = { false }
   ) throws(Failure) -> [UInt8] {
-    (errorHead, recentErrorBytes, exchangeCount) = ([], 0, exchangeCount + 1)
+    errorHead = []
+    recentErrorBytes = 0
+    exchangeCount = exchangeCount + 1
     // Now and then, the system may move this thread to a processor with less work.
     let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
     if mayMove { nocturne_release_processor() }
     defer { if mayMove { bindToProcessor() } }
-    var (written, searched, waited) = (0, 0, UInt64(0))
+    var written = 0
+    var searched = 0
+    var waited = UInt64(0)
     while true {
       if written < line.count { written += writeSome(line[written...]) }
       if let end = received[searched...].firstIndex(of: 0x0A) {

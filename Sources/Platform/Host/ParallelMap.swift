@@ -36,7 +36,8 @@ private func runOnThreads(_ count: Int, _ work: @escaping @Sendable () -> Void) 
       try? FileSystem.writeAll([0], to: signal)
     }
   }
-  var (running, pollsLeft) = (threads.count, 10)
+  var running = threads.count
+  var pollsLeft = 10
   while running > 0 {
     var entry = pollfd(fd: pipe.reading, events: Int16(POLLIN), revents: 0)
     // Safe: poll writes only to this entry.

@@ -85,7 +85,8 @@ private struct ForkedTrapProbe {
 
   init?(_ body: () -> Void) {
     guard let pipe = try? Pipe("probe") else { return nil }
-    (self.pipe, process) = (pipe, nocturne_fork_probe(pipe.writing))
+    self.pipe = pipe
+    process = nocturne_fork_probe(pipe.writing)
     if process == 0 {
       body()
       _exit(0)

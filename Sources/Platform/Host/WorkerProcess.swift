@@ -38,7 +38,8 @@ package enum WorkerProcess {
     let style = "interactive=no,threads=crashed,registers=none,images=none,limit=12,top=0"
     if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // Safe: setenv copies strings.
     signal(SIGCHLD, SIG_DFL)  // An inherited SIG_IGN would discard the worker's exit code.
-    var (trapped, writes) = ([String](), 0)
+    var trapped = [String]()
+    var writes = 0
     for _ in 0...maxRestarts {
       guard let (exitCode, messages) = runWorker(trapped: trapped, writesToSkip: writes) else {
         if trapped.isEmpty { return nil }

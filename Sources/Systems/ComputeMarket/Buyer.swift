@@ -81,7 +81,8 @@ struct Buyer: LoadGenerator, Canonical {
   }
 
   private mutating func submit(_ lane: Int, _ context: inout Context<Market>) {
-    let (task, realm) = (lanes[lane].task, lanes[lane].realm)
+    let task = lanes[lane].task
+    let realm = lanes[lane].realm
     context.emit(.submitted(task: task, realm: realm, limit: limit))
     let input = context.hash(Self.input(of: task), .input)
     let request = Request.submit(task: task, realm: realm, limit: limit, input: input)

@@ -134,7 +134,8 @@ struct Worker: Canonical {
     guard lease.worker == context.me, jobs[id] == nil else { return }
     let offer = Offer(
       lease: lease, certificate: certificate, keyOwner: context.me, keyTime: context.now)
-    (jobs[id], offers[id]) = (Job(purpose: lease.purpose, received: context.now), offer)
+    jobs[id] = Job(purpose: lease.purpose, received: context.now)
+    offers[id] = offer
     if rules.isPublished(.tunnels), case .takeover = lease.purpose {
       let timer = WorkerTimer.coldStart(task: lease.task, epoch: lease.epoch)
       return context.setTimer(.worker(timer), after: rules.tunnelStart)

@@ -33,7 +33,8 @@ struct Intent: Canonical {
   var signature: Signature
 
   init(signing body: Body, _ context: inout Context<Flatnet>) {
-    (self.body, signature) = (body, context.sign(body, .intent))
+    self.body = body
+    signature = context.sign(body, .intent)
   }
 
   func id(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest { crypto.hash(body, .intent) }
@@ -77,7 +78,8 @@ struct EquivocationProof: Canonical {
 
   /// Whether the intents share a sequence number, or the second does not continue the first.
   func isContradictory(_ context: inout Context<Flatnet>) -> Bool {
-    let (first, second) = (intents[0].body, intents[1].body)
+    let first = intents[0].body
+    let second = intents[1].body
     guard first.origin == second.origin, first.sequence > 0 else { return false }
     if first.sequence == second.sequence { return first != second }
     return first.sequence < second.sequence && first.sequence + 1 == second.sequence

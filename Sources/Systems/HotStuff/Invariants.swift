@@ -6,8 +6,11 @@ extension Replica {
     let current, voted, locked, highest, committed: UInt32
 
     init(of replica: Replica) {
-      (current, committed) = (replica.pacemaker.view, replica.pacemaker.lastProgress)
-      (voted, locked, highest) = (replica.lastVoted, replica.locked.view, replica.highest.body.view)
+      current = replica.pacemaker.view
+      committed = replica.pacemaker.lastProgress
+      voted = replica.lastVoted
+      locked = replica.locked.view
+      highest = replica.highest.body.view
     }
   }
 

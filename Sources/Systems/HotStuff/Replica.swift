@@ -33,7 +33,8 @@ struct Replica: Node {
 
   init(_ settings: Settings) {
     self.settings = settings
-    (blocks[.zero], heights[.zero]) = (Block(), 0)
+    blocks[.zero] = Block()
+    heights[.zero] = 0
   }
 
   func mutant(_ bug: HotStuffMutant) -> Bool { settings.plantedBug == bug }
@@ -104,7 +105,8 @@ struct Replica: Node {
   private mutating func tryToVote(for proposal: Proposal, _ context: inout Context<HotStuff>)
     -> Bool
   {
-    let (block, digest) = (proposal.block, proposal.digest)
+    let block = proposal.block
+    let digest = proposal.digest
     guard update(block, &context) else { return false }
     var isNew = block.view > lastVoted
     // The mutant does not repeat a vote for the same block, which keeps the state space finite.
@@ -149,7 +151,8 @@ struct Replica: Node {
 
   /// Commits a block and its ancestors. If one is missing, it leaves them all to a later commit.
   private mutating func commit(_ last: Ballot, _ context: inout Context<HotStuff>) {
-    var (chain, ancestor): ([(digest: Digest, block: Block)], Ballot) = ([], last)
+    var chain: [(digest: Digest, block: Block)] = []
+    var ancestor: Ballot = last
     while heights[ancestor.block] == nil {
       guard let block = find(ancestor, &context) else { return }
       chain.append((ancestor.block, block))
@@ -202,7 +205,9 @@ struct Replica: Node {
   {
     for case .safety(let block, let lock, let certificate) in records {
       blocks[block.digest(&context)] = block
-      (lastVoted, locked, highest) = (min(block.view, settings.lastView), lock, certificate)
+      lastVoted = min(block.view, settings.lastView)
+      locked = lock
+      highest = certificate
       if mutant(.forgetsLock) { locked = .genesis }
     }
     pacemaker.lastProgress = lastVoted

@@ -72,8 +72,10 @@ extension Replica {
     guard command.id > stream.executed,
       command.id > received || command.id == received && !stream.isQueued
     else { return }
-    (stream.received, stream.isQueued) = (command.id, true)
-    (stream.payload, stream.signature) = (payload, signature)
+    stream.received = command.id
+    stream.isQueued = true
+    stream.payload = payload
+    stream.signature = signature
     pool.streams[command.stream] = stream
     pool.queue.append(command)
   }
@@ -107,7 +109,8 @@ extension Replica {
     for command in early + block.batch {
       var stream = pool.streams[command.stream] ?? .init()
       guard command.id > stream.executed || mutant(.executesTwice) else { continue }
-      (stream.executed, stream.slot) = (command.id, slot)
+      stream.executed = command.id
+      stream.slot = slot
       pool.streams[command.stream] = stream
       context.work(Tag("execute"))
       pool.executedCount += 1

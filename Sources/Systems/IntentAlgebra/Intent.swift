@@ -10,7 +10,8 @@ struct Intent: Operand, Equatable {
   let hash: UInt64
 
   init(effect: Int, timestamp: Int) {
-    (self.effect, self.timestamp) = (effect, timestamp)
+    self.effect = effect
+    self.timestamp = timestamp
     hash = Hashing.blake2b([UInt8(effect), UInt8(timestamp)]).raw.word0
   }
 

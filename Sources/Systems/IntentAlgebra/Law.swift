@@ -58,12 +58,16 @@ enum Law: Labelled, CaseIterable {
       }
     case .leftDistributes:
       return reading.search(3) {
-        let (a, b, c) = ($0[0], $0[1], $0[2])
+        let a = $0[0]
+        let b = $0[1]
+        let c = $0[2]
         return differ("a∘(b+c)", a * (b + c), "a∘b + a∘c", a * b + a * c)
       }
     case .rightDistributes:
       return reading.search(3) {
-        let (a, b, c) = ($0[0], $0[1], $0[2])
+        let a = $0[0]
+        let b = $0[1]
+        let c = $0[2]
         return differ("(a+b)∘c", (a + b) * c, "a∘c + b∘c", a * c + b * c)
       }
     case .nullAbsorbs: return reading.search(1) { differ("∅∘a", null * $0[0], "∅", null) }
@@ -74,7 +78,8 @@ enum Law: Labelled, CaseIterable {
       }
     case .neverCommutes:
       return reading.search(2) {
-        let (a, b) = ($0[0], $0[1])
+        let a = $0[0]
+        let b = $0[1]
         return a.timestamp != b.timestamp && (a * b).effects == (b * a).effects ? "a∘b = b∘a" : nil
       }
     case .stateIsSum: return Self.stateSumCounterexample
@@ -99,7 +104,9 @@ enum Law: Labelled, CaseIterable {
   }
 
   private static func associationFailure(_ operands: [Element]) -> String? {
-    let (a, b, c) = (operands[0], operands[1], operands[2])
+    let a = operands[0]
+    let b = operands[1]
+    let c = operands[2]
     return differ("(a∘b)∘c", (a * b) * c, "a∘(b∘c)", a * (b * c))
   }
 
@@ -119,9 +126,8 @@ enum Law: Labelled, CaseIterable {
       for index in arrivals.indices.dropLast() {
         var swapped = arrivals
         swapped.swapAt(index, index + 1)
-        let (state, other) = (
-          IntentLog(arrivals, bug: bug).state, IntentLog(swapped, bug: bug).state
-        )
+        let state = IntentLog(arrivals, bug: bug).state
+        let other = IntentLog(swapped, bug: bug).state
         if state != other {
           return "this order of arrival gives the state \(state), another \(other)"
         }
@@ -133,13 +139,16 @@ enum Law: Labelled, CaseIterable {
   }
 
   private static func unionCounterexample(_ bug: PlantedBug?) -> String? {
-    let (logs, empty) = (IntentLog.all(bug: bug), IntentLog([], bug: bug))
+    let logs = IntentLog.all(bug: bug)
+    let empty = IntentLog([], bug: bug)
     return logs.smallestCounterexample(of: 1) {
       differ("a∪a", $0[0] | $0[0], "a", $0[0]) ?? differ("∅∪a", empty | $0[0], "a", $0[0])
     }
       ?? logs.smallestCounterexample(of: 2) { differ("a∪b", $0[0] | $0[1], "b∪a", $0[1] | $0[0]) }
       ?? logs.smallestCounterexample(of: 3) {
-        let (a, b, c) = ($0[0], $0[1], $0[2])
+        let a = $0[0]
+        let b = $0[1]
+        let c = $0[2]
         return differ("(a∪b)∪c", (a | b) | c, "a∪(b∪c)", a | (b | c))
       }
   }

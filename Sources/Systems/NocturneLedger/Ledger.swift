@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The Nocturne event ledger. Clients submit signed commands. Replicas order them by PBFT, execute
 /// them, and prove the outcomes. ``Replica`` shows the pipeline.

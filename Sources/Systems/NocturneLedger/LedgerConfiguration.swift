@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// An invalid setting in a ``LedgerConfiguration``.
 package enum LedgerConfigurationError: Error, Equatable, Sendable, CustomStringConvertible {

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A node of the ledger, in one of its roles. The large ones are on the heap, so a node is cheap to
 /// move and to copy.

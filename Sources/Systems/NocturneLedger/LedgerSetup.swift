@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The constants of a cluster: the genesis, the settings and derived values. All nodes share it.
 package final class LedgerSetup: Canonical {
@@ -106,7 +106,8 @@ package final class LedgerSetup: Canonical {
   private static func decodeSubscriptions(_ reader: inout CanonicalReader) throws(CanonicalError)
     -> [LedgerSubscription]
   {
-    let (start, list) = (reader.offset, try reader.decode([LedgerSubscription].self))
+    let start = reader.offset
+    let list = try reader.decode([LedgerSubscription].self)
     if list.isStrictlyAscending(by: \.self) { return list }
     throw .notCanonical("subscriptions out of order", at: start)
   }

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The timers of clients and replicas.
 @Canonical

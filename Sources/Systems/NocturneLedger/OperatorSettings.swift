@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The optional features of the operators. By default all are off.
 @Canonical

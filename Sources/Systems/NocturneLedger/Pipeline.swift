@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The application that PBFT replicates: the stages that batch, validate, execute and reply.
 @Canonical
@@ -23,7 +23,8 @@ package struct Pipeline: Canonical {
     _ request: SignedCommand, from sender: NodeID, _ status: ReplicaStatus,
     _ log: inout ExecutionLog<Ledger>, _ context: inout Context<Ledger>
   ) -> AdmissionResult {
-    let (hash, lane) = (request.digest(&context), request.laneKey)
+    let hash = request.digest(&context)
+    let lane = request.laneKey
     func refuse(_ reason: RequestNack.Reason) -> AdmissionResult {
       magneto.refuseRequest(
         hash, reason, from: sender, epoch: nightcrawler.state.epoch, mode: phoenix.mode, &context)

@@ -30,7 +30,8 @@ package struct Replica: Canonical {
     if case .received(_, let sender) = input, setup.isObserver(sender) {
       return ignoreObserver(input, &context)
     }
-    let (mark, status) = (context.count, setup.operators.observers > 0 ? observedStatus : nil)
+    let mark = context.count
+    let status = setup.operators.observers > 0 ? observedStatus : nil
     supervise(input, &context)
     if setup.hasModes { observeServices(since: mark, &context) }
     if let status, case let new = observedStatus, new != status {

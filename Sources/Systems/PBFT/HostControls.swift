@@ -58,7 +58,8 @@ extension PBFTReplica {
     _ context: inout Context<S>
   ) {
     self.application = application
-    (log, snapshots) = (ExecutionLog(configuration, replica: id), SnapshotCache())
+    log = ExecutionLog(configuration, replica: id)
+    snapshots = SnapshotCache()
     writes.removeAll(in: .ledger)
     if context.nextTicketNumber > 0 {
       context.deleteRecords(upTo: WriteTicket(context.nextTicketNumber - 1), in: .ledger)

@@ -40,7 +40,9 @@ public struct PBFTConfiguration: Canonical {
   /// - Precondition: At least one replica is not removed.
   package func inEpoch(_ epoch: UInt32, after origin: UInt64, without removed: [UInt16]) -> Self {
     var next = self
-    (next.epoch, next.origin, next.removed) = (epoch, origin, removed)
+    next.epoch = epoch
+    next.origin = origin
+    next.removed = removed
     let members = next.replicas.count
     next.faults = min(faults, (members - 1) / 3)
     next.quorum = (members + next.faults) / 2 + 1

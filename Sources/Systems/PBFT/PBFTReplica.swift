@@ -59,7 +59,9 @@ public struct PBFTReplica<Application: ReplicatedApplication>: Canonical {
 
   /// Handles one input. The host's own messages, timers, records and tickets are ignored.
   public mutating func step(_ input: Input<S>, _ context: inout Context<S>) {
-    let (view, lowMark, executed) = (view, window.lowMark, log.lastExecuted)
+    let view = view
+    let lowMark = window.lowMark
+    let executed = log.lastExecuted
     switch input {
     case .start(let durable): start(from: durable, &context)
     case .received(let wrapped, let sender):

@@ -80,7 +80,8 @@ struct PublishedClient: Node, LoadGenerator {
     case .teleported(let request) where pending?.request == request && pending?.event == nil:
       finish(.reached(request: request, stage: 1, completes: true), &context)
     case .genesis(let count) where count > resurrections:
-      (resurrections, head) = (count, Head())
+      resurrections = count
+      head = Head()
       if let pending, pending.event != nil { submit(pending.request, &context) }
     case .history(let heads): context.send(.subscribe(after: heads), to: sender)
     case .answer(let events, let written):
@@ -144,7 +145,8 @@ struct PublishedClient: Node, LoadGenerator {
 
   /// The event that continues the client's session.
   func nextEvent(payload: UInt64, _ context: inout Context<Published>) -> Event {
-    let (sequence, every) = (head.sequence &+ 1, interpretation.unknownTypeEvery)
+    let sequence = head.sequence &+ 1
+    let every = interpretation.unknownTypeEvery
     return Event(
       client: context.me, session: session, sequence: sequence, previous: head.hash,
       time: interpretation.usesWallClock ? context.now : max(context.now, head.time + Ticks(1)),

@@ -26,8 +26,10 @@ extension Replica {
   private mutating func add(
     _ signed: Signed<Proposal>, from sender: NodeID, _ context: inout Context<Consensus>
   ) {
-    let (height, round) = (signed.body.height, signed.body.round)
-    let (block, validRound) = (signed.body.block, signed.body.validRound)
+    let height = signed.body.height
+    let round = signed.body.round
+    let block = signed.body.block
+    let validRound = signed.body.validRound
     guard sender == proposer(height, round), validators.verify(signed, by: sender, &context)
     else { return }
     let id = block.id(&context)

@@ -8,8 +8,11 @@ extension Replica {
     let step: Step
 
     init(of replica: Replica) {
-      (height, round, step) = (replica.height, replica.round, replica.step)
-      (lockedRound, validRound) = (replica.locked?.round ?? 0, replica.valid?.vote.round ?? 0)
+      height = replica.height
+      round = replica.round
+      step = replica.step
+      lockedRound = replica.locked?.round ?? 0
+      validRound = replica.valid?.vote.round ?? 0
     }
   }
 

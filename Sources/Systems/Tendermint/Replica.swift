@@ -115,7 +115,8 @@ struct Replica: Node {
 
   /// Lines 34 to 46.
   private mutating func applyPrevoteRule(_ context: inout Context<Consensus>) -> Bool {
-    let (current, quorum) = (messages[round], validators.quorum)
+    let current = messages[round]
+    let quorum = validators.quorum
     guard step != .propose else { return false }
     if !current.hasSeenPolka,
       let polka = messages.certifiedBlock(.prevote, height, round, quorum: quorum)
@@ -168,7 +169,8 @@ struct Replica: Node {
     application.execute(decision.block, at: height, replies: true, &context)
     enterRound(0, &context)
     decisions.append(decision)
-    (locked, valid) = (nil, nil)
+    locked = nil
+    valid = nil
     log.removeAll(below: height)
     restoreHeight(&context)
   }
@@ -201,7 +203,8 @@ struct Replica: Node {
       context.cancelTimer(.replica(timer(kind)))
     }
     let isFirst = round == 0
-    (round, step) = (next, .propose)
+    round = next
+    step = .propose
     guard round > 0 else { return }
     context.observe(.started(height: height, round: round))
     schedule(.wish, &context)

@@ -9,7 +9,9 @@ extension Replica {
   /// Sends a durable proposal or vote, and takes it into the replica's own message log.
   mutating func publish(_ record: Consensus.Record, _ context: inout Context<Consensus>) {
     guard let message = record.message else { return }
-    let (me, height, round) = (context.me, message.slot, message.view)
+    let me = context.me
+    let height = message.slot
+    let round = message.view
     if case .vote(let vote) = message {
       let isPrecommit = vote.body.kind == .precommit
       context.observe(
@@ -43,7 +45,10 @@ extension Replica {
         if message.view == round, step != .precommit {
           step = vote.body.kind == .prevote ? .prevote : .precommit
         }
-        if let lock, lock.vote.round > locked?.round ?? 0 { (locked, valid) = (lock.vote, lock) }
+        if let lock, lock.vote.round > locked?.round ?? 0 {
+          locked = lock.vote
+          valid = lock
+        }
       }
       publish(record, &context)
     }

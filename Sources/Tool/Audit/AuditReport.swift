@@ -131,7 +131,8 @@ private struct Reading {
       }
     }
     batch = auditor?.takeSignatures() ?? SignatureBatch()
-    (report.counts, report.chain) = (auditor?.counts ?? .init(), chain)
+    report.counts = auditor?.counts ?? .init()
+    report.chain = chain
     report.application = auditor?.genesis.application?.name
     report.executedApplication = application != nil && application?.name == report.application
     if report.state != nil, let auditor, let listed = auditor.listed {

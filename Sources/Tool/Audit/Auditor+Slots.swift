@@ -2,7 +2,8 @@ import NocturneKit
 
 extension Auditor {
   mutating func check(_ stored: StoredSlot) throws(AuditStop) {
-    let (batch, header) = (stored.batch, stored.header)
+    let batch = stored.batch
+    let header = stored.header
     guard stored.outcomes.count == batch.commands.count, batch.commands.count <= 4_096 else {
       throw .failed(.a1, "The slot has too many commands, or not one outcome for each.")
     }
@@ -34,14 +35,16 @@ extension Auditor {
     if let defect { throw .failed(.a9, "The slot's header has a wrong \(defect).") }
     latest = (hasher.hash(Tag("exec")) { $0.encode(header) }, digest)
     if slot % UInt64(genesis.checkpointInterval) == 0 { bases.append(latest.execution) }
-    (counts.slots, counts.epoch) = (slot, epoch)
+    counts.slots = slot
+    counts.epoch = epoch
     counts.events += UInt64(outcomes.count { $0.kind == .event })
     counts.receipts += UInt64(outcomes.count { $0.kind == .receipt })
   }
 
   /// Checks that a quorum has committed the batch, or that a RESUME names it.
   private mutating func checkCertificate(of stored: StoredSlot) throws(AuditStop) {
-    let (batch, digest) = (stored.batch, stored.header.batch)
+    let batch = stored.batch
+    let digest = stored.header.batch
     guard batch.epoch == epoch else {
       throw .failed(.a12, "The batch is of epoch \(batch.epoch), but the ledger is in \(epoch).")
     }
@@ -81,14 +84,16 @@ extension Auditor {
     var order = Array(commands.indices)
     if isResuming {
       order.sort { left, right in
-        let (first, second) = (commands[left].request, commands[right].request)
+        let first = commands[left].request
+        let second = commands[right].request
         return (first.lane, first.sequence, left) < (second.lane, second.sequence, right)
       }
     }
     state.begin(stored.batch)
     var outcomes = [OutcomeHash](repeating: .skipped, count: commands.count)
     for index in order {
-      let (request, claimed) = (commands[index].request, stored.outcomes[index])
+      let request = commands[index].request
+      let claimed = stored.outcomes[index]
       let (body, hash) = state.execute(
         request, hash: hashes[index], index: index, isSuperseded: isResuming)
       outcomes[index] = hash

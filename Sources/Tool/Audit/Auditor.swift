@@ -143,7 +143,8 @@ struct Auditor {
     guard !isCheckpoint || slot % UInt64(genesis.checkpointInterval) == 0 else {
       throw .failed(check, "No checkpoint is due at this slot.")
     }
-    let (epoch, (execution, state)) = (epoch, latest)
+    let epoch = epoch
+    let (execution, state) = latest
     if isCheckpoint {
       proven.checkpoint = slot
       try requireQuorum(votes, check, "CHECKPOINT", Tag("ck")) {

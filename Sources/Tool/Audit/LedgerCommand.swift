@@ -48,14 +48,21 @@ struct ListedOutcome: Equatable, Sendable {
     switch body {
     case .skipped: return nil
     case .event(let event):
-      (slot, index, time, number) = (event.slot, event.index, event.time, event.sequence)
+      slot = event.slot
+      index = event.index
+      time = event.time
+      number = event.sequence
     case .receipt(let receipt):
-      (slot, index, time) = (receipt.slot, receipt.index, receipt.time)
+      slot = receipt.slot
+      index = receipt.index
+      time = receipt.time
       reason = receipt.refusal.note ?? "\(receipt.refusal.reason)"
     }
     let own = request.kind == .application ? try? OwnEvent(canonicalBytes: request.payload) : nil
-    (type, payload) = (own?.type.text ?? "\(request.kind)", own?.payload)
-    (session, self.hash) = (request.session.text, hash)
+    type = own?.type.text ?? "\(request.kind)"
+    payload = own?.payload
+    session = request.session.text
+    self.hash = hash
     client =
       genesis.name(ofClient: request.client)
       ?? genesis.clientKeys.firstIndex(of: request.client).map { "\($0)" } ?? "\(request.client)"

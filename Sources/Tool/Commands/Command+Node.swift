@@ -47,15 +47,18 @@ extension Command {
       let started = try StartedChild(command)
       if started.isApplication {
         let child = try ApplicationProgram(started, ledger: program.ledger)
-        (external, hosted) = (child, Program(systems: [child.system], audit: program.audit))
-        (hosted.application, hosted.applicationHost) = (child.application, child)
+        external = child
+        hosted = Program(systems: [child.system], audit: program.audit)
+        hosted.application = child.application
+        hosted.applicationHost = child
       } else if [.audit, .ledger].contains(arguments.command) {
         throw ChildFailure(.invalid, "your program has nodes, and is not a ledger's application")
       } else {
         let child = try ExternalProgram(started, verifiesEveryRun: arguments.has(.verify)) {
           RunFailure.childFailed($0).printError(arguments, console).exit()
         }
-        (external, hosted) = (child, Program(systems: [child.system]))
+        external = child
+        hosted = Program(systems: [child.system])
       }
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)

@@ -24,7 +24,10 @@ package struct Program: Sendable {
     audit: AuditCommands? = nil, ledger: ApplicationProgram.Ledger? = nil
   ) {
     self.ledger = ledger
-    (self.systems, self.models, self.bench, self.audit) = (systems, models, bench, audit)
+    self.systems = systems
+    self.models = models
+    self.bench = bench
+    self.audit = audit
   }
 
   /// All options, in the order of the help. This makes the entry of every system, which takes time.
@@ -58,7 +61,9 @@ package struct AuditCommands: Sendable {
   let auditor: HuntOptions.Auditor
 
   package init(audit: Subcommand, ledger: Subcommand, auditor: HuntOptions.Auditor) {
-    (self.audit, self.ledger, self.auditor) = (audit, ledger, auditor)
+    self.audit = audit
+    self.ledger = ledger
+    self.auditor = auditor
   }
 }
 

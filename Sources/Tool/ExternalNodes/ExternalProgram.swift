@@ -42,7 +42,8 @@ package final class ExternalProgram: NodeHost {
     _ started: StartedChild, verifiesEveryRun: Bool,
     onWalkFailure: @escaping @Sendable (ChildFailure) -> Void
   ) throws(ChildFailure) {
-    let (command, child) = (started.command, started.child)
+    let command = started.command
+    let child = started.child
     startMicroseconds = started.microseconds
     started.hello.makeCurrent()
     do {
@@ -50,7 +51,9 @@ package final class ExternalProgram: NodeHost {
     } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
-    (self.command, self.onWalkFailure, helloLine) = (command, onWalkFailure, child.hello)
+    self.command = command
+    self.onWalkFailure = onWalkFailure
+    helloLine = child.hello
     let verification = VerificationPolicy(verifiesEveryRun: verifiesEveryRun)
     state = Mutex(State(idleChildren: [child], verification: verification))
   }
@@ -71,7 +74,10 @@ package final class ExternalProgram: NodeHost {
 
   package func endChildren() -> [Requirement] {
     let children = state.withLock { state in
-      defer { (state.idleChildren, state.idleVerifiers) = ([], []) }
+      defer {
+        state.idleChildren = []
+        state.idleVerifiers = []
+      }
       return state.idleChildren + state.idleVerifiers
     }
     for child in children { child.closeInput() }
@@ -115,7 +121,8 @@ package final class ExternalProgram: NodeHost {
   ) -> Conversation.Difference? {
     if let failure = conversation.failure { return (conversation.exchangeCount - 1, failure) }
     if getpid() != process { return nil }
-    let (child, length) = (conversation.finish(), conversation.tape.count)
+    let child = conversation.finish()
+    let length = conversation.tape.count
     let (choice, idle) = state.withLock {
       if let child { $0.idleChildren.append(child) }
       let choice = $0.verification.verifier(
@@ -253,7 +260,8 @@ package final class ExternalProgram: NodeHost {
     let tape = conversation.tape[..<index]
     let last = Mutex<(event: TraceEntry?, isFinal: Bool)>((nil, false))
     var request = RunRequest(seed: original.seed, crypto: original.crypto, captured: 1..<UInt64.max)
-    (request.schedule, request.property) = (original.schedule, original.property)
+    request.schedule = original.schedule
+    request.property = original.property
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
     let session = Session(
       Conversation(playing: tape), scenario, isSearch: false, seed: original.seed,
@@ -298,7 +306,8 @@ package final class ExternalProgram: NodeHost {
       let failure = conversation.failure, [.invalid, .undescribed].contains(failure.kind)
     {
       // Perhaps only a duplicate beyond the budget has caused the failure.
-      (request.keepsToDuplicateBudget, request.options.limits.shouldStop) = (true, shouldStop)
+      request.keepsToDuplicateBudget = true
+      request.options.limits.shouldStop = shouldStop
       let outcome = try explore(scenario, check, request)
       var record = outcome.record
       record.searchNotes.append("with duplicates beyond the budget, \(failure.summary)")

@@ -14,7 +14,8 @@ package struct StartedChild {
 
   package init(_ command: NodeCommand) throws(ChildFailure) {
     let start = ProcessClock.elapsedMicroseconds
-    (self.command, child) = (command, try Child(command))
+    self.command = command
+    child = try Child(command)
     microseconds = ProcessClock.elapsedMicroseconds - start
     do { hello = try Hello(child.hello) } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))

@@ -63,10 +63,12 @@ extension SystemSchema {
   fileprivate init(_ hello: Hello, usingLivenessPhase demanding: [String]) {
     self.init(name: hello.name, about: hello.about)
     groups = [.init("replica", "replicas", count: .replicas)]
-    (faultModel, parameters, stores) = (
-      hello.faultModel, hello.parameters, hello.stores.map { .init($0) }
-    )
-    (implements, usesCryptography, requiredProperties) = ([.quorum], false, [Panic.property])
+    faultModel = hello.faultModel
+    parameters = hello.parameters
+    stores = hello.stores.map { .init($0) }
+    implements = [.quorum]
+    usesCryptography = false
+    requiredProperties = [Panic.property]
     hasConnections = hello.hasConnections
     defaults = [Named("crypto", "ideal")]
     add(hello.declared)
@@ -130,8 +132,11 @@ extension SystemSchema {
   }
 
   private mutating func add(_ declared: Declarations) {
-    (mutants, operations) = (declared.mutants, declared.costs.map(\.operation))
-    (counters, gauges, stages) = (declared.counters, declared.gauges, declared.stages)
+    mutants = declared.mutants
+    operations = declared.costs.map(\.operation)
+    counters = declared.counters
+    gauges = declared.gauges
+    stages = declared.stages
     if declared.settings.contains(.leaders) { implements.append(.leaders) }
     if declared.settings.contains(.topology) { implements.append(.topology) }
     if declared.settings.contains(.spares) { implements.append(.spares) }

@@ -7,13 +7,12 @@ struct CryptographerTests {
   @Test(
     "Tracking rejects signatures from another run", arguments: CryptoMode.allCases)
   func table(mode: CryptoMode) {
-    let (here, elsewhere) = (
-      CryptoProvider(mode: mode, seed: 3), CryptoProvider(mode: mode, seed: 3)
-    )
-    let (key, same) = (
-      here.makeKey(role: "replica", index: 0), elsewhere.makeKey(role: "replica", index: 0)
-    )
-    let (owner, body) = (here.publicKey(of: key), Vote())
+    let here = CryptoProvider(mode: mode, seed: 3)
+    let elsewhere = CryptoProvider(mode: mode, seed: 3)
+    let key = here.makeKey(role: "replica", index: 0)
+    let same = elsewhere.makeKey(role: "replica", index: 0)
+    let owner = here.publicKey(of: key)
+    let body = Vote()
     let signature = elsewhere.sign(body, Tag("p"), with: same)
     #expect(here.verify(signature, of: body, Tag("p"), by: owner))
     here.trackIssuedSignatures()

@@ -48,7 +48,8 @@ struct DomainTests {
   @Test("Moving bytes between tag, chain and body changes the tagged bytes")
   func lengthPrefix() {
     for pair in Collision.pairs {
-      let (left, right) = (pair.left, pair.right)
+      let left = pair.left
+      let right = pair.right
       #expect(
         left.unframed == right.unframed, "without the length the two would be the same message")
       #expect(

@@ -52,7 +52,9 @@ struct KeyedFingerprintTests {
 
   @Test("Structured messages do not collide in either half")
   func regular() {
-    var (whole, high, low) = (Set<Pair>(), Set<UInt64>(), Set<UInt64>())
+    var whole = Set<Pair>()
+    var high = Set<UInt64>()
+    var low = Set<UInt64>()
     let count = 20_000
     for number in 0..<count {
       var message = [UInt8](repeating: 0, count: 42)

@@ -110,7 +110,8 @@ struct MerkleTests {
           #expect(!verify(.init(index: path.index, count: path.count, siblings: siblings)))
         }
       }
-      let (siblings, root) = (path.siblings, tree.root)
+      let siblings = path.siblings
+      let root = tree.root
       #expect(!verify(.init(index: path.index, count: path.count, siblings: siblings + [root])))
       if !siblings.isEmpty {
         let shorter = Array(siblings.dropLast())

@@ -17,7 +17,8 @@ enum Operation {
     var generator = ScriptGenerator(state: seed)
     var made = 0
     return (0..<length).map { _ in
-      let (key, tag) = (generator.pick(keys), generator.pick(tags.count))
+      let key = generator.pick(keys)
+      let tag = generator.pick(tags.count)
       let body = generator.pick(bodies.count)
       switch generator.pick(10) {
       case 0: return .bind(chain: generator.pick(chains.count))
@@ -45,7 +46,9 @@ struct ModeEquivalenceTests {
   }
 
   static func oracle(_ script: [Operation]) -> [Bool] {
-    var (chain, table, verdicts) = (0, [Entry](), [Bool]())
+    var chain = 0
+    var table = [Entry]()
+    var verdicts = [Bool]()
     for operation in script {
       switch operation {
       case .bind(let next): chain = next
@@ -61,7 +64,8 @@ struct ModeEquivalenceTests {
 
   static func run(_ script: [Operation], _ crypto: CryptoProvider) -> [Bool] {
     let keys = (0..<Operation.keys).map { crypto.makeKey(role: "replica", index: UInt32($0)) }
-    var (signatures, verdicts) = ([Signature](), [Bool]())
+    var signatures = [Signature]()
+    var verdicts = [Bool]()
     for operation in script {
       switch operation {
       case .bind(let chain): crypto.setChainID(to: Operation.chains[chain])
@@ -102,7 +106,8 @@ struct ModeEquivalenceTests {
   @Test("A script has the same counters whenever it runs", arguments: CryptoMode.allCases)
   func sameCounters(mode: CryptoMode) {
     let script = Operation.script(seed: 5, length: 800)
-    let (first, second) = (CryptoProvider(mode: mode, seed: 5), CryptoProvider(mode: mode, seed: 5))
+    let first = CryptoProvider(mode: mode, seed: 5)
+    let second = CryptoProvider(mode: mode, seed: 5)
     #expect(Self.run(script, first) == Self.run(script, second))
     #expect(first.counters == second.counters)
   }
@@ -111,8 +116,11 @@ struct ModeEquivalenceTests {
   @Test("Memo verifies each distinct (message, signature, key) once", arguments: [UInt64(1), 2, 3])
   func distinctOnce(seed: UInt64) {
     let script = Operation.script(seed: seed, length: 1_500)
-    var (chain, table) = (0, [Entry]())
-    var (signed, verified, verifications) = ([Entry](), [([Int], Entry)](), UInt64(0))
+    var chain = 0
+    var table = [Entry]()
+    var signed = [Entry]()
+    var verified = [([Int], Entry)]()
+    var verifications = UInt64(0)
     for operation in script {
       switch operation {
       case .bind(let next): chain = next
@@ -131,9 +139,8 @@ struct ModeEquivalenceTests {
         }
       }
     }
-    let (memo, full) = (
-      CryptoProvider(mode: .memo, seed: seed), CryptoProvider(mode: .full, seed: seed)
-    )
+    let memo = CryptoProvider(mode: .memo, seed: seed)
+    let full = CryptoProvider(mode: .full, seed: seed)
     _ = Self.run(script, memo)
     _ = Self.run(script, full)
     #expect(memo.counters.distinct == UInt64(verified.count))

@@ -13,7 +13,10 @@ struct SealTests {
     let seed =
       Array("nct-key".utf8) + UInt64(7).canonicalBytes + Array("n".utf8) + [0, 0, 0, index]
     let empty = [UInt8](repeating: 0, count: 32)
-    var (signing, signingSecret, point, secret) = (empty, empty + empty, empty, empty)
+    var signing = empty
+    var signingSecret = empty + empty
+    var point = empty
+    var secret = empty
     #expect(crypto_sign_seed_keypair(&signing, &signingSecret, Hashing.sha256(seed).bytes) == 0)
     #expect(crypto_sign_ed25519_sk_to_curve25519(&secret, signingSecret) == 0)
     #expect(crypto_scalarmult_base(&point, secret) == 0)

@@ -42,7 +42,10 @@ struct ValueTests {
     var high = low
     low[position] = 0x7F
     high[position] = 0x81
-    for later in position + 1..<32 { (low[later], high[later]) = (0xFF, 0) }
+    for later in position + 1..<32 {
+      low[later] = 0xFF
+      high[later] = 0
+    }
     #expect(Digest(bytes: low) < Digest(bytes: high))
     #expect(!(Digest(bytes: high) < Digest(bytes: low)))
     #expect(!(Digest(bytes: low) < Digest(bytes: low)))

@@ -49,7 +49,8 @@ struct CanonicalFuzzTests {
   @Test("Mutated bytes are refused, or are canonical")
   func mutated() {
     var stream = RandomStream(seed: 4, name: "canonical", index: 1)
-    var (accepted, refused) = (0, 0)
+    var accepted = 0
+    var refused = 0
     for _ in 0..<20_000 {
       let bytes = Self.mutate(Self.random(&stream).canonicalBytes, &stream)
       if let value = try? AllFieldKinds(canonicalBytes: bytes) {

@@ -191,8 +191,14 @@ struct AllFieldKinds: Canonical {
     number: UInt64, small: UInt8, flag: Bool, maybe: UInt32?, nodes: NodeSet, lists: [[UInt16]],
     bytes: [UInt8], suit: CanonicalTests.Suit
   ) {
-    (self.number, self.small, self.flag, self.maybe) = (number, small, flag, maybe)
-    (self.nodes, self.lists, self.bytes, self.suit) = (nodes, lists, bytes, suit)
+    self.number = number
+    self.small = small
+    self.flag = flag
+    self.maybe = maybe
+    self.nodes = nodes
+    self.lists = lists
+    self.bytes = bytes
+    self.suit = suit
   }
 
   func encode(into writer: inout CanonicalWriter) {

@@ -30,7 +30,8 @@ struct FingerprintTests {
   /// Computed by an independent program.
   @Test("Every length up to 200 bytes has the independent program's fingerprint")
   func lengths() {
-    var (low, high) = (UInt64(0), UInt64(0))
+    var low = UInt64(0)
+    var high = UInt64(0)
     for length in 0...200 {
       let bytes = Array(Self.data.prefix(length))
       let fingerprint = Fingerprint.hash128(bytes)
@@ -74,7 +75,8 @@ struct FingerprintTests {
       let before = fingerprint(sample, nil)
       for bit in 0..<inputBits {
         let after = fingerprint(sample, bit)
-        let (high, low) = (before.high ^ after.high, before.low ^ after.low)
+        let high = before.high ^ after.high
+        let low = before.low ^ after.low
         for index in 0..<64 {
           counts[index] += Int(low >> UInt64(index) & 1)
           counts[64 + index] += Int(high >> UInt64(index) & 1)

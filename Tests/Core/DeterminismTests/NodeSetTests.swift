@@ -14,8 +14,10 @@ struct NodeSetTests {
   func oracle() {
     var stream = RandomStream(seed: 1, name: "sets", index: 0)
     for _ in 0..<300 {
-      let (left, right) = (Self.random(&stream), Self.random(&stream))
-      let (one, other) = (Self.nodes(left), Self.nodes(right))
+      let left = Self.random(&stream)
+      let right = Self.random(&stream)
+      let one = Self.nodes(left)
+      let other = Self.nodes(right)
       #expect(one.count == left.count && one.isEmpty == left.isEmpty)
       #expect(one.map { Int($0.index) } == left.sorted())
       #expect(one.union(other) == Self.nodes(left.union(right)))

@@ -21,9 +21,12 @@ struct SamplerDistributionTests {
 
   static func cases() throws -> [Case] {
     // Phi(-5) is 2.9e-7, so truncation moves this mean by less than 0.01 µs.
-    let (mean, deviation) = (200_000.0, 40_000.0)
-    let (median, sigma) = (1_000_000.0, 0.4)
-    let (minimum, alpha) = (100_000.0, 5.0)
+    let mean = 200_000.0
+    let deviation = 40_000.0
+    let median = 1_000_000.0
+    let sigma = 0.4
+    let minimum = 100_000.0
+    let alpha = 5.0
     return [
       Case(
         name: "uniform", sampler: try .uniform(low: 0, high: 999_999), mean: 499_999.5,
@@ -53,7 +56,8 @@ struct SamplerDistributionTests {
     for item in try Self.cases() {
       var stream = RandomStream(seed: 5, name: item.name, index: 0)
       let count = 150_000
-      var (sum, squares) = (0.0, 0.0)
+      var sum = 0.0
+      var squares = 0.0
       for _ in 0..<count {
         let deviation = Double(item.sampler.draw(from: &stream)) - item.mean
         sum += deviation
@@ -91,7 +95,8 @@ struct SamplerDistributionTests {
           let time = Double(item.sampler.quantile(at: 0 &- tail))
           let expected = Double(tail) * 0x1p-64
           // Rounding moves the time by half a microsecond; the tables add 4e-5 of the probability.
-          let (high, low) = (item.tail(time - 0.5), item.tail(time + 0.5))
+          let high = item.tail(time - 0.5)
+          let low = item.tail(time + 0.5)
           #expect(
             expected <= high * 1.000_1 && expected >= low * 0.999_9, "\(item.name) \(octave)")
         }

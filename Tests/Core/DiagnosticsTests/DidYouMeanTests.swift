@@ -10,7 +10,8 @@ struct DidYouMeanTests {
       ("equivocates", "equivocate", 1), ("delya", "delay", 1),
     ])
   func distances(left: String, right: String, expected: Int) {
-    let (left, right) = (Array(left.unicodeScalars), Array(right.unicodeScalars))
+    let left = Array(left.unicodeScalars)
+    let right = Array(right.unicodeScalars)
     #expect(DidYouMean.editDistance(left, right) == expected)
     #expect(DidYouMean.editDistance(right, left) == expected)
   }

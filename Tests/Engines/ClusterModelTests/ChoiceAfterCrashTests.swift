@@ -49,7 +49,8 @@ struct ChoiceAfterCrashTests {
     "A path found in compound steps replays with the same choice", arguments: 1...2)
   func choice(side: UInt8) throws {
     var bounds = ClusterBounds(network: .bag)
-    (bounds.crashes, bounds.restarts) = (1, 1)
+    bounds.crashes = 1
+    bounds.restarts = 1
     var setting = ClusterSetting(
       Cluster([.init(group: "node", index: 0, node: Tosser(), stores: ["log"])]),
       CryptoProvider(mode: .ideal, seed: 0), bounds

@@ -59,7 +59,9 @@ struct ClusterPropertyTests {
       AtomicCommit.makeCluster(managers: 2), CryptoProvider(mode: .ideal, seed: 0),
       ClusterBounds(network: .bag)
     ) { "\($0)" }
-    (setting.properties, setting.isFair, setting.bounds.drops) = ([settled], true, drops)
+    setting.properties = [settled]
+    setting.isFair = true
+    setting.bounds.drops = drops
     let verdict = try Self.liveness(of: settled, in: ClusterSystem(setting))
     #expect(verdict == (drops == 0 ? .holds : .violated))
   }

@@ -6,7 +6,8 @@ import NocturneModelChecking
 extension ClusterSystem {
   /// Calls `body` with every reachable state, and whether that state is terminal.
   private mutating func forEachState(_ body: (inout ClusterSystem, [UInt32], Bool) -> Void) {
-    var (waiting, known) = ([initialRow()], LookupTable<Fingerprint128, Bool>())
+    var waiting = [initialRow()]
+    var known = LookupTable<Fingerprint128, Bool>()
     while let row = waiting.popLast() {
       let after = successors(row)
       body(&self, row, after.isEmpty)
@@ -55,10 +56,12 @@ extension ClusterSystem {
   /// Returns, for each terminating run, which of the first two propositions were ever true. Stops
   /// once all four combinations are found.
   mutating func histories() -> Set<UInt64> {
-    var (waiting, ends) = ([initialRow() + [0]], Set<UInt64>())
+    var waiting = [initialRow() + [0]]
+    var ends = Set<UInt64>()
     var known = Set(waiting)
     while ends.count < 4, let state = waiting.popLast() {
-      let (row, held) = (Array(state.dropLast()), state[width])
+      let row = Array(state.dropLast())
+      let held = state[width]
       let after = successors(row)
       if after.isEmpty { ends.insert(UInt64(held)) }
       for row in after {

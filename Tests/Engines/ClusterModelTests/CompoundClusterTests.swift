@@ -18,11 +18,13 @@ struct CompoundClusterTests {
     init(_ model: ClusterSystem) throws {
       func explore(reduces: Bool) throws -> Exploration {
         var options = SearchOptions()
-        (options.checksDeadlock, options.stopsAtViolation) = (false, false)
+        options.checksDeadlock = false
+        options.stopsAtViolation = false
         options.usesPartialOrderReduction = reduces
         return try ModelChecker(model).explore(model.stateProperties, options)
       }
-      (single, compound) = (try explore(reduces: false), try explore(reduces: true))
+      single = try explore(reduces: false)
+      compound = try explore(reduces: true)
     }
 
     /// Expects the same verdicts and path lengths from both searches.
@@ -64,7 +66,8 @@ struct CompoundClusterTests {
   func memory(reduces: Bool) throws {
     let model = Self.slot(ClusterBounds(network: .set), replicas: 3, quorum: 3)
     var options = SearchOptions()
-    (options.checksDeadlock, options.usesPartialOrderReduction) = (false, reduces)
+    options.checksDeadlock = false
+    options.usesPartialOrderReduction = reduces
     let whole = try ModelChecker(model).explore(model.stateProperties, options)
     #expect(whole.isComplete)
     options.limits.bytes = whole.counts.bytes + 1_000

@@ -61,7 +61,9 @@ private struct NamedNode: Forging {
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (last, heard, isLate) = (try reader.take(), try reader.take(), try reader.decode())
+    last = try reader.take()
+    heard = try reader.take()
+    isLate = try reader.decode()
   }
 }
 
@@ -111,8 +113,10 @@ struct EnvironmentTests {
 
   private static var options: SearchOptions {
     var options = SearchOptions()
-    (options.checksDeadlock, options.stopsAtViolation) = (false, false)
-    (options.round, options.batch) = (4, 2)
+    options.checksDeadlock = false
+    options.stopsAtViolation = false
+    options.round = 4
+    options.batch = 2
     return options
   }
 
@@ -139,17 +143,21 @@ struct EnvironmentTests {
 
   /// Stops several times, and resumes with a new system, which knows only the checkpoint.
   private static func expectSameAfterResuming(_ makeSystem: () -> ClusterSystem) throws -> Int {
-    var (system, options, pauses) = (makeSystem(), options, 0)
+    var system = makeSystem()
+    var options = options
+    var pauses = 0
     let properties = system.stateProperties
     let whole = try ModelChecker(system).explore(properties, options)
-    let (expected, store) = (outcomes(whole, system), MemoryBlocks())
+    let expected = outcomes(whole, system)
+    let store = MemoryBlocks()
     let pause = max(9, whole.counts.distinct / 8)
     options.checkpoints = CheckpointOptions(store, isDue: { _ in false })
     options.limits.states = pause
     system = makeSystem()
     var result = try ModelChecker(system).explore(properties, options)
     while result.limit == .states {
-      (system, pauses) = (makeSystem(), pauses + 1)
+      system = makeSystem()
+      pauses = pauses + 1
       options.limits.states += pause
       result = try ModelChecker(system).resume(from: store, properties, options)
     }
@@ -168,7 +176,8 @@ struct EnvironmentTests {
   @Test(
     "A resumed search of a random protocol reaches the same limits", .needsFullScale)
   func resumedAtRandom() throws {
-    var (pauses, kinds) = (0, Set<ReachedLimit.Kind>())
+    var pauses = 0
+    var kinds = Set<ReachedLimit.Kind>()
     for seed in UInt64(1)...20 {
       let makeSystem = {
         ClusterSystem(RandomProtocol.setting(seed: seed, hasAdversary: true, hasClock: true))

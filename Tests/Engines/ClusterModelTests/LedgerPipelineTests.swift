@@ -68,8 +68,10 @@ enum LedgerPipeline {
     _ explored: Case, _ properties: [String], _ propositions: [Proposition] = asksAgain
   ) throws -> ClusterSystem {
     var configuration = LedgerConfiguration()
-    (configuration.replicas, configuration.faults) = (explored.replicas, explored.replicas / 4)
-    (configuration.clients, configuration.mutant) = (explored.clients, explored.mutant)
+    configuration.replicas = explored.replicas
+    configuration.faults = explored.replicas / 4
+    configuration.clients = explored.clients
+    configuration.mutant = explored.mutant
     configuration.workload.arrivals = .closed(
       outstanding: 1, think: .zero, commands: explored.commands)
     configuration.workload.sendsToAllReplicas = explored.sendsToAllReplicas
@@ -79,10 +81,13 @@ enum LedgerPipeline {
     bounds.timerKinds = explored.timers.map { TimerBound($0.0.label, $0.count) }
     bounds.views = 2
     if let crashing = explored.crashing {
-      (bounds.crashes, bounds.restarts, bounds.crashing) = (1, 1, [crashing])
+      bounds.crashes = 1
+      bounds.restarts = 1
+      bounds.crashing = [crashing]
     }
     if let silent = explored.silent {
-      (bounds.adversary.nodes, bounds.adversary.perTypeViewSlot) = ([silent], 0)
+      bounds.adversary.nodes = [silent]
+      bounds.adversary.perTypeViewSlot = 0
     }
     var setting = ClusterSetting(cluster, cryptographer, bounds) { "\($0)" }
     setting.properties = Ledger.properties.filter { properties.contains($0.name) }
@@ -225,7 +230,8 @@ struct LedgerPipelineTests {
       sendsToAllReplicas: true)
     explored.network = .set
     var options = SearchOptions()
-    (options.usesPartialOrderReduction, options.checksDeadlock) = (true, false)
+    options.usesPartialOrderReduction = true
+    options.checksDeadlock = false
     let system = try LedgerPipeline.system(explored, ["S2"])
     let found = try ModelChecker(system).explore(system.stateProperties, options)["S2"]
     #expect(found?.verdict == .violated)
@@ -249,7 +255,8 @@ struct LedgerPipelineTestsSlow {
     // The resend timers keep counting, so no round after GST repeats an earlier one.
     #expect(try verdict() == .inconclusive)
     explored.mutant = nil
-    (explored.timers, explored.stabilises) = ([], false)
+    explored.timers = []
+    explored.stabilises = false
     #expect(try verdict() == .inconclusive, "the budget withholds every timeout")
   }
 

@@ -91,7 +91,8 @@ private struct LateNode: Forging {
 struct OverhearingTests {
   private static func model(_ skill: Skill, relays: Bool = false) -> ClusterSystem {
     var bounds = ClusterBounds(network: .bag)
-    (bounds.adversary.nodes, bounds.adversary.relays) = ([NodeID(2)], relays)
+    bounds.adversary.nodes = [NodeID(2)]
+    bounds.adversary.relays = relays
     var setting = ClusterSetting(
       Cluster((0..<3).map { .init(group: "node", index: $0, node: SecretNode(skill)) }),
       CryptoProvider(mode: .ideal, seed: 0), bounds
@@ -117,7 +118,8 @@ struct OverhearingTests {
     try #require(path.steps.count == 2)
     #expect(
       model.schedule(for: path).steps.map { Schedule([$0]).injectsMessages } == [false, true])
-    let (first, second) = (path.initial, path.steps[0].row)
+    let first = path.initial
+    let second = path.steps[0].row
     let changes = model.changedVariables(from: first.span, to: second.span)
     #expect(changes.contains { $0.name == "overheard" && $0.value == "SECRET of node 0" })
   }

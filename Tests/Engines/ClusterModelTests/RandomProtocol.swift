@@ -39,14 +39,17 @@ enum RandomProtocol: System {
       network: networks[Int(random.randomBelow(UInt64(networks.count)))],
       timers: Int(random.randomBelow(2)))
     switch random.randomBelow(6) {
-    case 0: (bounds.crashes, bounds.restarts) = (1, 1)
+    case 0:
+      bounds.crashes = 1
+      bounds.restarts = 1
     case 1 where bounds.network != .set: bounds.drops = 1
     case 2 where bounds.network != .set: bounds.duplicates = 1
     default: break
     }
     if hasAdversary {
       bounds.adversary.nodes = [NodeID(nodes - 1)]
-      (bounds.adversary.relays, bounds.adversary.honestSteps) = (random.randomBelow(3) > 0, 100)
+      bounds.adversary.relays = random.randomBelow(3) > 0
+      bounds.adversary.honestSteps = 100
     }
     if hasClock { bounds.clock = SteppedClock(step: .milliseconds(1), until: .milliseconds(2)) }
     let cluster = Cluster<RandomNode>(
@@ -64,7 +67,9 @@ enum RandomProtocol: System {
   /// Returns nil if the system has more states than `limit`.
   static func stateCount(of system: ClusterSystem, below limit: Int) throws -> Int? {
     var options = SearchOptions()
-    (options.checksDeadlock, options.limits.states, options.round) = (false, limit, 256)
+    options.checksDeadlock = false
+    options.limits.states = limit
+    options.round = 256
     let result = try ModelChecker(system).explore([], options)
     return result.isComplete ? result.counts.distinct : nil
   }
@@ -92,7 +97,10 @@ struct RandomFact: Labelled {
   let label: UInt8
   let node: UInt16
 
-  init(_ label: UInt8, _ node: UInt16) { (self.label, self.node) = (label, node) }
+  init(_ label: UInt8, _ node: UInt16) {
+    self.label = label
+    self.node = node
+  }
 
   func encode(into writer: inout CanonicalWriter) {
     writer.put(label)
@@ -100,7 +108,8 @@ struct RandomFact: Labelled {
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (label, node) = (try reader.take(), try reader.take())
+    label = try reader.take()
+    node = try reader.take()
   }
 }
 
@@ -134,7 +143,9 @@ struct RandomNode: Forging {
   var outputsLeft: UInt8 = 3
 
   init(table: UInt64, nodes: UInt8, isTimed: Bool) {
-    (self.table, self.nodes, self.isTimed) = (table, nodes, isTimed)
+    self.table = table
+    self.nodes = nodes
+    self.isTimed = isTimed
   }
 
   func encode(into writer: inout CanonicalWriter) {
@@ -146,8 +157,11 @@ struct RandomNode: Forging {
   }
 
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (table, nodes, isTimed) = (try reader.take(), try reader.take(), try reader.decode())
-    (state, outputsLeft) = (try reader.take(), try reader.take())
+    table = try reader.take()
+    nodes = try reader.take()
+    isTimed = try reader.decode()
+    state = try reader.take()
+    outputsLeft = try reader.take()
   }
 
   mutating func step(_ input: Input<S>, _ context: inout Context<S>) {

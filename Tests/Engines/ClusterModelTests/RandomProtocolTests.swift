@@ -9,16 +9,20 @@ import Testing
 struct RandomProtocolTests {
   /// The totals over all compared protocols.
   struct Tally {
-    var (compared, violated) = (0, 0)
+    var compared = 0
+    var violated = 0
     /// The number of protocols that had fewer states with the reduction.
     var smaller = 0
     var different: [String] = []
-    var (hasAdversary, hasClock, maxStates) = (false, false, 60_000)
+    var hasAdversary = false
+    var hasClock = false
+    var maxStates = 60_000
 
     /// Protocols that exceed the state limit are skipped.
     private var options: SearchOptions {
       var options = SearchOptions()
-      (options.checksDeadlock, options.stopsAtViolation) = (false, false)
+      options.checksDeadlock = false
+      options.stopsAtViolation = false
       options.limits.states = maxStates
       return options
     }
@@ -73,7 +77,9 @@ struct RandomProtocolTests {
 
   static func compare(seeds: UInt64, _ hasAdversary: Bool, _ hasClock: Bool) throws -> Tally {
     var tally = Tally()
-    (tally.hasAdversary, tally.hasClock, tally.maxStates) = (hasAdversary, hasClock, 5_000)
+    tally.hasAdversary = hasAdversary
+    tally.hasClock = hasClock
+    tally.maxStates = 5_000
     for seed in 1...seeds { try tally.compare(seed) }
     #expect(tally.different == [])
     return tally

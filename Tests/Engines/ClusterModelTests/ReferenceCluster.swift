@@ -90,7 +90,8 @@ struct ReferenceCluster<N: Node> {
   private static func reachable(from first: [State], by successors: (State) throws -> [State])
     rethrows -> Set<State>
   {
-    var (seen, waiting) = (Set(first), first)
+    var seen = Set(first)
+    var waiting = first
     while let state = waiting.popLast() {
       for next in try successors(state) where seen.insert(next).inserted { waiting.append(next) }
     }
@@ -184,7 +185,8 @@ struct ReferenceCluster<N: Node> {
     guard member.node != nil else {
       guard state.restarts < bounds.restarts else { return [] }
       var next = state
-      (next.restarts, next.members[index].firings) = (state.restarts + 1, 0)
+      next.restarts = state.restarts + 1
+      next.members[index].firings = 0
       let records: [S.Record] = try member.durable.sorted { $0.ticket < $1.ticket }.map {
         try decode($0.record)
       }
@@ -225,7 +227,8 @@ struct ReferenceCluster<N: Node> {
   }
 
   private func steps(of input: Input<S>, at index: Int, _ state: State) throws -> [State] {
-    var (found, answers): ([State], [[Int]]) = ([], [[]])
+    var found: [State] = []
+    var answers: [[Int]] = [[]]
     while let given = answers.popLast() {
       var context = makeContext(at: index, state, answers: given)
       var node: N = try state.members[index].node.map(decode) ?? cluster.members[index].node
@@ -306,7 +309,8 @@ extension ReferenceCluster where N: Forging {
     // The node runs alone. All that it sends stays on the links, and its timers fire at any time.
     var alone = self
     alone.bounds = ClusterBounds(network: .bag, timers: bounds.timers)
-    (alone.bounds.clock, alone.bounds.storeFaults) = (bounds.clock, bounds.storeFaults)
+    alone.bounds.clock = bounds.clock
+    alone.bounds.storeFaults = bounds.storeFaults
     alone.bounds.restarts = min(bounds.crashes, bounds.restarts)
     alone.bounds.crashes = alone.bounds.restarts
     var known: [Set<Message>: [Int: Set<Bytes>]] = [:]

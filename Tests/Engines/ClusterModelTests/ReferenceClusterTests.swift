@@ -38,8 +38,12 @@ struct ReferenceClusterTests {
   static let bounds: [ClusterBounds] = NetworkSemantics.allCases.flatMap { network in
     budgets.map { budget in
       var bounds = ClusterBounds(network: network)
-      if network != .set { (bounds.drops, bounds.duplicates) = (budget.0, budget.1) }
-      (bounds.crashes, bounds.restarts) = (budget.2, budget.3)
+      if network != .set {
+        bounds.drops = budget.0
+        bounds.duplicates = budget.1
+      }
+      bounds.crashes = budget.2
+      bounds.restarts = budget.3
       return bounds
     }
   }
@@ -63,7 +67,9 @@ struct ReferenceClusterTests {
   @Test("A crash keeps the first writes of each store, and faults pay for holes", arguments: 0...2)
   func stores(faults: Int) throws {
     var bounds = ClusterBounds(network: .bag)
-    (bounds.crashes, bounds.restarts, bounds.storeFaults) = (2, 2, faults)
+    bounds.crashes = 2
+    bounds.restarts = 2
+    bounds.storeFaults = faults
     let cluster = Cluster([.init(group: "node", index: 0, node: Writer(), stores: ["a", "b"])])
     let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()
     #expect(try Self.distinct(cluster, bounds) == slow)
@@ -90,7 +96,8 @@ struct ReferenceClusterTests {
     for seed in 1...seeds {
       var setting = RandomProtocol.setting(
         seed: seed, hasAdversary: hasAdversary, hasClock: hasClock)
-      (setting.properties, setting.isFair) = ([], seed % 2 == 0)
+      setting.properties = []
+      setting.isFair = seed % 2 == 0
       setting.bounds.storeFaults = Int(seed % 3) / 2
       guard let fast = try RandomProtocol.stateCount(of: ClusterSystem(setting), below: 1_500)
       else { continue }
@@ -131,7 +138,8 @@ enum ThreePhaseCase {
   ) -> Cluster<ThreePhaseReplica> {
     var configuration = ThreePhase.Configuration(
       replicas: replicas, payload: 4, isSigned: false, slots: slots)
-    (configuration.quorum, configuration.payloads) = (quorum, payloads)
+    configuration.quorum = quorum
+    configuration.payloads = payloads
     return ThreePhase.makeCluster(configuration, cryptographer)
   }
 }

@@ -25,7 +25,12 @@ private struct Comparison {
     }
   }
 
-  private var (compared, violated, smaller, beyondBounds, forged, gaveUp) = (0, 0, 0, 0, 0, 0)
+  private var compared = 0
+  private var violated = 0
+  private var smaller = 0
+  private var beyondBounds = 0
+  private var forged = 0
+  private var gaveUp = 0
 
   static func run(count: Int, from first: UInt64) throws {
     var all = Self()
@@ -46,9 +51,9 @@ private struct Comparison {
     case 0: setting.bounds.storeFaults = 1
     case 1: setting.bounds.crashes += 1
     case 2:
-      (setting.bounds.crashes, setting.bounds.restarts, setting.bounds.crashing) = (
-        2, 2, [NodeID(0)]
-      )
+      setting.bounds.crashes = 2
+      setting.bounds.restarts = 2
+      setting.bounds.crashing = [NodeID(0)]
     case 3: setting.bounds.undelivered = [0]
     case 4: setting.bounds.adversary.perTypeViewSlot = 1
     case 5 where setting.bounds.network != .set: setting.bounds.duplicates += 1
@@ -61,7 +66,8 @@ private struct Comparison {
 
   private func search(_ seed: UInt64, _ delivery: SetDelivery?) throws -> Result {
     var options = SearchOptions()
-    (options.checksDeadlock, options.stopsAtViolation) = (false, false)
+    options.checksDeadlock = false
+    options.stopsAtViolation = false
     options.limits.states = delivery == nil ? TestScale.count(10_000, quick: 3_000) : 100_000
     let system = ClusterSystem(makeSetting(seed))
     let exploration =
@@ -77,7 +83,8 @@ private struct Comparison {
   }
 
   private mutating func compare(_ seed: UInt64) throws {
-    let (plain, bounds) = (try search(seed, nil), makeSetting(seed).bounds)
+    let plain = try search(seed, nil)
+    let bounds = makeSetting(seed).bounds
     guard plain.exploration.isComplete else { return }
     let sets = try search(seed, bounds.network == .set ? .repeated : .exact)
     // `check` would go back to the plain search.

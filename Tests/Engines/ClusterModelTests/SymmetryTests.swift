@@ -26,7 +26,9 @@ struct SymmetryTests {
   /// Returns the number of orbits (classes of symmetric states), and the sum of their sizes.
   static func orbits(_ system: ClusterSystem) -> (few: Int, all: Int) {
     var system = system
-    var (seen, waiting, all) = (Set<[UInt32]>(), [[UInt32]](), 0)
+    var seen = Set<[UInt32]>()
+    var waiting = [[UInt32]]()
+    var all = 0
     func add(_ buffer: borrowing SuccessorBuffer) {
       for step in 0..<buffer.count {
         var row = buffer.successorState(step)

@@ -66,7 +66,9 @@ struct CheckpointTests {
     ]
     .enumerated() {
       var options = SearchOptions()
-      (options.stateComparison, options.round, options.batch) = (identity, 256, 32)
+      options.stateComparison = identity
+      options.round = 256
+      options.batch = 32
       for needed in TestScale.input([5, 4], quick: [5 - number % 2]) {
         let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
@@ -82,7 +84,8 @@ struct CheckpointTests {
     for seed in UInt64(1)...30 {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
       var options = ReductionTests.options(symmetry: true)
-      (options.round, options.batch) = (4, 2)
+      options.round = 4
+      options.batch = 2
       let properties = RandomWalkTests.properties
       let plain = try ModelChecker(program).explore(properties, options)
       let (resumed, _) = try Self.explore(program, properties, options, pause: 7)
@@ -185,7 +188,8 @@ struct CheckpointTests {
     {
       let checker = ModelChecker(TwoPhaseCommit(managers: 4))
       var options = SearchOptions()
-      (options.stateComparison, options.round) = (identity, 64)
+      options.stateComparison = identity
+      options.round = 64
       let plain = Self.summary(try checker.explore(TwoPhaseCommit.checked, options))
       var resumed = 0
       for blocks in stride(from: 60, to: 380, by: 7) {

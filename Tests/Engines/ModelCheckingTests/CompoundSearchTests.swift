@@ -81,14 +81,16 @@ struct CompoundSearchTests {
 
   static func options(reduces: Bool) -> SearchOptions {
     var options = SearchOptions()
-    (options.usesPartialOrderReduction, options.stopsAtViolation) = (reduces, false)
+    options.usesPartialOrderReduction = reduces
+    options.stopsAtViolation = false
     options.checksDeadlock = false
     return options
   }
 
   @Test("Verdicts and path lengths equal those of the unreduced search")
   func lengths() throws {
-    var (violated, longest) = (0, 0)
+    var violated = 0
+    var longest = 0
     for seed in UInt64(1)...400 {
       let checker = ModelChecker(WeightedGraph(seed: seed))
       let single = try checker.explore(Self.properties, Self.options(reduces: false))

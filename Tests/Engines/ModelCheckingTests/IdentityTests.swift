@@ -33,7 +33,8 @@ struct CollidingSystem: TransitionSystem {
 struct IdentityTests {
   static func options(_ identity: SearchOptions.StateComparison) -> SearchOptions {
     var options = SearchOptions()
-    (options.stateComparison, options.stopsAtViolation) = (identity, false)
+    options.stateComparison = identity
+    options.stopsAtViolation = false
     return options
   }
 
@@ -79,7 +80,8 @@ struct IdentityTests {
       let full = ReferenceSearch(program, [], stopsAtViolation: false)
       let orbits = Self.orbits(&program)
       var options = SearchOptions()
-      (options.checksDeadlock, options.usesSymmetry) = (false, true)
+      options.checksDeadlock = false
+      options.usesSymmetry = true
       let target = [StateProperty.sometimes("all at 1", PropositionalFormula(all: 2))]
       let less = try ModelChecker(program).explore(target, options)
       #expect(less.counts.distinct == orbits, "seed \(seed)")
@@ -95,7 +97,8 @@ struct IdentityTests {
 
   /// Returns the number of distinct canonical forms of the reachable states.
   private static func orbits(_ program: inout RandomProgram) -> Int {
-    var (seen, orbits): ([[UInt32]: Bool], [[UInt32]: Bool]) = ([:], [:])
+    var seen: [[UInt32]: Bool] = [:]
+    var orbits: [[UInt32]: Bool] = [:]
     var waiting = ReferenceSearch.initial(&program).map(\.row)
     while let row = waiting.popLast() {
       if seen.updateValue(true, forKey: row) != nil { continue }

@@ -39,7 +39,8 @@ struct ParallelSearchTests {
       let alone = Self.summary(try ModelChecker(system).explore(properties, options))
       for workers in [2, 3, 7] {
         options.workers = TestPool(count: workers, isReversed: workers == 3)
-        (options.round, options.batch) = (8, 3)
+        options.round = 8
+        options.batch = 3
         let together = Self.summary(try ModelChecker(system).explore(properties, options))
         #expect(together == alone, "seed \(seed), \(workers) workers")
       }

@@ -18,7 +18,8 @@ struct ReductionTests {
 
   static func options(orders: Bool = false, symmetry: Bool = false) -> SearchOptions {
     var options = SearchOptions()
-    (options.usesPartialOrderReduction, options.usesSymmetry) = (orders, symmetry)
+    options.usesPartialOrderReduction = orders
+    options.usesSymmetry = symmetry
     options.stopsAtViolation = false
     return options
   }
@@ -32,7 +33,8 @@ struct ReductionTests {
       var options = Self.options(symmetry: true)
       let alone = try ModelChecker(program).explore(properties, options)
       options.workers = TestPool(count: 3)
-      (options.round, options.batch) = (8, 3)
+      options.round = 8
+      options.batch = 3
       let together = try ModelChecker(program).explore(properties, options)
       #expect(
         ParallelSearchTests.summary(together) == ParallelSearchTests.summary(alone), "seed \(seed)")

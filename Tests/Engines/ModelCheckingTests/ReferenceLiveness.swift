@@ -22,7 +22,8 @@ struct ReferenceLiveness<System: TransitionSystem> {
 
   /// Builds the product; nil if it has more than 64 states.
   init?(_ system: System, _ automaton: Automaton, _ stuttering: StutteringPolicy) {
-    (self.system, self.automaton) = (system, automaton)
+    self.system = system
+    self.automaton = automaton
     let initial = ReferenceSearch.initial(&self.system).map(\.row)
     var waiting = initial
     while let row = waiting.popLast() {

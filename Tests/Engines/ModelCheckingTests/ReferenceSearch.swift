@@ -82,7 +82,8 @@ struct ReferenceSearch<System: TransitionSystem> {
         properties[$0].quantifier == .always && deciding[$0] != nil
       }
       if stopsAtViolation, isViolated || deadlock != nil { break }
-      (level, next) = (next, [])
+      level = next
+      next = []
       for row in level {
         let steps = Self.steps(of: row, &system)
         if steps.isEmpty {

@@ -33,7 +33,8 @@ struct SpillTests {
           (0, 1, 700), (50_000, 2, 64), (120_000, 1, 64), (90_000, 2, 300),
         ] {
           options.workers = TestPool(count: workers)
-          (options.round, options.batch) = (round, 16)
+          options.round = round
+          options.batch = 16
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
             system, TwoPhaseCommit.checked, options, bytes: bytes, to: scratch)

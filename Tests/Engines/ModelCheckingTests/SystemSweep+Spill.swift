@@ -7,7 +7,9 @@ extension SystemSweep {
   /// Describes a result for comparison, without its memory and disk use.
   static func summary(_ exploration: Exploration) -> String {
     var counts = exploration.counts
-    (counts.tableBytes, counts.linkBytes, counts.frontierBytes) = (0, 0, 0)
+    counts.tableBytes = 0
+    counts.linkBytes = 0
+    counts.frontierBytes = 0
     counts.spilledBytes = 0
     return "\(counts) \(exploration.properties) \(String(describing: exploration.deadlock)) "
       + "\(String(describing: exploration.limit)) \(exploration.isComplete)"
@@ -18,9 +20,8 @@ extension SystemSweep {
     var options = SearchOptions()
     options.stopsAtViolation = random.randomBelow(2) == 0
     options.stateComparison = random.randomBelow(3) == 0 ? .fingerprint128 : .fingerprint64
-    (options.round, options.batch) = (
-      1 + Int(random.randomBelow(16)), 1 + Int(random.randomBelow(4))
-    )
+    options.round = 1 + Int(random.randomBelow(16))
+    options.batch = 1 + Int(random.randomBelow(4))
     if random.randomBelow(4) == 0 { options.limits.states = Int(random.randomBelow(60)) }
     if random.randomBelow(8) == 0 { options.limits.depth = 1 + Int(random.randomBelow(6)) }
     if random.randomBelow(2) == 0 {

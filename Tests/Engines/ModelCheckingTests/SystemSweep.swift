@@ -22,9 +22,14 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// The mismatches, and counters that guard against vacuity.
   struct Tally {
-    var (systems, searches, violated) = (0, 0, 0)
+    var systems = 0
+    var searches = 0
+    var violated = 0
     /// Counts of satisfied properties, deadlocks, fair counterexamples and effective reductions.
-    var (held, stuck, fair, smaller) = (0, 0, 0, 0)
+    var held = 0
+    var stuck = 0
+    var fair = 0
+    var smaller = 0
     var different: [String] = []
 
     /// Records a mismatch between a search and the reference.
@@ -40,7 +45,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
   /// - Parameter seconds: A wall-clock limit; nil for no limit.
   func tally(systems: Int, seed: UInt64, seconds: Int? = nil) throws -> Tally {
     let deadline = seconds.map { ContinuousClock.now + .seconds($0) }
-    var (tally, seed) = (Tally(), seed)
+    var tally = Tally()
+    var seed = seed
     while tally.systems < systems {
       if let deadline, ContinuousClock.now > deadline { break }
       switch self {
@@ -85,9 +91,13 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
       .enumerated() {
         for workers in 1...2 {
           var options = SearchOptions()
-          (options.stateComparison, options.stopsAtViolation) = (identity, stops)
+          options.stateComparison = identity
+          options.stopsAtViolation = stops
           options.workers = TestPool(count: workers)
-          if workers > 1 { (options.round, options.batch) = (8, 3) }
+          if workers > 1 {
+            options.round = 8
+            options.batch = 3
+          }
           let fast = try ModelChecker(system).explore(properties, options)
           let name = "seed \(seed), identity \(number), \(workers) workers, stops \(stops)"
           compare(fast, with: slow, name, &tally)
@@ -149,7 +159,10 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
         options.stateComparison =
           [.fingerprint64, .fingerprint128, .exact][Int(random.randomBelow(3))]
         options.workers = TestPool(count: workers)
-        if workers > 1 { (options.round, options.batch) = (8, 3) }
+        if workers > 1 {
+          options.round = 8
+          options.batch = 3
+        }
         let less = try ModelChecker(program).explore(properties, options)
         let name = "seed \(seed), symmetry \(symmetry), \(workers) workers"
         tally.searches += 1

@@ -50,7 +50,8 @@ struct AllFaultsTests {
     let instant = { (stream: inout RandomStream) in stream.randomBelow(span * 3 / 4) }
     let node = { (stream: inout RandomStream) in NodeID(Int(stream.randomBelow(UInt64(size)))) }
     for _ in 0..<3 {
-      let (at, other) = (instant(&stream), instant(&stream))
+      let at = instant(&stream)
+      let other = instant(&stream)
       plan.crashes.append(
         Crash(node(&stream), at: Ticks(at), restart: Ticks(at + 1 + stream.randomBelow(400))))
       plan.pauses.append(

@@ -115,7 +115,8 @@ struct BandwidthTests {
     let arrivals = [Ticks.never, Ticks(7)].map { first in
       simulate([sender, sender, ToyNode(), ToyNode()]) { plan in
         bottleneck.apply(to: &plan)
-        (plan.profiles[0].delay, plan.profiles[0].isOrdered) = (delay, isOrdered)
+        plan.profiles[0].delay = delay
+        plan.profiles[0].isOrdered = isOrdered
         plan.profiles[0].loss = .percent(20)
         plan.duration = Ticks(10_000)
         plan.faults.crashes = [Crash(NodeID(3), at: first, restart: Ticks(9), every: Ticks(37))]

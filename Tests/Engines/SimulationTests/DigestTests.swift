@@ -79,7 +79,9 @@ struct DigestTests {
 
   @Test("Equal seeds give equal digests, and different seeds give different digests")
   func seeds() {
-    let (first, again, other) = (Self.busy(), Self.busy(), Self.busy(seed: 8))
+    let first = Self.busy()
+    let again = Self.busy()
+    let other = Self.busy(seed: 8)
     #expect(first.record.traceDigest == again.record.traceDigest)
     #expect(first.record.shapeDigest == again.record.shapeDigest)
     #expect(first.record.digestCheckpoints == again.record.digestCheckpoints)
@@ -120,7 +122,8 @@ struct DigestTests {
 
   @Test("Turning digests off does not change the run")
   func undigested() {
-    let (with, without) = (Self.busy(), Self.busy { $0.computesDigest = false })
+    let with = Self.busy()
+    let without = Self.busy { $0.computesDigest = false }
     #expect(with.lines.count == without.lines.count)
     #expect(zip(with.nodes, without.nodes).allSatisfy { $0.log == $1.log })
     #expect(without.record.digestCheckpoints.isEmpty)
@@ -128,7 +131,8 @@ struct DigestTests {
 
   @Test("A running digest covers the events so far")
   func marks() {
-    let (long, short) = (Self.busy(), Self.busy { $0.eventLimit = 4_096 })
+    let long = Self.busy()
+    let short = Self.busy { $0.eventLimit = 4_096 }
     #expect(long.record.digestCheckpoints.count == Int(long.record.events / 4_096))
     #expect(short.record.digestCheckpoints == Array(long.record.digestCheckpoints.prefix(1)))
   }

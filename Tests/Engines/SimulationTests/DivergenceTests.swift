@@ -16,7 +16,7 @@ struct DivergenceTests {
     plan.eventLimit = events
     plan.captured = captured
     do {
-      return try SimulationTests.run(
+      return try NocturneSimulationTests.run(
         Cluster([.init(group: "node", index: 0, node: node)]), plan)
     } catch {
       preconditionFailure("\(error)")
@@ -67,7 +67,8 @@ struct DivergenceTests {
 
   @Test("Running digests are equal before the difference, and all differ after it")
   func marks() {
-    let (first, second) = (Self.run(ImpureNode(from: 9_000)), Self.run(ImpureNode(from: 9_000)))
+    let first = Self.run(ImpureNode(from: 9_000))
+    let second = Self.run(ImpureNode(from: 9_000))
     // Event 9,001 is between the second digest (8,192) and the third (12,288).
     let equal = zip(first.record.digestCheckpoints, second.record.digestCheckpoints).map {
       $0 == $1

@@ -176,7 +176,9 @@ struct EndingTests {
         plan.duration = Ticks(5_000)
       }.record
     }
-    let (free, bound, tight) = (run(.max), run(50_000), run(20_000))
+    let free = run(.max)
+    let bound = run(50_000)
+    let tight = run(20_000)
     #expect(free.ending == .duration)
     #expect(bound.ending == .memoryLimit)
     #expect(tight.ending == .memoryLimit && tight.events <= bound.events)

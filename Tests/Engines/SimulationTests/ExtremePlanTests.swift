@@ -14,7 +14,8 @@ struct ExtremePlanTests {
     "No parameter traps, and every copy of a message is accounted for",
     arguments: UInt64(0)..<TestScale.count(40, quick: 8))
   func extremePlan(seed: UInt64) {
-    let (first, second) = (Self.outcome(seed), Self.outcome(seed))
+    let first = Self.outcome(seed)
+    let second = Self.outcome(seed)
     #expect(first.record.traceDigest == second.record.traceDigest)
     let messages = first.record.messages
     #expect(messages.sent + messages.duplicated >= messages.delivered + messages.dropped)
@@ -45,10 +46,13 @@ struct ExtremePlanTests {
     let faults = faults(&stream)
     let profiles = (0..<4).map { _ in profile(&stream) }
     let loads = (0..<2).map { _ in load(&stream) }
-    let (delay, duration) = (sampler(&stream), time(&stream))
+    let delay = sampler(&stream)
+    let duration = time(&stream)
     let synchrony = PartialSynchrony(from: Ticks(time(&stream)), bound: Ticks(time(&stream)))
-    let (isBound, hasChecksums) = (stream.randomBelow(2) == 0, stream.randomBelow(2) == 0)
-    let (cores, prefersDigest) = (Int(stream.randomBelow(4)) - 1, stream.randomBelow(4) > 0)
+    let isBound = stream.randomBelow(2) == 0
+    let hasChecksums = stream.randomBelow(2) == 0
+    let cores = Int(stream.randomBelow(4)) - 1
+    let prefersDigest = stream.randomBelow(4) > 0
     return simulate([node, node, node], seed: seed) { plan in
       plan.faults = faults
       plan.profiles = profiles
@@ -76,7 +80,8 @@ struct ExtremePlanTests {
 
   static func sampler(_ stream: inout RandomStream) -> Sampler {
     let longest = Sampler.maxDuration
-    let (first, second) = (min(time(&stream), longest), min(time(&stream), longest))
+    let first = min(time(&stream), longest)
+    let second = min(time(&stream), longest)
     let samplers: [Sampler?] = [
       try? .constant(first), try? .uniform(low: min(first, second), high: max(first, second)),
       try? .exponential(mean: first), try? .normal(mean: first, standardDeviation: second),
@@ -104,7 +109,8 @@ struct ExtremePlanTests {
   }
 
   static func load(_ stream: inout RandomStream) -> LoadPlan {
-    let (count, span) = (time(&stream), Ticks(time(&stream)))
+    let count = time(&stream)
+    let span = Ticks(time(&stream))
     let arrivals: [LoadPlan.Arrivals] = [
       .steady(count, per: span), .poisson(count, per: span),
       .bursts(of: count, time(&stream), per: span),

@@ -48,7 +48,9 @@ struct LinkTests {
   func relay() throws {
     let leg = try Sampler.uniform(low: 5, high: 500)
     let outcome = Self.flood {
-      ($0.delay, $0.relay, $0.loss) = (leg, .constantDelay(Ticks(7)), .percent(10))
+      $0.delay = leg
+      $0.relay = .constantDelay(Ticks(7))
+      $0.loss = .percent(10)
     }
     var stream = Self.stream()
     let expected = Self.expected { _ -> [UInt64] in
@@ -120,7 +122,9 @@ struct LinkTests {
   func corruption() {
     let outcome = Self.flood { $0.corrupt = .percent(50) }
     var stream = Self.stream()
-    var (altered, lost, corrupted) = (UInt64(0), UInt64(0), UInt64(0))
+    var altered = UInt64(0)
+    var lost = UInt64(0)
+    var corrupted = UInt64(0)
     var expected = ["0: start"]
     for number in 0..<Self.count {
       guard stream.randomBool(.percent(50)) else {

@@ -84,7 +84,8 @@ struct LoadTests {
   func streams() {
     let poisson = LoadPlan.Arrivals.poisson(10, per: Ticks(10_000))
     let alone = Self.due(Self.load(poisson, count: 50))
-    let (first, second) = (Self.load(poisson, count: 50), Self.load(poisson, count: 50, number: 1))
+    let first = Self.load(poisson, count: 50)
+    let second = Self.load(poisson, count: 50, number: 1)
     #expect(Self.due(first, second) == alone)
     #expect(Self.due(first, second, number: 1) != alone, "a second load is another process")
     var elsewhere = second

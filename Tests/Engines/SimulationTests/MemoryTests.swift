@@ -49,7 +49,8 @@ struct MemoryTests {
 
   @Test("Memory grows with the records of a store")
   func records() {
-    let (without, with) = (Self.run(writes: false).memory, Self.run(writes: true).memory)
+    let without = Self.run(writes: false).memory
+    let with = Self.run(writes: true).memory
     #expect(with.quarters[3] > with.quarters[2] && with.quarters[2] > with.quarters[0])
     #expect(with.quarters[3] > without.quarters[3] + 40_000 * 8)
     #expect(Self.run(writes: true).memory == with)

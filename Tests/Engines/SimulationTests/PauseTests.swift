@@ -17,9 +17,8 @@ struct PauseTests {
       plan.stores = { _, _ in .init(delay: .constantDelay(Ticks(52))) }
       plan.faults.pauses = [Pause(NodeID(0), at: Ticks(50), until: Ticks(100))]
     }
-    let (own, received) = (
-      ["100: stored 0", "100: timer 1"], ["100: 45 from 1", "100: 50 from 1"]
-    )
+    let own = ["100: stored 0", "100: timer 1"]
+    let received = ["100: 45 from 1", "100: 50 from 1"]
     let logs = [own + received, received + own].map {
       ["0: start", "20: 10 from 1"] + $0 + ["105: 95 from 1"]
     }

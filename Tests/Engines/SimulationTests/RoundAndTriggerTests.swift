@@ -24,7 +24,9 @@ struct RoundAndTriggerTests {
   @Test("A partition can be limited to a direction, to types of message and to slots")
   func filters() {
     var partition = RoundPartition(rounds: 1...1, sides: [NodeSet(0), NodeSet(1)])
-    (partition.isOneWay, partition.messages, partition.slots) = (true, [1], 259...300)
+    partition.isOneWay = true
+    partition.messages = [1]
+    partition.slots = 259...300
     let numbers: [UInt64] = [257, 258, 259, 260]
     let nodes = [1, 0].map { peer in ToyNode([.start: numbers.map { .send($0, to: peer) }]) }
     let outcome = simulate(nodes) { $0.faults.rounds = [partition] }
@@ -64,7 +66,8 @@ struct RoundAndTriggerTests {
       ToyNode([.start: [.set(1, after: time)], .timer(1): [.broadcast(1, to: [0, 1, 2])]])
     }
     var trigger = FaultTrigger(.pause, after: .message(1), at: NodeSet(0, 1, 2), for: Ticks(50))
-    (trigger.occurrences, trigger.delay) = (2...2, Ticks(3))
+    trigger.occurrences = 2...2
+    trigger.delay = Ticks(3)
     let outcome = simulate(nodes) { $0.faults.triggers = [trigger] }
     #expect(
       outcome.lines.filter { $0.contains("pause") || $0.contains("resume") } == [

@@ -23,7 +23,7 @@ struct ScheduleTests {
     plan.captured = 1..<10_000
     plan.schedule = Schedule(steps, continuesAfterLastStep: goesOn)
     change(&plan)
-    return try SimulationTests.run(Cluster(toys: nodes), plan)
+    return try NocturneSimulationTests.run(Cluster(toys: nodes), plan)
   }
 
   static func deliver(
@@ -205,7 +205,8 @@ struct ScheduleTests {
   @Test("Schedules are deterministic, and an empty schedule only starts the nodes")
   func digests() throws {
     let steps: [Schedule.Step] = [.init(Self.deliver(1, 0, 1)), .init(Self.deliver(0, 1, 0))]
-    let (first, second) = (try Self.run(Self.nodes, steps), try Self.run(Self.nodes, steps))
+    let first = try Self.run(Self.nodes, steps)
+    let second = try Self.run(Self.nodes, steps)
     #expect(first.record.traceDigest == second.record.traceDigest)
     #expect(try Self.run(Self.nodes, []).lines == ["0 0: start", "0 1: start"])
   }

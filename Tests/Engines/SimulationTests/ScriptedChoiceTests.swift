@@ -89,7 +89,8 @@ struct ScriptedChoiceTests {
     let journal = try JournalTests.run([node]) { $0.schedule = Schedule(steps) }.journal
     let kept = journal?.steps.map { entry in
       var step = entry.step
-      (step.at, step.inputKey) = (nil, nil)
+      step.at = nil
+      step.inputKey = nil
       return step
     }
     #expect(kept == steps)

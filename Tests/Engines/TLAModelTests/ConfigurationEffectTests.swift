@@ -155,7 +155,8 @@ import Testing
   @Test(.needsFullScale)
   func temporaryValuesAreFreed() throws {
     var limits = EvaluationLimits()
-    (limits.valueBytes, limits.garbageBytes) = (4 << 20, 1 << 20)
+    limits.valueBytes = 4 << 20
+    limits.garbageBytes = 1 << 20
     let module = """
       VARIABLE x
       Init == x = 0
@@ -169,7 +170,8 @@ import Testing
   @Test(.needsFullScale)
   func growingTemporaryValuesReuseTheirMemory() throws {
     var limits = EvaluationLimits()
-    (limits.valueBytes, limits.garbageBytes) = (16 << 20, 1 << 20)
+    limits.valueBytes = 16 << 20
+    limits.garbageBytes = 1 << 20
     let module =
       "VARIABLE x\nInit == x = 0\nNext == x < 99 /\\ x' = x + 1\nWide == 1..270000 + x # {}"
     #expect(try check(module, Self.plain + "INVARIANT Wide", limits: limits).record.isComplete)
@@ -241,7 +243,8 @@ import Testing
     func invariants(_ text: String, in name: String = "M.tla") throws -> [String] {
       try Configuration(parsing: SourceText(name: name, text: text)).invariantNames
     }
-    let (own, other) = ("---- CONFIG M ----\nINVARIANT A\n====\n", "---- CONFIG N ----\n====\n")
+    let own = "---- CONFIG M ----\nINVARIANT A\n====\n"
+    let other = "---- CONFIG N ----\n====\n"
     #expect(try invariants("é\n---- MODULE M ----\n====\n" + other + own) == ["A"])
     #expect(try invariants("INVARIANT B (*\n" + own + "*)", in: "M.cfg") == ["B"])
     for text in [other, own + own, "---- CONFIG M ---- INVARIANT A\n===="] {

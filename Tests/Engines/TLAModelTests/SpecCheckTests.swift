@@ -87,7 +87,8 @@ extension SpecCheck {
     let modules = try ModuleSet(root: root, find: SpecLibrary.module)
     for source in SpecLibrary.configurations(of: module)
     where !source.name.contains("repaired") && !source.text.contains("verdict=refused") {
-      var (limits, options) = (EvaluationLimits(), SearchOptions())
+      var limits = EvaluationLimits()
+      var options = SearchOptions()
       var results: [[String]] = []
       for _ in 0..<3 {
         let specification = try Specification(
@@ -95,7 +96,8 @@ extension SpecCheck {
         let result = try SpecCheck(specification, options)
         results.append(
           result.summary + result.states.flatMap { [$0.action ?? ""] + $0.state.map(\.value) })
-        (limits.usesCaches, limits.garbageBytes) = (!limits.usesCaches, 4 << 10)
+        limits.usesCaches = !limits.usesCaches
+        limits.garbageBytes = 4 << 10
         options.workers = ThreadPool(count: 3)
       }
       #expect(results[0] == results[1] && results[0] == results[2], "\(source.name)")

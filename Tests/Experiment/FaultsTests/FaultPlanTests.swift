@@ -92,7 +92,9 @@ struct FaultPlanTests {
     var sum = FaultCount()
     for number in UInt64(1)...3 {
       var count = FaultCount()
-      (count.requested, count.injected, count.effective) = (number * 100, number * 10, number)
+      count.requested = number * 100
+      count.injected = number * 10
+      count.effective = number
       sum += count
     }
     #expect((sum.requested, sum.injected, sum.effective) == (600, 60, 6))

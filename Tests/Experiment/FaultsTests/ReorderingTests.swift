@@ -19,7 +19,9 @@ struct ReorderingTests {
 
   @Test("Messages share a delay if they agree in the keys and in the period")
   mutating func priorities() {
-    (reordering.upTo, reordering.keys, reordering.period) = (.seconds(9), [.type], Ticks(10))
+    reordering.upTo = .seconds(9)
+    reordering.keys = [.type]
+    reordering.period = Ticks(10)
     func delay(type: UInt64, others: UInt64, at time: UInt64) -> Ticks? {
       var stream = reordering.sharedStream(seed: 1, at: Ticks(time)) { $0 == .type ? type : others }
       return reordering.drawDelay(from: &stream)

@@ -7,14 +7,20 @@ struct RecordTests {
   @Test("Loads, and cryptographic work, add up over runs")
   func sums() {
     var load = RequestCounts()
-    (load.offered, load.admitted, load.completed, load.rejected, load.unfinished) = (5, 4, 3, 1, 2)
+    load.offered = 5
+    load.admitted = 4
+    load.completed = 3
+    load.rejected = 1
+    load.unfinished = 2
     var sum = load
     sum += load
     sum += load
     #expect((sum.offered, sum.admitted, sum.completed) == (15, 12, 9))
     #expect((sum.rejected, sum.unfinished) == (3, 6))
     var crypto = SignatureCounts()
-    (crypto.signs, crypto.verifies, crypto.distinct) = (1, 2, 3)
+    crypto.signs = 1
+    crypto.verifies = 2
+    crypto.distinct = 3
     crypto += crypto
     #expect((crypto.signs, crypto.verifies, crypto.distinct) == (2, 4, 6))
   }
@@ -36,7 +42,9 @@ struct RecordTests {
   @Test("A seed summary copies the fields of its run record")
   func seed() {
     var record = RunRecord(seed: 9)
-    (record.traceDigest, record.shapeDigest, record.events) = ("t", "s", 4)
+    record.traceDigest = "t"
+    record.shapeDigest = "s"
+    record.events = 4
     record.virtualUs = 12
     let short = SeedSummary(record, isMet: true)
     #expect(short.seed == 9 && short.traceDigest == "t" && short.shapeDigest == "s")

@@ -37,7 +37,11 @@ struct DrawTests {
   @Test("Over many seeds every value occurs about as often as it should, and no other")
   func distribution() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
-    var (partitionCount, losses, victims, delays, pauses) = (0, [0, 0, 0], [Int](), [UInt64](), 0)
+    var partitionCount = 0
+    var losses = [0, 0, 0]
+    var victims = [Int]()
+    var delays = [UInt64]()
+    var pauses = 0
     for seed in 1...1_000 as ClosedRange<UInt64> {
       let scenario = try one.samplingRandomFields(seed: seed).scenario
       partitionCount += scenario.faultPlan.partitions.count - 1

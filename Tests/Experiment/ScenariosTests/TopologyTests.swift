@@ -21,7 +21,9 @@ struct TopologyTests {
 
   /// The number of hops from node 0 to the farthest node; nil if some node is unreachable.
   private static func depth(of graph: [[Int]]) -> Int? {
-    var (seen, level, depth) = (Set([0]), [0], -1)
+    var seen = Set([0])
+    var level = [0]
+    var depth = -1
     while !level.isEmpty {
       level = level.flatMap { graph[$0] }.filter { seen.insert($0).inserted }
       depth += 1

@@ -13,7 +13,9 @@ struct CongestionControlTests {
   private func latencies(service: Ticks) throws -> [Ticks] {
     var control = try makeControl()
     var open: [(entry: CongestionControl.Entry, sent: Ticks, done: Ticks)] = []
-    var (now, free, latencies) = (Ticks.zero, Ticks.zero, [Ticks]())
+    var now = Ticks.zero
+    var free = Ticks.zero
+    var latencies = [Ticks]()
     while latencies.count < 5_000 {
       while control.pause(backlog: 1, at: now) == .zero {
         free = max(free, now) + service
@@ -38,7 +40,8 @@ struct CongestionControlTests {
     var control = try makeControl()
     let first = control.didSend(at: .zero)
     control.didComplete(first, at: .milliseconds(40))
-    var (open, now) = ([CongestionControl.Entry](), Ticks.seconds(1))
+    var open = [CongestionControl.Entry]()
+    var now = Ticks.seconds(1)
     for _ in 0..<16 {
       open = []
       while control.pause(backlog: 1, at: now) == .zero { open.append(control.didSend(at: now)) }

@@ -41,7 +41,10 @@ private struct Life: ~Copyable {
 
 /// The contents of the file `data` that a search finds after a power loss.
 private func search(_ log: [FileChange]) -> (found: Set<[UInt8]?>, count: Int, isCut: Bool) {
-  var (found, count, isCut, open) = (Set<[UInt8]?>(), 0, false, [[Int]()])
+  var found = Set<[UInt8]?>()
+  var count = 0
+  var isCut = false
+  var open = [[Int]()]
   while let answers = open.popLast() {
     var life = Life(after: log, .scripted(answers: answers, alternatives: []))
     if let options = life.context.alternatives.dropFirst(answers.count).first {
@@ -85,7 +88,8 @@ struct PowerLossTests {
     life.perform(create, .write(3, bytes), .sync(3))
     var versions = [(bytes: bytes, isWrite: false)]
     for value in 1...UInt8(4) {
-      let (offset, kind) = (509 + Int(random.randomBelow(5)), Int(random.randomBelow(6)))
+      let offset = 509 + Int(random.randomBelow(5))
+      let kind = Int(random.randomBelow(6))
       let padded = bytes + [UInt8](repeating: 0, count: 8)
       if kind == 0 {
         life.perform(.sync(3))
@@ -100,11 +104,13 @@ struct PowerLossTests {
       }
       versions.append((bytes, (1...3).contains(kind)))
     }
-    let (expected, result) = (mixtures(of: versions), search(life.log))
+    let expected = mixtures(of: versions)
+    let result = search(life.log)
     #expect(result.found == expected && !result.isCut)
     for draw in 0..<UInt64(10) {
       var next = Life(after: life.log, .randomPerNode(seed: draw, nodes: 1))
-      let (data, again) = (next.data(), search(next.log).found)
+      let data = next.data()
+      let again = search(next.log).found
       #expect(expected.contains(data) && again == [data])
     }
   }
@@ -156,7 +162,8 @@ struct PowerLossTests {
     let log = Life(after: life.log).log
     for (index, change) in log.enumerated() {
       for position in change.canonicalBytes.indices {
-        var (bytes, damaged) = (change.canonicalBytes, log)
+        var bytes = change.canonicalBytes
+        var damaged = log
         bytes[position] ^= 0x80
         damaged[index] = (try? FileChange(canonicalBytes: bytes)) ?? change
         _ = Life(after: damaged)

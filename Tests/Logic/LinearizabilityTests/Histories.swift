@@ -55,7 +55,8 @@ struct History {
     func search(_ rest: [Call], _ store: [String: RegisterModel.Value]) -> Bool {
       if rest.allSatisfy({ $0.result == nil }) { return true }
       return rest.indices.contains { index in
-        var (others, store) = (rest, store)
+        var others = rest
+        var store = store
         let call = others.remove(at: index)
         if others.contains(where: { $0.end < call.start }) { return false }
         let next = KeyValueModel().apply(call.operation, to: store[call.operation.key] ?? .empty)
@@ -99,8 +100,11 @@ struct HistoryGenerator {
   mutating func history(operations: Int) -> History {
     typealias Request = (id: UInt64, operation: KeyValueModel.Operation, result: Result?)
     typealias Result = RegisterModel.Result
-    var (history, store) = (History(), [String: RegisterModel.Value]())
-    var (open, late, sent) = ([Request](), [KeyValueModel.Operation](), 0)
+    var history = History()
+    var store = [String: RegisterModel.Value]()
+    var open = [Request]()
+    var late = [KeyValueModel.Operation]()
+    var sent = 0
     func execute(_ operation: KeyValueModel.Operation) -> Result {
       let next = KeyValueModel().apply(operation, to: store[operation.key] ?? .empty)
       store[operation.key] = next.state

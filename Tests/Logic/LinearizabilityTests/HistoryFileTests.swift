@@ -256,11 +256,14 @@ import Testing
   }
 
   @Test func damagedFilesNeverTrap() {
-    var (random, errors) = (SplitMix64(state: 1), 0)
+    var random = SplitMix64(state: 1)
+    var errors = 0
     for round in 0..<3_000 {
       var bytes = Array(Self.formats[round % 3].utf8)
       func index() -> Int { Int(random.next() % UInt64(bytes.count)) }
-      let (target, source, end) = (index(), index(), index())
+      let target = index()
+      let source = index()
+      let end = index()
       bytes[target] = round % 7 == 0 ? 0xFF : bytes[source]
       if round % 5 == 0 { bytes.removeLast(end) }
       if HistoryFile(name: "h", bytes: bytes, hasKeys: false).check() == nil { errors += 1 }

@@ -14,7 +14,8 @@ import Testing
     typealias Fact = HistoryEvent<Model.Operation, Model.Result>
     var run = LinearizabilityMonitor<Fact, Model>(model: model) { $0 }
     var search = LinearizabilitySearchMonitor<Fact, Model>(model: model) { $0 }
-    var (moment, isViolated) = (RunPosition(step: 0, microseconds: 0, node: 0), false)
+    var moment = RunPosition(step: 0, microseconds: 0, node: 0)
+    var isViolated = false
     for event in events {
       moment.step += 1
       if !isViolated { isViolated = run.observe(event, .pulse, at: moment) != nil }
@@ -29,7 +30,9 @@ import Testing
 
   @Test(arguments: [false, true])
   func theMonitorOfARunAgreesOnRandomHistories(isRegister: Bool) throws {
-    var (violated, withFailures, withOpenRequests) = (0, 0, 0)
+    var violated = 0
+    var withFailures = 0
+    var withOpenRequests = 0
     for seed in 0..<600 {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: isRegister ? 1 : 2, values: [2, 3, nil][seed % 3],

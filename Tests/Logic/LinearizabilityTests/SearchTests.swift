@@ -6,14 +6,16 @@ import Testing
 
 @Suite struct SearchTests {
   @Test func aBruteForceCheckerAgreesOnRandomHistories() throws {
-    var (violated, withLostAnswers) = (0, 0)
+    var violated = 0
+    var withLostAnswers = 0
     for seed in 0..<TestScale.count(10_000, quick: 1_000) {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: seed % 7 == 0 ? 2 : 1, values: [2, 3, nil][seed % 3],
         appends: seed % 5 == 0, lostPercent: seed % 11 * 6, wrongPercent: 25,
         random: SplitMix64(state: UInt64(seed)))
       let history = generator.history(operations: 4 + generator.draw(6))
-      let (check, result) = (history.check(), history.monitor())
+      let check = history.check()
+      let result = history.monitor()
       let expected: [Verdict] =
         history.isLinearizableByBruteForce ? [.holds, .vacuous] : [.violated]
       try #require(expected.contains(check.verdict), "seed \(seed)")

@@ -51,7 +51,8 @@ struct ConfigurationTests {
   @Test("The expect line gives its fields")
   func expectation() throws {
     var expected = SpecExpectation(verdict: .violated)
-    (expected.violated, expected.traceStates) = ("Inv", 5)
+    expected.violated = "Inv"
+    expected.traceStates = 5
     let text = "INIT A\n\\* expect: verdict=violated violated=Inv traceStates=5\r\n"
     #expect(try SpecExpectation(in: SourceText(name: "", text: text)) == expected)
     #expect(try SpecExpectation(in: SourceText(name: "", text: "INIT A")) == nil)

@@ -71,11 +71,14 @@ struct FormulaAnalysisTests {
 
   @Test("The syntactic tests err only towards false", arguments: [false, true])
   func polarity(past: Bool) throws {
-    var (safe, witnessed, neither) = (0, 0, 0)
+    var safe = 0
+    var witnessed = 0
+    var neither = 0
     for seed in UInt64(1)...400 {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 7, past: past)
-      let (store, text) = (random.store, random.store.formatFormula(formula))
+      let store = random.store
+      let text = random.store.formatFormula(formula)
       let found = try #require(FormulaAnalysis(formula, in: store)?.propertyClass, "\(text)")
       if store.isSafety(formula) {
         safe += 1
@@ -153,7 +156,8 @@ struct FormulaAnalysisTests {
         sensitive += 1
         #expect(holds(witness.holds) && !holds(witness.fails), "\(text)")
         // The unrolled words may differ in length, so compare their common prefix.
-        let (one, other) = (Self.shortened(witness.holds), Self.shortened(witness.fails))
+        let one = Self.shortened(witness.holds)
+        let other = Self.shortened(witness.fails)
         let length = min(one.count, other.count)
         #expect(one.prefix(length) == other.prefix(length), "\(text): \(witness)")
       } else {

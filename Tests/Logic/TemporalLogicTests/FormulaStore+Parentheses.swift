@@ -15,7 +15,8 @@ extension FormulaStore {
   }
 
   private func text(_ formula: FormulaID, space: String, operand: (FormulaID) -> String) -> String {
-    let (sign, parts) = (Self.operatorSymbol(topOperator(formula)), operands(formula).map(operand))
+    let sign = Self.operatorSymbol(topOperator(formula))
+    let parts = operands(formula).map(operand)
     if parts.isEmpty { return formatFormula(formula) }
     return parts.count == 1 ? sign + space + parts[0] : parts.joined(separator: " \(sign) ")
   }

@@ -121,7 +121,8 @@ struct GraphCostTests {
       #expect(counts.decompositions == 1 && counts.repeated == 5 * stations - 3)
       return counts.transitions + counts.repeated
     }
-    let (ten, twenty) = (try cost(10), try cost(20))
+    let ten = try cost(10)
+    let twenty = try cost(20)
     #expect(twenty <= 2 * ten, "\(ten) and \(twenty) steps")
     let unserved = try Self.check("G (first -> F (last & first))", on: Ring(stations: 20))
     #expect(unserved.verdict == .violated && unserved.counts.decompositions == 0)

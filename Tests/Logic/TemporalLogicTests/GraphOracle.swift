@@ -17,7 +17,8 @@ struct GraphOracle {
 
   /// Builds the product; fails if it has more than 64 states.
   init?(_ graph: SmallGraph, _ automaton: Automaton, _ stuttering: StutteringPolicy) {
-    (self.graph, self.automaton) = (graph, automaton)
+    self.graph = graph
+    self.automaton = automaton
     if count > 64 { return nil }
     for (state, steps) in graph.allSteps(stuttering).enumerated() {
       for (step, _) in steps {

@@ -19,7 +19,8 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 
   /// The number of formulas and cases tested, and the mismatches.
   struct Tally {
-    var (formulas, cases) = (0, 0)
+    var formulas = 0
+    var cases = 0
     var different: [String] = []
     /// The verdicts that monitor tables produced.
     var verdicts: Set<RunVerdict> = []
@@ -28,7 +29,8 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
   /// Tests formulas from `seed` on, until `cases` cases are done or `seconds` have passed.
   func tally(cases: Int, seed: UInt64, seconds: Int? = nil) throws -> Tally {
     let deadline = seconds.map { ContinuousClock.now + .seconds($0) }
-    var (tally, seed) = (Tally(), seed)
+    var tally = Tally()
+    var seed = seed
     while tally.cases < cases {
       if let deadline, ContinuousClock.now > deadline { break }
       var random = RandomFormulas(seed: seed)

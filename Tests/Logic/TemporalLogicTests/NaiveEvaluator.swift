@@ -56,7 +56,8 @@ indirect enum NaiveFormula {
     func at(_ formula: NaiveFormula) -> (Int) -> Bool {
       { formula.holds(run, $0, x: x, end: end, isLenient: isLenient) }
     }
-    let (future, past) = (i..<run.count, 0...i)
+    let future = i..<run.count
+    let past = 0...i
     switch self {
     case .fact(let name, let value):
       return !run[i].matches(name, [value == "x" ? x : UInt64(value)]).isEmpty
@@ -111,9 +112,9 @@ struct NaiveGenerator {
     return .binary(name, left, formula(depth: depth - 1, inner, hasVariable: hasVariable))
   }
 
-  static let (boolean, past, future) = (
-    ["!", "&", "|", "->"], ["O", "H", "S"], ["F", "G", "U", "W", "R"]
-  )
+  static let boolean = ["!", "&", "|", "->"]
+  static let past = ["O", "H", "S"]
+  static let future = ["F", "G", "U", "W", "R"]
 
   /// The steps of a run, each with its time. Some have no facts, and some take no time.
   mutating func steps() -> [(facts: [ToyFact], time: UInt64)] {
@@ -121,7 +122,8 @@ struct NaiveGenerator {
     return (0..<1 + below(9)).map { _ in
       time += pick([0, 1, 1, 2, 5])
       let facts = (0..<pick([0, 1, 1, 1, 2, 3])).map { _ -> ToyFact in
-        let (x, y) = (UInt64(below(3)), UInt64(below(2)))
+        let x = UInt64(below(3))
+        let y = UInt64(below(2))
         return pick([
           ToyFact("q", x), ToyFact("u", x), ToyFact("u", x), ToyFact("v", x, y), ToyFact("v", x, y),
           ToyFact("v", x, y, isRevoked: true), ToyFact("v", x, y, isRevoked: true), ToyFact("go"),

@@ -29,7 +29,8 @@ private struct Sample {
   init(_ dice: inout NaiveGenerator) {
     shape = dice.pick(Shape.allCases)
     prefix = dice.pick(["", "forall x in 0..1: ", "forall x: ", "forall x: "])
-    let (boolean, hasVariable) = (NaiveGenerator.boolean, !prefix.isEmpty)
+    let boolean = NaiveGenerator.boolean
+    let hasVariable = !prefix.isEmpty
     func draw(_ depth: Int, _ operators: [String]) -> NaiveFormula {
       dice.formula(depth: depth, boolean + operators, hasVariable: hasVariable)
     }
@@ -40,7 +41,8 @@ private struct Sample {
       body = dice.pick([goal, .unary("G", .binary("->", premise, goal))])
     case .invariant: body = .unary("G", .binary("->", draw(1, []), draw(2, NaiveGenerator.past)))
     case .deadline, .quietPeriod:
-      let (premise, goal) = (draw(1, []), draw(1, []))
+      let premise = draw(1, [])
+      let goal = draw(1, [])
       let bounded = NaiveFormula.bounded(
         shape == .deadline ? "F" : "G", dice.pick([1, 2, 6]), goal)
       body =
@@ -110,7 +112,9 @@ private func monitor(
 
 private func compareWithNaiveEvaluator(verdicts count: Int, seed: UInt64) {
   var dice = NaiveGenerator(random: RandomStream(seed: seed, name: "naive", index: 0))
-  var (seen, compared, differences) = ([String: Int](), 0, 0)
+  var seen = [String: Int]()
+  var compared = 0
+  var differences = 0
   while compared < count, differences < 5 {
     let sample = Sample(&dice)
     let text = sample.prefix + sample.body.text
@@ -125,9 +129,8 @@ private func compareWithNaiveEvaluator(verdicts count: Int, seed: UInt64) {
       let run = sample.snapshots(of: steps, end: end)
       let more = [([], end)] + dice.steps().map { ($0.facts, $0.time + end) }
       let longer = sample.snapshots(of: steps + more, end: 0)
-      let (found, allowed) = (
-        monitor(property, steps, end: end), sample.verdicts(on: run, end: end, longer: longer)
-      )
+      let found = monitor(property, steps, end: end)
+      let allowed = sample.verdicts(on: run, end: end, longer: longer)
       compared += 1
       seen["\(sample.prefix)\(sample.shape) \(found)", default: 0] += 1
       if allowed.contains(found) { continue }

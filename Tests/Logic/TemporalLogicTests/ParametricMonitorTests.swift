@@ -115,7 +115,9 @@ struct ParametricMonitorTests {
   /// Compares the verdicts on random runs with those of `ReferenceMonitor`.
   static func compare(_ formula: String, seeds: Range<UInt64>) throws {
     let text = try Self.read(formula)
-    var (violated, open, kept) = (0, 0, 0)
+    var violated = 0
+    var open = 0
+    var kept = 0
     for seed in seeds {
       var random = RandomStream(seed: seed, name: "watch", index: 0)
       let steps = (0..<6).map { _ in

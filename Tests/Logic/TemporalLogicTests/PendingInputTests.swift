@@ -59,7 +59,8 @@ private struct ManyInputs: FairGraph {
 struct PendingInputTests {
   @Test("It agrees with weak fairness on random graphs", arguments: [false, true])
   func random(keepsStrongFairness: Bool) throws {
-    var (violated, savedByFairness) = (0, 0)
+    var violated = 0
+    var savedByFairness = 0
     for seed in UInt64(1)...TestScale.count(300, quick: 30) {
       var random = RandomFormulas(seed: seed)
       var formula = random.formula(size: seed % 2 == 0 ? 6 : 2)
@@ -72,10 +73,14 @@ struct PendingInputTests {
         if !keepsStrongFairness { graph.fairness = graph.fairness.map { .weak($0.name) } }
         let inputBits = PendingInputGraph(graph: graph).inputBits
         for state in graph.steps.indices {
-          if graph.steps[state].isEmpty { (graph.enabled[state], graph.stutters[state]) = (0, 0) }
+          if graph.steps[state].isEmpty {
+            graph.enabled[state] = 0
+            graph.stutters[state] = 0
+          }
           if graph.enabled[state] & inputBits != 0 { graph.stutters[state] = nil }
         }
-        var (withInputs, unfair) = (PendingInputGraph(graph: graph), graph)
+        var withInputs = PendingInputGraph(graph: graph)
+        var unfair = graph
         let expected = try checker.check(&graph).verdict
         #expect(try checker.check(&withInputs).verdict == expected, "seed \(seed), \(number)")
         unfair.enabled = graph.enabled.map { $0 & ~inputBits }
@@ -95,7 +100,8 @@ struct PendingInputTests {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a", into: &store)
     let checker = try GraphChecker(formula, in: store, stuttering: .everywhere)
-    var (all, allButLast) = (ManyInputs(pending: 100), ManyInputs(pending: 99))
+    var all = ManyInputs(pending: 100)
+    var allButLast = ManyInputs(pending: 99)
     #expect(try checker.check(&all).verdict == .holds)
     let lasso = try #require(try checker.check(&allButLast).lasso)
     #expect(Set(lasso.cycle.map(\.step.ordinal)) == Set(0..<99))

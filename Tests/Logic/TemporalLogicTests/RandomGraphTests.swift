@@ -6,7 +6,12 @@ import Testing
 /// Compares the checker with ``GraphOracle`` on random graphs, formulas and fairness constraints.
 enum RandomGraphs {
   struct Tally {
-    var (holds, violated, decomposed, tooLarge, walks, ends) = (0, 0, 0, 0, 0, 0)
+    var holds = 0
+    var violated = 0
+    var decomposed = 0
+    var tooLarge = 0
+    var walks = 0
+    var ends = 0
     var different: [String] = []
   }
 
@@ -91,7 +96,8 @@ enum RandomGraphs {
     _ graph: SmallGraph, _ stuttering: StutteringPolicy, _ random: inout RandomFormulas
   ) -> LassoPath? {
     let steps = graph.allSteps(stuttering)
-    var (path, index): ([LassoPath.Step], Int) = ([], graph.initialStates[0])
+    var path: [LassoPath.Step] = []
+    var index: Int = graph.initialStates[0]
     for _ in 0..<12 {
       let (step, isStutter) = steps[index][random.below(steps[index].count)]
       path.append(LassoPath.Step(from: index, step, isStutter: isStutter))

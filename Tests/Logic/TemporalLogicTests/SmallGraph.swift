@@ -15,7 +15,8 @@ struct SmallGraph: FairGraph {
 
   /// Each state enables exactly the actions of its steps, and stutters with the empty letter.
   init(_ steps: [[GraphStep]], fairness: [Fairness] = []) {
-    (self.steps, self.fairness) = (steps, fairness)
+    self.steps = steps
+    self.fairness = fairness
     enabled = steps.map { $0.reduce(0) { $0 | $1.taken } }
     stutters = steps.map { _ in 0 }
   }

@@ -182,7 +182,8 @@ struct FieldEffectTests {
     let before = try #require(try Self.run(Self.overrides(context)))
     for probe in Self.overrides(values) {
       let after = try Self.run(Self.overrides(context) + [probe])
-      let (isRefused, isSame) = (after == nil, after == before)
+      let isRefused = after == nil
+      let isSame = after == before
       #expect(isRefused == Self.refused.contains(probe.key) && !isSame, "\(probe.key)")
     }
   }

@@ -30,7 +30,8 @@ struct IntentAlgebraTests {
     }
     for a in Intent.all {
       for b in Intent.all {
-        let (left, right) = (Element(a, .min), Element(b, .min))
+        let left = Element(a, .min)
+        let right = Element(b, .min)
         for t in Element.instants {
           #expect((left * right).text(at: t) == text(effects(t < b.timestamp ? a : b, t)))
           #expect((left + right).text(at: t) == text(effects(a, t) + effects(b, t)))

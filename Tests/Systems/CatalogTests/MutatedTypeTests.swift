@@ -30,7 +30,10 @@ struct MutatedTypeTests {
     for _ in 0..<40 {
       var reader = CanonicalReader(repaired)
       if let message = try? reader.decode(Message.self) { return message }
-      if reader.offset > reached { (bytes, reached) = (repaired, reader.offset) }
+      if reader.offset > reached {
+        bytes = repaired
+        reached = reader.offset
+      }
       guard (2..<1_000).contains(reached) else { return nil }
       repaired = bytes
       if random.randomBelow(4) == 0 {

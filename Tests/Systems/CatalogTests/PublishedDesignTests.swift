@@ -26,7 +26,8 @@ struct PublishedDesignTests {
   func coverage() throws {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let folder = "/\(root)/scenarios/ledger/"
-    var (held, failed) = (Set<String>(), Set<String>())
+    var held = Set<String>()
+    var failed = Set<String>()
     for name in try FileManager.default.contentsOfDirectory(atPath: folder) {
       let text = SourceText(
         name: name, bytes: Array(try Data(contentsOf: URL(filePath: folder + name))))

@@ -103,9 +103,12 @@ struct StateDifferenceTests {
   @Test("A map's entries are named by key, without the fields of its storage")
   func maps() {
     var before = (round: 0, votes: OrderedMap<UInt64, Inner>())
-    (before.votes[5], before.votes[7]) = (Inner(), Inner())
+    before.votes[5] = Inner()
+    before.votes[7] = Inner()
     var after = before
-    (after.votes[5], after.votes[7], after.votes[9]) = (nil, Inner(number: 1), Inner())
+    after.votes[5] = nil
+    after.votes[7] = Inner(number: 1)
+    after.votes[9] = Inner()
     let changes = StateDifference.changedFields(before, after)
     #expect(changes.map(\.path) == ["votes[7].number", "votes[9]", "votes[5]"])
     #expect(NodeStatePrinter.singleLineText(of: after.votes).hasPrefix("{7: {number: 1,"))
@@ -148,7 +151,8 @@ struct StateDifferenceTests {
   func everyLeaf(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     for _ in 0..<25 {
-      let (before, after) = (Self.state(&stream), Self.state(&stream))
+      let before = Self.state(&stream)
+      let after = Self.state(&stream)
       let old = Self.leaves(before)
       let new = Self.leaves(after)
       let differing =

@@ -98,7 +98,8 @@ struct ModelTests {
   func counts() throws {
     func states<Model: CompiledModel>(_ model: Model) throws -> Int {
       var options = SearchOptions()
-      (options.stopsAtViolation, options.usesSymmetry) = (false, false)
+      options.stopsAtViolation = false
+      options.usesSymmetry = false
       return try ModelChecker(model).explore([], options).counts.distinct
     }
     #expect(try states(TwoPhaseCommit(managers: 5)) == 8_832)

@@ -68,7 +68,8 @@ struct ThreePhaseReplicaTests {
     }
     let message = ThreePhaseMessage(
       phase: .commit, slot: 0, digest: Self.digest, payload: Self.payload)
-    let (own, others) = (try injected(message, by: 0), try injected(message, by: 2))
+    let own = try injected(message, by: 0)
+    let others = try injected(message, by: 2)
     #expect((own.signature == .zero) == !isSigned)
     #expect((own.signature == others.signature) == !isSigned)
     #expect(try injected(others, by: 0).canonicalBytes == own.canonicalBytes)

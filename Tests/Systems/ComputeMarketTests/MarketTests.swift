@@ -73,7 +73,10 @@ struct MarketTests {
     let crypto = CryptoProvider(mode: .ideal, seed: 1)
     let members = try Market.makeCluster(scenario("parameters: {workers: 1, relays: 1}"), crypto)
       .members
-    let (router, relay, worker, client) = (NodeID(0), NodeID(1), NodeID(2), NodeID(3))
+    let router = NodeID(0)
+    let relay = NodeID(1)
+    let worker = NodeID(2)
+    let client = NodeID(3)
     var context = Context<Market>(
       cryptographer: crypto, costs: CostModel(), choices: .scripted(answers: [], alternatives: []))
     context.beginStep(as: router, at: .zero, key: members[0].key, nextTicket: 0)
@@ -108,14 +111,17 @@ struct MarketTests {
     let rules = MarketRules(scenario)
     let registry = Registry(scenario, rules, keys: [], secret: 0)
     var exchange = Exchange(rules, registry)
-    var (random, found) = (SplitMix64(state: 3), 0)
+    var random = SplitMix64(state: 3)
+    var found = 0
     for _ in 0..<500 {
-      let (changed, lane) = (Int(random.next() % 60), Int(random.next() % 3))
+      let changed = Int(random.next() % 60)
+      let lane = Int(random.next() % 3)
       exchange.workers[changed] = WorkerRecord(
         freshUntil: random.next() % 3 == 0 ? nil : .never, attestedUntil: Ticks(random.next() % 3),
         lanes: random.next() % 3 == 0 ? [0] : [])
       exchange.updateCandidates(changed)
-      let (realm, excluded) = (Realm.allCases[Int(random.next() % 4)], Int(random.next() % 10))
+      let realm = Realm.allCases[Int(random.next() % 4)]
+      let excluded = Int(random.next() % 10)
       exchange.tasks[lane].realm = realm
       func rank(_ index: Int) -> (Tokens, Ticks, Int) {
         let worker = registry.workers[index]

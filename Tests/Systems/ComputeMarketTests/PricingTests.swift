@@ -8,7 +8,9 @@ struct PricingTests {
   /// Removes the best bid and the best ask, one pair at a time.
   private func clearSlowly(bids: [CallMarket.Order], asks: [Tokens]) -> (Tokens, [UInt64])? {
     guard var price = asks.min() else { return nil }
-    var (bids, asks, winners) = (bids, asks, [UInt64]())
+    var bids = bids
+    var asks = asks
+    var winners = [UInt64]()
     while let high = bids.map(\.limit).max(), let low = asks.min(), high >= low,
       let winner = bids.filter({ $0.limit == high }).map(\.id).min(),
       let seller = asks.firstIndex(of: low)
@@ -52,7 +54,8 @@ struct PricingTests {
   @Test("Deadlines leave the heap in the order of a sorted list")
   func deadlines() {
     var random = SplitMix64(state: 2)
-    var (queue, sorted) = (DeadlineQueue(), [DeadlineQueue.Entry]())
+    var queue = DeadlineQueue()
+    var sorted = [DeadlineQueue.Entry]()
     for _ in 0..<2_000 {
       if sorted.isEmpty || random.next() % 2 == 0 {
         let entry = DeadlineQueue.Entry(

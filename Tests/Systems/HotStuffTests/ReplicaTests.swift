@@ -26,7 +26,9 @@ final class ReplicaTests {
         .client(Client(configuration, workload: HotStuffWorkload(signs: true)))
       })
     guard case .replica(let node) = cluster.members[1].node else { throw CancellationError() }
-    (keys, initial, replica) = (cluster.members.compactMap(\.key), node, node)
+    keys = cluster.members.compactMap(\.key)
+    initial = node
+    replica = node
     _ = step(.start(durable: []))
   }
 

@@ -122,7 +122,10 @@ final class ClusterRun: @unchecked Sendable {
     var node: LedgerNode
     let run: ClusterRun
 
-    init(node: LedgerNode, run: ClusterRun) { (self.node, self.run) = (node, run) }
+    init(node: LedgerNode, run: ClusterRun) {
+      self.node = node
+      self.run = run
+    }
 
     init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
       throw .notCanonical("the simulator decodes no node", at: reader.offset)

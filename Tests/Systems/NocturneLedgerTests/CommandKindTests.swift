@@ -8,7 +8,9 @@ struct CommandKindTests {
   @Test("A transition puts, deletes and adds")
   func transition() {
     var fixture = StateFixture()
-    let (k, n, s) = (fixture.name("k"), fixture.name("n"), fixture.name("s"))
+    let k = fixture.name("k")
+    let n = fixture.name("n")
+    let s = fixture.name("s")
     let first: [StateOperation] = [.put(k, [1]), .add(n, 5), .add(n, -7), .put(k, [2])]
     #expect(fixture.verdict(fixture.command(1, payload: first.canonicalBytes)) == "event")
     #expect(fixture.state.value(of: k, in: s) == [2])
@@ -21,7 +23,9 @@ struct CommandKindTests {
   @Test("A malformed operation or an overflow refuses the whole command")
   func noPartialEffect() {
     var fixture = StateFixture()
-    let (k, n, s) = (fixture.name("k"), fixture.name("n"), fixture.name("s"))
+    let k = fixture.name("k")
+    let n = fixture.name("n")
+    let s = fixture.name("s")
     let most: [StateOperation] = [.add(n, .max)]
     #expect(fixture.verdict(fixture.command(1, payload: most.canonicalBytes)) == "event")
     let over: [StateOperation] = [.put(k, [1]), .add(n, 1)]
@@ -80,7 +84,8 @@ struct CommandKindTests {
   @Test("A client's rotation revokes the old key and needs the new one's consent")
   func rotation() {
     var fixture = StateFixture()
-    let (old, fresh) = (fixture.clients[0], fixture.crypto.makeKey(role: "client", index: 7))
+    let old = fixture.clients[0]
+    let fresh = fixture.crypto.makeKey(role: "client", index: 7)
     let stolen = fixture.registration(fresh, by: fixture.clients[1])
     #expect(
       fixture.verdict(fixture.command(1, by: old, kind: .registerKey, payload: stolen))

@@ -24,13 +24,23 @@ struct ConfigurationTests {
     #expect(Self.error { _ in } == nil)
     #expect(Self.error { $0.replicas = 3 } == .tooFewReplicas(replicas: 3, faults: 1))
     #expect(
-      Self.error { ($0.replicas, $0.quorum) = (5, 3) }
+      Self.error {
+        $0.replicas = 5
+        $0.quorum = 3
+      }
         == .quorumsDisjoint(quorum: 3, replicas: 5, faults: 1))
     #expect(
-      Self.error { ($0.replicas, $0.quorum) = (5, 5) }
+      Self.error {
+        $0.replicas = 5
+        $0.quorum = 5
+      }
         == .quorumUnreachable(quorum: 5, replicas: 5, faults: 1))
     #expect(
-      Self.error { ($0.replicas, $0.quorum, $0.isUnsafe) = (5, 3, true) } == nil)
+      Self.error {
+        $0.replicas = 5
+        $0.quorum = 3
+        $0.isUnsafe = true
+      } == nil)
     #expect(
       Self.error { $0.parameters.checkpointInterval = 10 }
         == .intervalDoesNotDivideWindow(interval: 10, window: 64))

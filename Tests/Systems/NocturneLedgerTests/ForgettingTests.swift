@@ -61,7 +61,8 @@ struct ForgettingTests {
   @Test("The loss of a ledger below its snapshot is detected", arguments: [false, true])
   func forgetsLedger(honest: Bool) throws {
     var configuration = LedgerConfiguration()
-    (configuration.replicas, configuration.faults) = (1, 0)
+    configuration.replicas = 1
+    configuration.faults = 0
     configuration.mutant = honest ? nil : PBFTMutant.forgetsLedger.name
     configuration.parameters.window = 2
     configuration.parameters.checkpointInterval = 2
@@ -108,7 +109,9 @@ struct ForgettingTests {
     let description: String
 
     init(_ property: String, _ description: String, _ verdict: Verdict, _ facts: [LedgerFact]) {
-      (self.property, self.facts, self.verdict) = (property, facts, verdict)
+      self.property = property
+      self.facts = facts
+      self.verdict = verdict
       self.description = "\(property): \(description)"
     }
   }

@@ -94,7 +94,8 @@ struct ForkProofTests {
   // Replica 2 is correct: it commits red in view 0, and blue in view 1, as the NEWVIEW says.
   @Test("Across views, only those who contradict their COMMIT are faulty")
   func acrossViews() {
-    let (first, second) = (commits(red, by: [0, 1, 2]), commits(blue, view: 1, by: [1, 2, 3]))
+    let first = commits(red, by: [0, 1, 2])
+    let second = commits(blue, view: 1, by: [1, 2, 3])
     #expect(culprits(first, second) == [])
     #expect(culprits(second, first, [0, 1, 3].map { harness.viewChange(1, by: $0) }) == [0, 1])
     let honest = harness.viewChange(1, by: 2, prepared: [prepared(red, by: [1, 2])])

@@ -21,8 +21,10 @@ struct FuzzedMessageTests {
       replicas: 4, commands: 30, outstanding: 2)
     configuration.clients = 2
     if seed % 2 == 1 {
-      (configuration.governors, configuration.governorThreshold) = (1, 1)
-      (configuration.operators.halts, configuration.operators.modes) = (true, ModeSettings())
+      configuration.governors = 1
+      configuration.governorThreshold = 1
+      configuration.operators.halts = true
+      configuration.operators.modes = ModeSettings()
     }
     configuration.parameters.window = 8
     configuration.parameters.checkpointInterval = 4

@@ -75,7 +75,9 @@ struct LedgerStateTests {
       for lane in lanes { _ = fixture.execute(fixture.command(1, lane: lane)) }
       return (fixture.state.digest(setup: fixture.setup, crypto: &fixture.crypto), fixture.state)
     }
-    let (first, second, other) = (run([0, 1, 2]), run([0, 1, 2]), run([1, 0, 2]))
+    let first = run([0, 1, 2])
+    let second = run([0, 1, 2])
+    let other = run([1, 0, 2])
     #expect(first.0 == second.0)
     #expect(first.1 == second.1)
     #expect(first.0 != other.0)

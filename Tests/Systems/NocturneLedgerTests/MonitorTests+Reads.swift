@@ -5,9 +5,9 @@ import NocturneTemporalLogic
 
 /// Histories for the properties of teleports, subscribers and reads.
 extension MonitorTests {
-  private static let (item, here, there) = (
-    ReadSideTests.counter, Name(known: "a"), Name(known: "b")
-  )
+  private static let item = ReadSideTests.counter
+  private static let here = Name(known: "a")
+  private static let there = Name(known: "b")
 
   private static func moved(to version: UInt64, events: Int, node: Name = there) -> LedgerFact {
     .reads(

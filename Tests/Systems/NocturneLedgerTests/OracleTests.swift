@@ -30,9 +30,9 @@ struct OracleTests {
     var violations = 0
     for _ in 0..<200 {
       let facts = (0..<12).map { _ -> LedgerFact in
-        let (replica, number, hash) = (
-          UInt16(stream.randomBelow(3)), stream.randomBelow(3), UInt8(stream.randomBelow(2))
-        )
+        let replica = UInt16(stream.randomBelow(3))
+        let number = stream.randomBelow(3)
+        let hash = UInt8(stream.randomBelow(2))
         return switch stream.randomBelow(4) {
         case 0: .ordered(replica: replica, slot: number + 1, batch: MonitorTests.digest(hash))
         case 1: .view(replica: replica, view: UInt32(number))

@@ -70,7 +70,8 @@ struct ProjectionStateTests {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let others = Self.histories.filter { $0.property == name }
     var known = LookupTable<Fingerprint128, Int>()
-    var (first, pairs): ([(isViolated: [Bool], history: String)], Int) = ([], 0)
+    var first: [(isViolated: [Bool], history: String)] = []
+    var pairs: Int = 0
     for history in Self.histories {
       var monitor = try Self.makeMonitor(property, [])
       for count in 0...history.facts.count {

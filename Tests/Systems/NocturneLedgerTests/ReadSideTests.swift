@@ -95,7 +95,8 @@ struct ReadSideTests {
 
   @Test("A stored view is used only if the log has its execution digest", arguments: [true, false])
   func restores(isOfThisLog: Bool) throws {
-    var (before, after) = (try Fixture(), try Fixture())
+    var before = try Fixture()
+    var after = try Fixture()
     before.add(1)
     let records = before.written.map { record -> LedgerRecord in
       guard case .reads(.view(var view)) = record else { return record }
@@ -111,7 +112,8 @@ struct ReadSideTests {
 
   @Test("A subscriber does not deliver a final event that names another predecessor")
   func verifiesLinks() throws {
-    var (fixture, fork) = (try Fixture(), try Fixture())
+    var fixture = try Fixture()
+    var fork = try Fixture()
     fixture.add(1)
     fork.step(.received(.client(.request(fork.harness.request(1, lane: 1))), from: NodeID(1)))
     let first = fixture.ask(as: 1, signer: 1)[0].message
@@ -120,7 +122,8 @@ struct ReadSideTests {
       messages.flatMap { fixture.harness.effects(1, .received($0, from: NodeID(0))) }
         .count { if case .observe(.delivered, _) = $0 { true } else { false } }
     }
-    let (rival, second) = (fork.add(1), fixture.add(2))
+    let rival = fork.add(1)
+    let second = fixture.add(2)
     #expect([[first], rival, second].map(deliveries) == [1, 0, 1])
   }
 

@@ -66,7 +66,8 @@ struct RecoveryTests {
     var reordered = 0
     for (replica, records) in samples {
       let sorted = records.sorted { ($0.slot, $0.view, $0.label) < ($1.slot, $1.view, $1.label) }
-      var (harness, other) = (try NodeHarness(configuration), try NodeHarness(configuration))
+      var harness = try NodeHarness(configuration)
+      var other = try NodeHarness(configuration)
       let effects = harness.effects(replica, .start(durable: records))
       #expect(other.effects(replica, .start(durable: sorted)) == effects)
       #expect(other.nodes[replica].canonicalBytes == harness.nodes[replica].canonicalBytes)

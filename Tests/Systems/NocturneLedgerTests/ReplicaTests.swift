@@ -35,7 +35,8 @@ struct ReplicaTests {
     var harness = try Self.harness(1)
     let signed = harness.request(1)
     let proposal = harness.proposal([signed])
-    let (ticket, client) = (WriteTicket(0), NodeID(1))
+    let ticket = WriteTicket(0)
+    let client = NodeID(1)
     #expect(
       harness.effects(0, .received(.client(.request(signed)), from: client))
         == [Self.armed, .write(.consensus(.accepted(proposal)), to: Self.log, ticket: ticket)])
@@ -257,10 +258,8 @@ struct ReplicaTests {
   @Test("Proposals are accepted in the order of slots")
   func slotOrder() throws {
     var harness = try Self.harness(4)
-    let (first, second) = (
-      harness.proposal([harness.request(4)]),
-      harness.proposal([harness.request(4, lane: 1)], slot: 2)
-    )
+    let first = harness.proposal([harness.request(4)])
+    let second = harness.proposal([harness.request(4, lane: 1)], slot: 2)
     #expect(harness.effects(1, .received(.consensus(.prePrepare(second)), from: NodeID(0))) == [])
     #expect(
       harness.effects(1, .received(.consensus(.prePrepare(first)), from: NodeID(0))) == [

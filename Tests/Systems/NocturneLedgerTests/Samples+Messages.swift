@@ -13,7 +13,8 @@ extension Samples {
     switch label {
     case 0: return .client(.request(signedCommand()))
     case 1:
-      let (slot, epoch): (UInt64, UInt32) = (number(), number())
+      let slot: UInt64 = number()
+      let epoch: UInt32 = number()
       return .consensus(
         .prePrepare(
           Proposal<Ledger>(
@@ -116,8 +117,10 @@ extension Samples {
   mutating func snapshot() -> Snapshot<Ledger> {
     var crypto = CryptoProvider(mode: .ideal, seed: 1)
     let state = LedgerState(setup: LedgerSetup(genesis: genesis()), crypto: &crypto)
-    var (proof, header) = (proof(slot: 0), header(slot: 0))
-    (proof.epoch, header.epoch) = (0, 0)
+    var proof = proof(slot: 0)
+    var header = header(slot: 0)
+    proof.epoch = 0
+    header.epoch = 0
     return Snapshot<Ledger>(state: state, header: header, proof: proof)
   }
 
@@ -127,7 +130,8 @@ extension Samples {
     workload.lanes = 2
     let setup = LedgerSetup(genesis: genesis())
     var client = Client(setup: setup, index: 0, workload: workload)
-    (client.load.offered, client.load.sent) = (number(), number())
+    client.load.offered = number()
+    client.load.sent = number()
     for lane in client.lanes.indices {
       client.lanes[lane].sequence = number()
       client.lanes[lane].open = list(2) {
@@ -145,7 +149,8 @@ extension Samples {
     if LedgerRecord.labels[label] == "READVIEW" { return .reads(.view(readView())) }
     switch label {
     case 0:
-      let (slot, epoch): (UInt64, UInt32) = (number(), number())
+      let slot: UInt64 = number()
+      let epoch: UInt32 = number()
       return .consensus(
         .accepted(
           Proposal<Ledger>(

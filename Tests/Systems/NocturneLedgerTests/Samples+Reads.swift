@@ -49,7 +49,9 @@ extension Samples {
 
   mutating func readView() -> ReadView {
     var view = ReadView(genesis: snapshot().state)
-    (view.cursor, view.execution, view.unknown) = (number(), digest(), number())
+    view.cursor = number()
+    view.execution = digest()
+    view.unknown = number()
     for item in list(3, { $0.item() }) { view.rows[item] = row() }
     return view
   }
@@ -58,7 +60,9 @@ extension Samples {
 extension LedgerConfiguration {
   /// Makes the clients read back their writes, and the subscribers join by SUBSCRIBE.
   mutating func enableReads(_ trust: TrustLevel = .local) {
-    (reading.hasViews, reading.hasHandover) = (true, true)
-    (workload.reads, workload.trust) = (1, trust)
+    reading.hasViews = true
+    reading.hasHandover = true
+    workload.reads = 1
+    workload.trust = trust
   }
 }

@@ -11,7 +11,8 @@ enum Toggle: LedgerApplication {
   static let name = "toggle"
 
   static func fold(_ event: ApplicationEvent, into state: inout ApplicationState) throws {
-    let (key, turnsOn) = (event.payload.text, event.type == "on")
+    let key = event.payload.text
+    let turnsOn = event.type == "on"
     state["last"] = JSON("\(event.client) \(event.session) \(event.time) \(state.rows.count)")
     guard (state[key] == nil) == turnsOn else { throw Discard("it is \(event.type)") }
     state[key] = turnsOn ? JSON(true) : nil

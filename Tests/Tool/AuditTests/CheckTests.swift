@@ -63,7 +63,8 @@ struct CheckTests {
   @Test("A map's incremental root equals the root of a whole tree")
   func merkleRoot() {
     let hasher = ChainHasher(chain: other)
-    var (map, random) = (StateMap<UInt64, UInt64>(), SplitMix64(state: 1))
+    var map = StateMap<UInt64, UInt64>()
+    var random = SplitMix64(state: 1)
     for round in 0..<600 {
       for _ in 0..<random.next() % 6 {
         // The map grows and shrinks in turn.
@@ -79,9 +80,8 @@ struct CheckTests {
 
   @Test("A1 and A2: the files decode, and belong to the trusted genesis")
   func files() throws {
-    let (files, foreign) = (
-      try SampleLedger.plain().files, try SampleLedger(seed: 2, slots: 1).files
-    )
+    let files = try SampleLedger.plain().files
+    let foreign = try SampleLedger(seed: 2, slots: 1).files
     #expect(try verdict(files, genesis: files[0].bytes) == "PASS")
     #expect(try verdict(files, genesis: foreign[0].bytes) == "FAIL A2 slot 0 index 0")
     #expect(try verdict([foreign[0]] + files[1...]) == "FAIL A2 slot 1 index 0")
@@ -118,7 +118,8 @@ struct CheckTests {
 
   @Test("A4 and A6: a quorum's certificate does not excuse a bad batch")
   func certifiedBatches() throws {
-    var (forged, large) = (try SampleLedger.plain(), try SampleLedger.plain())
+    var forged = try SampleLedger.plain()
+    var large = try SampleLedger.plain()
     forged.append([SignedCommand(command: forged.addition(lane: 7).command, signature: .zero)])
     #expect(try verdict(forged.files) == "FAIL A6 slot 5 index 0")
     large.append((1...65).map { large.addition(lane: 7, sequence: $0) })
@@ -177,7 +178,9 @@ struct CheckTests {
 
     var resumed = try SampleLedger.plain()
     resumed.resume(removing: [0])
-    var (unordered, readmitted, outvoted) = (resumed, resumed, resumed)
+    var unordered = resumed
+    var readmitted = resumed
+    var outvoted = resumed
     unordered.records.remove(at: 9)
     #expect(try verdict(unordered.files) == "FAIL A12 slot 5 index 0")
     readmitted.resume(removing: [1])

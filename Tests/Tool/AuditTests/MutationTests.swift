@@ -44,7 +44,8 @@ private struct Bodies {
     let records = segments.joined().reduce(Digest.zero) {
       Hashing.blake2b($0.bytes + Hashing.blake2b($1).bytes)
     }
-    let (script, signer) = (sample.script, sample.script.signers[0])
+    let script = sample.script
+    let signer = sample.script.signers[0]
     let body = SealBody(slot: script.state.slot, records: records, replica: signer.replica)
     let signature = script.crypto.sign(body, Tag("seal"), with: signer.key)
     segments[segments.count - 1].append(SegmentRecord.seal(body, signature).canonicalBytes)
@@ -63,7 +64,8 @@ private struct Mutator {
     sample.appendRandomSlot()
     sample.appendSummary(interval: 1)
     sample.appendSummary(interval: 2)
-    (self.sample, original) = (sample, try Bodies(sample.files))
+    self.sample = sample
+    original = try Bodies(sample.files)
     var resealed = original
     resealed.sealAgain(as: sample)
     try #require(try verdict(resealed.files) == "PASS" && original.segments.count > 1)
@@ -99,7 +101,9 @@ private struct Mutator {
   mutating func moveRecords(swapsAllPairs: Bool) throws {
     let places = original.places
     for (position, (segment, record)) in places.enumerated() {
-      var (missing, twice, cut) = (original, original, original)
+      var missing = original
+      var twice = original
+      var cut = original
       twice.segments[segment].insert(missing.segments[segment].remove(at: record), at: record)
       cut.segments = cut.segments[..<segment] + [Array(cut.segments[segment][..<record])]
       cut.segments.removeAll(where: \.isEmpty)
@@ -114,7 +118,9 @@ private struct Mutator {
       }
     }
     for segment in original.segments.indices {
-      var (twice, swapped, files) = (original, original, original.files)
+      var twice = original
+      var swapped = original
+      var files = original.files
       twice.segments.insert(original.segments[segment], at: segment)
       swapped.segments.swapAt(segment, (segment + 1) % original.segments.count)
       files.remove(at: segment + 1)
@@ -129,7 +135,8 @@ private struct Mutator {
     let files = original.files
     for file in files.indices {
       for offset in stride(from: 0, to: files[file].bytes.count, by: step) {
-        var (cut, flipped) = (files, files)
+        var cut = files
+        var flipped = files
         cut[file].bytes.removeLast(offset + 1)
         flipped[file].bytes[offset] ^= 0x80
         try expectFailure(cut, "\(files[file].path) without \(offset + 1) bytes")

@@ -26,8 +26,11 @@ struct SampleLedger {
   init(seed: UInt64 = 1, slots: Int, replicas: Int = 4) throws {
     let nodes = ["a", "b", "c"].map(Name.init(known:))
     var configuration = LedgerConfiguration()
-    (configuration.replicas, configuration.faults) = (replicas, (replicas - 1) / 3)
-    (configuration.clients, configuration.governors, configuration.governorThreshold) = (3, 3, 2)
+    configuration.replicas = replicas
+    configuration.faults = (replicas - 1) / 3
+    configuration.clients = 3
+    configuration.governors = 3
+    configuration.governorThreshold = 2
     configuration.domains = ["d", "e"].map {
       GenesisDomain(
         name: Name(known: $0), nodes: nodes,
@@ -37,8 +40,10 @@ struct SampleLedger {
       GenesisSession(name: Name(known: $0), domain: Name(known: $1))
     }
     configuration.workload.sessions = [Name(known: "s")]
-    (configuration.parameters.checkpointInterval, configuration.parameters.receiptLimit) = (4, 2)
-    (configuration.application.code, configuration.clientNames) = (Toggle.self, ["a", "b", "c"])
+    configuration.parameters.checkpointInterval = 4
+    configuration.parameters.receiptLimit = 2
+    configuration.application.code = Toggle.self
+    configuration.clientNames = ["a", "b", "c"]
     script = try ScriptedLedger(configuration, seed: seed)
     let crypto = script.crypto
     keys =
@@ -64,7 +69,9 @@ struct SampleLedger {
     removing removed: [UInt16], governors: [Int] = [0, 2],
     change: (inout ResumeBody) -> Void = { _ in }
   ) {
-    let (cut, cutExecution, position) = (script.state.slot, script.execution, records.count)
+    let cut = script.state.slot
+    let cutExecution = script.execution
+    let position = records.count
     var base = (slot: UInt64(0), execution: script.setup.consensus.genesisExecution)
     for case .slot(_, let header) in records where header.slot % 4 == 0 {
       base = (header.slot, header.digest(&script.crypto))
@@ -176,7 +183,8 @@ struct SampleLedger {
         return pick([.put(key, [UInt8(draw(9))]), .delete(key), .add(key, pick([1, -7, .max]))])
       }.canonicalBytes
     case .teleport:
-      let (domain, object) = (session.text == "t" ? name("e") : name("d", "d", "e"), name("o"))
+      let domain = session.text == "t" ? name("e") : name("d", "d", "e")
+      let object = name("o")
       let now = script.state.domains.first { $0.name == domain }?.placement(object)
       return MoveObjectPayload(
         domain: domain, object: name("o", "o", "o", "x"), from: name(now?.node.text ?? "a", "b"),

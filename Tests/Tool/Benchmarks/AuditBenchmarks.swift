@@ -53,7 +53,8 @@ enum AuditBenchmarks {
   /// Verifies signatures of messages as long as a command. Returns picoseconds per signature.
   private static func measureVerify(count: Int) -> UInt64 {
     let crypto = CryptoProvider(mode: .full, seed: 1)
-    let (key, tag) = (crypto.makeKey(role: "client", index: 0), Tag("cmd"))
+    let key = crypto.makeKey(role: "client", index: 0)
+    let tag = Tag("cmd")
     let publicKey = crypto.publicKey(of: key).bytes
     // Distinct signatures, because repeating one would train the branch predictor.
     let signed = (0..<2_048).map { number in

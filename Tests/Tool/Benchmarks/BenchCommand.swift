@@ -14,7 +14,8 @@ private let standardBenchmarks: [Benchmark] =
 
 /// The action of `nocturne-bench bench`.
 package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
-  let (arguments, console) = (call.arguments, call.console)
+  let arguments = call.arguments
+  let console = call.console
   let known = standardBenchmarks + AuditBenchmarks.long + SpecBenchmarks.long
   let names = known.map(\.name)
   var chosen: [Benchmark] = []
@@ -40,7 +41,8 @@ package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
   }
   if !diagnostics.isEmpty { throw .diagnostics(diagnostics) }
   guard BuildInfo.configuration == "release" else {
-    console.writeErrorLine("error: the speed of a debug build says nothing; use '.ci/benchmarks/bench'")
+    console.writeErrorLine(
+      "error: the speed of a debug build says nothing; use '.ci/benchmarks/bench'")
     return .unmet
   }
   let (results, hasFailedPeer) = measureMedians(

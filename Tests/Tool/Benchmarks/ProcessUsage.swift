@@ -25,7 +25,8 @@ struct ProcessUsage {
       throw FileError(
         "measure", words[0], reason: "it needs python3, and must succeed and print '\(expected)'")
     }
-    (seconds, bytes) = (figures[0], figures[1])
+    seconds = figures[0]
+    bytes = figures[1]
   }
 }
 

@@ -35,7 +35,8 @@ struct ScriptedLedger {
 
   /// Appends a slot with the default workload's next command in each lane of each client.
   mutating func appendFullSlot() {
-    let (workload, lanes) = (LedgerWorkload(), setup.genesis.parameters.lanes)
+    let workload = LedgerWorkload()
+    let lanes = setup.genesis.parameters.lanes
     let commands = clients.flatMap { key in
       (0..<lanes).map { lane in
         let number = state.slot * UInt64(lanes) + UInt64(lane) + 1
@@ -53,7 +54,8 @@ struct ScriptedLedger {
   mutating func execute(_ commands: [SignedCommand], time: UInt64, isResumeSlot: Bool = false)
     -> [SegmentRecord]
   {
-    let (slot, epoch) = (state.slot + 1, state.epoch + (isResumeSlot ? 1 : 0))
+    let slot = state.slot + 1
+    let epoch = state.epoch + (isResumeSlot ? 1 : 0)
     let sorted = commands.map { (hash: $0.digest(&crypto), command: $0) }.sorted {
       $0.hash < $1.hash
     }

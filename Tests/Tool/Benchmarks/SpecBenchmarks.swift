@@ -71,7 +71,8 @@ enum SpecBenchmarks {
     try AtomicFile.write(try FileSystem.content(of: jar), to: Path.join(folder, Self.jar))
     let library = Set(SpecLibrary.paths.map { Path.join(folder, Path.parent(of: $0)) }).sorted()
     func tlc(_ model: Model) throws(FileError) -> ProcessUsage {
-      let (path, name) = (Path.join(folder, model.path), Path.name(of: model.path))
+      let path = Path.join(folder, model.path)
+      let name = Path.name(of: model.path)
       // TLC 2.15 does not know `CHECK_DEADLOCK FALSE`, and needs the option `-deadlock` instead.
       let text = String(decoding: try FileSystem.content(of: path), as: UTF8.self)
       let plain = text.replacing("CHECK_DEADLOCK FALSE", with: "")
@@ -105,7 +106,8 @@ enum SpecBenchmarks {
   private static func measure(
     _ models: [Model], idleSeconds: Double, _ check: (Model) throws(FileError) -> ProcessUsage
   ) throws(FileError) -> Figures {
-    var (time, bytes) = (1.0, 1.0)
+    var time = 1.0
+    var bytes = 1.0
     for model in models {
       let usage = try check(model)
       let picoseconds = max(usage.seconds - idleSeconds, 1e-6) * 1e12 / Double(model.states)

@@ -78,7 +78,8 @@ struct AuditCommandTests {
     arguments: TestScale.sample(["987654321", "1"], quick: 1))
   func publicKeys(seed: String) throws {
     let folder = try TemporaryFolder()
-    let (real, forged) = (folder.path + "/real", folder.path + "/forged")
+    let real = folder.path + "/real"
+    let forged = folder.path + "/forged"
     #expect(try folder.run(Self.small, "--seed", seed, "--ledger", real).exit == .met)
     let longer = Self.small.replacing("commands: 10", with: "commands: 13")
     #expect(try folder.run(longer, "--seed", seed, "--ledger", forged).exit == .met)
@@ -117,7 +118,8 @@ struct AuditCommandTests {
     let run = [
       "run", try folder.file("v.yaml", "name: v\nsystem: signed-vote"), "--out", folder.path,
     ]
-    let (console, target) = (CapturedConsole(), folder.path + "/census")
+    let console = CapturedConsole()
+    let target = folder.path + "/census"
     #expect(Command.main(run + ["--ledger", target], console: console, systems: systems) == .usage)
     #expect(
       console.errors.contains("has no option '--ledger'") && console.errors.contains("--census"))

@@ -112,7 +112,8 @@ struct CheckMistakeTests {
   @Test("Foreign files and folders are not overwritten")
   func foreign() throws {
     let folder = try TemporaryFolder()
-    let (own, other) = (folder.path + "/graph.dot", folder.path + "/notes.txt")
+    let own = folder.path + "/graph.dot"
+    let other = folder.path + "/notes.txt"
     try AtomicFile.write("precious", to: other)
     for _ in 1...2 {
       #expect(Self.check(["philosophers", "--bounds", "seats=3", "--graph", own]).exit == .met)

@@ -31,9 +31,8 @@ struct CheckPrefixTests {
   /// Checks a scenario, and runs the counterexample if `options` end with `--save`.
   private func check(_ text: String, _ options: String...) throws -> (check: Answer, run: Answer?) {
     let folder = try TemporaryFolder()
-    let (file, saved) = (
-      try folder.file("trial.yaml", "name: trial\n" + text), folder.path + "/s.yaml"
-    )
+    let file = try folder.file("trial.yaml", "name: trial\n" + text)
+    let saved = folder.path + "/s.yaml"
     let saves = options.last == "--save"
     let answer = nocturne(["check", file, "--out", folder.path] + options + (saves ? [saved] : []))
     return (answer, saves ? nocturne(["run", saved, "--out", folder.path]) : nil)
@@ -104,7 +103,8 @@ struct CheckPrefixTests {
         output.firstMatch(of: /a run of (\d+) steps \((\d+) scripted\)/), "\(output)")
       return [Int(match.1), Int(match.2)]
     }
-    let (early, late) = (try steps("ordered"), try steps("final"))
+    let early = try steps("ordered")
+    let late = try steps("final")
     #expect(early[1] ?? .max < early[0] ?? 0 && late[0] == late[1])
   }
 

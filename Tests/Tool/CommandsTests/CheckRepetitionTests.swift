@@ -59,7 +59,8 @@ struct CheckRepetitionTests {
 struct CheckRepetitionTestsSlow {
   @Test("The document is the same each time, by one thread and by two")
   func same() {
-    var (documents, different) = (0, 0)
+    var documents = 0
+    var different = 0
     for words in CheckRepetition.subjects {
       let outcome = CheckRepetition.compare(words, times: 100)
       #expect(outcome.different == [])

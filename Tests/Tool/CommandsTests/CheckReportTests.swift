@@ -43,9 +43,8 @@ struct CheckReportTests {
     #expect(lines[1].contains("replicas 1 and 2 decided different batches for slot 1"))
     #expect(lines.count { $0.hasSuffix("← here") } == 2)
     let results = folder.path + "/noc-pipeline/repaired/small-quorum/check/"
-    let (page, report) = (
-      try fileText(results + "report.html"), try fileText(results + "report.txt")
-    )
+    let page = try fileText(results + "report.html")
+    let report = try fileText(results + "report.txt")
     for text in [answer.output, page, report] {
       #expect(text.contains("slot 1 batch A from replica 0") && text.contains("batch: B)"))
     }

@@ -101,7 +101,8 @@ struct CheckScenarioTests {
     arguments: [("set", 6), ("bag", 6), ("fifo", 8)])
   func saved(network: String, steps: Int) throws {
     let folder = try TemporaryFolder()
-    let (path, saved) = (folder.path + "/fork.yaml", folder.path + "/saved.yaml")
+    let path = folder.path + "/fork.yaml"
+    let saved = folder.path + "/saved.yaml"
     try AtomicFile.write(
       Self.scenario(
         """
@@ -129,7 +130,8 @@ struct CheckScenarioTests {
   @Test("Partial-order reduction keeps the shortest counterexample, which replays")
   func reduced() throws {
     let folder = try TemporaryFolder()
-    let (path, saved) = (folder.path + "/fork.yaml", folder.path + "/saved.yaml")
+    let path = folder.path + "/fork.yaml"
+    let saved = folder.path + "/saved.yaml"
     try AtomicFile.write(
       Self.scenario("\(Self.twins)\ncheck: {expect: {Agreement: violated}}"), to: path)
     let found = nocturne(["check", path, "--reduce", "por", "--save", saved, "--verbose"])
@@ -166,7 +168,8 @@ struct CheckScenarioTests {
   @Test("Forged messages are saved, and they replay in simulation")
   func savedForgeries() throws {
     let folder = try TemporaryFolder()
-    let (saved, small) = (folder.path + "/fork.yaml", folder.path + "/small.yaml")
+    let saved = folder.path + "/fork.yaml"
+    let small = folder.path + "/small.yaml"
     let found = nocturne(
       ["check", "three-phase-forks", "--case", "two-of-four", "--reduce", "por", "--save", saved])
     #expect(found.exit == .met && found.output.contains("saved: "), "\(found.errors)")
@@ -191,7 +194,8 @@ struct CheckScenarioTests {
     arguments: [[], ["por"]])
   func savedAdversary(reductions: [String]) throws {
     let folder = try TemporaryFolder()
-    let (path, saved) = (folder.path + "/small.yaml", folder.path + "/saved.yaml")
+    let path = folder.path + "/small.yaml"
+    let saved = folder.path + "/saved.yaml"
     try AtomicFile.write(
       Self.scenario("check: {byzantine: {nodes: replica 0}, expect: {Agreement: violated}}"),
       to: path)

@@ -51,9 +51,9 @@ struct CheckWalkTests {
   @Test("A walked path is saved as a scenario with the verdicts that it shows")
   func scenario() throws {
     let folder = try TemporaryFolder()
-    let (fork, calm, own) = (
-      folder.path + "/a.yaml", folder.path + "/b.yaml", folder.path + "/c.yaml"
-    )
+    let fork = folder.path + "/a.yaml"
+    let calm = folder.path + "/b.yaml"
+    let own = folder.path + "/c.yaml"
     try AtomicFile.write("name: own\n", to: own)
     // In the second initial state the leader's twins propose different payloads.
     let walks = [

@@ -164,7 +164,8 @@ final class ChildProcessTests {
 
   @Test("A search tries every choice, and says what it relies on")
   func search() throws {
-    let (described, secretive) = (try perform("check", "good"), try perform("check", "secretive"))
+    let described = try perform("check", "good")
+    let secretive = try perform("check", "secretive")
     #expect(
       described.exitCode == 0
         && described.outputText.contains("description of its state is complete"))
@@ -183,7 +184,8 @@ final class ChildProcessTests {
 
   @Test("A stored result does not start its program")
   func storedCommand() throws {
-    let (script, marker) = (folder.path + "/start.sh", folder.path + "/started")
+    let script = folder.path + "/start.sh"
+    let marker = folder.path + "/started"
     _ = try folder.file("start.sh", "touch \(marker); exec \(command("good"))")
     _ = try runFixtureProgram(["run", scenario, "--node", "sh \(script)", "--out", folder.path])
     try FileSystem.remove(marker)

@@ -122,7 +122,8 @@ struct ClaimTests {
   @Test("An experiment runs once, however many claims use it")
   func once() {
     let claims = ClaimList(ClaimList.shippedFiles).claims
-    var (results, runs) = (ClaimResults(), [ClaimExperiment]())
+    var results = ClaimResults()
+    var runs = [ClaimExperiment]()
     results.obtain(claims, CapturedConsole()) {
       runs.append($0)
       return .init { _ in .unchecked }

@@ -96,7 +96,8 @@ private enum RepeatedRuns {
 
   static func modes(_ scenario: String) {
     let mode = { lines(scenario, "--seed", "1", "--crypto", $0) }
-    let (ideal, memo) = (mode("ideal"), mode("memo"))
+    let ideal = mode("ideal")
+    let memo = mode("memo")
     #expect(memo == mode("full"))
     // Case, seed, trace digest, shape digest, events.
     let shape = { (line: [Substring]) in [line[0], line[1], line[3], line[4]] }

@@ -100,7 +100,8 @@ struct ExplanationTests {
       "c.yaml",
       "name: c\nsystem: nocturne\nn: 1\nclients: {count: 1}\ncheck: {commands: 1, timers: 0}\n")
     let words = ["check", file, "--out", folder.path]
-    let (open, proved) = (nocturne(words), nocturne(words + ["--set", "check.clock=frozen"]))
+    let open = nocturne(words)
+    let proved = nocturne(words + ["--set", "check.clock=frozen"])
     #expect(open.output.contains("\nnot checked S1, ") && !open.output.contains("\nholds"))
     #expect(proved.output.contains("\nholds       S1, "), "\(proved)")
     #expect(!(open.output + proved.output).contains("verdict:"))

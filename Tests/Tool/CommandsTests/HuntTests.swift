@@ -78,7 +78,10 @@ struct HuntTests {
     #expect(try huntVote("broken") { $0.seed = 2 }.json(exit: 1) != whole.json(exit: 1))
     let parts = try (1...3).map { number in try huntVote("broken") { $0.shard = (number, 3) } }
     #expect(parts.map(\.runs) == [runs / 3, runs / 3, runs / 3])
-    let again = try huntVote("broken") { ($0.shard, $0.jobs) = ((2, 3), 5) }
+    let again = try huntVote("broken") {
+      $0.shard = (2, 3)
+      $0.jobs = 5
+    }
     #expect(again.json(exit: 1) == parts[1].json(exit: 1))
     #expect(parts.contains { !$0.violations.isEmpty })
     for (part, remainder) in zip(parts, [1, 2, 0] as [UInt64]) {
@@ -90,7 +93,8 @@ struct HuntTests {
   func resuming() throws {
     let selection = try ScenarioSelection(
       "signed-vote", "broken", nil, ["byzantine": "[]"], nil, checksSpecs: false)
-    let (input, options) = (try runner.load(selection, command: "hunt"), HuntOptions(runs: runs))
+    let input = try runner.load(selection, command: "hunt")
+    let options = HuntOptions(runs: runs)
     var saved: [[UInt8]] = []
     let whole = try runner.hunt(
       input, options: options, onBatch: { saved.append($0.canonicalBytes) })
@@ -270,7 +274,8 @@ struct HuntTests {
     arguments: ["forgetEarlyPrepares", "forgetEarlyCommits", "none"])
   func calm(mutant: String) throws {
     var options = HuntOptions(runs: 60)
-    (options.strategies, options.failFast) = ([.calm], 1)
+    options.strategies = [.calm]
+    options.failFast = 1
     let report = try runner.huntReport(
       "all-faults", case: "n4", set: ["mutant": mutant], options: options)
     #expect(report.violations.map(\.verdict).contains(.presumablyViolated) == (mutant != "none"))

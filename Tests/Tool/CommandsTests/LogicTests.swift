@@ -33,7 +33,8 @@ struct LogicTests {
 
   @Test("A table of words has the verdicts that are known")
   func words() throws {
-    let (rows, lines) = (try rows("ltl-lasso.csv"), batch("ltl-lasso.csv", "eval"))
+    let rows = try rows("ltl-lasso.csv")
+    let lines = batch("ltl-lasso.csv", "eval")
     #expect(rows.count == 1338 && lines.count == rows.count)
     for (number, (row, line)) in zip(rows, lines).enumerated() {
       #expect(line == "{\"row\":\(number + 1),\"verdict\":\(row[4])}")

@@ -42,7 +42,8 @@ struct ModeFigureTests {
   private func run(_ text: String, _ options: String...) throws -> (answer: Answer, page: String) {
     let folder = try TemporaryFolder()
     let file = try folder.file("seasons.yaml", "name: seasons\nsystem: seasons\nn: 4\n" + text)
-    let (console, page) = (CapturedConsole(), folder.path + "/page.html")
+    let console = CapturedConsole()
+    let page = folder.path + "/page.html"
     let exit = Command.main(
       ["run", file, "--out", folder.path] + options, console: console, systems: [Seasons.entry])
     _ = Command.main(

@@ -46,7 +46,8 @@ struct OverwriteProtectionTests {
       try AtomicFile.write(
         "name: same\nsystem: three-phase\nn: 4\n", to: "\(folder.path)/\(name).yaml")
     }
-    let (a, b) = (folder.path + "/a.yaml", folder.path + "/b.yaml")
+    let a = folder.path + "/a.yaml"
+    let b = folder.path + "/b.yaml"
     let both = run("run", a, b, "--quiet", "--out", folder.path + "/results")
     #expect(both.exit == .usage && both.errors.contains("is called 'same' like"), "\(both.errors)")
     #expect(run("run", a, a, "--quiet", "--out", folder.path + "/results").exit == .met)

@@ -80,7 +80,9 @@ struct PaperFigureTests {
     let scenario = try CensusScenario(Self.paper("counters.greetings", says: paper.says, mark.word))
     let isConfirmed = paper.agrees != (mark.word == "contradicted")
     let exit = isConfirmed ? ExitCode.met : .unmet
-    let (summary, full, json) = (scenario.run(), scenario.run("--verbose"), scenario.run("--json"))
+    let summary = scenario.run()
+    let full = scenario.run("--verbose")
+    let json = scenario.run("--json")
     let replay = scenario.command("replay", scenario.results + "/census/main/default/1")
     let page = try scenario.page()
     #expect([summary.exit, full.exit, json.exit, replay.exit, page.exit].allSatisfy { $0 == exit })
@@ -166,7 +168,8 @@ struct ScalingTests {
     ])
   func exponents(figure: String, expected: String, fitted: Int, isMet: Bool) throws {
     let scenario = try CensusScenario(Self.scaling(figure, expected))
-    let (json, page) = (scenario.run("--json"), try scenario.page())
+    let json = scenario.run("--json")
+    let page = try scenario.page()
     #expect(json.exit == (isMet ? .met : .unmet) && page.exit == json.exit)
     #expect(json.output.contains("\"exponentMilli\":\(fitted),"))
     // From n = 4 to 16, log n doubles.

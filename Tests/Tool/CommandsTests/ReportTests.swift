@@ -30,7 +30,8 @@ struct ReportTests {
       "partitions: [{from: 500 ms, until: 1 s, sides: [[replicas 0..1], [replicas 2..3]]}]\nabout: <b>&"
     _ = try folder.run(Self.lively + partition, "--seeds", "1..4", "--report")
     let place = folder.path + "/trial/repaired/default/1-4/"
-    let (html, json) = (try fileText(place + "report.html"), try fileText(place + "result.json"))
+    let html = try fileText(place + "report.html")
+    let json = try fileText(place + "result.json")
     let sections = html.matches(of: /<section id='(\w+)'/).map { String($0.1) }
     #expect(
       sections == [
@@ -73,9 +74,9 @@ struct ReportTests {
     .needsFullScale)
   func shards() throws {
     let folder = try TemporaryFolder()
-    let (one, parts, merged) = (
-      folder.path + "/one", folder.path + "/parts", folder.path + "/merged"
-    )
+    let one = folder.path + "/one"
+    let parts = folder.path + "/parts"
+    let merged = folder.path + "/merged"
     let scenario = """
       clients: {lanes: 8, load: {rate: 20/s, commands: 4}}
       links: {default: {delay: {uniform: [5 ms, 15 ms]}, loss: 5 %}}
@@ -101,7 +102,8 @@ struct ReportTests {
   @Test("Slower stores are called slower, with exit code 1")
   func compare() throws {
     let folder = try TemporaryFolder()
-    let (old, new) = (folder.path + "/old", folder.path + "/new")
+    let old = folder.path + "/old"
+    let new = folder.path + "/new"
     _ = try folder.run(Self.lively, "--seeds", "1..10", "--out", old)
     _ = try folder.run(
       Self.lively + "stores: {ledger: {delay: 108.5 ms}}", "--seeds", "1..10", "--out", new)
@@ -117,7 +119,8 @@ struct ReportTests {
   @Test("Lost requests count as slower, and no run hides another")
   func hidden() throws {
     let folder = try TemporaryFolder()
-    let (good, bad) = (folder.path + "/good", folder.path + "/bad")
+    let good = folder.path + "/good"
+    let bad = folder.path + "/bad"
     let few = "clients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
     _ = try folder.run(few, "--out", good)
     _ = try folder.run(few + "crashes: [{node: replicas, at: 500 ms}]", "--out", bad)
@@ -142,7 +145,8 @@ struct ReportTests {
   func refusals() throws {
     let folder = try TemporaryFolder()
     _ = try folder.run(Self.lively)
-    let (mine, page) = (try folder.file("mine.html", "mine"), folder.path + "/page.html")
+    let mine = try folder.file("mine.html", "mine")
+    let page = folder.path + "/page.html"
     let exits = [mine, page, page].map { nocturne(["report", folder.path, "--out", $0]).exit }
     #expect(exits == [.inputOutput, .met, .met])
     _ = try folder.file("trial/repaired/default/1/record.bin", "nocturne record 1\n")

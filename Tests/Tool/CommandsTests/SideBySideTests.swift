@@ -21,7 +21,8 @@ struct SideBySideTests {
   @Test("Each case runs its own system, and the page puts them side by side")
   func page() throws {
     let folder = try TemporaryFolder()
-    let (file, page) = (try folder.file("pair.yaml", Self.scenario), folder.path + "/page.html")
+    let file = try folder.file("pair.yaml", Self.scenario)
+    let page = folder.path + "/page.html"
     let answer = nocturne(["run", file, "--out", folder.path, "--json"])
     #expect(answer.output.contains(#""first","parameters":{"system":"replicated-counter"}"#))
     #expect(answer.output.contains(#""second","parameters":{"system":"tendermint"}"#))

@@ -125,7 +125,8 @@ final class StatusTests {
     let run = try planned(sound + "canary: {set: {parameters.votesOnce: false}, seeds: 1..4}")
     var report = try run.runAllCases()
     #expect(report.isMet)
-    (report.isInterrupted, report.canaries) = (true, [])
+    report.isInterrupted = true
+    report.canaries = []
     try run.writeResultFolders(run.sweep.markingIncompleteCases(report))
     expectEverywhere(.inconclusive)
     #expect(call("replay \(good).interrupted").exit == .inconclusive)

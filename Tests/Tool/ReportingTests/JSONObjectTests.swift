@@ -29,7 +29,10 @@ struct JSONObjectTests {
   @Test("A record's keys are its stored properties")
   func derived() {
     struct Row: JSONRecord {
-      var (name, limit, counts, isMet) = ("x", Int?.none, [1, 2], Bool?.some(true))
+      var name = "x"
+      var limit = Int?.none
+      var counts = [1, 2]
+      var isMet = Bool?.some(true)
     }
     #expect(Row().jsonText() == #"{"name":"x","limit":null,"counts":[1,2],"met":true}"#)
   }

@@ -30,7 +30,8 @@ struct TextReportTests {
   func agreement() throws {
     for report in [Samples.happy, Samples.sweep] {
       let json = try #require(JSONValue(RunJSONDocument([report], exit: 0).json(command: "run")))
-      var (verdicts, rows) = ([String](), [[String]]())
+      var verdicts = [String]()
+      var rows = [[String]]()
       for item in json["cases"].elements {
         verdicts += item["properties"].elements.map {
           "verdict: \($0["name"].text) \($0["verdict"].text)"

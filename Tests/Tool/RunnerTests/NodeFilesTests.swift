@@ -36,7 +36,9 @@ private enum Notebook: SystemWithFiles {
 struct NodeFilesTests {
   @Test("A fact waits for the calls before it, and a restart finds the file")
   func waits() throws {
-    var (node, restarted, records) = (Notebook.Writer(), Notebook.Writer(), [Notebook.Record]())
+    var node = Notebook.Writer()
+    var restarted = Notebook.Writer()
+    var records = [Notebook.Record]()
     var effects = node.effects(of: .start(durable: []))
     while effects.count == 1, case .write(let record, _, let ticket) = effects[0] {
       records.append(record)

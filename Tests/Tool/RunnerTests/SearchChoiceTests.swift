@@ -16,12 +16,14 @@ struct SearchChoiceTests {
   }
 
   private static var rows: [Row] {
-    let (standard, always) = (SearchChoice(), SearchChoice(usesSets: .always))
-    let (repeated, exact) = (SearchChoice.Search.sets(.repeated), SearchChoice.Search.sets(.exact))
-    let (large, full) = (attempt(.small, .limit(.states)), attempt(exact, .limit(.memory)))
-    let (proof, counts) = (
-      attempt(.plain, .complete), attempt(repeated, .gaveUp(.countsDuplicates("M")))
-    )
+    let standard = SearchChoice()
+    let always = SearchChoice(usesSets: .always)
+    let repeated = SearchChoice.Search.sets(.repeated)
+    let exact = SearchChoice.Search.sets(.exact)
+    let large = attempt(.small, .limit(.states))
+    let full = attempt(exact, .limit(.memory))
+    let proof = attempt(.plain, .complete)
+    let counts = attempt(repeated, .gaveUp(.countsDuplicates("M")))
     let thorough = SearchChoice(deliveries: [.exact], stopsAtViolation: false)
     let partial = attempt(exact, .limit(.states), violates: true)
     return [

@@ -36,7 +36,8 @@ struct StepCheckingTests {
 
   private static func check(_ runner: ScenarioRunner, workers: Int = 1) throws -> ModelCheckResult {
     var options = CheckOptions(properties: [property])
-    (options.checksSpecs, options.workers) = (true, workers)
+    options.checksSpecs = true
+    options.workers = workers
     do {
       return try runner.check(
         "signed-vote", case: "correct", set: ["check.byzantine.closure.types": "[PROPOSE]"],
@@ -49,7 +50,8 @@ struct StepCheckingTests {
   /// The verdicts of both engines, which must agree, and their mismatches.
   private static func expect(_ verdict: Verdict, _ runner: ScenarioRunner) throws -> [SpecMismatch]
   {
-    let (report, record) = (try run(runner), try check(runner))
+    let report = try run(runner)
+    let record = try check(runner)
     #expect(report.properties.last?.name == property && report.properties.last?.verdict == verdict)
     #expect(record.properties.map(\.verdict) == [verdict])
     #expect(report.isMet == (verdict == .holds) && (record.outcome == .met) == (verdict == .holds))
@@ -149,7 +151,8 @@ struct StepCheckingTests {
         ====
         """)
     let runner = Self.runner(SpecBinding(module, mapping: DecisionOrder.self))
-    let (one, three) = (try Self.check(runner), try Self.check(runner, workers: 3))
+    let one = try Self.check(runner)
+    let three = try Self.check(runner, workers: 3)
     #expect(one.properties.map(\.verdict) == [.violated] && one.specs[0].omissions == ["votes"])
     #expect(one.properties == three.properties && one.specs == three.specs)
     let error = #expect(throws: RunFailure.self) { try Self.run(runner, set: ["n": "5"]) }

@@ -44,7 +44,9 @@ private enum Diary: System {
 struct WriteBarrierTests {
   @Test("Effects after the write wait for it, through a failure and a saved state")
   func waits() throws {
-    let (one, two, ticket) = (NodeID(1), NodeID(2), WriteTicket(0))
+    let one = NodeID(1)
+    let two = NodeID(2)
+    let ticket = WriteTicket(0)
     let write = Effect<Diary>.write(NoTimerOrRecord(), to: StoreID(0), ticket: ticket)
     var node = Diary.Writer()
     #expect(

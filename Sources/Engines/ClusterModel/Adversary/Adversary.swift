@@ -24,7 +24,8 @@ package final class Adversary<N: Forging> {
   /// The Byzantine nodes are those of ``ClusterBounds/adversary``.
   package init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds) {
     runner = NodeRunner(cluster, cryptographer, coalitions: [bounds.adversary.nodes])
-    (self.bounds, honestCode) = (bounds, HonestCode(runner, bounds))
+    self.bounds = bounds
+    honestCode = HonestCode(runner, bounds)
   }
 
   /// Whether a Byzantine node can send a message at `time`, after they have received `overheard`.
@@ -75,11 +76,13 @@ package final class Adversary<N: Forging> {
     _ mustStop: () -> Bool
   ) -> Bool {
     let nodes = bounds.adversary.nodes
-    var (pool, readsClock) = (EnvelopeSet<N.S>(), false)
+    var pool = EnvelopeSet<N.S>()
+    var readsClock = false
     for envelope in overheard { pool.insert(envelope) }
     // The nodes pass their messages to each other, until none learns anything.
     for _ in 0..<Self.maxExchanges {
-      let (known, before) = (pool.sorted, pool.count)
+      let known = pool.sorted
+      let before = pool.count
       for node in nodes {
         let others = known.filter { $0.sender != node }
         let seen = others.reduce(into: [N.S.Message]()) {
@@ -177,7 +180,8 @@ struct EnvelopeSet<S: System> {
   /// Returns whether the message is new.
   @discardableResult
   mutating func insert(_ envelope: Envelope<S>) -> Bool {
-    let (bytes, before) = (envelope.canonicalBytes, count)
+    let bytes = envelope.canonicalBytes
+    let before = count
     return Int(members.intern(bytes: bytes) { (bytes, envelope) }) == before
   }
 }

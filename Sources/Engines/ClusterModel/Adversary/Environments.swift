@@ -31,7 +31,8 @@ final class Environments: StepTableUser {
   private let values: any AnyNodeValues
 
   init(_ steps: StepTable, _ values: any AnyNodeValues) {
-    (self.steps, self.values) = (steps, values)
+    self.steps = steps
+    self.values = values
   }
 
   func conditions(of environment: UInt32) -> Conditions {

@@ -78,7 +78,8 @@ struct HonestCode<N: Node> {
   private var transitions = LookupTable<Fingerprint128, HonestTransition>()
 
   init(_ runner: NodeRunner<N>, _ bounds: ClusterBounds) {
-    (self.runner, self.bounds) = (runner, bounds)
+    self.runner = runner
+    self.bounds = bounds
   }
 
   /// Explores breadth first, up to ``AdversaryBounds/honestSteps`` steps after the start.
@@ -90,7 +91,8 @@ struct HonestCode<N: Node> {
       HonestEvent.received(received.intern(bytes: envelope.canonicalBytes) { envelope })
     }
     var runs = Runs()
-    var (isReached, isSent) = (LookupTable<UInt64, Bool>(), LookupTable<UInt64, Bool>())
+    var isReached = LookupTable<UInt64, Bool>()
+    var isSent = LookupTable<UInt64, Bool>()
     var isListed = LookupTable<UInt64, Bool>()
     let mayCrash = bounds.crashing?.contains(id) ?? true
     let unstarted = NodeSnapshot<N>(
@@ -175,14 +177,16 @@ struct HonestCode<N: Node> {
     let key = accumulator.value
     if let known = transitions[key] { return known }
     var state = states[id]
-    let (input, me) = (take(event, from: &state), NodeID(Int(state.snapshot.nodeIndex)))
+    let input = take(event, from: &state)
+    let me = NodeID(Int(state.snapshot.nodeIndex))
     var transition = HonestTransition()
     for outcome in runner.outcomes(
       of: input, on: state.snapshot.node ?? runner.initialState(of: me), as: me,
       at: bounds.time(ofTick: tick), nextTicket: state.snapshot.nextTicket, mustStop: mustStop)
     {
       var after = state
-      (after.snapshot.node, after.snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
+      after.snapshot.node = outcome.node
+      after.snapshot.nextTicket = outcome.nextTicket
       if outcome.readsClock { after.tick = tick }
       for effect in outcome.effects { apply(effect, of: me, to: &after, &transition) }
       transition.states.append(intern(after))
@@ -196,7 +200,8 @@ struct HonestCode<N: Node> {
     switch event {
     case .start, .restart:
       if case .restart = event { state.restartsLeft -= 1 }
-      (state.snapshot.node, state.snapshot.timerBudgets) = (nil, bounds.timerBudgets)
+      state.snapshot.node = nil
+      state.snapshot.timerBudgets = bounds.timerBudgets
       state.timers = []
       let records = state.snapshot.durableRecords
       for store in state.snapshot.stores.indices {

@@ -46,7 +46,8 @@ extension ClusterSystem {
   mutating func applyRulesAfterGST(
     to enabled: inout EnabledMoves, in row: Span<UInt32>, awaitsGST: Bool
   ) -> Bool {
-    let (rounds, steps) = (row[progressWord] >> 16, row[progressWord] & 0xFFFF)
+    let rounds = row[progressWord] >> 16
+    let steps = row[progressWord] & 0xFFFF
     let fair = enabled.ids.filter { cache.moves[$0].isFair }
     let monitor = cache.monitorSummaries[Int(row[monitorWord])]
     if rounds == 0 {
@@ -116,7 +117,8 @@ extension ClusterSystem {
       rounds += 1
       if rounds.nonzeroBitCount == 1 { row[anchorWord] = hash }
     }
-    (row[progressWord], row[roundStartWord]) = (rounds << 16, hash)
+    row[progressWord] = rounds << 16
+    row[roundStartWord] = hash
   }
 
   /// Counts a step after GST, or lets time pass.

@@ -18,7 +18,8 @@ extension ClusterSystem {
   {
     precondition(isFair, "the system has no idle moves")
     var graph = RunGraph(of: self, limits)
-    var (results, limit) = ([PropertyResult](), graph.limit)
+    var results = [PropertyResult]()
+    var limit = graph.limit
     for property in properties {
       var result = try check(property, on: &graph, limits)
       if limit == nil, result.evidence.coverage == .partial {
@@ -44,7 +45,8 @@ extension ClusterSystem {
     }
     // Where a run is cut, `G (p -> F q)` is settled if no q is awaited, unless p can await it
     // again. `F G p` and `G F p` are never settled.
-    let (formula, standing) = (property.formula, property.standingLetters)
+    let formula = property.formula
+    let standing = property.standingLetters
     let isFinite = store.hasFiniteWitnesses(formula)
     var isStanding: FormulaID?
     if isFinite, standing.contains(true) {
@@ -65,7 +67,8 @@ extension ClusterSystem {
     // The time may run out before the nodes have started.
     if graph.counts.initial == 0 { return PropertyResult(property.name, coverage: .partial) }
     var store = property.store
-    let (formula, labels) = (property.formula, graph.labels.values)
+    let formula = property.formula
+    let labels = graph.labels.values
     var instances = [labels.map(\.predicates)]
     graph.propositions = propositions
     if let index = factProperties.firstIndex(of: property.name) {
@@ -87,7 +90,8 @@ extension ClusterSystem {
       } catch { throw .graph(error) }
     }
     for letters in instances {
-      (graph.letters, graph.cutsLoopsBeforeGST) = (letters, false)
+      graph.letters = letters
+      graph.cutsLoopsBeforeGST = false
       var outcome: GraphCheckResult
       do {
         outcome = try checkers[0].check(&graph)

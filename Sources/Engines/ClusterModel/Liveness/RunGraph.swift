@@ -48,11 +48,13 @@ struct RunGraph: FairGraph {
 
   /// Finds all states breadth first, or as many as the limits allow.
   init(of system: ClusterSystem, _ limits: SearchLimits) {
-    (self.system, counts) = (system, ExplorationCounts(actions: system.actions))
+    self.system = system
+    counts = ExplorationCounts(actions: system.actions)
     self.system.emitsIdleMoves = true
     var ids = LookupTable<Fingerprint128, UInt32>()
     var level = addInitialStates(&ids)
-    (counts.initial, counts.generated) = (level.count / system.width, level.count / system.width)
+    counts.initial = level.count / system.width
+    counts.generated = level.count / system.width
     while !level.isEmpty, limit == nil {
       counts.depth += 1
       if counts.depth >= limits.depth { limit = .depth }
@@ -61,7 +63,8 @@ struct RunGraph: FairGraph {
         expand(Array(level[offset..<offset + system.width]), &ids, &next)
         counts.distinct = vertices.count - firstState
         guard starts.count & 0xFF == 0 || counts.distinct > limits.states else { continue }
-        (counts.tableBytes, counts.frontierBytes) = (ids.bytes, 4 * (level.count + next.count))
+        counts.tableBytes = ids.bytes
+        counts.frontierBytes = 4 * (level.count + next.count)
         counts.linkBytes = 16 * vertices.count + 8 * edges.count
         limits.onProgress(counts.distinct)
         limit = limits.firstExceededLimit(
@@ -123,12 +126,14 @@ struct RunGraph: FairGraph {
   private mutating func expand(
     _ row: [UInt32], _ ids: inout LookupTable<Fingerprint128, UInt32>, _ queue: inout [UInt32]
   ) {
-    let (source, enabled) = (starts.count - 1, system.enabledMoves(from: row.span))
+    let source = starts.count - 1
+    let enabled = system.enabledMoves(from: row.span)
     vertices[source].isCut = enabled.isCut
     counts.generated += enabled.ids.count
     if enabled.ids.isEmpty { counts.deadlocks += 1 }
     for id in enabled.ids {
-      let (move, known) = (system.cache.moves[id], vertices.count)
+      let move = system.cache.moves[id]
+      let known = vertices.count
       let target = vertex(of: system.successor(of: row, by: move), &ids, &queue)
       edges.append(Edge(target: target, move: UInt32(id)))
       if move.isRandom { hasRandomChoices = true }
@@ -155,7 +160,8 @@ struct RunGraph: FairGraph {
     func ordinals(_ steps: [LassoPath.Step]) -> [Int?] {
       steps.filter { !$0.isStutter && $0.source >= firstState }.map { Int($0.step.ordinal) }
     }
-    let (stem, cycle) = (ordinals(lasso.stem), ordinals(lasso.cycle))
+    let stem = ordinals(lasso.stem)
+    let cycle = ordinals(lasso.cycle)
     var path = try StatePath(
       replaying: stem + (cycle.isEmpty ? [nil] : cycle), from: Int(lasso.stem[0].step.ordinal),
       on: &system)
@@ -172,7 +178,8 @@ struct RunGraph: FairGraph {
   // MARK: FairGraph
 
   mutating func appendSteps(of state: Int, to steps: inout [GraphStep]) {
-    let (indices, isState) = (edgeIndices(of: state), state >= firstState)
+    let indices = edgeIndices(of: state)
+    let isState = state >= firstState
     for index in indices {
       let edge = edges[index]
       let isCut =

@@ -52,7 +52,8 @@ extension ClusterSystem {
     }
     // The common case. It must agree with `enabledMoves(from:)`.
     if hasEnvironment, environment(of: row) >= cache.conditionIDs.count { refreshCache() }
-    let (conditions, first) = (cache.conditionIDs[environment(of: row)], buffer.count)
+    let conditions = cache.conditionIDs[environment(of: row)]
+    let first = buffer.count
     for nodeIndex in 0..<nodeCount {
       guard let found = moves(of: row[nodeIndex], under: conditions) else {
         return buffer.truncate(to: first)
@@ -117,7 +118,9 @@ extension ClusterSystem {
   mutating func enabledMoves(from row: Span<UInt32>) -> EnabledMoves {
     refreshCacheIfStale(row)
     let hasPulse = cache.monitorSummaries[Int(row[monitorWord])].hasPulse
-    var (enabled, idle, awaitsGST) = (EnabledMoves(), [Int](), false)
+    var enabled = EnabledMoves()
+    var idle = [Int]()
+    var awaitsGST = false
     for nodeIndex in 0..<nodeCount {
       guard let found = moves(of: row[nodeIndex], under: cache.conditionIDs[environment(of: row)])
       else { return EnabledMoves(isCut: true) }

@@ -146,7 +146,8 @@ struct ActionTable: Sendable {
     ]
     indices = Array(repeating: 0, count: Kind.allCases.count * nodeNames.count * nodeNames.count)
     for kind in Kind.allCases {
-      let (verb, hasSender) = (verbs[Int(kind.rawValue)], kind.rawValue < Kind.timer.rawValue)
+      let verb = verbs[Int(kind.rawValue)]
+      let hasSender = kind.rawValue < Kind.timer.rawValue
       for sender in nodeNames.indices.prefix(hasSender ? .max : 1) {
         for node in nodeNames.indices.prefix(kind.isGlobal ? 1 : .max)
         where isPossible(kind, node, sender) {

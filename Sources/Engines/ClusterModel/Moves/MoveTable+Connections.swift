@@ -57,7 +57,8 @@ extension MoveTable {
           && positions(from: peer, in: inbox).allSatisfy { event(of: inbox[$0]) == nil }
     }
     if kept.count == move.sendCount { return }
-    (move.firstSend, move.sendCount) = (UInt32(steps.sentMessages.count), UInt32(kept.count))
+    move.firstSend = UInt32(steps.sentMessages.count)
+    move.sendCount = UInt32(kept.count)
     steps.sentMessages += kept
   }
 

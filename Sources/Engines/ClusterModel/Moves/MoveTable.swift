@@ -15,7 +15,8 @@ final class MoveTable: StepTableUser {
   private(set) var relevantConditions = LookupTable<UInt64, UInt32>()
 
   init(_ symmetry: SymmetryCheck) {
-    (self.symmetry, steps) = (symmetry, symmetry.steps)
+    self.symmetry = symmetry
+    steps = symmetry.steps
     all = GlobalMove.allCases.map {
       let action = symmetry.rules.actionTable.actionIndex($0.kind, at: 0)
       return Move(action: action, local: 0, node: 0, kind: $0.kind, isFair: true)
@@ -109,7 +110,8 @@ final class MoveTable: StepTableUser {
     let idle = list.moves.filter(\.isIdle).prefix(rules.isFair ? .max : 1)
     var range = list.range
     range.first = UInt32(all.count)
-    (range.activeCount, range.idleCount) = (UInt32(active.count), UInt32(idle.count))
+    range.activeCount = UInt32(active.count)
+    range.idleCount = UInt32(idle.count)
     all += active + idle
     return range
   }
@@ -338,7 +340,8 @@ final class MoveTable: StepTableUser {
     let key = UInt64(id) << 32 | UInt64(snapshot)
     if let known = relevantConditions[key] { return known }
     let time = environments.conditions[id].time
-    var (kept, hasIdle) = ([UInt32](), false)
+    var kept = [UInt32]()
+    var hasIdle = false
     let before = meter.interruptions
     for input in environments.conditions[id].forgeries where meter.interruptions == before {
       let event = Event(kind: .deliver, sender: inputs[input].sender, input: input)

@@ -57,7 +57,9 @@ final class StepTable {
   private let rules: ClusterRules
 
   init(_ locals: LocalStates, _ meter: SearchMeter) {
-    (self.locals, self.meter, rules) = (locals, meter, locals.rules)
+    self.locals = locals
+    self.meter = meter
+    rules = locals.rules
     _ = overheard.intern(bytes: [UInt32]().canonicalBytes) { [] }
   }
 
@@ -100,7 +102,8 @@ final class StepTable {
       event.input != .max
       ? locals.inputs[event.input].identity
       : ~(UInt32(event.kind.rawValue) << 9 | (event.cost == .free ? 0 : 256) | UInt32(event.store))
-    let (key, timed) = (UInt64(id) << 32 | UInt64(eventKey), Int(tick) + 1)
+    let key = UInt64(id) << 32 | UInt64(eventKey)
+    let timed = Int(tick) + 1
     if let known = ranges[0][key] { return known }
     if timed < ranges.count, let known = ranges[timed][key] { return known }
     var found: [StepResult] = []

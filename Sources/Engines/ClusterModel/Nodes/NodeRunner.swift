@@ -31,7 +31,9 @@ struct NodeRunner<N: Node> {
 
   /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
   init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, coalitions: [NodeSet]) {
-    (members, self.cryptographer, self.coalitions) = (cluster.members, cryptographer, coalitions)
+    members = cluster.members
+    self.cryptographer = cryptographer
+    self.coalitions = coalitions
     keys = cluster.members.map(\.key)
   }
 
@@ -81,7 +83,8 @@ struct NodeRunner<N: Node> {
     of input: Input<N.S>, on node: N, as id: NodeID, at time: Ticks, nextTicket: UInt32,
     mustStop: () -> Bool
   ) -> [Outcome] {
-    var (outcomes, next): ([Outcome], [Int]?) = ([], [])
+    var outcomes: [Outcome] = []
+    var next: [Int]? = []
     while let answers = next, !mustStop() {
       let (outcome, options) = run(
         input, on: node, as: id, at: time, nextTicket: nextTicket, answers: answers)

@@ -21,7 +21,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     precondition(
       setting.stepMonitor == nil || setting.properties.isEmpty && setting.interchangeable.isEmpty,
       "a step monitor needs an unreduced search of its own")
-    (self.steps, values) = (steps, NodeValues(setting, steps))
+    self.steps = steps
+    values = NodeValues(setting, steps)
     let correct = steps.locals.rules.correctNodes
     let hasCrashes = setting.bounds.crashes > 0 || setting.hasPrefix
     monitors = MonitorStates(
@@ -63,11 +64,13 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       {
         return nil
       }
-      (snapshot.node, snapshot.nextTicket) = (outcome.node, outcome.nextTicket)
+      snapshot.node = outcome.node
+      snapshot.nextTicket = outcome.nextTicket
       let effects = recoveredFacts(event, input, of: node) + outcome.effects
       let takesTime = outcome.takesTime || values.setting.sendingTakesTime
       var result = applyEffects(effects, of: event, takesTime: takesTime, to: snapshot, from: id)
-      (result.choices, result.readsClock) = (outcome.choices, outcome.readsClock)
+      result.choices = outcome.choices
+      result.readsClock = outcome.readsClock
       result.failedWrites = outcome.failedWrites
       for subject in outcome.sampled { meter.reach(ReachedLimit(.files, subject)) }
       if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
@@ -90,7 +93,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   private func setOperatorTimers(
     of node: NodeID, _ start: Event, atTick tick: UInt32, _ result: inout StepResult
   ) {
-    let (requests, now) = (values.setting.operatorRequests, rules.bounds.time(ofTick: tick))
+    let requests = values.setting.operatorRequests
+    let now = rules.bounds.time(ofTick: tick)
     let planned = N.S.timers(for: requests, at: node, now: now, isRestart: start.cost == .restart)
     for (timer, delay) in planned {
       steps.setTimer(values.intern(.timer(timer)), after: delay, &result)
@@ -105,7 +109,9 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   {
     if scratchSnapshot != id {
       original = values.snapshots[id].node
-      (scratch, scratchSnapshot, scratchTicket) = (original, id, values.snapshots[id].nextTicket)
+      scratch = original
+      scratchSnapshot = id
+      scratchTicket = values.snapshots[id].nextTicket
     }
     let node = rules.routes.nodeID(locals.snapshots[Int(id)].nodeIndex)
     var context = runner.makeContext(
@@ -136,7 +142,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   /// Repeats the step of a move, for the effects that a move does not record.
   @_semantics("optimize.sil.specialize.generic.never")
   func repeatStep(of move: Move, from local: UInt32, tick: UInt32) -> NodeRunner<N>.Outcome {
-    let (id, node) = (locals[local].snapshot, rules.routes.nodeID(Int(move.node)))
+    let id = locals[local].snapshot
+    let node = rules.routes.nodeID(Int(move.node))
     let input = values.nodeInput(of: Event(of: move), at: id)
     var outcome = runner.run(
       input, on: values.snapshots[id].node ?? runner.initialState(of: node), as: node,
@@ -231,7 +238,8 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
   ) -> StepResult {
     var snapshot = after
     let nodeIndex = Int(snapshot.nodeIndex)
-    var (facts, overheard) = ([EmittedFact<N.S.Fact>](), [UInt32]())
+    var facts = [EmittedFact<N.S.Fact>]()
+    var overheard = [UInt32]()
     var result = StepResult(snapshot: before, firstSend: UInt32(steps.sentMessages.count))
     result.takesTime = takesTime && rules.bounds.clock != nil
     for effect in effects {

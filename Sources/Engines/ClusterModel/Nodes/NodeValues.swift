@@ -17,8 +17,10 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
 
   @_semantics("optimize.sil.specialize.generic.never")
   init(_ setting: ClusterSetting<N>, _ steps: StepTable) {
-    (self.setting, self.steps) = (setting, steps)
-    (views, propositions) = (setting.views, setting.propositions)
+    self.setting = setting
+    self.steps = steps
+    views = setting.views
+    propositions = setting.propositions
     operatorTimers = setting.operatorRequests.compactMap(N.S.timer)
   }
 
@@ -85,7 +87,8 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
 
   func renewingBudgets(of local: UInt32) -> UInt32 {
     var snapshot = snapshots[locals[local].snapshot]
-    (snapshot.timerBudgets, snapshot.receivedForgeries) = (rules.bounds.timerBudgets, [])
+    snapshot.timerBudgets = rules.bounds.timerBudgets
+    snapshot.receivedForgeries = []
     snapshot.mayStart = rules.bounds.restarts > 0
     let inbox = snapshot.node != nil || snapshot.mayStart ? locals.inbox(of: local) : []
     return locals.intern(snapshot: intern(snapshot), inbox: inbox)

@@ -21,8 +21,11 @@ final class TypedCode {
   let copyMonitorStates: (inout WorkerCache) -> Void
 
   init<N>(_ nodes: NodeSteps<N>) {
-    (values, self.nodes, goals) = (nodes.values, nodes, nodes.goals)
-    (monitors, stepMonitor) = (nodes.monitors, nodes.stepMonitor)
+    values = nodes.values
+    self.nodes = nodes
+    goals = nodes.goals
+    monitors = nodes.monitors
+    stepMonitor = nodes.stepMonitor
     runStep = { nodes.run($0, at: $1, tick: $2) }
     observeFacts = {
       nodes.stepMonitor?.state(after: $0, in: $1) ?? nodes.monitors.stateAfterFactBatch($0, in: $1)

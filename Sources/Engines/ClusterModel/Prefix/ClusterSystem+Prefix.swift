@@ -25,7 +25,8 @@ struct PrefixRun: Sendable {
 }
 
 extension ClusterSystem {
-  private static let (maxPrefixSteps, maxPrefixRuns) = (5_000, 256)
+  private static let maxPrefixSteps = 5_000
+  private static let maxPrefixRuns = 256
 
   /// The number of steps in the longest execution of the prefix; nil without a prefix.
   package var prefixLength: Int? {
@@ -53,7 +54,8 @@ extension ClusterSystem {
       return run
     }
     for (index, item) in prefix.enumerated() {
-      var (next, reason) = ([PrefixRun](), "")
+      var next = [PrefixRun]()
+      var reason = ""
       for run in runs {
         switch item {
         case .single(let step):
@@ -165,7 +167,8 @@ extension ClusterSystem {
   ) throws(PrefixError) -> [PrefixRun] {
     guard case .run(let selection, let timers, let until) = prefix[index] else { return [] }
     let goal = prefix[..<index].count { $0.goal != nil }
-    var (open, done) = ([first], [PrefixRun]())
+    var open = [first]
+    var done = [PrefixRun]()
     while let run = open.popLast(), !hasTimeRunOut() {
       let isReached =
         until != nil
@@ -221,7 +224,8 @@ extension ClusterSystem {
     }
     return moves.map { forced in
       refreshCache()
-      var (next, consumed) = (run, input)
+      var next = run
+      var consumed = input
       extend(&next.run, by: forced.move)
       next.run.row[budgetWord] = run.row[budgetWord]
       if input.kind == .drop {

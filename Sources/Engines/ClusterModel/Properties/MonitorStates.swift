@@ -99,7 +99,9 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   func stateAfterFactBatch(_ id: UInt32, in state: UInt32) -> UInt32 {
     guard id != 0 || summaries[Int(state)].hasPulse else { return state }
     var next = states[state]
-    (next.lastBatch, next.parent, next.depth) = (id, state, next.depth + 1)
+    next.lastBatch = id
+    next.parent = state
+    next.depth = next.depth + 1
     let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
     next.formulas?.advance(to: moment)
     if batches[id].change == .restart { next.formulas?.observe(.restart, at: moment) }
@@ -170,7 +172,8 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     let ids = (try reader.decode() as [FactBatch]).map {
       intern($0.facts, at: Int($0.node), change: $0.change)
     }
-    let (lastBatches, parents): ([UInt32], [UInt32]) = (try reader.decode(), try reader.decode())
+    let lastBatches: [UInt32] = try reader.decode()
+    let parents: [UInt32] = try reader.decode()
     for (state, (last, parent)) in zip(lastBatches, parents).enumerated().dropFirst() {
       guard parent < state, last < ids.count,
         stateAfterFactBatch(ids[Int(last)], in: parent) == state

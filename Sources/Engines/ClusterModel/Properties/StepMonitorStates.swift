@@ -48,12 +48,14 @@ final class StepMonitorStates<N: Node>: AnyStepMonitorStates {
   /// Replays a run, and adds its first mismatch to its trace. The interned
   /// state cannot give that, because all runs with a mismatch share one state.
   func explain(_ moves: [TracedMove], in trace: inout ExampleTrace) {
-    var (monitor, counts) = (states[0], result)
+    var monitor = states[0]
+    var counts = result
     for (index, traced) in moves.enumerated() {
       if let event = events[traced.move.factBatch] { monitor.observe(event, &counts) }
       guard var mismatch = monitor.mismatch else { continue }
       mismatch.step = trace.events[index].step
-      (trace.mismatch, trace.explanation) = (mismatch, mismatch.explanation)
+      trace.mismatch = mismatch
+      trace.explanation = mismatch.explanation
       trace.violatingSteps = [mismatch.step].filter { $0 > 0 }
       return
     }

@@ -6,7 +6,9 @@ extension ClusterSystem {
   /// next visible move. The result is valid only without ``SearchRecord/needsSingleSteps``.
   package var compound: Self? {
     var system = self
-    (system.isCompound, system.moveCache, system.conditionalMoveCache) = (true, [], LookupTable())
+    system.isCompound = true
+    system.moveCache = []
+    system.conditionalMoveCache = LookupTable()
     return system
   }
 
@@ -17,7 +19,8 @@ extension ClusterSystem {
       return nil
     }
     let move = compound.cache.moves[id]
-    var (row, ordinals) = (row.indices.map { row[$0] }, [Int]())
+    var row = row.indices.map { row[$0] }
+    var ordinals = [Int]()
     let parts =
       move.kind.isGlobal ? [id] : shared { $0.compound.componentMoves(of: move) }.map(Int.init)
     for part in parts {

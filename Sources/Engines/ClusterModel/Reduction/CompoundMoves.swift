@@ -125,7 +125,8 @@ final class CompoundMoves: StepTableUser {
     -> [CandidateMove]
   {
     if candidates.count == 1 { return candidates }
-    var (kept, known) = ([CandidateMove](), LookupTable<UInt64, UInt32>())
+    var kept = [CandidateMove]()
+    var known = LookupTable<UInt64, UInt32>()
     let longest = candidates[candidates.count - 1].length
     // The candidates are sorted by length.
     for candidate in candidates {
@@ -143,13 +144,15 @@ final class CompoundMoves: StepTableUser {
   }
 
   private func makeCompoundMove(_ candidate: CandidateMove, _ paths: [InvisibleMovePath]) -> Move {
-    var (parts, path) = ([candidate.move], candidate.path)
+    var parts = [candidate.move]
+    var path = candidate.path
     while paths[path].parent >= 0 {
       parts.append(paths[path].move)
       path = paths[path].parent
     }
     var move = table.all[Int(candidate.move)]
-    (move.firstPart, move.length) = (UInt32(self.parts.count), UInt32(parts.count))
+    move.firstPart = UInt32(self.parts.count)
+    move.length = UInt32(parts.count)
     self.parts += parts.reversed()
     return move
   }

@@ -55,7 +55,9 @@ final class Closures {
   ) -> (members: [UInt32], targetsByOutput: OrderedMap<UInt32, [UInt32]>) {
     let offered = graph.traffic.offerSets[offers]
     let isOffered = IDBits(offered)
-    var (members, visible, next) = (sets[seeds], OrderedMap<UInt32, [UInt32]>(), 0)
+    var members = sets[seeds]
+    var visible = OrderedMap<UInt32, [UInt32]>()
+    var next = 0
     mark += 1
     marks += repeatElement(0, count: graph.vertices.count - marks.count)
     for member in members { marks[Int(member)] = mark }

@@ -60,7 +60,8 @@ extension ClusterSystem {
       }
       return (search, runs)
     }
-    var (system, paths) = (self, [StatePath?]())
+    var system = self
+    var paths = [StatePath?]()
     for (name, run) in zip(factProperties, runs) {
       let path = try run.flatMap { run throws(ExplorationError) in try system.replay(run) }
       paths.append(path)
@@ -78,7 +79,8 @@ extension ClusterSystem {
 
   /// Repeats a run with the moves of the plain search; nil if the bounds do not allow it.
   private mutating func replay(_ run: SetPath) throws(ExplorationError) -> StatePath? {
-    var (row, ordinals) = (initialRuns[run.start].row, [Int?]())
+    var row = initialRuns[run.start].row
+    var ordinals = [Int?]()
     for (index, wanted) in run.moves.enumerated() {
       let enabled = enabledMoves(from: row.span).ids.map { cache.moves[$0] }
       func find(_ kind: ActionTable.Kind) -> Int? {

@@ -36,7 +36,8 @@ final class IDSets {
 
   func isSubset(_ one: UInt32, of other: UInt32) -> Bool {
     if one == other { return true }
-    let (small, large) = (self[one], self[other])
+    let small = self[one]
+    let large = self[other]
     if small.count >= large.count { return false }
     if let known = inclusions[pair(one, other)] { return known }
     var position = 0

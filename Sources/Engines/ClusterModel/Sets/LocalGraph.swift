@@ -35,7 +35,10 @@ final class LocalGraph: StepTableUser {
   private var ids = LookupTable<UInt64, UInt32>()
   private var edgeCount = 0
 
-  init(_ table: MoveTable, _ traffic: Traffic) { (self.table, self.traffic) = (table, traffic) }
+  init(_ table: MoveTable, _ traffic: Traffic) {
+    self.table = table
+    self.traffic = traffic
+  }
 
   var memoryBytes: Int {
     vertices.count * (140 + traffic.offers.count / 8) + edgeCount * 18 + ids.bytes
@@ -98,7 +101,8 @@ final class LocalGraph: StepTableUser {
   }
 
   private func moves(from id: UInt32, on offerID: UInt32) -> [Move] {
-    let (vertex, offer) = (vertices[Int(id)], traffic.offers[Int(offerID)])
+    let vertex = vertices[Int(id)]
+    let offer = traffic.offers[Int(offerID)]
     if offerID == 0 {
       let own = table.ownMoves(of: vertex.local, at: GridTime())
       return Array(table.all[own.active])
@@ -110,7 +114,8 @@ final class LocalGraph: StepTableUser {
       return []
     }
     var list = table.makeMoveList(of: vertex.local)
-    let (input, sender) = (offer.input, inputs[offer.input].sender)
+    let input = offer.input
+    let sender = inputs[offer.input].sender
     if rules.isAdversary(sender) {
       guard list.isUp else { return [] }
       table.appendMoves(Event(kind: .deliver, sender: sender, input: input), &list)

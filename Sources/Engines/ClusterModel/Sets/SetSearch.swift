@@ -71,7 +71,8 @@ final class SetSearch: StepTableUser {
   private var polls = 0
 
   init(_ tables: SearchTables, _ delivery: SetDelivery, _ options: SearchOptions) {
-    (self.tables, self.options) = (tables, options)
+    self.tables = tables
+    self.options = options
     closures = Closures(LocalGraph(tables.moves, Traffic(tables.steps, delivery)))
     counts = ExplorationCounts(actions: tables.rules.actionTable.names)
     tables.steps.setDelivery = delivery
@@ -175,7 +176,8 @@ final class SetSearch: StepTableUser {
   }
 
   private func take(_ exit: Closures.Exit, at node: Int, from id: UInt32) {
-    let (state, move) = (states[Int(id)], traffic.outputs[exit.output].move)
+    let state = states[Int(id)]
+    let move = traffic.outputs[exit.output].move
     let before = groups[Int(state.group)]
     var observed = before.observed
     observed.histories[node] = traffic.history(observed.histories[node], after: exit.output)
@@ -259,7 +261,8 @@ final class SetSearch: StepTableUser {
 
   /// Replaces the states that a new one contains. Joins it with one that differs in one node only.
   private func insert(_ state: State) {
-    let (id, group) = (UInt32(states.count), Int(state.group))
+    let id = UInt32(states.count)
+    let group = Int(state.group)
     states.append(state)
     for known in groups[group].states {
       let old = states[Int(known)].closures

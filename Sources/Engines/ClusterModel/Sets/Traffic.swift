@@ -42,7 +42,8 @@ final class Traffic: StepTableUser {
   private var offersOfHistories = LookupTable<UInt64, UInt32>()
 
   init(_ steps: StepTable, _ delivery: SetDelivery) {
-    (self.steps, self.delivery) = (steps, delivery)
+    self.steps = steps
+    self.delivery = delivery
     _ = outputs.intern(bytes: []) { Output(move: Move(action: 0, local: 0, node: 0, kind: .wait)) }
     _ = history(0, adding: [])
   }

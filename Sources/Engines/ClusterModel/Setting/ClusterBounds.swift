@@ -43,7 +43,8 @@ package struct ClusterBounds: Hashable, Sendable {
 
   /// Creates bounds that allow no faults and no requests.
   package init(network: NetworkSemantics, timers: Int? = nil) {
-    (self.network, self.timers) = (network, timers)
+    self.network = network
+    self.timers = timers
   }
 }
 
@@ -55,7 +56,10 @@ package struct TimerBound: Hashable, Sendable {
   /// The maximum number of consecutive firings.
   package let count: UInt8
 
-  package init(_ label: UInt8, _ count: UInt8) { (self.label, self.count) = (label, count) }
+  package init(_ label: UInt8, _ count: UInt8) {
+    self.label = label
+    self.count = count
+  }
 }
 
 extension ClusterBounds {

@@ -23,11 +23,15 @@ final class ClusterRules: Sendable {
 
   @_semantics("optimize.sil.specialize.generic.never")
   init<N>(_ setting: ClusterSetting<N>) {
-    (bounds, actionTable, isFair) = (setting.bounds, setting.actionTable, setting.isFair)
+    bounds = setting.bounds
+    actionTable = setting.actionTable
+    isFair = setting.isFair
     stabilises = setting.isFair && setting.stabilises
     routes = TwinsRouting(originalCount: setting.cluster.members.count, twins: setting.twins)
-    (messageLabels, timerLabels) = (N.S.Message.labels, N.S.Timer.labels)
-    (byzantineNodes, resendTimers) = (setting.byzantineIndices, setting.views?.resendTimers)
+    messageLabels = N.S.Message.labels
+    timerLabels = N.S.Timer.labels
+    byzantineNodes = setting.byzantineIndices
+    resendTimers = setting.views?.resendTimers
     requestTimers = setting.operatorRequests.compactMap { N.S.timer(for: $0)?.label }
     connectionLabels = ConnectionLabels(of: N.S.self)
     connectedNodes = connectionLabels == nil ? [] : setting.connectedNodes
@@ -99,7 +103,8 @@ final class SearchMeter {
   private var pollsAfterStop: Int
 
   init(shouldStop: @escaping @Sendable () -> Bool, pollsAfterStop: Int) {
-    (self.shouldStop, self.pollsAfterStop) = (shouldStop, pollsAfterStop)
+    self.shouldStop = shouldStop
+    self.pollsAfterStop = pollsAfterStop
   }
 
   var isStopped: Bool { record.isStopped }

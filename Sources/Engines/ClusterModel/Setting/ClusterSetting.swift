@@ -14,7 +14,10 @@ package struct ClusterSetting<N: Node> {
     /// The number of its requests; nil if the load has no end.
     package let count: UInt64?
 
-    package init(_ node: NodeID, count: UInt64? = nil) { (self.node, self.count) = (node, count) }
+    package init(_ node: NodeID, count: UInt64? = nil) {
+      self.node = node
+      self.count = count
+    }
   }
 
   /// A predicate on node state. It holds in a global state if it holds for at least one node.
@@ -25,7 +28,8 @@ package struct ClusterSetting<N: Node> {
     package let holds: @Sendable (Int, N) -> Bool
 
     package init(_ name: String, _ holds: @escaping @Sendable (Int, N) -> Bool) {
-      (self.name, self.holds) = (name, holds)
+      self.name = name
+      self.holds = holds
     }
   }
 
@@ -94,7 +98,9 @@ package struct ClusterSetting<N: Node> {
     _ cluster: Cluster<N>, _ cryptographer: CryptoProvider, _ bounds: ClusterBounds,
     describeNode: @escaping @Sendable (N) -> String
   ) {
-    (self.cluster, self.cryptographer, self.bounds) = (cluster, cryptographer, bounds)
+    self.cluster = cluster
+    self.cryptographer = cryptographer
+    self.bounds = bounds
     self.describeNode = describeNode
   }
 
@@ -118,7 +124,8 @@ package struct ClusterSetting<N: Node> {
 
   /// Whether the bounds allow an action, given its kind, node index and sender index.
   private var isPossible: (ActionTable.Kind, Int, Int) -> Bool {
-    let (nodes, routes) = (nodes, TwinsRouting(originalCount: cluster.members.count, twins: twins))
+    let nodes = nodes
+    let routes = TwinsRouting(originalCount: cluster.members.count, twins: twins)
     let lossy = bounds.network != .set
     return { [bounds] kind, receiver, sender in
       func isAdversary(_ index: Int) -> Bool { bounds.adversary.nodes.contains(NodeID(index)) }

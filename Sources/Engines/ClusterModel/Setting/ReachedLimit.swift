@@ -53,7 +53,10 @@ package struct ReachedLimit: Hashable, Canonical {
   package let kind: Kind
   package let subject: String
 
-  package init(_ kind: Kind, _ subject: String = "") { (self.kind, self.subject) = (kind, subject) }
+  package init(_ kind: Kind, _ subject: String = "") {
+    self.kind = kind
+    self.subject = subject
+  }
 }
 
 /// A set of limits. Its order does not depend on the order of insertion.

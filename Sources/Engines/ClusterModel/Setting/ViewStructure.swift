@@ -13,7 +13,8 @@ public struct ViewStructure<N: Node>: Sendable {
   ///   - resendTimers: The labels of the timers that only resend messages. After GST they fire
   ///     in the last view too.
   package init(view: @escaping @Sendable (N) -> UInt32?, resendTimers: [UInt8] = []) {
-    (self.view, self.resendTimers) = (view, resendTimers)
+    self.view = view
+    self.resendTimers = resendTimers
   }
 
   /// Adapts the structure to a node type that wraps `N`.

@@ -40,7 +40,8 @@ extension InputTable {
   /// Whether a timer is certainly due before another timer of the same node.
   func isDue(_ one: InputSummary, before other: InputSummary) -> Bool {
     guard rules.bounds.clock != nil, !one.isMessage else { return false }
-    let (first, second) = (one.deadline, other.deadline)
+    let first = one.deadline
+    let second = other.deadline
     if second.rank == 0 { return first.rank == 0 && first.tick < second.tick }
     // A request has a fixed time, and no delay.
     guard one.isRequest == other.isRequest else { return false }
@@ -62,7 +63,9 @@ extension InputTable {
       var deadline = Deadline(tick: min(time.tick + rules.ticks(in: delay), rules.lastTick + 1))
       if rules.stabilises { deadline.delay = delay }
       if isOffGrid, deadline.tick <= rules.lastTick {
-        (deadline.delay, deadline.rank, deadline.startsLate) = (delay, .max, result.takesTime)
+        deadline.delay = delay
+        deadline.rank = .max
+        deadline.startsLate = result.takesTime
       }
       insert(timer(input, due: deadline), into: &inbox)
     }
@@ -71,9 +74,13 @@ extension InputTable {
 
   private func closeGapsInRanks(of inbox: inout [UInt32]) {
     let ranks = inbox.map { self[$0].deadline.rank }
-    var (previous, next): (UInt32, UInt32) = (0, 0)
+    var previous: UInt32 = 0
+    var next: UInt32 = 0
     for index in ranks.indices.sorted(by: { ranks[$0] < ranks[$1] }) where ranks[index] > 0 {
-      if ranks[index] != previous { (previous, next) = (ranks[index], next + 1) }
+      if ranks[index] != previous {
+        previous = ranks[index]
+        next = next + 1
+      }
       var deadline = self[inbox[index]].deadline
       deadline.rank = next
       inbox[index] = timer(inbox[index], due: deadline)

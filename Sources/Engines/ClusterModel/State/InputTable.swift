@@ -57,7 +57,8 @@ final class InputTable {
   /// - Parameter receiver: The owner of the inbox; nil if the input is from the node itself.
   func insert(_ input: UInt32, into inbox: inout [UInt32], of receiver: Int? = nil) {
     let isOnConnection = receiver.map { rules.isOnConnection(self[input], to: $0) } ?? false
-    let (isMessage, sender) = (self[input].isMessage, self[input].sender)
+    let isMessage = self[input].isMessage
+    let sender = self[input].sender
     if isMessage, rules.bounds.network == .set, inbox.contains(input) { return }
     let position =
       isMessage && rules.bounds.network == .fifo || isOnConnection

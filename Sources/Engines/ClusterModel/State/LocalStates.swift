@@ -39,7 +39,10 @@ final class LocalStates {
   private(set) var letters: [UInt64] = []
   private var ids = LookupTable<UInt64, UInt32>()
 
-  init(_ rules: ClusterRules) { (self.rules, inputs) = (rules, InputTable(rules)) }
+  init(_ rules: ClusterRules) {
+    self.rules = rules
+    inputs = InputTable(rules)
+  }
 
   subscript(local: UInt32) -> LocalState { all[Int(local)] }
 
@@ -56,7 +59,8 @@ final class LocalStates {
     let id = UInt32(all.count)
     ids.insert(key, id)
     all.append(LocalState(snapshot: snapshot, inbox: inbox))
-    let (own, waiting) = (snapshots[Int(snapshot)].key, inboxes.fingerprintOfValue(inbox))
+    let own = snapshots[Int(snapshot)].key
+    let waiting = inboxes.fingerprintOfValue(inbox)
     keys.append(Fingerprint128(high: own.high &+ waiting.high, low: own.low &+ waiting.low))
     letters.append(snapshots[Int(snapshot)].letter)
     return id

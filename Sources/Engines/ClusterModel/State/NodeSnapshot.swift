@@ -25,7 +25,10 @@ struct NodeSnapshot<N: Node>: Canonical {
       if pending.isEmpty { deletedUpTo = nil }
     }
 
-    mutating func losePendingWrites() { (pending, deletedUpTo) = ([], nil) }
+    mutating func losePendingWrites() {
+      pending = []
+      deletedUpTo = nil
+    }
 
     mutating func deleteRecords(upTo ticket: WriteTicket) {
       durable.removeAll { $0.ticket <= ticket }

@@ -64,9 +64,8 @@ extension SearchTables {
       if locals.intern(snapshot: snapshots[snapshot], inbox: waiting) != local { return false }
     }
     let saved: [Environment] = try reader.decode()
-    let (batches, states) = (
-      0..<UInt32(typed.monitors.batchCount), 0..<UInt32(typed.monitors.summaries.count)
-    )
+    let batches = 0..<UInt32(typed.monitors.batchCount)
+    let states = 0..<UInt32(typed.monitors.summaries.count)
     for swap in symmetry.swaps.indices {
       for (ids, map) in [
         (inputs, \NodeSwap.inputs), (snapshots, \.snapshots), (Array(batches), \.factBatches),
@@ -74,7 +73,8 @@ extension SearchTables {
       ] {
         let pairs: [UInt32] = try reader.decode()
         for index in stride(from: 0, to: pairs.count - 1, by: 2) {
-          let (first, second) = (Int(pairs[index]), Int(pairs[index + 1]))
+          let first = Int(pairs[index])
+          let second = Int(pairs[index + 1])
           guard first < ids.count, second < ids.count,
             symmetry.swaps[swap][keyPath: map].insertPair(ids[first], ids[second])
           else { return false }

@@ -20,9 +20,8 @@ struct SnapshotOrigins {
   }
 
   private static func cause(of event: Event, _ locals: LocalStates) -> StateGrowth.Cause? {
-    let (rules, label) = (
-      locals.rules, event.input == .max ? 0 : Int(locals.inputs[event.input].label)
-    )
+    let rules = locals.rules
+    let label = event.input == .max ? 0 : Int(locals.inputs[event.input].label)
     return switch event.kind {
     case .deliver where rules.isAdversary(event.sender):
       .init("a forged \(rules.messageLabels[label])", field: "check.byzantine.closure")

@@ -87,7 +87,8 @@ extension ClusterSystem {
 
   /// Permutes interchangeable nodes to minimise the state's fingerprint sum.
   package mutating func canonicalise(_ row: inout MutableSpan<UInt32>) {
-    let (facts, shared) = (row[monitorWord], hasEnvironment ? row[environmentWord] : 0)
+    let facts = row[monitorWord]
+    let shared = hasEnvironment ? row[environmentWord] : 0
     guard
       let first = canonicaliser.monitorStates[facts] ?? cachePermutedStates(of: facts, .monitor),
       let environment = canonicaliser.environments[shared]

@@ -24,7 +24,8 @@ struct SelfInverseIDMap: Sendable {
     let count = Int(max(first, second)) + 1
     if images.count < count { images += repeatElement(.max, count: count - images.count) }
     if images[Int(first)] == .max, images[Int(second)] == .max {
-      (images[Int(first)], images[Int(second)]) = (second, first)
+      images[Int(first)] = second
+      images[Int(second)] = first
     }
     return images[Int(first)] == second && images[Int(second)] == first
   }

@@ -45,8 +45,10 @@ final class SymmetryCheck: StepTableUser {
   private var verified = LookupTable<Fingerprint128, Bool>()
 
   init(_ steps: StepTable, _ typed: TypedCode, _ permutations: Permutations) {
-    (self.steps, self.typed) = (steps, typed)
-    (self.permutations, swaps) = (permutations, permutations.swaps)
+    self.steps = steps
+    self.typed = typed
+    self.permutations = permutations
+    swaps = permutations.swaps
     environments = Environments(steps, typed.values)
     recordInitialSymmetricPairs()
     _ = intern(Environment())
@@ -173,7 +175,8 @@ final class SymmetryCheck: StepTableUser {
   }
 
   private func recordSymmetricPair(input: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
-    let (original, image) = (inputs[input], inputs[other])
+    let original = inputs[input]
+    let image = inputs[other]
     guard original.isMessage == image.isMessage, original.label == image.label,
       rules.bounds.views == nil || original.view == image.view,
       !original.isMessage
@@ -183,7 +186,8 @@ final class SymmetryCheck: StepTableUser {
   }
 
   private func recordSymmetricPair(snapshot: UInt32, _ other: UInt32, by swapIndex: Int) -> Bool {
-    let (original, image) = (locals.snapshots[Int(snapshot)], locals.snapshots[Int(other)])
+    let original = locals.snapshots[Int(snapshot)]
+    let image = locals.snapshots[Int(other)]
     guard swaps[swapIndex].swappedIndex(original.nodeIndex) == image.nodeIndex,
       original.isUp == image.isUp,
       original.mayCrash == image.mayCrash, original.timerBudgets == image.timerBudgets,

@@ -8,7 +8,8 @@ extension ClusterSystem {
   /// the adversary has overheard.
   package func describeVariables(of row: Span<UInt32>) -> [ModelVariable] {
     var all = (0..<nodeCount).flatMap { nodeIndex in
-      let (name, local) = (actionTable.nodeNames[nodeIndex], row[nodeIndex])
+      let name = actionTable.nodeNames[nodeIndex]
+      let local = row[nodeIndex]
       return shared {
         let inbox = $0.typed.values.describe(inputs: $0.locals.inbox(of: local))
         return [
@@ -35,7 +36,8 @@ extension ClusterSystem {
 
   /// Describes a step's changes: new inbox entries, changed node fields, and changed budgets.
   package func changedVariables(from row: Span<UInt32>, to next: Span<UInt32>) -> [ModelVariable] {
-    let (before, after) = (describeVariables(of: row), describeVariables(of: next))
+    let before = describeVariables(of: row)
+    let after = describeVariables(of: next)
     let changed = (0..<nodeCount).filter { row[$0] != next[$0] }
     let newInputs = changed.compactMap { nodeIndex -> ModelVariable? in
       var new = shared { $0.locals.identities(in: next[nodeIndex]) }
@@ -65,7 +67,8 @@ extension ClusterSystem {
   package mutating func describeStep(
     action: Int, from row: Span<UInt32>, to next: Span<UInt32>
   ) -> String {
-    let (before, after) = (row.indices.map { row[$0] }, next.indices.map { next[$0] })
+    let before = row.indices.map { row[$0] }
+    let after = next.indices.map { next[$0] }
     for move in enabledMoves(from: row).ids.map({ cache.moves[$0] })
     where move.action == action && move.input != .max && successor(of: before, by: move) == after {
       return "\(actions[action]): \(shared { $0.typed.values.describe(input: move.input) })"

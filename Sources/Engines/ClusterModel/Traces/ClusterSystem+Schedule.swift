@@ -20,7 +20,8 @@ extension ClusterSystem {
   package mutating func schedule(for path: StatePath) -> (steps: [Schedule.Step], loopStart: Int?) {
     let steps = moves(of: path).enumerated().map { index, traced -> Schedule.Step? in
       if traced.move.isReset {
-        let (one, other) = (NodeID(Int(traced.move.node)), NodeID(Int(traced.move.store)))
+        let one = NodeID(Int(traced.move.node))
+        let other = NodeID(Int(traced.move.store))
         return Schedule.Step(.reset(one, other), at: bounds.time(ofTick: traced.tick))
       }
       if traced.move.result == .max { return nil }
@@ -69,7 +70,8 @@ extension NodeValues {
     // The second copy of a Twins node crashes under an ID of its own.
     case (.crash, _):
       step.action = .crash(NodeID(Int(move.node)))
-      (step.choices, step.survivingWrites) = ([], choices)
+      step.choices = []
+      step.survivingWrites = choices
     default:
       if isFirstStart, choices.isEmpty { return nil }
       step.action = (isFirstStart ? Schedule.Action.start : Schedule.Action.restart)(

@@ -13,9 +13,11 @@ extension ClusterSystem {
 
 extension NodeSteps {
   func repeatsWithTime(_ moves: [TracedMove], isLoop: Bool) -> Bool {
-    var (run, states) = (TimedRun(nodes: self), [UInt32(0), 0])
+    var run = TimedRun(nodes: self)
+    var states = [UInt32(0), 0]
     for traced in moves where traced.move.kind.isStep {
-      let (move, nodeIndex) = (traced.move, Int(traced.move.node))
+      let move = traced.move
+      let nodeIndex = Int(traced.move.node)
       var batches = [UInt32](repeating: stepMonitor == nil ? move.factBatch : 0, count: 2)
       if move.kind.runsNode, !rules.isAdversary(move.node) {
         guard let both = run.repeatStep(traced) else { return false }
@@ -49,7 +51,8 @@ private struct TimedRun<N: Node> {
 
   /// Returns the frozen and the timed effects of a step; nil if they are not of the same kinds.
   mutating func repeatStep(_ traced: TracedMove) -> [[Effect<N.S>]]? {
-    let (move, snapshot) = (traced.move, nodes.locals[traced.before].snapshot)
+    let move = traced.move
+    let snapshot = nodes.locals[traced.before].snapshot
     let id = nodes.rules.routes.nodeID(Int(move.node))
     let frozen = nodes.repeatStep(of: move, from: traced.before, tick: 0)
     let input = takeInput(of: move, at: snapshot)

@@ -55,7 +55,9 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   private var specs: [(monitor: any StepMonitor<N>, result: SpecResult)]
 
   init(_ nodes: NodeSteps<N>, property name: String) {
-    (self.nodes, steps, values) = (nodes, nodes.steps, nodes.values)
+    self.nodes = nodes
+    steps = nodes.steps
+    values = nodes.values
     specs = values.setting.tracedMonitors.map { ($0, $0.initialResult) }
     let property = values.setting.properties.first { $0.name == name }
     formula = property?.formula
@@ -66,7 +68,8 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   }
 
   mutating func append(_ traced: TracedMove, step: UInt64) {
-    let (move, id) = (traced.move, locals[traced.before].snapshot)
+    let move = traced.move
+    let id = locals[traced.before].snapshot
     let nodeIndex = Int(move.node)
     var event = makeTraceEntry(of: traced, step: step)
     let cause: Cause =
@@ -98,7 +101,9 @@ private struct TraceBuilder<N: Node>: StepTableUser {
   }
 
   private func makeTraceEntry(of traced: TracedMove, step: UInt64) -> TraceEntry {
-    let (move, names, nodeIndex) = (traced.move, rules.actionTable.nodeNames, Int(traced.move.node))
+    let move = traced.move
+    let names = rules.actionTable.nodeNames
+    let nodeIndex = Int(traced.move.node)
     var event = TraceEntry(
       step: step, microseconds: rules.bounds.time(ofTick: traced.tick).microseconds,
       action: move.kind.traceAction, node: move.kind.isGlobal ? "network" : names[nodeIndex],
@@ -107,18 +112,24 @@ private struct TraceBuilder<N: Node>: StepTableUser {
       event.label = values.storeNames(at: nodeIndex)[Int(move.store)]
     }
     if move.isReset {
-      (event.action, event.node) = ("reset", "network")
+      event.action = "reset"
+      event.node = "network"
       event.label = "\(names[nodeIndex]) and \(names[Int(move.store)])"
     }
     if move.input == .max { return event }
     switch values[move.input] {
     case .timer(let timer):
-      (event.label, event.view, event.slot) = (timer.labelText, timer.view, timer.slot)
+      event.label = timer.labelText
+      event.view = timer.view
+      event.slot = timer.slot
     case .message(let sender, let message):
-      (event.label, event.view, event.slot) = (message.labelText, message.view, message.slot)
+      event.label = message.labelText
+      event.view = message.view
+      event.slot = message.slot
       (event.values, event.namedDigest) = values.valueNamer.describe(message)
       event.message = values.setting.describe?(message) ?? []
-      (event.from, event.isFromByzantineNode) = (names[Int(sender)], rules.isByzantine(Int(sender)))
+      event.from = names[Int(sender)]
+      event.isFromByzantineNode = rules.isByzantine(Int(sender))
     }
     return event
   }
@@ -161,7 +172,8 @@ private struct TraceBuilder<N: Node>: StepTableUser {
 
   private mutating func addActions(of step: NodeEvent<N>, to event: inout TraceEntry) {
     for (index, (earlier, counts)) in specs.enumerated() {
-      var (monitor, result) = (earlier, counts)
+      var monitor = earlier
+      var result = counts
       monitor.observe(step, &result)
       event.specActions += result.actions(since: counts)
       specs[index] = (monitor, result)

@@ -12,7 +12,8 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
   private(set) var limit: SearchLimits.Reason?
 
   init(_ system: System, _ limits: SearchLimits) {
-    (self.system, self.limits) = (system, limits)
+    self.system = system
+    self.limits = limits
     graph = StateGraph(of: system)
     rows = StateVectorList(width: system.width)
     buffer = SuccessorBuffer(width: system.width)
@@ -32,7 +33,8 @@ struct GraphBuilder<System: TransitionSystem>: ~Copyable {
     counts.initial = graph.count
     // Initial states do not count towards any action.
     counts.actions = system.actions.map { ActionCount(name: $0) }
-    var (state, end) = (1, 1)
+    var state = 1
+    var end = 1
     while state <= graph.count {
       if state == end {
         counts.depth += 1

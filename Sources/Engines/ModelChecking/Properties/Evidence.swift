@@ -31,7 +31,10 @@ package struct Evidence: Hashable, Sendable {
   /// Whether the search has ignored runs on which a random choice avoids an outcome for ever.
   package var reliesOnChance = false
 
-  package init(run: Run?, coverage: Coverage) { (self.run, self.coverage) = (run, coverage) }
+  package init(run: Run?, coverage: Coverage) {
+    self.run = run
+    self.coverage = coverage
+  }
 
   /// The verdict. Without a deciding run, only a complete search proves anything.
   package var verdict: Verdict {

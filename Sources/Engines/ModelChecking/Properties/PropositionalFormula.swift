@@ -9,7 +9,8 @@ package struct PropositionalFormula: Sendable {
 
   /// Creates a condition from a closure, which must depend only on the bits in `reads`.
   package init(reads: UInt64, _ isMet: @escaping @Sendable (UInt64) -> Bool) {
-    (self.reads, self.isMet) = (reads, isMet)
+    self.reads = reads
+    self.isMet = isMet
   }
 
   /// Requires every proposition in `all` to be true, and every proposition in `none` to be false.

@@ -16,7 +16,9 @@ public struct StateProperty: Sendable {
   package let condition: PropositionalFormula
 
   package init(_ name: String, _ quantifier: Quantifier, _ condition: PropositionalFormula) {
-    (self.name, self.quantifier, self.condition) = (name, quantifier, condition)
+    self.name = name
+    self.quantifier = quantifier
+    self.condition = condition
   }
 
   /// Creates an invariant.

@@ -16,7 +16,9 @@ public struct TemporalProperty: Sendable {
   package init(
     _ name: String, _ formula: FormulaID, in store: FormulaStore, standingLetters: [Bool] = []
   ) {
-    (self.name, self.formula, self.store) = (name, formula, store)
+    self.name = name
+    self.formula = formula
+    self.store = store
     self.standingLetters = standingLetters
   }
 }

@@ -3,7 +3,9 @@ import NocturneDeterminism
 extension BreadthFirstSearch {
   /// The counts and block list from a checkpoint's `head` block.
   private struct CheckpointHeader {
-    var (frontier, next, links) = (0, 0, 0)
+    var frontier = 0
+    var next = 0
+    var links = 0
     var number: UInt64 = 0
     var blocks: [CheckpointBlock] = []
   }
@@ -70,16 +72,22 @@ extension BreadthFirstSearch {
       return Int(word)
     }
     checkpointCount = try readCount()
-    (head.frontier, head.next, head.links) = (try readCount(), try readCount(), try readCount())
-    (counts.generated, counts.depth) = (try readCount(), try readCount())
-    (counts.initial, counts.deadlocks) = (try readCount(), try readCount())
+    head.frontier = try readCount()
+    head.next = try readCount()
+    head.links = try readCount()
+    counts.generated = try readCount()
+    counts.depth = try readCount()
+    counts.initial = try readCount()
+    counts.deadlocks = try readCount()
     counts.frontierBytes = try readCount()
     head.number = UInt64(try readCount())
-    (deadlock, failure) = (try reader.take(UInt64.self), try reader.take(UInt64.self))
+    deadlock = try reader.take(UInt64.self)
+    failure = try reader.take(UInt64.self)
     if deadlock == .max { deadlock = nil }
     if failure == .max { failure = nil }
     for action in counts.actions.indices {
-      (workers[0].taken[action], workers[0].distinct[action]) = (try readCount(), try readCount())
+      workers[0].taken[action] = try readCount()
+      workers[0].distinct[action] = try readCount()
     }
     for property in properties.indices {
       let link = try reader.take(UInt64.self)

@@ -27,14 +27,16 @@ extension BreadthFirstSearch {
     }
     for worker in workers {
       worker.evaluator.undecided = open
-      (worker.deadlock, worker.failure) = (nil, nil)
+      worker.deadlock = nil
+      worker.failure = nil
       for property in properties.indices { worker.found[property] = nil }
     }
     let rows = frontier.bytes + next.bytes + (spilled?.rowBytes ?? 0)
     counts.frontierBytes = max(counts.frontierBytes, rows)
     let table = visited.bytes + (spilled?.tableBytes ?? 0)
     if table + links.bytes > counts.tableBytes + counts.linkBytes {
-      (counts.tableBytes, counts.linkBytes) = (table, links.bytes)
+      counts.tableBytes = table
+      counts.linkBytes = links.bytes
     }
   }
 

@@ -27,20 +27,24 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   var failure: UInt64?
   var limit: SearchLimits.Reason?
   /// The number of checkpoints written, and the number of states in the latest checkpoint.
-  var (checkpointCount, savedStates) = (0, 0)
+  var checkpointCount = 0
+  var savedStates = 0
   var savedLinks: [CheckpointBlock] = []
   /// The data on disk; nil if spilling is off.
   let spilled: SpillStorage<Visited.Key>?
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
-    (self.system, self.properties, self.options) = (system, properties, options)
+    self.system = system
+    self.properties = properties
+    self.options = options
     let width = system.width
     visited = Visited(width: width)
     spilled = options.spill.map {
       SpillStorage($0, width: width, limit: options.limits.bytes)
     }
     links = spilled?.links ?? SpillableList()
-    (frontier, next) = (StateVectorList(width: width), StateVectorList(width: width))
+    frontier = StateVectorList(width: width)
+    next = StateVectorList(width: width)
     counts = ExplorationCounts(actions: system.actions)
     found = Array(repeating: nil, count: properties.count)
     let evaluator = PropertyEvaluator(properties, pulses: system.pulses)
@@ -174,7 +178,9 @@ final class BreadthFirstSearch<System: TransitionSystem, Visited: VisitedStates>
   }
 
   private func expandInParallel(_ range: Range<Int>, _ stateID: UInt64) {
-    let (workers, visited, frontier) = (workers, visited, frontier)
+    let workers = workers
+    let visited = visited
+    let frontier = frontier
     let share = (range.count + workers.count - 1) / workers.count
     options.workers.run { index in
       guard index < workers.count else { return }

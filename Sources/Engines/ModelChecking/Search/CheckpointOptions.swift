@@ -17,7 +17,9 @@ public struct CheckpointOptions: Sendable {
     _ store: any BlockStore, isDue: @escaping @Sendable (_ states: Int) -> Bool,
     onSave: @escaping @Sendable () -> Void = {}
   ) {
-    (self.store, self.isDue, self.onSave) = (store, isDue, onSave)
+    self.store = store
+    self.isDue = isDue
+    self.onSave = onSave
   }
 }
 

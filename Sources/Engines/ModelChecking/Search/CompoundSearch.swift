@@ -44,8 +44,10 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
       !(original.hasSymmetry && options.usesSymmetry) && !original.hasConstraint
         && original.pulses == 0,
       "a compound search supports no symmetry, constraint or step propositions")
-    (system, self.original) = (compound, original)
-    (self.properties, self.options) = (properties, options)
+    system = compound
+    self.original = original
+    self.properties = properties
+    self.options = options
     evaluator = PropertyEvaluator(properties, pulses: compound.pulses)
     buffer = SuccessorBuffer(width: compound.width)
     counts = ExplorationCounts(actions: original.actions)
@@ -168,7 +170,8 @@ struct CompoundSearch<System: TransitionSystem>: ~Copyable {
   private func replayPath(_ link: UInt64?) throws(ExplorationError) -> StatePath? {
     guard let link else { return nil }
     let (start, ordinals) = PackedParentPointer.path(to: link) { links[Int($0)] }
-    var (compound, original) = (system, original)
+    var compound = system
+    var original = original
     let path = try StatePath(replaying: ordinals, from: start, on: &compound)
     return try StatePath(path, in: &compound, on: &original)
   }

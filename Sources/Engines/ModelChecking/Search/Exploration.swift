@@ -51,7 +51,8 @@ package struct PropertyResult: Hashable, Sendable {
   package init(
     _ name: String, path: StatePath? = nil, coverage: Coverage, needsWitness: Bool = false
   ) {
-    (self.name, self.path) = (name, path)
+    self.name = name
+    self.path = path
     evidence = Evidence(
       run: path == nil ? nil : needsWitness ? .witness : .counterexample, coverage: coverage)
     evidence.needsWitness = needsWitness

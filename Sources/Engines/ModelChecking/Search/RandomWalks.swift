@@ -9,7 +9,9 @@ public struct RandomWalks: Sendable {
   public var steps: Int
 
   package init(seed: Seed, walks: Int, steps: Int) {
-    (self.seed, self.walks, self.steps) = (seed, walks, steps)
+    self.seed = seed
+    self.walks = walks
+    self.steps = steps
   }
 
   /// Walks until all properties are decided, all walks are done, or a violation is found.
@@ -41,7 +43,9 @@ private struct RandomWalkSearch<System: TransitionSystem>: ~Copyable {
   private var limit: SearchLimits.Reason?
 
   init(_ system: System, _ properties: [StateProperty], _ options: SearchOptions) {
-    (self.system, self.properties, self.options) = (system, properties, options)
+    self.system = system
+    self.properties = properties
+    self.options = options
     evaluator = PropertyEvaluator(properties, pulses: system.pulses)
     buffer = SuccessorBuffer(width: system.width)
     counts = ExplorationCounts(actions: system.actions)

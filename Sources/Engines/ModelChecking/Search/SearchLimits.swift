@@ -26,7 +26,9 @@ package struct SearchLimits: Sendable {
     states: Int = .max, bytes: Int = .max, depth: Int = .max,
     shouldStop: @escaping @Sendable () -> Bool = { false }
   ) {
-    (self.states, self.bytes, self.depth) = (states, bytes, depth)
+    self.states = states
+    self.bytes = bytes
+    self.depth = depth
     self.shouldStop = shouldStop
   }
 

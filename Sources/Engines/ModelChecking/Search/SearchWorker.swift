@@ -38,11 +38,13 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
     _ system: System, _ evaluator: PropertyEvaluator, properties: Int, workerIndex: Int,
     of workers: Int
   ) {
-    (self.system, self.evaluator, self.workerIndex, self.workerCount) = (
-      system, evaluator, workerIndex, workers
-    )
+    self.system = system
+    self.evaluator = evaluator
+    self.workerIndex = workerIndex
+    self.workerCount = workers
     buffer = SuccessorBuffer(width: system.width)
-    (isSymmetric, isConstrained) = (system.hasSymmetry, system.hasConstraint)
+    isSymmetric = system.hasSymmetry
+    isConstrained = system.hasConstraint
     found = Array(repeating: nil, count: properties)
     taken = Array(repeating: 0, count: system.actions.count)
     distinct = taken
@@ -62,7 +64,10 @@ final class SearchWorker<System: TransitionSystem, Visited: VisitedStates>: @unc
   }
 
   func resetActionCounts() {
-    for action in taken.indices { (taken[action], distinct[action]) = (0, 0) }
+    for action in taken.indices {
+      taken[action] = 0
+      distinct[action] = 0
+    }
   }
 
   // MARK: Expanding

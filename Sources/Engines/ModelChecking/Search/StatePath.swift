@@ -59,7 +59,8 @@ package struct StatePath: Hashable, Sendable {
     var buffer = SuccessorBuffer(width: system.width)
     system.appendSuccessors(of: last.span, to: &buffer)
     guard ordinal < buffer.count else { throw .notRepeatable }
-    let (action, pulses) = (buffer.actionIndex(ordinal), buffer.stepPropositions(ordinal))
+    let action = buffer.actionIndex(ordinal)
+    let pulses = buffer.stepPropositions(ordinal)
     steps.append(
       Step(action: action, ordinal: ordinal, pulses: pulses, row: buffer.successorState(ordinal)))
   }

@@ -12,7 +12,8 @@ struct VisitedLookupBatch<Key: BitwiseCopyable> {
   /// One bit per step in the producer's buffer, set if the step reaches a new state.
   private var newBits: UnsafeMutablePointer<UInt64>
   /// The used and allocated sizes of the bit set, in words.
-  private var (newBitWords, newBitCapacity) = (0, 0)
+  private var newBitWords = 0
+  private var newBitCapacity = 0
 
   init() {
     // Safe: the element types are trivial, and `free` or `grow` frees the memory.

@@ -17,10 +17,12 @@ final class DiskQueue {
   private var current: [UInt32] = []
   /// The number of rows ever appended.
   private(set) var added = 0
-  private var (dequeued, discarded) = (0, 0)
+  private var dequeued = 0
+  private var discarded = 0
   private var skipped = 0
   /// The index of the first block not yet written to disk, and the number of blocks in memory.
-  private var (unwritten, inMemory) = (0, 0)
+  private var unwritten = 0
+  private var inMemory = 0
 
   /// - Parameters:
   ///   - width: The number of words in a row.
@@ -51,7 +53,8 @@ final class DiskQueue {
 
   /// Marks a queued row as discarded, given its index among all rows ever appended.
   func markDiscarded(_ position: Int) {
-    let (block, row) = (position >> shift, position & (1 << shift - 1))
+    let block = position >> shift
+    let row = position & (1 << shift - 1)
     if blocks[block].discarded.isEmpty {
       blocks[block].discarded = [UInt64](repeating: 0, count: (1 << shift + 63) / 64)
     }
@@ -60,7 +63,8 @@ final class DiskQueue {
   }
 
   func isDiscarded(_ position: Int) -> Bool {
-    let (discarded, row) = (blocks[position >> shift].discarded, position & (1 << shift - 1))
+    let discarded = blocks[position >> shift].discarded
+    let row = position & (1 << shift - 1)
     return !discarded.isEmpty && discarded[row / 64] >> UInt64(row % 64) & 1 != 0
   }
 

@@ -12,7 +12,8 @@ package struct SpillOptions: Sendable {
   package init(
     _ store: any ScratchStore, onProgress: @escaping @Sendable (_ bytes: Int) -> Void = { _ in }
   ) {
-    (self.store, self.onProgress) = (store, onProgress)
+    self.store = store
+    self.onProgress = onProgress
   }
 }
 

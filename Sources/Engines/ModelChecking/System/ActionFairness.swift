@@ -12,6 +12,7 @@ public struct ActionFairness: Hashable, Sendable {
   public let actions: [Int]
 
   package init(_ condition: Fairness, actions: [Int]) {
-    (self.condition, self.actions) = (condition, actions)
+    self.condition = condition
+    self.actions = actions
   }
 }

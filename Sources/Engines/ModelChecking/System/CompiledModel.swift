@@ -25,7 +25,10 @@ public struct ModelVariable: Hashable, Sendable {
   public let name: String
   public let value: String
 
-  package init(_ name: String, _ value: String) { (self.name, self.value) = (name, value) }
+  package init(_ name: String, _ value: String) {
+    self.name = name
+    self.value = value
+  }
 }
 
 /// A property of a model, as a formula over its propositions.
@@ -50,7 +53,10 @@ public struct ModelProperty: Hashable, Sendable {
   public let tla: String?
 
   package init(_ name: String, _ kind: Kind, _ formula: String, about: String, tla: String? = nil) {
-    (self.name, self.kind, self.formula, self.about) = (name, kind, formula, about)
+    self.name = name
+    self.kind = kind
+    self.formula = formula
+    self.about = about
     self.tla = tla
   }
 

@@ -221,7 +221,8 @@ enum PackedParentPointer {
   static func path<Failure>(
     to link: UInt64, _ linkOfState: (UInt64) throws(Failure) -> UInt64
   ) throws(Failure) -> (start: Int, ordinals: [Int]) {
-    var (link, ordinals) = (link, [Int]())
+    var link = link
+    var ordinals = [Int]()
     while parentStateID(link) != root {
       ordinals.append(successorIndex(link))
       link = try linkOfState(parentStateID(link))

@@ -74,7 +74,8 @@ extension Simulator {
 
   /// Counts a request that is due now, and puts the next one into the queue.
   func scheduleNextRequest(_ entry: EventQueue.Entry) {
-    let (index, host) = (Int(entry.slot), Int(entry.to))
+    let index = Int(entry.slot)
+    let host = Int(entry.to)
     if hosts[host].isCorrect { meter.recordOpenLoopArrival(at: entry.time, host: host) }
     if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
       stopAtMemoryLimit()
@@ -183,7 +184,8 @@ extension Simulator {
   /// Performs a planned crash. Schedules the restart and, if the crash is periodic, the next crash.
   private func performPlannedCrash(_ position: Int) {
     let crash = plan.faults.crashes[position]
-    let (isAllowed, isPeriodic) = (mayCrash(crash.node), crash.every != .never)
+    let isAllowed = mayCrash(crash.node)
+    let isPeriodic = crash.every != .never
     if isAllowed {
       hosts[Int(crash.node.index)].crashes += 1
       crashNode(Int(crash.node.index), isForGood: crash.restart == .never)

@@ -18,7 +18,8 @@ extension Simulator {
   ///
   /// Faults come first among simultaneous events, so without a delay the node does nothing more.
   func fireTriggers(after event: FaultTrigger.Event, at host: Int) {
-    let (node, step) = (NodeID(host), (recorder.events, now, host))
+    let node = NodeID(host)
+    let step = (recorder.events, now, host)
     for (index, trigger) in plan.faults.triggers.enumerated()
     where trigger.event == event && trigger.nodes.contains(node) {
       let start = Ticks(now) + trigger.delay
@@ -95,7 +96,9 @@ extension Simulator {
   /// Whether a partition of its round drops a message. Counts the partition as injected then.
   func isBlockedInItsRound(_ number: UInt32, from host: Int, to target: Int) -> Bool {
     let message = slab[number]
-    let (label, view, slot) = (message.label, message.view, message.slot)
+    let label = message.label
+    let view = message.view
+    let slot = message.slot
     let index = plan.faults.rounds.firstIndex {
       $0.blocks(label: label, view: view, slot: slot, from: NodeID(host), to: NodeID(target))
     }

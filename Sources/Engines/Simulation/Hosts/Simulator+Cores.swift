@@ -21,7 +21,8 @@ extension Simulator {
   ) -> Int? {
     meter.nodes[host].work = meter.nodes[host].work + work
     let carried = CPUTime(nanoseconds: UInt64(hosts[host].carriedNanoseconds))
-    let (parallelEnd, end) = (carried + time.parallel, carried + time.total)
+    let parallelEnd = carried + time.parallel
+    let end = carried + time.total
     hosts[host].carriedNanoseconds = UInt16(end.nanoseconds % 1_000)
     if end.microseconds == 0 {
       checkFacts(of: host, before: recorder.events)
@@ -86,7 +87,8 @@ extension Simulator {
   /// A later step has seen their state, so its effects must not come before their facts. Latencies
   /// are still measured when the earlier steps end.
   func checkFacts(of host: Int, before step: UInt64) {
-    let (isBusy, incarnation) = (hosts[host].busyCores > 0, hosts[host].incarnation)
+    let isBusy = hosts[host].busyCores > 0
+    let incarnation = hosts[host].incarnation
     guard isBusy else { return }
     let earlier = deferredSteps.indices.filter {
       (deferredSteps[$0].host, deferredSteps[$0].incarnation) == (host, incarnation)

@@ -19,7 +19,8 @@ struct AvailabilityTracker {
     let current = time.microseconds / Self.second
     if current >= next {
       unserved += secondsWaited(until: time)
-      (served, next) = (served + 1, current + 1)
+      served = served + 1
+      next = current + 1
     }
     waitingSince = othersWait ? time : nil
   }

@@ -15,7 +15,9 @@ package struct MeasurementPlan: Sendable {
 
   /// Takes the start of the load, the end of the warm-up, and the end of an open-loop load.
   package init(start: Ticks = .zero, warmup: Ticks = .zero, end: Ticks? = nil) {
-    (from, hasWarmup, loadEnd) = (max(start, warmup), warmup > start, end)
+    from = max(start, warmup)
+    hasWarmup = warmup > start
+    loadEnd = end
   }
 
   /// Whether an instant in microseconds is in the window.

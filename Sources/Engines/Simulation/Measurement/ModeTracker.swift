@@ -16,7 +16,8 @@ struct ModeTracker {
     closeInterval(at: now)
     if let lastMode, lastMode != mode { changes += 1 }
     if totals[mode] == nil { totals[mode] = (now, 0) }
-    (lastMode, since) = (mode, now)
+    lastMode = mode
+    since = now
     band.append(.mode(mode), at: Ticks(now))
   }
 
@@ -40,11 +41,14 @@ extension PerformanceMeter {
     of record: inout RunRecord, until end: UInt64,
     hosts: [(name: String, cores: Int, isCorrect: Bool)]
   ) {
-    var (bands, changes) = ([ModeHistory.Band](), UInt64(0))
+    var bands = [ModeHistory.Band]()
+    var changes = UInt64(0)
     var totals = OrderedMap<String, (first: UInt64, time: UInt64)>()
     for (node, host) in zip(nodes, hosts) where !node.modes.band.spans.isEmpty {
-      var (modes, band) = (node.modes, node.modes.band)
-      (band.node, band.isByzantine) = (host.name, !host.isCorrect)
+      var modes = node.modes
+      var band = node.modes.band
+      band.node = host.name
+      band.isByzantine = !host.isCorrect
       bands.append(band)
       guard host.isCorrect else { continue }
       modes.closeInterval(at: end)

@@ -167,7 +167,8 @@ extension PerformanceMeter {
 
   private var throughput: Throughput {
     var result = Throughput()
-    (result.from, result.completed) = (plan.from, inWindow.completed)
+    result.from = plan.from
+    result.completed = inWindow.completed
     result.until = Ticks(wait.open > 0 || hasUnsentCommands ? end : wait.lastAnswer)
     if let planned = plan.loadEnd {
       // The last requests of a Poisson process can come after the planned end.

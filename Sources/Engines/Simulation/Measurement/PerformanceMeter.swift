@@ -100,13 +100,15 @@ struct PerformanceMeter {
     case .admitted(let request):
       guard var start = open[request], !start.isAdmitted else { return }
       load.admitted += 1
-      (start.isAdmitted, start.sent) = (true, now)
+      start.isAdmitted = true
+      start.sent = now
       open.insert(request, start)
     case .reached(let request, let stage, let completes):
       guard var start = open[request], start.stages <= stage else { return }
       if isInMeasurementWindow(start.due, now) { histograms[stage].record(now - start.due) }
       if completes, !start.isAnswered {
-        (completingStage, start.isAnswered) = (stage, true)
+        completingStage = stage
+        start.isAnswered = true
         recordCompletion(start, slot: slot, at: now)
       }
       // Stop tracking a request after its last stage.

@@ -81,5 +81,9 @@ struct ReplyWait {
     open += 1
   }
 
-  mutating func recordReply(at now: UInt64) { (open, since, lastAnswer) = (open - 1, now, now) }
+  mutating func recordReply(at now: UInt64) {
+    open = open - 1
+    since = now
+    lastAnswer = now
+  }
 }

@@ -51,7 +51,8 @@ extension Simulator {
     rows +=
       meter.open.count
       * (MemoryLayout<UInt64>.stride + MemoryLayout<PerformanceMeter.Request>.stride)
-    var (bytes, writes) = (0 as UInt64, 0)
+    var bytes = 0 as UInt64
+    var writes = 0
     for host in 0..<hostCount {
       rows += hosts[host].inputQueue.count * entry
       for store in stores[host] {

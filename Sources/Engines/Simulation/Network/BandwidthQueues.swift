@@ -76,7 +76,8 @@ struct BandwidthQueues {
 
   /// Reserves transmission time on the sender's uplink and on the link.
   mutating func reserveUplinkAndLink(_ transfer: inout MessageTransfer, now: Time) {
-    let (sender, receiver) = (transfer.sender, transfer.receiver)
+    let sender = transfer.sender
+    let receiver = transfer.receiver
     let path = Queue(sender: sender, receiver: receiver)
     let uplink =
       transfer.uplink
@@ -86,18 +87,21 @@ struct BandwidthQueues {
     let link =
       transfer.link
       ?? nextFreeInterval(path, transfer, transfer.linkRate, from: max(now, uplink.lowerBound))
-    (transfer.uplink, transfer.link) = (uplink, link)
+    transfer.uplink = uplink
+    transfer.link = link
     reserveInterval(uplink, in: Queue(sender: sender))
     reserveInterval(link, in: path)
     var first = min(link.lowerBound + transfer.delay, transfer.latestArrival)
     var last = min(max(uplink.upperBound, link.upperBound) + transfer.delay, transfer.latestArrival)
     if transfer.isOrdered {
       if let before = latest[path.key] {
-        (first, last) = (max(first, before.firstByte), max(last, before.lastByte))
+        first = max(first, before.firstByte)
+        last = max(last, before.lastByte)
       }
       latest.insert(path.key, (first, last))
     }
-    (transfer.firstByte, transfer.lastByte) = (first, last)
+    transfer.firstByte = first
+    transfer.lastByte = last
   }
 
   /// Reserves transmission time on the receiver's downlink.
@@ -120,7 +124,8 @@ struct BandwidthQueues {
 
   /// Empties all queues.
   mutating func reset(at now: Time) {
-    (latest, transfers) = (.init(), .init())
+    latest = .init()
+    transfers = .init()
     for index in usage.indices where usage[index].freeAt > now {
       usage[index].busy -= min(usage[index].busy, usage[index].freeAt - now)
       usage[index].freeAt = now

@@ -51,7 +51,9 @@ struct Connections {
 
   init?(among nodes: NodeSet, _ labels: ConnectionLabels?) {
     guard let labels, let last = nodes.max() else { return nil }
-    (self.nodes, self.labels, size) = (nodes, labels, Int(last.index) + 1)
+    self.nodes = nodes
+    self.labels = labels
+    size = Int(last.index) + 1
     streams = Array(repeating: Stream(), count: size * size)
   }
 

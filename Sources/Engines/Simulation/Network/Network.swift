@@ -107,7 +107,8 @@ struct Network: ~Copyable {
     let found = unsafe findBucket(of: ends)
     if unsafe found.pointee.ends == ends { return unsafe found }
     var link = Link(stream: RandomStream(seed: seed, name: "link", index: UInt64(ends)), ends: ends)
-    let (from, to) = (link.from, link.to)
+    let from = link.from
+    let to = link.to
     precondition(to.index < size, "a message to node \(to), which does not exist")
     let kind = profile(from, to)
     precondition(kind < profileCount, "link \(from) to \(to) has no profile \(kind)")

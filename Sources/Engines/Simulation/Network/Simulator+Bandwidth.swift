@@ -85,7 +85,8 @@ extension Simulator {
   /// Then reschedules the remaining transfers.
   func interruptTransfers(crashed host: Int?) {
     if bandwidth.transfers.isEmpty { return }
-    let (pending, known) = (pendingTransfers(), bandwidth.transfers)
+    let pending = pendingTransfers()
+    let known = bandwidth.transfers
     let time = MessageTransfer.Time(Ticks(now))
     queue.removeAll { Self.findTransfer(of: $0, in: known) != nil }
     bandwidth.reset(at: time)
@@ -110,7 +111,8 @@ extension Simulator {
   }
 
   private func isPartitioned(_ transfer: MessageTransfer) -> Bool {
-    let (from, to) = (hosts[transfer.sender].identity, hosts[transfer.receiver].identity)
+    let from = hosts[transfer.sender].identity
+    let to = hosts[transfer.receiver].identity
     return !hasReliableLinks && network.partitions.contains { $0.blocks(from: from, to: to) }
       && !deliveryDeadline(from: from, to: to).isAfterGST
   }

@@ -84,7 +84,8 @@ extension Simulator {
 
   /// Takes a delivery from its connection. Returns false, and drops it, if it is lost.
   func takeFromConnection(_ entry: EventQueue.Entry) -> Bool {
-    let (sender, host) = (Int(entry.from), Int(entry.to))
+    let sender = Int(entry.from)
+    let host = Int(entry.to)
     guard isConnection(sender, host) else { return true }
     let sequence = Self.sequenceNumber(of: entry.order)
     if let position = connections?[from: sender, to: host].position(ofNext: sequence) {
@@ -101,7 +102,8 @@ extension Simulator {
 
   /// Whether a schedule may deliver a message now.
   func isNextOnItsLink(_ entry: EventQueue.Entry) -> Bool {
-    let (sender, host) = (Int(entry.from), Int(entry.to))
+    let sender = Int(entry.from)
+    let host = Int(entry.to)
     return !isConnection(sender, host)
       || connections?[from: sender, to: host].position(ofNext: Self.sequenceNumber(of: entry.order))
         != nil
@@ -118,7 +120,8 @@ extension Simulator {
 
   /// A connection needs both directions.
   private func isPartitioned(_ one: Int, _ other: Int) -> Bool {
-    let (one, other) = (NodeID(one), NodeID(other))
+    let one = NodeID(one)
+    let other = NodeID(other)
     return network.partitions.contains {
       $0.blocks(from: one, to: other) || $0.blocks(from: other, to: one)
     } && !deliveryDeadline(from: one, to: other).isAfterGST
@@ -145,7 +148,9 @@ extension Simulator {
   ) {
     for (sender, host) in [(one, other), (other, one)] {
       guard var stream = connections?[from: sender, to: host] else { return }
-      (stream.isOpen, stream.hasGap, stream.dropReason) = (false, false, reason)
+      stream.isOpen = false
+      stream.hasGap = false
+      stream.dropReason = reason
       let opening = stream.pending.lastIndex { $0.event == .connected }
       if let opening { stream.remove(opening...) }
       connections?[from: sender, to: host] = stream

@@ -40,7 +40,8 @@ extension Simulator {
     let usesConnection = hasConnections && isConnection(host, target)
     if usesConnection, !admitToConnection(number, from: host, to: target) { return }
     // Safe: the host indices are in bounds, and the link pointer is valid until the next lookup.
-    let (identity, receiver) = (hosts[host].identity, hosts[target].identity)
+    let identity = hosts[host].identity
+    let receiver = hosts[target].identity
     let link = unsafe network.link(from: Int(identity.index), to: receiver)
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
     guard unsafe isAfterGST || hasReliableLinks || link.pointee.partitionCount == 0 else {
@@ -61,7 +62,9 @@ extension Simulator {
     }
     if isAfterGST { profile.removeFaults() }
     if usesConnection {
-      (profile.isOrdered, profile.duplicate, profile.corrupt) = (true, .never, .never)
+      profile.isOrdered = true
+      profile.duplicate = .never
+      profile.corrupt = .never
     }
     if unsafe profile.drawLoss(from: &link.pointee.stream) {
       spendBandwidthOnLostMessage(makeTransfer(of: number, from: host, to: target, profile))
@@ -116,7 +119,8 @@ extension Simulator {
   ) -> (arrival: Ticks, isAfterGST: Bool) {
     let isCorrect = hosts[Int(sender.index)].isCorrect && hosts[Int(receiver.index)].isCorrect
     guard isCorrect else { return (.never, false) }
-    var (arrival, isAfterGST) = (Ticks.never, false)
+    var arrival = Ticks.never
+    var isAfterGST = false
     func applySynchronyBound(_ synchrony: PartialSynchrony) {
       guard synchrony.nodes?.contains(sender) ?? true, synchrony.nodes?.contains(receiver) ?? true
       else { return }
@@ -194,7 +198,8 @@ extension Simulator {
     slab[number].references += 1
     if var transfer {
       transfer.message = number
-      (transfer.delay, transfer.latestArrival) = (.init(propagation), .init(limit))
+      transfer.delay = .init(propagation)
+      transfer.latestArrival = .init(limit)
       lastSequenceNumber += 1
       enqueueTransfer(transfer, sequence: lastSequenceNumber)
     } else {

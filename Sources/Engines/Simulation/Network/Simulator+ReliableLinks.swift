@@ -20,7 +20,8 @@ extension Simulator {
   @inline(never)
   func holdIfPartitioned(_ entry: EventQueue.Entry) -> Bool {
     guard hasReliableLinks || !held.deadNodes.isEmpty else { return false }
-    let (sender, receiver) = (NodeID(Int(entry.from)), hosts[Int(entry.to)].identity)
+    let sender = NodeID(Int(entry.from))
+    let receiver = hosts[Int(entry.to)].identity
     // GST promises nothing about the last messages of a dead node.
     let isAfterGST = deliveryDeadline(from: sender, to: receiver).isAfterGST
     guard !isScripted, isAfterGST ? held.deadNodes.contains(sender) : hasReliableLinks else {

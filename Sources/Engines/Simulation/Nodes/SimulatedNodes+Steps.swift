@@ -25,7 +25,8 @@ extension SimulatedNodes {
 
   @inline(never)
   private func runOtherStep(_ entry: EventQueue.Entry, _ simulator: Simulator) {
-    let (host, input) = (Int(entry.to), takeInput(entry, simulator))
+    let host = Int(entry.to)
+    let input = takeInput(entry, simulator)
     callNode(host, input, simulator)
     if isStepWatched { finishWatchedStep(host, input, simulator) }
     // A restart can change a proposition although its step has no effect.
@@ -129,7 +130,8 @@ extension SimulatedNodes {
     if let lines = context.logLines.take() { simulator.addToTrace(log: lines, of: host) }
     isStepWatched = !specs.isEmpty
     guard isStepWatched else { return }
-    let (node, isCorrect) = (simulator.hosts[host].identity, simulator.hosts[host].isCorrect)
+    let node = simulator.hosts[host].identity
+    let isCorrect = simulator.hosts[host].isCorrect
     var effects = context.effects
     if case .start(let durable) = input, simulator.hosts[host].incarnation > 1 {
       effects = S.facts(recoveredBy: node, durable).map { .observe($0, .latch) } + effects
@@ -199,7 +201,8 @@ extension SimulatedNodes {
   /// These timers follow the true time, and not the node's clock.
   @_semantics("optimize.sil.specialize.generic.never")
   func setOperatorTimers(of host: Int, _ simulator: Simulator) {
-    let (now, machine) = (Ticks(simulator.now), simulator.hosts[host])
+    let now = Ticks(simulator.now)
+    let machine = simulator.hosts[host]
     let planned = S.timers(
       for: simulator.plan.operatorRequests, at: machine.identity, now: now,
       isRestart: machine.incarnation > 1)
@@ -243,7 +246,10 @@ extension SimulatedNodes {
     _ fact: S.Fact, _ change: FactChange, _ host: Int, due: UInt64?, step: UInt64,
     _ simulator: Simulator
   ) {
-    if S.endsRun(fact) { (simulator.exceededLimit, simulator.eventBudget) = (.nodeFailure, 0) }
+    if S.endsRun(fact) {
+      simulator.exceededLimit = .nodeFailure
+      simulator.eventBudget = 0
+    }
     guard let moment = simulator.countFact(fact.label, change, host, step: step) else { return }
     if !simulator.triggers.isEmpty, simulator.triggerFacts != nil {
       simulator.fireTriggers(afterFact: fact, change, at: moment, host: host)

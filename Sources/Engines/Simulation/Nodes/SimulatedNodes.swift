@@ -44,8 +44,10 @@ final class SimulatedNodes<N: Node> {
     _ cluster: Cluster<N>, _ driver: NodeDriver<N>, _ cryptographer: CryptoProvider,
     _ plan: SimulationPlan, _ properties: [Property<S.Fact>], _ stepMonitors: [any StepMonitor<N>]
   ) {
-    let (members, faults) = (cluster.members, plan.faults)
-    (self.cluster, self.driver) = (cluster, driver)
+    let members = cluster.members
+    let faults = plan.faults
+    self.cluster = cluster
+    self.driver = driver
     let identities = members.indices + faults.twins.map { Int($0.node.index) }
     states = ContiguousArray(identities.map { members[$0].node })
     keys = ContiguousArray(members.map { $0.key })
@@ -139,7 +141,8 @@ extension SimulatedNodes: NodeRunner {
   }
 
   func beginTracedStep(of host: Int) {
-    (context.logLines, isStepWatched) = ([], true)
+    context.logLines = []
+    isStepWatched = true
     if driver.diffStates != nil { stateBeforeStep = (host, states[host]) }
   }
 

@@ -12,7 +12,8 @@ struct SpecMonitors<N: Node> {
   private let canEndRun: Bool
 
   init(_ monitors: [any StepMonitor<N>], canEndRun: Bool) {
-    (self.monitors, self.canEndRun) = (monitors, canEndRun)
+    self.monitors = monitors
+    self.canEndRun = canEndRun
     results = monitors.map { $0.initialResult }
     mismatchTimes = results.map { _ in 0 }
   }
@@ -25,8 +26,10 @@ struct SpecMonitors<N: Node> {
       monitors[index].observe(event, &results[index])
       if let earlier { simulator.addToTrace(specActions: results[index].actions(since: earlier)) }
       guard var mismatch = monitors[index].mismatch else { continue }
-      (mismatch.seed, mismatch.step) = (simulator.plan.seed, simulator.recorder.events)
-      (results[index].firstMismatch, mismatchTimes[index]) = (mismatch, simulator.now)
+      mismatch.seed = simulator.plan.seed
+      mismatch.step = simulator.recorder.events
+      results[index].firstMismatch = mismatch
+      mismatchTimes[index] = simulator.now
       let isKnown = simulator.plan.known.contains(Symptom(property: results[index].property))
       if canEndRun, simulator.plan.stopsAtViolation, !isKnown { simulator.stopAtViolation() }
     }

@@ -29,8 +29,11 @@ struct Settling {
 
   /// - Parameter record: The result at the end of the duration, or of a run that came to rest.
   init(_ simulator: Simulator, after record: RunRecord) {
-    (self.simulator, self.record, ending) = (simulator, record, record.ending)
-    let (plan, now) = (simulator.plan, simulator.now)
+    self.simulator = simulator
+    self.record = record
+    ending = record.ending
+    let plan = simulator.plan
+    let now = simulator.now
     bound = ProgressBound(
       settle: plan.settling.factor,
       duration: max(plan.duration == .never ? .zero : plan.duration, Ticks(now)),
@@ -100,9 +103,8 @@ struct Settling {
       since.whole <= bound.duration.microseconds
     else { return true }
     guard since.stage > waits[index].stageStart else { return false }
-    (waits[index].stagesLeft, waits[index].stageStart) = (
-      waits[index].stagesLeft - 1, simulator.now
-    )
+    waits[index].stagesLeft = waits[index].stagesLeft - 1
+    waits[index].stageStart = simulator.now
     return waits[index].stagesLeft == 0
   }
 
@@ -157,7 +159,8 @@ extension Simulator {
   }
 
   fileprivate func stopMeasuring() {
-    (recorder.isOn, plan.progress) = (false, nil)
+    recorder.isOn = false
+    plan.progress = nil
     plan.eventLimit = plan.settling.eventLimit ?? plan.eventLimit
     if plan.settling.goal == .firstFailure { plan.stopsAtViolation = true }
   }

@@ -94,7 +94,8 @@ extension Simulator {
       return perform(step) { restartNode(Int(node.index)) }
     case .reset(let one, let other):
       advance(to: step.at)
-      let (one, other) = (Int(one.index), Int(other.index))
+      let one = Int(one.index)
+      let other = Int(other.index)
       guard isOpenConnection(one, other) else { return .notConnected }
       return perform(step) { resetConnection(one, other) }
     case .heal:
@@ -196,7 +197,8 @@ extension Simulator {
   /// - Returns: Nil, unless the answers do not fit the node's choices.
   private func perform(_ step: Schedule.Step, _ event: () -> Void) -> ScheduleError.Reason? {
     let before = recorder.events
-    var (done, options) = (step, [Int]())
+    var done = step
+    var options = [Int]()
     if step.choices.isEmpty {
       event()
     } else {

@@ -16,7 +16,10 @@ struct SerialWriteTimer {
 
   /// Writes that begin at the same time count as one.
   mutating func recordWrite(from start: UInt64, until end: UInt64) {
-    if start >= period.upperBound { (period, totalBeforePeriod) = (start..<start, total) }
+    if start >= period.upperBound {
+      period = start..<start
+      totalBeforePeriod = total
+    }
     period = period.lowerBound..<max(period.upperBound, end)
     total = totalBeforePeriod + (start == period.lowerBound ? period.upperBound - start : 0)
   }

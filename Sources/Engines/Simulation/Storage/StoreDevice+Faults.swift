@@ -44,7 +44,8 @@ extension StoreDevice {
   ) -> UInt64 {
     var write = write
     var time = Ticks(now) + Ticks(profile.delay.draw(from: &stream))
-    var (isFailing, isEarly) = (false, false)
+    var isFailing = false
+    var isEarly = false
     var rot: UInt64?
     for index in faultSources.indices where !faultSources[index].fault.kind.isTriggeredByCrash {
       if failsAtOnce, faultSources[index].failsWrites { continue }
@@ -202,7 +203,8 @@ extension StoreDevice {
   private mutating func rollBack(to time: Ticks, _ tally: inout RunCounters) {
     guard !durable.isEmpty || !rollbackHistory.isEmpty else { return }
     tally[.rollback].injected += 1
-    let (before, past) = (durable.count, time.microseconds)
+    let before = durable.count
+    let past = time.microseconds
     removeDurableRecords { $0.durableAt > past }
     let isChanged = durable.count < before
     let back = rollbackHistory.filter { $0.at > past && $0.write.durableAt <= past }.map(\.write)

@@ -34,13 +34,15 @@ extension Divergence {
     _ first: RepeatableRun<Entry, Failure>, _ second: RepeatableRun<Entry, Failure>,
     context: UInt64 = 8
   ) throws(Failure) -> Comparison {
-    let (left, right) = (try first.digests(), try second.digests())
+    let left = try first.digests()
+    let right = try second.digests()
     let window = firstDifferingRange(left, right)
     // If all digests agree, the window holds the events after the last digest.
     if window.isEmpty { return .none }
     let shown =
       window.lowerBound - min(context, window.lowerBound - 1)..<window.upperBound + context
-    let (firstEntries, other) = (try first.entries(shown), try second.entries(shown))
+    let firstEntries = try first.entries(shown)
+    let other = try second.entries(shown)
     let common = zip(firstEntries, other).prefix { $0 == $1 }.count
     if common == firstEntries.count, common == other.count {
       return left == right ? .none : .window(window)

@@ -33,7 +33,8 @@ package struct ExcessFault: Hashable, Sendable {
 
   fileprivate init?(_ text: String, _ assumption: Assumption, if isExcess: Bool) {
     guard isExcess else { return nil }
-    (self.text, self.assumption) = (text, assumption)
+    self.text = text
+    self.assumption = assumption
   }
 }
 
@@ -52,7 +53,8 @@ extension FaultAllowance {
 extension Scenario {
   /// Holds one fault against the fault model. It does not count the faulty nodes.
   package func excess(of fault: Fault) -> [ExcessFault] {
-    let (model, isSynchronous) = (faultModel, faultModel.timing == .synchronous)
+    let model = faultModel
+    let isSynchronous = faultModel.timing == .synchronous
     let found: [ExcessFault?] =
       switch fault.effect {
       case .crash: fault.restarts ? excessRestarts(of: fault.nodes) : []
@@ -105,13 +107,13 @@ extension Scenario {
   }
 
   private func separatesCorrectNodes(_ partition: Fault) -> Bool {
-    let (all, start) = (NodeSet(0..<nodeCount), partition.from)
+    let all = NodeSet(0..<nodeCount)
+    let start = partition.from
     // A limit on the nodes that are down can prevent a crash.
     let dead = nodes { $0.stopsForGood && $0.times?.from ?? .never <= start }
       .subtracting(NodeSet(allowances.compactMap(\.down).flatMap(\.nodes)))
-    let (correct, others) = (
-      all.subtracting(byzantineNodes.union(dead)), partition.separation?.others ?? []
-    )
+    let correct = all.subtracting(byzantineNodes.union(dead))
+    let others = partition.separation?.others ?? []
     let sides = [partition.nodes] + (others.isEmpty ? [all] : others)
     return sides.count { !$0.intersection(correct).isEmpty } > 1
   }
@@ -171,7 +173,8 @@ extension ScenarioValidator {
   /// Reports the faults that contradict an assumption about links, timing or clocks.
   func checkAssumptions() {
     guard !context.hasErrors else { return }
-    let (model, facts) = (scenario.faultModel, context.system.emittedFacts)
+    let model = scenario.faultModel
+    let facts = context.system.emittedFacts
     let roles = [model.replicas, model.clients] + model.others.map(\.value)
     for name in roles.compactMap(\.recoveredBy) where !facts.contains(name) {
       context.reportUnknownName(

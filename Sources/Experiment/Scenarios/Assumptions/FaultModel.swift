@@ -62,7 +62,9 @@ public struct FaultModel: Hashable, Sendable {
     public var recoveredBy: String?
 
     public init(byzantine: Bound = 0, dead: Bound = 0, recovers: Bool? = nil) {
-      (self.byzantine, self.dead, self.recovers) = (byzantine, dead, recovers)
+      self.byzantine = byzantine
+      self.dead = dead
+      self.recovers = recovers
     }
   }
 

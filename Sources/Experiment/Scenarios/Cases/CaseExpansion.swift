@@ -241,7 +241,8 @@ extension YAMLNode {
       try setValue(target.value, at: target.path[...], keyLocation: target.location)
       return true
     } catch {
-      let (position, found) = (error.position, error.found)
+      let position = error.position
+      let found = error.found
       let parts = target.path[..<position].joined(separator: ".")
       context.report(
         .badPath, target.location, "there is no '\(target.path[position])' in \(found)",

@@ -68,8 +68,10 @@ struct RandomFieldPlan: Sendable {
   /// - Returns: Nil if the result is invalid, or if only reading the whole case can give it.
   func applying(_ values: [FieldOverride], to original: Scenario) -> Scenario? {
     guard canEditValues else { return nil }
-    var (scenario, variables) = (original, YAMLNode.mapping([("let", tree["let"] ?? .mapping([]))]))
-    var (edits, removals) = (references, [FieldOverride]())
+    var scenario = original
+    var variables = YAMLNode.mapping([("let", tree["let"] ?? .mapping([]))])
+    var edits = references
+    var removals = [FieldOverride]()
     for var value in values {
       value.path = tree.pathAmongEnabled(value.path)
       if value.path[0] == "let" {
@@ -90,7 +92,8 @@ struct RandomFieldPlan: Sendable {
       let node = edit.value.removingDisabledFields()
       guard mapping.set(&scenario, at: edit.path[...], to: node, context) else { return nil }
     }
-    (scenario.draw, scenario.canaries) = ([], [])
+    scenario.draw = []
+    scenario.canaries = []
     if !references.isEmpty, !scenario.variables.isEmpty {
       _ = mapping.set(&scenario, at: ["let"], to: variables.entries[0].value, context)
     }

@@ -30,10 +30,12 @@ struct SamplingRange: Sendable {
         continue
       }
       guard low <= high else { return nil }
-      (steps, self.form) = (low...high, form)
+      steps = low...high
+      self.form = form
       return
     }
-    let (left, right) = (first.split(separator: " "), last.split(separator: " "))
+    let left = first.split(separator: " ")
+    let right = last.split(separator: " ")
     guard left.count == 2, right.count == 2, left[0] == right[0], let low = UInt16(left[1]),
       let high = UInt16(right[1]), low <= high
     else { return nil }

@@ -5,7 +5,8 @@ extension ScenarioCase {
   /// The case's offered load and its coordinates in the parameter sweep.
   package var point: SweepPoint {
     // Request rates and outstanding requests cannot be added, so a mixed load counts only rates.
-    var (rate, outstanding) = (UInt128(0), 0)
+    var rate = UInt128(0)
+    var outstanding = 0
     for group in scenario.clientGroups {
       let load = group.load
       switch load.model {
@@ -27,7 +28,8 @@ extension ScenarioCase {
 
   /// Parses a swept value as a number with a unit; nil if it is not numeric.
   private static func parseCoordinate(_ parameter: Named<String>) -> SweepPoint.Coordinate? {
-    var (name, text) = (parameter.name, parameter.value)
+    let name = parameter.name
+    var text = parameter.value
     if text.contains("/"), let fraction = try? Probability(parsing: text) {
       text = fraction.percentText
     }

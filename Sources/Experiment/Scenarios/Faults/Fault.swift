@@ -32,7 +32,8 @@ public struct Fault: Equatable, Sendable {
     public var until = Ticks.never
 
     package init(_ event: FaultTrigger.Event, nth: ClosedRange<UInt64> = 1...1) {
-      (self.event, occurrences) = (event, nth)
+      self.event = event
+      occurrences = nth
     }
   }
 
@@ -46,7 +47,8 @@ public struct Fault: Equatable, Sendable {
     public var slots: ClosedRange<UInt64>?
 
     package init(from others: [NodeSet] = [], _ shape: Partition.Shape = .symmetric) {
-      (self.others, self.shape) = (others, shape)
+      self.others = others
+      self.shape = shape
     }
   }
 
@@ -79,7 +81,9 @@ public struct Fault: Equatable, Sendable {
     _ effect: Effect, of nodes: NodeSet, from: Ticks = .zero, until: Ticks = .never,
     named name: String = ""
   ) {
-    (self.effect, self.nodes, self.name) = (effect, nodes, name)
+    self.effect = effect
+    self.nodes = nodes
+    self.name = name
     self.from = from
     self.until = until
   }

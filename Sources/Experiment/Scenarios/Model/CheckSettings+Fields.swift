@@ -124,7 +124,8 @@ extension CheckSettings {
 
 /// The fields of `check: clock:`. Unlike a `SteppedClock`, they may be invalid.
 private struct ClockSteps: Equatable {
-  var (step, until) = (Ticks(1), Ticks(1))
+  var step = Ticks(1)
+  var until = Ticks(1)
 
   var isValid: Bool {
     step > .zero && until.microseconds.isMultiple(of: step.microseconds)
@@ -167,7 +168,11 @@ extension AdversaryBounds {
       closure.nodes = []
       return closure
     }
-    set { (self, nodes) = (newValue, nodes) }
+    set {
+      let kept = nodes
+      self = newValue
+      nodes = kept
+    }
   }
 
   private var listedTypes: [UInt8] {

@@ -54,7 +54,8 @@ package struct ClientEvent: Equatable, Sendable {
   package func moved(to time: Ticks) -> Self {
     let others = line.members.map { ($0.key.stringValue ?? "", $0.value) }.filter { $0.0 != "time" }
     var event = self
-    (event.time, event.line) = (time, JSON(object: [("time", JSON(durationText(time)))] + others))
+    event.time = time
+    event.line = JSON(object: [("time", JSON(durationText(time)))] + others)
     return event
   }
 

@@ -21,13 +21,17 @@ extension FaultTrigger {
       case .byzantine, .store, .clock, .link: preconditionFailure("no trigger has \(fault)")
       }
     self.init(action, after: trigger.event, at: fault.nodes, for: trigger.length)
-    (occurrences, delay, until) = (trigger.occurrences, trigger.delay, trigger.until)
-    (task, peers) = (fault.task, fault.separation?.others.first)
+    occurrences = trigger.occurrences
+    delay = trigger.delay
+    until = trigger.until
+    task = fault.task
+    peers = fault.separation?.others.first
   }
 
   var asFault: Fault {
     var trigger = Fault.Trigger(event, nth: occurrences)
-    (trigger.delay, trigger.until) = (delay, until)
+    trigger.delay = delay
+    trigger.until = until
     let effect: Fault.Effect =
       switch fault {
       case .crash: .crash

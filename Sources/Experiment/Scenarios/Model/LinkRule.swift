@@ -29,7 +29,9 @@ package struct LinkRule: Hashable, Sendable {
   package init(
     from: NodeSet, to: NodeSet, delay: Delay? = nil, since: Ticks = .zero, until: Ticks = .never
   ) {
-    (self.from, self.to, self.delay) = (from, to, delay)
+    self.from = from
+    self.to = to
+    self.delay = delay
     self.since = since
     self.until = until
   }
@@ -51,11 +53,13 @@ package struct LinkRule: Hashable, Sendable {
   /// This rule as the first one, which has no earlier rule to take values from.
   var withDefaults: Self {
     var rule = self
-    (rule.delay, rule.jitter) = (delay ?? Delay.none, jitter ?? Delay.none)
-    (rule.loss, rule.duplicate, rule.corrupt) = (
-      loss ?? .never, duplicate ?? .never, corrupt ?? .never
-    )
-    (rule.bytesPerSecond, rule.isOrdered) = (bytesPerSecond ?? 0, isOrdered ?? false)
+    rule.delay = delay ?? Delay.none
+    rule.jitter = jitter ?? Delay.none
+    rule.loss = loss ?? .never
+    rule.duplicate = duplicate ?? .never
+    rule.corrupt = corrupt ?? .never
+    rule.bytesPerSecond = bytesPerSecond ?? 0
+    rule.isOrdered = isOrdered ?? false
     return rule
   }
 

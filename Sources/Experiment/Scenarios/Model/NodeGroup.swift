@@ -41,7 +41,8 @@ extension [NodeGroup] {
       while start < members.count {
         var end = start
         while end + 1 < members.count, members[end + 1] == members[end] + 1 { end += 1 }
-        let (first, last) = (members[start], members[end])
+        let first = members[start]
+        let last = members[end]
         names.append(
           first == last ? "\(group.singular) \(first)" : "\(group.plural) \(first)..\(last)")
         start = end + 1

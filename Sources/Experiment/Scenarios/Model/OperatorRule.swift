@@ -53,7 +53,8 @@ extension ScenarioValidator {
         .overlappingFaults, at: \.operatorRules, "two requests are equal, and would arrive as one",
         hint: "give them different times")
     }
-    let (size, members) = (scenario.cluster, servers.subtracting(scenario.spares).count)
+    let size = scenario.cluster
+    let members = servers.subtracting(scenario.spares).count
     if !size.isUnsafe, members > 0, members < servers.count,
       members < context.system.faultModel.minReplicas(faults: size.faults)
     {

@@ -3,7 +3,8 @@ import NocturneOutcomes
 /// An entry of `paper:`, before its figure is known.
 struct PaperEntry: Equatable, Sendable {
   private var says: YAMLNode?
-  private var (source, mark) = ("", PaperFigure.Mark.chosen)
+  private var source = ""
+  private var mark = PaperFigure.Mark.chosen
   private var quote, why: String?
 
   static let all = FieldType<Verbatim<[PaperFigure]>>.byFigure(type) { figure, entry, context in

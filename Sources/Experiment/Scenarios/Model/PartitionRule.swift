@@ -11,7 +11,8 @@ struct PartitionRule: Equatable, Sendable {
 
   /// The times for which a flapping partition blocks (`closed`) and passes (`open`) messages.
   struct Period: Equatable, Sendable {
-    var (closed, open) = (Ticks(1), Ticks(1))
+    var closed = Ticks(1)
+    var open = Ticks(1)
   }
 
   var kind = Kind.symmetric

@@ -8,7 +8,9 @@ struct PrefixItem: Equatable, Sendable {
   /// The fields of `run:`, `lose:` and `forge:`.
   private struct Messages: Equatable {
     var from, to: NodeSet?
-    var (types, except, timers) = ([UInt8](), [UInt8](), [UInt8]())
+    var types = [UInt8]()
+    var except = [UInt8]()
+    var timers = [UInt8]()
     var goal: String?
 
     func selection(_ system: SystemSchema) -> PrefixStep.Selection {

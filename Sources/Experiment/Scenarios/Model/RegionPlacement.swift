@@ -68,7 +68,8 @@ package struct RegionPlacement: Equatable, Sendable {
     regions = nodesByRegion(context.groups)
     for from in regions {
       for to in regions {
-        let (name, trip) = ("\(from.name) to \(to.name)", trips[from.name, to.name])
+        let name = "\(from.name) to \(to.name)"
+        let trip = trips[from.name, to.name]
         if trip == nil, from.name < to.name {
           context.report(
             .missingField, location,

@@ -33,7 +33,8 @@ struct RoundRule: Equatable, Sendable {
       guard let side = named ?? sides.firstIndex(where: { $0.contains(node) }) else { continue }
       partition.sides[side].insert(NodeID(nodeCount + position))
     }
-    (partition.isOneWay, partition.messages) = (direction == .oneWay, messages)
+    partition.isOneWay = direction == .oneWay
+    partition.messages = messages
     partition.slots = slots ?? partition.slots
     return partition
   }
@@ -107,7 +108,8 @@ struct RoundRule: Equatable, Sendable {
   static let nodeOrTwin = FieldType<NodeID>(
     shape: FieldType<NodeID>.node.shape,
     read: { node, context in
-      let (twins, count) = (context.names.twins, context.nodeCount)
+      let twins = context.names.twins
+      let count = context.nodeCount
       guard node.text?.hasPrefix("twin ") == true, !twins.isEmpty else {
         return FieldType<NodeID>.node.read(node, context)
       }
@@ -144,7 +146,8 @@ extension ParseContext {
   }
 
   fileprivate func withTwinNames<Value>(_ body: () -> Value) -> Value {
-    let (groups, first) = (groups, nodeCount)
+    let groups = groups
+    let first = nodeCount
     defer { names.groups = groups }
     let count = min(groups.first?.count ?? 0, NodeSet.capacity - first)
     if count > 0 {
@@ -172,7 +175,8 @@ extension RoundRule {
     guard let first = sides.first else { return nil }
     var separation = Fault.Separation(
       from: Array(sides.dropFirst()), direction == .oneWay ? .oneWay : .symmetric)
-    (separation.messages, separation.slots) = (messages, slots)
+    separation.messages = messages
+    separation.slots = slots
     var fault = Fault(.partition(separation), of: first, named: name)
     fault.rounds = rounds
     return fault

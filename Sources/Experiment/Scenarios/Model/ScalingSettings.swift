@@ -74,9 +74,8 @@ private struct ExpectedGrowth: Equatable {
     }
     let parts = text.replacing("±", with: "+-")
       .split(separator: "+-", maxSplits: 1, omittingEmptySubsequences: false)
-    let (value, tolerance) = (
-      try parse(parts[0]), parts.count > 1 ? try parse(parts[1], from: 0) : 0
-    )
+    let value = try parse(parts[0])
+    let tolerance = parts.count > 1 ? try parse(parts[1], from: 0) : 0
     return Exponents(lowest: value - tolerance, highest: value + tolerance, text: text)
   }
 }

@@ -73,11 +73,13 @@ extension Scenario {
     for store in stores {
       for (index, fault) in self.faults(ofStore: store.name).enumerated()
       where fault.chance == .always {
-        let (kind, field) = (fault.kind.faultKind.name, "stores.\(store.name).faults")
+        let kind = fault.kind.faultKind.name
+        let field = "stores.\(store.name).faults"
         // The simulator renumbers the stores, and leaves out the nodes that lack one.
         let hasHit = storeFaults(store.name).contains { hit in
           var same = hit
-          (same.store, same.nodes) = (fault.store, fault.nodes)
+          same.store = fault.store
+          same.nodes = fault.nodes
           return same == fault && hit.nodes.subtracting(fault.nodes).isEmpty
         }
         faults.append(

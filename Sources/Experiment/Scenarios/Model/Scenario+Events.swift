@@ -34,8 +34,12 @@ extension Scenario {
   /// It has the same application and formulas, but no delay and no fault.
   package func submitting(_ events: [ClientEvent]) -> Scenario {
     var plain = defaults
-    (plain.name, plain.system, plain.mutant) = (name, system, mutant)
-    (plain.writtenFormulas, plain.events, plain.chosenCrypto) = (writtenFormulas, events, .ideal)
+    plain.name = name
+    plain.system = system
+    plain.mutant = mutant
+    plain.writtenFormulas = writtenFormulas
+    plain.events = events
+    plain.chosenCrypto = .ideal
     for index in plain.stores.indices where ["wal", "ledger"].contains(plain.stores[index].name) {
       plain.stores[index].value.delay = .none
     }

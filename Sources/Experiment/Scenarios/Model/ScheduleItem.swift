@@ -43,7 +43,9 @@ struct ScheduleItem: Equatable, Sendable {
     guard let action = actions.compactMap(\.self).first else { return nil }
     var step = Schedule.Step(
       action, at: at, keepsCopy: deliver?.keepsCopy ?? false, flippedBit: deliver?.flippedBit)
-    (step.choices, step.survivingWrites, step.fails) = (choices, surviving, stored?.fails ?? false)
+    step.choices = choices
+    step.survivingWrites = surviving
+    step.fails = stored?.fails ?? false
     return step
   }
 }

@@ -140,14 +140,16 @@ private struct Graph {
     // In a sparse graph, four rounds leave almost no edge in its place.
     for index in repeatElement(edges.indices, count: 4).joined() {
       let partner = Int(stream.randomBelow(UInt64(edges.count)))
-      var (first, second) = (edges[index], edges[partner])
+      var first = edges[index]
+      var second = edges[partner]
       if stream.randomBelow(2) == 0 { second = (second.to, second.from) }
       guard index != partner, canConnect(first.from, second.to), canConnect(second.from, first.to)
       else { continue }
       for edge in [first, second] { disconnect(edge) }
       swap(&first.to, &second.to)
       for edge in [first, second] { connect(edge.from, edge.to) }
-      (edges[index], edges[partner]) = (first, second)
+      edges[index] = first
+      edges[partner] = second
     }
   }
 

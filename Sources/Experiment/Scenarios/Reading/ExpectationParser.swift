@@ -11,7 +11,8 @@ enum ExpectationParser {
   private static func makeExpectationsFieldType(
     _ figures: @escaping @Sendable (SystemSchema) -> [SystemSchema.MetricDefinition]
   ) -> FieldType<Verbatim<[ScenarioExpectation]>> {
-    let (keys, words) = ("properties and figures", verdictWords.shape)
+    let keys = "properties and figures"
+    let words = verdictWords.shape
     let value = ValueSyntax.either([words, .list(words), verdictObject.shape, boundShape])
     return .verbatim(.map(key: keys, value: value), depth: 1) { node, context in
       // Lazy, because most entries are properties and a system has hundreds of metrics.

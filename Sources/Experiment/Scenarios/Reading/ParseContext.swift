@@ -58,7 +58,9 @@ final class ParseContext {
     _ names: ScenarioNames = .none, tree: YAMLNode = .mapping([]), _ texts: [SourceText] = [],
     _ systemNames: [String] = []
   ) {
-    (self.names, self.tree, self.systemNames) = (names, tree, systemNames)
+    self.names = names
+    self.tree = tree
+    self.systemNames = systemNames
     self.texts = texts.isEmpty ? Self.noTexts : texts
     variables = Array((tree["let"]?.entries ?? []).prefix(Self.maxVariables))
     values = Dictionary(variables.map { ($0.key, $0.value) }) { first, _ in first }

@@ -55,7 +55,8 @@ extension Scenario {
         }
       if count != group.count { throw InvalidScenario("the number of \(group.plural) has changed") }
     }
-    let (context, mapping) = (ParseContext(names), Self.mapping(for: names.system))
+    let context = ParseContext(names)
+    let mapping = Self.mapping(for: names.system)
     context.names.twins = byzantine.flatMap(\.twins).map(\.node)
     mapping.validate(self, context)
     var scenario = self
@@ -123,7 +124,8 @@ extension Scenario {
   /// Fills the core up to a quorum of correct replicas. Asks the system for an omitted deadline.
   private mutating func completeLiveness(_ section: Section<Scenario>) {
     guard var phase = liveness else { return }
-    let (system, chosen) = (names.system, phase.chosenCore ?? [])
+    let system = names.system
+    let chosen = phase.chosenCore ?? []
     let correct = serverNodes.subtracting(byzantineNodes.union(faultPlan.byzantine))
     let quorum = cluster.replicas == 0 && chosen.isEmpty ? nodeCount : smallestCore
     phase.core = phase.includesSurvivors ? correct : chosen.intersection(correct)

@@ -11,7 +11,8 @@ struct ScenarioNames: Equatable, Sendable {
     let declared, extended: SystemSchema
 
     init(_ declared: SystemSchema, _ extended: SystemSchema) {
-      (self.declared, self.extended) = (declared, extended)
+      self.declared = declared
+      self.extended = extended
     }
   }
 
@@ -38,7 +39,8 @@ struct ScenarioNames: Equatable, Sendable {
 
   /// Collects the names that a tree declares. Errors in those fields are reported later.
   static func declare(in tree: YAMLNode, _ context: ParseContext) {
-    var (outline, system) = (Scenario(), context.system)
+    var outline = Scenario()
+    var system = context.system
     let fields = Scenario.mapping(for: system).fields
     func peek(_ names: String...) {
       for field in fields where names.contains(field.name) {
@@ -70,7 +72,8 @@ struct ScenarioNames: Equatable, Sendable {
   private static func makeGroups(_ outline: Scenario, _ tree: YAMLNode, _ context: ParseContext)
     -> [NodeGroup]
   {
-    var (first, groups) = (0, context.system.groups)
+    var first = 0
+    var groups = context.system.groups
     // Without Nocturne's load, the programs of the clients decide for themselves what to do.
     let programs = ProgramRole.peek(in: tree, context).nodeCount(ofClients: true)
     if programs > 0, !context.system.hasNodeGroup(.clients) {

@@ -42,7 +42,8 @@ extension ScenarioValidator {
     }
     if scenario.gst != .never { warnIfStartsAfterRun(["gst"], [scenario.gst], of: "synchrony") }
     for store in scenario.stores {
-      let (path, faults) = (["stores", store.name, "faults"], scenario.faults(ofStore: store.name))
+      let path = ["stores", store.name, "faults"]
+      let faults = scenario.faults(ofStore: store.name)
       warnIfStartsAfterRun(path, faults.map(\.from))
       if let ineffective = faults.firstIndex(where: { $0.kind == .delay && $0.by == .zero }) {
         reportIneffectiveField(
@@ -74,7 +75,8 @@ extension ScenarioValidator {
 
   /// Reports a bandwidth rule that is empty, or whose rate later rules replace at every node.
   private func checkOverriddenBandwidth() {
-    var (incoming, outgoing) = (NodeSet(), NodeSet())
+    var incoming = NodeSet()
+    var outgoing = NodeSet()
     for (name, rule) in scenario.namedBandwidth.reversed().map({ ($0.name, $0.value) }) {
       func reportIfOverridden(_ key: String, _ covered: inout NodeSet) {
         defer { covered = covered.union(rule.nodes) }
@@ -102,7 +104,8 @@ extension ScenarioValidator {
   /// `--set` sets the field, because all its values would give the same run. It is also an error
   /// in a rule with times, which would count as a fault that has happened.
   private func checkOverriddenLinks() {
-    let (rules, names) = (scenario.links, scenario.namedLinks.map(\.name))
+    let rules = scenario.links
+    let names = scenario.namedLinks.map(\.name)
     guard let written = section.node["links"].flatMap(context.resolveReference),
       written.entries.count * rules.count * scenario.nodeCount <= 1 << 20
     else { return }

@@ -53,7 +53,8 @@ extension ScenarioValidator {
 
   /// The items of `schedule:`, each with its source. Those of an edited scenario have none.
   private var scheduleItems: [(item: ScheduleItem, node: YAMLNode)] {
-    let (items, nodes) = (scenario.script ?? [], writtenSteps)
+    let items = scenario.script ?? []
+    let nodes = writtenSteps
     return items.enumerated().map { ($1, nodes.count == items.count ? nodes[$0] : section.node) }
   }
 

@@ -15,7 +15,10 @@ final class Section<Root: Sendable> {
   private let source: YAMLNode?
 
   init(_ value: Root, of mapping: Mapping<Root>, _ source: YAMLNode?, _ context: ParseContext) {
-    (self.value, self.mapping, self.source, self.context) = (value, mapping, source, context)
+    self.value = value
+    self.mapping = mapping
+    self.source = source
+    self.context = context
   }
 
   /// The source; empty for an edited value.
@@ -112,7 +115,8 @@ final class Section<Root: Sendable> {
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   func checkInterval(_ from: KeyPath<Root, Ticks>, _ until: KeyPath<Root, Ticks>) {
-    let (start, end) = (value[keyPath: from], value[keyPath: until])
+    let start = value[keyPath: from]
+    let end = value[keyPath: until]
     guard end <= start else { return }
     report(
       .timesInverted, at: until,

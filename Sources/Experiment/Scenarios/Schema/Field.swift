@@ -38,7 +38,9 @@ struct Field<Root: Sendable>: Sendable {
     _ absence: Absence = .initial,
     computed: (@Sendable (ParseContext) -> Value)? = nil
   ) {
-    (self.name, self.shape, self.absence) = (name, type.shape, absence)
+    self.name = name
+    self.shape = type.shape
+    self.absence = absence
     self.property = property
     let makeDefault: @Sendable (Root, ParseContext) -> Value = { blank, context in
       if let computed { return computed(context) }

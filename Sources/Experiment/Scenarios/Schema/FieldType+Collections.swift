@@ -74,7 +74,8 @@ extension FieldType {
         }
       },
       setPart: { entries, path, node, context in
-        let (name, rest) = (path[path.startIndex], path.dropFirst())
+        let name = path[path.startIndex]
+        let rest = path.dropFirst()
         if rest.isEmpty, node.isDisabled {
           entries.removeAll { $0.name == name }
           return true

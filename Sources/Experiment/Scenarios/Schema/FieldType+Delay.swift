@@ -43,7 +43,9 @@ private struct DistributionSyntax: Sendable {
 
   /// The arguments of a distribution. Each distribution uses some of them.
   private struct Arguments: Equatable {
-    var (time, deviation, millionths) = (Ticks.zero, Ticks.zero, 1)
+    var time = Ticks.zero
+    var deviation = Ticks.zero
+    var millionths = 1
   }
 
   @_semantics("optimize.sil.specialize.generic.never")

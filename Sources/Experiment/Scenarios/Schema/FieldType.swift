@@ -205,7 +205,8 @@ struct Verbatim<Value: Sendable>: Equatable, Sendable {
   let source: YAMLNode
 
   init(_ value: Value, _ source: YAMLNode = .mapping([])) {
-    (self.value, self.source) = (value, source)
+    self.value = value
+    self.source = source
   }
 
   static func == (left: Self, right: Self) -> Bool { left.source == right.source }

@@ -7,7 +7,8 @@ extension SystemSchema {
   func selectingVariant(_ name: String?) -> SystemSchema {
     guard let name, let index = otherVariants.firstIndex(where: { $0.variants.contains(name) })
     else { return self }
-    var (selected, replaced) = (otherVariants[index], self)
+    var selected = otherVariants[index]
+    var replaced = self
     replaced.otherVariants = []
     selected.otherVariants = [replaced] + otherVariants[..<index] + otherVariants[(index + 1)...]
     return selected

@@ -111,7 +111,8 @@ struct ExpressionEvaluator {
     // The base unit is a power of ten.
     value.scale = String(one.numerator).count - 1
     while value.scale > 0, value.coefficient.isMultiple(of: 10) {
-      (value.coefficient, value.scale) = (value.coefficient / 10, value.scale - 1)
+      value.coefficient = value.coefficient / 10
+      value.scale = value.scale - 1
     }
     return (value, isQuantity: false)
   }

@@ -43,7 +43,8 @@ extension JSON: Canonical, CustomStringConvertible {
   public func encode(into writer: inout CanonicalWriter) { writer.encode(Array(bytes)) }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    let (start, bytes) = (reader.offset, try reader.decode([UInt8].self))
+    let start = reader.offset
+    let bytes = try reader.decode([UInt8].self)
     guard let json = try? JSON(parsing: bytes), json.bytes.count == bytes.count else {
       throw .notCanonical("a text that is not JSON", at: start)
     }

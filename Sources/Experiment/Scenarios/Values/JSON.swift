@@ -5,7 +5,9 @@ package struct WireError: Error {
   package var hint: String?
 
   package init(message: String, range: Range<Int>, hint: String? = nil) {
-    (self.message, self.range, self.hint) = (message, range, hint)
+    self.message = message
+    self.range = range
+    self.hint = hint
   }
 }
 
@@ -76,7 +78,8 @@ public struct JSON: Hashable, Sendable {
     var units: [UInt16] = []
     while let slash = rest.firstIndex(of: 0x5C) {
       units += String(decoding: rest[..<slash], as: UTF8.self).utf16
-      let (letter, digits) = (rest[slash + 1], rest[(slash + 2)...].prefix(4))
+      let letter = rest[slash + 1]
+      let digits = rest[(slash + 2)...].prefix(4)
       if letter == UInt8(ascii: "u") {
         units.append(UInt16(String(decoding: digits, as: UTF8.self), radix: 16) ?? 0)
       } else {
@@ -96,7 +99,8 @@ public struct JSON: Hashable, Sendable {
   /// The elements of a list, or the keys and values of an object in turn. Empty for other values.
   package var parts: [JSON] {
     guard isList || isObject else { return [] }
-    var (scanner, parts) = (Scanner(bytes.dropFirst()), [JSON]())
+    var scanner = Scanner(bytes.dropFirst())
+    var parts = [JSON]()
     parts.reserveCapacity(6)
     while let part = try? scanner.readValue(depth: 0) {
       parts.append(part)
@@ -146,7 +150,10 @@ private struct Scanner {
   private let bytes: ArraySlice<UInt8>
   private var position: Int
 
-  init(_ bytes: ArraySlice<UInt8>) { (self.bytes, position) = (bytes, bytes.startIndex) }
+  init(_ bytes: ArraySlice<UInt8>) {
+    self.bytes = bytes
+    position = bytes.startIndex
+  }
 
   func error(_ message: String) -> WireError {
     WireError(message: message, range: position..<min(position + 1, bytes.endIndex))

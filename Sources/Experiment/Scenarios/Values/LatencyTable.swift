@@ -123,7 +123,8 @@ struct LatencyTable: Sendable {
 
   /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.
   private static func splitCells(of line: String, _ separator: UInt8) -> [String] {
-    var (cells, isQuoted) = ([[UInt8]()], false)
+    var cells = [[UInt8]()]
+    var isQuoted = false
     for byte in line.utf8 {
       switch byte {
       case UInt8(ascii: "\""): isQuoted.toggle()

@@ -8,7 +8,8 @@ package struct Rate: Hashable, Sendable {
   /// - Precondition: `count` and `span` are positive.
   package init(_ count: UInt64, per span: Ticks) {
     precondition(count > 0 && span > .zero, "a rate needs a positive count and span")
-    var (left, right) = (count, span.microseconds)
+    var left = count
+    var right = span.microseconds
     while right != 0 { (left, right) = (right, left % right) }
     self.count = count / left
     self.span = Ticks(span.microseconds / left)

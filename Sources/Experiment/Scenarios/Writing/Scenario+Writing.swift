@@ -16,9 +16,13 @@ extension Scenario {
   /// The effective value of every field, including defaults, by path.
   package var settings: [Named<String>] {
     var full = self
-    (full.chosenVariant, full.chosenCrypto, full.chosenGST) = (variant, crypto, gst)
-    (full.chosenFaults, full.chosenQuorum) = (cluster.faults, cluster.quorum)
-    (full.chosenProperties, full.defaultLink) = (properties, defaultLink.withDefaults)
+    full.chosenVariant = variant
+    full.chosenCrypto = crypto
+    full.chosenGST = gst
+    full.chosenFaults = cluster.faults
+    full.chosenQuorum = cluster.quorum
+    full.chosenProperties = properties
+    full.defaultLink = defaultLink.withDefaults
     full.check?.chosenTimers = check?.timers
     if topology != .full { full.topology.chosenDegree = topology.degree }
     if liveness?.isDeadlineComputed == true { full.liveness?.chosenDeadline = liveness?.within }
@@ -72,8 +76,13 @@ extension Scenario {
 extension Scenario {
   /// Removes the fields that do not affect a run, except `check:`.
   package mutating func removeExpectationsAndDraws() {
-    (expected, paperFigures, scaling) = (Verbatim([]), Verbatim([]), nil)
-    (draw, canaries, variables, bug) = ([], [], [], nil)
+    expected = Verbatim([])
+    paperFigures = Verbatim([])
+    scaling = nil
+    draw = []
+    canaries = []
+    variables = []
+    bug = nil
   }
 
   package mutating func removeFormula(_ name: String) {

@@ -14,7 +14,11 @@ public struct ApplicationState {
 
   package init(
     mutant: String?, value: @escaping (String) -> JSON?, rows: @escaping () -> [ApplicationRow]
-  ) { (self.mutant, storedValue, storedRows) = (mutant, value, rows) }
+  ) {
+    self.mutant = mutant
+    storedValue = value
+    storedRows = rows
+  }
 
   /// The value of a key; nil removes it.
   public subscript(key: String) -> JSON? {
@@ -72,7 +76,10 @@ package struct ApplicationRow: Canonical {
   package let key: String
   package let value: JSON?
 
-  package init(key: String, value: JSON?) { (self.key, self.value) = (key, value) }
+  package init(key: String, value: JSON?) {
+    self.key = key
+    self.value = value
+  }
 }
 
 /// A fact that an application has emitted.

@@ -44,8 +44,11 @@ public struct ApplicationEvent: Canonical {
   public let payload: JSON
 
   public init(time: UInt64, client: String, session: String, type: String, payload: JSON) {
-    (self.time, self.client, self.session) = (time, client, session)
-    (self.type, self.payload) = (type, payload)
+    self.time = time
+    self.client = client
+    self.session = session
+    self.type = type
+    self.payload = payload
   }
 }
 
@@ -65,7 +68,9 @@ public struct ApplicationProperty: Sendable {
   public let about: String
 
   public init(_ name: String, _ formula: String, about: String = "") {
-    (self.name, self.formula, self.about) = (name, formula, about)
+    self.name = name
+    self.formula = formula
+    self.about = about
   }
 
   package func compile<Projection: FactProjection>(_ projection: Projection.Type)

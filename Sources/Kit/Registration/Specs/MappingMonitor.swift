@@ -20,10 +20,13 @@ struct MappingMonitor<N: Node, Inner: Node>: StepMonitor where N.S == Inner.S {
   {
     let factory = binding.factory(for: Inner.self)
     let model = try factory.model(cluster)
-    var (steps, result) = (SpecSteps(), SpecResult(binding.name))
-    (result.runs, result.omissions) = (1, model.omissions.sorted())
+    var steps = SpecSteps()
+    var result = SpecResult(binding.name)
+    result.runs = 1
+    result.omissions = model.omissions.sorted()
     mapping = factory.start(cluster, &steps)
-    (members, self.unwrap) = (cluster.members, unwrap)
+    members = cluster.members
+    self.unwrap = unwrap
     do throws(SpecError) {
       instances = SpecInstances(try binding.compiler.lease(for: model), &result)
       mismatch = instances?.take(steps, &result)

@@ -79,7 +79,8 @@ public struct SpecBinding: Sendable {
   ) {
     let file = module.name.split(separator: "/").last ?? ""
     self.name = name ?? String(file.prefix { $0 != "." })
-    (compiler, self.factory) = (SpecCompiler(module, find: find), factory)
+    compiler = SpecCompiler(module, find: find)
+    self.factory = factory
   }
 
   func factory<N>(for _: N.Type) -> MappingFactory<N> {

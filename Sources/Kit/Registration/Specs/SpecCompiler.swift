@@ -12,7 +12,9 @@ final class SpecCompiler: Sendable {
     private let compiler: SpecCompiler
 
     fileprivate init(_ compiled: Compiled, from compiler: SpecCompiler) {
-      (checker, self.compiled, self.compiler) = (compiled.checker, compiled, compiler)
+      checker = compiled.checker
+      self.compiled = compiled
+      self.compiler = compiler
     }
 
     deinit { compiler.keep(compiled) }
@@ -23,7 +25,10 @@ final class SpecCompiler: Sendable {
     let key: [UInt8]
     let checker: StepChecker
 
-    init(key: [UInt8], _ checker: StepChecker) { (self.key, self.checker) = (key, checker) }
+    init(key: [UInt8], _ checker: StepChecker) {
+      self.key = key
+      self.checker = checker
+    }
   }
 
   /// The size of the interned values at which a checker is dropped, because they only grow.
@@ -38,7 +43,8 @@ final class SpecCompiler: Sendable {
   private let idle = Mutex<[Compiled]>([])
 
   init(_ root: SourceText, find: @escaping @Sendable (String) -> SourceText?) {
-    (self.root, self.find) = (root, find)
+    self.root = root
+    self.find = find
   }
 
   func lease(for model: SpecModel) throws(SpecError) -> Lease {

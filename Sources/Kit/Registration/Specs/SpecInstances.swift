@@ -98,7 +98,8 @@ extension SpecMismatch {
     self.init(
       "\(problem): \(mismatch.nearest) needs '\(mismatch.conjunct)' (\(file):\(mismatch.place.line))"
     )
-    (nearest, conjunct) = (mismatch.nearest, mismatch.conjunct)
+    nearest = mismatch.nearest
+    conjunct = mismatch.conjunct
     place = mismatch.place.description.split(separator: "\n").map(String.init)
     values = mismatch.values.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     changes = mismatch.changes.map { StateChange($0.name, before: $0.before, after: $0.after) }

@@ -57,7 +57,9 @@ public struct SpecModel: Sendable {
   public init(
     constants: SpecValues, configuration: String = "INIT Init NEXT Next", omissions: [String] = []
   ) {
-    (self.constants, self.configuration, self.omissions) = (constants, configuration, omissions)
+    self.constants = constants
+    self.configuration = configuration
+    self.omissions = omissions
   }
 }
 

@@ -45,7 +45,8 @@ struct Datum {
       let texts = try items.map(text)
       return .other("#{\(try Self.order(texts, items).map { texts[$0] }.joined(separator: " "))}")
     case .map(let items):
-      let (keys, values) = (try items.map(\.key).map(text), try items.map(\.value).map(text))
+      let keys = try items.map(\.key).map(text)
+      let values = try items.map(\.value).map(text)
       let pairs = try Self.order(keys, items.map(\.key)).map { "\(keys[$0]) \(values[$0])" }
       return .other("{\(pairs.joined(separator: ", "))}")
     case .word(let word):
@@ -91,7 +92,8 @@ struct Numeral: CustomStringConvertible {
       return String(decoding: start[..<rest.startIndex], as: UTF8.self)
     }
     let isNegative = skip("+-") && word.hasPrefix("-")
-    let (whole, fraction) = (number(), skip(".") ? number() : nil)
+    let whole = number()
+    let fraction = skip(".") ? number() : nil
     let power = skip("eE") ? (skip("-") ? "-" : skip("+") ? "+" : "") + number() : nil
     suffix = skip("M") ? "M" : fraction == nil && power == nil ? nil : ""
     if suffix == nil { _ = skip("N") }

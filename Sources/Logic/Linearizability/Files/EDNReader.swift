@@ -14,7 +14,9 @@ struct EDNReader {
 
   init(_ bytes: [UInt8]) {
     start = bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0
-    (self.bytes, offset, end) = (bytes, start, bytes.count)
+    self.bytes = bytes
+    offset = start
+    end = bytes.count
   }
 
   /// Skips spaces, commas and comments, and returns the next character.
@@ -114,7 +116,8 @@ struct EDNReader {
 
   private mutating func readString() throws(HistoryError) -> String {
     let start = offset
-    var (text, plain) = ("", start + 1)
+    var text = ""
+    var plain = start + 1
     offset += 1
     while offset < end {
       let character = Unicode.Scalar(bytes[offset])

@@ -5,11 +5,13 @@ extension HistoryFile {
 
   /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after the name of Jepsen's logger.
   mutating func readLog() throws(HistoryError) {
-    var (openBraces, previous) = (0, Line())
+    var openBraces = 0
+    var previous = Line()
     for whole in reader.bytes[reader.start...].split(separator: UInt8(ascii: "\n")) {
       defer { previous = whole }
       let message = Self.message(of: whole)
-      (reader.offset, reader.end) = (message.startIndex, message.endIndex)
+      reader.offset = message.startIndex
+      reader.end = message.endIndex
       let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
       let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
       if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }

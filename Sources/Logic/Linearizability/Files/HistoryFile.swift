@@ -63,7 +63,9 @@ package struct HistoryFile {
     name: String, bytes: [UInt8], isQuotable: Bool = true, hasKeys: Bool,
     initial: RegisterModel.Value = .empty
   ) {
-    (self.hasKeys, self.initial, reader) = (hasKeys, initial, EDNReader(bytes))
+    self.hasKeys = hasKeys
+    self.initial = initial
+    reader = EDNReader(bytes)
     func diagnostic(_ error: HistoryError) -> Diagnostic {
       Diagnostic(
         in: SourceText(name: name, bytes: bytes, isQuotable: isQuotable), at: error.range,
@@ -106,7 +108,8 @@ package struct HistoryFile {
       if other.verdict == .inconclusive { check = other }
       guard check.verdict == other.verdict || check.verdict == .inconclusive else { return nil }
     }
-    (check.skippedLines, check.initial) = (skippedLines, initial == .empty ? nil : "\(initial)")
+    check.skippedLines = skippedLines
+    check.initial = initial == .empty ? nil : "\(initial)"
     return check
   }
 
@@ -266,7 +269,8 @@ package struct HistoryFile {
     let fields = parts.prefix(6).compactMap { Int32($0).map(Int.init) }
     // The digits of other dates are at least in the order of the dates.
     guard fields.count == 6 else { return "0." + date.filter(\.isNumber) }
-    let (year, month) = (fields[0] - (fields[1] < 3 ? 1 : 0), (fields[1] + 9) % 12)
+    let year = fields[0] - (fields[1] < 3 ? 1 : 0)
+    let month = (fields[1] + 9) % 12
     let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + fields[2]
     let offset = Int((zone.filter(\.isNumber) + "0000").prefix(4)) ?? 0
     let minutes = fields[4] - (zone.first == "-" ? -1 : 1) * (offset / 100 * 60 + offset % 100)

@@ -21,7 +21,8 @@ extension Compiler {
     let outer = compiledSymbols.map { ($0, $0.symbol.nodes, $0.symbol.recursions) }
     func forget() {
       for (symbol, _) in compiledSymbols {
-        (symbol.nodes, symbol.recursions) = ([nil, nil], [nil, nil])
+        symbol.nodes = [nil, nil]
+        symbol.recursions = [nil, nil]
       }
       compiledSymbols = []
     }
@@ -34,7 +35,8 @@ extension Compiler {
     isHidingVariables = false
     for variable in variables { variable.hiddenIndex = nil }
     for (entry, nodes, recursions) in outer {
-      (entry.symbol.nodes, entry.symbol.recursions) = (nodes, recursions)
+      entry.symbol.nodes = nodes
+      entry.symbol.recursions = recursions
       compiledSymbols.append(entry)
     }
     return node
@@ -91,7 +93,8 @@ extension Compiler {
     default: break
     }
     for part in parts { operands[part] = try markActions(in: operands[part], own + outer, &names) }
-    var (fields, detail) = (node.fields, program[node])
+    var fields = node.fields
+    var detail = program[node]
     if !parts.isEmpty { return program.add(fields, operands, detail) }
     detail.uses = own + outer
     if !names.contains(detail.uses[0].name) { names.append(detail.uses[0].name) }

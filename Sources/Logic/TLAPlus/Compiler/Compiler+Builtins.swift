@@ -112,7 +112,8 @@ extension Compiler {
   private func unchanged(_ current: Node, _ next: Node, at span: SourceSpan) throws(SpecError)
     -> Node
   {
-    var (variables, others): ([Node], [Node]) = ([], [])
+    var variables: [Node] = []
+    var others: [Node] = []
     var pending = [(current, next)]
     while let (current, next) = pending.popLast() {
       try spend(at: span)

@@ -234,7 +234,8 @@ extension Compiler {
     for index in registers {
       parameters.append(try make(.register, [], at: definition.name.span, index: index))
     }
-    let (mark, enabledBefore) = (compiledSymbols.count, enabledCount)
+    let mark = compiledSymbols.count
+    let enabledBefore = enabledCount
     while true {
       let primedBefore = recursion.primesParameter
       let node = cached(try body(recursion, parameters), minimumCost: 20)
@@ -248,7 +249,8 @@ extension Compiler {
         reads == recursion.reads && program[node].hasEffects == recursion.hasEffects
         && usesEnabled == recursion.usesEnabled && primedBefore == recursion.primesParameter
       recursion.usesEnabled = usesEnabled
-      (recursion.reads, recursion.hasEffects) = (reads, program[node].hasEffects)
+      recursion.reads = reads
+      recursion.hasEffects = program[node].hasEffects
       if isStable || !recursion.isCalled {
         program.recursiveOperators[recursion.index].body = node
         return recursion

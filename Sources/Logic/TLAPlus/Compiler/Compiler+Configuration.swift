@@ -63,8 +63,11 @@ extension Compiler {
     switch assignment.replacement {
     case .value(let value):
       if scope[name.text] == nil, case .model(name.text) = value { return }
-      (other, definition) = (Symbol(.rigid(try literal(value, at: name.span))), nil)
-    case .definition(let name): (other, definition) = (try symbol(named: name, in: root), name)
+      other = Symbol(.rigid(try literal(value, at: name.span)))
+      definition = nil
+    case .definition(let name):
+      other = try symbol(named: name, in: root)
+      definition = name
     }
     if name.text.contains("!") {
       throw error("replacing a name of an instance is not supported", at: name.span, .unsupported)
@@ -81,7 +84,8 @@ extension Compiler {
       return warn(message, at: name.span, .configuration)
     }
     var new = try replacement(of: try symbol(named: name, in: scope), by: other, name)
-    (new.definition, new.reachesInstances) = (definition, assignment.module != nil)
+    new.definition = definition
+    new.reachesInstances = assignment.module != nil
     if assignment.module == nil, replacements.contains(where: { $0.origin == new.origin }) {
       let message = "'\(name.text)' is set again; as in TLC, the last value counts"
       warn(message, at: name.span, .configuration)
@@ -100,9 +104,11 @@ extension Compiler {
       let message = "'\(name.text)' and its replacement have different parameters"
       throw error(message, at: name.span, .configuration)
     }
-    var (replacement, inner) = (Replacement(origin: origin, name: name, symbol: other), symbol)
+    var replacement = Replacement(origin: origin, name: name, symbol: other)
+    var inner = symbol
     while case .imported(let next) = inner.meaning {
-      (replacement.original, inner) = (next.origin, next)
+      replacement.original = next.origin
+      inner = next
     }
     if case .constant(let constant) = symbol.meaning {
       replacement.isConstant = constant.arity == 0
@@ -114,7 +120,8 @@ extension Compiler {
 
   /// Follows aliases and the configuration's replacements.
   func replaced(_ symbol: Symbol) throws(SpecError) -> Symbol {
-    var (symbol, isImported) = (symbol, false)
+    var symbol = symbol
+    var isImported = false
     // The bound ends a cycle of replacements, such as `A <- B` and `B <- A`.
     for _ in 0..<1_000 {
       let index = replacements.lastIndex {
@@ -125,12 +132,14 @@ extension Compiler {
         replacements[index].isUsed = true
         let name = replacements[index].definition
         let root = name == nil ? nil : try rootScope(seenFrom: symbol.scope)
-        (symbol, isImported) = (
-          name.flatMap { root?[$0.text] } ?? replacements[index].symbol, false
-        )
+        symbol = name.flatMap { root?[$0.text] } ?? replacements[index].symbol
+        isImported = false
       case (nil, .alias(let next)) where symbol.hiddenIndex == nil:
-        (symbol, isImported) = (next, false)
-      case (nil, .imported(let next)): (symbol, isImported) = (next, true)
+        symbol = next
+        isImported = false
+      case (nil, .imported(let next)):
+        symbol = next
+        isImported = true
       default:
         for index in replacements.indices
         where symbol.origin != nil && replacements[index].original == symbol.origin {
@@ -171,7 +180,8 @@ extension Compiler {
     else { return nil }
     if let known = viewer.rootScope { return known }
     let view = Instantiation(viewer.instance)
-    (view.viewer, view.variables) = (viewer, viewer.variables)
+    view.viewer = viewer
+    view.variables = viewer.variables
     viewer.rootScope = try load(modules.modules[0].name, for: view, from: nil)
     return viewer.rootScope
   }
@@ -186,7 +196,8 @@ extension Compiler {
         at: each.name.span, .level)
     }
     for each in replacements where each.isOriginalUsed && !each.reachesInstances {
-      let (name, module) = (each.name, each.original?.prefix { $0 != "!" } ?? "")
+      let name = each.name
+      let module = each.original?.prefix { $0 != "!" } ?? ""
       let message =
         "this has no effect inside the instance of \(module), which uses its own '\(name.text)'"
       let hint = "write '\(name.text) \(each.definition == nil ? "=" : "<-") [\(module)] …'"

@@ -33,9 +33,11 @@ extension Compiler {
     if let known = instantiation.loaded.first(where: { $0.name == name.text }) {
       return known.scope
     }
-    var (module, parent) = (modules.modules.first { $0.name.text == name.text }, Scope?.none)
+    var module = modules.modules.first { $0.name.text == name.text }
+    var parent = Scope?.none
     if let symbol = outer?["MODULE " + name.text], case .submodule(let inner) = symbol.meaning {
-      (module, parent) = (inner, symbol.scope)
+      module = inner
+      parent = symbol.scope
     }
     let scope = makeScope(in: parent)
     scope.instantiation = instantiation

@@ -32,7 +32,8 @@ final class Compiler {
     self.modules = modules
     program = Program(modules.sources, configuration: configuration.source, limits)
     workspace = Workspace(program.store, rankedLimit: .max, limits)
-    (stackLimit, budget) = (stackAddress() - limits.stackBytes, limits.nodes)
+    stackLimit = stackAddress() - limits.stackBytes
+    budget = limits.nodes
   }
 
   deinit {
@@ -167,11 +168,13 @@ final class Compiler {
     let isUsed = program.limits.usesCaches && !detail.hasEffects && detail.reads.count <= 24
     var fields = node.fields
     if isUsed && detail.reads.isEmpty {
-      (fields.operation, fields.index) = (.once, Int32(program.addRegister("")))
+      fields.operation = .once
+      fields.index = Int32(program.addRegister(""))
       detail.cost = 1
     } else {
       let cache = program.addCaches(key: isUsed ? detail.reads : [])
-      (fields.operation, fields.index) = (.cached, Int32(cache))
+      fields.operation = .cached
+      fields.index = Int32(cache)
       detail.cost = min(detail.cost, 12 + detail.cost / 4)
     }
     return program.add(fields, [node], detail)
@@ -179,7 +182,8 @@ final class Compiler {
 
   /// A copy of a node, with changed fields or details.
   func copy(_ node: Node, _ change: (inout Node.Fields, inout NodeDetail) -> Void) -> Node {
-    var (fields, detail) = (node.fields, program[node])
+    var fields = node.fields
+    var detail = program[node]
     change(&fields, &detail)
     return program.add(fields, Array(node.operands), detail)
   }

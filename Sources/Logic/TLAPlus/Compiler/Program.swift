@@ -40,7 +40,9 @@ final class Program: @unchecked Sendable {
   private var keys = Arena<Int32>()
 
   init(_ sources: [SourceText], configuration: SourceText, _ limits: EvaluationLimits) {
-    (self.sources, configurationSource, self.limits) = (sources, configuration, limits)
+    self.sources = sources
+    configurationSource = configuration
+    self.limits = limits
     store = ValueStore(limits)
   }
 
@@ -54,7 +56,8 @@ final class Program: @unchecked Sendable {
 
   func add(_ fields: Node.Fields, _ children: [Node], _ detail: NodeDetail) -> Node {
     var fields = fields
-    (fields.operands, fields.detail) = (operands.add(children), Int32(details.count))
+    fields.operands = operands.add(children)
+    fields.detail = Int32(details.count)
     details.append(detail)
     return Node(nodes.add([fields]))
   }

@@ -10,7 +10,10 @@ final class Scope {
   /// The scope's own names, in order of definition.
   private(set) var entries: [(name: String, symbol: Symbol, isExported: Bool)] = []
 
-  init(in parent: Scope?) { (self.parent, instantiation) = (parent, parent?.instantiation) }
+  init(in parent: Scope?) {
+    self.parent = parent
+    instantiation = parent?.instantiation
+  }
 
   subscript(name: String) -> Symbol? {
     let key = Fingerprint.hash128(Array(name.utf8))
@@ -70,7 +73,9 @@ final class Symbol {
   unowned var instanceScope: Scope?
 
   init(_ meaning: Meaning, in scope: Scope? = nil, origin: String? = nil) {
-    (self.meaning, self.scope, self.origin) = (meaning, scope, origin)
+    self.meaning = meaning
+    self.scope = scope
+    self.origin = origin
   }
 }
 
@@ -86,7 +91,11 @@ final class Recursion {
   var isCalled = false
   /// Evaluating the arguments first would give a wrong result if the body primes a parameter, or
   /// if it has an `ENABLED` and an argument is an action.
-  var (primesParameter, usesEnabled) = (false, false)
+  var primesParameter = false
+  var usesEnabled = false
 
-  init(index: Int, isPrimed: Bool) { (self.index, self.isPrimed) = (index, isPrimed) }
+  init(index: Int, isPrimed: Bool) {
+    self.index = index
+    self.isPrimed = isPrimed
+  }
 }

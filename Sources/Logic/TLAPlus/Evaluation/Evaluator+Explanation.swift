@@ -20,9 +20,14 @@ extension Evaluator {
   ///
   /// - Parameter hints: Restricts the actions and quantifiers.
   func blame(_ formula: Node, _ hints: StepHints = StepHints()) -> Blame? {
-    let (node, mark, wasExplaining) = (formula.uncached, scratch.count, isExplaining)
+    let node = formula.uncached
+    let mark = scratch.count
+    let wasExplaining = isExplaining
     isExplaining = true
-    defer { (scratch.count, isExplaining) = (mark, wasExplaining) }
+    defer {
+      scratch.count = mark
+      isExplaining = wasExplaining
+    }
     let isAction = node.level == .action
     func blameBody(_ element: Value) -> Blame? {
       try? binding(node.index, to: element) { () throws(Failed) in blame(node[1], hints) }

@@ -44,7 +44,8 @@ extension Evaluator {
     case .concatenate: return try concatenate(value, try evaluate(node[1]))
     case .subsequence: return try subsequence(value, try integer(node[1]), try integer(node[2]))
     case .selectSequence:
-      let (items, mark) = (try elements(ofSequence: value), scratch.count)
+      let items = try elements(ofSequence: value)
+      let mark = scratch.count
       try spend(items.count)
       for item in items where try test(node[1], with: node.index, as: item) { scratch.push(item) }
       return try finish(.tuple, from: mark)
@@ -111,7 +112,8 @@ extension Evaluator {
 
   @inline(never)
   func computeArithmetic(_ node: Node) throws(Failed) -> Value {
-    let (left, right) = (try integer(node[0]), try integer(node[1]))
+    let left = try integer(node[0])
+    let right = try integer(node[1])
     switch node.operation {
     case .multiply: return try makeInteger(left * right)
     case .divide:

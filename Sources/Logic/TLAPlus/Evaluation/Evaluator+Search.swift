@@ -69,11 +69,13 @@ extension Evaluator {
   }
 
   func isEnabled(_ node: Node) throws(Failed) -> Bool {
-    let (outer, mark) = (search, scratch.count)
+    let outer = search
+    let mark = scratch.count
     scratch.push(contentsOf: registers.part(from: 0, count: 2 &* variableCount))
     defer {
       registers.copy(scratch.storage.part(from: mark, count: 2 &* variableCount))
-      (search, scratch.count) = (outer, mark)
+      search = outer
+      scratch.count = mark
     }
     for index in 0..<variableCount {
       if node.index == 1 { registers[index] = registers[variableCount &+ index] }
@@ -145,8 +147,12 @@ extension Evaluator {
   private func assign(_ value: Value, to register: Int, _ rest: Continuation.Link) throws(Failed)
     -> Bool
   {
-    (registers[register], search.unassigned) = (value, search.unassigned &- 1)
-    defer { (registers[register], search.unassigned) = (.unset, search.unassigned &+ 1) }
+    registers[register] = value
+    search.unassigned = search.unassigned &- 1
+    defer {
+      registers[register] = .unset
+      search.unassigned = search.unassigned &+ 1
+    }
     return try proceed(rest)
   }
 
@@ -184,7 +190,8 @@ extension Evaluator {
   private func satisfyInstances(
     _ node: Node, in set: Value, from start: Int, _ rest: Continuation.Link
   ) throws(Failed) -> Bool {
-    let (elements, weight) = (heap.items(set), search.weight)
+    let elements = heap.items(set)
+    let weight = search.weight
     defer { search.weight = weight }
     for index in start..<elements.count {
       if search.unassigned == 0 {
@@ -204,12 +211,14 @@ extension Evaluator {
   private func satisfyUnchanged(_ node: Node, _ rest: Continuation.Link)
     throws(Failed) -> Bool
   {
-    let (mark, unassigned) = (scratch.count, search.unassigned)
+    let mark = scratch.count
+    let unassigned = search.unassigned
     defer {
       for register in scratch.storage.part(from: mark, count: unassigned &- search.unassigned) {
         registers[register.small] = .unset
       }
-      (scratch.count, search.unassigned) = (mark, unassigned)
+      scratch.count = mark
+      search.unassigned = unassigned
     }
     for variable in node.operands {
       let primed = variableCount &+ variable.index
@@ -250,7 +259,8 @@ extension Evaluator {
 
   @inline(never)
   private func satisfyCall(_ node: Node, _ rest: Continuation.Link) throws(Failed) -> Bool {
-    let (mark, first) = (scratch.count, recursiveOperators[node.index].parameters)
+    let mark = scratch.count
+    let first = recursiveOperators[node.index].parameters
     search.recursionDepth += 1
     defer { search.recursionDepth -= 1 }
     return try call(node) { body throws(Failed) in
@@ -329,7 +339,8 @@ extension Evaluator {
           total = min(total &* (try forks(of: part)), Self.maxForks)
         }
       case .exists, .forAll:
-        let (elements, outer) = (try enumerate(node[0]), registers[node.index])
+        let elements = try enumerate(node[0])
+        let outer = registers[node.index]
         defer { registers[node.index] = outer }
         for element in elements {
           registers[node.index] = element

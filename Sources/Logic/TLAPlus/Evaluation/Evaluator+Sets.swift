@@ -37,7 +37,8 @@ extension Evaluator {
     case .intersection, .difference:
       let keepsCommon = node.operation == .intersection
       let isSwapped = keepsCommon && isInfinite(node[0])
-      let (set, other) = (try evaluate(node[isSwapped ? 1 : 0]), node[isSwapped ? 0 : 1])
+      let set = try evaluate(node[isSwapped ? 1 : 0])
+      let other = node[isSwapped ? 0 : 1]
       if other.fields.isSymbolic {
         return try filter(set) { element throws(Failed) in
           try contains(other, element) == keepsCommon
@@ -71,7 +72,8 @@ extension Evaluator {
   func computeLargeSet(_ node: Node) throws(Failed) -> Value {
     switch node.operation {
     case .flatten:
-      let (sets, mark) = (try enumerate(node[0]), scratch.count)
+      let sets = try enumerate(node[0])
+      let mark = scratch.count
       for set in sets {
         scratch.push(contentsOf: try elements(ofSet: set))
         try checkSize((scratch.count - mark) / 4)
@@ -118,7 +120,8 @@ extension Evaluator {
     try spend(1)
     switch node.operation {
     case .range:
-      let (low, high) = (try integer(node[0]), try integer(node[1]))
+      let low = try integer(node[0])
+      let high = try integer(node[1])
       if high < low { return false }
       return try isKind(.integer, value, for: node) && (low...high).contains(number(value))
     case .naturals: return try isKind(.integer, value, for: node) && number(value) >= 0

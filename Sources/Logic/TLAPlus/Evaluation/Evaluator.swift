@@ -58,7 +58,9 @@ final class Evaluator: Workspace {
     // After one evaluation has exceeded the work limit, lower the limit, so that the search ends
     // soon.
     if fuel < 0 { workLimit = min(workLimit, 1 << 20) }
-    (fuel, scratch.count, incomparable.0) = (workLimit, 0, .unset)
+    fuel = workLimit
+    scratch.count = 0
+    incomparable.0 = .unset
     stackLimit = stackAddress() &- limits.stackBytes
   }
 
@@ -135,7 +137,8 @@ final class Evaluator: Workspace {
   private func failToEnumerate(_ set: Node) -> Failed {
     let isLoopSet = set.fields.isSymbolic && ![.set, .map].contains(set.uncached.operation)
     if failure.message == Self.infiniteValue && isLoopSet {
-      (failure.code, failure.message) = (.evaluation, "cannot enumerate an infinite set")
+      failure.code = .evaluation
+      failure.message = "cannot enumerate an infinite set"
     }
     return Failed()
   }
@@ -233,7 +236,8 @@ final class Evaluator: Workspace {
   @inline(__always)
   func call<Result>(_ node: Node, _ use: (Node) throws(Failed) -> Result) throws(Failed) -> Result {
     try checkDepth()
-    let (callee, mark) = (recursiveOperators[node.index], scratch.count)
+    let callee = recursiveOperators[node.index]
+    let mark = scratch.count
     guard let body = callee.body else { preconditionFailure("a recursive operator has no body") }
     for argument in node.operands { scratch.push(try evaluateArgument(argument)) }
     exchange(callee.parameters, withScratchAt: mark, count: node.operands.count)
@@ -250,7 +254,8 @@ final class Evaluator: Workspace {
     let mark = scratch.count
     do { return try evaluate(node) } catch {
       if failure.code == .tooLarge { throw error }
-      (argumentFailure, scratch.count) = (failure, mark)
+      argumentFailure = failure
+      scratch.count = mark
       return .unset
     }
   }
@@ -295,7 +300,8 @@ final class Evaluator: Workspace {
   /// The first element of a binder's set for which its body has the given truth value.
   @inline(__always)
   func first(_ node: Node, whereBodyIs wanted: Bool) throws(Failed) -> Value? {
-    let (elements, outer) = (try enumerate(node[0]), registers[node.index])
+    let elements = try enumerate(node[0])
+    let outer = registers[node.index]
     defer { registers[node.index] = outer }
     for element in elements {
       registers[node.index] = element

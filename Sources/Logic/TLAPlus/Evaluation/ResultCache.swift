@@ -9,10 +9,14 @@ struct ResultCache {
   /// Each entry is a result followed by its key. The result of an empty entry is `unset`.
   var entries = RawArray<Value>()
   var capacity = 0
-  var (hits, misses) = (0, 0)
+  var hits = 0
+  var misses = 0
   var isOff: Bool
 
-  init(key: RawArray<Int32>) { (self.key, isOff) = (key, key.isEmpty) }
+  init(key: RawArray<Int32>) {
+    self.key = key
+    isOff = key.isEmpty
+  }
 
   @inline(__always)
   func entry(for registers: RawArray<Value>) -> RawArray<Value> {
@@ -38,7 +42,8 @@ extension Evaluator {
   func lookUp(_ node: Node, countsForks: Bool) throws(Failed) -> Value {
     let index = node.index &+ (countsForks ? 1 : 0)
     if caches[index].capacity > 0 {
-      let (key, entry) = (caches[index].key, caches[index].entry(for: registers))
+      let key = caches[index].key
+      let entry = caches[index].entry(for: registers)
       var differences: UInt32 = 0
       for part in 0..<key.count {
         differences |= entry[part &+ 1].word ^ registers[Int(key[part])].word
@@ -61,7 +66,8 @@ extension Evaluator {
     caches[index].misses &+= 1
     if caches[index].misses > 2 &* caches[index].capacity { resize(&caches[index]) }
     if caches[index].isOff { return result }
-    let (key, entry) = (caches[index].key, caches[index].entry(for: registers))
+    let key = caches[index].key
+    let entry = caches[index].entry(for: registers)
     entry[0] = result
     for part in 0..<key.count { entry[part &+ 1] = registers[Int(key[part])] }
     return result
@@ -74,7 +80,8 @@ extension Evaluator {
       cache.isOff = 8 * cache.hits < cache.misses
       capacity = cache.isOff ? 0 : cache.capacity
     }
-    (cache.hits, cache.misses) = (0, 0)
+    cache.hits = 0
+    cache.misses = 0
     if capacity == cache.capacity { return }
     cacheBudget += cache.entries.count
     cache.entries.free()

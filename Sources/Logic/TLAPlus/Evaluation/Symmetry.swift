@@ -3,7 +3,8 @@ extension Workspace {
   func group(generatedBy generators: RawArray<Value>) throws(Failed) -> [Value] {
     var moved = Value.emptySet
     for generator in generators {
-      let (keys, mark) = (try domain(generator), scratch.count)
+      let keys = try domain(generator)
+      let mark = scratch.count
       scratch.push(contentsOf: try values(of: generator))
       guard try finishSet(from: mark) == keys, heap.items(keys).allSatisfy(isModelValue) else {
         throw fail(expected: "a permutation of model values", found: generator)
@@ -12,7 +13,8 @@ extension Workspace {
     }
     scratch.push(contentsOf: heap.items(moved))
     var group = [try finishFunction(on: moved, from: scratch.count - heap.items(moved).count)]
-    var (known, next) = (try singleton(group[0]), 0)
+    var known = try singleton(group[0])
+    var next = 0
     while next < group.count {
       for generator in generators {
         let mark = scratch.count
@@ -72,7 +74,8 @@ final class Permuter {
     throws(Failed) -> Value
   {
     try evaluator.checkDepth()
-    let (items, mark) = (evaluator.heap.items(value), evaluator.scratch.count)
+    let items = evaluator.heap.items(value)
+    let mark = evaluator.scratch.count
     for item in items { evaluator.scratch.push(try permute(item, by: permutation, in: evaluator)) }
     let kind = evaluator.heap.kind(value)
     if kind == .set { return try evaluator.finishSet(from: mark) }

@@ -74,7 +74,8 @@ package final class StepChecker {
   }
 
   package init(_ specification: Specification) {
-    (self.specification, variables) = (specification, specification.variables)
+    self.specification = specification
+    variables = specification.variables
     evaluator = Evaluator(specification.program)
   }
 
@@ -89,7 +90,8 @@ package final class StepChecker {
     var state = SpecState(words: variables.map { _ in Value.unset.word })
     for (name, value) in values { try apply(.assign(name, value), to: &state) }
     guard let missing = state.words.firstIndex(of: Value.unset.word) else { return state }
-    let (message, program) = ("the mapping gives no value to this variable", specification.program)
+    let message = "the mapping gives no value to this variable"
+    let program = specification.program
     throw SpecError([program.diagnostic(message, at: program.variables[missing].span, .evaluation)])
   }
 
@@ -192,7 +194,8 @@ package final class StepChecker {
   }
 
   private func mismatch(_ node: Node, _ hints: StepHints, named name: String) -> StepMismatch {
-    let (blame, program) = (evaluator.blame(node, hints), specification.program)
+    let blame = evaluator.blame(node, hints)
+    let program = specification.program
     let span = program[blame?.node ?? node].span
     return StepMismatch(
       nearest: blame?.action ?? name,

@@ -77,7 +77,8 @@ struct Lexer {
       if has("\\*") {
         offset += run { $0 != "\n" && $0 != "\r" }
       } else if has("(*") {
-        var (length, depth) = (2, 1)
+        var length = 2
+        var depth = 1
         while depth > 0 {
           guard offset + length < source.bytes.count else {
             throw error("this comment never ends", hint: "comments nest: each (* needs its own *)")
@@ -95,7 +96,8 @@ struct Lexer {
 
   private mutating func word() -> Token {
     if has("WF_") || has("SF_") { return token(.symbol, length: 3) }
-    let (length, digits) = (run(Self.isWordPart), run(Self.isDigit))
+    let length = run(Self.isWordPart)
+    let digits = run(Self.isDigit)
     if digits == length {
       let fraction = self[digits] == "." ? run(from: digits + 1, Self.isDigit) : 0
       if fraction > 0 { return token(.number(nil), length: digits + 1 + fraction) }
@@ -127,7 +129,8 @@ struct Lexer {
   }
 
   private mutating func string() throws(SpecError) -> Token {
-    let (escapes, meanings) = (Array(#""\tnfr"#.unicodeScalars), Array("\"\\\t\n\u{C}\r".utf8))
+    let escapes = Array(#""\tnfr"#.unicodeScalars)
+    let meanings = Array("\"\\\t\n\u{C}\r".utf8)
     var value: [UInt8] = []
     var length = 1
     while self[length] != "\"" {

@@ -41,7 +41,8 @@ extension ModuleSet {
 
   /// The calls in some expressions, and in every definition that they use.
   private func calls(in roots: [Expression]) -> [Expression.Call] {
-    var (found, visited) = (roots.flatMap(\.calls), [String]())
+    var found = roots.flatMap(\.calls)
+    var visited = [String]()
     var next = 0
     while next < found.count {
       let name = found[next].name.text

@@ -91,7 +91,9 @@ extension NameCheck {
 
   /// Looks in an instance's members, or else in the scope.
   private mutating func resolve(_ call: Expression.Call, in members: Names?) -> Symbol? {
-    let (name, table, sources) = (call.name.text, members ?? scope, sources)
+    let name = call.name.text
+    let table = members ?? scope
+    let sources = sources
     if let symbol = table[name] { return symbol }
     func hint() -> String {
       let home = StandardModule.all.first { $0.operators.contains { $0.name == name } }

@@ -99,7 +99,8 @@ struct NameCheck {
           .arguments, name.span, "'\(name.text)' does not match its RECURSIVE declaration",
           hint: "the declaration needs one '_' for each parameter")
       }
-      (scope[name.text], isDefined) = (symbol, true)
+      scope[name.text] = symbol
+      isDefined = true
     } else if isDefined {
       define(name, symbol)
     }

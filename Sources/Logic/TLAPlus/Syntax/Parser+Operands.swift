@@ -65,7 +65,8 @@ extension Parser {
   }
 
   private mutating func bulletedList() throws(SpecError) -> [Expression] {
-    let (bullet, outerColumn) = (next, bulletColumn)
+    let bullet = next
+    let outerColumn = bulletColumn
     bulletColumn = bullet.column
     defer { bulletColumn = outerColumn }
     var items: [Expression] = []
@@ -149,7 +150,8 @@ extension Parser {
   private mutating func braces() throws(SpecError) -> Expression.Kind {
     advance()
     if accept("}") { return .set([]) }
-    let (start, firstString) = (next.range.lowerBound, strings.count)
+    let start = next.range.lowerBound
+    let firstString = strings.count
     let elements = try expressions()
     var kind = Expression.Kind.set(elements)
     if elements.count == 1, accept(":") {
@@ -174,7 +176,10 @@ extension Parser {
     else { return nil }
     var bound = Expression.Bound(names: [], set: call.arguments[1])
     var parts = [call.arguments[0]]
-    if case .tuple(let elements) = parts[0].kind { (parts, bound.isTuple) = (elements, true) }
+    if case .tuple(let elements) = parts[0].kind {
+      parts = elements
+      bound.isTuple = true
+    }
     for part in parts {
       guard case .apply(let call, let instances) = part.kind, call.arguments.isEmpty,
         instances.isEmpty, call.name.text != "@"

@@ -16,11 +16,15 @@ extension Parser {
   /// Parses an expression that follows the operator `left`. It ends at the first operator that does
   /// not bind tighter than `left`.
   mutating func expression(after left: OperatorSymbol? = nil) throws(SpecError) -> Expression {
-    let (start, deepestOutside) = (position, deepest)
+    let start = position
+    let deepestOutside = deepest
     deepest = 0
     size += 1
     try descend()
-    defer { (depth, deepest) = (depth - 1, max(deepest, deepestOutside)) }
+    defer {
+      depth = depth - 1
+      deepest = max(deepest, deepestOutside)
+    }
     var result = try operand()
     while let kind = try continuation(of: result, after: left) { result = node(kind, from: start) }
     return result

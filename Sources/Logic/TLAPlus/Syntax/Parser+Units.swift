@@ -28,7 +28,8 @@ extension Parser {
     if accept("ASSUME") { return .assumption(statementName(), try expression()) }
     // As in TLC, an axiom is only for proofs.
     if accept("AXIOM") {
-      let (name, body) = (statementName(), try expression())
+      let name = statementName()
+      let body = try expression()
       return name.map { .definition(Definition(name: $0, body: body), isLocal: false) }
     }
     if accept("USE") || accept("HIDE") {
@@ -36,7 +37,8 @@ extension Parser {
       return nil
     }
     if accept("THEOREM") {
-      let (name, body) = (statementName(), try statement())
+      let name = statementName()
+      let body = try statement()
       try skipProof()
       return name.map { .definition(Definition(name: $0, body: body), isLocal: false) }
     }
@@ -55,7 +57,8 @@ extension Parser {
   mutating func definition(isLocal: Bool = false) throws(SpecError) -> Unit {
     if accept("RECURSIVE") { return .recursive(try parameters()) }
     if next.kind == .identifier, peek(1).mark == "[" {
-      let (name, start) = (advance(), position)
+      let name = advance()
+      let start = position
       advance()
       let bounds = try bounds()
       try expect("]")
@@ -70,7 +73,8 @@ extension Parser {
       return .definition(definition, isLocal: isLocal)
     }
     var instance = try instance()
-    (instance.name, instance.parameters) = (name, parameters)
+    instance.name = name
+    instance.parameters = parameters
     return .instance(instance, isLocal: isLocal)
   }
 

@@ -85,7 +85,8 @@ struct Parser {
   /// The distance to the first `mark` outside brackets, or else to the bracket that closes the
   /// group. The search begins `start` tokens ahead.
   func distance(to mark: String? = nil, from start: Int) -> Int {
-    var (ahead, open) = (start, 0)
+    var ahead = start
+    var open = 0
     while position + ahead < tokens.count {
       switch tokens[position + ahead].mark {
       case "(", "[", "{", "<<": open += 1

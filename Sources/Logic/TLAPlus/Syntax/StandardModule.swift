@@ -10,7 +10,8 @@ struct StandardModule: Sendable {
 
   /// - Parameter operators: Entries such as `SelectSeq:01`, with a digit for each parameter.
   private init(_ name: String, extends: [String] = [], _ operators: String) {
-    (self.name, self.extends) = (name, extends)
+    self.name = name
+    self.extends = extends
     self.operators = operators.split(whereSeparator: \.isWhitespace).map { entry in
       let colon = entry.lastIndex(of: ":") ?? entry.endIndex
       return (String(entry[..<colon]), entry[colon...].compactMap(\.wholeNumberValue))

@@ -79,7 +79,8 @@ struct ValueAllocator {
   private var largeParts: [Range<Int>] = []
 
   init(_ heap: ValueHeap, maxBytes: Int) {
-    (self.heap, maxWords) = (heap, min(maxBytes / 4, ValueHeap.maxWords))
+    self.heap = heap
+    maxWords = min(maxBytes / 4, ValueHeap.maxWords)
   }
 
   func freeAll() { for block in blocks { block.free() } }
@@ -105,7 +106,8 @@ struct ValueAllocator {
   mutating func release(values: [Range<Int>]) {
     let parts = (values + largeParts + [current]).filter { !$0.isEmpty }
       .sorted { $0.lowerBound < $1.lowerBound }
-    (largeParts, current) = ([], 0..<0)
+    largeParts = []
+    current = 0..<0
     var first = 0
     for index in parts.indices {
       let end = parts[index].upperBound
@@ -134,9 +136,8 @@ struct ValueAllocator {
   private mutating func addBlock(for count: Int) -> Range<Int>? {
     let size = ValueHeap.chunkWords
     // A power of two, so that a value that grows and grows needs few new blocks.
-    let (start, chunks) = (
-      blockStarts[blocks.count], 1 << (Int.bitWidth - (count / size).leadingZeroBitCount)
-    )
+    let start = blockStarts[blocks.count]
+    let chunks = 1 << (Int.bitWidth - (count / size).leadingZeroBitCount)
     if start + chunks * size > maxWords { return nil }
     let memory = RawArray<Value>(capacity: chunks * size)
     blocks.append(memory)

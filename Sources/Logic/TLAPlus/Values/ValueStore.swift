@@ -16,8 +16,11 @@ final class ValueStore: @unchecked Sendable {
   private let lock = Mutex(())
   private var allocator: ValueAllocator
   /// The values that have come since the last collection, and their size.
-  private var (young, youngWords): ([Value], Int) = ([], 0)
-  private var (valueCount, pinnedCount, pinnedWords) = (0, 0, 0)
+  private var young: [Value] = []
+  private var youngWords: Int = 0
+  private var valueCount = 0
+  private var pinnedCount = 0
+  private var pinnedWords = 0
   /// The hash tables by the logarithm of their size. Old tables stay until a collection, because
   /// threads may still be reading them.
   /// An entry is a hash in the high half and a value in the low half, or 0.
@@ -50,7 +53,8 @@ final class ValueStore: @unchecked Sendable {
   /// Returns the value with these items; `unset` if the store is full.
   @inline(__always)
   func intern(_ kind: Value.Kind, _ items: RawArray<Value>) -> Value {
-    let (header, tag) = (ValueHeap.header(kind, items.count), Self.tag(kind, items))
+    let header = ValueHeap.header(kind, items.count)
+    let tag = Self.tag(kind, items)
     let found = find(header, items, tag).value
     return found != .unset ? found : insert(header, items, tag)
   }
@@ -100,7 +104,8 @@ final class ValueStore: @unchecked Sendable {
         $0.store(tag &<< 32 | UInt64(value.word), ordering: .releasing)
       }
       young.append(value)
-      (valueCount, youngWords) = (valueCount + 1, youngWords + items.count + 3)
+      valueCount = valueCount + 1
+      youngWords = youngWords + items.count + 3
       if youngWords > garbageWords { wantsCollection.store(true, ordering: .relaxed) }
       if 8 * valueCount > 5 * tables[size].count { growTable(from: size) }
       return value
@@ -134,7 +139,8 @@ final class ValueStore: @unchecked Sendable {
       while let value = pending.popLast() {
         if heap.isPinned(value) { continue }
         heap.words(of: value)[0].word |= ValueHeap.pin
-        (pinnedCount, pinnedWords) = (pinnedCount + 1, pinnedWords + heap.items(value).count + 3)
+        pinnedCount = pinnedCount + 1
+        pinnedWords = pinnedWords + heap.items(value).count + 3
         for item in heap.items(value) where !heap.isPinned(item) { pending.append(item) }
       }
     }
@@ -150,7 +156,8 @@ final class ValueStore: @unchecked Sendable {
       for value in dead { remove(value, from: tables[size]) }
       allocator.release(values: dead.map { $0.offset..<$0.offset + heap.items($0).count + 3 })
       young.removeAll(keepingCapacity: true)
-      (valueCount, youngWords) = (valueCount - dead.count, 0)
+      valueCount = valueCount - dead.count
+      youngWords = 0
       for old in 0..<size {
         tables[old].free()
         tables[old] = RawArray()
@@ -169,7 +176,10 @@ final class ValueStore: @unchecked Sendable {
     var next = (hole + 1) & mask
     while table[next] != 0 {
       let home = Int(table[next] >> 32) & mask
-      if (next - home) & mask >= (next - hole) & mask { (table[hole], hole) = (table[next], next) }
+      if (next - home) & mask >= (next - hole) & mask {
+        table[hole] = table[next]
+        hole = next
+      }
       next = (next + 1) & mask
     }
     table[hole] = 0

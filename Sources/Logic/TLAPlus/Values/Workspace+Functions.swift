@@ -69,7 +69,8 @@ extension Workspace {
   /// Replaces the value at a position of the domain.
   @inline(__always)
   func replacing(_ index: Int, in function: Value, with value: Value) throws(Failed) -> Value {
-    let (items, mark) = (heap.items(function), scratch.count)
+    let items = heap.items(function)
+    let mark = scratch.count
     if items[index] == value { return function }
     scratch.push(contentsOf: items)
     scratch.storage[mark &+ index] = value
@@ -79,8 +80,10 @@ extension Workspace {
   /// `left @@ right`.
   func merge(_ left: Value, _ right: Value) throws(Failed) -> Value {
     let keys = try union(try domain(left), try domain(right))
-    let (first, second) = (heap.items(try domain(left)), heap.items(try domain(right)))
-    var (inFirst, inSecond) = (0, 0)
+    let first = heap.items(try domain(left))
+    let second = heap.items(try domain(right))
+    var inFirst = 0
+    var inSecond = 0
     let mark = scratch.count
     for key in heap.items(keys) {
       let isInFirst = inFirst < first.count && first[inFirst] == key
@@ -126,7 +129,8 @@ extension Workspace {
   }
 
   func subsequence(_ sequence: Value, _ first: Int, _ last: Int) throws(Failed) -> Value {
-    let (items, mark) = (try elements(ofSequenceOrString: sequence), scratch.count)
+    let items = try elements(ofSequenceOrString: sequence)
+    let mark = scratch.count
     if first <= last {
       guard first >= 1, last <= items.count else {
         throw fail("\(first)..\(last) is not in the domain of \(shortText(sequence))")

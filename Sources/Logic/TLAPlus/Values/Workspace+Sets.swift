@@ -46,7 +46,8 @@ extension Workspace {
 
   /// The number of elements that precede a value.
   func insertionPoint(of value: Value, in elements: RawArray<Value>) throws(Failed) -> Int {
-    var (low, high) = (0, elements.count)
+    var low = 0
+    var high = elements.count
     while low < high {
       let middle = (low &+ high) &>> 1
       if compare(elements[middle], value) < 0 { low = middle &+ 1 } else { high = middle }
@@ -56,10 +57,12 @@ extension Workspace {
   }
 
   func union(_ left: Value, _ right: Value) throws(Failed) -> Value {
-    var (large, small) = (try elements(ofSet: left), try elements(ofSet: right))
+    var large = try elements(ofSet: left)
+    var small = try elements(ofSet: right)
     let larger = large.count < small.count ? right : left
     if large.count < small.count { swap(&large, &small) }
-    let (mark, size) = (scratch.count, large.count)
+    let mark = scratch.count
+    let size = large.count
     for element in small {
       let before =
         large.count > 0 && large[0] == element ? 0 : try insertionPoint(of: element, in: large)
@@ -79,7 +82,8 @@ extension Workspace {
   /// The elements of a set that satisfy a condition.
   @inline(__always)
   func filter(_ set: Value, _ isKept: (Value) throws(Failed) -> Bool) throws(Failed) -> Value {
-    let (all, mark) = (try elements(ofSet: set), scratch.count)
+    let all = try elements(ofSet: set)
+    let mark = scratch.count
     try spend(all.count)
     for element in all where try isKept(element) { scratch.push(element) }
     if scratch.count &- mark < all.count { return try finish(.set, from: mark) }
@@ -100,7 +104,8 @@ extension Workspace {
   }
 
   func powerSet(_ set: Value) throws(Failed) -> Value {
-    let (all, mark) = (try elements(ofSet: set), scratch.count)
+    let all = try elements(ofSet: set)
+    let mark = scratch.count
     try checkSize(1 << min(all.count, 40))
     // Each subset is extended by later elements only. That gives the order by size, then elements.
     var nextElements = [0]
@@ -141,11 +146,13 @@ extension Workspace {
 
   /// The set of all permutations of a set.
   func permutations(of set: Value) throws(Failed) -> Value {
-    let (all, mark) = (try elements(ofSet: set), scratch.count)
+    let all = try elements(ofSet: set)
+    let mark = scratch.count
     let count = (0..<min(all.count, 15)).reduce(1) { $0 * ($1 + 1) }
     try checkSize(count)
     for rank in 0..<count {
-      var (left, digits) = (Array(all), rank)
+      var left = Array(all)
+      var digits = rank
       let inner = scratch.count
       while !left.isEmpty {
         let (rest, digit) = digits.quotientAndRemainder(dividingBy: left.count)

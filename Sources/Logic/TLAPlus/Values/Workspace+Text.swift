@@ -66,7 +66,8 @@ extension Workspace {
     guard kind == heap.kind(after), kind == .set || isFunction(before), depth < 8 else {
       return whole
     }
-    let (old, new) = (heap.items(before), heap.items(after))
+    let old = heap.items(before)
+    let new = heap.items(after)
     let isShort = whole[0].1.count + whole[0].2.count <= 60
     if kind == .set {
       func excerpt(_ items: RawArray<Value>, _ other: RawArray<Value>) -> String {
@@ -81,7 +82,8 @@ extension Workspace {
       oldKeys == newKeys || !isShort, let keys = try? union(oldKeys, newKeys)
     else { return whole }
     return heap.items(keys).flatMap { key in
-      let (old, new) = (try? apply(before, to: key), try? apply(after, to: key))
+      let old = try? apply(before, to: key)
+      let new = try? apply(after, to: key)
       if old == new { return [] as [(String, String, String)] }
       let part = name + (isFieldName(key) ? "." + characters(key) : "[\(shortText(key))]")
       if let old, let new { return differences(part, old, new, depth: depth + 1) }

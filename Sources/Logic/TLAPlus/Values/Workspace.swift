@@ -29,8 +29,11 @@ class Workspace {
   final let ranges = RawArray(repeating: Value.unset, count: 256)
 
   init(_ store: ValueStore, rankedLimit: UInt32, _ limits: EvaluationLimits) {
-    (self.store, heap, self.rankedLimit) = (store, store.heap, rankedLimit)
-    (self.limits, fuel) = (limits, limits.work)
+    self.store = store
+    heap = store.heap
+    self.rankedLimit = rankedLimit
+    self.limits = limits
+    fuel = limits.work
   }
 
   deinit {
@@ -165,7 +168,8 @@ extension Workspace {
   /// number. Values that TLC cannot compare are ordered by kind, and noted in ``incomparable``.
   func compare(_ left: Value, _ right: Value) -> Int {
     // A loop, because values can be nested as deeply as a behaviour is long.
-    var (left, right) = (left, right)
+    var left = left
+    var right = right
     while left != right {
       if left.isSmall && right.isSmall { return left.small &- right.small }
       let kind = heap.kind(left)
@@ -179,13 +183,15 @@ extension Workspace {
         }
         return compareNames(left, right)
       case .set, .tuple, .function:
-        let (first, second) = (heap.items(left), heap.items(right))
+        let first = heap.items(left)
+        let second = heap.items(right)
         if first.count != second.count { return first.count &- second.count }
         // The domains of functions decide before their values.
         var index = first.count &- 1
         if kind != .function || first[index] == second[index] { index = 0 }
         while first[index] == second[index] { index &+= 1 }
-        (left, right) = (first[index], second[index])
+        left = first[index]
+        right = second[index]
       }
     }
     return 0
@@ -200,7 +206,8 @@ extension Workspace {
 
   @inline(never)
   private func compareDifferentKinds(_ left: Value, _ right: Value) -> Int {
-    let (kind, other) = (heap.kind(left), heap.kind(right))
+    let kind = heap.kind(left)
+    let other = heap.kind(right)
     if kind == .model || other == .model { return kind == .model ? -1 : 1 }
     guard isFunction(left), isFunction(right) else {
       incomparable = (left, right)

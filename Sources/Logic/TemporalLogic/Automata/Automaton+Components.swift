@@ -28,7 +28,8 @@ extension SCCDecomposition {
     componentOf = Array(repeating: -1, count: successors.count)
     var index = [Int](repeating: -1, count: successors.count)
     var low = index
-    var (stack, path): ([Int], [(state: Int, edge: Int)]) = ([], [])
+    var stack: [Int] = []
+    var path: [(state: Int, edge: Int)] = []
     var counter = 0
     func pushState(_ state: Int) {
       index[state] = counter
@@ -87,7 +88,9 @@ extension Automaton {
   mutating func removeUselessStates() {
     var components = computeSCCs()
     if !components.isAccepting.contains(true) {
-      (edges, initial, markCount) = ([[]], 0, 0)
+      edges = [[]]
+      initial = 0
+      markCount = 0
       return
     }
     let useful = statesOnAcceptingRuns(components)

@@ -19,7 +19,9 @@ extension Automaton {
     }
     var pairs = StateNumbering<UInt64, (Int, Int)>()
     var built = self
-    (built.edges, built.initial, built.markCount) = ([], 0, markCount + other.markCount)
+    built.edges = []
+    built.initial = 0
+    built.markCount = markCount + other.markCount
     func findOrAddState(_ leftState: Int, _ rightState: Int) -> Int {
       pairs.findOrAdd((leftState, rightState), key: UInt64(leftState) << 32 | UInt64(rightState))
     }

@@ -9,7 +9,9 @@ extension Automaton {
     let number = components.componentOf[cycleStart]
     let staysInSCC = { (edge: Edge) in components.componentOf[edge.target] == number }
     // Build a cycle in the SCC that visits every acceptance mark.
-    var (cycle, current, missing): ([Edge], Int, UInt64) = ([], cycleStart, allMarks)
+    var cycle: [Edge] = []
+    var current: Int = cycleStart
+    var missing: UInt64 = allMarks
     repeat {
       let wanted = { (edge: Edge) in
         staysInSCC(edge) && (edge.marks & missing != 0 || missing == 0)
@@ -103,10 +105,8 @@ extension BDDStore {
     let first = self.topVariable(diagram)
     if first > variable { return diagram }
     if first == variable { return or(falseBranch(diagram), trueBranch(diagram)) }
-    let (low, high) = (
-      existentiallyQuantify(falseBranch(diagram), variable),
-      existentiallyQuantify(trueBranch(diagram), variable)
-    )
+    let low = existentiallyQuantify(falseBranch(diagram), variable)
+    let high = existentiallyQuantify(trueBranch(diagram), variable)
     return makeNode(first, low: low, high: high)
   }
 }

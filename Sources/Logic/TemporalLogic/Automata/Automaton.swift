@@ -14,7 +14,9 @@ package struct Automaton: Sendable {
     package var target: Int
 
     init(_ label: BDD, _ marks: UInt64, to target: Int) {
-      (self.label, self.marks, self.target) = (label, marks, target)
+      self.label = label
+      self.marks = marks
+      self.target = target
     }
   }
 

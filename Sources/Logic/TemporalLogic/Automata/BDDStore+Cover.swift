@@ -57,7 +57,8 @@ extension BDDStore {
     cover.path.removeLast()
     let rest = or(andNot(mustLow, low), andNot(mustHigh, high))
     let both = appendProductTerms(&cover, rest, and(mayLow, mayHigh))
-    let (whole0, whole1) = (or(low, both), or(high, both))
+    let whole0 = or(low, both)
+    let whole1 = or(high, both)
     return makeNode(variable, low: whole0, high: whole1)
   }
 

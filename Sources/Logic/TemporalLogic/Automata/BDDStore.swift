@@ -171,7 +171,8 @@ struct BDDStore: Sendable {
     let slot = hash & (cache.count &- 1)
     if cache[slot].key == key { return cache[slot].result }
     if isExhausted { return 0 }
-    let (a, b) = (nodes[Int(lhs)], nodes[Int(rhs)])
+    let a = nodes[Int(lhs)]
+    let b = nodes[Int(rhs)]
     let variable = min(a.variable, b.variable)
     let low = applyBinaryOperation(
       operation, a.variable == variable ? a.low : lhs, b.variable == variable ? b.low : rhs)

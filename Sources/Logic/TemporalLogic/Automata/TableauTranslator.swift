@@ -17,7 +17,8 @@ struct TableauTranslator {
   }
 
   /// Translation fails if the automaton exceeds these sizes.
-  private static let (maxStates, maxEdges) = (100_000, 2_000_000)
+  private static let maxStates = 100_000
+  private static let maxEdges = 2_000_000
 
   private var store: FormulaStore
   private var diagrams = BDDStore()
@@ -84,7 +85,9 @@ struct TableauTranslator {
   private mutating func edgeFromProductTerm(
     _ product: LiteralConjunction
   ) -> (label: BDD, next: FormulaID, promises: UInt64)? {
-    var (label, promises, next) = (BDD.always, UInt64(0), [FormulaID]())
+    var label = BDD.always
+    var promises = UInt64(0)
+    var next = [FormulaID]()
     var accumulator = FingerprintAccumulator()
     for literal in product.reversed() {
       switch variableRoles[literal.variable] {
@@ -151,7 +154,8 @@ struct TableauTranslator {
   private mutating func expandUntilOrRelease(
     _ op: Operator, _ formula: FormulaID, _ recurring: Bool
   ) -> BDD {
-    let (left, right) = (store.leftOperand(formula), store.rightOperand(formula))
+    let left = store.leftOperand(formula)
+    let right = store.rightOperand(formula)
     // `G (p R q)` implies `G q`.
     let isRelease = op == .release || op == .strongRelease
     let lhs = cachedExpansion(of: left)

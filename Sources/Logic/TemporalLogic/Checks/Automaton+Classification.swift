@@ -3,7 +3,8 @@ extension Automaton {
   /// Size limits for the intermediate automata.
   struct ClassificationLimits: Sendable {
     /// The state limits of the powerset construction, in the obligation and persistence tests.
-    var (obligationSets, sets) = (512, 4_096)
+    var obligationSets = 512
+    var sets = 4_096
     /// The limit on the sum of the subset sizes in a powerset construction.
     var totalSubsetSize = 400_000
     /// The state limit of a product.

@@ -50,7 +50,9 @@ extension Automaton {
   private func automatonOfStutteredWord(_ word: Word) -> Automaton {
     let letters = word.prefix + word.cycle
     var result = self
-    (result.edges, result.initial, result.markCount) = ([], 0, 1)
+    result.edges = []
+    result.initial = 0
+    result.markCount = 1
     for (position, letter) in letters.enumerated() {
       var label = BDD.always
       for (number, atom) in atoms.enumerated() {

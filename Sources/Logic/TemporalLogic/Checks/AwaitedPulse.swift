@@ -7,20 +7,20 @@ struct AwaitedPulse {
 
   /// Returns nil if the property does not have this mistake.
   init?(in property: ParsedProperty, _ schema: FactSchema) {
-    let (store, search) = (property.store, Search(property: property, schema: schema))
+    let store = property.store
+    let search = Search(property: property, schema: schema)
     for part in store.subformulas(of: property.formula) where store.topOperator(part) == .always {
       let body = store.leftOperand(part)
       for clause in store.topOperator(body) == .and ? Array(store.operands(body)) : [body] {
         let (premises, conclusions) = search.split(clause)
-        let (lasting, pulses) = (
-          premises.compactMap { search.lastingFact($0) },
-          conclusions.compactMap(search.awaitedPulse)
-        )
+        let lasting = premises.compactMap { search.lastingFact($0) }
+        let pulses = conclusions.compactMap(search.awaitedPulse)
         // A premise that ends, or a conclusion that holds at once, can end the demand.
         guard lasting.count == premises.count, !conclusions.contains(where: search.isDecidedAtOnce),
           let premise = lasting.first, let goal = pulses.first
         else { continue }
-        (self.premise, self.goal) = (premise, goal)
+        self.premise = premise
+        self.goal = goal
         return
       }
     }

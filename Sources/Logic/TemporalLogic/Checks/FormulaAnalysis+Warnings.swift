@@ -74,7 +74,8 @@ extension FormulaStore {
   fileprivate mutating func suggestAlternatives(to part: FormulaID) -> String {
     let isRecurring = topOperator(part) == .always
     let implication = leftOperand(isRecurring ? leftOperand(part) : part)
-    let (premise, conclusion) = (leftOperand(implication), rightOperand(implication))
+    let premise = leftOperand(implication)
+    let conclusion = rightOperand(implication)
     let later = make(.eventually, conclusion)
     let response = make(.always, make(.implies, premise, later))
     let other =

@@ -22,18 +22,27 @@ package struct FormulaAnalysis: Sendable {
     guard let holds = Automaton.translate(formula, in: store),
       let fails = Automaton.translate(negated, in: store)
     else { return nil }
-    (isSatisfiable, isValid) = (!holds.isEmpty, fails.isEmpty)
+    isSatisfiable = !holds.isEmpty
+    isValid = fails.isEmpty
     if holds.isEmpty || fails.isEmpty {
-      (propertyClass, isStutterInvariant, stutterWitness) = (.safety, true, nil)
+      propertyClass = .safety
+      isStutterInvariant = true
+      stutterWitness = nil
       return
     }
     propertyClass = store.classIfPrefixIndependent(formula) ?? holds.propertyClass(negation: fails)
     switch store.mayBeStutterSensitive(formula)
       ? holds.checkStutterInvariance(negation: fails) : .invariant
     {
-    case .invariant: (isStutterInvariant, stutterWitness) = (true, nil)
-    case .sensitive(let witness): (isStutterInvariant, stutterWitness) = (false, witness)
-    case .undecided: (isStutterInvariant, stutterWitness) = (nil, nil)
+    case .invariant:
+      isStutterInvariant = true
+      stutterWitness = nil
+    case .sensitive(let witness):
+      isStutterInvariant = false
+      stutterWitness = witness
+    case .undecided:
+      isStutterInvariant = nil
+      stutterWitness = nil
     }
   }
 }

@@ -15,7 +15,8 @@ extension FormulaProperty {
     var found = table.letters.map { _ in false }
     for part in parts {
       guard let demand = StandingDemand(part.text, schema) else { continue }
-      let (letters, bits) = (demand.letters, demand.table.atoms.compactMap(table.atoms.firstIndex))
+      let letters = demand.letters
+      let bits = demand.table.atoms.compactMap(table.atoms.firstIndex)
       for letter in found.indices
       where letters[bits.reversed().reduce(0) { $0 << 1 | letter >> $1 & 1 }] {
         found[letter] = true

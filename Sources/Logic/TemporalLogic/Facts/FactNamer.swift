@@ -12,7 +12,8 @@ package struct FactNamer: Sendable {
 
   /// Starts a run with these correct nodes.
   package init(_ type: any FactProjection.Type, correct: NodeSet) {
-    (projection, base) = (type.init(), FactBase(type.schema, projections: []))
+    projection = type.init()
+    base = FactBase(type.schema, projections: [])
     base.log = []
     projection.runDidStart(correct: correct, &base)
     takeChanges(at: RunPosition(step: 0, microseconds: 0, node: 0))
@@ -54,9 +55,8 @@ package struct FactNamer: Sendable {
   private mutating func takeChanges(at moment: RunPosition) {
     latestChanges.removeAll(keepingCapacity: true)
     for change in base.log ?? [] where change.kind != .released {
-      let (proposition, holds) = (
-        base.schema.propositions[change.proposition], change.kind == .inserted
-      )
+      let proposition = base.schema.propositions[change.proposition]
+      let holds = change.kind == .inserted
       let key = change.values.hash &+ UInt64(change.proposition)
       let held = isTrue[key]
       // A projection may repeat a state that has not changed.

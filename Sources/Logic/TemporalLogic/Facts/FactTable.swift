@@ -43,7 +43,8 @@ struct FactTable: Sendable {
 
   var memory: MonitorMemoryUsage {
     let row = 8 * width + MemoryLayout<FactOrigin>.stride + 4 + 4 * indexes.count
-    var (window, history) = (counts.count * row + 8 * slots.count + (order.count - head) * 16, 0)
+    var window = counts.count * row + 8 * slots.count + (order.count - head) * 16
+    var history = 0
     for index in indexes {
       window += index.heads.bytes
       history += index.tombstones.bytes

@@ -14,7 +14,8 @@ extension FormulaStore {
   private mutating func negationNormalForm(
     _ op: Operator, _ part: FormulaID, _ operands: [(FormulaID, FormulaID)]
   ) -> (FormulaID, FormulaID) {
-    let (yes, no) = (operands.map(\.0), operands.map(\.1))
+    let yes = operands.map(\.0)
+    let no = operands.map(\.1)
     switch op {
     case .true, .false: return (part, makeSimplified(.not, [part]))
     case .atom: return (part, make(.not, part))
@@ -27,7 +28,8 @@ extension FormulaStore {
         let terms = products.map { makeSimplified(.and, $0) }
         return makeSimplified(.or, terms)
       }
-      let (same, different) = ([yes, no], [[yes[0], no[1]], [no[0], yes[1]]])
+      let same = [yes, no]
+      let different = [[yes[0], no[1]], [no[0], yes[1]]]
       let (holds, fails) = op == .iff ? (same, different) : (different, same)
       return (makeSumOfProducts(holds), makeSumOfProducts(fails))
     case .next, .strongNext, .weakNext:

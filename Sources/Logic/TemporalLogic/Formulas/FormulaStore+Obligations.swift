@@ -4,7 +4,8 @@ extension FormulaStore {
   /// Splits a formula into parts that each wait for one thing. Together they imply the formula.
   mutating func obligations(of formula: FormulaID) -> [FormulaID] {
     if isSafety(formula) { return [formula] }
-    let (op, parts) = (topOperator(formula), Array(operands(formula)))
+    let op = topOperator(formula)
+    let parts = Array(operands(formula))
     switch op {
     case .and: return parts.flatMap { obligations(of: $0) }
     case .always: return obligations(of: parts[0]).map { make(.always, $0) }
@@ -16,10 +17,8 @@ extension FormulaStore {
       }
     case .eventually where topOperator(parts[0]) == .and:
       // `F (p & F q)` first waits for p, and then for q.
-      let (now, later) = (
-        operands(parts[0]).filter(isPropositional),
-        operands(parts[0]).filter { !isPropositional($0) }
-      )
+      let now = operands(parts[0]).filter(isPropositional)
+      let later = operands(parts[0]).filter { !isPropositional($0) }
       guard !now.isEmpty, !later.isEmpty, later.allSatisfy({ topOperator($0) == .eventually })
       else { break }
       let goal = now.count == 1 ? now[0] : make(.and, now)

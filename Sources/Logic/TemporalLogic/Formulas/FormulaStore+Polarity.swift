@@ -77,8 +77,10 @@ extension FormulaStore {
           shape.isEndless = shape.isEndless || shape.isEventuality && operands.count == 1
         } else {
           shape.awaitsAlways = shape.hasAlways
-          (shape.goals, shape.isEventually) = (min(shape.goals + 1, 2), operands.count == 1)
-          (shape.hasEventuality, shape.isEventuality) = (true, true)
+          shape.goals = min(shape.goals + 1, 2)
+          shape.isEventually = operands.count == 1
+          shape.hasEventuality = true
+          shape.isEventuality = true
           shape.isEndless = shape.isEndless || shape.hasAlways
         }
         return shape

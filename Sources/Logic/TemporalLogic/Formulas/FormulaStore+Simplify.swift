@@ -25,7 +25,8 @@ extension FormulaStore {
     _ prefix: [Operator], of formula: FormulaID, _ connective: Operator
   ) -> FormulaID {
     guard topOperator(formula) == connective else { return formula }
-    var (inner, rest): ([FormulaID], [FormulaID]) = ([], [])
+    var inner: [FormulaID] = []
+    var rest: [FormulaID] = []
     for operand in operands(formula) {
       let core = prefix.reduce(Optional(operand)) { part, op in
         part.flatMap { topOperator($0) == op ? leftOperand($0) : nil }

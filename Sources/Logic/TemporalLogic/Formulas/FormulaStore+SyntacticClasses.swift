@@ -27,7 +27,9 @@ extension FormulaStore {
         isPersistence: operands.allSatisfy(\.isPersistence))
       switch topOperator(part) {
       // A `!` stands only before an atom, and has its classes.
-      case .atom: (classes.isEventual, classes.isUniversal) = (false, false)
+      case .atom:
+        classes.isEventual = false
+        classes.isUniversal = false
       case .eventually, .until, .strongRelease:
         if topOperator(part) == .eventually { classes.isEventual = true }
         classes.isSafety = false

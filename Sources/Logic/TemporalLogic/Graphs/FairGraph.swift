@@ -44,7 +44,8 @@ package struct RandomChoice: Sendable {
   let outcomeCount: Int
 
   package init(first: Int, outcomeCount: Int) {
-    (self.first, self.outcomeCount) = (first, outcomeCount)
+    self.first = first
+    self.outcomeCount = outcomeCount
   }
 }
 
@@ -68,7 +69,10 @@ package struct GraphStep: Hashable, Sendable {
   package var ordinal: Int
 
   package init(to target: Int, letter: UInt64 = 0, taken: UInt64 = 0, ordinal: Int = 0) {
-    (self.target, self.letter, self.taken, self.ordinal) = (target, letter, taken, ordinal)
+    self.target = target
+    self.letter = letter
+    self.taken = taken
+    self.ordinal = ordinal
   }
 }
 
@@ -92,7 +96,8 @@ package struct Fairness: Hashable, Sendable {
   package static func strong(_ name: String) -> Fairness { Fairness(name, .strong) }
 
   package init(_ name: String, _ strength: Strength) {
-    (self.name, self.strength) = (name, strength)
+    self.name = name
+    self.strength = strength
   }
 }
 

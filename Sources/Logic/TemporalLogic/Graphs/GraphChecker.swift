@@ -25,8 +25,11 @@ package struct GraphChecker: Sendable {
       throw .formulaTooLarge
     }
     self.automaton = automaton
-    (self.formula, self.store) = (formula, store)
-    (self.stuttering, self.maxStates, self.shouldStop) = (stuttering, maxStates, shouldStop)
+    self.formula = formula
+    self.store = store
+    self.stuttering = stuttering
+    self.maxStates = maxStates
+    self.shouldStop = shouldStop
   }
 
   /// Searches the graph for a fair run that violates the formula. The result is deterministic.
@@ -39,7 +42,8 @@ package struct GraphChecker: Sendable {
   /// - Throws: A ``GraphError`` if the graph does not fit the formula, or has a deadlock.
   package func check<Graph: FairGraph>(_ graph: inout Graph) throws(GraphError) -> GraphCheckResult
   {
-    let (propositions, fairness) = (graph.propositions, graph.fairness)
+    let propositions = graph.propositions
+    let fairness = graph.fairness
     if propositions.count > 64 { throw .tooManyPropositions(count: propositions.count) }
     if fairness.count > 64 { throw .tooManyFairnessConstraints(count: fairness.count) }
     for name in store.atomNames(in: formula) where !propositions.contains(name) {

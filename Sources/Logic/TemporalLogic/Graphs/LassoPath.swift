@@ -7,7 +7,9 @@ package struct LassoPath: Hashable, Sendable {
     package var isStutter: Bool
 
     package init(from source: Int, _ step: GraphStep, isStutter: Bool = false) {
-      (self.source, self.step, self.isStutter) = (source, step, isStutter)
+      self.source = source
+      self.step = step
+      self.isStutter = isStutter
     }
   }
 

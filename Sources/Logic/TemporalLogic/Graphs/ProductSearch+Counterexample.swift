@@ -13,7 +13,8 @@ extension ProductSearch {
 
     init(count: Int) {
       seenBy = Array(repeating: 0, count: count)
-      (source, ordinal) = (seenBy, seenBy)
+      source = seenBy
+      ordinal = seenBy
     }
 
     mutating func grow(to count: Int) {
@@ -27,7 +28,10 @@ extension ProductSearch {
     /// Starts a new search from the given roots.
     mutating func beginSearch(at starts: [Int32]) {
       search += 1
-      for start in starts { (seenBy[Int(start)], source[Int(start)]) = (search, -1) }
+      for start in starts {
+        seenBy[Int(start)] = search
+        source[Int(start)] = -1
+      }
     }
 
     /// Records the parent edge of a state. Returns false if this search already visited the state.
@@ -35,9 +39,9 @@ extension ProductSearch {
       -> Bool
     {
       if seenBy[Int(productState)] == search { return false }
-      (seenBy[Int(productState)], source[Int(productState)], ordinal[Int(productState)]) = (
-        search, before, number
-      )
+      seenBy[Int(productState)] = search
+      source[Int(productState)] = before
+      ordinal[Int(productState)] = number
       return true
     }
   }
@@ -58,7 +62,8 @@ extension ProductSearch {
     through component: PartialSCC, on graph: inout Graph
   ) throws(GraphError) -> LassoPath {
     var parents = ParentPointers(count: productStates.count)
-    let (floor, positions) = (Int32(component.first), positions)
+    let floor = Int32(component.first)
+    let positions = positions
     let starts = graph.initialStates.compactMap {
       stateIDs[hashKey(ProductState(state: $0, automaton: initial))]
     }
@@ -83,8 +88,11 @@ extension ProductSearch {
   private mutating func buildFairCycle<Graph: FairGraph>(
     from cycleStart: Int32, _ floor: Int32, _ parents: inout ParentPointers, on graph: inout Graph
   ) throws(GraphError) -> [LassoPath.Step] {
-    var (cycle, productState): ([LassoPath.Step], Int32) = ([], cycleStart)
-    var (marks, fair, enabled): (UInt64, UInt64, UInt64) = (0, 0, 0)
+    var cycle: [LassoPath.Step] = []
+    var productState: Int32 = cycleStart
+    var marks: UInt64 = 0
+    var fair: UInt64 = 0
+    var enabled: UInt64 = 0
     // The pending inputs that every step so far has left waiting.
     var starved: [UInt64]?
     while true {
@@ -119,7 +127,8 @@ extension ProductSearch {
     on graph: inout Graph, to isWanted: (Edge, Int32, [UInt64]) -> Bool
   ) throws(GraphError) -> [PathEdge] {
     parents.beginSearch(at: starts)
-    var (queue, head) = (starts, 0)
+    var queue = starts
+    var head = 0
     while head < queue.count {
       let source = queue[head]
       head += 1
@@ -149,7 +158,8 @@ extension ProductSearch {
     _ source: Int32, _ ordinal: Int32, _ parents: ParentPointers, on graph: inout Graph
   ) throws(GraphError) -> [PathEdge] {
     var pathEdges: [PathEdge] = []
-    var (source, ordinal) = (source, ordinal)
+    var source = source
+    var ordinal = ordinal
     while source >= 0 {
       let first = edges.count
       let productState = productStates[Int(source)]
@@ -187,11 +197,17 @@ extension ProductSearch {
     }
     var parents = ParentPointers(count: productStates.count)
     parents.beginSearch(at: queue)
-    var (head, depth, end) = (0, 0, queue.count)
+    var head = 0
+    var depth = 0
+    var end = queue.count
     while head < queue.count {
-      if head == end { (depth, end) = (depth + 1, queue.count) }
+      if head == end {
+        depth = depth + 1
+        end = queue.count
+      }
       if depth > maxSteps { return nil }
-      let (source, first) = (queue[head], edges.count)
+      let source = queue[head]
+      let first = edges.count
       head += 1
       defer { edges.removeLast(edges.count - first) }
       let productState = productStates[Int(source)]
@@ -233,7 +249,8 @@ extension ProductSearch {
 
   /// The automaton states reachable by reading `letter` zero or more times.
   private func reachableStates(by letter: UInt64, from state: Int32) -> [Int32] {
-    var (reached, next) = ([state], 0)
+    var reached = [state]
+    var next = 0
     while next < reached.count {
       for edge in enabledAutomatonEdges(by: letter, from: reached[next])
       where !reached.contains(edge.target) {

@@ -104,15 +104,18 @@ struct ProductSearch: Sendable {
     stuttering: StutteringPolicy, maxStates: Int, shouldStop: @escaping @Sendable () -> Bool
   ) {
     labels = CompiledEdgeTable(automaton, propositions: propositions)
-    (stateCount, initial) = (UInt64(automaton.stateCount), Int32(automaton.initial))
+    stateCount = UInt64(automaton.stateCount)
+    initial = Int32(automaton.initial)
     allMarks = automaton.allMarks
     func fairnessMask(_ strength: Fairness.Strength) -> UInt64 {
       fairness.indices.reduce(0) {
         $0 | (fairness[$1].strength == strength ? 1 << UInt64($1) : 0)
       }
     }
-    (weak, strong) = (fairnessMask(.weak), fairnessMask(.strong))
-    (self.stuttering, self.shouldStop) = (stuttering, shouldStop)
+    weak = fairnessMask(.weak)
+    strong = fairnessMask(.strong)
+    self.stuttering = stuttering
+    self.shouldStop = shouldStop
     self.maxStates = min(maxStates, Int(Int32.max) - 1)
   }
 
@@ -246,7 +249,9 @@ struct ProductSearch: Sendable {
   ///
   /// - Returns: The merged SCC if it contains a fair accepting cycle.
   private mutating func mergeSCCsOnCycle(_ edge: Edge, at position: Int) -> PartialSCC? {
-    var (marks, fair, enabled) = (edge.marks, edge.fair, UInt64(0))
+    var marks = edge.marks
+    var fair = edge.fair
+    var enabled = UInt64(0)
     while let last = components.last, last.first > position {
       marks |= last.marks | last.entry.marks
       fair |= last.fair | last.entry.fair
@@ -307,13 +312,15 @@ struct ProductSearch: Sendable {
     in component: PartialSCC, on graph: inout Graph, _ visit: (RandomComponent.Edge) -> Bool
   ) throws(GraphError) {
     for member in live[component.first...] {
-      let (source, first) = (productStates[Int(member)], edges.count)
+      let source = productStates[Int(member)]
+      let first = edges.count
       defer { edges.removeLast(edges.count - first) }
       _ = try appendOutgoingEdges(source, on: &graph)
       for edge in edges[first...] {
         guard let target = stateIDs[hashKey(edge.target)], positions[Int(target)] > component.first
         else { continue }
-        let (step, isStutter) = (steps[Int(edge.step)], hasStutter && edge.step == steps.count - 1)
+        let step = steps[Int(edge.step)]
+        let isStutter = hasStutter && edge.step == steps.count - 1
         let inner = RandomComponent.Edge(
           source: member, target: target,
           step: .init(from: source.state, step, isStutter: isStutter),

@@ -69,7 +69,8 @@ struct RandomComponent: Sendable {
   private var outgoing: [[Int]] = []
 
   init(_ edges: [Edge], allMarks: UInt64) {
-    (self.edges, self.allMarks) = (edges, allMarks)
+    self.edges = edges
+    self.allMarks = allMarks
     for (index, edge) in edges.enumerated() {
       for state in [edge.source, edge.target] where !contains(state) {
         vertices.insert(UInt64(state), outgoing.count)
@@ -113,7 +114,9 @@ struct RandomComponent: Sendable {
   ///
   /// - Precondition: The component is a result of ``fairPart(shouldStop:)``, and contains `start`.
   func cycle(from start: Int32) -> [LassoPath.Step] {
-    var (cycle, tally, state) = ([LassoPath.Step](), Tally(allMarks: allMarks), start)
+    var cycle = [LassoPath.Step]()
+    var tally = Tally(allMarks: allMarks)
+    var state = start
     while !tally.isComplete || state != start {
       let path = shortestPath(from: state) {
         tally.isComplete ? $0.target == start : tally.gains(from: $0)
@@ -128,7 +131,8 @@ struct RandomComponent: Sendable {
   }
 
   private func shortestPath(from start: Int32, to isWanted: (Edge) -> Bool) -> [Edge] {
-    var (queue, parents) = ([start][...], LookupTable<UInt64, Int>())
+    var queue = [start][...]
+    var parents = LookupTable<UInt64, Int>()
     while let state = queue.popFirst() {
       for index in outgoing[vertex(state)] {
         let edge = edges[index]

@@ -62,7 +62,8 @@ struct FormulaProgression {
   /// Returns the state after one step. `holds` gives the truth value of a named proposition.
   mutating func successor(_ state: State, _ holds: (String) -> Bool) -> State {
     var now = [BDD](repeating: .never, count: variable.count)
-    var (next, values) = (state, [BDD]())
+    var next = state
+    var values = [BDD]()
     memo = LookupTable()
     for part in parts {
       let index = Int(part.index)
@@ -112,7 +113,8 @@ struct FormulaProgression {
     default: break
     }
     let beyond = op.isPast ? before : diagrams.makeLiteral(variable[Int(part.index)])
-    let (lhs, rhs) = (operands[0], operands[operands.count - 1])
+    let lhs = operands[0]
+    let rhs = operands[operands.count - 1]
     switch op {
     case .eventually, .once: return diagrams.or(lhs, beyond)
     case .always, .historically: return diagrams.and(lhs, beyond)

@@ -39,7 +39,8 @@ struct MonitorBuilder {
     _ = found.findOrAdd(initial, key: initial.key)
     while verdicts.count < found.states.count {
       guard found.states.count << atoms.count <= MonitorTable.maxEntries else { return nil }
-      let (number, state) = (verdicts.count, found.states[verdicts.count])
+      let number = verdicts.count
+      let state = found.states[verdicts.count]
       let verdict = RunVerdict(
         state.automata.verdict, holdsSoFar: progression.holdsIfTraceEndsHere(state.progressed))
       verdicts.append(verdict)

@@ -47,13 +47,15 @@ public struct MonitorTable: Sendable {
     let classes = builder.equivalenceClasses()
     initial = UInt16(classes[0])
     let count = (classes.max() ?? 0) + 1
-    var (next, verdicts) = ([UInt16](), [RunVerdict]())
+    var next = [UInt16]()
+    var verdicts = [RunVerdict]()
     for number in 0..<count {
       // Every equivalence class has a member, so `?? 0` never applies.
       let member = classes.firstIndex(of: number) ?? 0
       verdicts.append(builder.verdicts[member])
       next += builder.successors[member].map { UInt16(classes[$0]) }
     }
-    (self.next, self.verdicts) = (next, verdicts)
+    self.next = next
+    self.verdicts = verdicts
   }
 }

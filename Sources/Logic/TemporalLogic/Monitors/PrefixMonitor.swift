@@ -26,7 +26,8 @@ package struct PrefixMonitor: Sendable {
     guard let holds = Automaton.translate(formula, in: store),
       let fails = Automaton.translate(negated, in: store)
     else { return nil }
-    (self.holds, self.fails) = (holds, fails)
+    self.holds = holds
+    self.fails = fails
     holding = holds.isEmpty ? [] : [holds.initial]
     failing = fails.isEmpty ? [] : [fails.initial]
   }

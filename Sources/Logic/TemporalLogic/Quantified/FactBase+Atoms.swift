@@ -26,7 +26,8 @@ extension FactBase {
         let rightExtra = maxContributionOfDeletedRows(right, bindings)
       else { return true }
       if leftExtra == 0, rightExtra == 0 { return false }
-      let (low, high) = (evaluate(left, bindings), evaluate(right, bindings))
+      let low = evaluate(left, bindings)
+      let high = evaluate(right, bindings)
       let baseline = relation.holds(low, high)
       // For `=` and `!=`, the sides may also be equal somewhere between the extremes.
       func flipsResult(_ left: Int128, _ right: Int128) -> Bool {
@@ -82,7 +83,8 @@ extension FactBase {
 
   /// Whether the tuple is present or was garbage-collected. Collected facts remain true.
   private func containsTuple(_ lookup: IndexLookup, _ bindings: VariableBindings) -> Bool {
-    let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
+    let number = lookup.pattern.projectionID
+    let key = indexKey(lookup, bindings)
     if projections[number].storesOnlyFingerprints {
       return projections[number].fingerprints.contains(key.hash)
     }
@@ -173,7 +175,8 @@ extension FactBase {
         return containsTuple(lookup, bindings)
           ? forEachMatch(query, step + 1, bindings, take) : true
       }
-      let (number, key) = (lookup.pattern.projectionID, indexKey(lookup, bindings))
+      let number = lookup.pattern.projectionID
+      let key = indexKey(lookup, bindings)
       var row = projections[number].table.firstMatchingRow(lookup.index, key)
       while row >= 0 {
         var found = bindings

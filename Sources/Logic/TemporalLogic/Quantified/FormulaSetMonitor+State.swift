@@ -13,7 +13,9 @@ package struct PropertyStatus: Hashable, Sendable {
     isViolated: Bool, isPending: Bool = false, isExercised: Bool,
     dependsOnCollectedFacts: Bool = false
   ) {
-    (self.isViolated, self.isPending, self.isExercised) = (isViolated, isPending, isExercised)
+    self.isViolated = isViolated
+    self.isPending = isPending
+    self.isExercised = isExercised
     self.dependsOnCollectedFacts = dependsOnCollectedFacts
   }
 }
@@ -35,7 +37,8 @@ extension FormulaSetMonitor {
 
   package mutating func endPulsesIfIrrelevant() -> Bool {
     guard hasPulses else { return true }
-    var (later, next) = (self, moment)
+    var later = self
+    var next = moment
     next.step += 1
     later.advance(to: next)
     later.evaluateStep()

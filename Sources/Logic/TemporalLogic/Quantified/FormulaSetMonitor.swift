@@ -36,7 +36,8 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
       }
       if let after = plan.after { clockStarters.append((after.projectionID, number)) }
     }
-    (self.reevaluationRules, self.clockStarters) = (reevaluationRules, clockStarters)
+    self.reevaluationRules = reevaluationRules
+    self.clockStarters = clockStarters
     timedMonitors = plans.indices.filter { plans[$0].span != nil }
     let ofEvents = Projection.eventPropositions
     eventMonitors = plans.indices.filter {

@@ -20,7 +20,8 @@ extension FormulaStore {
 
   /// Returns the truth table of the premise p in `G (p -> q)`; nil for formulas of other shapes.
   func premiseTruthTable(of formula: FormulaID, _ table: MonitorTable) -> [Bool]? {
-    var (waiting, premises) = ([formula], [FormulaID]())
+    var waiting = [formula]
+    var premises = [FormulaID]()
     while let formula = waiting.popLast() {
       switch topOperator(formula) {
       case .always, .and: waiting += operands(formula)

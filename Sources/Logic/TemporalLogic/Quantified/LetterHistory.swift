@@ -45,7 +45,8 @@ struct LetterHistory: Sendable {
   /// The first entry of the loop. A periodic run is cut to whole periods, because a seam in the
   /// middle of one would put letters into an order that the run never had.
   private static func loopStart(_ entries: [Entry], after time: UInt64) -> Int {
-    let (last, first) = (entries.count - 1, entries.lastIndex { $0.microseconds <= time } ?? 0)
+    let last = entries.count - 1
+    let first = entries.lastIndex { $0.microseconds <= time } ?? 0
     guard let seam = entries[first..<last].firstIndex(where: entries[last].matches),
       entries[first..<seam].allSatisfy({ entries[seam...].contains(where: $0.matches) })
     else { return first }

@@ -44,7 +44,8 @@ struct MonotonicityChecker: Sendable {
     arguments = pattern.arguments
     self.first = arguments.firstIndex(of: .variable(first, plus: 0)) ?? 0
     self.second = arguments.firstIndex(of: .variable(second, plus: 0)) ?? 0
-    let (xColumn, yColumn) = (self.first, self.second)
+    let xColumn = self.first
+    let yColumn = self.second
     others = arguments.indices.filter { $0 != xColumn && $0 != yColumn }
   }
 

@@ -24,7 +24,8 @@ struct ParametricMonitor: Sendable {
 
   init(_ plan: PropertyPlan) {
     if plan.property.isAboutSteadyState { history = LetterHistory() }
-    (self.plan, isExercised) = (plan, plan.isProhibition)
+    self.plan = plan
+    isExercised = plan.isProhibition
     sequences = plan.sequences.map {
       MonotonicityChecker(
         $0.pattern, $0.first, $0.second, kinds: plan.property.variables.map(\.kind))
@@ -198,7 +199,8 @@ struct ParametricMonitor: Sendable {
     let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
-    var (evaluated, isSettled) = (0, false)
+    var evaluated = 0
+    var isSettled = false
     while evaluated < plan.atoms.count, !isSettled || history != nil {
       if base.holds(plan.atoms[evaluated], bindings, sequences) { letter |= 1 << UInt64(evaluated) }
       evaluated += 1
@@ -346,7 +348,8 @@ struct ParametricMonitor: Sendable {
       return last.verdict == .presumablyViolated ? MonitorResult(.presumablyHolds) : last
     }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-    let (bindings, index) = (makeBindings(failing), instances.indexOfInstance(failing))
+    let bindings = makeBindings(failing)
+    let index = instances.indexOfInstance(failing)
     let since = index < 0 ? nil : instances.instances[Int(index)].openSince
     var result = MonitorResult(.presumablyViolated)
     if let since, since.microseconds <= moment.microseconds / 2 {

@@ -185,13 +185,15 @@ extension PropertyParser {
         start, "definitions are expanded more than \(Self.maxExpansions) times", nil,
         .formulaTooLarge)
     }
-    let (outside, back) = (scope, cursor)
+    let outside = scope
+    let back = cursor
     scope = zip(definition.parameters, arguments).map { ($0, $1) }
     self.depth += 1
     cursor = definition.body
     let formula = try parseInfixExpression(depth: depth)
     guard cursor == definition.end else { throw unexpectedTokenError("an operator or the end") }
-    (scope, cursor) = (outside, back)
+    scope = outside
+    cursor = back
     self.depth -= 1
     return formula
   }

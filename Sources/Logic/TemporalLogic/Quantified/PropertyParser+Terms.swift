@@ -128,7 +128,8 @@ extension PropertyParser {
 
   /// Parses `x, y: (literal & literal …)` after `count`, `sum`, `max`, `min` or `exists`.
   mutating func parseQuery() throws(ParseError) -> Query {
-    let (outside, first) = (scope.count, variables.count)
+    let outside = scope.count
+    let first = variables.count
     try parseVariableList()
     // Take the range now: nested queries append their own variables.
     let own = first..<variables.count
@@ -217,7 +218,8 @@ extension PropertyParser {
   private mutating func matchingEachFact(_ query: Query, at range: Range<Int>) throws(ParseError)
     -> Query
   {
-    let (outside, first) = (scope, variables.count)
+    let outside = scope
+    let first = variables.count
     defer { scope = outside }
     var literals = query.literals
     for case (let index, .pattern(let pattern)) in literals.enumerated()

@@ -26,7 +26,8 @@ struct PropertyParser {
   /// The maximum number of `define` expansions in one property.
   static let maxExpansions = 4_096
   /// The limits on distinct atoms per property, and on literals per query.
-  static let (maxAtoms, maxLiterals) = (256, 64)
+  static let maxAtoms = 256
+  static let maxLiterals = 64
   /// The limit on variables per property, which is the capacity of `VariableBindings`.
   static let maxVariables = 12
 
@@ -44,7 +45,8 @@ struct PropertyParser {
   var scope: [(name: String, meaning: PatternArgument)] = []
   var domains: [ClosedRange<UInt64>] = []
   var bound: TimeBound?
-  var (depth, expansions) = (0, 0)
+  var depth = 0
+  var expansions = 0
   var ambiguous: Diagnostic?
   var strings: [String] = []
   var comparisons: [(LinearExpression, ComparisonOperator, LinearExpression)] = []
@@ -52,7 +54,8 @@ struct PropertyParser {
   var orderedVariables: [Int] = []
 
   private init(_ text: SourceText, _ schema: FactSchema) {
-    (self.text, self.schema) = (text, schema)
+    self.text = text
+    self.schema = schema
     var lexer = Lexer(text, .nocturne, isProperty: true)
     tokens = lexer.tokenise()
   }
@@ -107,7 +110,8 @@ struct PropertyParser {
   private static let metadataWords = "'tla', 'claims', 'fairness' or 'published'"
 
   private mutating func parseFile() -> (properties: [ParsedProperty], diagnostics: [Diagnostic]) {
-    var (properties, diagnostics): ([ParsedProperty], [Diagnostic]) = ([], [])
+    var properties: [ParsedProperty] = []
+    var diagnostics: [Diagnostic] = []
     while token.kind != .end {
       var summary: [String] = []
       while case .doc(let line) = token.kind {
@@ -174,7 +178,8 @@ struct PropertyParser {
     if others.contains(where: { $0.name == name }) {
       throw makeError(start, "there is a property '\(name)' already", "choose another name")
     }
-    var (tla, published): (String?, String?) = (nil, nil)
+    var tla: String? = nil
+    var published: String? = nil
     if accept(.open) {
       repeat {
         let key = token.range
@@ -205,9 +210,18 @@ struct PropertyParser {
   private mutating func parsePropertyBody(
     name: String, summary: String = "", tla: String? = nil, published: String? = nil
   ) throws(ParseError) -> ParsedProperty {
-    (store, atoms, variables, scope) = (FormulaStore(), [], [], [])
-    (domains, bound, ambiguous, depth, expansions) = ([], nil, nil, 0, 0)
-    (strings, comparisons, orderedVariables) = ([], [], [])
+    store = FormulaStore()
+    atoms = []
+    variables = []
+    scope = []
+    domains = []
+    bound = nil
+    ambiguous = nil
+    depth = 0
+    expansions = 0
+    strings = []
+    comparisons = []
+    orderedVariables = []
     let start = token.range.lowerBound
     if accept(.name("forall")) { try parseVariableList(takesDomains: true) }
     let quantified = variables.count

@@ -21,9 +21,8 @@ struct ViolationFormatter {
     let parts = plan.atoms.indices.map { index -> String in
       let (facts, factSteps) = supportingFacts(of: plan.atoms[index], bindings)
       steps += factSteps
-      let (atom, verb) = (
-        plan.table.atoms[index], letter >> UInt64(index) & 1 == 1 ? "holds" : "fails"
-      )
+      let atom = plan.table.atoms[index]
+      let verb = letter >> UInt64(index) & 1 == 1 ? "holds" : "fails"
       let position = plan.property.store.atoms.firstIndex(of: atom)
       if facts.isEmpty, let position, case .pattern(let pattern) = plan.property.atoms[position] {
         return "\(describe(pattern, bindings)) \(verb)"
@@ -58,9 +57,8 @@ struct ViolationFormatter {
       case .aggregate(.count, _, let query) = left.parts[0].part, query.steps.count == 1,
       case .find(let lookup) = query.steps[0], lookup.open.count == 1
     else { return nil }
-    let (projection, key) = (
-      base.projections[lookup.pattern.projectionID], base.indexKey(lookup, bindings)
-    )
+    let projection = base.projections[lookup.pattern.projectionID]
+    let key = base.indexKey(lookup, bindings)
     let lhs =
       projection.storesOnlyFingerprints ? -1 : projection.table.firstMatchingRow(lookup.index, key)
     let other = lhs < 0 ? -1 : projection.table.nextMatchingRow(lookup.index, key, after: lhs)
@@ -145,7 +143,8 @@ struct ViolationFormatter {
     case .member(let lookup): return supportingFacts(of: lookup, bindings)
     case .exists(let query): return supportingFacts(of: query, bindings)
     case .compare(let left, _, let right):
-      var (facts, steps): ([String], [UInt64]) = ([], [])
+      var facts: [String] = []
+      var steps: [UInt64] = []
       for case .aggregate(_, _, let query) in (left.parts + right.parts).map(\.part) {
         let found = self.supportingFacts(of: query, bindings)
         facts += found.facts.filter { !facts.contains($0) }
@@ -173,7 +172,8 @@ struct ViolationFormatter {
     let projection = base.projections[lookup.pattern.projectionID]
     if projection.storesOnlyFingerprints { return ([], []) }
     let key = base.indexKey(lookup, bindings)
-    var (facts, steps): ([String], [UInt64]) = ([], [])
+    var facts: [String] = []
+    var steps: [UInt64] = []
     var row = projection.table.firstMatchingRow(lookup.index, key)
     while row >= 0 {
       let origin = projection.table.originOfRow(row)

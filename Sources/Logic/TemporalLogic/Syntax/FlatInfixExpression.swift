@@ -33,7 +33,8 @@ struct FlatInfixExpression {
   func ambiguityDiagnostic(in text: SourceText, at range: Range<Int>, _ store: inout FormulaStore)
     -> Diagnostic
   {
-    let (spot, spin) = (applyPrecedence(as: .spot, &store), applyPrecedence(as: .spin, &store))
+    let spot = applyPrecedence(as: .spot, &store)
+    let spin = applyPrecedence(as: .spin, &store)
     return Diagnostic(
       in: text, at: range, code: LogicDiagnostic.ambiguousFormula,
       message: "SPIN and Spot read this differently",

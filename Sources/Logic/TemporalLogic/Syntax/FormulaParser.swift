@@ -23,7 +23,10 @@ package struct FormulaParser {
   private init(
     _ text: SourceText, _ dialect: Dialect, isLenient: Bool, keepsNames: Bool, _ store: FormulaStore
   ) {
-    (self.text, self.dialect, self.isLenient, self.store) = (text, dialect, isLenient, store)
+    self.text = text
+    self.dialect = dialect
+    self.isLenient = isLenient
+    self.store = store
     var lexer = Lexer(text, dialect, keepsNames: keepsNames)
     tokens = lexer.tokenise()
   }
@@ -92,7 +95,8 @@ package struct FormulaParser {
   }
 
   private mutating func parseOperand(depth: Int) throws(ParseError) -> FormulaID {
-    let (start, sizeBefore) = (cursor, size)
+    let start = cursor
+    let sizeBefore = size
     skipping: while true {
       switch token.kind {
       case .prefix, .bounded: cursor += 1

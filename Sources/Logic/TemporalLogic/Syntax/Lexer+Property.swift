@@ -31,7 +31,8 @@ extension Lexer {
 
   /// Scans a string as JSON writes it. Returns nil if it is not closed.
   private mutating func scanString() -> Token? {
-    var (content, rest) = ([UInt8](), text.bytes[(cursor + 1)...])
+    var content = [UInt8]()
+    var rest = text.bytes[(cursor + 1)...]
     while let byte = rest.popFirst(), byte >= 0x20 {
       if byte == UInt8(ascii: "\"") {
         let range = cursor..<rest.startIndex

@@ -87,7 +87,9 @@ struct Lexer {
 
   init(_ text: SourceText, _ dialect: Dialect, isProperty: Bool = false, keepsNames: Bool = false) {
     self.keepsNames = keepsNames || isProperty
-    (self.text, self.dialect, self.isProperty) = (text, dialect, isProperty)
+    self.text = text
+    self.dialect = dialect
+    self.isProperty = isProperty
     let common = Self.signsOfDialect[Dialect.allCases.firstIndex(of: dialect) ?? 0]
     signs =
       isProperty
@@ -138,9 +140,11 @@ struct Lexer {
 
   /// Scans a quoted name with the escapes `\"` and `\\`. Control characters are not allowed.
   static func scanQuotedName(in bytes: [UInt8], at cursor: inout Int) -> String? {
-    let (quote, escape) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+    let quote = UInt8(ascii: "\"")
+    let escape = UInt8(ascii: "\\")
     guard bytes[cursor...].first == quote else { return nil }
-    var (name, rest) = ([UInt8](), bytes[(cursor + 1)...])
+    var name = [UInt8]()
+    var rest = bytes[(cursor + 1)...]
     while let byte = rest.popFirst(), byte >= 0x20 {
       if byte == quote {
         if name.isEmpty { return nil }

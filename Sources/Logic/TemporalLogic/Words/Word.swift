@@ -6,7 +6,8 @@ package struct Word: Hashable, Sendable {
   package var cycle: [[String]]
 
   package init(prefix: [[String]], cycle: [[String]] = []) {
-    (self.prefix, self.cycle) = (prefix, cycle)
+    self.prefix = prefix
+    self.cycle = cycle
   }
 
   package var count: Int { prefix.count + cycle.count }
@@ -20,13 +21,16 @@ package struct Word: Hashable, Sendable {
   /// - Returns: Nil if the text is malformed.
   package static func parseLetters(_ text: String, among names: [String] = []) -> [[String]]? {
     if text.isEmpty { return [] }
-    let (dot, plus) = (UInt8(ascii: "."), UInt8(ascii: "+"))
+    let dot = UInt8(ascii: ".")
+    let plus = UInt8(ascii: "+")
     // Append a dot, so that a separator follows every name.
     let bytes = Array(text.utf8) + [dot]
     let split = names.filter { $0.contains(".") || $0.contains("+") }.flatMap {
       [$0 + ".", $0 + "+"]
     }
-    var (letters, letter, cursor) = ([[String]](), [String](), 0)
+    var letters = [[String]]()
+    var letter = [String]()
+    var cursor = 0
     while cursor < bytes.count {
       if let name = Lexer.scanQuotedName(in: bytes, at: &cursor) {
         letter.append(name)

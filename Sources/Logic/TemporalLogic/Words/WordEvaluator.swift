@@ -75,7 +75,8 @@ package struct WordEvaluator: Sendable {
 
   /// An operator's value at each position, given those of its operands.
   private func truthValues(of op: Operator, _ operands: [[Bool]]) -> [Bool] {
-    let (left, right) = (operands.first ?? [], operands.last ?? [])
+    let left = operands.first ?? []
+    let right = operands.last ?? []
     let all = 0..<positions
     switch op {
     case .atom: preconditionFailure("an atom has no operands")

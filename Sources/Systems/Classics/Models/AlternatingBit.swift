@@ -21,7 +21,8 @@ public struct AlternatingBit: CompiledModel {
     capacity: Int, checksSequenceBit: Bool = true, channels: Fairness.Strength = .strong
   ) {
     precondition((1...8).contains(capacity), "a capacity of \(capacity)")
-    (self.capacity, self.checksSequenceBit) = (capacity, checksSequenceBit)
+    self.capacity = capacity
+    self.checksSequenceBit = checksSequenceBit
     let name = channels == .strong ? "SF" : "WF"
     fairness = [
       ActionFairness(.weak("WF send"), actions: [0]),
@@ -70,7 +71,8 @@ public struct AlternatingBit: CompiledModel {
 
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let (frames, acks) = (row[1], row[2])
+    let frames = row[1]
+    let acks = row[2]
     if messageCount(frames, bits: 3) < UInt32(capacity) {
       buffer.emit(0, copying: row) { $0[1] = frames << 3 | row[0] & 7 }
     }
@@ -101,7 +103,8 @@ public struct AlternatingBit: CompiledModel {
   /// Returns the packed state of sender and receiver after the receiver has handled `frame`.
   @inlinable
   func stateAfterReceiving(_ frame: UInt32, _ word: UInt32) -> UInt32 {
-    let (next, awaited) = (word >> 3 & 3, word >> 5 & 1)
+    let next = word >> 3 & 3
+    let awaited = word >> 5 & 1
     if checksSequenceBit && frame >> 2 != awaited { return word }
     let wrong: UInt32 = frame & 3 == next ? 0 : 1 << 6
     return word & 0b1000111 | (next == 2 ? 0 : next + 1) << 3 | (1 - frame >> 2) << 5 | wrong

@@ -13,7 +13,8 @@ public struct Paxos: CompiledModel {
 
   package init(ballots: Int = 3, promisesNeeded: Int = 2) {
     precondition((1...3).contains(ballots), "\(ballots) ballots")
-    (self.ballots, self.promisesNeeded) = (ballots, promisesNeeded)
+    self.ballots = ballots
+    self.promisesNeeded = promisesNeeded
   }
 
   // State layout (0 means no ballot or no value):

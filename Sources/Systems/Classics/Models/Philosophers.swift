@@ -14,7 +14,8 @@ public struct Philosophers: CompiledModel {
 
   package init(seats: Int, isLastLeftHanded: Bool = true) {
     precondition((2...16).contains(seats), "\(seats) seats")
-    (self.seats, self.isLastLeftHanded) = (seats, isLastLeftHanded)
+    self.seats = seats
+    self.isLastLeftHanded = isLastLeftHanded
   }
 
   /// Returns the model with a fairness constraint for each philosopher.

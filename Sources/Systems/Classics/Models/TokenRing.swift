@@ -21,7 +21,9 @@ public struct TokenRing: CompiledModel {
 
   package init(machines: Int, values: Int? = nil, hasBottom: Bool = true, isFair: Bool = true) {
     precondition((2...16).contains(machines), "\(machines) machines")
-    (self.machines, self.values, self.hasBottom) = (machines, values ?? machines, hasBottom)
+    self.machines = machines
+    self.values = values ?? machines
+    self.hasBottom = hasBottom
     fairness = isFair ? [ActionFairness(.weak("WF ring"), actions: Array(0..<machines))] : []
   }
 

@@ -59,7 +59,8 @@ public struct TwoPhaseCommit: CompiledModel {
 
   @inlinable
   public func appendSuccessors(of row: Span<UInt32>, to buffer: inout SuccessorBuffer) {
-    let (states, messages) = (row[0], row[1])
+    let states = row[0]
+    let messages = row[1]
     if states >> 20 & 3 == 0 {
       if (messages & 0xFFFF).nonzeroBitCount >= preparedNeeded {
         buffer.emit(0, copying: row) { $0[0] |= 1 << 20 | 1 << 22 }
@@ -95,7 +96,8 @@ public struct TwoPhaseCommit: CompiledModel {
     let mask: UInt32 = 0x55555 & (1 << (2 * UInt32(managers)) - 1)
     let low = row[0] & mask
     let high = row[0] >> 1 & mask
-    let (committed, aborted) = (high & ~low, high & low)
+    let committed = high & ~low
+    let aborted = high & low
     return (committed == 0 || aborted == 0 ? 1 : 0) | (committed == mask ? 2 : 0)
       | (aborted == mask ? 4 : 0) | (high == mask ? 8 : 0)
   }
@@ -116,13 +118,15 @@ public struct TwoPhaseCommit: CompiledModel {
       let below = sorted & (1 << (4 * position) - 1)
       sorted = below | UInt64(key) << (4 * position) | (sorted ^ below) << 4
     }
-    var (states, messages) = (row[0] & ~(1 << 20 - 1), 0 as UInt32)
+    var states = row[0] & ~(1 << 20 - 1)
+    var messages = 0 as UInt32
     for manager in 0..<UInt32(managers) {
       let key = UInt32(sorted >> UInt64(4 * manager) & 15)
       states |= (key & 3) << (2 * manager)
       messages |= (key >> 2 & 1) << manager | (key >> 3) << (16 + manager)
     }
-    (row[0], row[1]) = (states, messages)
+    row[0] = states
+    row[1] = messages
   }
 
   public func fairActions(

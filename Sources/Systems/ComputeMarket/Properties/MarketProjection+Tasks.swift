@@ -125,7 +125,8 @@ extension MarketProjection {
   mutating func checkPayment(
     _ task: TaskID, _ result: LaneHistory.Result, price: Tokens, _ base: inout FactBase
   ) {
-    let (lane, worker) = (lane(of: task), result.worker)
+    let lane = lane(of: task)
+    let worker = result.worker
     let times: UInt64 = lanes[lane].lastPaid.map { $0 >= task } == true ? 2 : 1
     lanes[lane].lastPaid = max(task, lanes[lane].lastPaid ?? 0)
     lanes[lane].payments.append(.done(worker: worker, value: result.value, price: price))
@@ -133,7 +134,8 @@ extension MarketProjection {
     base.insert(.paid, FactValues(task, worker.factValue, holder?.factValue ?? 0, times))
     let isGenuine = !correct.contains(worker) || lanes[lane].results.contains(result)
     base.insert(.credited, FactValues(task, worker.factValue, isGenuine.factValue))
-    let (limit, cost) = (order(of: task)?.limit ?? price, workers[Int(worker.index)].cost)
+    let limit = order(of: task)?.limit ?? price
+    let cost = workers[Int(worker.index)].cost
     base.insert(
       .traded, FactValues(task, UInt64(clamping: price), UInt64(clamping: limit), cost.magnitude))
   }

@@ -77,14 +77,19 @@ struct MarketProjection: FactProjection, Canonical {
     if !isStable, moment.microseconds >= stableFrom.microseconds {
       networkDidStabilise(core: correct, within: 0, at: moment, &base)
     }
-    let (node, now) = (Int(moment.node), moment.microseconds)
+    let node = Int(moment.node)
+    let now = moment.microseconds
     while workers.count <= node { workers.append(WorkerHistory()) }
     switch fact {
     case .configured: break
     case .router(let event): if !isRepeating { project(event, now: now, &base) }
-    case .executing(let slot): (isRepeating, lastSlot) = (slot <= lastSlot, max(slot, lastSlot))
+    case .executing(let slot):
+      isRepeating = slot <= lastSlot
+      lastSlot = max(slot, lastSlot)
     case .executed(let slot, let state): base.insert(.executed, FactValues(slot, state.factValue))
-    case .joined(let cost, let realms): (workers[node].cost, workers[node].realms) = (cost, realms)
+    case .joined(let cost, let realms):
+      workers[node].cost = cost
+      workers[node].realms = realms
     case .proved: workers[node].hasProved = true
     case .beat: for lane in workers[node].watchedLanes { renewWatch(lane, now: now, &base) }
     case .started(let task, let epoch): checkStart(task, epoch: epoch, by: NodeID(node), &base)
@@ -104,10 +109,15 @@ struct MarketProjection: FactProjection, Canonical {
 
   private mutating func configure(_ constants: MarketConstants, _ base: inout FactBase) {
     guard self.rules == nil else { return }
-    let (rules, roles) = (constants.rules, constants.rules.roles)
-    (self.rules, stableFrom, ledger) = (rules, constants.stableFrom, TokenLedger(rules))
+    let rules = constants.rules
+    let roles = constants.rules.roles
+    self.rules = rules
+    stableFrom = constants.stableFrom
+    ledger = TokenLedger(rules)
     minted = Tokens(roles.clientCount) * rules.funds + Tokens(roles.workerCount) * rules.stake
-    (total, price, highestCost) = (minted, rules.initialPrice, constants.highestCost)
+    total = minted
+    price = rules.initialPrice
+    highestCost = constants.highestCost
     workers += repeatElement(WorkerHistory(), count: roles.nodeCount - workers.count)
     lanes = Array(repeating: LaneHistory(), count: roles.laneCount)
     guard constants.hasTimeBounds else { return }
@@ -121,7 +131,9 @@ struct MarketProjection: FactProjection, Canonical {
     guard let rules else { return }
     switch event {
     case .heard(let worker, let time): workers[Int(worker.index)].heard = time
-    case .challenged(let nonce, let time): (self.nonce, roundStart) = (nonce, time)
+    case .challenged(let nonce, let time):
+      self.nonce = nonce
+      roundStart = time
     case .attested: break  // The properties do not trust this verdict.
     case .admitted(let task, let time): lanes[lane(of: task)].waitingSince = time
     case .overdue(let task, let time):

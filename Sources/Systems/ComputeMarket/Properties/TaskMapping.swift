@@ -37,7 +37,8 @@ struct TaskMapping: SpecMapping {
   private var standings: [Standing]
 
   static func model(of cluster: MappedCluster<N>) throws(SpecRefusal) -> SpecModel {
-    let (rules, profiles) = (cluster.exchange.rules, cluster.exchange.registry.workers)
+    let rules = cluster.exchange.rules
+    let profiles = cluster.exchange.registry.workers
     guard max(rules.stake, rules.penalty) <= Int32.max else {
       throw SpecRefusal("'stake' or 'penalty' does not fit the module's integers of 32 bits")
     }
@@ -75,10 +76,12 @@ struct TaskMapping: SpecMapping {
 
   init(_ cluster: MappedCluster<N>, _ spec: inout SpecSteps) {
     let rules = cluster.exchange.rules
-    (roles, suspectAfter) = (rules.roles, rules.suspectAfter)
+    roles = rules.roles
+    suspectAfter = rules.suspectAfter
     hiddenFunds = max(0, rules.funds - Self.mostFunds)
     standings = Array(repeating: Standing(), count: rules.roles.workerCount)
-    let (none, nobody) = (TLAValue.function([]), TLAValue.set([]))
+    let none = TLAValue.function([])
+    let nobody = TLAValue.set([])
     spec.begin([
       "phase": none, "leases": none, "result": none, "payments": none, "escrow": none,
       "balance": Self.firstBalances(rules), "burnt": 0, "attested": nobody, "fresh": nobody,
@@ -88,10 +91,12 @@ struct TaskMapping: SpecMapping {
 
   mutating func observe(_ step: NodeStep<N>, _ spec: inout SpecSteps) {
     guard !step.isByzantine, step.node.index < roles.routerCount else { return }
-    var (isRepeating, pending) = (false, Pending())
+    var isRepeating = false
+    var pending = Pending()
     for fact in step.facts {
       if case .executing(let slot) = fact {
-        (isRepeating, lastSlot) = (slot <= lastSlot, max(slot, lastSlot))
+        isRepeating = slot <= lastSlot
+        lastSlot = max(slot, lastSlot)
       }
       if case .router(let event) = fact, !isRepeating { translate(event, &pending, &spec) }
     }
@@ -152,7 +157,9 @@ struct TaskMapping: SpecMapping {
           + ["result", "escrow"].map { .assign($0, at: key, 0) }, &spec)
     case .leased(let id, let epoch, let worker, let isAudit, let price, let time):
       advance(worker, to: time, &spec)
-      let (task, worker, cost) = (task(id), TLAValue.node(worker), TLAValue.clamping(price))
+      let task = task(id)
+      let worker = TLAValue.node(worker)
+      let cost = TLAValue.clamping(price)
       let lease = TLAValue.record([
         "worker": worker, "cost": isAudit ? 0 : cost, "audit": .bool(isAudit),
       ])
@@ -172,7 +179,8 @@ struct TaskMapping: SpecMapping {
   /// Removes a worker from `attested` and `fresh` if its time there has expired. The module has no
   /// clock, so this happens only when an event names the worker.
   private mutating func advance(_ worker: NodeID, to time: Ticks, _ spec: inout SpecSteps) {
-    let (index, node) = (roles.index(ofWorker: worker), TLAValue.node(worker))
+    let index = roles.index(ofWorker: worker)
+    let node = TLAValue.node(worker)
     if standings[index].attested ?? .never <= time {
       standings[index].attested = nil
       spec.step("Lapse", witnesses: ["w": node], [.remove("attested", node)])

@@ -23,9 +23,12 @@ extension Scenario {
 
 extension Registry {
   init(_ scenario: Scenario, _ rules: MarketRules, keys: [PublicKey], secret: UInt64) {
-    let (roles, regions, roundTrips) = (rules.roles, scenario.regionOfEachNode, scenario.roundTrips)
+    let roles = rules.roles
+    let regions = scenario.regionOfEachNode
+    let roundTrips = scenario.roundTrips
     var members = roundTrips.map { _ in [Int]() }
-    var (ranks, workers): ([Int], [WorkerProfile]) = ([], [])
+    var ranks: [Int] = []
+    var workers: [WorkerProfile] = []
     for index in 0..<roles.workerCount {
       let region = regions[roles.firstWorker + index]
       let rank = members[region].count
@@ -79,7 +82,8 @@ extension Market {
   }
 
   private static func makeRouters(_ scenario: Scenario, _ exchange: Exchange) -> [MarketNode] {
-    let (count, constants) = (scenario.cluster.replicas, MarketConstants(scenario, exchange.rules))
+    let count = scenario.cluster.replicas
+    let constants = MarketConstants(scenario, exchange.rules)
     if count == 1 { return [.single(SingleRouter(constants: constants, exchange: exchange))] }
     let configuration = PBFTConfiguration(scenario, keys: Array(exchange.registry.keys[..<count]))
     let router = ReplicatedRouter(

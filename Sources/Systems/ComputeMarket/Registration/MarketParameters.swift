@@ -102,7 +102,8 @@ extension Parameters {
 
   /// The middle of the `index`-th of `count` equal parts of the range of costs or limits.
   func spread(_ name: String, _ index: Int, of count: Int) -> Tokens {
-    let (low, high) = (tokens("lowest" + name), tokens("highest" + name))
+    let low = tokens("lowest" + name)
+    let high = tokens("highest" + name)
     return low + (high - low) * Tokens(2 * index + 1) / Tokens(2 * count)
   }
 }

@@ -60,7 +60,8 @@ struct CommandPool: Canonical {
 
   mutating func didExecute(upTo number: UInt64, in topic: Topic) {
     guard var entry = entries[topic], number >= entry.awaited else { return }
-    (entry.awaited, entry.isTimed) = (entry.command.body.number, false)
+    entry.awaited = entry.command.body.number
+    entry.isTimed = false
     entries[topic] = number >= entry.awaited ? nil : entry
   }
 

@@ -49,7 +49,8 @@ struct TaskRecord: Canonical {
 // accepted result puts the task back into the queue.
 extension Exchange {
   mutating func admit(_ task: TaskRecord, _ context: inout Context<Market>) {
-    let (lane, client) = (rules.roles.lane(of: task.id), rules.roles.client(of: task.id))
+    let lane = rules.roles.lane(of: task.id)
+    let client = rules.roles.client(of: task.id)
     switch tasks[lane].stage {
     case .closed(let outcome) where tasks[lane].id == task.id:
       return outbox.append(Letter(notice: .receipt(task: task.id, outcome), receiver: client))
@@ -83,7 +84,8 @@ extension Exchange {
       if mutant(.inventsPrice) { return close(lane, .declined(price: .max), &context) }
       tasks[lane].price = price
     }
-    let (limit, runs) = (tasks[lane].limit, tasks[lane].runs)
+    let limit = tasks[lane].limit
+    let runs = tasks[lane].runs
     func affordable(_ index: Int?) -> Int? {
       index.flatMap { registry.workers[$0].cost <= limit ? $0 : nil }
     }
@@ -134,7 +136,8 @@ extension Exchange {
   mutating func grant(
     _ lane: Int, to index: Int, _ purpose: Lease.Purpose, _ context: inout Context<Market>
   ) {
-    let (task, worker) = (tasks[lane].id, rules.roles.worker(index))
+    let task = tasks[lane].id
+    let worker = rules.roles.worker(index)
     var epoch = UInt16(clamping: tasks[lane].runs.count + 1)
     if mutant(.reusesEpoch) { epoch = 1 }
     tasks[lane].runs.append(
@@ -200,7 +203,8 @@ extension Exchange {
   /// Pays the lease holder, and closes the task.
   mutating func settle(_ run: Int, of lane: Int, _ context: inout Context<Market>) {
     let client = rules.roles.client(of: tasks[lane].id)
-    let (holder, price) = (tasks[lane].runs[run], tasks[lane].price)
+    let holder = tasks[lane].runs[run]
+    let price = tasks[lane].price
     pay(
       run, of: lane, from: rules.isPublished(.escrow) ? .balance(client) : .escrow(lane: lane),
       &context)
@@ -212,7 +216,8 @@ extension Exchange {
   private mutating func pay(
     _ run: Int, of lane: Int, from source: Account, _ context: inout Context<Market>
   ) {
-    let (payee, price) = (tasks[lane].runs[run], tasks[lane].runs[run].price)
+    let payee = tasks[lane].runs[run]
+    let price = tasks[lane].runs[run].price
     let amount = mutant(.paysWholeEscrow) ? tasks[lane].limit : price
     move(amount, from: source, to: .balance(payee.worker), &context)
     context.increment(.payments)
@@ -225,13 +230,15 @@ extension Exchange {
 
   /// Refunds the rest of the escrow, and sends the receipt.
   mutating func close(_ lane: Int, _ outcome: TaskOutcome, _ context: inout Context<Market>) {
-    let (task, client) = (tasks[lane].id, rules.roles.client(of: tasks[lane].id))
+    let task = tasks[lane].id
+    let client = rules.roles.client(of: tasks[lane].id)
     var refund = ledger[.escrow(lane: lane)]
     if mutant(.refundsInFull) { refund = tasks[lane].limit }
     if mutant(.keepsChange) { refund = 0 }
     let owner = mutant(.refundsFirstClient) ? NodeID(rules.roles.firstClient) : client
     move(refund, from: .escrow(lane: lane), to: .balance(owner), &context)
-    (tasks[lane].stage, tasks[lane].due) = (.closed(outcome), .never)
+    tasks[lane].stage = .closed(outcome)
+    tasks[lane].due = .never
     context.emit(.router(.closed(task: task, outcome)))
     outbox.append(Letter(notice: .receipt(task: task, outcome), receiver: client))
   }
@@ -253,7 +260,8 @@ extension Exchange {
     if tasks[lane].runs.count(where: { !$0.isAudit }) >= rules.attempts || mutant(.cancelsEarly) {
       return close(lane, .cancelled, &context)
     }
-    (tasks[lane].stage, tasks[lane].waitingSince) = (.queued, now)
+    tasks[lane].stage = .queued
+    tasks[lane].waitingSince = now
     setDeadline(of: lane, to: now + rules.reroute)
     if mutant(.forgetsExpiredTask) { tasks[lane].due = .never }
   }

@@ -51,7 +51,8 @@ extension Exchange {
 
   /// Challenges all workers at once, so that one GPU cannot answer for several of them in time.
   mutating func challengeAll(_ context: inout Context<Market>) {
-    (round, roundStart) = (round + 1, now)
+    round = round + 1
+    roundStart = now
     context.emit(.router(.challenged(nonce: nonce, at: now)))
     for index in workers.indices {
       updateCandidates(index)
@@ -91,7 +92,8 @@ extension Exchange {
 
   mutating func updateCandidates(_ index: Int) {
     let isCandidate = workers[index].lanes.count < rules.capacity && isUsable(index)
-    let (region, rank) = (registry.workers[index].region, NodeID(registry.ranks[index]))
+    let region = registry.workers[index].region
+    let rank = NodeID(registry.ranks[index])
     var realms = registry.workers[index].realms
     if mutant(.ignoresRealm) { realms = Realm.allCases }
     for realm in realms {

@@ -50,7 +50,8 @@ struct Exchange: Canonical {
   var roundStart = Ticks.zero
 
   init(_ rules: MarketRules, _ registry: Registry) {
-    (self.rules, self.registry) = (rules, registry)
+    self.rules = rules
+    self.registry = registry
     ledger = TokenLedger(rules)
     tasks = Array(repeating: TaskRecord(), count: rules.roles.laneCount)
     price = rules.initialPrice
@@ -64,7 +65,8 @@ struct Exchange: Canonical {
 
   /// Whether the command's author has signed it, and has the role to make this request.
   func isAuthentic(_ command: SignedCommand, _ context: inout Context<Market>) -> Bool {
-    let (author, signature) = (command.body.author, command.signature)
+    let author = command.body.author
+    let signature = command.signature
     guard author.index < registry.keys.count else { return false }
     let key = registry.keys[Int(author.index)]
     if case .submit(let task, _, _, _) = command.body.request {

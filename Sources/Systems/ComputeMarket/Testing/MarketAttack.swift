@@ -89,7 +89,8 @@ enum MarketAttack: Forger {
         offer.keyOwner = me
         return [effects.forge(outgoing, .offer(offer, signature))]
       case .input(var sealed, let signature) where sealed.keyOwner == me:
-        (sealed.keyOwner, sealed.sealer) = (sealed.worker, me)
+        sealed.keyOwner = sealed.worker
+        sealed.sealer = me
         return [effects.forge(outgoing, .input(sealed, signature))]
       default: return [outgoing]
       }
@@ -116,10 +117,12 @@ enum MarketAttack: Forger {
     as worker: Worker, among colluders: NodeSet, _ effects: inout Effects,
     _ context: inout Context<Market>
   ) {
-    let (attack, me) = (self, context.me)
+    let attack = self
+    let me = context.me
     func signed(_ command: SignedCommand, _ request: Request, later: UInt64 = 0) -> MarketMessage {
       var forged = command
-      (forged.body.request, forged.body.number) = (request, command.body.number + later)
+      forged.body.request = request
+      forged.body.number = command.body.number + later
       if !worker.rules.isPublished(.attestation) {
         forged.signature = context.sign(forged.body, .command)
       }

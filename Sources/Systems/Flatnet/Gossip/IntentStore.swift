@@ -57,7 +57,8 @@ struct IntentStore: Canonical {
   /// The chain of an origin. Reading it copies nothing.
   subscript(origin: NodeID) -> Chain {
     _read {
-      let (all, position) = (chains.elements, chains.lowerBoundIndex(of: origin))
+      let all = chains.elements
+      let position = chains.lowerBoundIndex(of: origin)
       if position < all.count, all[position].key == origin {
         yield all[position].value
       } else {
@@ -86,9 +87,9 @@ struct IntentStore: Canonical {
 
   /// Appends an intent, and returns its index.
   mutating func append(_ stored: StoredIntent) -> Int {
-    let (origin, sequence, new) = (
-      stored.intent.body.origin, stored.intent.body.sequence, intents.count
-    )
+    let origin = stored.intent.body.origin
+    let sequence = stored.intent.body.sequence
+    let new = intents.count
     intents.append(stored)
     newestTime = max(newestTime, stored.time)
     if index(origin, sequence) == nil {

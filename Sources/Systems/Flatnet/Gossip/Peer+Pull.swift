@@ -62,9 +62,8 @@ extension Peer {
     -> UInt64
   {
     let height = store[head.origin].height
-    let (first, last) = (
-      min(head.sequence, height + 1), min(head.sequence, height + Settings.pullLimit)
-    )
+    let first = min(head.sequence, height + 1)
+    let last = min(head.sequence, height + Settings.pullLimit)
     context.send(gossip: .pull(origin: head.origin, first: first, last: last), to: neighbour)
     return Intent.Body.request(head.origin, last)
   }

@@ -35,7 +35,8 @@ extension Peer {
   private mutating func admitIfReady(
     _ intent: Intent, hops: UInt16, from sender: NodeID?, _ context: inout Context<S>
   ) -> Bool {
-    let (body, height) = (intent.body, store[intent.body.origin].height)
+    let body = intent.body
+    let height = store[intent.body.origin].height
     if let proof = proof(against: intent) {
       convict(by: proof, &context)
       return false

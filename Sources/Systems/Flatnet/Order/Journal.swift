@@ -33,7 +33,10 @@ struct Journal: Canonical {
   /// Returns the record of a write that has ended; nil if the write is not the journal's.
   mutating func finish(_ ended: WriteTicket) -> JournalRecord? {
     guard ended == ticket else { return nil }
-    defer { (writing, ticket) = (JournalRecord(), nil) }
+    defer {
+      writing = JournalRecord()
+      ticket = nil
+    }
     return writing
   }
 

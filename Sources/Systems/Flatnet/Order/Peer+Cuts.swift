@@ -61,7 +61,8 @@ extension Peer {
 
   mutating func didBecomeStable(at position: Int, cut: UInt64, _ context: inout Context<S>) {
     let index = history.entries[position].index
-    let (id, body) = (store.intents[index].id, store.intents[index].intent.body)
+    let id = store.intents[index].id
+    let body = store.intents[index].intent.body
     context.observe(.stable(node: context.me, intent: id, cut: cut, position: position + 1))
     guard body.target == context.me else { return }
     context.measure(.milestone(.reached(request: body.request, stage: 1, completes: true)))

@@ -66,7 +66,8 @@ struct FlatnetProjection: FactProjection {
   }
 
   mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
-    (self.correct, live) = (correct, correct)
+    self.correct = correct
+    live = correct
     nodeCount = Int(correct.max()?.index ?? 0) + 1
     stableSets = Array(repeating: 0, count: nodeCount)
     for node in correct { base.insert(.correct, FactValues(node.factValue)) }
@@ -183,7 +184,8 @@ struct FlatnetProjection: FactProjection {
     if intents[index].waitingTarget == node { effectIsDue(of: index, at: node, &base) }
     if cut > 0, !intents[index].isRanked {
       intents[index].isRanked = true
-      let (origin, sequence) = (intents[index].origin, UInt64(intents[index].sequence))
+      let origin = intents[index].origin
+      let sequence = UInt64(intents[index].sequence)
       let rank = (ranks[origin] ?? 0) + 1
       ranks[origin] = rank
       base.insert(.ranked, FactValues(origin.factValue, sequence, rank, cut))
@@ -196,7 +198,8 @@ struct FlatnetProjection: FactProjection {
   private mutating func recordPosition(
     _ position: Int, of id: UInt64, at node: NodeID, _ base: inout FactBase
   ) {
-    let (index, column) = (index(of: id), Int(node.index))
+    let index = index(of: id)
+    let column = Int(node.index)
     if intents[index].holdings[column].position == 0 {
       intents[index].holdings[column].position = UInt32(position)
     }
@@ -207,7 +210,8 @@ struct FlatnetProjection: FactProjection {
   private mutating func recordFired(
     _ id: UInt64, _ effect: EffectKind, at node: NodeID, _ base: inout FactBase
   ) {
-    let (index, column) = (index(of: id), Int(node.index))
+    let index = index(of: id)
+    let column = Int(node.index)
     let cut = UInt64(intents[index].holdings[column].cut)
     base.insert(.fired, FactValues(node.factValue, id, effect.factValue, cut))
     removeDebt(id, of: node, &base)
@@ -242,7 +246,8 @@ struct FlatnetProjection: FactProjection {
   }
 
   private mutating func updateSpread(of index: Int, _ base: inout FactBase) {
-    let (id, liveCount) = (intents[index].id, live.count)
+    let id = intents[index].id
+    let liveCount = live.count
     if intents[index].stableHolders == liveCount { base.insert(.delivered, FactValues(id)) }
     let isPartial = intents[index].holders > 0 && intents[index].holders < liveCount
     guard isPartial != intents[index].isPartial else { return }

@@ -97,7 +97,8 @@ struct OrderMapping: SpecMapping {
 
   /// Translates a cut. The first node that applies a decided batch also takes the step `Choose`.
   private mutating func learn(_ cut: Application, in step: NodeStep<N>, _ spec: inout SpecSteps) {
-    let (node, intents) = (TLAValue.node(step.node), TLAValue.set(cut.intents))
+    let node = TLAValue.node(step.node)
+    let intents = TLAValue.set(cut.intents)
     if cut.slot == chosenCount + 1, isDecided(cut, in: step) {
       chosenCount += 1
       commits.removeAll { $0.key.slot == cut.slot }

@@ -124,7 +124,8 @@ extension Flatnet {
 
   private static func validateCommittee(_ scenario: Scenario) -> [SystemSchema.ValidationError] {
     var errors: [SystemSchema.ValidationError] = []
-    let (given, committee) = (scenario.parameters, scenario.committee)
+    let given = scenario.parameters
+    let committee = scenario.committee
     let members = "nodes 0..\(committee.count - 1)"
     if scenario.cluster.faults > maxFaults, !scenario.isPublished(.finality) {
       let isDefault = scenario.cluster.faults == (scenario.cluster.replicas - 1) / 3

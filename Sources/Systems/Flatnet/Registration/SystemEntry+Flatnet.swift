@@ -28,7 +28,8 @@ extension Flatnet {
   static func makeCluster(_ scenario: Scenario, _ crypto: CryptoProvider) -> Cluster<FlatnetNode> {
     let keys = (0..<scenario.nodeCount).map { crypto.makeKey(role: "node", index: UInt32($0)) }
     let settings = Settings(scenario, keys: keys.map(crypto.publicKey))
-    let (given, neighbours) = (scenario.parameters, scenario.neighbours())
+    let given = scenario.parameters
+    let neighbours = scenario.neighbours()
     let tunnelled = given.nodes("tunnelled") ?? NodeSet()
     let origins = scenario.origins
     // The origins' first intents are spread over one interval, unless `together` is set.

@@ -106,7 +106,8 @@ enum FlatnetAttack: Forger {
           peer.client(of: $0) != context.me
         })
       else { return [outgoing] }
-      var (items, tip) = (proposal.batch.commands, peer.store[context.me].stable)
+      var items = proposal.batch.commands
+      var tip = peer.store[context.me].stable
       switch (self, (proposal.body.slot + UInt64(proposal.body.view)) % 3) {
       case (.badCut, 1): items.append(.intent(intent.forgedSuccessor(&context)))
       case (.badCut, 2): items.append(.proof(EquivocationProof(intents: [intent, intent])))
@@ -168,7 +169,9 @@ extension Peer {
     if misuse == .breakChain, previous.sequence > 0 {
       var body = intent.body
       switch context.choose(5) {
-      case 0: (body.sequence, body.previous) = (1, .zero)
+      case 0:
+        body.sequence = 1
+        body.previous = .zero
       case 1: body.previous.corrupt()
       case 2: body.time = previous.time
       case 3: body.sequence += 1
@@ -197,7 +200,8 @@ extension FlatnetNode {
   /// Empty cuts with the next number: with the colluders' COMMITs, and with an old certificate.
   func forgedCuts(among colluders: NodeSet, _ context: inout Context<S>) -> [Cut] {
     let batch = Batch<S>(slot: UInt64(peer.cuts.count) + 1, time: 0, epoch: 0, commands: [])
-    var (signed, copied) = (Cut(uncertified: batch, outcomes: []), peer.cuts.last)
+    var signed = Cut(uncertified: batch, outcomes: [])
+    var copied = peer.cuts.last
     copied?.batch = batch
     copied?.outcomes = []
     if let consensus {

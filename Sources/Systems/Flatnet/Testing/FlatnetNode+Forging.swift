@@ -55,7 +55,8 @@ extension FlatnetNode: PBFTNode {
       if case .gossip(.cuts(let cuts)) = message { items += cuts.flatMap(\.batch.commands) }
     }
     var forgeries = replicaForgeries(from: knowledge, adding: items, &context) ?? Forgeries()
-    (forgeries.omitsLaterSlots, forgeries.omitsOtherValues) = (true, true)
+    forgeries.omitsLaterSlots = true
+    forgeries.omitsOtherValues = true
     // Only reports read the number of hops.
     forgeries.messages += intents.map { .gossip(.push($0, hops: 1)) }
     for item in items + knowledge.messages.compactMap(Self.command(in:)) {

@@ -79,7 +79,8 @@ extension Replica: CertificateForging {
   func forgeriesWithoutCertificates(
     from knowledge: AdversaryKnowledge<HotStuff>, _ context: inout Context<HotStuff>
   ) -> Forgeries<HotStuff> {
-    let (views, commands) = (views(knowledge), commands(knowledge))
+    let views = views(knowledge)
+    let commands = commands(knowledge)
     var messages = messages(using: Certificate(.genesis), from: knowledge, &context)
     let blocks = knowledge.messages.compactMap(Self.block)
     let ballots =

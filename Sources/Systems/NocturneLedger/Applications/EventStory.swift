@@ -4,7 +4,9 @@ import NocturneOutcomes
 /// The events that have led to a failure of an application, for the terminal and the page.
 struct EventStory {
   /// The terminal shows at most so many events, keys of the state, and columns.
-  private static let (maxEvents, maxKeys, width) = (8, 5, 94)
+  private static let maxEvents = 8
+  private static let maxKeys = 5
+  private static let width = 94
   /// A page begins with the state before the last so many events.
   private static let maxPageEvents = 1_000
 
@@ -26,10 +28,12 @@ struct EventStory {
     ).map(String.init)
     hasSessions = all.contains { $0.event.session != all[0].event.session }
     if let violation = failure.violation {
-      (events, mark) = (all.prefix(Int(violation.step)), "← fails here")
+      events = all.prefix(Int(violation.step))
+      mark = "← fails here"
       culprits = (violation.against + [violation.step]).map { Int($0) - 1 }.filter { $0 >= 0 }
     } else {
-      (events, mark) = (all[...], "← the wait begins")
+      events = all[...]
+      mark = "← the wait begins"
       culprits = all.indices.filter { all[$0].event.time == failure.pendingSince }
     }
   }
@@ -44,11 +48,13 @@ struct EventStory {
         step: UInt64(index + 1), microseconds: folded.event.time,
         action: heading(of: folded.event).joined(separator: " "), node: "ledger",
         label: folded.event.type)
-      (entry.facts, entry.note) = (folded.factTexts, folded.receipt ?? "")
+      entry.facts = folded.factTexts
+      entry.note = folded.receipt ?? ""
       entry.log = folded.effect.panic?.text.split(separator: "\n").map(String.init) ?? []
       entry.changes = folded.writes.map { row in
         var change = StateChange(row.key, before: rows[row.key]?.text, after: row.value?.text)
-        (change.keys, change.value) = ([row.key], row.parts(depth: 0))
+        change.keys = [row.key]
+        change.value = row.parts(depth: 0)
         return change
       }
       if index == shown.lowerBound {

@@ -31,7 +31,8 @@ struct ApplicationSetup: Sendable {
     rows: @escaping () -> [ApplicationRow]
   ) -> FoldedEvent? {
     guard let code else { return nil }
-    var (keys, readsAll) = ([String](), false)
+    var keys = [String]()
+    var readsAll = false
     let state = ApplicationState(mutant: mutant) { key in
       if !keys.contains(key) { keys.append(key) }
       return value(key)

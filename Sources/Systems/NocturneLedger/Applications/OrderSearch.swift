@@ -56,9 +56,12 @@ struct OrderSearch {
     _ scenario: Scenario, _ check: CheckSettings, _ request: ModelCheckRequest,
     of application: ApplicationSetup, _ properties: [Property<LedgerFact>]
   ) {
-    (self.application, self.request, self.properties) = (application, request, properties)
+    self.application = application
+    self.request = request
+    self.properties = properties
     clients = scenario.clientGroups.flatMap { Array(repeating: $0, count: $0.count) }
-    (checked, eventCount) = (properties.filter(\.isAboutEvents), scenario.events.count)
+    checked = properties.filter(\.isAboutEvents)
+    eventCount = scenario.events.count
     maxEvents =
       check.statedFields.contains("commands") ? min(check.commands, eventCount) : eventCount
     let isFrozen = check.statedFields.contains("clock") && check.clock == nil
@@ -70,7 +73,8 @@ struct OrderSearch {
         monitors: monitors,
         shifted: isFrozen ? [] : ShiftedOrder.samples(for: scenario, monitors))
     ]
-    (counts.initial, counts.generated) = (1, 1)
+    counts.initial = 1
+    counts.generated = 1
     visit(level[0])
     for _ in 0..<maxEvents {
       guard let next = successors(of: level) else { return }
@@ -82,7 +86,9 @@ struct OrderSearch {
 
   /// The distinct states after one more event; nil if the search must end.
   private mutating func successors(of level: [State]) -> [State]? {
-    var (next, indices, bytes) = ([State](), LookupTable<UInt64, Int>(), 0)
+    var next = [State]()
+    var indices = LookupTable<UInt64, Int>()
+    var bytes = 0
     for state in level {
       if failures.contains(where: { !request.expectedViolations.contains($0.name) }) { return nil }
       limit = state.path.count + 1 < request.options.limits.depth ? reachedLimit : .depth
@@ -99,7 +105,8 @@ struct OrderSearch {
         next.append(successor)
         visit(successor)
         // An estimate. The level before takes about as much again.
-        let (ofState, ofPath): (Int, Int) = (4_096 + 4 * encoding.count, 256 * counts.depth)
+        let ofState: Int = 4_096 + 4 * encoding.count
+        let ofPath: Int = 256 * counts.depth
         bytes += 2 * (ofState + ofPath + successor.monitors.bytes) * (1 + successor.shifted.count)
       }
       counts.frontierBytes = max(counts.frontierBytes, bytes)
@@ -167,7 +174,9 @@ struct OrderSearch {
     var record = ModelCheckResult(
       model: "", variant: request.variant, search: "bfs", workers: 1, isComplete: orders != nil,
       limit: limit?.rawValue, counts: counts, collisionProbability: "0")
-    (record.engine, record.orders, record.exercised) = (.orders, orders, exercised)
+    record.engine = .orders
+    record.orders = orders
+    record.exercised = exercised
     record.bounds = [
       ("events", maxEvents), ("clients", application.events.count { !$0.isEmpty }),
       ("lanes", clients.map(\.lanes).max() ?? 1),
@@ -217,7 +226,8 @@ struct OrderSearch {
           action: "\($0.submitted.client) \($0.submitted.type) \($0.submitted.payload.text)",
           changes: $0.folded.writes.map { .init($0.key, $0.value?.text ?? "gone") })
       }
-      (result.verdict, result.example) = (.violated, trace)
+      result.verdict = .violated
+      result.example = trace
     } else if !property.isAboutEvents {
       result.premise =
         "it has a time bound, or a fact or a parameter of the ledger, so the order of the events does not decide it; use 'hunt'"

@@ -55,7 +55,8 @@ extension FoldedEvent {
   /// The receipt, the facts and the writes as sorted texts, in which each number is mapped.
   fileprivate func effects(mapping: (UInt64) -> UInt64) -> [String] {
     ([receipt ?? ""] + factTexts + writes.map(\.text)).map { text in
-      var (mapped, rest) = ("", text[...])
+      var mapped = ""
+      var rest = text[...]
       while let first = rest.first {
         let part = rest.prefix { $0.isNumber == first.isNumber }
         mapped += UInt64(part).map { "\(mapping($0))" } ?? String(part)

@@ -22,7 +22,8 @@ extension SystemEntry {
     let own = try Application.properties.map { each throws(ApplicationError) in
       try each.compile(Projection.self)
     }
-    (schema.name, schema.about) = (Application.name, "An application of the signed event ledger")
+    schema.name = Application.name
+    schema.about = "An application of the signed event ledger"
     schema.mutants = Application.mutants + schema.mutants
     schema.renamedFacts.insert(Named("application", Application.facts.map(\.name)), at: 0)
     schema.operations.append(.init("work.fold", about: "the application's work for one event"))

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A client's request to the ledger.
 @Canonical

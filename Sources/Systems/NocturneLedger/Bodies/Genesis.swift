@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The initial configuration of a ledger. Its hash is the chain ID.
 package struct Genesis: Canonical {

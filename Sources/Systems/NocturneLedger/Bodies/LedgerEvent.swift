@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The record of an accepted command: a link in its session's hash chain.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The result of a command: an event if it was accepted, or a receipt if it was rejected.
 package enum Outcome: Hashable, Canonical {

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// One change to a session's key-value store. A `stateTransition` command carries a list of these.
 @Canonical

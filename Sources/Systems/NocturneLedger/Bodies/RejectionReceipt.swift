@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The reason why a command was rejected. The labels are the names that the protocol gives them.
 @Labelled(
@@ -77,11 +77,17 @@ package struct RejectionReceipt: Hashable, Canonical {
 extension RejectionReceipt {
   package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
-    (epoch, slot, index) = (try reader.take(), try reader.take(), try reader.take())
-    (command, client) = (try reader.decode(), try reader.decode())
-    (lane, clientSequence) = (try reader.take(), try reader.take())
-    (session, attemptedSequence) = (try reader.decode(), try reader.decode(UInt64?.self))
-    (reason, failedRule) = (try reader.decode(), try reader.take())
+    epoch = try reader.take()
+    slot = try reader.take()
+    index = try reader.take()
+    command = try reader.decode()
+    client = try reader.decode()
+    lane = try reader.take()
+    clientSequence = try reader.take()
+    session = try reader.decode()
+    attemptedSequence = try reader.decode(UInt64?.self)
+    reason = try reader.decode()
+    failedRule = try reader.take()
     if reason == .discarded { note = try reader.decode() }
     time = try reader.take()
     guard failedRule == 0 ? reason == .epochSuperseded : (2...9).contains(failedRule),

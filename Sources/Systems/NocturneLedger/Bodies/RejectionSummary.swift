@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A replica's signed summary of the unauthenticated requests that it dropped in one interval.
 ///

@@ -23,12 +23,15 @@ extension Client {
     var command = Command(
       client: key, lane: 0, sequence: 0, session: session, kind: .stateTransition, payload: [])
     if number.isMultiple(of: UInt64(workload.openEvery)), let domain = domain(of: session) {
-      (command.kind, command.session) = (.openSession, Name(known: "opened-\(index)-\(number)"))
+      command.kind = .openSession
+      command.session = Name(known: "opened-\(index)-\(number)")
       command.payload = OpenSessionPayload(domain: domain.name).canonicalBytes
     } else if number.isMultiple(of: UInt64(workload.teleportEvery)),
       let (session, order) = makeTeleport(number / UInt64(workload.teleportEvery) - 1)
     {
-      (command.session, command.kind, command.payload) = (session, .teleport, order.canonicalBytes)
+      command.session = session
+      command.kind = .teleport
+      command.payload = order.canonicalBytes
     } else {
       command.payload = workload.payload(number: number, seed: seed)
     }

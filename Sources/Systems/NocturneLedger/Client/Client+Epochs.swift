@@ -38,7 +38,8 @@ extension Client {
 
   /// Drops what the client may have learned from slots that a resumption has cut.
   private mutating func forgetSlots(after cut: UInt64) {
-    (sessionToken, placements) = (min(sessionToken, cut), OrderedMap())
+    sessionToken = min(sessionToken, cut)
+    placements = OrderedMap()
     for session in cursors.keys { cursors[session]?.buffered = OrderedMap() }
     for read in reads {
       reads[read.key]?.token = min(read.value.token, cut)

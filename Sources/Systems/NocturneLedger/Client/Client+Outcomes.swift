@@ -111,13 +111,15 @@ extension Client {
     _ header: ExecutionHeader, _ execution: Digest, _ proof: FinalityProof,
     _ context: inout Context<Ledger>
   ) -> Bool {
-    var (last, digest) = (header, execution)
+    var last = header
+    var digest = execution
     for next in proof.chain {
       if setup.mutant(.skipHeaderChain) { digest = next.previous }
       // A Byzantine replica could send the slot `.max` to cause an overflow.
       guard last.slot < .max, next.slot == last.slot + 1, next.previous == digest
       else { return false }
-      (last, digest) = (next, next.digest(&context))
+      last = next
+      digest = next.digest(&context)
     }
     var needed = thresholds.quorum
     if setup.mutant(.finalAtOneAnchor) { needed = 1 }

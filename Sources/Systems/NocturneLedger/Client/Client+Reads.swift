@@ -77,7 +77,9 @@ extension Client {
   mutating func receive(
     answer signed: Signed<AnswerBody>, _ proof: StateProof?, _ context: inout Context<Ledger>
   ) {
-    let (answer, query, id) = (signed.body, signed.body.query, signed.body.query.read)
+    let answer = signed.body
+    let query = signed.body.query
+    let id = signed.body.query.read
     guard var read = reads[id], query == makeQuery(id, read), let key = key(of: answer.replica)
     else { return }
     var isSigned = context.verify(signed.signature, of: answer, .answer, by: key)
@@ -122,7 +124,8 @@ extension Client {
   private mutating func accept(
     _ answer: AnswerBody, at slot: UInt64, for read: PendingRead, _ context: inout Context<Ledger>
   ) {
-    let (id, value) = (answer.query.read, answer.row?.value)
+    let id = answer.query.read
+    let value = answer.row?.value
     reads[id] = nil
     context.cancelTimer(.query(read: id))
     context.measure(.read(id, hasEnded: true))

@@ -71,7 +71,8 @@ extension Client {
     while let next = cursor.buffered.remove(cursor.sequence + 1),
       cursor.sequence == 0 || next.previous == cursor.head
     {
-      (cursor.sequence, cursor.head) = (cursor.sequence + 1, next.hash)
+      cursor.sequence = cursor.sequence + 1
+      cursor.head = next.hash
       context.observe(
         .delivered(
           client: index, session: event.session, sequence: cursor.sequence, event: next.hash))
@@ -92,7 +93,8 @@ struct DeliveryCursor: Canonical {
 
   /// Makes an event the next to be delivered. Only mutants do this.
   fileprivate mutating func jump(before event: LedgerEvent) {
-    (sequence, head) = (event.sequence - 1, event.previous)
+    sequence = event.sequence - 1
+    head = event.previous
   }
 }
 

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A client of the ledger. It signs commands, and retries each until its outcome is proved final.
 @Canonical
@@ -86,7 +86,9 @@ package struct Client: Canonical {
 
   /// Restores the client after a crash, and resends its pending requests to all replicas.
   mutating func resume(_ snapshot: ClientSnapshot, _ context: inout Context<Ledger>) {
-    (load.offered, load.sent, resumption) = (snapshot.offered, snapshot.sent, snapshot.resumption)
+    load.offered = snapshot.offered
+    load.sent = snapshot.sent
+    resumption = snapshot.resumption
     for (lane, saved) in zip(lanes.indices, snapshot.lanes) {
       lanes[lane].sequence = saved.sequence
       lanes[lane].open = saved.open.map {
@@ -95,8 +97,10 @@ package struct Client: Canonical {
       }
       retryRequest(lane: lane, &context)
     }
-    (cursors, placements) = (snapshot.cursors, snapshot.placements)
-    (sessionToken, reads) = (snapshot.sessionToken, snapshot.reads)
+    cursors = snapshot.cursors
+    placements = snapshot.placements
+    sessionToken = snapshot.sessionToken
+    reads = snapshot.reads
     startSubscriptions(&context)
     for read in reads.keys { retryRead(read, &context) }
     resumeLoad(inFlight: lanes.reduce(0) { $0 + $1.open.count }, &context)
@@ -167,7 +171,8 @@ extension Client: LoadGenerator {
   {
     lanes[lane].sequence += 1
     var command = makeCommand(seed: request)
-    (command.lane, command.sequence) = (UInt16(lane), lanes[lane].sequence)
+    command.lane = UInt16(lane)
+    command.sequence = lanes[lane].sequence
     command.clientTime = context.now.microseconds
     let signed = command.signed(&context)
     let hash = context.hash(command, .command)

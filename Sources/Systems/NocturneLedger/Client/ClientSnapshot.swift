@@ -42,11 +42,13 @@ package struct ClientSnapshot: Canonical {
       let open = lane.open.map { Request(number: $0.number, signed: $0.signed) }
       return Lane(sequence: lane.sequence, open: open)
     }
-    (cursors, placements) = (OrderedMap(), client.placements)
+    cursors = OrderedMap()
+    placements = client.placements
     for cursor in client.cursors where cursor.value.sequence > 0 {
       cursors[cursor.key] = DeliveryCursor(sequence: cursor.value.sequence, head: cursor.value.head)
     }
-    (sessionToken, reads) = (client.sessionToken, client.reads)
+    sessionToken = client.sessionToken
+    reads = client.reads
     for read in client.reads {
       reads[read.key]?.attempt = 0
       reads[read.key]?.answers = OrderedMap()

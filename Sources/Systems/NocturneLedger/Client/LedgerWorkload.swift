@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The commands that a client sends, and their timing. The default is one addition to a counter.
 @Canonical

@@ -34,7 +34,8 @@ package struct SegmentWriter {
   private var records = Digest.zero
 
   init(_ genesis: Genesis) {
-    (files, chain) = ([("genesis", genesis.canonicalBytes)], genesis.chain)
+    files = [("genesis", genesis.canonicalBytes)]
+    chain = genesis.chain
   }
 
   mutating func append(_ record: SegmentRecord) {

@@ -23,7 +23,8 @@ struct Coherence: Canonical {
   /// Keeps an ANCHOR for ``review(_:_:)``. A forwarded ANCHOR is ignored, so a peer cannot
   /// overwrite another peer's entry.
   mutating func receive(_ anchor: Anchor, from sender: NodeID, _ xavier: Xavier) {
-    let (body, peer) = (anchor.body, sender.index)
+    let body = anchor.body
+    let peer = sender.index
     guard body.replica == peer, body.epoch == xavier.configuration.epoch,
       xavier.configuration.isReplica(sender), body.slot <= early[peer]?.body.slot ?? .max
     else { return }
@@ -36,7 +37,8 @@ struct Coherence: Canonical {
   mutating func review(_ xavier: Xavier, _ context: inout Context<Ledger>) -> [AnchorBody] {
     var differing: [AnchorBody] = []
     for pair in early where pair.value.body.slot <= xavier.log.lastExecuted {
-      let (anchor, body) = (pair.value, pair.value.body)
+      let anchor = pair.value
+      let body = pair.value.body
       early[body.replica] = nil
       guard let entry = xavier.log[body.slot], entry.execution != body.execution,
         xavier.configuration.verify(anchor, .anchor, by: body.replica, &context)
@@ -59,7 +61,8 @@ struct Coherence: Canonical {
   private mutating func quarantine(
     _ peer: UInt16, for proof: Anchor, _ xavier: Xavier, _ context: inout Context<Ledger>
   ) {
-    (dissent[peer], quarantined[peer]) = (nil, proof)
+    dissent[peer] = nil
+    quarantined[peer] = proof
     context.observe(.quarantined(replica: xavier.id, peer: peer))
     context.measure(.count("quarantines"))
   }

@@ -14,7 +14,10 @@ struct Magneto: Canonical {
   /// The number of the interval that the next summary covers.
   private var interval: UInt64 = 0
 
-  init(setup: LedgerSetup, replica: UInt16) { (self.setup, self.replica) = (setup, replica) }
+  init(setup: LedgerSetup, replica: UInt16) {
+    self.setup = setup
+    self.replica = replica
+  }
 
   // MARK: Validation
 

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The messages about modes, halts and epochs, and those to observers.
 @Canonical

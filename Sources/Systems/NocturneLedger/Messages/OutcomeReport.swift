@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// An outcome with the evidence that a client needs to verify it.
 @Canonical

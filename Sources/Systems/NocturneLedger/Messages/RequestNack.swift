@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A NACK: a replica did not queue a request. It is only advice; the client retries anyway.
 package typealias RequestNack = Signed<RequestNackBody>

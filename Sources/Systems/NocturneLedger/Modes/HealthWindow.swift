@@ -86,7 +86,10 @@ struct StoreStopwatch: Canonical {
 
   /// Whether more than 5 % of the slots since the last call were late.
   mutating func takeSpike() -> Bool {
-    defer { (stored, late) = (0, 0) }
+    defer {
+      stored = 0
+      late = 0
+    }
     return late * 20 > stored
   }
 }

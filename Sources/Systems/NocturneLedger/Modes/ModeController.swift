@@ -119,5 +119,8 @@ struct ModeController: Canonical {
     for vote in votes where vote.value.lifetime > 0 { votes[vote.key]?.lifetime -= 1 }
   }
 
-  mutating func didChangeMode() { (ticksInMode, isLogVerified) = (0, false) }
+  mutating func didChangeMode() {
+    ticksInMode = 0
+    isLogVerified = false
+  }
 }

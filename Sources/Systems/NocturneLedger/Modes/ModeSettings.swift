@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The thresholds of the transitions between modes.
 ///

@@ -80,7 +80,8 @@ extension Replica {
     modes?.health.record(.chainBreak)
     context.measure(.count("discarded logs"))
     var pipeline = Replica(setup: setup, index: xavier.id, &context).xavier.application
-    (pipeline.magneto, pipeline.phoenix.mode) = (xavier.application.magneto, mode)
+    pipeline.magneto = xavier.application.magneto
+    pipeline.phoenix.mode = mode
     xavier.discardLog(restartingWith: pipeline, from: epochs.last?.consensusRecords ?? [], &context)
   }
 

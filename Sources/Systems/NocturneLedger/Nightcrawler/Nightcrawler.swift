@@ -11,7 +11,10 @@ struct Nightcrawler: Canonical {
   var pool = RequestPool<SignedCommand>()
   private var offers = ServedOffers()
 
-  init(setup: LedgerSetup, state: LedgerState) { (self.setup, self.state) = (setup, state) }
+  init(setup: LedgerSetup, state: LedgerState) {
+    self.setup = setup
+    self.state = state
+  }
 
   // MARK: Requests
 

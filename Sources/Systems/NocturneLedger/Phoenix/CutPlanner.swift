@@ -24,10 +24,12 @@ struct CutPlanner {
 
   /// - Precondition: The proof of each report is valid.
   init(_ reports: [HaltReport], _ epochs: Epochs, _ context: inout Context<Ledger>) {
-    (self.reports, self.epochs) = (reports, epochs)
+    self.reports = reports
+    self.epochs = epochs
     let configuration = epochs.configuration
     for record in reports.flatMap(\.records) {
-      let (slot, digest) = (record.batch.slot, context.hash(record.batch, .batch))
+      let slot = record.batch.slot
+      let digest = context.hash(record.batch, .batch)
       guard certified[slot]?[digest] == nil,
         configuration.isValid(SlotCertificate(committing: record, digest: digest), &context)
       else { continue }
@@ -57,7 +59,8 @@ struct CutPlanner {
     if epochs.setup.mutant(.resumesFromGenesis) { conflict = 1 }
     let base = latestBase(below: conflict, &context)
     guard var replay = Replay(from: base, epochs, &context) else { return nil }
-    let (baseSlot, baseExecution) = (replay.slot, replay.execution)
+    let baseSlot = replay.slot
+    let baseExecution = replay.execution
     var records: [SlotRecord<Ledger>] = []
     while replay.slot + 1 < conflict {
       let slot = replay.slot + 1
@@ -71,7 +74,8 @@ struct CutPlanner {
       record.outcomes = outcomes
       records.append(record)
     }
-    let (cut, cutExecution) = (replay.slot, replay.execution)
+    let cut = replay.slot
+    let cutExecution = replay.execution
     // A missing slot was never decided, unless a checkpoint has passed it.
     guard cut + 1 == conflict || latestBase(below: .max, &context)?.proof.slot ?? 0 <= cut else {
       return nil

@@ -18,7 +18,10 @@ package struct Governor: Canonical {
   /// The bodies that this governor had logged before its last restart, by epoch.
   private var promises = OrderedMap<UInt32, ResumeBody>()
 
-  init(setup: LedgerSetup, index: UInt16) { (self.index, epochs) = (index, Epochs(setup: setup)) }
+  init(setup: LedgerSetup, index: UInt16) {
+    self.index = index
+    epochs = Epochs(setup: setup)
+  }
 
   private var setup: LedgerSetup { epochs.setup }
 
@@ -30,7 +33,8 @@ package struct Governor: Canonical {
       isReviewOver = true
       decide(&context)
     case .stored(let ticket) where ticket == draftTicket:
-      (draftTicket, isDraftDurable) = (nil, true)
+      draftTicket = nil
+      isDraftDurable = true
       advanceDraft(&context)
     case .storeFailed(let ticket) where ticket == draftTicket: draftTicket = nil
     case .received, .timerFired, .stored, .storeFailed: break
@@ -67,9 +71,11 @@ package struct Governor: Canonical {
       guard stored.body.epoch == epochs.current + 1 else { continue }
       if stored.certificate.isSigned(setup, &context) {
         epochs.resumptions.append(stored)
-        (draft, isDraftDurable) = (nil, false)
+        draft = nil
+        isDraftDurable = false
       } else {
-        (draft, isDraftDurable) = (stored, true)
+        draft = stored
+        isDraftDurable = true
       }
     }
   }
@@ -159,8 +165,11 @@ package struct Governor: Canonical {
 
   private mutating func complete(_ resumption: Resumption, _ context: inout Context<Ledger>) {
     epochs.resumptions.append(resumption)
-    (reports, isReviewOver) = (OrderedMap(), false)
-    (draft, isDraftDurable, draftTicket) = (nil, false, nil)
+    reports = OrderedMap()
+    isReviewOver = false
+    draft = nil
+    isDraftDurable = false
+    draftTicket = nil
     _ = log(resumption, &context)
   }
 

@@ -52,7 +52,8 @@ struct Phoenix: Canonical {
       return
     }
     for case (let index, let outcome?) in held.enumerated() {
-      let (command, hash) = (record.batch.commands[index].command, record.outcomes[index].hash)
+      let command = record.batch.commands[index].command
+      let hash = record.outcomes[index].hash
       switch outcome {
       case .event(let event):
         context.observe(
@@ -80,7 +81,8 @@ struct Phoenix: Canonical {
     for case (let outcome?, let digest) in zip(
       outcomes[slot] ?? [], log[slot]?.record.outcomes ?? [])
     {
-      let (replica, command) = (log.replica, outcome.command)
+      let replica = log.replica
+      let command = outcome.command
       switch outcome {
       case .event(let event):
         context.observe(.finalised(replica: replica, command: command, event: digest.hash))

@@ -24,12 +24,14 @@ struct Replay {
       epochs.configuration(of: proof.epoch)?.isValid(proof, &context) == true,
       snapshot.state.digestIfWellFormed(setup: epochs.setup, &context) == proof.state
     else { return nil }
-    (state, execution) = (snapshot.state, proof.execution)
+    state = snapshot.state
+    execution = proof.execution
   }
 
   /// Executes the next slot. Returns false if its certificate or its outcomes are wrong.
   mutating func verify(_ record: SlotRecord<Ledger>, _ context: inout Context<Ledger>) -> Bool {
-    let (batch, digest) = (record.batch, context.hash(record.batch, .batch))
+    let batch = record.batch
+    let digest = context.hash(record.batch, .batch)
     let isCertified =
       batch.epoch == state.epoch
       ? epochs.configuration(of: batch.epoch)?.hasCommitCertificate(

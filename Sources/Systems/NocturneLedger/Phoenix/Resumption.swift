@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The governors' decision to begin a new epoch after a fork. This is the part that they sign.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 // Support for the model checker, which stores a projection with each state.
 extension LedgerProjection {

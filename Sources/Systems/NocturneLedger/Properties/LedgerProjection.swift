@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// Translates the ledger's facts into the propositions that formulas use.
 package struct LedgerProjection: FactProjection {
@@ -27,7 +27,8 @@ package struct LedgerProjection: FactProjection {
   package init() {}
 
   package mutating func runDidStart(correct: NodeSet, _ base: inout FactBase) {
-    (horizon.correct, operators.correct) = (correct, correct)
+    horizon.correct = correct
+    operators.correct = correct
   }
 
   package var memory: MonitorMemoryUsage { MonitorMemoryUsage(window: outcomes.bytes) }
@@ -162,9 +163,9 @@ package struct LedgerProjection: FactProjection {
 
   private func projectEvent(_ durable: LedgerFact.DurableEvent, _ base: inout FactBase) {
     let event = durable.event
-    let (replica, command, hash) = (
-      UInt64(durable.replica), event.command.value, durable.hash.value
-    )
+    let replica = UInt64(durable.replica)
+    let command = event.command.value
+    let hash = durable.hash.value
     if base.isUsedByFormula(PropositionID.bound.rawValue) {
       base.insert(
         .bound,
@@ -186,9 +187,9 @@ package struct LedgerProjection: FactProjection {
   private func projectReproposalChoice(
     _ resolution: LedgerFact.ReproposalChoice, _ base: inout FactBase
   ) {
-    let (replica, view, slot) = (
-      UInt64(resolution.replica), UInt64(resolution.view), resolution.slot
-    )
+    let replica = UInt64(resolution.replica)
+    let view = UInt64(resolution.view)
+    let slot = resolution.slot
     for candidate in resolution.candidates {
       base.insert(
         .candidate, FactValues(replica, view, slot, candidate.batch.value, UInt64(candidate.view)))

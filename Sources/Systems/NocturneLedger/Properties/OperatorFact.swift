@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The facts about coherence, modes, halts and observers.
 ///

@@ -63,7 +63,8 @@ struct OperatorTracker: Canonical {
       guard correct.contains(NodeID(Int(replica))) else { return }
     case .tick(let replica, let hold):
       var history = replicas[replica] ?? ReplicaHistory()
-      (history.ticks, history.hold) = (min(history.ticks + 1, hold), hold)
+      history.ticks = min(history.ticks + 1, hold)
+      history.hold = hold
       replicas[replica] = history
     case .entered(let replica, let mode, let onTick):
       recordMode(mode, of: replica, onTick: onTick, &base)
@@ -98,7 +99,8 @@ struct OperatorTracker: Canonical {
     } else {
       base.revoke(OperatorFact.recovering(replica: replica))
     }
-    (history.mode, history.ticks) = (mode, 0)
+    history.mode = mode
+    history.ticks = 0
     replicas[replica] = history
   }
 }

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The facts about teleports, subscribers and reads. `summaries` describes each.
 @Canonical @Labelled @Facts
@@ -105,7 +105,8 @@ extension LedgerState {
     for (old, new) in zip(before.domains, domains) {
       for case (let key, .placement(let was)) in zip(old.entries.keys, old.entries.values) {
         let object = Item(kind: .object, scope: old.name, name: key.scope)
-        let (now, moves) = (new.placement(key.scope), orders.filter { $0.item == object })
+        let now = new.placement(key.scope)
+        let moves = orders.filter { $0.item == object }
         if now == was, moves.isEmpty { continue }
         context.observe(.owners(object: object, count: new.header.nodes.count { $0 == now?.node }))
         guard let now else { continue }

@@ -39,7 +39,8 @@ extension Replica {
 
   /// Drops a message from an observer. Emits a fact for I5: whether the message had any effect.
   mutating func ignoreObserver(_ input: Input<Ledger>, _ context: inout Context<Ledger>) {
-    let (before, mark) = (self, context.count)
+    let before = self
+    let mark = context.count
     if setup.mutant(.servesObservers) { supervise(input, &context) }
     context.observe(
       .addressed(replica: xavier.id, disturbed: context.count > mark || self != before))

@@ -13,7 +13,10 @@ struct Archive: Canonical {
   /// The events of each session, from sequence number 1. Empty without subscribers.
   private var events = OrderedMap<Name, [LedgerEvent]>()
 
-  init(setup: LedgerSetup, genesis: LedgerState) { (self.setup, state) = (setup, genesis) }
+  init(setup: LedgerSetup, genesis: LedgerState) {
+    self.setup = setup
+    state = genesis
+  }
 
   /// Executes the new final slots. Returns whether there were any.
   mutating func follow(_ log: ExecutionLog<Ledger>, _ context: inout Context<Ledger>) -> Bool {

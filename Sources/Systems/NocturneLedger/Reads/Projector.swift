@@ -23,7 +23,8 @@ struct Projector: Canonical {
   private var cache = OrderedMap<Item, ViewRow>()
 
   init(setup: LedgerSetup, genesis: LedgerState) {
-    (self.setup, view) = (setup, ReadView(genesis: genesis))
+    self.setup = setup
+    view = ReadView(genesis: genesis)
   }
 
   /// Resumes at the stored cursor. Ignores a stored view that does not match the log.
@@ -52,7 +53,8 @@ struct Projector: Canonical {
   mutating func writeTransaction(_ context: inout Context<Ledger>) {
     guard var record = transaction?.view, transaction?.ticket == nil else { return }
     if setup.mutant(.cursorAfterView) {
-      (record.cursor, record.execution) = (view.cursor, view.execution)
+      record.cursor = view.cursor
+      record.execution = view.execution
     }
     transaction?.ticket = context.write(.reads(.view(record)), to: .views)
   }
@@ -66,7 +68,9 @@ struct Projector: Canonical {
       context.measure(.count("unknown events", by: UInt32(clamping: next.unknown - view.unknown)))
     }
     if let durable { context.deleteRecords(upTo: durable, in: .views) }
-    (view, transaction, durable) = (next, nil, ticket)
+    view = next
+    transaction = nil
+    durable = ticket
     context.observe(view.fact(at: replica))
     if setup.mutant(.staleCache) { return true }
     cache.removeAll { next.rows[$0.key]?.version != $0.value.version }

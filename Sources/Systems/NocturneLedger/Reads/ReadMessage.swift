@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The messages of subscribers and readers.
 @Canonical

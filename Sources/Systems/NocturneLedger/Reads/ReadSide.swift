@@ -91,7 +91,8 @@ struct ReadSide: Canonical {
   private mutating func receive(
     _ signed: Signed<QueryBody>, _ xavier: Xavier, _ context: inout Context<Ledger>
   ) {
-    let (query, state) = (signed.body, xavier.application.state)
+    let query = signed.body
+    let state = xavier.application.state
     guard projector != nil, let domain = state.readableDomain(of: query.session, for: query.client),
       query.item.scope == (query.item.kind == .object ? state.domains[domain].name : query.session),
       context.verify(signed.signature, of: query, .query, by: query.client)
@@ -116,7 +117,8 @@ struct ReadSide: Canonical {
       guard let domain = archive.state.findSession(query.session)?.domain,
         let proven = archive.prove(query.item, in: domain, xavier.log, &context)
       else { return false }
-      (answer.row, proof) = (ViewRow(value: proven.value, version: 0), proven.proof)
+      answer.row = ViewRow(value: proven.value, version: 0)
+      proof = proven.proof
     } else {
       answer.row = projector?.lookUp(query.item, &context)
     }

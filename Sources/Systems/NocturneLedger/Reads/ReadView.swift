@@ -30,7 +30,8 @@ package struct ReadView: Canonical {
   mutating func fold(
     _ entry: LogEntry<Ledger>, _ setup: LedgerSetup, _ context: inout Context<Ledger>
   ) {
-    (cursor, execution) = (entry.header.slot, entry.execution)
+    cursor = entry.header.slot
+    execution = entry.execution
     for (signed, outcome) in zip(entry.record.batch.commands, entry.record.outcomes)
     where outcome.kind == .event {
       if let operations = signed.command.operations {

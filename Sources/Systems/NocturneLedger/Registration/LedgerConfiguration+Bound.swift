@@ -12,7 +12,8 @@ extension LedgerConfiguration {
   ///
   /// The bound can be too short if a Byzantine backup disrupts views. A scenario may set its own.
   func progressBoundAfterGST(_ scenario: Scenario) -> Ticks {
-    let (delta, timeouts) = (scenario.delta, timing.consensus)
+    let delta = scenario.delta
+    let timeouts = timing.consensus
     let gst = scenario.liveness?.after ?? scenario.duration
     /// The longest that a timeout can be after backing off until GST, and `count` more times.
     func maxTimeout(_ base: Ticks, upTo limit: Ticks, moreDoublings count: Int = 0) -> Ticks {

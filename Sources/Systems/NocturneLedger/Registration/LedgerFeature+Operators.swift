@@ -143,7 +143,8 @@ extension LedgerFeature {
     let coordinator = NodeID(scenario.cluster.replicas + scenario.clientNodes.count)
     return scenario.byzantine.enumerated().flatMap { index, group in
       group.behaviours.compactMap { behaviour in
-        let (name, path) = (behaviour.kind, "byzantine.\(index).behaviours")
+        let name = behaviour.kind
+        let path = "byzantine.\(index).behaviours"
         let feature = all.first { $0.behaviours.contains { $0.behaviour.name == name } }
         if let feature, !feature.isEnabled(scenario.parameters) {
           let needed = feature.switchName

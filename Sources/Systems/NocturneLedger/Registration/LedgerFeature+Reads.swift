@@ -81,7 +81,8 @@ extension LedgerConfiguration {
     func refuse(_ name: String, if isWrong: Bool, _ message: String, hint: String) {
       if isWrong { errors.append(.init("parameters.\(name)", "'\(name)' \(message)", hint: hint)) }
     }
-    let (defaults, hasObjects) = (ReadSettings(), workload.teleportEvery > 0)
+    let defaults = ReadSettings()
+    let hasObjects = workload.teleportEvery > 0
     let ineffective = [
       ("virtualNodes", given.count("virtualNodes") != 3 && !hasObjects, "objects"),
       ("teleportEvery", given.count("teleportEvery") != 1 && !hasObjects, "objects"),

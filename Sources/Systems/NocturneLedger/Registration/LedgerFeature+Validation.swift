@@ -13,7 +13,8 @@ extension LedgerFeature {
     guard let check = scenario.check, check.overrides.isEmpty, check.byzantine.isActive
     else { return [] }
     let types = check.byzantine.types?.map { LedgerMessage.labels[Int($0)] } ?? []
-    let (path, given) = ("check.byzantine.closure.types", scenario.parameters)
+    let path = "check.byzantine.closure.types"
+    let given = scenario.parameters
     let hint =
       "use a behaviour under 'byzantine:', or list 'types' among "
       + forgedTypes.joined(separator: ", ")

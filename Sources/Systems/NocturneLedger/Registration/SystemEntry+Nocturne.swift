@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 extension SystemEntry {
   /// The Nocturne event ledger, with the paper's flaws corrected.
@@ -197,7 +197,8 @@ extension LedgerConfiguration {
     } else {
       mutant = scenario.mutant
     }
-    (application.events, clientNames) = (scenario.events.byClient, scenario.events.clients)
+    application.events = scenario.events.byClient
+    clientNames = scenario.events.clients
     let given = scenario.parameters
     let consensus = PBFTConfiguration(scenario, keys: [])
     parameters.window = UInt32(consensus.window)

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A copy of the part of a replica's state that observers may see. It holds no payload.
 @Canonical

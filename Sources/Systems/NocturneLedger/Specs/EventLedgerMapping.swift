@@ -30,7 +30,8 @@ struct EventLedgerMapping: SpecMapping {
   private var cursors = OrderedMap<LedgerSubscription, UInt64>()
 
   static func model(of cluster: MappedCluster<LedgerNode>) throws(SpecRefusal) -> SpecModel {
-    let (scenario, setup) = (cluster.scenario, cluster.setup)
+    let scenario = cluster.scenario
+    let setup = cluster.setup
     if scenario.cluster.isUnsafe {
       throw SpecRefusal("the scenario is 'unsafe', and the module assumes that consensus holds")
     }
@@ -137,7 +138,8 @@ struct EventLedgerMapping: SpecMapping {
   private mutating func observe(
     _ replica: Replica, _ step: NodeStep<LedgerNode>, _ spec: inout SpecSteps
   ) {
-    let (node, log) = (step.node, replica.xavier.log)
+    let node = step.node
+    let log = replica.xavier.log
     if case .start = step.input {
       // The store may hold writes that it never acknowledged.
       persist(node, through: min(Int(log.lastDurable), height(node).executed), &spec)
@@ -195,9 +197,8 @@ struct EventLedgerMapping: SpecMapping {
       }
       stages[hash] = .ordered
     }
-    let (commands, time) = (
-      TLAValue.set(slot.commands.map(history.value(ofCommand:))), TLAValue.clamping(slot.time)
-    )
+    let commands = TLAValue.set(slot.commands.map(history.value(ofCommand:)))
+    let time = TLAValue.clamping(slot.time)
     spec.step(
       "Decide", witnesses: ["commands": commands, "time": time],
       updates + [.append("log", .record(["time": time, "commands": commands]))])

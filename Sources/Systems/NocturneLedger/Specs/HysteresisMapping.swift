@@ -22,7 +22,8 @@ struct HysteresisMapping: SpecMapping {
   private var tracked = OrderedMap<NodeID, Tracked>()
 
   static func model(of cluster: MappedCluster<LedgerNode>) throws(SpecRefusal) -> SpecModel {
-    let (setup, sound) = (cluster.setup, cluster.soundReplicas)
+    let setup = cluster.setup
+    let sound = cluster.soundReplicas
     guard let settings = setup.operators.modes else { throw SpecRefusal("'modes' is off") }
     return SpecModel(
       constants: [
@@ -40,7 +41,8 @@ struct HysteresisMapping: SpecMapping {
 
   init(_ cluster: MappedCluster<LedgerNode>, _ spec: inout SpecSteps) {
     settings = cluster.setup.operators.modes ?? ModeSettings()
-    (replicas, sound) = (cluster.setup.allReplicas, cluster.soundReplicas)
+    replicas = cluster.setup.allReplicas
+    sound = cluster.soundReplicas
     for replica in sound {
       tracked[replica] = Tracked(
         variables: fresh(replica, in: .normal), controller: ModeController(settings))
@@ -139,7 +141,8 @@ struct HysteresisMapping: SpecMapping {
       return
     }
     var now = ModeVariables(controller, in: replica.mode, peers: replica.xavier.peers)
-    (now.isStoreUp, now.replay) = (isStoreUp, replay)
+    now.isStoreUp = isStoreUp
+    now.replay = replay
     take("SetStore", at: node, &spec) { $0.isStoreUp = now.isStoreUp }
     var cause = "Fail"
     switch step.input {
@@ -183,8 +186,14 @@ struct HysteresisMapping: SpecMapping {
       links.append(.append("inbox", at: [.node(peer), .node(node)], .clamping(vote.kind.rank)))
     }
     take("Tick", at: node, links: links, &spec) {
-      if $0.mode != now.mode { ($0.replay, $0.output) = (.pending, nil) }
-      ($0.mode, $0.dwell, $0.health, $0.heard) = (now.mode, now.dwell, now.health, now.heard)
+      if $0.mode != now.mode {
+        $0.replay = .pending
+        $0.output = nil
+      }
+      $0.mode = now.mode
+      $0.dwell = now.dwell
+      $0.health = now.health
+      $0.heard = now.heard
       $0.health.window[0] = 0
     }
   }
@@ -197,8 +206,10 @@ struct HysteresisMapping: SpecMapping {
     guard let before = tracked[node],
       before.controller.votes[vote.replica] != controller.votes[vote.replica]
     else { return }
-    let (link, sender): ([TLAValue], SpecValues) = ([.node(node), .node(peer)], ["p": .node(peer)])
-    var (action, links) = ("ByzantineVote", [SpecUpdate]())
+    let link: [TLAValue] = [.node(node), .node(peer)]
+    let sender: SpecValues = ["p": .node(peer)]
+    var action = "ByzantineVote"
+    var links = [SpecUpdate]()
     if let votes = before.inbox[peer], let position = votes.firstIndex(of: vote) {
       func inbox(from first: Int) -> [SpecUpdate] {
         [.assign("inbox", at: link, .tuple(votes[first...].map { .clamping($0.kind.rank) }))]
@@ -207,9 +218,11 @@ struct HysteresisMapping: SpecMapping {
         take("Lose", at: node, witnesses: sender, links: inbox(from: lost + 1), &spec) { _ in }
       }
       tracked[node]?.inbox[peer]?.removeFirst(position + 1)
-      (action, links) = ("Receive", inbox(from: position + 1))
+      action = "Receive"
+      links = inbox(from: position + 1)
     } else if sound.contains(peer) {
-      (action, links) = ("Repeat", [.insert("unordered", at: [.node(node)], .node(peer))])
+      action = "Repeat"
+      links = [.insert("unordered", at: [.node(node)], .node(peer))]
     }
     take(action, at: node, witnesses: sender, links: links, &spec) { $0.heard = now.heard }
   }

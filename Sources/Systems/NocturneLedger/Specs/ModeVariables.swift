@@ -34,7 +34,8 @@ struct ModeVariables: Equatable, Canonical {
 
   /// Reads a controller. A new controller gives the variables after a start, a halt or a crash.
   init(_ controller: ModeController, in mode: ReplicaMode?, peers: NodeSet) {
-    (self.mode, dwell) = (mode, controller.ticksInMode)
+    self.mode = mode
+    dwell = controller.ticksInMode
     health = Health(
       window: controller.health.buckets.reversed().map {
         min($0.weight, controller.settings.degradeAt)

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The results of executing a batch, in the order of its commands.
 package struct SlotOutcomes: Sendable {

@@ -59,7 +59,8 @@ extension LedgerState {
       )
     }
     for index in inLaneOrder {
-      let (command, lane) = (commands[index].command, commands[index].laneKey)
+      let command = commands[index].command
+      let lane = commands[index].laneKey
       let position = LogPosition(
         hash: hashes[index], slot: slot, index: UInt32(index),
         time: time.saturatingSum(with: UInt64(index)))

@@ -92,7 +92,8 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
         levels[level + 1] += Array(repeating: .zero, count: width - levels[level + 1].count)
       }
       for position in 0..<width where levels[level + 1][position] == .zero {
-        let (left, right) = (2 * position, 2 * position + 1)
+        let left = 2 * position
+        let right = 2 * position + 1
         levels[level + 1][position] =
           right < levels[level].count
           ? MerkleTree.innerNodeHash(levels[level][left], levels[level][right], &scratch, cache)

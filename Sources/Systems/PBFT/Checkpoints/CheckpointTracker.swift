@@ -27,7 +27,8 @@ struct CheckpointTracker: Canonical {
   }
 
   mutating func recordVote(_ vote: CheckpointVote) {
-    let (slot, replica) = (vote.body.slot, vote.body.replica)
+    let slot = vote.body.slot
+    let replica = vote.body.replica
     if !hasVote(of: replica, for: slot) { votes[slot, default: OrderedMap()][replica] = vote }
   }
 
@@ -98,7 +99,8 @@ extension PBFTReplica {
     guard configuration.isCheckpointSlot(slot), slot > window.lowMark, slot <= log.lastDurable,
       let entry = log[slot]
     else { return }
-    let (execution, state) = (entry.execution, entry.header.state)
+    let execution = entry.execution
+    let state = entry.header.state
     if let proof = checkpoints.ahead, proof.slot == slot {
       checkpoints.ahead = nil
       if proof.execution == execution, proof.state == state {

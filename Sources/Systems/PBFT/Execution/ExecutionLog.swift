@@ -113,7 +113,9 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
   /// Restarts the log at a checkpoint. With `keepsHistory`, the old entries are kept separately.
   mutating func skip(to checkpoint: CheckpointProof, keepsHistory: Bool) {
     if keepsHistory, base == 0 { entriesBeforeGap = entries }
-    (entries, base, baseExecution) = ([], checkpoint.slot, checkpoint.execution)
+    entries = []
+    base = checkpoint.slot
+    baseExecution = checkpoint.execution
   }
 
   mutating func markSnapshotDurable(at slot: UInt64) {
@@ -126,14 +128,17 @@ public struct ExecutionLog<S: PBFTSystem>: Canonical {
     entries = backfilled + entries
     base -= UInt64(backfilled.count)
     if base == entriesBeforeGap.count {
-      (entries, entriesBeforeGap, base) = (entriesBeforeGap + entries, [], 0)
+      entries = entriesBeforeGap + entries
+      entriesBeforeGap = []
+      base = 0
     }
     baseExecution = entries[0].header.previous
   }
 
   mutating func compact(through slot: UInt64) {
     guard let index = index(of: slot) else { return }
-    (base, baseExecution) = (slot, entries[index].execution)
+    base = slot
+    baseExecution = entries[index].execution
     entries.removeSubrange(...index)
   }
 }

@@ -27,7 +27,8 @@ extension PBFTReplica {
   /// makes a slot final.
   mutating func receive(forwardedAnchors anchors: [Anchor], _ context: inout Context<S>) {
     for anchor in anchors {
-      let (replica, slot) = (anchor.body.replica, anchor.body.slot)
+      let replica = anchor.body.replica
+      let slot = anchor.body.slot
       guard isPeer(replica), anchor.body.epoch == epoch, slot > peerProgress.heights[Int(replica)],
         configuration.verify(anchor, .anchor, by: replica, &context)
       else { continue }

@@ -33,8 +33,12 @@ public struct ExecutionHeader: Hashable, Canonical {
   package init(
     epoch: UInt32, slot: UInt64, previous: Digest, batch: Digest, outcomes: Digest, state: Digest
   ) {
-    (self.epoch, self.slot, self.previous) = (epoch, slot, previous)
-    (self.batch, self.outcomes, self.state) = (batch, outcomes, state)
+    self.epoch = epoch
+    self.slot = slot
+    self.previous = previous
+    self.batch = batch
+    self.outcomes = outcomes
+    self.state = state
   }
 
   public func digest(_ crypto: inout some CryptoVerifier & ~Copyable) -> Digest {

@@ -33,7 +33,8 @@ extension PBFTConfiguration {
   package func culprits(of proof: ForkProof, _ crypto: inout some CryptoVerifier & ~Copyable)
     -> NodeSet?
   {
-    let (first, second) = (proof.first, proof.second)
+    let first = proof.first
+    let second = proof.second
     guard first.conflicts(with: second), isValid(first, &crypto), isValid(second, &crypto) else {
       return nil
     }

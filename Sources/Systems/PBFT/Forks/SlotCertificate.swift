@@ -58,9 +58,9 @@ extension PBFTConfiguration {
     _ certificate: SlotCertificate, _ crypto: inout some CryptoVerifier & ~Copyable
   ) -> Bool {
     guard certificate.epoch == epoch, certificate.slot > origin else { return false }
-    let (slot, digest, signatures) = (
-      certificate.slot, certificate.digest, certificate.endorsements
-    )
+    let slot = certificate.slot
+    let digest = certificate.digest
+    let signatures = certificate.endorsements
     switch certificate.kind {
     case .commits:
       let body = ProposalBody(epoch: epoch, view: certificate.view, slot: slot, batch: digest)

@@ -13,7 +13,10 @@ public struct Batch<S: PBFTSystem>: Canonical {
   public var commands: [S.Command]
 
   public init(slot: UInt64, time: UInt64, epoch: UInt32, commands: [S.Command]) {
-    (self.slot, self.time, self.epoch, self.commands) = (slot, time, epoch, commands)
+    self.slot = slot
+    self.time = time
+    self.epoch = epoch
+    self.commands = commands
   }
 
   /// The no-op that fills a gap after a view change.

@@ -7,7 +7,8 @@ public struct ReplicaSignature: Hashable, Canonical {
   public var signature: Signature
 
   package init(replica: UInt16, signature: Signature) {
-    (self.replica, self.signature) = (replica, signature)
+    self.replica = replica
+    self.signature = signature
   }
 }
 
@@ -91,7 +92,9 @@ package struct FinalityProof: Hashable, Canonical {
   package var endorsements: [ReplicaSignature]
 
   package init(chain: [ExecutionHeader] = [], kind: Kind, endorsements: [ReplicaSignature]) {
-    (self.chain, self.kind, self.endorsements) = (chain, kind, endorsements)
+    self.chain = chain
+    self.kind = kind
+    self.endorsements = endorsements
   }
 
   func validate() throws(InvalidValue) {

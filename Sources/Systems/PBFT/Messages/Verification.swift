@@ -41,7 +41,8 @@ extension PBFTConfiguration {
   )
     -> Bool
   {
-    let (batch, certificate) = (record.batch, record.certificate)
+    let batch = record.batch
+    let certificate = record.certificate
     let body = ProposalBody(
       epoch: batch.epoch, view: certificate.view, slot: batch.slot, batch: digest)
     return verifyQuorum(
@@ -52,7 +53,8 @@ extension PBFTConfiguration {
     -> Bool
   {
     if mutant(.preparedUnproved) { return true }
-    let (body, prepares) = (certificate.body, certificate.endorsements)
+    let body = certificate.body
+    let prepares = certificate.endorsements
     let primary = primary(of: body.view)
     return body.epoch == epoch
       && verify(certificate.signature, of: body, .prePrepare, by: primary, &crypto)

@@ -30,7 +30,10 @@ public struct AnchorBody: Hashable, Canonical {
   public var replica: UInt16
 
   package init(epoch: UInt32, slot: UInt64, execution: Digest, replica: UInt16) {
-    (self.epoch, self.slot, self.execution, self.replica) = (epoch, slot, execution, replica)
+    self.epoch = epoch
+    self.slot = slot
+    self.execution = execution
+    self.replica = replica
   }
 
   /// The same statement by another replica.
@@ -53,7 +56,10 @@ public struct CheckpointBody: Hashable, Canonical {
   public var replica: UInt16
 
   package init(epoch: UInt32, slot: UInt64, execution: Digest, state: Digest, replica: UInt16) {
-    (self.epoch, self.slot, self.replica) = (epoch, slot, replica)
-    (self.execution, self.state) = (execution, state)
+    self.epoch = epoch
+    self.slot = slot
+    self.replica = replica
+    self.execution = execution
+    self.state = state
   }
 }

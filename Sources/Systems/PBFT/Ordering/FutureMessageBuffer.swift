@@ -15,7 +15,8 @@ struct FutureMessageBuffer<S: PBFTSystem>: Canonical {
     case .prePrepare, .prepare, .commit, .anchor, .checkpoint: break
     case .viewChange, .newView, .fetchBatch, .batch, .fetch, .slots, .state, .have, .want: return
     }
-    let (peer, slot) = (Int(sender.index), message.slot)
+    let peer = Int(sender.index)
+    let slot = message.slot
     guard peer < byPeer.count, !byPeer[peer].contains(where: { $0.slot == slot && $0 == message })
     else { return }
     // Keep the latest two windows, at four messages for each slot.
@@ -33,7 +34,8 @@ struct FutureMessageBuffer<S: PBFTSystem>: Canonical {
 extension PBFTReplica {
   /// Handles the buffered messages that the window has reached.
   mutating func replayFutureMessages(_ context: inout Context<S>) {
-    let (highMark, primary) = (window.highMark, Int(configuration.primary(of: view)))
+    let highMark = window.highMark
+    let primary = Int(configuration.primary(of: view))
     // Start with the primary. Otherwise peers could finish a slot before this replica votes.
     for offset in 0..<configuration.replicaCount {
       let peer = (primary + offset) % configuration.replicaCount

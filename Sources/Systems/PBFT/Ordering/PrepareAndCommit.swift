@@ -53,7 +53,8 @@ extension PBFTReplica {
     guard let index = window.allocateIndex(slot), window.slots[index].stage == .voted,
       !isPaused, let proposal = window.slots[index].proposal, mayVote(in: proposal.body.view)
     else { return }
-    let (view, digest) = (proposal.body.view, proposal.body.batch)
+    let view = proposal.body.view
+    let digest = proposal.body.batch
     let count = window.slots[index].prepares.voteCount(for: digest, in: view)
     guard count >= configuration.voteQuorum - 1 else { return }
     var endorsements = window.slots[index].prepares.signatures(of: digest, in: view)

@@ -103,7 +103,11 @@ struct SlotState<S: PBFTSystem>: Canonical {
       if let batch = batch(withDigest: digest) { kept.append(batch) }
     }
     oldBatches = kept
-    (stage, proposal, hashes, reproposal, earlyProposal) = (.open, nil, [], nil, nil)
+    stage = .open
+    proposal = nil
+    hashes = []
+    reproposal = nil
+    earlyProposal = nil
   }
 }
 

@@ -55,7 +55,8 @@ extension SystemSchema {
   private static func validatePBFT(_ scenario: Scenario) -> [ValidationError] {
     var errors: [ValidationError] = []
     let configuration = PBFTConfiguration(scenario, keys: [])
-    let (window, interval) = (configuration.window, configuration.checkpointInterval)
+    let window = configuration.window
+    let interval = configuration.checkpointInterval
     if window % interval != 0 {
       errors.append(
         .init(

@@ -6,7 +6,10 @@ public struct LaneKey: Hashable, Comparable, Canonical {
   public let client: PublicKey
   public let lane: UInt16
 
-  public init(client: PublicKey, lane: UInt16) { (self.client, self.lane) = (client, lane) }
+  public init(client: PublicKey, lane: UInt16) {
+    self.client = client
+    self.lane = lane
+  }
 
   public static func < (left: Self, right: Self) -> Bool {
     left.client == right.client ? left.lane < right.lane : left.client < right.client
@@ -29,5 +32,8 @@ public struct QueuedRequest<Command: LaneCommand>: Canonical {
   var arrival: UInt64 = 0
   var isProposed = false
 
-  public init(hash: Digest, command: Command) { (self.hash, self.command) = (hash, command) }
+  public init(hash: Digest, command: Command) {
+    self.hash = hash
+    self.command = command
+  }
 }

@@ -54,7 +54,8 @@ public struct RequestPool<Command: LaneCommand>: Canonical {
   public mutating func awaitExecution(
     of request: Request, _ status: ReplicaStatus, _ lastSequence: LastSequenceLookup
   ) {
-    let (lane, sequence) = (request.command.laneKey, request.command.sequence)
+    let lane = request.command.laneKey
+    let sequence = request.command.sequence
     guard !status.isPrimary, sequence == lastSequence(lane) &+ 1,
       !awaited.contains(where: { $0.id.lane == lane })
     else { return }

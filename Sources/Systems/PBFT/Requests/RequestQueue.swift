@@ -99,7 +99,8 @@ struct RequestQueue<Command: LaneCommand>: Canonical {
       for index in self[lane].indices { lanes[lane, default: []][index].isProposed = false }
     }
     order = inArrivalOrder.map { RequestID(lane: $0.command.laneKey, hash: $0.hash) }
-    (head, waitingCount) = (0, count)
+    head = 0
+    waitingCount = count
   }
 
   /// Drops the dead entries of `order` once they are the majority.

@@ -205,7 +205,8 @@ extension PBFTReplica {
       return
     }
     var verified: [LogEntry<S>] = []
-    var (slot, execution) = (log.base, log.baseExecution)
+    var slot = log.base
+    var execution = log.baseExecution
     for (record, header) in zip(transfer.records, transfer.headers).reversed()
     where slot >= gapStart {
       let digest = context.hash(record.batch, .batch)
@@ -223,7 +224,8 @@ extension PBFTReplica {
       verified.append(
         LogEntry(record: record, header: header, execution: execution, isFetched: true))
       writeRecord(.slot(record), &context)
-      (slot, execution) = (slot - 1, header.previous)
+      slot = slot - 1
+      execution = header.previous
     }
     if verified.isEmpty { return }
     log.prepend(verified.reversed())

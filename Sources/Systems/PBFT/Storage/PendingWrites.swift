@@ -61,7 +61,8 @@ extension PBFTReplica {
   mutating func writeRecord(
     _ record: PBFTRecord<S>, as kind: PendingWrite.Kind? = nil, _ context: inout Context<S>
   ) {
-    let (kind, slot) = (kind ?? record.writeKind, record.slot)
+    let kind = kind ?? record.writeKind
+    let slot = record.slot
     let ticket = context.write(S.wrap(record: record), to: kind.store)
     writes.add(PendingWrite(ticket: ticket, kind: kind, slot: slot, view: record.view))
     if kind == .slot { log.setWriteTicket(ticket, for: slot) }

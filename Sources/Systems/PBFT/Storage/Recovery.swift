@@ -89,7 +89,10 @@ extension PBFTReplica {
     for case .viewChange(let next) in records where next.body.newView > change?.body.newView ?? 0 {
       change = next
     }
-    if mutant(.forgetsViewOnRestart) { (newView, change) = (nil, nil) }
+    if mutant(.forgetsViewOnRestart) {
+      newView = nil
+      change = nil
+    }
     if let newView {
       for record in records where record.view < newView.body.newView {
         restoreEarlierViewVote(record)

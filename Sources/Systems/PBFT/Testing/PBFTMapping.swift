@@ -125,7 +125,8 @@ struct PBFTMapping<N: SpecifiedPBFTNode>: SpecMapping {
     _ newView: NewViewBody, _ node: NodeID, _ configuration: PBFTConfiguration,
     _ spec: inout SpecSteps
   ) {
-    let (r, target) = (TLAValue.node(node), TLAValue.int(Int(newView.newView)))
+    let r = TLAValue.node(node)
+    let target = TLAValue.int(Int(newView.newView))
     let isPrimary = configuration.primary(of: newView.newView) == node.index
     let senders = NodeSet(newView.viewChanges.map { NodeID(Int($0.body.replica)) })
     let checkpoint = newView.viewChanges.highestCheckpoint?.slot ?? 0

@@ -68,7 +68,8 @@ extension PBFTReplica {
   }
 
   private mutating func isValid(_ newView: NewView, _ context: inout Context<S>) -> Bool {
-    let (body, changes) = (newView.body, newView.body.viewChanges)
+    let body = newView.body
+    let changes = newView.body.viewChanges
     let primary = configuration.primary(of: body.newView)
     guard body.epoch == epoch, configuration.verify(newView, .newView, by: primary, &context),
       changes.count >= configuration.viewChangeQuorum,

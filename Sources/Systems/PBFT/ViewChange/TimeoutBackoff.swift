@@ -32,7 +32,9 @@ struct TimeoutBackoff: Canonical {
   mutating func doubleTimeouts(views: UInt32, at now: Ticks) {
     isSuspended = false
     doublings += min(views, 30 - doublings)
-    (periodStart, periodSlots, longestWait) = (now, 0, .zero)
+    periodStart = now
+    periodSlots = 0
+    longestWait = .zero
   }
 
   /// Records an observed wait. The timeouts do not shrink below a multiple of the longest.
@@ -50,7 +52,9 @@ struct TimeoutBackoff: Canonical {
     while doublings > 0, timeouts.request * (1 << UInt64(doublings - 1)) >= needed {
       doublings -= 1
     }
-    (periodStart, periodSlots, longestWait) = (now, 0, .zero)
+    periodStart = now
+    periodSlots = 0
+    longestWait = .zero
   }
 
   private func backedOffTimeout(_ base: Ticks, limit: Ticks) -> Ticks {

@@ -46,13 +46,17 @@ struct ViewState: Canonical {
   }
 
   mutating func markViewChangeSent(_ change: ViewChange) {
-    (ownViewChange, isViewChangeSent) = (change, true)
+    ownViewChange = change
+    isViewChangeSent = true
     recordViewChange(change)
   }
 
   mutating func beginViewChange(to view: UInt32) {
-    (current, isActive) = (view, false)
-    (pendingNewView, ownViewChange, isViewChangeSent) = (nil, nil, false)
+    current = view
+    isActive = false
+    pendingNewView = nil
+    ownViewChange = nil
+    isViewChangeSent = false
     peerViews = peerViews.map { $0 > view ? $0 : 0 }
   }
 
@@ -64,9 +68,13 @@ struct ViewState: Canonical {
 
   mutating func enterView(_ newView: NewView) {
     let body = newView.body
-    (current, isActive) = (body.newView, true)
-    (lastNewView, pendingNewView, resendAllowance) = (newView, nil, NodeSet())
-    (ownViewChange, isViewChangeSent) = (nil, false)
+    current = body.newView
+    isActive = true
+    lastNewView = newView
+    pendingNewView = nil
+    resendAllowance = NodeSet()
+    ownViewChange = nil
+    isViewChangeSent = false
     lastReproposed = max(
       body.viewChanges.highestCheckpoint?.slot ?? 0, body.proposals.last?.body.slot ?? 0)
     viewChanges.removeAll { $0.body.newView <= body.newView }

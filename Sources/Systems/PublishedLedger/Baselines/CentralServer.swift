@@ -16,7 +16,8 @@ struct CentralServer: Forging {
     switch input {
     case .start(let durable):
       for case .write(let place, let request) in durable {
-        (places[request], last) = (place, max(last, place))
+        places[request] = place
+        last = max(last, place)
       }
     case .received(.request(let request), let client):
       if let place = places[request] {

@@ -44,7 +44,8 @@ struct RegisterReplica: Forging {
   private mutating func merge(_ stamp: UInt64, _ value: UInt64, _ context: inout Context<Baseline>)
   {
     guard stamp > self.stamp else { return }
-    (self.stamp, self.value) = (stamp, value)
+    self.stamp = stamp
+    self.value = value
     context.observe(.bound(sequence: stamp, event: value))
   }
 

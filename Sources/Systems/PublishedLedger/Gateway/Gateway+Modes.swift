@@ -46,7 +46,8 @@ extension Gateway {
   }
 
   mutating func enter(_ next: Mode, _ context: inout Context<Published>) {
-    (mode, modeSince) = (next, context.now)
+    mode = next
+    modeSince = context.now
     context.observe(.entered(replica: context.me, mode: next.label), .pulse)
     context.measure(.mode(next.labelText))
   }
@@ -78,8 +79,12 @@ extension Gateway {
     context.observe(
       .resumed(replica: context.me, events: ledger.events.count, finalised: finalised.count), .pulse
     )
-    (waiting, finalised, teleports) = ([], [], [])
-    (candidates, reports, subscribers) = (OrderedMap(), OrderedMap(), OrderedMap())
+    waiting = []
+    finalised = []
+    teleports = []
+    candidates = OrderedMap()
+    reports = OrderedMap()
+    subscribers = OrderedMap()
     breaker = Breaker(lastFailure: Breaker.unixTime(context.now))
     resurrections += 1
     context.broadcast(.genesis(count: resurrections), to: interpretation.clients)

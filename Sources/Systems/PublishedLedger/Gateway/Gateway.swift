@@ -261,7 +261,8 @@ struct Gateway: Node {
   }
 
   private func observeStored(at index: Int, _ context: inout Context<Published>) {
-    let (event, hash) = (ledger.events[index].body, ledger.hashes[index])
+    let event = ledger.events[index].body
+    let hash = ledger.hashes[index]
     context.observe(
       .bound(session: event.session, sequence: event.sequence, event: hash, time: event.time))
     context.observe(.stored(replica: context.me, outcome: hash))

@@ -74,7 +74,9 @@ extension AuditedState {
       let key: EntryKey
       var value: EntryValue?
       switch change {
-      case .put(let name, let bytes): (key, value) = (.value(session: session, name), .value(bytes))
+      case .put(let name, let bytes):
+        key = .value(session: session, name)
+        value = .value(bytes)
       case .delete(let name): key = .value(session: session, name)
       case .add(let name, _): key = .counter(session: session, name)
       }

@@ -21,7 +21,8 @@ struct AuditedState {
   private var executedDigest = Digest.zero
 
   init(_ genesis: GenesisFile, _ hasher: ChainHasher) {
-    (self.genesis, self.hasher) = (genesis, hasher)
+    self.genesis = genesis
+    self.hasher = hasher
     for domain in genesis.domains.items {
       var entries = StateMap<EntryKey, EntryValue>()
       entries[.header(domain: domain.name)] = .header(
@@ -57,7 +58,8 @@ struct AuditedState {
   // MARK: Slots
 
   mutating func begin(_ batch: StoredSlot.Batch) {
-    (slot, epoch) = (batch.slot, batch.epoch)
+    slot = batch.slot
+    epoch = batch.epoch
     slotTime = max(batch.time, lastTime.saturatingSum(with: 1))
     lastTime = slotTime.saturatingSum(with: UInt64(batch.commands.count))
   }
@@ -108,7 +110,8 @@ struct AuditedState {
     else { return (.skipped, .skipped) }
     let (last, floor) = lanes[request.lane].map { ($0.last, $0.floor) } ?? (0, 0)
     let isNext = request.sequence - 1 == last
-    let (index, time) = (UInt32(index), slotTime.saturatingSum(with: UInt64(index)))
+    let time = slotTime.saturatingSum(with: UInt64(index))
+    let index = UInt32(index)
     let body: OutcomeBody
     do throws(Refusal) {
       if isSuperseded { throw Refusal(reason: .epochSuperseded, rule: 0) }

@@ -127,7 +127,8 @@ struct Refusal: Error, Canonical {
 extension Refusal {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     attempted = try reader.decode(UInt64?.self)
-    (reason, rule) = (try reader.decode(), try reader.take())
+    reason = try reader.decode()
+    rule = try reader.take()
     if reason == .discarded { note = try reader.decode(String.self) }
   }
 }

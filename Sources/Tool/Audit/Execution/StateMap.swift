@@ -52,7 +52,8 @@ struct StateMap<Key: Canonical & Comparable, Value: Canonical> {
     // After the removal of the last entry, the nodes above the new last entry change.
     let tail = firstMoved == .max ? keys.count : min(firstMoved, keys.count - 1)
     var positions = changed.filter { $0 < tail }.sorted() + (tail..<keys.count)
-    (changed, firstMoved) = ([], .max)
+    changed = []
+    firstMoved = .max
     for position in positions where levels[0][position] == .zero {
       let entry = hasher.hash(Tag("entry")) {
         $0.encode(keys[position])

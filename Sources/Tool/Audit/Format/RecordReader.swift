@@ -79,7 +79,8 @@ struct RecordReader {
     var prefix = try take(4)
     if prefix.isEmpty {
       if segment == segments.count { return nil }
-      (segment, recordCount) = (segment + 1, 0)
+      segment = segment + 1
+      recordCount = 0
       guard segments.contains(fileName) else {
         throw .failed(.a3, "The file \(fileName) is missing.")
       }
@@ -89,11 +90,13 @@ struct RecordReader {
     recordCount += 1
     guard let length = try? Int(UInt32(canonicalBytes: prefix)) else { throw damage("is cut") }
     guard length <= Self.sizeLimit else { throw damage("claims to have \(length) bytes") }
-    let (body, checksum) = (try take(length), try take(8))
+    let body = try take(length)
+    let checksum = try take(8)
     guard checksum.count == 8 else { throw damage("is cut") }
     let hash = Hashing.blake2b(body).bytes
     guard hash.starts(with: checksum) else { throw damage("has a wrong checksum") }
-    (earlierRecords, allRecords) = (allRecords, Hashing.blake2b(allRecords.bytes + hash))
+    earlierRecords = allRecords
+    allRecords = Hashing.blake2b(allRecords.bytes + hash)
     do { return try Record(canonicalBytes: body) } catch { throw damage("is malformed: \(error)") }
   }
 

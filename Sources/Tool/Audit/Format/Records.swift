@@ -76,13 +76,21 @@ struct GenesisFile {
 // Written by hand, because the version decides about the last field.
 extension GenesisFile: Canonical {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
-    (version, replicas, faults) = (try reader.take(), try reader.take(), try reader.take())
-    (replicaKeys, clientKeys) = (try reader.decode(), try reader.decode())
-    (governorKeys, governorThreshold) = (try reader.decode(), try reader.take())
-    (sessions, domains) = (try reader.decode(), try reader.decode())
-    (window, batchLimit) = (try reader.take(), try reader.take())
-    (checkpointInterval, lanes) = (try reader.take(), try reader.take())
-    (receiptLimit, clockTolerance) = (try reader.take(), try reader.take())
+    version = try reader.take()
+    replicas = try reader.take()
+    faults = try reader.take()
+    replicaKeys = try reader.decode()
+    clientKeys = try reader.decode()
+    governorKeys = try reader.decode()
+    governorThreshold = try reader.take()
+    sessions = try reader.decode()
+    domains = try reader.decode()
+    window = try reader.take()
+    batchLimit = try reader.take()
+    checkpointInterval = try reader.take()
+    lanes = try reader.take()
+    receiptLimit = try reader.take()
+    clockTolerance = try reader.take()
     application = version == 2 ? try reader.decode(Application.self) : nil
   }
 

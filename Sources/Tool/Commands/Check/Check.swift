@@ -57,8 +57,10 @@ extension CheckOptions {
       steps: arguments.intValue(.steps) ?? walks.steps)
     workers = arguments.intValue(.workers) ?? workers
     ignoresExpectations = arguments.has(.noExpect)
-    (maxStates, maxDepth) = (arguments.intValue(.states), arguments.intValue(.depth))
-    (maxBytes, maxMilliseconds) = (arguments.uint64Value(.memory), arguments.uint64Value(.time))
+    maxStates = arguments.intValue(.states)
+    maxDepth = arguments.intValue(.depth)
+    maxBytes = arguments.uint64Value(.memory)
+    maxMilliseconds = arguments.uint64Value(.time)
     checksSpecs = arguments.has(.spec)
     spillFolder = arguments.stringValue(.spill)
     checkpoint = (arguments.stringValue(.checkpoint) ?? arguments.stringValue(.resume)).map {

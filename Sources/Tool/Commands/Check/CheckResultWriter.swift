@@ -13,7 +13,8 @@ struct CheckResultWriter {
   private var wasAlreadyMarked = false
 
   init(starting job: CheckJob, below root: String) {
-    (self.job, self.root) = (job, root)
+    self.job = job
+    self.root = root
     wasAlreadyMarked = markerPath.flatMap { FileSystem.kind(of: $0) } != nil
     // If this write fails, the final write fails too and reports the error.
     if !wasAlreadyMarked { try? makeResultFolder(for: job.unfinishedDocument).write(below: root) }

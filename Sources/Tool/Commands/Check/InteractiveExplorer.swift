@@ -146,7 +146,8 @@ struct InteractiveExplorer {
     if isScenario {
       do {
         guard let scenario = try scenarioText() else { return nil }
-        (text, written) = (scenario, "\(file), for 'nocturne run' and 'nocturne replay'")
+        text = scenario
+        written = "\(file), for 'nocturne run' and 'nocturne replay'"
       } catch {
         return error.writeDiagnostics(console).exit
       }

@@ -113,7 +113,10 @@ struct ClaimEvidence {
 
   init(_ text: String, of experiment: ClaimExperiment, in source: SourceText, at range: Range<Int>)
   {
-    (self.text, self.experiment, self.source, self.range) = (text, experiment, source, range)
+    self.text = text
+    self.experiment = experiment
+    self.source = source
+    self.range = range
     isNegated = text.hasPrefix("not ")
     let words = text.split(separator: " ").dropFirst(isNegated ? 1 : 0).map(String.init)
     if words.count == 5, words[0] == "growth", words[1] == "of", words[3] == "in" {

@@ -13,7 +13,10 @@ struct ClaimObservation {
   /// The result in a few words, such as `violated, seed 1`.
   var text: String
 
-  init(_ isTrue: Bool?, _ text: String) { (self.isTrue, self.text) = (isTrue, text) }
+  init(_ isTrue: Bool?, _ text: String) {
+    self.isTrue = isTrue
+    self.text = text
+  }
 
   /// Only `holds` and `violated` decide. A finite run refutes no liveness property.
   init(_ verdict: Verdict, _ detail: String) {
@@ -103,7 +106,8 @@ extension ClaimExperiment {
     let name = ".claims-\(UInt64.random(in: 0...UInt64.max))"
     let folder = try ResultPath.resolve(name, below: results)
     defer { try? FileSystem.remove(folder) }
-    let (ledger, console) = (Path.join(folder, "ledger"), CapturedConsole())
+    let ledger = Path.join(folder, "ledger")
+    let console = CapturedConsole()
     let words = ["run"] + arguments + ["--ledger", ledger, "--out", folder]
     let run = CapturedConsole()
     guard Command.main(words, console: run, program: program) == .met else {

@@ -60,13 +60,18 @@ struct ClaimList {
     }
     if let like = node["like"] {
       if claim.sides.isEmpty, let other = claims.first(where: { $0.id == like.text }) {
-        (claim.sides, claim.kind, claim.reason) = (other.sides, other.kind, other.reason)
+        claim.sides = other.sides
+        claim.kind = other.kind
+        claim.reason = other.reason
       } else {
         report(like.range, "'like' needs an earlier claim", hint: "it replaces all own evidence")
       }
     }
     let given = Self.reasons.filter { node[$0.key] != nil }
-    for (key, kind) in given { (claim.kind, claim.reason) = (kind, text(key, of: node)) }
+    for (key, kind) in given {
+      claim.kind = kind
+      claim.reason = text(key, of: node)
+    }
     if given.count > 1 || claim.sides.isEmpty == given.allSatisfy({ $0.value == .nearest }) {
       report(
         entry.range, "\(entry.key) needs either evidence, or one reason why it has none",

@@ -18,7 +18,8 @@ extension Subcommand {
 
 extension Invocation {
   func showClaims(_ list: ClaimList) throws(RunFailure) -> ExitCode {
-    let (ids, known) = (arguments.operands, list.ids)
+    let ids = arguments.operands
+    let known = list.ids
     let unknown = ids.indices.filter { !known.contains(ids[$0]) }.map { index in
       let similar = DidYouMean.closestSpelling(to: ids[index], among: known)
       return line.diagnostic(

@@ -58,7 +58,8 @@ struct CrossReference {
           continue
         }
         if own[index].scenario == nil, row.scenario != nil {
-          (own[index].scenario, own[index].property) = (row.scenario, row.property)
+          own[index].scenario = row.scenario
+          own[index].property = row.property
         }
         own[index].recorded.merge(row.recorded) { $0.contains($1) ? $0 : "\($0), \($1)" }
       }
@@ -69,7 +70,8 @@ struct CrossReference {
 
   /// Checks the operator that a property cites, and gives the property a row if it has none.
   mutating func add(_ property: String, of owner: String, tla: String) {
-    let (parts, steps) = (tla.split(separator: "!").map(String.init), steps(of: tla))
+    let parts = tla.split(separator: "!").map(String.init)
+    let steps = steps(of: tla)
     let isChecked =
       steps != nil
       && SpecLibrary.configurations(of: parts[0]).contains {
@@ -157,7 +159,8 @@ struct CrossReference {
   }
 
   private static func has(_ evidence: ClaimEvidence, _ contents: Contents) -> Bool {
-    let (input, isRun) = (contents.input, evidence.experiment.method == .run)
+    let input = contents.input
+    let isRun = evidence.experiment.method == .run
     switch evidence.subject {
     case .name(let name): return input.cases.count == 1 && contents.names.contains(name)
     case .bound(let figure, let bound):
@@ -182,7 +185,8 @@ struct CrossReference {
     while dash < bytes.count {
       defer { dash += 1 }
       guard bytes[dash] == 0x2D else { continue }
-      var (start, end) = (dash, dash + 1)
+      var start = dash
+      var end = dash + 1
       while end < bytes.count, bytes[end] >= 0x30, bytes[end] <= 0x39 { end += 1 }
       guard end > dash + 1 else { continue }
       while start > 0, bytes[start - 1] >= 0x41, bytes[start - 1] <= 0x5A { start -= 1 }

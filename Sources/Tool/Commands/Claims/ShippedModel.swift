@@ -12,7 +12,8 @@ struct ShippedModel {
     guard let file = SpecLibrary.file(name + ".cfg"),
       let root = SpecLibrary.module(String(name.prefix { $0 != "_" }))
     else { return nil }
-    (self.file, self.root) = (file, root)
+    self.file = file
+    self.root = root
   }
 
   /// The module that a configuration is about: `Teleport` for `MCTeleport_repaired`.

@@ -18,8 +18,11 @@ struct HuntEnding {
 
   /// - Parameter next: The command to go on with.
   mutating func finish(_ found: StoredHunt, of input: LoadedScenario, next: String?) {
-    var (hunt, report) = (found, found.record.state.report)
-    let (root, settings, part) = (arguments.resultsFolder, hunt.record.settings, hunt.record.part)
+    var hunt = found
+    var report = found.record.state.report
+    let root = arguments.resultsFolder
+    let settings = hunt.record.settings
+    let part = hunt.record.part
     let failures = StoredHunt.failuresFolder(hunt.plan, settings, part)
     diagnostics += input.warnings
     for index in report.violations.indices {
@@ -38,7 +41,8 @@ struct HuntEnding {
     }
     let inShrinking = input.host?.failure.flatMap { $0.isHangOrNondeterminism ? $0 : nil }
     if let failure = report.childFailure ?? inShrinking { record(.trap(failure)) }
-    (hunt.record.state.report, exit) = (report, exit.combined(with: ExitCode(report)))
+    hunt.record.state.report = report
+    exit = exit.combined(with: ExitCode(report))
     hunts.append(hunt)
     do throws(FileError) {
       let page = try hunt.write(below: root) + ".html"
@@ -67,7 +71,8 @@ struct HuntEnding {
 
   private mutating func record(_ failure: RunFailure) {
     let printed = failure.record(arguments, console)
-    (exit, diagnostics) = (exit.combined(with: printed.exit), diagnostics + printed.diagnostics)
+    exit = exit.combined(with: printed.exit)
+    diagnostics = diagnostics + printed.diagnostics
   }
 
   /// Swift nodes have made all runs in this process, where a global variable may link them.
@@ -96,7 +101,8 @@ struct HuntEnding {
     let progress = ProgressBar(
       on: console, total: UInt64(budget), unit: "candidates for \(bug.property)")
     var runner = ScenarioRunner(systems: call.program.systems)
-    (runner.progress, runner.onWarnings) = ({ done, _ in progress.setProgress(done) }, { _ in })
+    runner.progress = { done, _ in progress.setProgress(done) }
+    runner.onWarnings = { _ in }
     let shrunk = try? runner.shrink(
       original, options: ShrinkOptions(property: bug.property, budget: budget))
     progress.finish()
@@ -129,7 +135,8 @@ extension HuntReport.Violation {
     throws(FileError)
   {
     let path = try ChecksummedFile.saveFailure(text, named: name, suffix: suffix, in: folder)
-    (saved, replay) = (path, CommandLineText.shellLine(["run", path]))
+    saved = path
+    replay = CommandLineText.shellLine(["run", path])
     guard property == HuntReport.auditProperty else { return }
     replay = [["run", path, "--ledger", name], ["audit", name]].map {
       CommandLineText.shellLine($0)

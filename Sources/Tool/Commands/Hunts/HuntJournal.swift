@@ -26,8 +26,12 @@ final class HuntJournal {
     _ input: LoadedScenario, _ settings: HuntRecord.Settings, _ part: Shard.Part?,
     _ call: Invocation
   ) throws(RunFailure) {
-    (plan, self.settings, self.part) = (RunPlan(input), settings, part)
-    (code, root, console) = (try CodeIdentity(input), call.arguments.resultsFolder, call.console)
+    plan = RunPlan(input)
+    self.settings = settings
+    self.part = part
+    code = try CodeIdentity(input)
+    root = call.arguments.resultsFolder
+    console = call.console
     // A shard must replace its older result at once, or `merge` might take that one.
     due = part == nil ? Self.intervals.lowerBound : 0
   }

@@ -31,7 +31,8 @@ extension Invocation {
   private func merge(_ found: [StoredHunt]) throws(RunFailure) -> (
     StoredHunt, LoadedScenario, next: String?
   ) {
-    let (first, count) = (found[0], found[0].record.part?.count ?? 1)
+    let first = found[0]
+    let count = found[0].record.part?.count ?? 1
     let input = try LoadedScenario(first.plan, in: first.path, program.systems, command: "hunt")
     let code = try CodeIdentity(input).digest()
     var shards: [Int: HuntRecord] = [:]

@@ -77,7 +77,8 @@ struct StoredHunt {
   /// Replaces its folder atomically, and returns the path.
   @discardableResult
   func write(below root: String) throws(FileError) -> String {
-    let (folder, report) = (Self.folder(plan, record.settings, record.part), record.state.report)
+    let folder = Self.folder(plan, record.settings, record.part)
+    let report = record.state.report
     try ResultFolder(
       report, exit: Int(ExitCode(report).rawValue),
       record: ResultRecord(content: .hunt(record), plan: plan).bytes, at: folder,

@@ -117,7 +117,8 @@ struct LTLBatchCommand {
   private static func splitCSVLine(_ line: ArraySlice<UInt8>) -> [String] {
     var fields: [[UInt8]] = [[]]
     let quote = UInt8(ascii: "\"")
-    var (rest, isQuoted) = (line.filter { $0 != UInt8(ascii: "\r") }[...], false)
+    var rest = line.filter { $0 != UInt8(ascii: "\r") }[...]
+    var isQuoted = false
     while let byte = rest.popFirst() {
       switch byte {
       case quote where isQuoted && rest.first == quote:

@@ -171,7 +171,8 @@ struct CompletionScript {
       case .text: break
       }
       for option in program.options(of: command) {
-        let (flags, doc) = (fishValueCompletionFlags(option), fishEscaped(option.doc))
+        let flags = fishValueCompletionFlags(option)
+        let doc = fishEscaped(option.doc)
         lines.append("\(base) \(condition) -l \(option.name)\(flags) -d '\(doc)'")
       }
     }

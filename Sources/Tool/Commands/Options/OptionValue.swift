@@ -77,7 +77,8 @@ extension Option.ValueFormat {
         throw ValueError("of '\(end)', \(error.reason)", hint: error.hint)
       }
     }
-    let (first, last) = try (parseSeed(ends[0]), parseSeed(ends[1]))
+    let first = try parseSeed(ends[0])
+    let last = try parseSeed(ends[1])
     if first > last { throw ValueError("it is empty", hint: "did you mean '\(last)..\(first)'?") }
     return SeedRange(first, last)
   }

@@ -5,7 +5,10 @@ package struct QuantitySyntax: Hashable, Sendable {
     var name: String
     var steps: UInt64
 
-    init(_ name: String, _ steps: UInt64) { (self.name, self.steps) = (name, steps) }
+    init(_ name: String, _ steps: UInt64) {
+      self.name = name
+      self.steps = steps
+    }
   }
 
   /// The accepted units. An empty name allows a bare number.

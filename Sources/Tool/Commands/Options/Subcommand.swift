@@ -18,8 +18,11 @@ package struct Subcommand: Sendable {
     summary: String, details: String = "", operands: Operands = .none, options: [Option] = [],
     action: @escaping Action
   ) {
-    (self.summary, self.details, self.operands) = (summary, details, operands)
-    (self.options, self.action) = (options, action)
+    self.summary = summary
+    self.details = details
+    self.operands = operands
+    self.options = options
+    self.action = action
   }
 }
 

@@ -34,7 +34,8 @@ struct DeterminismCheck {
         if theirs[scenarioCase.name]?[seed] != digest { mismatches.append((scenarioCase, seed)) }
       }
     }
-    (report.verified, report.mismatches) = (verified, UInt64(mismatches.count))
+    report.verified = verified
+    report.mismatches = UInt64(mismatches.count)
     guard let (scenarioCase, seed) = mismatches.first else { return }
     console.writeErrorLine(
       "error: \(mismatches.count) of \(verified) runs came out differently in a second "

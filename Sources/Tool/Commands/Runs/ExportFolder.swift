@@ -14,7 +14,10 @@ struct ExportFolder {
   init(_ option: Option, _ input: LoadedScenario, _ arguments: ParsedArguments) throws(RunFailure) {
     var path = arguments.stringValue(option) ?? ""
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
-    (self.option, self.path, self.input, self.arguments) = (option, path, input, arguments)
+    self.option = option
+    self.path = path
+    self.input = input
+    self.arguments = arguments
     let name = option.name
     func refuse(_ code: some DiagnosticCode, _ message: String, hint: String) -> RunFailure {
       .optionError(option, arguments, code, message, hint: hint)

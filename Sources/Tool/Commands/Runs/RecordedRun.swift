@@ -49,7 +49,8 @@ struct RecordedRun {
 
   /// Returns the first failing seed, or else the first seed. Prints a note if there was a choice.
   func chooseSeed(_ console: any Console) -> UInt64 {
-    let (seeds, failing) = (report.seeds, Self.firstFailingSeed(report))
+    let seeds = report.seeds
+    let failing = Self.firstFailingSeed(report)
     if seeds.count > 1 {
       let sweep = "the sweep of seeds \(seeds.first) to \(seeds.last)"
       let which = failing == nil ? "of \(sweep), in which none failed" : "that failed in \(sweep)"
@@ -72,7 +73,9 @@ struct RecordedRun {
         file: folder, position: SourcePosition(line: 1, column: 1),
         code: StoredResultDiagnostic.otherResult, severity: .warning, message: message, hint: hint)
     }
-    let (item, seed, digest) = (report.cases[0], replay.seeds.first, replay.cases[0].digest)
+    let item = report.cases[0]
+    let seed = replay.seeds.first
+    let digest = replay.cases[0].digest
     let recorded =
       report.seeds == replay.seeds && item.runs == 1
       ? item.digest : item.listedSeeds.first { $0.seed == seed }?.traceDigest

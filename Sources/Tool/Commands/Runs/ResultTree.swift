@@ -126,7 +126,8 @@ extension ResultTree.MergedRun {
 
   /// Whether `other` is a wider sweep of the same case that makes this result redundant.
   fileprivate func isCovered(by other: Self) -> Bool {
-    let (part, whole) = (report.seeds, other.report.seeds)
+    let part = report.seeds
+    let whole = other.report.seeds
     guard plan.identity == other.plan.identity, part != whole, whole.first <= part.first,
       part.last <= whole.last
     else { return false }

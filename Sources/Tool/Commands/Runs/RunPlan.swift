@@ -14,9 +14,9 @@ struct RunPlan: Canonical {
   var caseCount: Int
 
   init(_ input: LoadedScenario) {
-    (source, outline, caseCount) = (
-      input.source, RunReport(input, input.seeds, []), input.cases.count
-    )
+    source = input.source
+    outline = RunReport(input, input.seeds, [])
+    caseCount = input.cases.count
   }
 
   private var specMark: [String] { source.checksSpecs ? ["spec"] : [] }

@@ -58,7 +58,8 @@ struct ScenarioRun {
       let now = ProcessClock.elapsedMicroseconds
       if now - caseStart > Self.saveAfterMicroseconds {
         var early = RunReport(input, seeds, [item])
-        (early.isInterrupted, early.cases[0].isUnconfirmed) = (true, true)
+        early.isInterrupted = true
+        early.cases[0].isUnconfirmed = true
         _ = try writeCaseResult(input.cases[index], early)
       }
       progress.setSuffix("  case \(input.cases[index + 1].name)")
@@ -210,10 +211,10 @@ struct ScenarioRun {
     -> String
   {
     var report = report
-    (report.variant, report.crypto) = (
-      scenarioCase.scenario.variant.text, input.cryptoMode(of: scenarioCase.scenario).rawValue
-    )
-    let (outcome, seeds) = (report.cases[0], report.seeds)
+    report.variant = scenarioCase.scenario.variant.text
+    report.crypto = input.cryptoMode(of: scenarioCase.scenario).rawValue
+    let outcome = report.cases[0]
+    let seeds = report.seeds
     let failed = outcome.listedSeeds.first { !$0.isMet }?.seed
     let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
@@ -244,7 +245,8 @@ struct ScenarioRun {
   static func extractCase(_ report: RunReport, _ index: Int) -> RunReport {
     var alone = report
     let item = report.cases[index]
-    (alone.cases, alone.missing) = ([item], [])
+    alone.cases = [item]
+    alone.missing = []
     alone.canaries = report.canaries.filter { $0.caseName == item.name }
     alone.scaling = report.scaling.filter { $0.points.contains { $0.caseName == item.name } }
     let isShort = item.runs + UInt64(item.traps.count) < report.seeds.count
@@ -268,7 +270,8 @@ struct ScenarioRun {
   ) throws(RunFailure) -> RunSettings {
     var source = input.source
     let crypto = input.cryptoMode(of: scenarioCase.scenario).rawValue
-    (source.caseName, source.crypto) = (input.hasSingleCase ? nil : scenarioCase.name, crypto)
+    source.caseName = input.hasSingleCase ? nil : scenarioCase.name
+    source.crypto = crypto
     let words = CommandLineText.recordedCommand(source.runArguments(seeds))
     var settings = scenarioCase.settings
     if seeds.count == 1 {

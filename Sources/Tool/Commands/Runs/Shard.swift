@@ -140,7 +140,8 @@ extension ScenarioRun {
     if let reason = Interrupt.isRequested ? "it was interrupted" : input.endChildren().first?.reason
     {
       console.writeErrorLine("this run of the shard cannot be merged, because \(reason)")
-      (shard.isStopped, shard.replay) = (true, failed?.replay)
+      shard.isStopped = true
+      shard.replay = failed?.replay
     }
     let path =
       "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/\(shard.part.name)"

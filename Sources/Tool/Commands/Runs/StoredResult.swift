@@ -44,10 +44,12 @@ struct StoredResult {
     } else if path.hasSuffix(UnfinishedCommand.suffix) {
       isSealed = true
     } else {
-      (isSealed, bytes) = (true, Self.readRegularFile(path) ?? [])
+      isSealed = true
+      bytes = Self.readRegularFile(path) ?? []
     }
     guard isSealed, let bytes else { return }
-    (record, digest) = (ResultRecord.decodeFile(bytes), Hashing.blake2b(bytes).hex)
+    record = ResultRecord.decodeFile(bytes)
+    digest = Hashing.blake2b(bytes).hex
   }
 
   private init(link path: String) { self.path = path }

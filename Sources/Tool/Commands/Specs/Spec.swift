@@ -30,7 +30,8 @@ extension Subcommand {
 
 extension Invocation {
   fileprivate func runSpecCommand() throws(RunFailure) -> ExitCode {
-    let (verb, count) = (arguments.operands[0], arguments.operands.count)
+    let verb = arguments.operands[0]
+    let count = arguments.operands.count
     guard count == (verb == "xref" ? 1 : 2) else {
       throw line.usageError(
         count == 1 ? UsageDiagnostic.missingOperand : .extraOperand, at: 2,
@@ -73,9 +74,8 @@ extension Invocation {
     }
     if let specification { try search(specification, &report) }
     report.isInterrupted = Interrupt.isRequested
-    (report.cpuUs, report.peakBytes) = (
-      ProcessClock.cpuMicroseconds - start, ProcessClock.peakBytes
-    )
+    report.cpuUs = ProcessClock.cpuMicroseconds - start
+    report.peakBytes = ProcessClock.peakBytes
     let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
     if arguments.has(.json) {
       console.writeLine(report.json(exit: Int(exit.rawValue)))
@@ -102,9 +102,9 @@ extension Invocation {
     defer { progress.finish() }
     var given = CheckOptions(arguments)
     if arguments.has(.simulate) {
-      (given.search, given.walks.steps, given.maxDepth) = (
-        .random, (given.maxDepth ?? 100) - 1, nil
-      )
+      given.search = .random
+      given.walks.steps = (given.maxDepth ?? 100) - 1
+      given.maxDepth = nil
     }
     given.maxBytes = given.maxBytes ?? 4 << 30
     var request = given.makeRequest(properties: [])
@@ -117,7 +117,8 @@ extension Invocation {
     request.options.spill = scratch.map { SpillOptions($0) { _ in } }
     do {
       let result = try SpecCheck(model, request.options, walks: request.randomWalks)
-      (report.result, report.diagnostics) = (result, result.diagnostics)
+      report.result = result
+      report.diagnostics = result.diagnostics
     } catch {
       switch error {
       case .refused(let diagnostics): report.diagnostics += diagnostics

@@ -29,7 +29,8 @@ extension Invocation {
 
   fileprivate func buildGoProgram() throws(FileError) -> ExitCode {
     let parent = Subprocess.environmentVariable("TMPDIR") ?? "/tmp"
-    let (name, out) = ("nocturne-build-\(getpid())", arguments.stringValue(.out) ?? "node")
+    let name = "nocturne-build-\(getpid())"
+    let out = arguments.stringValue(.out) ?? "node"
     _ = try Template(files: Template.goAdapter).writeFolder(name, below: parent)
     let folder = Path.join(parent, name)
     defer { try? FileSystem.remove(folder) }

@@ -32,7 +32,8 @@ extension Invocation {
     let result = Result { () throws(RunFailure) in try search.run() }
     progress.finish()
     let report = try result.get()
-    var (exit, diagnostics) = (ExitCode(report.outcome), input.warnings)
+    var exit = ExitCode(report.outcome)
+    var diagnostics = input.warnings
     let seeds =
       arguments.seeds == nil ? [] : ["--seeds", "\(input.seeds.first)..\(input.seeds.last)"]
     if !arguments.has(.json) {

@@ -32,7 +32,9 @@ extension Option {
 
 extension Invocation {
   fileprivate func checkHistories() throws(RunFailure) -> ExitCode {
-    var (report, diagnostics, exit) = (HistoryReport(), [Diagnostic](), ExitCode.met)
+    var report = HistoryReport()
+    var diagnostics = [Diagnostic]()
+    var exit = ExitCode.met
     let initial = arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty
     for operand in arguments.operands.dropFirst() {
       let path = operand == "-" ? FileSystem.standardInput : operand

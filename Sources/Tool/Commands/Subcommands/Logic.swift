@@ -22,7 +22,8 @@ extension Subcommand {
 
 extension Invocation {
   fileprivate func runLogicCommand() throws(RunFailure) -> ExitCode {
-    let (verb, count) = (arguments.operands[0], arguments.operands.count)
+    let verb = arguments.operands[0]
+    let count = arguments.operands.count
     let wanted = verb == "equivalent" ? 3 : 2
     guard count == wanted else {
       throw line.usageError(

@@ -20,7 +20,8 @@ private typealias FoundShard = (shard: Shard, plan: RunPlan, path: String)
 extension Invocation {
   /// Merges all shards under the given folders, scenario by scenario.
   fileprivate func mergeShards() throws(RunFailure) -> ExitCode {
-    var (found, hunts) = ([FoundShard](), [StoredHunt]())
+    var found = [FoundShard]()
+    var hunts = [StoredHunt]()
     for root in arguments.operands {
       let before = found.count + hunts.count
       for entry in StoredResult.loadAll(below: root) {
@@ -68,7 +69,8 @@ extension Invocation {
     }
     let found = found.filter { !$0.shard.isStopped }
     let (first, plan, folder) = found[0]
-    var (sums, seen) = (first.sums, [first.part.number: first])
+    var sums = first.sums
+    var seen = [first.part.number: first]
     for (shard, other, path) in found.dropFirst() {
       guard other.identity == plan.identity, other.outline.seeds == plan.outline.seeds,
         shard.part.count == first.part.count,

@@ -29,7 +29,8 @@ private struct ReplayCommand {
   let record: RecordedRun?
 
   init(_ call: Invocation) throws(RunFailure) {
-    (arguments, console) = (call.arguments, call.console)
+    arguments = call.arguments
+    console = call.console
     record = try RecordedRun.loadIfResultFolder(arguments, call.program.systems)
     input =
       if let record { record.input } else {
@@ -51,7 +52,8 @@ private struct ReplayCommand {
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
     request.until = step
     if let form {
-      (request.captured, request.isJournalled) = (1..<UInt64.max, form != .jsonl)
+      request.captured = 1..<UInt64.max
+      request.isJournalled = form != .jsonl
       request.stream = { [console] entries in
         console.write(writer.withLock { $0.renderNextEvents(entries) })
       }
@@ -61,7 +63,8 @@ private struct ReplayCommand {
     let item = try makeReport(of: outcome.record, scenarioCase)
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
-    (report.scaling, report.gaps) = ([], input.endChildren())
+    report.scaling = []
+    report.gaps = input.endChildren()
     // With `--until` the run is incomplete, so it fails only on a definite violation.
     var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings
@@ -120,7 +123,8 @@ private struct ReplayCommand {
   private func selectedNodeStates(_ states: [(node: String, text: String)]) throws(RunFailure) -> [(
     node: String, text: String
   )] {
-    let (chosen, known) = (arguments.stringValues(.only), states.map(\.node))
+    let chosen = arguments.stringValues(.only)
+    let known = states.map(\.node)
     if let name = chosen.first(where: { !known.contains($0) }) {
       throw CommandLineText(["replay", input.reference, "--only", name]).inputError(
         ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",

@@ -78,7 +78,8 @@ extension Invocation {
 extension ResultSet {
   fileprivate func fullReport(_ systems: Registry<SystemEntry>) -> FullReport? {
     guard let report = document.run else { return nil }
-    var (commands, diagrams) = ([String](), [(name: String, diagram: SpaceTimeDiagram)]())
+    var commands = [String]()
+    var diagrams = [(name: String, diagram: SpaceTimeDiagram)]()
     for run in runs {
       var plan = run.plan
       plan.outline.seeds = run.report.seeds

@@ -19,7 +19,8 @@ extension Subcommand {
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in
     Interrupt.installHandlers()
-    let (arguments, systems) = (call.arguments, call.program.systems)
+    let arguments = call.arguments
+    let systems = call.program.systems
     let input = try LoadedScenario(arguments.operands[0], arguments, systems)
     call.console.writeError(input.warnings.rendered)
     return try ShrinkCommand(
@@ -79,13 +80,15 @@ struct ShrinkCommand {
   }
 
   private func saveOrPrintResult(_ result: ShrinkResult) -> ExitCode {
-    var (path, unwritten) = (arguments.stringValue(.out), nil as FileError?)
+    var path = arguments.stringValue(.out)
+    var unwritten = nil as FileError?
     if let file = path {
       do throws(FileError) {
         try ChecksummedFile.write(result.scenario, to: file)
       } catch {
         // Fall back to printing the scenario.
-        (path, unwritten) = (nil, error)
+        path = nil
+        unwritten = error
         _ = Command.printFileError(error, console)
       }
     }

@@ -43,7 +43,9 @@ package final class ApplicationProgram: NodeHost {
   package var application: any LedgerApplication.Type { ExternalApplication.self }
 
   package init(_ started: StartedChild, ledger makeLedger: Ledger?) throws(ChildFailure) {
-    (command, hello, helloLine) = (started.command, started.hello, started.child.hello)
+    command = started.command
+    hello = started.hello
+    helloLine = started.child.hello
     state = Mutex(State(child: started.child))
     Self.registered.withLock { $0 = self }
     do {
@@ -73,7 +75,8 @@ package final class ApplicationProgram: NodeHost {
 
   /// Returns the child's result. After the child has failed once, every call fails.
   func call(_ input: JSON, _ rows: ApplicationState) throws(ApplicationError) -> ApplicationReply {
-    var (line, key) = (Array(input.bytes), Digest.zero)
+    var line = Array(input.bytes)
+    var key = Digest.zero
     while true {
       key = Hashing.blake2b(key.bytes + line)
       guard let reply = state.withLock({ [key] in $0.replies[key] }) else { break }
@@ -107,9 +110,14 @@ package final class ApplicationProgram: NodeHost {
     if state.calls.nonzeroBitCount == 1 { state.verifier = nil }
     let child = if let child = state.child { child } else { try start(hashSeed: 0) }
     let verifier = if let old = state.verifier { old } else { try start(hashSeed: state.calls) }
-    (state.child, state.verifier) = (child, verifier)
-    if state.replyBytes > Self.maxReplyBytes { (state.replies, state.replyBytes) = ([:], 0) }
-    var (line, key) = (input, Digest.zero)
+    state.child = child
+    state.verifier = verifier
+    if state.replyBytes > Self.maxReplyBytes {
+      state.replies = [:]
+      state.replyBytes = 0
+    }
+    var line = input
+    var key = Digest.zero
     var tape: [(input: [UInt8], reply: [UInt8])] = []
     while true {
       let first = try child.exchange(line) { false }

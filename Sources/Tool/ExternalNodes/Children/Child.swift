@@ -13,13 +13,16 @@ package struct NodeCommand: Sendable {
   ///
   /// - Returns: Nil if there is no word, or if a quote does not end.
   package init?(_ text: String, timeoutMilliseconds: UInt64) {
-    var (words, word, quote) = ([String](), nil as String?, nil as Character?)
+    var words = [String]()
+    var word = nil as String?
+    var quote = nil as Character?
     var rest = text[...]
     while var character = rest.popFirst() {
       if character == quote {
         quote = nil
       } else if quote == nil, character == "'" || character == "\"" {
-        (quote, word) = (character, word ?? "")
+        quote = character
+        word = word ?? ""
       } else if quote == nil, character.isWhitespace {
         if let finished = word.take() { words.append(finished) }
       } else {
@@ -31,9 +34,8 @@ package struct NodeCommand: Sendable {
         word = (word ?? "") + String(character)
       }
     }
-    (self.words, self.timeoutMilliseconds) = (
-      words + (word.map { [$0] } ?? []), timeoutMilliseconds
-    )
+    self.words = words + (word.map { [$0] } ?? [])
+    self.timeoutMilliseconds = timeoutMilliseconds
     if quote != nil || self.words.first?.isEmpty != false { return nil }
   }
 

@@ -73,11 +73,17 @@ final class Conversation {
   private var tapeBeforeStep = (length: 0, instanceCount: 0)
 
   init(with child: Child, maxTapeBytes: Int) {
-    (self.child, script, tapeBytesLeft) = (child, [], maxTapeBytes)
+    self.child = child
+    script = []
+    tapeBytesLeft = maxTapeBytes
   }
 
   /// A conversation without a child. It repeats the replies of a tape, and fails at its end.
-  init(playing tape: ArraySlice<Exchange>) { (child, script, tapeBytesLeft) = (nil, tape, 0) }
+  init(playing tape: ArraySlice<Exchange>) {
+    child = nil
+    script = tape
+    tapeBytesLeft = 0
+  }
 
   /// The kind of the latest input, such as `timer tick` or `message VOTE`.
   var lastInputKind: String {
@@ -102,7 +108,10 @@ final class Conversation {
   /// The tape ends before the step that aborted.
   func replaceChild() -> Bool {
     guard failure?.isAbort == true, !shouldStop(), let next = startChild?() else { return false }
-    (child, failure, liveInstances, tapeBytesLeft) = (next, nil, [], 0)
+    child = next
+    failure = nil
+    liveInstances = []
+    tapeBytesLeft = 0
     lastWords = nil
     tape.removeSubrange(tapeBeforeStep.length...)
     tapedInstanceCount = tapeBeforeStep.instanceCount
@@ -156,10 +165,12 @@ final class Conversation {
     if let instance { lastInput.add(",\"id\":", instance) }
     lastInput += fields
     lastInput.add(describes ? ",\"describe\":true}" : "}")
-    (log, tapeBeforeStep) = ([], (tape.count, tapedInstanceCount))
+    log = []
+    tapeBeforeStep = (tape.count, tapedInstanceCount)
     // The tape must not end inside a step, or the second child would still wait for a choice.
     let isTaped = tapeBytesLeft > 0
-    var (input, questions) = (lastInput, 0)
+    var input = lastInput
+    var questions = 0
     while let line = exchange(input, isTaped: isTaped) {
       do throws(WireError) {
         let json = try JSON(parsing: line)

@@ -94,7 +94,8 @@ struct InputTree {
     if let inputKey, step.choices.isEmpty, conversation.log.isEmpty {
       let replyKey = Self.key(of: step.effects + [reply.readsClock ? 1 : 0], in: step.key)
       if replies[replyKey] == nil { bytes += 1_000 + 3 * reply.line.count }
-      (knownSteps[inputKey], replies[replyKey]) = ((reached, replyKey), reply)
+      knownSteps[inputKey] = (reached, replyKey)
+      replies[replyKey] = reply
     }
     return (reached, step.key, reply)
   }
@@ -196,7 +197,8 @@ struct InputTree {
   private func repeatStep(_ step: Step, at instance: Int, describes: Bool) -> (
     reply: Conversation.Reply, hasSameChoices: Bool
   )? {
-    var (choices, isSame) = (step.choices[...], true)
+    var choices = step.choices[...]
+    var isSame = true
     let reply = conversation.call(instance, step.fields, describes: describes) { question in
       let earlier = choices.popFirst()
       isSame = isSame && earlier?.question == question.bytes
@@ -231,7 +233,8 @@ struct InputTree {
       guard conversation.exchangeCount < end, !shouldStop(),
         let instance = takeInstance(at: history)
       else { return number }
-      var (taken, next) = (path(to: history), first as Int?)
+      var taken = path(to: history)
+      var next = first as Int?
       for _ in 0..<Self.walkLength {
         guard let index = next.take() else { break }
         guard !shouldStop(), matchesSearch(index, at: instance, after: taken) else { return number }

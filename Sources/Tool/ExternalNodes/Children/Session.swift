@@ -89,13 +89,18 @@ final class Session: @unchecked Sendable {
     seed: UInt64? = nil, describes: Bool = false, fieldConstraints: [FieldConstraint] = [],
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
-    (self.conversation, self.seed, self.onFailure) = (conversation, seed, onFailure)
+    self.conversation = conversation
+    self.seed = seed
+    self.onFailure = onFailure
     // A program must get the same lines whether or not somebody watches.
     self.describes = describes && !Hello.current.isProgram
     hasReliableLinks = scenario.faultModel.links == .reliable
-    (pausesTasks, pausedAtStart) = (!scenario.taskPauses.isEmpty, scenario.nodesPausedAtStart)
-    (hello, byzantine) = (Hello.current, scenario.faultPlan.byzantine.union(adversary))
-    (self.isSearch, tree) = (isSearch, InputTree(conversation))
+    pausesTasks = !scenario.taskPauses.isEmpty
+    pausedAtStart = scenario.nodesPausedAtStart
+    hello = Hello.current
+    byzantine = scenario.faultPlan.byzantine.union(adversary)
+    self.isSearch = isSearch
+    tree = InputTree(conversation)
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes,
       fieldConstraints: fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
@@ -166,7 +171,8 @@ final class Session: @unchecked Sendable {
     body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
     withConversation {
-      let (node, hadFailed) = (context.me, conversation.failure != nil)
+      let node = context.me
+      let hadFailed = conversation.failure != nil
       let isExplored = handle.index == nil ? isSearch || context.isExploring : handle.isExplored
       func answer(_ question: Question) throws(WireError) -> [UInt8] {
         switch question {

@@ -48,9 +48,8 @@ extension KeyValueModel.Operation {
   init(_ operation: Payload) {
     let members = operation.json.members
     func field(_ name: StaticString) -> JSON? { members.first { $0.key.isString(name) }?.value }
-    let (expected, value) = (
-      RegisterModel.Value(field("expected")), RegisterModel.Value(field("value"))
-    )
+    let expected = RegisterModel.Value(field("expected"))
+    let value = RegisterModel.Value(field("value"))
     self.init(
       key: (try? field("key")?.string("the key")) ?? "",
       field("value") == nil

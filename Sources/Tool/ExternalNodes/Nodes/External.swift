@@ -158,7 +158,9 @@ enum External: ClientSystem {
 extension External.Message: TraceDescribable, SelfMutatingMessage {
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let start = reader.offset
-    (label, view, slot) = (try reader.take(), try reader.take(), try reader.take())
+    label = try reader.take()
+    view = try reader.take()
+    slot = try reader.take()
     body = try reader.decode()
     let stored: UInt64 = try reader.take()
     if stored != checksum { size = try reader.take() }
@@ -230,7 +232,8 @@ struct ExternalProjection: FactProjection {
   static let keepsNames = true
 
   static var schema: FactSchema {
-    let (hello, request) = (Hello.current, [Proposition.Field("request", .number)])
+    let hello = Hello.current
+    let request = [Proposition.Field("request", .number)]
     let ofClients = [
       Proposition("invoked", request, "A client has sent this request."),
       Proposition("answered", request, "A client has accepted an answer to this request."),

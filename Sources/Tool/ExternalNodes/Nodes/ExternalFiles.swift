@@ -25,7 +25,8 @@ struct ExternalFiles {
   private let isWriting: Bool?
 
   init(_ volume: consuming Volume?, isWriting: Bool? = nil) {
-    (self.volume, self.isWriting) = (volume, isWriting)
+    self.volume = volume
+    self.isWriting = isWriting
   }
 
   /// Performs a call, and returns the line that answers it.

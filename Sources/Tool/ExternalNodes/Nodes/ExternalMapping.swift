@@ -25,7 +25,8 @@ struct ExternalMapping: SpecMapping {
   private static func value(of word: String, in cluster: MappedCluster<ExternalNode>)
     throws(SpecRefusal) -> TLAValue
   {
-    let (scenario, replicas) = (cluster.scenario, cluster.scenario.serverNodes)
+    let scenario = cluster.scenario
+    let replicas = cluster.scenario.serverNodes
     switch word {
     case "replicas": return .nodes(replicas)
     case "correct": return .nodes(replicas.subtracting(cluster.byzantine))

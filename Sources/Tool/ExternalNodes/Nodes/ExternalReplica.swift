@@ -22,7 +22,9 @@ struct ExternalReplica: Node {
   let node: NodeID
 
   init(_ session: Session, node: NodeID) {
-    (self.session, self.node, volume) = (session, node, session.volume(of: node))
+    self.session = session
+    self.node = node
+    volume = session.volume(of: node)
   }
 
   var isRunning: Bool { handle.index != nil }
@@ -61,10 +63,12 @@ struct ExternalReplica: Node {
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
     var files = ExternalFiles(volume.take(), isWriting: system?.isWriting)
-    var (moved, next) = (handle, self)
+    var moved = handle
+    var next = self
     next.state = nil
     // Their lists would otherwise be copied at each change.
-    (barrier, system) = (WriteBarrier(), nil)
+    barrier = WriteBarrier()
+    system = nil
     var hasExited = false
     session.step(&moved, fields, &context, chooses: chooses, mayExit: mayExit) {
       call, context throws(WireError) in
@@ -78,7 +82,8 @@ struct ExternalReplica: Node {
       hasExited = reply.exitCode != nil
       try next.take(reply, files.changes, &context)
     }
-    (next.handle, next.volume) = (moved, files.volume)
+    next.handle = moved
+    next.volume = files.volume
     self = next
     if hasExited { endProcess(&context) }
   }
@@ -92,7 +97,8 @@ struct ExternalReplica: Node {
   }
 
   private mutating func endProcess(_ context: inout Context<S>) {
-    (handle.index, isStopping) = (nil, false)
+    handle.index = nil
+    isStopping = false
     system?.sockets.closeAll()
     volume?.closeAll()
     if let delay = role?.settings.restartDelay {
@@ -123,7 +129,8 @@ struct ExternalReplica: Node {
   }
 
   private mutating func recover(from durable: [S.Record], _ context: inout Context<S>) {
-    let (isProgram, image) = (session.hello.isProgram, role?.image ?? [])
+    let isProgram = session.hello.isProgram
+    let image = role?.image ?? []
     let wasPowerLoss = isProgram ? system == nil : nil
     volume?.mount(durable.compactMap(S.change), on: image, afterPowerLoss: wasPowerLoss, &context)
     if isProgram, let seed = session.drawSeed(&context) {
@@ -180,7 +187,8 @@ struct ExternalReplica: Node {
     state = (reply.state ?? reply.undescribed).map(Payload.init)
     if let panic = reply.panic?.report {
       // The panic must not wait, and the node releases nothing any more.
-      (hasPanicked, barrier) = (true, WriteBarrier())
+      hasPanicked = true
+      barrier = WriteBarrier()
       return context.observe(.panicked(panic, endsRun: false))
     }
     let effects = try reply.require(reply.effects, "do")

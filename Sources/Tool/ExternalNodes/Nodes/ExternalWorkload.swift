@@ -17,7 +17,8 @@ struct ExternalWorkload: Workload {
   private var open = OrderedMap<UInt64, Payload>()
 
   init(_ session: Session, _ scenario: Scenario) {
-    (self.session, clientCount) = (session, UInt64(scenario.clientNodes.count))
+    self.session = session
+    clientCount = UInt64(scenario.clientNodes.count)
     keyCount = scenario.parameters.count("keys") ?? 1
   }
 
@@ -28,7 +29,8 @@ struct ExternalWorkload: Workload {
   }
 
   mutating func makeMessage(for request: ClientRequest, _ context: inout Context<S>) -> S.Message {
-    let (number, name) = (number(of: request.id), Self.requestKinds[request.kind])
+    let number = number(of: request.id)
+    let name = Self.requestKinds[request.kind]
     var line: [UInt8] = []
     let operation: Payload
     if session.hello.clients?.model == .own {

@@ -36,7 +36,8 @@ struct LogPattern: Sendable {
   }
 
   private func values(in text: ArraySlice<UInt8>, at node: NodeID) -> [JSON]? {
-    var (rest, values) = (text, fact.fields.map { _ in JSON(Int(node.index)) })
+    var rest = text
+    var values = fact.fields.map { _ in JSON(Int(node.index)) }
     for (field, next) in gaps {
       rest = rest.drop { " \t\"'([".utf8.contains($0) }
       let word = rest.prefix { $0 > 0x20 && !"\"',;()[]{}".utf8.contains($0) }
@@ -68,7 +69,8 @@ struct LogWatcher {
   private(set) var doubt: String?
 
   init(_ roles: [NodeRole]) {
-    (patterns, awaited) = (roles.map(\.patterns), roles.compactMap(\.settings.awaitedFact))
+    patterns = roles.map(\.patterns)
+    awaited = roles.compactMap(\.settings.awaitedFact)
   }
 
   /// - Parameter others: The effects that the program has had itself.

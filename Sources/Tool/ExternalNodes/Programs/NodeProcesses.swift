@@ -15,7 +15,8 @@ final class NodeProcesses {
   private var sequenceNumber = 0
 
   init(_ command: NodeCommand, spawnsAll: Bool) {
-    (self.command, self.spawnsAll) = (command, spawnsAll)
+    self.command = command
+    self.spawnsAll = spawnsAll
   }
 
   deinit { end(Array(processes.keys)) }

@@ -46,8 +46,11 @@ struct NodeRole: Sendable {
 
   private init(_ role: Named<ProgramRole>, index: Int, node: NodeID, _ hello: Hello) throws(Mistake)
   {
-    let (path, host) = ("roles.\(role.name)", "\(role.name)\(index)")
-    (name, self.host, settings) = (role.name, host, role.value)
+    let path = "roles.\(role.name)"
+    let host = "\(role.name)\(index)"
+    name = role.name
+    self.host = host
+    settings = role.value
     func filled(_ text: String) -> String {
       text.replacing("{host}", with: host).replacing("{index}", with: "\(index)")
         .replacing("{address}", with: "\(IPAddress(of: node))")
@@ -99,7 +102,8 @@ struct NodeRole: Sendable {
       throw Mistake("operator", "only the program of a role gets a signal", hint: "add 'roles:'")
     }
     for role in try all(in: scenario, hello) {
-      let (path, settings) = ("roles.\(role.name)", role.settings)
+      let path = "roles.\(role.name)"
+      let settings = role.settings
       if !settings.files.isEmpty, !hello.hasFiles {
         throw Mistake(
           path + ".files", "the system has no files",

@@ -80,8 +80,14 @@ extension Packet {
     var header = (field[.header]?.parts ?? [])[...]
     func next() -> Int { Int(header.popFirst()?.number ?? 0) }
     let sum = next()
-    (from, to, offset, ack) = (next(), next(), next(), next())
-    (gapEnd, limit, round, echo) = (next(), next(), next(), next())
+    from = next()
+    to = next()
+    offset = next()
+    ack = next()
+    gapEnd = next()
+    limit = next()
+    round = next()
+    echo = next()
     guard sum == checksum else { return nil }
     if let source = try? field[.source].map(Endpoint.init),
       let destination = try? field[.destination].map(Endpoint.init)

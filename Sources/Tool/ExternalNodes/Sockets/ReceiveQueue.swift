@@ -26,7 +26,8 @@ struct ReceiveQueue {
       let bytes = next.bytes.dropFirst(nextOffset - next.offset)
       newBytes += bytes
       unreadCount += bytes.count
-      (nextOffset, hasEnded) = (next.end, next.kind == .close)
+      nextOffset = next.end
+      hasEnded = next.kind == .close
     }
   }
 
@@ -45,7 +46,9 @@ struct ReceiveQueue {
   /// Adds the acknowledgement and the room to an outgoing segment.
   mutating func report(in segment: inout Packet, capacity: Int) {
     limit = max(limit, nextOffset - unreadCount + capacity)
-    (segment.ack, segment.gapEnd) = (nextOffset, early.first?.key ?? 0)
-    (segment.limit, segment.echo) = (limit, latestRound)
+    segment.ack = nextOffset
+    segment.gapEnd = early.first?.key ?? 0
+    segment.limit = limit
+    segment.echo = latestRound
   }
 }

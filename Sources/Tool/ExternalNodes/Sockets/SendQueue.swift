@@ -58,7 +58,10 @@ struct SendQueue {
       add(Packet(kind: .close, offset: nextOffset))
     }
     let due = flying.indices.filter { flying[$0].sentAt == nil }
-    for index in due { (flying[index].sentAt, flying[index].segment.round) = (now, round) }
+    for index in due {
+      flying[index].sentAt = now
+      flying[index].segment.round = round
+    }
     return due.map { flying[$0].segment }
   }
 
@@ -69,10 +72,12 @@ struct SendQueue {
 
   /// Begins the next round, and returns its probe.
   mutating func timeOut() -> Packet {
-    (round, backoff) = (round + 1, backoff + 1)
+    round = round + 1
+    backoff = backoff + 1
     var probe = flying.first?.segment ?? Packet(kind: .data, offset: acknowledged)
     let missing = probe.bytes.dropFirst(acknowledged - probe.offset)
-    (probe.offset, probe.bytes) = (acknowledged, Array(missing.prefix(Self.maxProbeBytes)))
+    probe.offset = acknowledged
+    probe.bytes = Array(missing.prefix(Self.maxProbeBytes))
     return probe
   }
 
@@ -90,7 +95,8 @@ struct SendQueue {
       flying[index].sentAt = nil
     }
     guard packet.ack > acknowledged else { return false }
-    (acknowledged, backoff) = (packet.ack, 0)
+    acknowledged = packet.ack
+    backoff = 0
     return true
   }
 

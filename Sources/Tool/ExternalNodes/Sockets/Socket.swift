@@ -30,7 +30,10 @@ struct Socket {
   private var hasStoppedReading = false
   private var reported = Readiness()
 
-  init(isDatagram: Bool, number: Int?) { (self.isDatagram, self.number) = (isDatagram, number) }
+  init(isDatagram: Bool, number: Int?) {
+    self.isDatagram = isDatagram
+    self.number = number
+  }
 
   var isClosed: Bool { number == nil && listener == nil }
 
@@ -127,8 +130,12 @@ struct Socket {
     } else {
       stream?.outgoing.shutDown()
     }
-    (number, listener, backlog) = (nil, nil, nil)
-    (hasStoppedReading, options.keepsAlive, isTouched) = (true, false, true)
+    number = nil
+    listener = nil
+    backlog = nil
+    hasStoppedReading = true
+    options.keepsAlive = false
+    isTouched = true
   }
 }
 

@@ -96,7 +96,10 @@ struct SocketOptions {
   /// Linux lets its buffers grow to a few MiB.
   private static let bufferSizes = 4_096...(2 << 20)
 
-  var (reusesAddress, reusesPort, keepsAlive, resetsAtClose) = (false, false, false, false)
+  var reusesAddress = false
+  var reusesPort = false
+  var keepsAlive = false
+  var resetsAtClose = false
   var idleTime = Ticks.seconds(7_200)
   var probes: (seconds: UInt64, count: UInt64) = (75, 9)
   var sendBuffer = bufferSizes.upperBound

@@ -19,8 +19,10 @@ struct SocketTable {
   private var outbox: [(packet: Packet, receiver: NodeID)] = []
 
   init(of me: NodeID, hostCount: Int, seed: UInt64, canTimeOut: Bool, resetsUnknownStreams: Bool) {
-    (self.me, self.hostCount) = (me, hostCount)
-    (self.canTimeOut, self.resetsUnknownStreams) = (canTimeOut, resetsUnknownStreams)
+    self.me = me
+    self.hostCount = hostCount
+    self.canTimeOut = canTimeOut
+    self.resetsUnknownStreams = resetsUnknownStreams
     random = RandomStream(seed: seed, name: "streams", index: 0)
   }
 
@@ -163,7 +165,8 @@ struct SocketTable {
       throw .wouldBlock
     }
     sockets[index].backlog?.removeFirst()
-    (sockets[new].number, sockets[new].listener) = (number, nil)
+    sockets[new].number = number
+    sockets[new].listener = nil
     return sockets[new].peer
   }
 
@@ -172,7 +175,8 @@ struct SocketTable {
     -> (source: Endpoint, destination: Endpoint)
   {
     if sockets[index].local.port == 0 { try bind(index, to: Endpoint()) }
-    var (source, destination) = (sockets[index].local, peer)
+    var source = sockets[index].local
+    var destination = peer
     if destination.address == .any { destination.address = .loopback }
     if source.address == .any {
       source.address = destination.address.isLoopback ? .loopback : IPAddress(of: me)
@@ -189,7 +193,8 @@ struct SocketTable {
     }
     try sockets[index].reportError()
     let route = try route(from: index, to: peer)
-    (sockets[index].local, sockets[index].peer) = (route.source, route.destination)
+    sockets[index].local = route.source
+    sockets[index].peer = route.destination
     guard !sockets[index].isDatagram, let receiver = node(at: peer.address) else { return }
     let stream = makeStream(to: receiver, handshake: Packet(kind: .open, route: route))
     sockets[index].stream = stream
@@ -228,8 +233,10 @@ struct SocketTable {
     case (.open, nil): reset(packet, of: sender)
     case (.open, let index?):
       var new = Socket(isDatagram: false, number: nil)
-      (new.listener, new.options) = (sockets[index].number, sockets[index].options)
-      (new.local, new.peer) = (destination, source)
+      new.listener = sockets[index].number
+      new.options = sockets[index].options
+      new.local = destination
+      new.peer = source
       new.stream = makeStream(to: sender, handshake: Packet(kind: .accept))
       new.receive(packet, at: now)
       sockets.append(new)

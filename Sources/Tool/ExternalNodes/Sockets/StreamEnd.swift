@@ -23,7 +23,9 @@ struct StreamEnd {
   private var isTiming = false
 
   init(name: Int, peer: NodeID, handshake: Packet) {
-    (self.name, self.peer, outgoing) = (name, peer, SendQueue(handshake: handshake))
+    self.name = name
+    self.peer = peer
+    outgoing = SendQueue(handshake: handshake)
   }
 
   var isOpening: Bool { !isBroken && outgoing.acknowledged == 0 }
@@ -49,7 +51,10 @@ struct StreamEnd {
     }
     guard remote != 0 || [.open, .accept].contains(segment.kind) else { return nil }
     remote = segment.from
-    if outgoing.acknowledge(segment, at: now) { (isTiming, unanswered) = (false, nil) }
+    if outgoing.acknowledge(segment, at: now) {
+      isTiming = false
+      unanswered = nil
+    }
     if segment.echo >= unanswered?.round ?? 0 { unanswered = nil }
     incoming.add(segment)
     if segment.kind != .ack { owed = Packet(kind: .ack) }
@@ -66,7 +71,8 @@ struct StreamEnd {
       isBroken = true
       return .timedOut
     }
-    (owed, isTiming) = (outgoing.timeOut(), false)
+    owed = outgoing.timeOut()
+    isTiming = false
     unanswered = unanswered ?? (outgoing.round, now)
     return nil
   }
@@ -91,7 +97,9 @@ struct StreamEnd {
     // Every segment acknowledges.
     if let last = owed.take(), last.kind != .ack || segments.isEmpty { segments.append(last) }
     for var segment in segments {
-      (segment.from, segment.to, segment.round) = (name, remote, outgoing.round)
+      segment.from = name
+      segment.to = remote
+      segment.round = outgoing.round
       if segment.kind == .reset { segment.offset = outgoing.nextOffset }
       incoming.report(in: &segment, capacity: options.receiveBuffer)
       context.send(segment.message, to: peer)

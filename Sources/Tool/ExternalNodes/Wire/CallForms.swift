@@ -8,7 +8,9 @@ struct CallForms {
   private let names: [String]
 
   init(_ noun: String, _ forms: [[String]]) {
-    (self.noun, self.forms, names) = (noun, forms, forms.map { $0[0] })
+    self.noun = noun
+    self.forms = forms
+    names = forms.map { $0[0] }
   }
 
   func read(_ json: JSON) throws(WireError) -> (form: [String], parts: [JSON]) {

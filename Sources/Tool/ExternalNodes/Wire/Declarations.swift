@@ -57,9 +57,8 @@ struct Declarations: Sendable {
       return (name, .init(try name.identifier(), breaks: try (field[.breaks] ?? json).identifier()))
     }
     costs = try Hello.readEach(field[.costs], Self.readCost)
-    (counters, gauges) = (
-      try Hello.readNames(field[.counters]), try Hello.readNames(field[.gauges])
-    )
+    counters = try Hello.readNames(field[.counters])
+    gauges = try Hello.readNames(field[.gauges])
     stages = try Hello.readNames(field[.stages], taken: ["reply", "consensus"])
     phases = try Hello.readNames(field[.phases])
     if let json = field[.phases], !phases.isEmpty, phases.count < 2 || clients == nil {

@@ -151,9 +151,8 @@ struct EffectReader {
     default:
       // The last phase ends at the client, so the one before it ends with the decision.
       let ending = Array(declared.phases.dropLast())
-      let (phase, slot) = (
-        try values[0].word("the phase", among: ending), try values[1].integer("the slot")
-      )
+      let phase = try values[0].word("the phase", among: ending)
+      let slot = try values[1].integer("the slot")
       let isDecision = phase > 0 && phase == ending.count - 1
       return [.phase(UInt8(phase), slot: slot)] + (isDecision ? [.decided(slot: slot)] : [])
     }

@@ -97,7 +97,8 @@ extension JSON {
       throw mistake
     }
     guard isString, bytes.count.isMultiple(of: 2) else { throw mistake }
-    var (result, index) = ([UInt8](), bytes.startIndex + 1)
+    var result = [UInt8]()
+    var index = bytes.startIndex + 1
     while index < bytes.endIndex - 1 {
       result.append(try digit(bytes[index]) << 4 | digit(bytes[index + 1]))
       index += 2

@@ -182,7 +182,8 @@ final class Hello: Sendable {
     _ list: JSON?, taken: [String] = [],
     _ read: (JSON) throws(WireError) -> (name: JSON, item: Item)
   ) throws(WireError) -> [Item] {
-    var (names, items) = ([String](), [Item]())
+    var names = [String]()
+    var items = [Item]()
     for element in try list?.list("this field") ?? [] {
       let (place, item) = try read(element)
       let name = try place.identifier()
@@ -213,7 +214,8 @@ final class Hello: Sendable {
   private static func readFact(_ json: JSON) throws(WireError) -> (JSON, Proposition) {
     enum Key: String, CaseIterable { case name, fields, lifetime }
     let field = try json.fields("a fact", Key.self)
-    let (name, names) = (field[.name] ?? json, try readNames(field[.fields]))
+    let name = field[.name] ?? json
+    let names = try readNames(field[.fields])
     guard names.count <= FactValues.maxCount else {
       throw json.error("a fact has at most \(FactValues.maxCount) fields")
     }
@@ -238,15 +240,20 @@ final class Hello: Sendable {
     let (kind, text): (ParameterKind, String)
     if type.isList {
       let words = try readNames(type)
-      (kind, text) = (.word(words), "'\(words[try value.word("the default", among: words)])'")
+      kind = .word(words)
+      text = "'\(words[try value.word("the default", among: words)])'"
     } else {
       switch try type.word("the type", among: ["boolean", "integer", "duration"]) {
       case 0:
         guard value.boolean != nil else { throw value.error("the default must be true or false") }
-        (kind, text) = (.boolean, value.text)
+        kind = .boolean
+        text = value.text
       case 1:
-        (kind, text) = (.count(0...Int(JSON.maxInteger)), "\(try value.integer("the default"))")
-      default: (kind, text) = (.duration, Ticks(try value.integer("the default")).description)
+        kind = .count(0...Int(JSON.maxInteger))
+        text = "\(try value.integer("the default"))"
+      default:
+        kind = .duration
+        text = Ticks(try value.integer("the default")).description
       }
     }
     let about = try field[.about]?.string("\"about\"") ?? ""

@@ -6,7 +6,8 @@ extension [UInt8] {
   /// Appends JSON text, and then a number.
   mutating func add(_ text: StaticString, _ number: some BinaryInteger) {
     add(text)
-    let (start, value) = (count, UInt64(number))
+    let start = count
+    let value = UInt64(number)
     var rest = value
     repeat {
       append(0x30 + UInt8(rest % 10))

@@ -34,7 +34,8 @@ extension Payload {
     guard let drawn = random.pick(Array(names.indices)) else { return nil }
     let name = names[(number ?? drawn) % names.count]
     // A list is as likely as all its items together.
-    let (named, prefersWhole) = (all.filter { $0.name == name }, random.randomBelow(2) == 0)
+    let named = all.filter { $0.name == name }
+    let prefersWhole = random.randomBelow(2) == 0
     guard
       let field = random.pick(named.filter { $0.isMember == prefersWhole }) ?? random.pick(named)
     else { return nil }
@@ -72,7 +73,8 @@ extension Payload {
     guard value.isMap || value.isList && field.name != nil && value.isUniform,
       let index = random.pick(Array(items.indices))
     else { return nil }
-    let (item, kind) = (items[index], value.isMap ? 0 : random.randomBelow(8))
+    let item = items[index]
+    let kind = value.isMap ? 0 : random.randomBelow(8)
     switch kind {
     case 0, 1: items.remove(at: index)
     case 2: items = []
@@ -94,7 +96,8 @@ extension Payload {
   ///
   /// - Returns: Nil for a single word, which is probably the case of an enumeration.
   private static func spoiled(_ string: [UInt8]) -> String? {
-    var (text, content) = (string, string.dropFirst().dropLast())
+    var text = string
+    var content = string.dropFirst().dropLast()
     // The characters of an escape must stay.
     content = content.prefix { $0 != UInt8(ascii: "\\") }
     let isHexadecimal = content.count >= 8 && content.allSatisfy("abcdef".utf8.contains)

@@ -68,7 +68,9 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
   /// It is part of the encoding. So a flipped bit can change a value but not a key or a type, as in
   /// a Swift message.
   private var shape: UInt64 {
-    var (shape, afterQuote, isEscaped) = ([UInt8](), nil as Int?, false)
+    var shape = [UInt8]()
+    var afterQuote = nil as Int?
+    var isEscaped = false
     shape.reserveCapacity(bytes.count)
     for (index, byte) in bytes.enumerated() {
       guard let start = afterQuote else {

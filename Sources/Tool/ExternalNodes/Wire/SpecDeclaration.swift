@@ -82,7 +82,8 @@ struct SpecDeclaration: Sendable {
 
   /// Reads a reply's `abstraction`: one value for each of ``stateVariables``.
   func readAbstraction(_ json: JSON) throws(WireError) -> [TLAValue] {
-    let (members, names) = (try Self.members(of: json), stateVariables)
+    let members = try Self.members(of: json)
+    let names = stateVariables
     return try names.map { name throws(WireError) in
       guard members.count == names.count, let member = members.first(where: { $0.0 == name }) else {
         throw json.error("the abstraction must have the variables \(names.joined(separator: ", "))")

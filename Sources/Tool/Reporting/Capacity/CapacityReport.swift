@@ -150,7 +150,8 @@ extension CaseCapacity: JSONRecord {
 
   /// How the measured requests differ from what the reader may assume.
   private func eventsText(of report: CaseReport) -> String {
-    let (load, total) = (report.measured.load, eventCounts.reduce(0, +))
+    let load = report.measured.load
+    let total = eventCounts.reduce(0, +)
     let senders = max(eventCounts.count { $0 > 0 }, 1)
     let perClient = Int(load.offered / max(report.runs, 1)) / senders
     let sent = eventCounts.reduce(0) { $0 + min($1, perClient) }
@@ -277,7 +278,9 @@ extension LoadProbe: JSONRecord {
       return "\(bound.name) is " + (bound.value == nil ? "above its bound" : bound.valueText)
     case .late, .failed:
       var verdicts = report
-      (verdicts.figures, verdicts.paper, verdicts.gaps) = ([], [], [])
+      verdicts.figures = []
+      verdicts.paper = []
+      verdicts.gaps = []
       let sentence = Text.abbreviatingHashes(verdicts.headlines.first?.sentence ?? "a run fails")
       return sentence.hasSuffix(".") ? String(sentence.dropLast()) : sentence
     }

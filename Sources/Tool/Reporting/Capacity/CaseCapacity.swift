@@ -36,7 +36,10 @@ package struct LoadProbe {
   package var margin: ClosedRange<Double>?
 
   package init(rate: UInt64, status: Status, report: CaseReport, command: String, held: Ticks) {
-    (self.rate, self.status, self.report, self.command) = (rate, status, report, command)
+    self.rate = rate
+    self.status = status
+    self.report = report
+    self.command = command
     self.held = held
   }
 
@@ -58,7 +61,10 @@ package struct CaseCapacity {
   /// The number of each client's lines in `events:`.
   package var eventCounts: [Int] = []
 
-  package init(name: String, seeds: SeedRange) { (self.name, self.seeds) = (name, seeds) }
+  package init(name: String, seeds: SeedRange) {
+    self.name = name
+    self.seeds = seeds
+  }
 
   package var failure: LoadProbe? { probes.first { $0.status == .failed } }
   package var highestTolerable: LoadProbe? { probes.last { $0.status.isTolerable } }

@@ -5,7 +5,9 @@ import NocturneTemporalLogic
 ///
 /// It fits on one screen, unless that would hide a case that failed or did not finish.
 package struct CheckSummary: Sendable {
-  private static let (maxSentences, maxTraceLines, maxVerdictLines) = (3, 20, 4)
+  private static let maxSentences = 3
+  private static let maxTraceLines = 20
+  private static let maxVerdictLines = 4
 
   /// The failed cases, then the inconclusive ones, then the proofs, then the expected failures.
   private let cases: [ModelCheckReport]
@@ -17,7 +19,8 @@ package struct CheckSummary: Sendable {
     let order = Array(cases.indices).failedFirst { !cases[$0].violations.isEmpty }.sorted {
       cases[$0].record.outcome > cases[$1].record.outcome
     }
-    (self.cases, page) = (order.map { cases[$0] }, pages?[order[0]])
+    self.cases = order.map { cases[$0] }
+    page = pages?[order[0]]
   }
 
   package var text: String {
@@ -45,7 +48,8 @@ package struct CheckSummary: Sendable {
     let first = cases[0].record
     if !first.isMet { return first.outcome == .unmet ? "" : first.unchecked.first?.reason ?? "" }
     let proofs = cases.count { $0.violations.isEmpty && !$0.names(with: .holds).isEmpty }
-    let (held, idle) = (cases.flatMap { $0.names(with: .holds) }, cases[0].names(with: .vacuous))
+    let held = cases.flatMap { $0.names(with: .holds) }
+    let idle = cases[0].names(with: .vacuous)
     if held.withoutDuplicates == [Panic.property], !idle.isEmpty, cases[0].violations.isEmpty {
       return "but only NoPanic is proved; the other properties are vacuous"
     }
@@ -189,7 +193,8 @@ package struct CheckSummary: Sendable {
     let largest = bounds.map(\.name).withoutDuplicates.map { name in
       "\(name)=\(bounds.filter { $0.name == name }.map(\.value).max() ?? 0)"
     }
-    let (text, scripted) = (largest.joined(separator: ", "), records.count { $0.prefix != nil })
+    let text = largest.joined(separator: ", ")
+    let scripted = records.count { $0.prefix != nil }
     guard records.count > 1 else {
       return text
         + (records[0].prefix.map {

@@ -25,7 +25,8 @@ package struct ModelCheckReport: Sendable {
   package var peakBytes: UInt64 = 0
 
   package init(_ record: ModelCheckResult, command: String) {
-    (self.record, self.command) = (record, command)
+    self.record = record
+    self.command = command
   }
 
   /// The first line of a report: the subject, and whether its expectations are met.

@@ -18,7 +18,8 @@ package struct SpecCheckReport: HasRequirements, Sendable {
   package var peakBytes: UInt64 = 0
 
   package init(modulePath: String, configurationPath: String) {
-    (self.modulePath, self.configurationPath) = (modulePath, configurationPath)
+    self.modulePath = modulePath
+    self.configurationPath = configurationPath
   }
 
   /// Whether the specification was refused, and that was not expected.
@@ -107,7 +108,8 @@ package struct SpecCheckReport: HasRequirements, Sendable {
 
   /// The output of `--json`.
   package func json(exit: Int) -> String {
-    let (counts, backTo) = (result?.record.counts ?? .init(), result?.trace?.tlcForm.backTo)
+    let counts = result?.record.counts ?? .init()
+    let backTo = result?.trace?.tlcForm.backTo
     let kind = result == nil ? (isUnsupported ? "unsupported" : "parse") : result?.kind?.rawValue
     let isStuttering = result?.kind == .temporal && backTo == nil
     let json: JSONObject = [

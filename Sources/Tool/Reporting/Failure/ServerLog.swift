@@ -87,7 +87,8 @@ package struct ServerLog {
   /// One text for each line. `!` marks a fault, and `>` a fact.
   var texts: [String] {
     lines.map { line in
-      let (step, time) = ("#\(line.event.step)", NumberFormat.milliseconds(line.event.microseconds))
+      let step = "#\(line.event.step)"
+      let time = NumberFormat.milliseconds(line.event.microseconds)
       let mark = line.kind == .fault ? "!" : line.kind == .fact ? ">" : " "
       let gaps = [7 - step.count, 14 - time.count, 10 - line.event.node.count].map {
         Text.spaces(max($0, 1))
@@ -108,7 +109,8 @@ package struct ServerLog {
       return html
     }
     let rows: [Markup] = lines.map { line in
-      let (event, node) = (line.event, nodes.firstIndex(of: line.event.node) ?? -1)
+      let event = line.event
+      let node = nodes.firstIndex(of: line.event.node) ?? -1
       let isViolating = line.kind == .fact && violating.contains(event.step)
       let kinds = "\(line.kind.rawValue) n\(node)" + (isViolating ? " violating" : "")
       let cells = [

@@ -30,15 +30,18 @@ package struct Stall {
     wait: (start: UInt64, end: UInt64)
   ) {
     // `healed` comes from the scenario, and not from a node.
-    let (words, all) = (obligation.words, facts.filter { $0.key != "healed" })
+    let words = obligation.words
+    let all = facts.filter { $0.key != "healed" }
     let awaited = all.filter { words.contains($0.key) }
     let limit = wait.end - (wait.end - min(wait.start, wait.end)) / 10
     if all.isEmpty, let delivery, delivery.step > step, delivery.time <= limit {
-      (step, reason) = (delivery.step, "no message arrives after it")
+      step = delivery.step
+      reason = "no message arrives after it"
     }
     for fact in awaited.isEmpty ? all : awaited
     where fact.value.step > step && fact.value.microseconds <= limit {
-      (step, reason) = (fact.value.step, "no new '\(fact.key)' follows")
+      step = fact.value.step
+      reason = "no new '\(fact.key)' follows"
     }
   }
 }

@@ -30,7 +30,8 @@ struct ViewerData {
   private static let maxMessageParts = 400
 
   init(_ run: ExampleTrace, opening: UInt64?) {
-    (stem, self.opening) = (run.stem, opening)
+    stem = run.stem
+    self.opening = opening
     let isModel = run.events.isEmpty
     violating = isModel && stem == nil ? [UInt64(run.steps.count)] : run.violatingSteps
     for event in isModel ? Self.events(ofModel: run) : run.events { add(event) }

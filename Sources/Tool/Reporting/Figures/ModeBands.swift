@@ -40,7 +40,8 @@ struct ModeBands: Figure {
     for (state, from, until) in history.intervals(of: band).sorted(by: {
       $0.until - $0.from > $1.until - $1.from
     }) where state != .unreported {
-      let (left, width) = (Axis.format(position(from)), position(until) - position(from))
+      let left = Axis.format(position(from))
+      let width = position(until) - position(from)
       let times = [from, until].map { NumberFormat.seconds($0.microseconds) }
       svg +=
         "<rect class='\(style(of: state))' x='\(left)%' y='\(top)' width='\(Axis.format(max(width, 0.3)))%' height='18'><title>\(state.name), \(times[0]) to \(times[1])</title></rect>"

@@ -34,7 +34,10 @@ struct Plot: Figure {
     let points = lines.flatMap(\.points).compactMap(\.self)
     var x = categories.isEmpty ? Axis(points.map(\.x), end: end) : Axis(categories)
     var y = Axis(points.map(\.y) + whiskers.map(\.high), allowsLogScale: allowsLogScale)
-    if isLogLog { (x, y) = (Axis(logTicksAt: points.map(\.x)), Axis(logAround: points.map(\.y))) }
+    if isLogLog {
+      x = Axis(logTicksAt: points.map(\.x))
+      y = Axis(logAround: points.map(\.y))
+    }
     func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
     var svg = renderShadedIntervals(x)
     for (value, text) in y.ticks {
@@ -50,12 +53,12 @@ struct Plot: Figure {
     }
     var legend: Markup = ""
     for (number, line) in lines.enumerated() {
-      var (path, dots) = ("", [Markup]())
+      var path = ""
+      var dots = [Markup]()
       for (index, point) in line.points.enumerated() {
         guard let point else { continue }
-        let (left, top) = (
-          percentage(x.relativePosition(point.x)), percentage(1 - y.relativePosition(point.y))
-        )
+        let left = percentage(x.relativePosition(point.x))
+        let top = percentage(1 - y.relativePosition(point.y))
         let starts = index == 0 || line.points[index - 1] == nil
         let ends = index == line.points.count - 1 || line.points[index + 1] == nil
         path += "\(starts ? "M" : "L")\(left) \(top)"
@@ -95,9 +98,11 @@ struct Plot: Figure {
 
   /// Renders the shaded bands. Omits labels that could overlap on a narrow screen.
   func renderShadedIntervals(_ axis: Axis) -> Markup {
-    var (svg, free): (Markup, Double) = ("", 0)
+    var svg: Markup = ""
+    var free: Double = 0
     for (name, from, until) in bands where axis.relativePosition(from) < 1 {
-      let (left, right) = (axis.relativePosition(from) * 100, axis.relativePosition(until) * 100)
+      let left = axis.relativePosition(from) * 100
+      let right = axis.relativePosition(until) * 100
       svg +=
         "<rect class='band' x='\(Axis.format(left, decimals: 2))%' width='\(Axis.format(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
       let width = Double(name.count) * 2.8 + 2
@@ -118,19 +123,20 @@ struct Axis {
 
   init(_ names: [String]) {
     ticks = names.enumerated().map { (Double($0), $1) }
-    (low, high) = (-0.3, Double(names.count) - 0.7)
+    low = -0.3
+    high = Double(names.count) - 0.7
   }
 
   init(_ values: [Double], end: Double? = nil, allowsLogScale: Bool = false) {
-    let (minimum, maximum) = (
-      values.min() ?? 0, end ?? values.max().flatMap { $0 > 0 ? $0 : nil } ?? 1
-    )
+    let minimum = values.min() ?? 0
+    let maximum = end ?? values.max().flatMap { $0 > 0 ? $0 : nil } ?? 1
     let powers = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
     var marks: [Double]
     if allowsLogScale, minimum >= 0.001, maximum > 20 * minimum {
       isLogarithmic = true
       marks = powers.filter { $0 * 10 > minimum && $0 < maximum }
-      (low, high) = (marks[0], maximum * 1.2)
+      low = marks[0]
+      high = maximum * 1.2
     } else {
       let step = powers.flatMap { [$0, 2 * $0, 5 * $0] }.first { $0 * 5 >= maximum } ?? maximum
       high = end ?? (maximum / step).rounded(.up) * step
@@ -141,7 +147,9 @@ struct Axis {
 
   /// Creates a logarithmic axis over positive values, with ticks at those that have room.
   init(logTicksAt values: [Double]) {
-    (isLogarithmic, low, high) = (true, (values.min() ?? 1) / 1.1, (values.max() ?? 1) * 1.1)
+    isLogarithmic = true
+    low = (values.min() ?? 1) / 1.1
+    high = (values.max() ?? 1) * 1.1
     var marks: [Double] = []
     for value in values.sorted()
     where marks.last.map({ relativePosition(value) - relativePosition($0) > 0.1 }) ?? true {
@@ -152,14 +160,16 @@ struct Axis {
 
   /// Creates a logarithmic axis between the round numbers that enclose positive values.
   init(logAround values: [Double]) {
-    let (minimum, maximum) = (values.min() ?? 1, values.max() ?? 1)
+    let minimum = values.min() ?? 1
+    let maximum = values.max() ?? 1
     let steps: [Double] = maximum > 300 * minimum ? [1] : [1, 2, 5]
     let round = sequence(first: 0.001) { $0 < 1e20 ? $0 * 10 : nil }
       .flatMap { power in steps.map { $0 * power } }
-    let (first, last) = (
-      round.last { $0 < minimum } ?? minimum / 2, round.first { $0 > maximum } ?? maximum * 2
-    )
-    (isLogarithmic, low, high) = (true, first, last)
+    let first = round.last { $0 < minimum } ?? minimum / 2
+    let last = round.first { $0 > maximum } ?? maximum * 2
+    isLogarithmic = true
+    low = first
+    high = last
     ticks = Self.labelled(round.filter { $0 >= first && $0 <= last })
   }
 

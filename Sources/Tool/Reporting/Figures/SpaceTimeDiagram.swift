@@ -20,7 +20,9 @@ package struct SpaceTimeDiagram: Figure {
   /// The row at which the loop of a lasso starts.
   private var loop: Int?
 
-  private static let (rowHeight, left, labelWidth) = (22, 92, 500)
+  private static let rowHeight = 22
+  private static let left = 92
+  private static let labelWidth = 500
 
   /// The kind of a message arrow. Each kind has its own colour and dash pattern.
   private enum ArrowKind: String, CaseIterable {
@@ -35,7 +37,8 @@ package struct SpaceTimeDiagram: Figure {
       one.action != "start" || one.causes?.previous != 0 || violating.contains(one.step)
         || entries.contains { $0.from != nil && $0.causes?.origin == one.step }
     }
-    (self.entries, self.violating) = (entries, violating)
+    self.entries = entries
+    self.violating = violating
     self.caption = Array(Text.wrapped(Text.abbreviatingHashes(caption)).prefix(3))
     let names = Set(entries.flatMap { [$0.node] + $0.dropped.map(\.to) }).subtracting(["network"])
     let senders = entries.filter { entry in !entries.contains { $0.step == entry.causes?.origin } }
@@ -92,7 +95,8 @@ package struct SpaceTimeDiagram: Figure {
   private func yOfRow(_ row: Int) -> Int { top + Self.rowHeight * row + Self.rowHeight / 2 }
 
   package var markup: Markup {
-    let (bottom, height) = (yOfRow(entries.count), yOfRow(entries.count) + 40)
+    let bottom = yOfRow(entries.count)
+    let height = yOfRow(entries.count) + 40
     var svg: Markup = ""
     svg +=
       "<svg xmlns='http://www.w3.org/2000/svg' class='st' role='img' width='\(width)' height='\(height)' viewBox='0 0 \(width) \(height)'>"
@@ -179,7 +183,8 @@ package struct SpaceTimeDiagram: Figure {
   }
 
   private static func renderArrow(from: (Int, Int), to: (Int, Int), _ kind: ArrowKind) -> Markup {
-    let (across, down) = (Double(to.0 - from.0), Double(to.1 - from.1))
+    let across = Double(to.0 - from.0)
+    let down = Double(to.1 - from.1)
     let length = max((across * across + down * down).squareRoot(), 1)
     func pointNearTip(back: Double, aside: Double) -> String {
       let x = Double(to.0) - (across * back + down * aside) / length

@@ -24,7 +24,8 @@ package enum ChecksumLine {
     guard bytes.last == newline,
       let end = bytes.dropLast().lastIndex(of: newline)
     else { return false }
-    let (text, line) = (Array(bytes[...end]), bytes[(end + 1)...].dropLast())
+    let text = Array(bytes[...end])
+    let line = bytes[(end + 1)...].dropLast()
     return line.dropLast(line.starts(with: "<!--".utf8) ? 4 : 0).suffix(marker.utf8.count + 64)
       .elementsEqual("\(marker)\(digest(of: text, others))".utf8)
   }

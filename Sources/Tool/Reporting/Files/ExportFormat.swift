@@ -40,7 +40,8 @@ enum HistogramLog {
   }
 
   private static func encodeHistogram(_ histogram: Histogram) -> [UInt8] {
-    var (counts, next) = ([UInt8](), 0)
+    var counts = [UInt8]()
+    var next = 0
     // Zigzag LEB128. The value -n encodes n empty cells.
     func appendVarint(_ zigzag: UInt64) {
       if zigzag < 128 { return counts.append(UInt8(zigzag)) }
@@ -70,7 +71,8 @@ enum HistogramLog {
       stream.append(block.endIndex == bytes.count ? 1 : 0)
       stream += [length, ~length].flatMap(\.canonicalBytes) + block
     }
-    var (low, high): (UInt32, UInt32) = (1, 0)
+    var low: UInt32 = 1
+    var high: UInt32 = 0
     for byte in bytes {
       low = (low + UInt32(byte)) % 65_521
       high = (high + low) % 65_521

@@ -8,7 +8,10 @@ package struct ResultFolder: Sendable {
     package var name: String
     package var bytes: [UInt8]
 
-    package init(_ name: String, _ bytes: [UInt8]) { (self.name, self.bytes) = (name, bytes) }
+    package init(_ name: String, _ bytes: [UInt8]) {
+      self.name = name
+      self.bytes = bytes
+    }
 
     init(_ name: String, _ text: String) { self.init(name, Array(text.utf8)) }
   }
@@ -115,7 +118,9 @@ package struct ResultFolder: Sendable {
   /// case and the options that affect the result, as `key=value`.
   package init(_ document: ModelCheckReport, exit: Int, changes: [String], settings: RunSettings) {
     var document = document
-    (document.cpuUs, document.peakBytes, document.saved) = (0, 0, nil)
+    document.cpuUs = 0
+    document.peakBytes = 0
+    document.saved = nil
     let record = document.record
     let names = [record.model, record.variant, changes.joined(separator: ",")]
     let last = record.limit == "interrupt" ? "check.interrupted" : "check"

@@ -127,7 +127,8 @@ package struct TraceWriter: Sendable {
     let sent: [UInt32] = origin.map { past[$0].clock } ?? []
     for (other, time) in sent.enumerated() { clock[other] = max(clock[other], time) }
     clock[node] += 1
-    (clocks[node], past[past.count - 1].clock) = (clock, clock)
+    clocks[node] = clock
+    past[past.count - 1].clock = clock
     let times = JSONObject(zip(nodes, clock).filter { $1 > 0 }) { (hostName($0), $1) }
     return "\(hostName(entry.node)) \(times.jsonText())\n"
       + Text.abbreviatingHashes(

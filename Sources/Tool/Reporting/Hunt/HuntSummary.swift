@@ -9,7 +9,9 @@ package struct HuntSummary {
 
   /// - Parameter next: The command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
-    (self.report, self.isVerbose, self.next) = (report, isVerbose, next)
+    self.report = report
+    self.isVerbose = isVerbose
+    self.next = next
   }
 
   private var violations: [HuntReport.Violation] { report.unaccepted }
@@ -22,9 +24,9 @@ package struct HuntSummary {
     screen.evidence = violations.enumerated().flatMap {
       describe($1, isWhole: $0 == 0 || isVerbose)
     }
-    (screen.scope, screen.ending, screen.hasMore) = (
-      isVerbose ? fullScope : briefScope, ending, !isVerbose
-    )
+    screen.scope = isVerbose ? fullScope : briefScope
+    screen.ending = ending
+    screen.hasMore = !isVerbose
     return screen.text
   }
 
@@ -154,7 +156,8 @@ package struct HuntSummary {
 
   /// One line for each kind of thing that was left out, or that no run has reached.
   private var gaps: [String] {
-    let (skipped, width) = (report.skipped.map(\.name), Text.width - 12)
+    let skipped = report.skipped.map(\.name)
+    let width = Text.width - 12
     // A single word is the name of a strategy.
     var lists = [("", skipped.filter { $0.contains(" ") })]
     lists += unreachedKinds.map { ($0.title + ": ", coverage.unreached($0)) }

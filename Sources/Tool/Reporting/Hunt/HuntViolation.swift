@@ -67,11 +67,14 @@ extension HuntReport {
     mutating func count(_ other: Self) {
       runs += other.runs
       guard other.firstRun > 0, firstRun == 0 || other.firstRun < firstRun else { return }
-      (firstRun, strategy, caseName) = (other.firstRun, other.strategy, other.caseName)
+      firstRun = other.firstRun
+      strategy = other.strategy
+      caseName = other.caseName
     }
 
     package mutating func record(_ shrunk: ShrinkReport) {
-      (steps, explanation) = (shrunk.after.steps, shrunk.explanation)
+      steps = shrunk.after.steps
+      explanation = shrunk.explanation
       let (before, after) = shrunk.events ?? (shrunk.before.steps, shrunk.after.steps)
       let unit = shrunk.events == nil ? "step" : "event"
       let faults = (before: shrunk.before.faults, after: shrunk.after.faults)

@@ -33,7 +33,8 @@ extension CaseReport: JSONRecord {
   }
 
   private var loadJSON: JSONObject {
-    let (load, throughput) = (measured.load, measured.throughput)
+    let load = measured.load
+    let throughput = measured.throughput
     let window: JSONObject = [
       "fromUs": min(throughput.from, throughput.until).microseconds,
       "untilUs": throughput.until.microseconds, "totalUs": throughput.time.microseconds,

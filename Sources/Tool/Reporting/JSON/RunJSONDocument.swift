@@ -13,7 +13,9 @@ package struct RunJSONDocument: Sendable {
 
   /// Creates the document. With exit code 64 or 65, only the diagnostics are written.
   package init(_ reports: [RunReport], exit: Int, diagnostics: [Diagnostic] = []) {
-    (self.reports, self.exit, self.diagnostics) = (reports, exit, diagnostics)
+    self.reports = reports
+    self.exit = exit
+    self.diagnostics = diagnostics
   }
 
   /// Renders the document for `command`, which is `run` or `replay`.

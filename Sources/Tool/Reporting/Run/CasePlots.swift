@@ -146,7 +146,8 @@ extension CaseReport {
   }
 
   fileprivate func plot(_ curve: MetricHistory.Curve, until: Ticks, isGauge: Bool) -> Plot {
-    let (width, end) = (Double(curve.widthUs) / 1e6, max(Double(until.microseconds), 1) / 1e6)
+    let width = Double(curve.widthUs) / 1e6
+    let end = max(Double(until.microseconds), 1) / 1e6
     func line(_ name: String, _ value: (MetricHistory.Extremes) -> UInt64) -> Plot.Line {
       let points = curve.windows.enumerated().map { index, window in
         window.map { (x: (Double(index) + 0.5) * width, y: Double(value($0))) }

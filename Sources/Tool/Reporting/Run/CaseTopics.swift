@@ -32,9 +32,8 @@ struct CaseTopics {
 
   private func describe(_ property: PropertySummary) -> Block {
     .item(property.verdict.line(for: property.name), isOpen: property.isNotable, indent: 4) {
-      let (result, tla) = (
-        property.isExpected ? "met" : "NOT MET", property.tla.map { " · TLA+ \($0)" }
-      )
+      let result = property.isExpected ? "met" : "NOT MET"
+      let tla = property.tla.map { " · TLA+ \($0)" }
       Block.paragraph(property.meaning)
       Block.paragraph("expected \(property.expectation.detailedText): \(result)\(tla ?? "")")
       for failure in property.bySignature {
@@ -58,7 +57,8 @@ struct CaseTopics {
 
   private func evidence(for property: PropertySummary) -> [String] {
     let seed = property.firstSeed.map { "seed \($0)" } ?? "no seed"
-    let (isOne, obligation) = (item.runs <= 1, property.result.obligation?.firstLine)
+    let isOne = item.runs <= 1
+    let obligation = property.result.obligation?.firstLine
     switch property.verdict {
     case .holds: return []
     case .presumablyHolds: return ["not violated so far"]
@@ -193,9 +193,8 @@ struct CaseTopics {
     }
     Block.row("available", item.availabilityText ?? "")
     if item.decisions > 0 {
-      let (sent, bytes) = (
-        item.messages.sent / item.decisions, item.messages.bytes / item.decisions
-      )
+      let sent = item.messages.sent / item.decisions
+      let bytes = item.messages.bytes / item.decisions
       Block.row("a decision", "\(sent, of: "message") and \(bytes, of: "byte")")
     }
     Block.row("modes", item.modesText ?? "")
@@ -242,7 +241,8 @@ struct CaseTopics {
   /// The inputs and the sizes of the runs, and the command that repeats one.
   @Blocks var runs: [Block] {
     Block.gap
-    let (crypto, memory) = (item.crypto, item.memory)
+    let crypto = item.crypto
+    let memory = item.memory
     Block.row("with", item.parameters.map { "\($0.name) = \($0.value)" }.joined(separator: ", "))
     Block.row(
       item.runs == 1 ? "run" : "runs",
@@ -276,7 +276,8 @@ struct CaseTopics {
   }
 
   private var seedTable: Block {
-    let (seeds, limit) = (item.listedSeeds, FullReport.maxListLength)
+    let seeds = item.listedSeeds
+    let limit = FullReport.maxListLength
     let share = "\(commas: seeds.count { !$0.isMet }) of \(commas: item.runs)"
     return .section("Seeds: \(share) miss an expectation by themselves", isOpen: false) {
       Table(

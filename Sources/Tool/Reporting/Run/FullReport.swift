@@ -23,7 +23,9 @@ package struct FullReport {
     _ report: RunReport, commands: [String] = [],
     diagrams: [(name: String, diagram: SpaceTimeDiagram)] = []
   ) {
-    (self.report, self.commands, self.diagrams) = (report, commands, diagrams)
+    self.report = report
+    self.commands = commands
+    self.diagrams = diagrams
     cases = report.cases.enumerated().map {
       CaseTopics(item: $1, index: $0, isOnlyCase: report.cases.count == 1)
     }
@@ -230,7 +232,8 @@ package struct FullReport {
   /// The origin of the results, and their limits.
   @Blocks private var provenance: [Block] {
     // The numbers of runs differ if the sweep ended early.
-    let (fewest, most) = (report.runs, report.cases.map(\.runs).max() ?? 0)
+    let fewest = report.runs
+    let most = report.cases.map(\.runs).max() ?? 0
     let from = fewest == most ? "" : "\(commas: fewest) to "
     let seeds = "\(report.seeds.first) to \(report.seeds.last), \(from)\(most, of: "run")"
     let each = cases.count > 1 ? " of each case" : ""

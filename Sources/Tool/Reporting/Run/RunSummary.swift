@@ -17,7 +17,9 @@ package struct RunSummary: Sendable {
   ///   - folder: Holds the full results.
   ///   - next: The command to go on with; nil for the one that replays a run.
   package init(_ report: RunReport, folder: String?, next: String? = nil) {
-    (self.report, self.folder, self.next) = (report, folder, next)
+    self.report = report
+    self.folder = folder
+    self.next = next
   }
 
   package var text: String {
@@ -84,7 +86,8 @@ package struct RunSummary: Sendable {
   }
 
   private func details(height: Int) -> [Block] {
-    let (cases, paper) = (report.cases, paper(height: height / 2))
+    let cases = report.cases
+    let paper = paper(height: height / 2)
     let room = height - paper.height
     guard cases.count == 1 else {
       let planted = cases.filter { $0.isMet && $0.mainFailure != nil }
@@ -205,7 +208,8 @@ package struct RunSummary: Sendable {
   }
 
   @Blocks private var scope: [Block] {
-    let (cases, canaries) = (report.cases, report.canaries)
+    let cases = report.cases
+    let canaries = report.canaries
     SpecResult.totals(
       of: cases.filter { cases.count == 1 || !$0.isMet || $0.mainFailure == nil }.map(\.specs)
     ).briefRows

@@ -65,7 +65,8 @@ extension ScalingCurve {
 
 extension [ScalingCurve] {
   /// The maximum number of plots, and of curves in one plot. Each curve needs its own colour.
-  private static let (maxPlots, maxCurves) = (12, 5)
+  private static let maxPlots = 12
+  private static let maxCurves = 5
 
   /// The table of the fits, under its title.
   var table: Block {

@@ -8,9 +8,9 @@ package struct SuiteSummary {
 
   /// - Parameter unusable: The number of files that have no report, because of an error.
   package init(_ reports: [RunReport], in folder: String, unusable: Int) {
-    (self.folder, self.reports, self.unusable) = (
-      folder, reports.sorted { $0.outcome > $1.outcome }, unusable
-    )
+    self.folder = folder
+    self.reports = reports.sorted { $0.outcome > $1.outcome }
+    self.unusable = unusable
   }
 
   package var text: String {

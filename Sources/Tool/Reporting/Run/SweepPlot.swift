@@ -98,7 +98,8 @@ struct SweepPlot {
       }
     }
     guard lines.flatMap(\.points).contains(where: { $0 != nil }) else { return nil }
-    let (field, unit) = (maximum.name, maximum.unit)
+    let field = maximum.name
+    let unit = maximum.unit
     let xTitle =
       isLoadSweep ? "completed requests per second" : field + (unit.isEmpty ? "" : " in \(unit)")
     return Plot(title: title, xTitle: xTitle, lines: lines, allowsLogScale: true)

@@ -100,10 +100,10 @@ package struct BaselineComparison: Sendable {
     row.value = pairs.map { Double($0.0) }.reduce(0, +) / count
     row.baseline = pairs.map { Double($0.1) }.reduce(0, +) / count
     let test = PairedSignificanceTest(pairs)
-    (row.ratio, row.p) = (Double(test.ratio) / 1e6, Double(test.p) / 1e6)
-    (row.low, row.high) = (
-      Double(test.interval.lowerBound) / 1e6, Double(test.interval.upperBound) / 1e6
-    )
+    row.ratio = Double(test.ratio) / 1e6
+    row.p = Double(test.p) / 1e6
+    row.low = Double(test.interval.lowerBound) / 1e6
+    row.high = Double(test.interval.upperBound) / 1e6
     let margin = Double(percent) / 100
     // With too few pairs, even the smallest possible p-value is not significant.
     let fewest = (1...30).first { 2 / Double(1 << $0) <= level } ?? 30

@@ -9,7 +9,8 @@ extension CaseReport {
   }
 
   func describe(_ bottleneck: Bottleneck) -> String {
-    let (resource, node) = (bottleneck.resource, bottleneck.node)
+    let resource = bottleneck.resource
+    let node = bottleneck.node
     let share = (bottleneck.percent == 0 ? "under 1" : "\(bottleneck.percent)") + " % of the time"
     return switch resource {
     case "cores": "its cores: \(node) was busy \(share)"

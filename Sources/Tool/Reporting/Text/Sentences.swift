@@ -31,8 +31,11 @@ extension PropertySummary {
     guard failures.count > 1 else { return [self] }
     return failures.map { failure in
       var own = self
-      (own.result.violation, own.violations) = (failure.violation, failure.count)
-      (own.firstSeed, own.replay, own.failures) = (failure.firstSeed, failure.replay, [failure])
+      own.result.violation = failure.violation
+      own.violations = failure.count
+      own.firstSeed = failure.firstSeed
+      own.replay = failure.replay
+      own.failures = [failure]
       return own
     }
   }
@@ -233,7 +236,8 @@ extension CaseReport {
 
   /// A warning if nothing was measured, or if most requests were not served.
   var loadWarning: String? {
-    let (load, window) = (measured.load, measured.throughput)
+    let load = measured.load
+    let window = measured.throughput
     if load.offered > 0, window.until <= window.from, measured.clientLatency?.all.isEmpty == true {
       return "The load ended within the warm-up, so nothing was measured: shorten 'warmup'."
     }
@@ -336,7 +340,8 @@ extension CaseReport {
 
   /// One line per counter, with each node's value. For more than four nodes, only the range.
   var counterTexts: [String] {
-    var (rest, texts) = (measured.counters[...], [String]())
+    var rest = measured.counters[...]
+    var texts = [String]()
     while let name = rest.first?.name {
       var counts = Array(rest.prefix { $0.name == name })
       rest.removeFirst(counts.count)

@@ -17,7 +17,9 @@ enum Text {
   static func wrapped(_ text: String, after margin: String, hanging: Int, width: Int = width)
     -> [String]
   {
-    var (lines, line, isEmpty) = ([String](), margin.printable(), true)
+    var lines = [String]()
+    var line = margin.printable()
+    var isEmpty = true
     for word in text.printable().split(separator: " ") {
       if !isEmpty, line.count + 1 + word.count > width {
         lines.append(line)
@@ -59,7 +61,9 @@ enum Text {
       byte >= 0x30 && byte <= 0x39 || byte >= 0x61 && byte <= 0x66
     }
     let bytes = Array(text.utf8)
-    var (result, copied, start) = ("", 0, 0)
+    var result = ""
+    var copied = 0
+    var start = 0
     while start + 24 <= bytes.count {
       var end = start
       while end < bytes.count, isDigit(bytes[end]) { end += 1 }

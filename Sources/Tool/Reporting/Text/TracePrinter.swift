@@ -4,7 +4,8 @@ import NocturneTemporalLogic
 
 /// Prints a run: events for nodes, and changed variables for other models.
 struct TracePrinter {
-  private static let (maxFacts, maxChanges) = (4, 3)
+  private static let maxFacts = 4
+  private static let maxChanges = 3
 
   private let run: ExampleTrace
   private let events: [TraceEntry]
@@ -13,7 +14,9 @@ struct TracePrinter {
   private let numberWidth, timeWidth: Int
 
   init(_ run: ExampleTrace, indent: Int) {
-    (self.run, self.indent, events) = (run, indent, run.events.replacingDigestsWithNames())
+    self.run = run
+    self.indent = indent
+    events = run.events.replacingDigestsWithNames()
     numberWidth = indent + "#\(max(events.last?.step ?? 0, UInt64(run.steps.count)))".count
     let end = events.map(\.microseconds).max() ?? 0
     timeWidth = end > 0 ? 2 + NumberFormat.milliseconds(end).count : 0
@@ -68,7 +71,8 @@ struct TracePrinter {
     guard let stem = run.stem else { return [] }
     if !events.isEmpty { return ["the loop leaves no input waiting for ever"] }
     if run.fairness.isEmpty { return ["no fairness is required"] }
-    var (reasons, neverEnabled) = ([String](), [String]())
+    var reasons = [String]()
+    var neverEnabled = [String]()
     for evidence in run.fairness {
       let name = evidence.condition.name
       switch evidence.reason {
@@ -259,9 +263,8 @@ extension [TraceEntry] {
     }
     return map { event in
       var event = event
-      (event.facts, event.log) = (
-        event.facts.map(completeDigests).map(nameDigests), event.log.map(nameDigests)
-      )
+      event.facts = event.facts.map(completeDigests).map(nameDigests)
+      event.log = event.log.map(nameDigests)
       event.changes = event.changes.map {
         StateChange(
           nameDigests($0.path), before: $0.before.map(nameDigests), after: $0.after.map(nameDigests)

@@ -26,7 +26,8 @@ private enum HTMLRenderer {
   }
 
   static func render(_ blocks: [Block]) -> Markup {
-    var (html, rows): (Markup, [Markup]) = ("", [])
+    var html: Markup = ""
+    var rows: [Markup] = []
     for block in expand(blocks) + [.gap] {
       // Rows that follow each other share one table.
       if case .row = block {

@@ -21,7 +21,9 @@ package struct CapacitySearch {
   package var precision: Int?
 
   package init(_ input: LoadedScenario, jobs: Int?, hasFixedSeeds: Bool) {
-    (self.input, self.jobs, self.hasFixedSeeds) = (input, jobs, hasFixedSeeds)
+    self.input = input
+    self.jobs = jobs
+    self.hasFixedSeeds = hasFixedSeeds
   }
 
   package func run() throws(RunFailure) -> CapacityReport {
@@ -64,7 +66,8 @@ package struct CapacitySearch {
   /// Searches a case, and again with more seeds while only samples are lacking.
   private func search(_ subject: VariableLoad, from rate: UInt64) throws(RunFailure) -> CaseCapacity
   {
-    var (count, start) = (max(UInt64(input.seeds.count), Self.seedCounts.lowerBound), rate)
+    var count = max(UInt64(input.seeds.count), Self.seedCounts.lowerBound)
+    var start = rate
     while true {
       let last = min(input.seeds.first + count, SeedRange.limit) - 1
       let seeds = hasFixedSeeds ? input.seeds : SeedRange(input.seeds.first, last)
@@ -148,7 +151,8 @@ package struct CapacitySearch {
       return try measure(loaded, at: rate, seeds)
     }
     let short = try hold(for: .zero)
-    let (measured, time) = (short.report.measured, subject.measuredTime)
+    let measured = short.report.measured
+    let time = subject.measuredTime
     // A backlog takes several round trips, and several bursts, to show.
     let needed = max(
       max(Ticks(measured.clientLatency?.all.min ?? 0), subject.burstInterval(at: rate)) * 4,

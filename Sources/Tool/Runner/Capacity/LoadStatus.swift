@@ -23,7 +23,8 @@ extension CaseReport {
     var relevant = self
     // A low load need not come to the end of a file of events.
     relevant.gaps.removeAll { $0.subject == "events" }
-    (relevant.figures, relevant.paper) = (latencyBounds, [])
+    relevant.figures = latencyBounds
+    relevant.paper = []
     return relevant.isMet ? .met : relevant.outcome == .unmet ? .failed : .unchecked
   }
 

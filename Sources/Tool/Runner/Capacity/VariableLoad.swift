@@ -152,7 +152,8 @@ struct VariableLoad {
   func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool, longerBy extra: Ticks)
     throws(RunFailure) -> LoadedScenario
   {
-    var (source, own) = (input.source, settings(rate: rate, extra: addedTime + extra))
+    var source = input.source
+    var own = settings(rate: rate, extra: addedTime + extra)
     if !isThrottled { own.append(Setting(key: "parameters.congestionControl", value: "false")) }
     source.settings = source.settings.filter { old in !own.contains { $0.key == old.key } } + own
     source.caseName = input.hasSingleCase ? nil : original.name

@@ -11,7 +11,8 @@ package struct CheckJob {
   package let options: CheckOptions
 
   init(_ subject: some CheckTarget, _ options: CheckOptions) throws(RunFailure) {
-    (self.subject, self.options) = (subject, options)
+    self.subject = subject
+    self.options = options
     if usesPartialOrderReduction, options.search != .bfs {
       throw .checkCommandError(
         [name, "--reduce", subject.reductions.argument], CheckDiagnostic.unsupportedReduction,

@@ -34,15 +34,18 @@ public struct CheckOptions: Sendable {
     properties: [String] = [], bounds: KeyValuePairs<String, Int> = [:], variant: String? = nil,
     reductions: [CheckSettings.Reduction]? = nil, maxStates: Int? = nil
   ) {
-    (self.properties, self.variant) = (properties, variant)
+    self.properties = properties
+    self.variant = variant
     self.bounds = bounds.map { Setting(key: $0, value: "\($1)") }
-    (self.reductions, self.maxStates) = (reductions, maxStates)
+    self.reductions = reductions
+    self.maxStates = maxStates
   }
 
   /// A request with the search order, the workers, and the limits of depth and time.
   package func makeRequest(properties: [String]) -> ModelCheckRequest {
     var request = ModelCheckRequest(variant: "", bounds: [], properties: properties, walks: walks)
-    (request.search, request.options.workers) = (search, ThreadPool(count: workers))
+    request.search = search
+    request.options.workers = ThreadPool(count: workers)
     let start = ProcessClock.elapsedMicroseconds
     request.options.limits = SearchLimits(depth: maxDepth ?? .max) { [maxMilliseconds] in
       let milliseconds = (ProcessClock.elapsedMicroseconds - start) / 1_000

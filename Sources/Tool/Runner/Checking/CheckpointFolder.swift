@@ -13,7 +13,8 @@ package struct CheckpointFolder: Sendable {
   package var intervalMilliseconds: UInt64 = 600_000
 
   package init(_ path: String, resumes: Bool = false) {
-    (self.path, self.resumes) = (path, resumes)
+    self.path = path
+    self.resumes = resumes
   }
 
   var optionName: String { resumes ? "resume" : "checkpoint" }
@@ -25,7 +26,8 @@ package struct CheckpointFolder: Sendable {
   func lockAndAttach(to request: inout ModelCheckRequest, subject: String) throws(RunFailure)
     -> CheckpointFileStore.FolderLock
   {
-    let (store, words) = (CheckpointFileStore(folder: path), [subject, "--\(optionName)", path])
+    let store = CheckpointFileStore(folder: path)
+    let words = [subject, "--\(optionName)", path]
     if request.search != .bfs {
       throw unsupportedSearchError(
         subject, "a search '\(request.search.rawValue)' is not saved", hint: "use '--search bfs'")

@@ -53,7 +53,8 @@ struct ModelCheckTarget: CheckTarget {
   }
 
   func configure(_ request: inout ModelCheckRequest) {
-    (request.variant, request.bounds) = (variant.name, bounds)
+    request.variant = variant.name
+    request.bounds = bounds
     request.options.limits.bytes = 4 << 30
   }
 
@@ -66,7 +67,8 @@ struct ModelCheckTarget: CheckTarget {
   }
 
   func addNameAndSettings(_ record: inout ModelCheckResult) {
-    (record.model, record.variant) = (model.name, variant.name)
+    record.model = model.name
+    record.variant = variant.name
     record.settings = ["variant \(variant.name)"]
     if model.engine == .tla { record.engine = .tla }
   }

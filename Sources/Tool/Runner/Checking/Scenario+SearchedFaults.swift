@@ -20,7 +20,8 @@ extension Scenario {
     if check.network == .fifo, !faultModel.isFIFO { scope.untried.append("reordering") }
     let byzantine = faultPlan.byzantine.union(check.byzantine.nodes)
     for allowed in allowances {
-      let (nodes, name) = (allowed.group.nodes, allowed.group.plural)
+      let nodes = allowed.group.nodes
+      let name = allowed.group.plural
       let corrupted = nodes.intersection(byzantine).count
       let crashing = check.crashing.isEmpty ? nodes : nodes.intersection(check.crashing)
       let crashes = min(budgets.crash, crashing.subtracting(byzantine).count)

@@ -58,10 +58,11 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     if let subject = assumed?.obstacle(scenarioCase.scenario, check, options) {
       throw AssumedConsensus.refusal(of: subject, arguments)
     }
-    (self.input, self.check, self.arguments) = (input, check, arguments)
-    (warnings, chosenProperties) = (
-      input.warnings + ignored + (assumed?.warnings(check, arguments) ?? []), options.properties
-    )
+    self.input = input
+    self.check = check
+    self.arguments = arguments
+    warnings = input.warnings + ignored + (assumed?.warnings(check, arguments) ?? [])
+    chosenProperties = options.properties
     settings = overrides.map(\.argument) + (options.variant.map { ["variant \($0)"] } ?? [])
     reductions = options.reductions?.strongest ?? check.reduction.map { [$0] } ?? []
     // An expected count or length is that of the plain search.
@@ -166,7 +167,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   }
 
   package func configure(_ request: inout ModelCheckRequest) {
-    (request.variant, request.usesSets) = (scenario.variant.base.rawValue, usesSets)
+    request.variant = scenario.variant.base.rawValue
+    request.usesSets = usesSets
     request.options.limits.states = Int(clamping: check.limits.states)
     request.options.limits.bytes = Int(clamping: check.limits.memory)
     request.options.subject += " (\(input.digest.hex))"
@@ -194,7 +196,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
   }
 
   package func addNameAndSettings(_ record: inout ModelCheckResult) {
-    (record.model, record.variant) = (scenario.name, scenario.variant.base.rawValue)
+    record.model = scenario.name
+    record.variant = scenario.variant.base.rawValue
     record.caseName = input.hasSingleCase ? nil : input.cases[0].name
     record.settings = settings
     let named = chosenProperties + scenario.namedProperties

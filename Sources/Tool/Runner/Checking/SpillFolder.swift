@@ -8,7 +8,10 @@ package struct SpillFolder {
   /// The name of the model or scenario, for diagnostics.
   let subject: String
 
-  package init(path: String, subject: String) { (self.path, self.subject) = (path, subject) }
+  package init(path: String, subject: String) {
+    self.path = path
+    self.subject = subject
+  }
 
   /// Validates and locks the folder. The caller closes the result after the search.
   package func openStore(for request: ModelCheckRequest) throws(RunFailure) -> SpillFileStore {

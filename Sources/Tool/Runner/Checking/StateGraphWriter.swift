@@ -14,7 +14,10 @@ package struct StateGraphWriter {
 
   package var stateCount: Int { rows.count }
 
-  package init(_ walk: any SteppableModel, limit: Int) { (self.walk, self.limit) = (walk, limit) }
+  package init(_ walk: any SteppableModel, limit: Int) {
+    self.walk = walk
+    self.limit = limit
+  }
 
   package mutating func renderDOT(name: String) -> String {
     var lines = [Self.header, "digraph \(Self.quoted(name)) {", "  node [shape=box, fontsize=10];"]

@@ -46,7 +46,8 @@ extension FaultGenerator {
     else { return nil }
     var trial = edited
     trial.add(fault)
-    let ((byzantine, dead), group) = (trial.faultyNodes(in: allowed), allowed.group)
+    let (byzantine, dead) = trial.faultyNodes(in: allowed)
+    let group = allowed.group
     if (byzantine, dead) == edited.faultyNodes(in: allowed) { return nil }
     if let excess = allowed.excess(byzantine: byzantine, dead: dead).first { return excess.refusal }
     if fault.stopsForGood, edited.operatorRules.contains(where: { $0.member != nil }) {
@@ -76,9 +77,8 @@ extension FaultGenerator {
       // The last slow write must be complete by then too.
       let end = min(due, edited.duration)
       let delay = min(by, Ticks((end - from).microseconds / 2))
-      (fault.effect, until) = (
-        .store(kind, of: store, chance: chance, by: delay), min(until, end - delay)
-      )
+      fault.effect = .store(kind, of: store, chance: chance, by: delay)
+      until = min(until, end - delay)
     case .crash, .pause, .partition, .link:
       if fault.isEndless {
         fault.from = min(from, fault.stopsForGood ? due : .never, edited.duration)

@@ -44,9 +44,8 @@ extension FaultGenerator {
       mayUseClient || profile.messageTypes.contains($0) || !profile.clientTypes.contains($0)
     }
     let types: [UInt8?] = turn.isMultiple(of: 2) || single.isEmpty ? [nil] : single
-    let (type, field) = (
-      types[turn / 2 % types.count], 1 + turn / 2 / types.count % Self.fieldCycle
-    )
+    let type = types[turn / 2 % types.count]
+    let field = 1 + turn / 2 / types.count % Self.fieldCycle
     if let type, mayUseClient, profile.clientTypes.contains(type),
       !profile.messageTypes.contains(type) || chance(50)
     {
@@ -105,7 +104,8 @@ extension FaultGenerator {
 
   /// Lets the last client send changed requests.
   mutating func addByzantineClient(changing type: UInt8? = nil, field: Int? = nil) {
-    let (count, correct) = (addedCount, scenario.clientNodes.subtracting(edited.byzantineNodes))
+    let count = addedCount
+    let correct = scenario.clientNodes.subtracting(edited.byzantineNodes)
     add(
       chance(70) ? "mutate" : "tamper", of: type, field: field, percent: pick([30, 100]),
       to: correct.suffix(1))

@@ -16,7 +16,9 @@ extension FaultGenerator {
   /// - Parameter receivers: Nil for all servers.
   mutating func addOperatorRequest(_ kind: Int, at time: Ticks, to receivers: NodeSet?) {
     var rule = OperatorRule()
-    (rule.kind, rule.time, rule.receivers) = (UInt8(kind), time, receivers)
+    rule.kind = UInt8(kind)
+    rule.time = time
+    rule.receivers = receivers
     if schema.operatorRequests[kind].namesMember {
       // Only a spare can be added, so spares must not be rare among the members.
       rule.member = pick(!scenario.spares.isEmpty && chance(40) ? Array(scenario.spares) : servers)
@@ -34,7 +36,8 @@ extension FaultGenerator {
       scenario.liveness.map { $0.chosenDeadline != nil || !mayMovePhase }
       ?? schema.implements.contains(.deadline)
       || scenario.formulas.contains { timeBound.contains($0.name) }
-    let (nodes, start) = (someServers(), drawTime())
+    let nodes = someServers()
+    let start = drawTime()
     var end = stabilisation
     let before = edited
     if scenario.gst == .never, !hasFixedDeadline {
@@ -83,7 +86,8 @@ extension FaultGenerator {
   private mutating func addClockStep(upTo limit: Ticks, after earlier: [Fault]) {
     let node = chance(75) ? pick(servers) : NodeID(below(scenario.nodeCount))
     let error = Int64(min(Ticks.seconds(1) * logUniform(upTo: 2_048), limit).microseconds)
-    let (start, number) = (drawTime(), earlier.count)
+    let start = drawTime()
+    let number = earlier.count
     let end = start + Ticks.milliseconds(1) * logUniform(upTo: 512)
     // The clock returns to the rule that it would have followed.
     let rules = earlier.filter { $0.nodes.contains(node) && $0.from <= end }
@@ -99,7 +103,9 @@ extension FaultGenerator {
 
   /// The messages from or to some servers are held for a while, and then arrive all at once.
   mutating func holdMessages() {
-    let (some, start, name) = (someServers(), drawTime(), "held\(edited.linkRules.count)")
+    let some = someServers()
+    let start = drawTime()
+    let name = "held\(edited.linkRules.count)"
     let (senders, receivers) = chance(50) ? (some, allNodes) : (allNodes, some)
     let end = start + drawDuration()
     add(Fault(.link(.hold, to: receivers), of: senders, from: start, until: end, named: name))
@@ -112,7 +118,8 @@ extension FaultGenerator {
         group.load.eventTimes == nil
       else { continue }
       if group.load.model == .open {
-        (edited[keyPath: path].load.pattern, edited[keyPath: path].load.burst) = (.burst, commands)
+        edited[keyPath: path].load.pattern = .burst
+        edited[keyPath: path].load.burst = commands
       } else if schema.implements.contains(.lanes) {
         edited[keyPath: path].load.outstanding = commands
         edited[keyPath: path].lanes = commands
@@ -179,13 +186,16 @@ extension FaultGenerator {
   ///
   /// A node that drops an early message is then stuck, and no resend rescues it.
   mutating func makeCalm() {
-    (edited.faults, edited.chosenLeaders) = ([], [])
+    edited.faults = []
+    edited.chosenLeaders = []
     // The scenario's own formulas may be about the faults and the timing that are gone.
     let isPlain =
       scenario.faults.isEmpty && scenario.chosenLeaders.isEmpty && scenario.liveness == nil
       && scenario.gst == .never && !scenario.links.contains(where: \.isTimed)
     leaveOut(scenario.formulas.map(\.name).filter { !isPlain || timeBound.contains($0) })
-    (edited.liveness, edited.chosenGST, edited.delta) = (nil, nil, scenario.defaults.delta)
+    edited.liveness = nil
+    edited.chosenGST = nil
+    edited.delta = scenario.defaults.delta
     for index in edited.stores.indices where mayDelay && chance(50) {
       let delay = drawCalmDelay()
       attempt { $0.stores[index].value.delay = delay }

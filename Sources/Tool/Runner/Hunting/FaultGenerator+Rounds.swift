@@ -32,7 +32,8 @@ extension FaultGenerator {
 
   /// In some rounds, one node hears the others but is not heard. A quorum always remains.
   private mutating func muteSenders() {
-    let (percent, last) = (pick([50, 100]), pick(Array(rounds)))
+    let percent = pick([50, 100])
+    let last = pick(Array(rounds))
     var node = pick(servers)
     for round in rounds.lowerBound...last where round == last || chance(percent) {
       let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
@@ -49,9 +50,8 @@ extension FaultGenerator {
     drawLeaders()
     for round in rounds.lowerBound..<rounds.lowerBound + count {
       let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
-      let (node, isLast) = (
-        (chance(50) ? leader : nil) ?? pick(servers), round + 1 == rounds.lowerBound + count
-      )
+      let node = (chance(50) ? leader : nil) ?? pick(servers)
+      let isLast = round + 1 == rounds.lowerBound + count
       var deaf = servers.filter { $0 != node }
       random.shuffle(&deaf)
       if !isLast { deaf.removeLast(below(max(deaf.count, 1))) }
@@ -63,7 +63,8 @@ extension FaultGenerator {
   mutating func muteLeader(ofFirst count: UInt64) {
     let correct = servers.filter { !twins.contains($0) }
     guard scenario.roundRuleCount == 0, !correct.isEmpty else { return }
-    let (node, first) = (pick(correct), rounds.lowerBound...rounds.lowerBound + count - 1)
+    let node = pick(correct)
+    let first = rounds.lowerBound...rounds.lowerBound + count - 1
     if schema.implements.contains(.leaders) { edited.setRounds([(first, node)]) }
     for round in first { addRule(round, [[node], servers.filter { $0 != node }], isOneWay: true) }
   }
@@ -100,8 +101,10 @@ extension FaultGenerator {
 
   /// Each round, or each type of message in it, keeps the previous partition or gets a new one.
   private mutating func addIndependentPartitions() {
-    let (keepPercent, healPercent) = (pick([0, 50, 75]), pick([0, 0, 30, 60]))
-    let (byTypePercent, oneWayPercent) = (pick([0, 0, 50, 100]), pick([0, 0, 50, 100]))
+    let keepPercent = pick([0, 50, 75])
+    let healPercent = pick([0, 0, 30, 60])
+    let byTypePercent = pick([0, 0, 50, 100])
+    let oneWayPercent = pick([0, 0, 50, 100])
     var sides = drawSides()
     for round in rounds {
       for filter in chance(byTypePercent) ? drawFilters() : [(nil, nil)] where !chance(healPercent)
@@ -116,7 +119,8 @@ extension FaultGenerator {
   ///
   /// The node's votes then help its old side to finish the round, but the node misses the result.
   private mutating func addMovingPartitions() {
-    let (movePercent, phases) = (pick([25, 50, 75]), profile.messageTypes)
+    let movePercent = pick([25, 50, 75])
+    let phases = profile.messageTypes
     var sides = drawSides()
     for round in rounds {
       // A side without a quorum has nothing to finish, so nodes mostly leave the larger side.
@@ -126,7 +130,8 @@ extension FaultGenerator {
         addRule(round, sides)
         continue
       }
-      let (node, phase) = (pick(correct), chance(50) ? phases.count - 1 : below(phases.count))
+      let node = pick(correct)
+      let phase = chance(50) ? phases.count - 1 : below(phases.count)
       let later = Array(phases[phase...])
       let earlier = schema.messages.indices.map { UInt8($0) }.filter { !later.contains($0) }
       addRule(round, sides, (earlier, nil))
@@ -159,7 +164,8 @@ extension FaultGenerator {
   ) {
     if filter.messages == [] { return }
     var separation = Fault.Separation(from: [NodeSet(sides[1])], isOneWay ? .oneWay : .symmetric)
-    (separation.messages, separation.slots) = (filter.messages ?? [], filter.slots)
+    separation.messages = filter.messages ?? []
+    separation.slots = filter.slots
     var fault = Fault(.partition(separation), of: NodeSet(sides[0]))
     fault.rounds = round...(isEndless ? UInt64(UInt32.max) : round)
     add(fault)
@@ -167,7 +173,8 @@ extension FaultGenerator {
 
   /// Returns the filters that limit each of a round's partitions to one type of message.
   private mutating func drawFilters() -> [Filter] {
-    let (isBySlot, known) = (profile.lastSlot > 2 && chance(50), profile.messageTypes)
+    let isBySlot = profile.lastSlot > 2 && chance(50)
+    let known = profile.messageTypes
     let types = known.count > 4 ? (0..<4).compactMap { _ in messageType() } : known
     return (types + [messageType()].compactMap(\.self)).map { type in
       guard isBySlot else { return ([type], nil) }

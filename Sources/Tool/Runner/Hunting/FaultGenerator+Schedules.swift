@@ -30,7 +30,8 @@ extension FaultGenerator {
     var reorder = Reordering()
     if chance(40) {
       reorder.chance = Probability(percent: pick([25, 50, 100]))
-      (reorder.by, reorder.upTo) = (Ticks(hop.microseconds / 2), hop * pick([4, 16, 64]))
+      reorder.by = Ticks(hop.microseconds / 2)
+      reorder.upTo = hop * pick([4, 16, 64])
     } else {
       let timeout = drawTimeout()
       reorder.chance = Probability(percent: pick([10, 20, 35, 35, 50, 75]))
@@ -56,7 +57,8 @@ extension FaultGenerator {
   /// Adds restarts that take almost no time. They hardly disturb the other faults of a run, and
   /// show at once what a node has failed to store.
   mutating func addQuickRestarts() {
-    let (all, downtime) = (scenario.serverNodes, Ticks(hop.microseconds / 20))
+    let all = scenario.serverNodes
+    let downtime = Ticks(hop.microseconds / 20)
     if chance(50) {
       for _ in 0...below(3) {
         guard let type = messageType() else { return }
@@ -88,7 +90,9 @@ extension FaultGenerator {
   /// Hits whoever leads, several times. A leader shows itself by an event that few nodes have.
   mutating func addLeaderFaults() {
     let events = profile.leaderEvents.isEmpty ? profile.events : profile.leaderEvents
-    let (event, preferred, timeout) = (pick(events), drawOutages(), drawTimeout())
+    let event = pick(events)
+    let preferred = drawOutages()
+    let timeout = drawTimeout()
     var nth: UInt64 = 0
     for _ in 0...1 + below(5) {
       nth += logUniform(upTo: event.count / 2)

@@ -23,7 +23,8 @@ extension FaultGenerator {
       if chance(60) { addRestart(of: nodes, at: chance(50) ? end : end + drawDuration() * 3) }
       return
     }
-    let (store, start) = (pick(stores), drawTime())
+    let store = pick(stores)
+    let start = drawTime()
     let end = start + drawDuration()
     if chance(50), addRestart(of: nodes, at: start) {
       add(Fault(.store(.torn, of: store), of: nodes, from: start, until: end))
@@ -87,7 +88,8 @@ extension FaultGenerator {
 
   /// Lets each crash keep some of the pending writes. Otherwise it would lose them all.
   mutating func keepPendingWrites() {
-    let (nodes, mayTear) = (edited.nodes(withFault: \.restarts), chance(50))
+    let nodes = edited.nodes(withFault: \.restarts)
+    let mayTear = chance(50)
     for (store, settings) in zip(stores, edited.stores) {
       // It would rescue the writes that another fault is meant to lose.
       let others = edited.faults(ofStore: settings.name)
@@ -136,7 +138,8 @@ extension FaultGenerator {
 
   /// Any one, but often an early or a late one, because a log begins and ends with rare writes.
   private mutating func drawOccurrence(among count: UInt64) -> UInt64 {
-    let (early, any) = (logUniform(upTo: count), 1 + random.randomBelow(count))
+    let early = logUniform(upTo: count)
+    let any = 1 + random.randomBelow(count)
     return pick([early, any, any, count + 1 - min(early, count)])
   }
 

@@ -46,7 +46,8 @@ extension FaultGenerator {
 
   /// A server is away while the others work, catches up, and then restarts.
   mutating func addLaggard() {
-    let (node, back) = (pick(servers), draw(percent: 150...300, of: startup))
+    let node = pick(servers)
+    let back = draw(percent: 150...300, of: startup)
     let again = back + draw(percent: 200...2_000, of: hop)
     end(at: again + hop * 12)
     guard addOutage(of: [node], from: draw(percent: 0...50, of: back), until: back) else { return }
@@ -106,7 +107,8 @@ extension FaultGenerator {
 
   /// Some disks hang while their nodes go on. The nodes then crash with those writes pending.
   mutating func addDiskStall() {
-    let (nodes, start) = (chance(30) ? scenario.serverNodes : someServers(), drawStartOfStory())
+    let nodes = chance(30) ? scenario.serverNodes : someServers()
+    let start = drawStartOfStory()
     let length = hop * 2 * logUniform(upTo: 8)
     end(at: start + length * 3 + startup * 2)
     for store in stores {
@@ -119,7 +121,8 @@ extension FaultGenerator {
 
   /// All servers crash at once. Some may return late, so that the others must do without them.
   mutating func addPowerLoss() {
-    let (time, late) = (drawStartOfStory(), chance(50) ? someServers() : [])
+    let time = drawStartOfStory()
+    let late = chance(50) ? someServers() : []
     let absence = late.isEmpty ? .zero : max(startup, drawTimeout()) * 2
     end(at: time + absence + startup * 2)
     addRestart(of: scenario.serverNodes.subtracting(late), at: time, for: instant)

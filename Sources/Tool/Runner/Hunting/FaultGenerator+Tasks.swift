@@ -5,8 +5,10 @@ extension FaultGenerator {
   /// Separates some leaders in a row from their peers, each until the others have replaced it.
   mutating func addFailovers() {
     let isolation = Fault.Effect.partition(.init(from: [scenario.serverNodes]))
-    let (event, timeout) = (pick(profile.leaderEvents), drawTimeout())
-    var (nth, end) = (UInt64(0), Ticks.zero)
+    let event = pick(profile.leaderEvents)
+    let timeout = drawTimeout()
+    var nth = UInt64(0)
+    var end = Ticks.zero
     for index in 0...below(3) {
       let length = timeout * pick([3, 4, 8])
       nth += logUniform(upTo: event.count / 2)
@@ -60,7 +62,8 @@ extension FaultGenerator {
     for _ in 0...below(3) {
       let tasks = chance(75) ? drawOperations() : drawTasks()
       let node: NodeSet = [pick(servers)]
-      let (crash, downtime) = (drawTime(), drawDuration())
+      let crash = drawTime()
+      let downtime = drawDuration()
       guard mayDelay, chance(25), addRestart(of: node, at: crash, for: downtime) else {
         addPausesAtAnyTime(of: tasks)
         continue

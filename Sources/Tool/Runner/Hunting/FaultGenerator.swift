@@ -38,8 +38,12 @@ struct FaultGenerator {
     if schema.implements.contains(.roles), scenario.roles.isEmpty || stops {
       schema.operatorRequests.removeAll { $0.name == ProgramRole.stopRequest }
     }
-    (edited, self.scenario, self.schema) = (scenario, scenario, schema)
-    (self.profile, self.drawnFields, self.random) = (profile, drawnFields, random)
+    edited = scenario
+    self.scenario = scenario
+    self.schema = schema
+    self.profile = profile
+    self.drawnFields = drawnFields
+    self.random = random
     servers = Array(scenario.serverNodes)
     if let allowed = scenario.replicaAllowance { chooseAttackers(within: allowed) }
   }
@@ -125,9 +129,9 @@ struct FaultGenerator {
       let event =
         (chance(50) ? profile.events.first { $0.kind == sent } : nil)
         ?? drawEvent(among: profile.events)
-      var (trigger, nodes, length) = (
-        Fault.Trigger(event.kind), scenario.nodesExceptClients, drawDuration()
-      )
+      var trigger = Fault.Trigger(event.kind)
+      var nodes = scenario.nodesExceptClients
+      var length = drawDuration()
       if chance(40) {
         // A correct protocol hardly notices a short outage, so one can follow every occurrence.
         trigger.occurrences = 1...max(event.count, 16) * 2

@@ -21,7 +21,8 @@ extension FaultGenerator {
   /// - Returns: The reason why it does not apply, or why all its faults were refused; else nil.
   mutating func draw(from source: FaultSource) -> String? {
     if let reason = obstacle(to: source) { return reason }
-    let (added, refused) = (addedCount, refusals.count)
+    let added = addedCount
+    let refused = refusals.count
     addFaults(from: source)
     return addedCount > added ? nil : refusals.dropFirst(refused).first?.value
   }

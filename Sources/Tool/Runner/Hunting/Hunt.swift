@@ -53,7 +53,9 @@ struct Hunt {
     let label = "\(CommandLineText.program) hunt \(input.reference), run "
     let trapped = Traps.knownLabels.filter { $0.hasPrefix(label) }
       .compactMap { UInt64($0.dropFirst(label.count).prefix(while: \.isNumber)) }.min()
-    (self.options, self.label, shares) = (options, label, WorkShares(cases))
+    self.options = options
+    self.label = label
+    shares = WorkShares(cases)
     trappedRun = cases.contains { $0.trappedRun != nil } ? 0 : trapped
     var report = HuntReport(scenario: input.cases[0].scenario.name)
     report.faultScopes = cases.map(\.scenarioCase.scenario.faultScope)
@@ -80,7 +82,11 @@ struct Hunt {
   /// Makes some more runs. Returns false if the hunt is over.
   mutating func runNextBatch(shouldStop: @escaping @Sendable () -> Bool) -> Bool {
     guard state.next <= last else { return false }
-    let (cases, options, label, first, arms) = (cases, options, label, state.next, shares.arms)
+    let cases = cases
+    let options = options
+    let label = label
+    let first = state.next
+    let arms = shares.arms
     var stream = RandomStream(seed: options.seed, name: "hunt.start", index: 0)
     let offset = options.seed == 1 ? 0 : stream.randomBelow(SeedRange.limit)
     // The first batches are small, so that `failFast` does not wait for runs that will not count.
@@ -93,9 +99,9 @@ struct Hunt {
     let seeds = numbers.map { (offset + $0) % SeedRange.limit }
     let draws = state.work.drawArms(for: seeds)
     let runs = parallelMap(count: Int(count), jobs: options.jobs, shouldStop: shouldStop) { index in
-      let (number, arm, label) = (
-        numbers[index], arms[draws[index].arm], label + "\(numbers[index])"
-      )
+      let number = numbers[index]
+      let arm = arms[draws[index].arm]
+      let label = label + "\(numbers[index])"
       // The first runs are the cases as written, so that no case is left out.
       let written = number <= cases.count ? cases[Int(number - 1)].runAsWritten(label: label) : nil
       let caseIndex = written == nil ? arm.caseIndex : Int(number - 1)
@@ -139,10 +145,10 @@ struct Hunt {
     state.report.childFailure = run.childFailure
     var isAccepted = true
     for var failure in run.violations.flatMap({ classify($0, of: run, hunted) }) {
-      (failure.firstRun, failure.strategy) = (state.next, run.strategy.rawValue)
-      (failure.caseName, failure.meaning) = (
-        hunted.scenarioCase.name, hunted.meaning(of: failure.property)
-      )
+      failure.firstRun = state.next
+      failure.strategy = run.strategy.rawValue
+      failure.caseName = hunted.scenarioCase.name
+      failure.meaning = hunted.meaning(of: failure.property)
       let bug = state.report.add(failure)
       if let bug, bug.name == failure.name { onBug(bug) }
       if bug?.isKnown != true { isAccepted = false }

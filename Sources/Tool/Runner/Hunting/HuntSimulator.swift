@@ -19,7 +19,10 @@ final class HuntSimulator {
 
   /// - Parameter label: Identifies the run after a trap.
   init(_ input: LoadedScenario, caseName: String, leftOut: [String], label: String) {
-    (self.input, self.caseName, self.leftOut, self.label) = (input, caseName, leftOut, label)
+    self.input = input
+    self.caseName = caseName
+    self.leftOut = leftOut
+    self.label = label
   }
 
   /// Returns nil if a node traps.
@@ -68,7 +71,8 @@ final class HuntSimulator {
       let verdict: Verdict = failure.child?.kind == .timedOut ? .inconclusive : .violated
       let violation = HuntReport.Violation(
         Symptom(property: HuntReport.trapProperty, verdict: verdict), explanation: "\(failure)")
-      (run.childFailure, run.violations) = (failure, [saving(violation, of: scenario, request)])
+      run.childFailure = failure
+      run.violations = [saving(violation, of: scenario, request)]
     }
     run.record = try? result.get().record
     run.record?.properties.removeAll { leftOut.contains($0.name) }
@@ -191,17 +195,18 @@ final class HuntSimulator {
     _ failure: HuntReport.Violation, of scenario: Scenario, _ request: RunRequest,
     remark: String = howToUse
   ) -> HuntReport.Violation {
-    var (failure, saved) = (failure, scenario)
+    var failure = failure
+    var saved = scenario
     saved.prepareForSaving(
       name: [scenario.name, input.hasSingleCase ? nil : caseName], seed: request.seed)
-    (saved.chosenCrypto, saved.asksForCoverage) = (request.crypto, false)
+    saved.chosenCrypto = request.crypto
+    saved.asksForCoverage = false
     var bug = SavedBug(failure.symptom, needs: failure.needs.compactMap(SavedBug.Need.init))
     bug.furtherSeeds = max(bug.furtherSeeds, furtherSeeds)
     saved.bug = bug
     let digest = Hashing.blake2b(Array(saved.yaml.utf8)).hex.prefix(8)
-    (saved.name, failure.name) = (
-      "\(saved.name.prefix(48))-\(digest)", "\(failure.property)-\(digest)"
-    )
+    saved.name = "\(saved.name.prefix(48))-\(digest)"
+    failure.name = "\(failure.property)-\(digest)"
     let header = ScenarioHeader.wrapToCommentWidth(
       "A run that 'nocturne hunt' found, before shrinking. " + remark)
     failure.scenario = header.map { "# \($0)\n" }.joined() + "\n" + saved.yaml

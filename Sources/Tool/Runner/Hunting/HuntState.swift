@@ -32,7 +32,9 @@ package struct HuntState: Canonical {
   private var hasEndedWholeRun = false
 
   init(_ report: HuntReport, next: UInt64, work: WorkShares.Counts, caseCount: Int) {
-    (self.report, self.next, self.work) = (report, next, work)
+    self.report = report
+    self.next = next
+    self.work = work
     listed = Array(repeating: OwnFaults(), count: caseCount)
   }
 
@@ -100,7 +102,8 @@ package struct HuntState: Canonical {
     where !cases.contains(where: { $0.strategies.contains { $0.rawValue == skipped.name } }) {
       report.skip(skipped.name, because: skipped.value)
     }
-    let (scenario, schema) = (hunted.scenarioCase.scenario, hunted.schema)
+    let scenario = hunted.scenarioCase.scenario
+    let schema = hunted.schema
     report.coverage.add(.case, [hunted.scenarioCase.name], areReached: false)
     report.coverage.add(
       .checked, schema.properties.filter { !schema.publishedProperties.contains($0) },

@@ -42,7 +42,8 @@ struct HuntedCase: Sendable {
   /// The faults that the model allows, and that a short hunt may never draw.
   var allowedFaults: [FaultKind] {
     let scenario = scenarioCase.scenario
-    let (model, roles) = (scenario.faultModel, scenario.allowances)
+    let model = scenario.faultModel
+    let roles = scenario.allowances
     var kinds: [FaultKind] = []
     if model.links == .fairLossy, scenario.nodeCount > 1 { kinds += [.drop, .duplicate] }
     if roles.contains(where: { $0.dead > 0 }) { kinds.append(.crash) }
@@ -58,7 +59,8 @@ struct HuntedCase: Sendable {
     strategies wanted: [HuntStrategy]
   ) throws(RunFailure) {
     let scenario = scenarioCase.scenario
-    (self.scenarioCase, self.input) = (scenarioCase, input)
+    self.scenarioCase = scenarioCase
+    self.input = input
     plain = scenarioCase.withoutExpectations
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     let system = input.system(of: scenario).variant(for: scenario)
@@ -97,7 +99,8 @@ struct HuntedCase: Sendable {
       let trap = (try? plain.samplingRandomFields(seed: request.seed)).map {
         simulator(label: "").saving(.trap, of: $0.scenario, request)
       }
-      (recipes, trappedRun) = ([.asWritten], Run(strategy: .seeds, violations: [trap ?? .trap]))
+      recipes = [.asWritten]
+      trappedRun = Run(strategy: .seeds, violations: [trap ?? .trap])
       return
     }
     chooseRecipes(of: wanted)
@@ -177,8 +180,10 @@ struct HuntedCase: Sendable {
   func run(
     _ recipe: HuntRecipe, isReduced: Bool = false, seed: UInt64, turn: UInt64 = 0, label: String
   ) -> Run {
-    let (strategy, reduced) = (recipe.strategy, isReduced ? reduced : nil)
-    let (profile, simulator) = (reduced?.profile ?? profile, simulator(label: label))
+    let strategy = recipe.strategy
+    let reduced = isReduced ? reduced : nil
+    let profile = reduced?.profile ?? profile
+    let simulator = simulator(label: label)
     let written: Scenario
     var scenario: Scenario
     var untried: [FaultGenerator.Refusal] = []
@@ -188,7 +193,8 @@ struct HuntedCase: Sendable {
       if strategy != .seeds {
         let generator = addFaults(
           of: recipe, to: written, profile, isReduced: isReduced, seed: seed, turn: turn)
-        (scenario, untried) = (try generator.edited.validated(), generator.refusals)
+        scenario = try generator.edited.validated()
+        untried = generator.refusals
       }
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
@@ -217,7 +223,9 @@ struct HuntedCase: Sendable {
       run.undecided = due
     }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    (run.isReduced, run.untried, run.work) = (isReduced, untried, simulator.work)
+    run.isReduced = isReduced
+    run.untried = untried
+    run.work = simulator.work
     return run
   }
 
@@ -274,7 +282,8 @@ struct HuntedCase: Sendable {
     turn: UInt64
   ) -> FaultGenerator {
     var generator = makeGenerator(drawn, profile, seed: seed)
-    (generator.demandsProgress, generator.turn) = (!isReduced, Int(turn))
+    generator.demandsProgress = !isReduced
+    generator.turn = Int(turn)
     generator.addFaults(of: recipe)
     // A formula like `G F p` may hold only as long as requests come.
     if drawn.properties.contains(where: { demands[$0]?.isEndless == true }) {

@@ -20,11 +20,15 @@ struct ReducedScenario: Sendable {
     run: (Scenario) -> RunOutcome?
   ) {
     guard whole.hasNoFaults, whole.liveness == nil, whole.gst == .never else { return nil }
-    var (small, changes) = (whole, [String]())
+    var small = whole
+    var changes = [String]()
     func attempt(_ change: String, _ edit: (inout Scenario) -> Void) {
       var edited = small
       edit(&edited)
-      if let valid = try? edited.reloaded() { (small, changes) = (valid, changes + [change]) }
+      if let valid = try? edited.reloaded() {
+        small = valid
+        changes = changes + [change]
+      }
     }
     let duration = max(
       Ticks(profile.times.last ?? 0) * 2, min(Ticks(whole.duration.microseconds / 8), .seconds(2)))
@@ -46,7 +50,8 @@ struct ReducedScenario: Sendable {
     guard !changes.isEmpty, let outcome = run(small),
       !outcome.record.properties.contains(where: { $0.result.verdict == .violated })
     else { return nil }
-    (scenario, self.changes) = (small, changes)
+    scenario = small
+    self.changes = changes
     self.profile = RunProfile(outcome, small, schema)
   }
 }

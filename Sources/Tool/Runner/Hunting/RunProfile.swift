@@ -32,7 +32,8 @@ struct RunProfile: Sendable {
   /// The request for a run from which a profile can be made.
   static func request(seed: UInt64) -> RunRequest {
     var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<tracedEvents)
-    (request.maxEvents, request.goal) = (100_000, .none)
+    request.maxEvents = 100_000
+    request.goal = .none
     return request
   }
 

@@ -22,10 +22,11 @@ extension Scenario {
   /// - Parameter deadline: Replaces the system's own, if it has one.
   /// - Throws: If no liveness phase is possible, for example without a quorum of correct replicas.
   func addingLivenessPhase(deadline: Ticks?) throws(InvalidScenario) -> Scenario {
-    var (edited, phase) = (self, LivenessSettings())
-    (phase.after, phase.includesSurvivors, phase.chosenDeadline) = (
-      startOfAddedPhase, true, deadline
-    )
+    var edited = self
+    var phase = LivenessSettings()
+    phase.after = startOfAddedPhase
+    phase.includesSurvivors = true
+    phase.chosenDeadline = deadline
     edited.liveness = phase
     // The network becomes as good as the scenario describes it. A slow link's queue has no bound.
     if gst == .never {

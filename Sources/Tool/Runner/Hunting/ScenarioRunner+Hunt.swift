@@ -93,7 +93,8 @@ extension ScenarioRunner {
     onBatch(hunt.state)
     options.bugs?.retest(&hunt.state, among: known, options)
     // The preparation must not use up a short hunt's time.
-    let (start, used) = (ProcessClock.elapsedMicroseconds, hunt.state.milliseconds)
+    let start = ProcessClock.elapsedMicroseconds
+    let used = hunt.state.milliseconds
     let elapsed: @Sendable () -> UInt64 = {
       used + (ProcessClock.elapsedMicroseconds - start) / 1_000
     }
@@ -141,9 +142,8 @@ extension ScenarioRunner {
       confirm(&state.report.violations[index], of: input)
     }
     for gap in input.endChildren() where !Interrupt.isRequested { state.doubt(gap) }
-    (state.report.gaps, state.report.isInterrupted) = (
-      state.gaps(in: hunt.cases), Interrupt.isRequested
-    )
+    state.report.gaps = state.gaps(in: hunt.cases)
+    state.report.isInterrupted = Interrupt.isRequested
     return state
   }
 

@@ -31,8 +31,12 @@ struct WorkShares: Sendable {
       var runs = runs
       return seeds.map { seed in
         var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
-        var (rest, index) = (random.randomBelow(weights.reduce(0, +)), 0)
-        while rest >= weights[index] { (rest, index) = (rest - weights[index], index + 1) }
+        var rest = random.randomBelow(weights.reduce(0, +))
+        var index = 0
+        while rest >= weights[index] {
+          rest = rest - weights[index]
+          index = index + 1
+        }
         defer { runs[index] += 1 }
         return (index, runs[index] - 1)
       }
@@ -92,7 +96,8 @@ struct WorkShares: Sendable {
       done + done * UInt128(counts.runsUntilUpdate) / UInt128(counts.allRuns + UInt64(arms.count))
     let total = UInt128(arms.reduce(0) { $0 + $1.share })
     counts.weights = arms.indices.map { index in
-      let (due, work) = (UInt64(planned * UInt128(arms[index].share) / total), counts.work[index])
+      let due = UInt64(planned * UInt128(arms[index].share) / total)
+      let work = counts.work[index]
       // One very long run must not shut an arm out.
       return max(due - min(due, work), due / 16) << 10 / (work / counts.runs[index]) + 1
     }

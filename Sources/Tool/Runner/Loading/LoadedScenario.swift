@@ -96,7 +96,8 @@ package struct LoadedScenario: Sendable {
         return table
       }
     }
-    (self.source, self.path) = (complete, path)
+    self.source = complete
+    self.path = path
     let seeds = seeds ?? file.cases[0].scenario.seeds
     self.seeds = seeds
     warnings =

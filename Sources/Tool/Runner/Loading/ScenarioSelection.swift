@@ -16,8 +16,11 @@ package struct ScenarioSelection: Sendable {
     _ scenario: String, caseName: String? = nil, settings: [Setting] = [],
     crypto: CryptoMode? = nil, seeds: SeedRange? = nil
   ) {
-    (self.scenario, self.caseName, self.settings) = (scenario, caseName, settings)
-    (self.crypto, self.seeds) = (crypto, seeds)
+    self.scenario = scenario
+    self.caseName = caseName
+    self.settings = settings
+    self.crypto = crypto
+    self.seeds = seeds
   }
 
   /// Validates the arguments of a library call.

@@ -73,7 +73,8 @@ extension Scenario {
 
   fileprivate mutating func makeLinksReliable() {
     // The other faults stay, even those that reliable links forbid.
-    (faultModel.links, cluster.isUnsafe) = (.reliable, true)
+    faultModel.links = .reliable
+    cluster.isUnsafe = true
     faults.removeAll { if case .loss = $0.linkEffect { true } else { false } }
   }
 }

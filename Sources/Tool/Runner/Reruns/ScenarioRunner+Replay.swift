@@ -16,8 +16,11 @@ extension ScenarioRunner {
     throws(ReplayFailure) -> (input: LoadedScenario, run: FailingRun)
   {
     var source = original.source
-    (source.text, source.settings, source.caseName) = (Array(text.utf8), [], nil)
-    (source.crypto, source.checksSpecs) = (nil, false)
+    source.text = Array(text.utf8)
+    source.settings = []
+    source.caseName = nil
+    source.crypto = nil
+    source.checksSpecs = false
     var input: LoadedScenario
     do {
       input = try LoadedScenario(

@@ -151,7 +151,8 @@ struct CandidateRunner {
   /// for the protocol, so it does not show the original bug.
   mutating func needsNoFault(_ run: FailingRun) -> Bool {
     var bare = run.scenario
-    (bare.faults, bare.chosenLeaders) = ([], [])
+    bare.faults = []
+    bare.chosenLeaders = []
     bare.removeDeaths()
     // A `heal` step would drop the messages in flight.
     bare.setSchedule(nil)
@@ -164,7 +165,8 @@ struct CandidateRunner {
   private func failsOnTime(_ scenario: Scenario, _ request: RunRequest) -> Bool {
     var request = request
     request.schedule?.firesOverdueTimers = true
-    (request.captured, request.isJournalled) = (0..<0, false)
+    request.captured = 0..<0
+    request.isJournalled = false
     let outcome = rerunner.run(scenario, request, for: "on time")
     return outcome.flatMap { FailingRun(scenario, $0, showing: symptom) }.map(addsNoFailure) == true
   }
@@ -199,8 +201,12 @@ struct CandidateRunner {
   /// The number of events of a run that goes on after its violation; nil if it reaches a limit.
   private func wholeLength(of run: FailingRun, atMost limit: UInt64) -> UInt64? {
     var request = makeRequest(run.scenario, run.steps, seed: run.seed)
-    (request.property, request.captured, request.isJournalled) = (nil, 0..<0, false)
-    (request.maxEvents, request.maxEventsInDuration, request.goal) = (limit, limit, .none)
+    request.property = nil
+    request.captured = 0..<0
+    request.isJournalled = false
+    request.maxEvents = limit
+    request.maxEventsInDuration = limit
+    request.goal = .none
     return rerunner.run(run.scenario, request, for: "whole length \(limit)").flatMap {
       $0.record.ending.reachedLimit ? nil : $0.record.events
     }

@@ -13,7 +13,8 @@ package struct CounterexampleExporter {
   private var scenarioCase: ScenarioCase { input.cases[0] }
 
   package init(input: LoadedScenario, systems: Registry<SystemEntry>) {
-    (self.input, self.systems) = (input, systems)
+    self.input = input
+    self.systems = systems
   }
 
   /// A simulated run that has performed all steps of a path.
@@ -91,7 +92,8 @@ package struct CounterexampleExporter {
     var saved = scenarioCase.scenario.submitting(script.events)
     saved.prepareForSaving(name: [saved.name, script.property], seed: CheckOutcome.seed)
     // The later events are missing, so other properties could wait for them in vain.
-    (saved.chosenProperties, saved.asksForCoverage) = ([script.property], false)
+    saved.chosenProperties = [script.property]
+    saved.asksForCoverage = false
     let header = ["\(origin) with its events in an order that violates \(script.property)."]
     let text = ScenarioHeader.formatComment(header, origin: command) + saved.yaml
     let result = try simulate(parse(text), nil).record.properties.first {
@@ -173,7 +175,8 @@ package struct CounterexampleExporter {
 
   /// Validates a scenario with only the `crash` steps. A system reads no others of a schedule.
   private func reload(_ edited: Scenario, _ steps: [Schedule.Step]) throws(RunFailure) -> Scenario {
-    var (scenario, crashes) = (edited, [Schedule.Step]())
+    var scenario = edited
+    var crashes = [Schedule.Step]()
     for case .crash(let node) in steps.map(\.action) where node.index < edited.nodeCount {
       crashes.append(Schedule.Step(.crash(node)))
     }
@@ -279,7 +282,11 @@ extension Scenario {
   /// Delays stay, because nodes may be configured by them, and a step's time overrides them.
   fileprivate mutating func prepareForReplay(of steps: [Schedule.Step], schema: SystemSchema) {
     let defaults = defaults
-    (classes, costs, cores, limits, warmup) = ([], defaults.costs, 1, defaults.limits, .zero)
+    classes = []
+    costs = defaults.costs
+    cores = 1
+    limits = defaults.limits
+    warmup = .zero
     removeLinkFaults()
     faults.removeAll { !["crashes", "byzantine"].contains($0.field) }
     fixCore(without: [])

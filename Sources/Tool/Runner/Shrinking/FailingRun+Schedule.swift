@@ -38,12 +38,19 @@ extension FailingRun {
   func scenarioForSchedule(keepsStoreFaults: Bool, isHealed: Bool = false) -> Scenario {
     var edited = scenario
     let defaults = scenario.defaults
-    (edited.linkRules, edited.bandwidthRules, edited.classes) = ([], [], [])
+    edited.linkRules = []
+    edited.bandwidthRules = []
+    edited.classes = []
     edited.faults.removeAll(where: \.isReplacedBySchedule)
-    (edited.costs, edited.cores, edited.warmup) = (defaults.costs, 1, .zero)
+    edited.costs = defaults.costs
+    edited.cores = 1
+    edited.warmup = .zero
     edited.chosenGST = nil
     // Only a run that continues after GST needs these.
-    if !isHealed { (edited.liveness, edited.duration) = (nil, defaults.duration) }
+    if !isHealed {
+      edited.liveness = nil
+      edited.duration = defaults.duration
+    }
     edited.setSchedule(nil)
     addPlaceholderSchedule(to: &edited, isHealed: isHealed)
     // Shrinking may go on from the saved file, and must then keep the order too.

@@ -14,7 +14,8 @@ struct ReliableLinks: Sendable {
   let mayLoseAny: Bool
 
   private init(original: Scenario, hasDeadlines: Bool) {
-    (self.original, self.hasDeadlines) = (original, hasDeadlines)
+    self.original = original
+    self.hasDeadlines = hasDeadlines
     mayLoseAny =
       original.faults.contains { $0.separation != nil && $0.times == nil }
       || original.hasLossyLinks && original.links.count == 1
@@ -42,7 +43,8 @@ struct ReliableLinks: Sendable {
     // Without deadlines, the order of the timers is all that keeps a schedule possible.
     guard promisesMessages || !hasDeadlines else { return nil }
     let renumbering = NodeRenumbering(old: candidate.groups, new: original.groups)
-    let (byzantine, partitions) = (candidate.faultPlan.byzantine, original.faultPlan.partitions)
+    let byzantine = candidate.faultPlan.byzantine
+    let partitions = original.faultPlan.partitions
     return { sender, receiver, time in
       let isAfterGST = time >= original.gst
       guard !byzantine.contains(sender), !byzantine.contains(receiver),

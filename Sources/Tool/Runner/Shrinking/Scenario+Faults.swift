@@ -38,7 +38,8 @@ extension Scenario {
 
   /// Lets no node stop for good, and lets a liveness phase heal every server.
   mutating func removeDeaths() {
-    let (dead, servers) = (nodesThatMayStop, serverNodes)
+    let dead = nodesThatMayStop
+    let servers = serverNodes
     faults.removeAll { $0.belongsToDeath(of: dead) }
     if liveness?.includesSurvivors == false { liveness?.chosenCore = servers }
   }
@@ -46,7 +47,8 @@ extension Scenario {
   /// Names the core of a liveness phase for all survivors, because a schedule needs that.
   mutating func fixCore(without stopped: NodeSet) {
     guard var phase = liveness, phase.includesSurvivors else { return }
-    (phase.chosenCore, phase.includesSurvivors) = (serverNodes.subtracting(stopped), false)
+    phase.chosenCore = serverNodes.subtracting(stopped)
+    phase.includesSurvivors = false
     liveness = phase
   }
 
@@ -57,12 +59,14 @@ extension Scenario {
 
   /// Removes everything but the delays from the network, including the limits on bandwidth.
   mutating func removeLinkFaults() {
-    (bandwidthRules, placement.bandwidth) = ([], nil)
+    bandwidthRules = []
+    placement.bandwidth = nil
     for index in classes.indices { classes[index].value.rates = nil }
     faults.removeAll { $0.linkEffect != nil }
     linkRules = linkRules.map { named in
       var rule = LinkRule(from: named.value.from, to: named.value.to, delay: named.value.delay)
-      (rule.relay, rule.isOrdered) = (named.value.relay, named.value.isOrdered)
+      rule.relay = named.value.relay
+      rule.isOrdered = named.value.isOrdered
       return Named(named.name, rule)
     }
   }
@@ -110,7 +114,9 @@ extension Scenario {
     let letters = parts.compactMap { $0 }.joined(separator: "-").map { character in
       character.isASCII && (character.isLetter || character.isNumber) ? character : "-"
     }
-    (name, about) = (String(letters.prefix(64)), "")
-    (seeds, asksForCoverage) = (SeedRange(seed, seed), true)
+    name = String(letters.prefix(64))
+    about = ""
+    seeds = SeedRange(seed, seed)
+    asksForCoverage = true
   }
 }

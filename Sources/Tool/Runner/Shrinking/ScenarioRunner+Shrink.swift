@@ -20,7 +20,9 @@ public struct ShrinkOptions: Sendable {
   public var isStopped: @Sendable () -> Bool = { Interrupt.isRequested }
 
   public init(property: String? = nil, budget: Int = 6_000, crypto: CryptoMode? = nil) {
-    (self.property, self.budget, self.crypto) = (property, budget, crypto)
+    self.property = property
+    self.budget = budget
+    self.crypto = crypto
   }
 }
 

@@ -17,7 +17,9 @@ struct ScenarioSimplifications {
   /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts
   ///   are kept, because removing them would cause that failure trivially.
   init(_ scenario: Scenario, property: String, lacksProgress: Bool) {
-    (self.scenario, defaults, self.lacksProgress) = (scenario, scenario.defaults, lacksProgress)
+    self.scenario = scenario
+    defaults = scenario.defaults
+    self.lacksProgress = lacksProgress
     faults = scenario.faults
     keepsAssumptions =
       lacksProgress && scenario.promisesProgressByTiming
@@ -109,7 +111,11 @@ struct ScenarioSimplifications {
     where !lacksProgress || scenario.liveness != nil {
       set(\.cluster.replicas, to: count)
       guard scenario.chosenFaults != nil || scenario.chosenQuorum != nil else { continue }
-      all.append { ($0.cluster.replicas, $0.chosenFaults, $0.chosenQuorum) = (count, nil, nil) }
+      all.append {
+        $0.cluster.replicas = count
+        $0.chosenFaults = nil
+        $0.chosenQuorum = nil
+      }
     }
     for (index, (group, path)) in zip(scenario.clientGroups, scenario.clientGroupPaths).enumerated()
     {
@@ -244,7 +250,8 @@ struct ScenarioSimplifications {
 
   private mutating func addParameterEdits() {
     // A liveness deadline is valid only for the timeouts that it was derived from.
-    let (keepsTimes, given) = (lacksProgress || scenario.liveness != nil, scenario.parameters)
+    let keepsTimes = lacksProgress || scenario.liveness != nil
+    let given = scenario.parameters
     reset(\.costs)
     reset(\.cores)
     reset(\.clients.payloadBytes)
@@ -295,7 +302,8 @@ extension Scenario {
   /// Whether a number of nodes or lanes, or a size in bytes, exceeds that of `other`.
   func isLarger(than other: Scenario) -> Bool {
     func amounts(_ scenario: Scenario) -> [Int] {
-      let (groups, parameters) = (scenario.activeClientGroups, scenario.parameters)
+      let groups = scenario.activeClientGroups
+      let parameters = scenario.parameters
       return [
         scenario.nodeCount, groups.map(\.lanes).max() ?? 0, groups.map(\.payloadBytes).max() ?? 0,
       ]

@@ -13,7 +13,8 @@ extension Shrinker {
   /// Shortens a long run of many writes. Without one acknowledgement, all later ones would come too
   /// late. So they stay, and those that are no longer pending drop out by themselves.
   private mutating func removeStepsExceptWrites() {
-    let (others, count) = (best.positionsExceptWrites, best.steps?.count ?? 0)
+    let others = best.positionsExceptWrites
+    let count = best.steps?.count ?? 0
     guard count > 200, 3 * others.count < 2 * count else { return }
     _ = DeltaDebugging.minimise(others, canContinue: { canContinue }) { kept in
       let removed = Set(best.positionsExceptWrites).subtracting(kept)
@@ -27,7 +28,8 @@ extension Shrinker {
     for position in (best.steps ?? []).indices {
       guard var steps = best.steps, steps.indices.contains(position) else { return }
       if steps[position].fails || !steps[position].survivingWrites.isEmpty {
-        (steps[position].fails, steps[position].survivingWrites) = (false, [])
+        steps[position].fails = false
+        steps[position].survivingWrites = []
         _ = tryCandidate(steps)
       }
       guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }

@@ -102,7 +102,9 @@ struct Shrinker {
     // Only the final schedule shows which, so both are tried.
     if couldRaiseCount, canContinue {
       var other = self
-      (other.best, other.maxSteps, other.maxFaults) = (first, .max, .max)
+      other.best = first
+      other.maxSteps = .max
+      other.maxFaults = .max
       other.raisesCounts = true
       other.shrinkToFixedPoint()
       candidates = other.candidates
@@ -128,12 +130,16 @@ struct Shrinker {
     if isFinished, best.size.steps > first.size.steps {
       // The simpler scenario needs more steps to fail. Restart, and reject runs longer than the
       // original.
-      (best, isFinished, maxSteps) = (first, false, first.size.steps)
+      best = first
+      isFinished = false
+      maxSteps = first.size.steps
       runAllPasses()
     }
     if isFinished, best.size.faults > first.size.faults {
       // The same for faults: each message that a silent node withholds after GST counts as one.
-      (best, isFinished, maxFaults) = (first, false, first.size.faults)
+      best = first
+      isFinished = false
+      maxFaults = first.size.faults
       runAllPasses()
     }
     if !best.size.isNoLarger(than: first.size) { isFinished = false }
@@ -152,7 +158,8 @@ struct Shrinker {
     guard let run else { return }
     var shrinker = Shrinker(run, other.rerunner)
     shrinker.runner.cutsKnownHangsShort = runner.cutsKnownHangsShort
-    (shrinker.runner.maxEvents, shrinker.networks) = (runner.maxEvents, networks)
+    shrinker.runner.maxEvents = runner.maxEvents
+    shrinker.networks = networks
     shrinker.runAllPasses()
     candidates = shrinker.candidates
     // Only a schedule counts the faults of its links, so a timed run would just seem simpler.
@@ -160,7 +167,8 @@ struct Shrinker {
     guard simpler.steps != nil || best.steps == nil, simpler.faultCount < best.faultCount,
       simpler.size.isNoLarger(than: first.size)
     else { return }
-    (best, runner.links) = (simpler, shrinker.runner.links)
+    best = simpler
+    runner.links = shrinker.runner.links
     isFinished = shrinker.isFinished
   }
 
@@ -169,7 +177,8 @@ struct Shrinker {
     shrinkScenario(until: candidates + budget / Self.firstPassBudgetDivisor)
     timed = best.scenario
     guard best.steps != nil || tryConvertToSchedule() || tryConvertEarlierRun() else {
-      (hasTriedSchedule, hasSkippedSchedule) = (canContinue, isTooLongForSchedule)
+      hasTriedSchedule = canContinue
+      hasSkippedSchedule = isTooLongForSchedule
       shrinkScenario(until: budget)
       isFinished = canContinue
       return
@@ -181,7 +190,8 @@ struct Shrinker {
   /// have moved to a later slot, and then it needs the steps of all earlier slots.
   private mutating func tryScheduleFirst() {
     var other = self
-    (other.best, other.isFinished) = (first, false)
+    other.best = first
+    other.isFinished = false
     if other.tryConvertToSchedule() { other.shrinkSchedule() }
     candidates = other.candidates
     if other.isFinished, other.best.size.isNoLarger(than: best.size) { self = other }
@@ -208,9 +218,11 @@ struct Shrinker {
 
   private mutating func repeatToFixedPoint(_ passes: [Pass]) {
     // The number of passes in a row that have nothing left to do.
-    var (next, settled) = (0, 0)
+    var next = 0
+    var settled = 0
     while settled < passes.count, canContinue {
-      let (steps, scenario) = (best.steps, best.scenario)
+      let steps = best.steps
+      let scenario = best.scenario
       passes[next](&self)
       settled = steps == best.steps && scenario == best.scenario ? settled + 1 : 1
       next = (next + 1) % passes.count
@@ -248,14 +260,17 @@ struct Shrinker {
   /// restart the cycle, because the earlier ones would nearly always be rejected again.
   private mutating func shrinkScenario(until limit: Int) {
     var edits = simplifications
-    var (next, failures) = (0, 0)
+    var next = 0
+    var failures = 0
     while failures < edits.count, candidates < limit, canContinue {
       next %= edits.count
       if trySimplerScenario(edits[next]) {
-        (edits, failures) = (simplifications, 0)
+        edits = simplifications
+        failures = 0
         if best.steps == nil { acceptedScenarios.append(best.scenario) }
       } else {
-        (next, failures) = (next + 1, failures + 1)
+        next = next + 1
+        failures = failures + 1
       }
     }
   }
@@ -320,12 +335,14 @@ struct Shrinker {
   private mutating func tryConvertEarlierRun() -> Bool {
     guard lacksProgress, best.scenario.liveness != nil, !isTooLongForSchedule, !keepsTimeOfPhase
     else { return false }
-    let (simplest, links) = (best, runner.links)
+    let simplest = best
+    let links = runner.links
     for scenario in ([first.scenario] + acceptedScenarios).dropLast().suffix(32).reversed() {
       runner.links = nil
       if tryCandidate(scenario, nil), tryConvertToSchedule() { return true }
     }
-    (best, runner.links) = (simplest, links)
+    best = simplest
+    runner.links = links
     return false
   }
 

@@ -65,7 +65,8 @@ extension LoadedScenario {
       page.isLog = true
       return page
     }
-    let (end, limit) = (violation?.step ?? journal.history.count, UInt64(maxSteps))
+    let end = violation?.step ?? journal.history.count
+    let limit = UInt64(maxSteps)
     stall?.advance(in: first, until: violation?.microseconds)
     var omission = ""
     if end <= limit {
@@ -77,7 +78,8 @@ extension LoadedScenario {
       omission += "the violation's causal past"
     } else {
       let last = min(max((stall?.step ?? end) + limit / 4, limit), end)
-      (request.keptEvents, request.maxEvents) = (Array(last - limit + 1...last), last)
+      request.keptEvents = Array(last - limit + 1...last)
+      request.maxEvents = last
       omission = "the steps \(commas: last - limit + 1) to \(commas: last)"
     }
     request.keepsValues = true
@@ -157,7 +159,9 @@ extension LoadedScenario {
     var request = RunRequest(
       seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: 1..<Self.maxExplainedStep
     )
-    (request.property, request.isJournalled, request.keptEvents) = (property, true, [])
+    request.property = property
+    request.isJournalled = true
+    request.keptEvents = []
     // The logs of whole servers say more than their packets, and need every event.
     if !scenarioCase.scenario.roles.isEmpty { request.keptEvents = nil }
     request.maxEvents = Self.maxExplainedStep - 1

@@ -21,7 +21,9 @@ public struct RunOptions: Sendable {
   public init(
     crypto: CryptoMode? = nil, jobs: Int? = nil, failFast: UInt64? = nil, checksSpecs: Bool = false
   ) {
-    (self.crypto, self.jobs, self.failFast) = (crypto, jobs, failFast)
+    self.crypto = crypto
+    self.jobs = jobs
+    self.failFast = failFast
     self.checksSpecs = checksSpecs
   }
 }

@@ -20,7 +20,8 @@ package struct ScenarioSweep {
   package var verify: ((inout RunReport) throws(RunFailure) -> Void)?
 
   package init(_ input: LoadedScenario, _ options: RunOptions) {
-    (self.input, self.options) = (input, options)
+    self.input = input
+    self.options = options
     jobs = min(max(options.jobs ?? processorCount, 1), 1_024)
   }
 

@@ -14,7 +14,10 @@ package struct SeedRunner: Sendable {
   fileprivate var known: [Symptom] = []
 
   package init(system: SystemEntry, scenarioCase: ScenarioCase, path: String, replay: String) {
-    (self.system, self.scenarioCase, self.path, self.replay) = (system, scenarioCase, path, replay)
+    self.system = system
+    self.scenarioCase = scenarioCase
+    self.path = path
+    self.replay = replay
   }
 
   /// Runs a seed; returns nil if it is known to trap.

@@ -21,8 +21,12 @@ package struct SeedSweep: Sendable {
     run: SeedRunner, crypto: CryptoMode, seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
     progress: (@Sendable (UInt64) -> Void)? = nil
   ) {
-    (self.run, self.crypto, self.seeds, self.jobs) = (run, crypto, seeds, jobs)
-    (self.failFast, self.progress) = (failFast, progress)
+    self.run = run
+    self.crypto = crypto
+    self.seeds = seeds
+    self.jobs = jobs
+    self.failFast = failFast
+    self.progress = progress
   }
 
   /// The sweep stops after this many traps.

@@ -57,7 +57,9 @@ struct RandomProgram: TransitionSystem {
         }
       }
     }
-    (self.processes, self.locals, self.moves) = (processes, locals, moves)
+    self.processes = processes
+    self.locals = locals
+    self.moves = moves
     hasSymmetry = isSymmetric
   }
 

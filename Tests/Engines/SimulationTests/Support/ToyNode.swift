@@ -75,7 +75,8 @@ struct ToyNode: Node {
       triggers = [.start]
       words = durable.isEmpty ? "start" : "start \(durable.map(\.number))"
     case .received(let message, let from):
-      (number, sender) = (message.number, from)
+      number = message.number
+      sender = from
       triggers = [.message(number), .anyMessage]
       words = "\(number) from \(from)"
     case .timerFired(let timer):

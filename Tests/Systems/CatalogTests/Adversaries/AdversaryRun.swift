@@ -84,7 +84,8 @@ struct AdversaryRun<N: Forging> {
   private func verifyForgetting(of node: NodeID, _ received: [Message], _ random: inout SplitMix64)
     throws
   {
-    var (kept, known) = ([Message](), try forgeries(of: node, given: []))
+    var kept = [Message]()
+    var known = try forgeries(of: node, given: [])
     guard known.knownPartCount != nil else { return }
     let some = received.map { (random.next(), $0) }.sorted { $0.0 < $1.0 }.prefix(16).map(\.1)
     func list(_ forgeries: Forgeries<N.S>) -> Set<[UInt8]> {
@@ -93,7 +94,8 @@ struct AdversaryRun<N: Forging> {
     for message in some {
       let next = try forgeries(of: node, given: kept + [message])
       if next.knownPartCount == known.knownPartCount, list(next) == list(known) { continue }
-      (kept, known) = (kept + [message], next)
+      kept = kept + [message]
+      known = next
     }
     let later = received.filter { !some.contains($0) }
     for more in [[], later] {
@@ -105,7 +107,9 @@ struct AdversaryRun<N: Forging> {
   private func verifyHonestMessages(
     _ sent: [(message: Message, received: Int)], of node: NodeID, _ received: [Message]
   ) throws -> [String] {
-    var (known, listed, types) = (-1, Set<[UInt8]>(), [String]())
+    var known = -1
+    var listed = Set<[UInt8]>()
+    var types = [String]()
     var context = context(of: node)
     for (honest, count) in sent {
       for message in equivalents(honest, &context)
@@ -137,7 +141,8 @@ struct AdversaryRun<N: Forging> {
     var tickets = nodes.map { _ in UInt32(0) }
     var pending = nodes.indices.map { (NodeID($0), Input<N.S>.start(durable: [])) }
     var timers: [(node: NodeID, timer: N.S.Timer)] = []
-    var (received, sent) = ([Message](), [(message: Message, received: Int)]())
+    var received = [Message]()
+    var sent = [(message: Message, received: Int)]()
     for step in 0..<400 where pending.count + timers.count > 0 {
       var position = step < nodes.count ? 0 : Int(random.next() % UInt64(max(1, pending.count)))
       if step >= nodes.count, !timers.isEmpty, pending.isEmpty || random.next() % timerRarity == 0 {

@@ -72,7 +72,9 @@ struct PBFTAdversaryTests {
       clients: {count: 1, load: {model: closed, commands: 1}}
       parameters: {window: 8, checkpoint: 8}
       """)
-    (run.views, run.lastSlot, run.timerRarity) = (1, 1, 1_000)
+    run.views = 1
+    run.lastSlot = 1
+    run.timerRarity = 1_000
     let types = try run.verify(byzantine: [0, 3])
     #expect(types.isSuperset(of: ["PREPREPARE", "PREPARE", "COMMIT", "ANCHOR", "OUTCOME"]))
   }
@@ -84,7 +86,8 @@ struct PBFTAdversaryTests {
       clients: {count: 2, payload: \(payload), load: {model: closed, commands: 1}}
       parameters: {window: 2, checkpoint: 1}
       """)
-    (run.views, run.timerRarity) = (3, 12)
+    run.views = 3
+    run.timerRarity = 12
     var types = try run.verify(byzantine: [0, 1], seeds: 1...1)
     run.isLost = { $0.labelText == "COMMIT" && $0.view == 0 }
     run.isLate = { Ledger.unwrap(timer: $0) == .resend }
@@ -114,7 +117,8 @@ struct PBFTAdversaryTests {
     var run = try AdversaryRun(
       .flatnet, "n: 4\nf: 1\nparameters: {origins: node 1, intents: 1}",
       cluster: Flatnet.makeCluster)
-    (run.lastSlot, run.timerRarity) = (1, 10)
+    run.lastSlot = 1
+    run.timerRarity = 10
     run.equivalents = { message, context in
       switch message {
       case .consensus(let message): equivalents(of: message, &context).map { .consensus($0) }

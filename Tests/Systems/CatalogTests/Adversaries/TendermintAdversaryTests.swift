@@ -21,7 +21,8 @@ func tendermintAdversary() throws {
   func minimal(_ value: CertifiedBlock) -> CertifiedBlock {
     CertifiedBlock(block: value.block, certificate: minimal(value.certificate))
   }
-  (run.views, run.timerRarity) = (3, 10)
+  run.views = 3
+  run.timerRarity = 10
   run.equivalents = { message, context in
     switch message {
     case .polka(let polka): return [.polka(minimal(polka))]

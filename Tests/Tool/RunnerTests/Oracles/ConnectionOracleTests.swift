@@ -108,7 +108,8 @@ private struct SocketModel: Hashable {
       guard let index = connections.firstIndex(where: { $0.ends[node] != .closed }) else {
         continue
       }
-      let (connection, isOpen) = (connections[index], connections[index].ends[node] == .open)
+      let connection = connections[index]
+      let isOpen = connections[index].ends[node] == .open
       add(if: !isOpen || connection.isReset) {
         $0.connections[index].ends[node] = isOpen ? .closed : .open
         $0.step(node, isOpen ? .disconnected : .connected, on: index)
@@ -123,7 +124,8 @@ private struct SocketModel: Hashable {
 
   /// The logs of both nodes, in each state in which both are up.
   var reachableLogs: Set<[String]> {
-    var (waiting, known) = ([self], Set([self]))
+    var waiting = [self]
+    var known = Set([self])
     while let state = waiting.popLast() {
       waiting += state.successors.filter { known.insert($0).inserted }
     }
@@ -139,7 +141,9 @@ struct ConnectionOracleTests {
     TestScale.sample([[0, 0], [2, 0], [0, 2], [1, 1]], quick: 2))
   func checker(network: NetworkSemantics, budgets: [Int]) {
     var bounds = ClusterBounds(network: network)
-    (bounds.drops, bounds.crashes, bounds.restarts) = (budgets[0], budgets[1], budgets[1])
+    bounds.drops = budgets[0]
+    bounds.crashes = budgets[1]
+    bounds.restarts = budgets[1]
     bounds.duplicates = 1
     var setting = ClusterSetting(Chat.cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) {
       "\($0.log)"
@@ -148,7 +152,9 @@ struct ConnectionOracleTests {
     var system = ClusterSystem(setting)
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
-    var (waiting, known, logs) = ([buffer.successorState(0)], Set<[UInt32]>(), Set<[String]>())
+    var waiting = [buffer.successorState(0)]
+    var known = Set<[UInt32]>()
+    var logs = Set<[String]>()
     while let row = waiting.popLast() {
       let nodes = system.describeVariables(of: row.span).filter { $0.name.hasPrefix("node") }
       if nodes.allSatisfy({ $0.value.hasPrefix("[") }) { logs.insert(nodes.map(\.value)) }
@@ -163,7 +169,9 @@ struct ConnectionOracleTests {
 
   private func simulate(_ plan: SimulationPlan) throws -> (logs: [String], Simulator) {
     var plan = plan
-    (plan.connectedNodes, plan.captured, plan.isJournalled) = (NodeSet(0..<2), 1..<1_000, true)
+    plan.connectedNodes = NodeSet(0..<2)
+    plan.captured = 1..<1_000
+    plan.isJournalled = true
     plan.duration = Ticks(10_000)
     let simulator = Simulator(
       Chat.cluster, cryptographer: CryptoProvider(mode: .ideal, seed: 0), plan: plan, properties: []
@@ -176,12 +184,15 @@ struct ConnectionOracleTests {
 
   /// Draws one fault of each kind, each in half of the plans.
   private func drawPlan(seed: UInt64) throws -> SimulationPlan {
-    var (plan, random) = (SimulationPlan(seed: seed), RandomStream(seed: seed, name: "t", index: 0))
+    var plan = SimulationPlan(seed: seed)
+    var random = RandomStream(seed: seed, name: "t", index: 0)
     func draw(_ limit: UInt64) -> Ticks { Ticks(1 + random.randomBelow(limit)) }
     func coin() -> Bool { random.randomBelow(2) == 0 }
     var link = LinkProfile(delay: try .uniform(low: 1, high: 100))
-    (link.loss, link.duplicate) = (coin() ? Probability(percent: 10) : .never, .always)
-    (link.corrupt, link.bytesPerSecond) = (.always, coin() ? 50_000 : 0)
+    link.loss = coin() ? Probability(percent: 10) : .never
+    link.duplicate = .always
+    link.corrupt = .always
+    link.bytesPerSecond = coin() ? 50_000 : 0
     plan.profiles = [link]
     let starts = [draw(300), draw(300), draw(300)]
     if coin() {
@@ -232,7 +243,8 @@ struct ConnectionOracleTests {
     func deliver(_ message: Chat.Message, to node: Int, nth: Int = 1) -> Schedule.Step {
       .init(.deliver(label: message.label, from: NodeID(1 - node), to: NodeID(node), nth: nth))
     }
-    let (opening, say) = ([0, 1].map { deliver(.connected, to: $0) }, Chat.Message.say(number: 0))
+    let opening = [0, 1].map { deliver(.connected, to: $0) }
+    let say = Chat.Message.say(number: 0)
     let first = deliver(say, to: 1).action
     for steps in [
       [opening[0], deliver(say, to: 1)], opening + [deliver(say, to: 1, nth: 2)],

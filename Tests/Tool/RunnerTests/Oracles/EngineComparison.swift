@@ -77,9 +77,11 @@ struct EngineComparison {
       let faults = dice.chance(25) ? "{kind: unavailable, chance: 30 %}" : ""
       text += "  \(store): {delay: \(delay(&dice)), faults: [\(faults)]}\n"
     }
-    var (crashes, pauses) = ([String](), [String]())
+    var crashes = [String]()
+    var pauses = [String]()
     for _ in 0..<dice.pick([0, 1, 1, 2]) {
-      let (node, start) = (dice.pick(nodes), dice.below(1 + length.ticks / 3))
+      let node = dice.pick(nodes)
+      let start = dice.below(1 + length.ticks / 3)
       let crash = start + 1 + dice.below(3)
       // A write that ends during a pause is durable, but a crash keeps the node from learning that.
       if dice.chance(50) {

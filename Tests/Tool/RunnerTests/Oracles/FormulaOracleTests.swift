@@ -46,7 +46,8 @@ private struct FormulaOracle {
   }
 
   static func compare(formulas count: Int, firstSeed: UInt64) throws {
-    var (coverage, seed) = (Coverage(), firstSeed)
+    var coverage = Coverage()
+    var seed = firstSeed
     while coverage["formulas"] < count {
       try compare(seed: seed, &coverage)
       seed += 1
@@ -159,7 +160,9 @@ private struct FormulaOracle {
 
   /// The letters of a counterexample. A run without a step in its loop ends.
   private func word(of example: ExampleTrace) throws -> (stem: [Int], loop: [Int]) {
-    var (stem, loop, facts) = ([0], [Int](), LastingFacts())
+    var stem = [0]
+    var loop = [Int]()
+    var facts = LastingFacts()
     try #require(!example.events.isEmpty)
     for event in example.events
     where event.action != "drop" {

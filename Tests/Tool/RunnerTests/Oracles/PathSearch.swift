@@ -59,7 +59,8 @@ struct PathSearch {
     guard visited.count < Self.maxVisits,
       visited.insert(Visit(position: position, row: row)).inserted
     else { return false }
-    let (event, steps) = (events[position], walk.enabledSteps(inState: row))
+    let event = events[position]
+    let steps = walk.enabledSteps(inState: row)
     if ticks < event.microseconds / RandomProtocol.tick,
       let tick = steps.first(where: { $0.text == "time passes" })
     {

@@ -114,7 +114,8 @@ struct RandomFormula {
   }
 
   init(_ table: Table, _ dice: inout Dice) {
-    (kinds, hasCrashes) = (table.kinds, table.crashes > 0)
+    kinds = table.kinds
+    hasCrashes = table.crashes > 0
     quantifier =
       kinds.contains(where: Fact.hasField) && dice.chance(45)
       ? dice.pick([.range, .widerRange] + Array(repeating: .occurring, count: 5)) : .none
@@ -167,7 +168,8 @@ struct RandomFormula {
     if quantifier != .none, dice.chance(75) {
       return .atom("\(name)(v: x)", kind: kind) { values(kind, in: $0).contains($1) }
     }
-    let (number, other) = (dice.below(2), dice.pick(kinds.filter(Fact.hasField)))
+    let number = dice.below(2)
+    let other = dice.pick(kinds.filter(Fact.hasField))
     return switch dice.below(6) {
     case 0: closed("\(name)(v: _)") { !values(kind, in: $0).isEmpty }
     case 1: closed("(count y: \(name)(v: y) <= \(number))") { values(kind, in: $0).count <= number }

@@ -57,7 +57,8 @@ enum RandomProtocol: System {
       var dice = Dice(seed, node, Int(mode), Self.inputs.firstIndex(of: input) ?? 0)
       self.mode = UInt8(dice.below(3))
       for _ in 0..<(input.hasSuffix("start") ? 3 : 1) + dice.below(3) {
-        let (bit, receiver) = (UInt8(dice.below(2)), dice.below(nodes))
+        let bit = UInt8(dice.below(2))
+        let receiver = dice.below(nodes)
         let timer = dice.pick([Timer.alarm(number: 0), .alarm(number: 1), .deadline])
         let write = Action.write(UInt8(dice.below(4)), store: UInt8(dice.below(3) / 2))
         let set = Action.set(timer, ticks: UInt64(dice.below(4)))

@@ -72,7 +72,8 @@ private func compareRandomProtocols(seeds: ClosedRange<UInt64>) throws {
 }
 
 private func replayTables(count: Int) throws {
-  var (coverage, seed) = (Coverage(), UInt64(0))
+  var coverage = Coverage()
+  var seed = UInt64(0)
   while coverage["counterexamples"] < count {
     seed += 1
     let table = Table(seed: seed)

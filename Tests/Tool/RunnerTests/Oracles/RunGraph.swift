@@ -37,7 +37,9 @@ struct RunGraph {
     var hasEnded = false
 
     mutating func crash(_ node: Int) {
-      (modes[node], writes[node], crashes) = (nil, 0, crashes - 1)
+      modes[node] = nil
+      writes[node] = 0
+      crashes = crashes - 1
       for timer in 0..<2 { timers &= ~RunGraph.input(timer: timer, of: node) }
       facts.setDown(true, node: node)
     }
@@ -59,8 +61,11 @@ struct RunGraph {
     var first = State(
       modes: Array(repeating: 0, count: table.nodes),
       writes: Array(repeating: 0, count: table.nodes))
-    (first.crashes, first.restarts, first.drops) = (table.crashes, table.restarts, table.drops)
-    var (states, numbers) = ([first], [first: 0])
+    first.crashes = table.crashes
+    first.restarts = table.restarts
+    first.drops = table.drops
+    var states = [first]
+    var numbers = [first: 0]
     while edges.count < states.count {
       let state = states[edges.count]
       guard states.count <= limit, state.packets.count <= 4 else { return nil }
@@ -94,7 +99,8 @@ struct RunGraph {
     if state.started < state.modes.count {
       return ([steps(of: state.started, .start, in: changed { $0.started += 1 }, taking: 0)], 0)
     }
-    var (moves, pending): ([[Move]], Int) = ([], 0)
+    var moves: [[Move]] = []
+    var pending: Int = 0
     func offer(_ input: Int, to node: Int, _ trigger: Table.Trigger, _ take: (inout State) -> Void)
     {
       pending |= input
@@ -145,7 +151,9 @@ struct RunGraph {
     -> [Move]
   {
     table.rules(node: node, mode: state.modes[node] ?? 0, trigger).map { rule in
-      var (next, pulsed, taken) = (state, 0, input)
+      var next = state
+      var pulsed = 0
+      var taken = input
       next.modes[node] = rule.mode
       if trigger == .start { next.facts.setDown(false, node: node) }
       for action in rule.actions {

@@ -22,14 +22,16 @@ struct Tableau {
   }
 
   init(_ formula: PlainFormula, x: Int) {
-    var (nextBit, futureBits) = (1, 0)
+    var nextBit = 1
+    var futureBits = 0
     parts = formula.parts.map { part in
       guard part.isPast || part.isFuture else { return (part, 0, false, false) }
       defer { nextBit *= 2 }
       if part.isFuture { futureBits |= nextBit }
       return (part, nextBit, part.isPast, ["G", "W", "R", "H", "T"].contains(part.name))
     }
-    (self.x, self.futureBits) = (x, futureBits)
+    self.x = x
+    self.futureBits = futureBits
   }
 
   /// Whether the formula is false on some run of the graph that neglects no input for ever.
@@ -55,7 +57,8 @@ struct Tableau {
         }
       }
     }
-    var (component, count) = ([Int](), -1)
+    var component = [Int]()
+    var count = -1
     // Remove each toss of a coin that lacks an outcome in its component, until none is left.
     while count != edges.joined().count {
       count = edges.joined().count
@@ -95,15 +98,20 @@ struct Tableau {
   /// Nil if the guess contradicts the previous one, or makes the formula true at the first letter.
   private func transition(from bits: Int, on letter: Int, guessing guess: Int) -> Transition? {
     let isFirst = bits == Self.beforeFirstLetter
-    var (stack, next, postponed): ([Bool], Int, Int) = ([], guess, 0)
+    var stack: [Bool] = []
+    var next: Int = guess
+    var postponed: Int = 0
     for (part, bit, isPast, isWeak) in parts {
-      var (a, b) = (false, false)
+      var a = false
+      var b = false
       switch part {
       case .atom(_, _, let test):
         stack.append(test(letter, x))
         continue
       case .unary: b = stack.removeLast()
-      case .binary: (b, a) = (stack.removeLast(), stack.removeLast())
+      case .binary:
+        b = stack.removeLast()
+        a = stack.removeLast()
       }
       func value(ifNeighbourIs neighbour: Bool) -> Bool {
         switch part.name {
@@ -132,13 +140,16 @@ struct Tableau {
   /// Kosaraju's algorithm: one state of each state's strongly connected component.
   private static func components(_ successors: [[Int]]) -> [Int] {
     var predecessors = successors.map { _ in [Int]() }
-    var (unvisited, isSeen) = (successors, successors.map { _ in false })
-    var (path, finished) = ([Int](), [Int]())
+    var unvisited = successors
+    var isSeen = successors.map { _ in false }
+    var path = [Int]()
+    var finished = [Int]()
     var roots = successors.indices[...]
     while let state = path.last ?? roots.popFirst() {
       if path.isEmpty {
         if isSeen[state] { continue }
-        (path, isSeen[state]) = ([state], true)
+        path = [state]
+        isSeen[state] = true
       }
       guard let next = unvisited[state].popLast() else {
         finished.append(path.removeLast())

@@ -49,7 +49,8 @@ struct TimerOracleTests {
   }
 
   private func simulate(_ node: Alarms.Sleeper, seed: UInt64, delay: UInt64) throws -> [String] {
-    var (plan, dice) = (SimulationPlan(seed: seed), Dice(seed))
+    var plan = SimulationPlan(seed: seed)
+    var dice = Dice(seed)
     plan.duration = Ticks(100 * Alarms.tick)
     plan.profiles = [LinkProfile(delay: try .uniform(low: 0, high: delay))]
     if delay > 1, dice.chance(50) {
@@ -68,7 +69,9 @@ struct TimerOracleTests {
     var system = system
     var buffer = SuccessorBuffer(width: system.width)
     system.appendInitialStates(to: &buffer)
-    var (open, known, found) = ([buffer.successorState(0)], Set<[UInt32]>(), Set<[String]>())
+    var open = [buffer.successorState(0)]
+    var known = Set<[UInt32]>()
+    var found = Set<[String]>()
     while let row = open.popLast() {
       let logs = system.describeVariables(of: row.span).map(\.value).filter { $0.hasPrefix("[") }
       if logs == wanted { return [logs] }
@@ -106,7 +109,8 @@ struct TimerOracleTests {
       var setting = ClusterSetting(cluster(node), cryptographer, .init(network: .bag, timers: 0)) {
         "\($0.log)"
       }
-      (setting.isFair, setting.stabilises) = (true, true)
+      setting.isFair = true
+      setting.stabilises = true
       #expect(
         try finalLogs(ClusterSystem(setting)) == [simulate(node, seed: 1, delay: 1)], "seed \(seed)"
       )

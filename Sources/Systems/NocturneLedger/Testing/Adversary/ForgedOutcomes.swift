@@ -117,9 +117,9 @@ extension ByzantineReplica<Pipeline> {
   private func forgeReceipt(for command: Command, _ context: inout Context<Ledger>)
     -> OutcomeReport
   {
-    let (hash, slot, epoch) = (
-      context.hash(command, .command), command.sequence, replica.configuration.epoch
-    )
+    let hash = context.hash(command, .command)
+    let slot = command.sequence
+    let epoch = replica.configuration.epoch
     let receipt = RejectionReceipt(
       epoch: epoch, slot: slot, index: 0, command: hash, client: command.client, lane: command.lane,
       clientSequence: command.sequence, session: command.session, attemptedSequence: nil,
@@ -220,7 +220,8 @@ extension Outcome {
           client: event.client, lane: 0, clientSequence: 0, session: event.session,
           attemptedSequence: nil, reason: .forbidden, failedRule: 6, time: event.time))
     case .receipt(var receipt):
-      (receipt.slot, receipt.index) = (slot, index)
+      receipt.slot = slot
+      receipt.index = index
       receipt.reason = receipt.reason == .forbidden ? .expired : .forbidden
       return .receipt(receipt)
     }

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The attacks of the ledger's Byzantine nodes in a run.
 @Canonical
@@ -46,7 +46,8 @@ package enum LedgerAttack: Forger {
     effects.rewriteMessages { outgoing, effects in
       guard let command = LedgerNode.command(in: outgoing.message)?.command, command.client == key
       else { return [outgoing] }
-      var (successor, conflicting) = (command, command)
+      var successor = command
+      var conflicting = command
       successor.sequence &+= 1
       conflicting.clientTime &+= 1
       let forged = [successor, conflicting].map {

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 // Extends PBFT's adversary to the messages between replicas and clients.
 extension LedgerNode: PBFTNode {

@@ -46,10 +46,12 @@ package enum OperatorAttack: UInt8, Canonical {
       case .operators(.modeVote(let genuine, var stable)):
         stable?.slot &*= 2
         return outgoing.receivers.flatMap { peer in
-          var (own, impersonating) = (genuine.body, genuine.body)
+          var own = genuine.body
+          var impersonating = genuine.body
           own.kind = peer.index % 2 == 0 ? .readyForNormal : .alive
           // If accepted, the highest tick would block all later votes of the victim.
-          (impersonating.replica, impersonating.tick) = (peer.index ^ 1, .max)
+          impersonating.replica = peer.index ^ 1
+          impersonating.tick = .max
           return [own, impersonating].map {
             effects.forge(
               outgoing.withReceivers([peer]),
@@ -93,7 +95,8 @@ extension Replica {
     let genuine = entry.certificates[0]
     var rival = genuine
     rival.digest.corrupt()
-    var (belowQuorum, padded) = (rival, rival)
+    var belowQuorum = rival
+    var padded = rival
     belowQuorum.endorsements = adversary.colluderCommits(for: rival, &context)
     padded.endorsements = adversary.paddedWithInvalidSignatures(belowQuorum.endorsements)
     let earlier = xavier.log[genuine.slot - 1]?.certificates ?? []

@@ -60,10 +60,12 @@ package enum ReadAttack: UInt8, CaseIterable, Canonical {
     to genuine: AnswerBody, _ proof: StateProof?, _ setup: LedgerSetup,
     _ context: inout Context<Ledger>
   ) -> [ReadMessage] {
-    var (forged, stale) = (genuine, genuine)
+    var forged = genuine
+    var stale = genuine
     let value = DomainValue.counter(-1)
     forged.row = ViewRow(value: value, version: genuine.row?.version ?? 0)
-    (stale.slot, stale.row) = (0, nil)
+    stale.slot = 0
+    stale.row = nil
     var answers = [stale, forged, forged].map {
       ReadMessage.answer(context.signed($0, .answer), proof)
     }
@@ -74,7 +76,8 @@ package enum ReadAttack: UInt8, CaseIterable, Canonical {
       let entries = MerkleTree(of: [entry], in: domain)
       let parts = MerkleTree(
         of: Array(repeating: entries.root, count: Int(proof.domainPath.count)), in: domain)
-      (proof.entryPath, proof.domainRoot) = (entries.inclusionProof(forLeaf: 0), entries.root)
+      proof.entryPath = entries.inclusionProof(forLeaf: 0)
+      proof.domainRoot = entries.root
       proof.domainPath = parts.inclusionProof(forLeaf: Int(proof.domainPath.index))
       proof.header.state = parts.root
       answers.append(.answer(context.signed(forged, .answer), proof))

@@ -9,7 +9,8 @@ public struct ByzantineReplica<Application: AttackableApplication> {
   let colluders: NodeSet
 
   public init(_ replica: PBFTReplica<Application>, colluders: NodeSet) {
-    (self.replica, self.colluders) = (replica, colluders)
+    self.replica = replica
+    self.colluders = colluders
   }
 
   var configuration: PBFTConfiguration { replica.configuration }

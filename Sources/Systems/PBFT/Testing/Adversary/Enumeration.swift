@@ -49,7 +49,8 @@ public struct ForgeryEnumeration<Application: AttackableApplication> {
     }
     self.commands = (commands + overheard.batches.flatMap(\.commands)).distinct()
     // A replica keeps the votes of any view, and of a whole window of slots.
-    (forgeries.omitsLaterViews, forgeries.omitsLaterSlots) = (true, true)
+    forgeries.omitsLaterViews = true
+    forgeries.omitsLaterSlots = true
     forgeries.omitsOtherValues = true
     makeBatches(times: knowledge.values, &context)
     addProposalsAndVotes(&context)

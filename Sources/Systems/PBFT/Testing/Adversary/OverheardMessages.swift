@@ -87,7 +87,8 @@ struct SignaturePool<Key: Canonical> {
   private var signatures: [[ReplicaSignature]] = []
 
   init(_ tag: Tag, body: @escaping (Key, _ replica: UInt16) -> any Canonical) {
-    (self.tag, self.body) = (tag, body)
+    self.tag = tag
+    self.body = body
   }
 
   mutating func add<S>(
@@ -99,7 +100,10 @@ struct SignaturePool<Key: Canonical> {
       vote.signature, of: body(key, vote.replica), tag, by: vote.replica, &context)
     {
       let index = keys.firstIndex(of: key) ?? keys.count
-      if index == keys.count { (keys, signatures) = (keys + [key], signatures + [[]]) }
+      if index == keys.count {
+        keys = keys + [key]
+        signatures = signatures + [[]]
+      }
       signatures[index] = signatures[index].adding(vote.signature, of: vote.replica)
     }
   }
