@@ -72,7 +72,7 @@ def power_table(cells=256):
 def source(name, summary, entries):
     """The text of the Swift file that holds a table."""
     lines = [
-        "// Written by .ci/checks/tables.py, which `.ci/checks/tables.py --check` compares: edit that instead.",
+        "// Written by .ci/checks/tables.py: edit that instead.",
         "// swift-format-ignore-file",
         "",
         f"/// {summary}",

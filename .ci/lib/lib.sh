@@ -66,6 +66,7 @@ swift_build() {
 swift_test() {
   NO_COLOR=1 swift test "$@" 2>&1 | awk '
     /Test run with [1-9].* passed/ { passed = 1; print; next }
+    /^◇ Test case/ || starting { starting = !/ started\.$/; next }
     !/^(◇|✔|\[[0-9]+\/[0-9]+\]|remark: Incremental)/ { print }
     END { exit !passed }'
 }

@@ -72,6 +72,15 @@ extension Simulator {
         kind: name, requested: count.requested, injected: count.injected,
         effective: count.effective)
     }
+    countMessagesAndSignatures(in: &record)
+    nextStateMeasurement = 0
+    _ = measureMemoryUse()
+    measureStores()
+    record.measured.memory = memory
+    return record
+  }
+
+  private func countMessagesAndSignatures(in record: inout RunRecord) {
     record.measured.messages.duplicated = tally[.duplicate].injected
     for (label, type) in tally.byType.enumerated() where type.sent > 0 {
       var type = type
@@ -85,11 +94,6 @@ extension Simulator {
     record.measured.crypto.signs = counters.signs
     record.measured.crypto.verifies = counters.verifies
     record.measured.crypto.distinct = counters.distinct
-    nextStateMeasurement = 0
-    _ = measureMemoryUse()
-    measureStores()
-    record.measured.memory = memory
-    return record
   }
 
   /// The verdicts of all properties and modules, if the run ends now.

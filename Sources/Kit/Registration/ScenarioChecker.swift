@@ -268,10 +268,17 @@ extension ClusterSystem {
         .init(field: "check.crashing", withheld: "only \(names) can crash", hint: nil)
       ])
     }
-    // A run that may need an impossible timing refutes nothing.
+    return outcome(of: result, paths: run.paths, scenario)
+  }
+
+  /// Makes a script of each path. One that may need an impossible timing refutes nothing.
+  private mutating func outcome(
+    of result: ModelCheckResult, paths: [(property: String, path: StatePath)], _ scenario: Scenario
+  ) -> CheckOutcome {
+    var result = result
     let isFrozenByDefault = result.withheld.contains { $0.field == "check.clock" && $0.hint != nil }
     var scripts: [ScriptedCounterexample] = []
-    for (name, path) in run.paths {
+    for (name, path) in paths {
       let (steps, loopStart) = schedule(for: path)
       let doubt: String
       if isFrozenByDefault, needsFrozenClock(for: path) {

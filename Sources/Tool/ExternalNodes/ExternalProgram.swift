@@ -291,8 +291,7 @@ package final class ExternalProgram: NodeHost {
     let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
     let session = Session(
       conversation, scenario, isSearch: true, adversary: check.byzantine.nodes,
-      fieldConstraints: declared.fieldConstraints,
-      checksSpec: checksSpec)
+      fieldConstraints: declared.fieldConstraints, checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
     request.options.limits.otherBytes = { session.memoryBytes }

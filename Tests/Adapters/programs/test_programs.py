@@ -9,10 +9,12 @@ import unittest
 from contextlib import suppress
 from pathlib import Path
 
+from support import runs, slow
+
 HERE = Path(__file__).resolve().parent
 SAFE = ("--set", "properties=[Safe]")
-QUICK_HUNT = (*SAFE, "--runs", "400", "--fail-fast", "1", "--budget", "10")
-slow = unittest.skipUnless(os.getenv("NOCTURNE_FULL"), "slow; '.ci/long adapters' runs it")
+FIRST_FAILURE = (*SAFE, "--fail-fast", "1")
+QUICK_HUNT = (*FIRST_FAILURE, "--runs", "400", "--budget", "10")
 
 
 class ProgramTests(unittest.TestCase):
@@ -27,7 +29,7 @@ class ProgramTests(unittest.TestCase):
     def nocturne(self, code, program, verb, *words, **variables):
         command = [os.environ["NOCTURNE"], verb, HERE / "probe.yaml", *words]
         result = subprocess.run(
-            [*command, "--node", f"{self.node} {program}"],
+            [*map(str, command), "--node", f"{self.node} {program}"],
             cwd=tempfile.mkdtemp(dir=self.folder),
             env={**os.environ, "NOCTURNE_RESULTS": "results", **variables},
             capture_output=True,
@@ -51,7 +53,7 @@ class ProgramTests(unittest.TestCase):
 
     def test_no_fault_changes_the_bytes_of_a_stream(self):
         restarts = "assumes.replicas.recovers=true"
-        self.nocturne(0, "echo", "hunt", "--runs", "60", "--set", restarts)
+        self.nocturne(0, "echo", "hunt", *runs(60, quick=30), "--set", restarts)
 
     def test_a_short_partition_only_delays_a_stream(self):
         cut = "partitions=[{sides: [[replica 0], [replica 1]], from: 30 ms, until: 400 ms}]"
@@ -77,13 +79,13 @@ class ProgramTests(unittest.TestCase):
     def test_goroutines_change_wherever_they_synchronise(self):
         for way in ("lock", "channel", "atomicType", "atomicFunction", "atomicPointer", "map"):
             with self.subTest(way):
-                self.nocturne(1, f"lostUpdate {way}", "run", *SAFE, "--seeds", "1..20")
+                self.nocturne(1, f"lostUpdate {way}", "run", *FIRST_FAILURE, "--seeds", "1..20")
 
     def test_a_signal_can_come_before_its_wait(self):
-        self.nocturne(1, "lostWakeUp", "run", *SAFE, "--seeds", "1..60")
+        self.nocturne(1, "lostWakeUp", "run", *FIRST_FAILURE, "--seeds", "1..60")
 
     def test_a_goroutine_can_give_way_while_it_holds_a_lock(self):
-        self.nocturne(1, "busyLock", "run", *SAFE, "--seeds", "1..30")
+        self.nocturne(1, "busyLock", "run", *FIRST_FAILURE, "--seeds", "1..30")
 
     def test_a_short_spin_is_no_busy_loop(self):
         self.nocturne(0, "spinLock", "run", "--seeds", "1..10")
@@ -91,7 +93,7 @@ class ProgramTests(unittest.TestCase):
         words = ["--seed", "1", "--set", pause, "--set", "n=1", "--trace", "text"]
         self.assertIn("a spinning goroutine", self.nocturne(0, "spinLock", "replay", *words))
         self.nocturne(1, "spinLock", "replay", *words, "--set", "formulas.Live='F[<=90ms] good'")
-        self.nocturne(0, "spinLock", "hunt", "--runs", "60")
+        self.nocturne(0, "spinLock", "hunt", *runs(60, quick=30))
 
     def test_a_report_shows_the_limits_of_a_pause(self):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 10}]"
@@ -133,7 +135,7 @@ class ProgramTests(unittest.TestCase):
         self.nocturne(1, "slowRecovery", "hunt", *QUICK_HUNT, *restarts)
 
     def test_a_timer_can_fire_before_the_next_operation(self):
-        self.nocturne(1, "earlyTimer 0s", "run", *SAFE, "--seeds", "1..30")
+        self.nocturne(1, "earlyTimer 0s", "run", *FIRST_FAILURE, "--seeds", "1..30")
         self.nocturne(1, "earlyTimer 1ms", "hunt", *QUICK_HUNT)
 
     def test_a_pause_outlasts_a_restart(self):
@@ -174,7 +176,7 @@ class ProgramTests(unittest.TestCase):
         self.assertIn("must end", run(65, "triggers=[{fact: good, fault: pause, task: 6}]"))
 
     def test_a_hunt_raises_no_alarm_by_pausing_goroutines(self):
-        self.nocturne(0, "lockedLease", "hunt", "--runs", "60", *SAFE, "--set", "n=1")
+        self.nocturne(0, "lockedLease", "hunt", *runs(60, quick=30), *SAFE, "--set", "n=1")
 
     def test_only_the_pause_that_matters_stays(self):
         pauses = [f"{{node: replica 0, at: 1 ms, until: 130 ms, task: {n}}}" for n in (1, 6, 12)]
@@ -187,14 +189,15 @@ class ProgramTests(unittest.TestCase):
         words = ["--seeds", "1..40", "--set", "stores.files.delay=1 ms"]
         words += ["--set", "crashes=[{node: replicas, at: 100 ms, restart: 200 ms}]"]
         self.nocturne(0, "files", "run", *words)
-        self.assertIn("Safe is violated", self.nocturne(1, "filesNoSync", "run", *words))
+        text = self.nocturne(1, "filesNoSync", "run", *words, "--fail-fast", "1")
+        self.assertIn("Safe is violated", text)
 
     def test_a_failed_request_must_have_no_effect(self):
         clients = "clients={count: 3, mix: {read: 1, write: 1}, load: {model: closed, commands: 6}}"
         words = ["--seeds", "1..10", "--set", "properties=[Linearizable]", "--set", clients]
         words += ["--set", "links.default.duplicate=30 %", "--set", "duration=60 s"]
         self.nocturne(0, "unknown", "run", *words)
-        self.nocturne(1, "failed", "run", *words)
+        self.nocturne(1, "failed", "run", *words, "--fail-fast", "1")
 
     def test_failures_are_named(self):
         self.assertIn("nil map (main.go:", self.nocturne(1, "panic", "run", *SAFE))

@@ -9,6 +9,8 @@ import sys
 from nocturne import Fact, Node, Property, message, serve, timer
 
 BUGS = {int(pair): rest for pair, *rest in (each.split(":") for each in sys.argv[1:])}
+# Without a back-off, one long outage costs more than all other runs of a hunt.
+BACKS_OFF = not os.getenv("NOCTURNE_FULL")
 
 
 def must(condition):
@@ -18,6 +20,7 @@ def must(condition):
 class Replica(Node):
     def on_start(self, ctx):
         self.pair, self.requests = ctx.me // 2, 0
+        self.tries = 0
         self.has_restarted = bool(ctx.durable("disk"))
         ctx.write("disk", "started")
         if ctx.me % 2 == 0:
@@ -27,7 +30,8 @@ class Replica(Node):
     @timer("retry")
     def ask(self, ctx, key):
         ctx.send(ctx.me + 1, "ASK")
-        ctx.set_timer("retry", 20_000)
+        ctx.set_timer("retry", 20_000 << self.tries // 10 if BACKS_OFF else 20_000)
+        self.tries += 1
 
     @message("ASK")
     def on_ask(self, ctx, sender, body):

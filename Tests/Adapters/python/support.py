@@ -1,8 +1,15 @@
 """Shared by the tests. `.ci/checks/adapters` runs them under pytest."""
 
+import atexit
+import compileall
+import functools
+import json
 import os
+import re
+import shutil
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -20,9 +27,43 @@ def count(variable, full, quick):
     return int(os.getenv(variable, full if IS_FULL else quick))
 
 
+def runs(full, quick):
+    """The option for a hunt that should find nothing, and so makes all its runs."""
+    return "--runs", count("NOCTURNE_HUNTED_RUNS", full, quick)
+
+
+def marked(text, is_known):
+    """Marks the text of a saved failure as known or not, and gives it only five further seeds."""
+    text = re.sub(r"furtherSeeds: \d+,?\s+", "", text)
+    return re.sub(
+        r"(\n  )?known: false",
+        lambda old: f"{old[1] or ''}furtherSeeds: 5{old[1] or ', '}known: {json.dumps(is_known)}",
+        text,
+    )
+
+
+@functools.cache
+def compiled_adapter():
+    """A folder with a compiled copy of the adapter.
+
+    The tests start thousands of children. If Python may not write its bytecode, each would compile
+    the adapter anew.
+    """
+    folder = Path(tempfile.mkdtemp())
+    atexit.register(shutil.rmtree, folder)
+    shutil.copytree(ADAPTER / "nocturne", folder / "nocturne")
+    compileall.compile_dir(folder, quiet=1)
+    return folder
+
+
 def run(command, input="", cwd=None, **variables):
     """Runs a program that can import the adapter. A variable with the value None is removed."""
-    environment = {**os.environ, "PYTHONPATH": str(ADAPTER), "PYTHONHASHSEED": None, **variables}
+    environment = {
+        **os.environ,
+        "PYTHONPATH": compiled_adapter(),
+        "PYTHONHASHSEED": None,
+        **variables,
+    }
     return subprocess.run(
         [str(word) for word in command],
         input=input,

@@ -3,6 +3,7 @@
 import json
 
 import test_saving
+from support import runs
 
 LINKS = "n: 4\nduration: 1 s\nlinks: {default: {delay: 5 ms}}\n"
 OWN_SCHEME = """
@@ -34,10 +35,11 @@ class AdversaryTests(test_saving.SmallSystemTest):
     def attack(self, code, node, behaviour, seeds=30):
         fields = f"byzantine: [{{nodes: replica 0, behaviours: [{{{behaviour}, chance: 100 %}}]}}]"
         self.write(node, LINKS + fields)
-        return self.nocturne(code, "run", "n.yaml", "--seeds", f"1..{seeds}")
+        return self.nocturne(code, "run", "n.yaml", "--seeds", f"1..{seeds}", "--fail-fast", "1")
 
     def hunt(self, code, *words):
-        return self.nocturne(code, "hunt", "n.yaml", "--runs", "150", "--budget", "1", *words)
+        length = ("--runs", "150") if code else runs(150, quick=50)
+        return self.nocturne(code, "hunt", "n.yaml", *length, "--budget", "1", *words)
 
     def test_a_change_counts_only_if_the_node_can_sign_it(self):
         self.attack(2, OWN_SCHEME, "kind: mutate")
@@ -128,7 +130,7 @@ class AdversaryTests(test_saving.SmallSystemTest):
         self.nocturne(2, "hunt", "n.yaml", "--strategy", "seeds", "--runs", "5")
         self.attack(1, node % "==", "kind: mutate", seeds=5)
         self.write(node % "==", LINKS)
-        self.hunt(1, "--strategy", "mutations")
+        self.hunt(1, "--strategy", "mutations", "--fail-fast", "1")
 
     def test_the_exit_of_an_attacker_leaves_a_hunt_undecided(self):
         node = """

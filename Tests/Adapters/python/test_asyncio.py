@@ -1,6 +1,5 @@
 """Asyncio programs as nodes. It needs NOCTURNE."""
 
-import compileall
 import graphlib
 import json
 import os
@@ -15,7 +14,7 @@ from pathlib import Path
 from subprocess import PIPE, Popen
 
 import everyday_files
-from support import ADAPTER, run, slow
+from support import ADAPTER, compiled_adapter, run, slow
 
 PROGRAMS = Path(__file__).resolve().with_name("asyncio_programs.py")
 START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1}
@@ -31,24 +30,16 @@ links:
 
 @unittest.skipUnless(os.getenv("NOCTURNE"), "NOCTURNE names the program")
 class AsyncioTests(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        """Otherwise each of the many children may have to compile the adapter."""
-        cls.compiled = Path(tempfile.mkdtemp())
-        cls.addClassCleanup(shutil.rmtree, cls.compiled)
-        shutil.copytree(ADAPTER / "nocturne", cls.compiled / "nocturne")
-        compileall.compile_dir(cls.compiled, quiet=1)
-
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name).resolve()
         (self.folder / "probe.yaml").write_text(SCENARIO)
 
-    def expect(self, code, name, *words, word="-", file=PROGRAMS):
+    def expect(self, code, name, *words, word="-", file=PROGRAMS, **variables):
         node = shlex.join([sys.executable, str(file), name, word])
         command = [os.environ["NOCTURNE"], "run", "probe.yaml", "--jobs", "1", "--node", node]
-        result = run([*command, *words], cwd=self.folder, PYTHONPATH=self.compiled)
+        result = run([*command, *words], cwd=self.folder, **variables)
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
         return " ".join((result.stdout + result.stderr).split())
 
@@ -79,9 +70,13 @@ class AsyncioTests(unittest.TestCase):
 
     @slow
     def test_aiohttp_and_httpx(self):
-        install = [sys.executable, "-m", "pip", "install", "--target", self.compiled]
+        packages = self.folder / "packages"
+        shutil.copytree(compiled_adapter(), packages)
+        install = [sys.executable, "-m", "pip", "install", "--target", packages]
         self.assertEqual(run([*install, "aiohttp==3.14.5", "httpx==0.29.0"]).returncode, 0)
-        self.expect(0, "-", "--verify", file=PROGRAMS.with_name("web_program.py"))
+        self.expect(
+            0, "-", "--verify", file=PROGRAMS.with_name("web_program.py"), PYTHONPATH=packages
+        )
 
     def test_no_modules_of_the_adapter_import_each_other(self):
         imports = {}

@@ -5,7 +5,7 @@ import sys
 
 import test_end_to_end
 import test_verdicts
-from support import EXAMPLES, slow
+from support import EXAMPLES, runs, slow
 from test_end_to_end import PROGRAM
 
 START = "    def on_start(self, ctx): {}\n"
@@ -38,7 +38,7 @@ class DeclarationTests(test_verdicts.NodeTest):
         options = 'parameters=[Parameter("size", 500)], tuning=Tuning(ranges={"size": (1, 3)})'
         self.write(node, 'n: 1\nformulas: {P: "G !bad"}', options)
         self.text(0, "run", "n.yaml")
-        self.text(1, "hunt", "n.yaml", "--runs", "100", "--fail-fast", "1")
+        self.text(1, "hunt", "n.yaml", "--runs", "100", "--fail-fast", "1", "--budget", "1")
 
     def test_leaders_and_neighbours(self):
         node = START.format('ctx.emit("chose", ctx.leader(3, 9) * 10 + len(ctx.neighbours))')
@@ -240,10 +240,11 @@ class SimplexTests(test_end_to_end.ProgramTest):
 
     def test_the_correct_protocol(self):
         self.assertIn("steps match", self.simplex(0, "run", "simplex.yaml", "--spec"))
-        self.simplex(0, "hunt", "simplex.yaml", "--spec", "--runs", "40")
+        self.simplex(0, "hunt", "simplex.yaml", "--spec", *runs(40, quick=15))
 
     def test_the_module_catches_a_wrong_step(self):
         words = ["--set", "mutant=finalAfterNull", "--set", "parameters.timeout=70 ms"]
+        words += ["--fail-fast", "1"]
         self.assertIn("Final(", self.simplex(1, "run", "simplex.yaml", "--spec", *words))
 
     def test_the_report_has_costs_and_phases(self):

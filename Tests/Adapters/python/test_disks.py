@@ -10,6 +10,7 @@ from pathlib import Path
 
 import random_file_calls
 import test_verdicts
+from support import count, runs
 
 NODE = """
     sandbox("lib")
@@ -25,6 +26,7 @@ crashes: [{node: replica 0, at: 10 ms, restart: 100 ms}, {node: replica 0, at: 2
 draw: {crashes.0.at: {between: [1 ms, 25 ms]}}
 seeds: 1..100
 """
+SEEDS = f"1..{count('NOCTURNE_SEEDS', 100, quick=30)}"
 CHECK = "check: {budgets: {crash: 2, restart: 2}}\n"
 REPLACE = """
 def start(ctx):
@@ -102,9 +104,9 @@ class DiskTests(test_verdicts.NodeTest):
     def test_correct_code_raises_no_alarm(self):
         for source in (REPLACE, LOG.replace("IS_WHOLE", "data == RECORD")):
             self.library(source, DURABLE + CRASHES)
-            self.command(0, "run")
+            self.command(0, "run", "--seeds", SEEDS)
             self.library(source, DURABLE + CHECK)
-            self.command(0, "hunt", "--runs", "40")
+            self.command(0, "hunt", *runs(40, quick=20))
             self.command(0 if source == REPLACE else 2, "check")
             text = self.command(0, "check", "--set", "check.files=sampled")
             self.assertEqual("only some outcomes of a power loss" in text, source != REPLACE)
@@ -138,7 +140,7 @@ class DiskTests(test_verdicts.NodeTest):
             self.library(LOG.replace("IS_WHOLE", is_whole), CHECK)
             self.assertIn("of 'log' are zeros", self.is_found_and_replayed())
             self.library(LOG.replace("IS_WHOLE", is_whole), CRASHES.replace("1 ms, 25", "9 ms, 11"))
-            seed = re.search(r"--seed (\d+)", self.command(1, "run"))[1]
+            seed = re.search(r"--seed (\d+)", self.command(1, "run", "--fail-fast", "1"))[1]
         self.command(0, "shrink", "--seed", seed)
 
     def test_a_crash_leaves_an_empty_file_that_cannot_be_mapped(self):
@@ -148,7 +150,7 @@ class DiskTests(test_verdicts.NodeTest):
                 mmap.mmap(os.open("journal", os.O_RDWR), 0)
             """
         self.library(source, CRASHES)
-        self.assertIn("cannot mmap an empty file", self.command(1, "run"))
+        self.assertIn("cannot mmap an empty file", self.command(1, "run", "--fail-fast", "1"))
 
     def test_a_mapping_does_not_append(self):
         source = """
@@ -170,7 +172,7 @@ class DiskTests(test_verdicts.NodeTest):
                 assert os.pread(file, len(data) + 1, 1 << 39) == data + bytes(1)
             """
         self.library(source.replace("SIZE", "2"), CRASHES)
-        self.command(0, "run")
+        self.command(0, "run", "--seeds", SEEDS)
         self.library(source.replace("SIZE", "400_000"))
         self.command(0, "run")
 

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import EXAMPLES, ROOT, run, slow
+from support import EXAMPLES, ROOT, count, run, slow
 
 PROGRAM = os.environ.get("NOCTURNE") and Path(os.environ["NOCTURNE"]).resolve()
 HERE = Path(__file__).resolve().parent
@@ -57,7 +57,8 @@ class NodeTests(ProgramTest):
         )
 
     def test_the_register(self):
-        self.with_node(0, EXAMPLES / "register.py", "run", EXAMPLES / "register.yaml")
+        seeds = ("--seeds", f"1..{count('NOCTURNE_SEEDS', 50, quick=20)}")
+        self.with_node(0, EXAMPLES / "register.py", "run", EXAMPLES / "register.yaml", *seeds)
 
     def test_a_model_of_ones_own(self):
         self.with_node(0, HERE / "queue_node.py", "run", HERE / "queue.yaml")

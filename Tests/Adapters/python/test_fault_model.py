@@ -10,7 +10,7 @@ import time
 
 import support
 import test_verdicts
-from support import count, slow
+from support import count, runs, slow
 from test_verdicts import JOB
 
 import fault_probe  # isort: skip
@@ -18,6 +18,7 @@ import fault_probe  # isort: skip
 GOAL = 'n: 2\nduration: 1 s\nlinks: {default: {delay: 5 ms}}\nformulas: {P: "F good"}\n'
 RELIABLE = 'assumes={"links": "reliable", "replicas": {"recovers": False}}'
 HUNT = ("hunt", "n.yaml", "--runs", "200", "--fail-fast", "1", "--budget", "30")
+SHORT_HUNT = ("hunt", "n.yaml", *runs(200, quick=40), "--fail-fast", "1", "--budget", "30")
 
 
 class RandomModelTests(test_verdicts.NodeTest):
@@ -59,7 +60,7 @@ class RandomModelTests(test_verdicts.NodeTest):
             f"links: {{default: {{delay: {{uniform: [1 ms, 10 ms]}}}}}}\nassumes: {json.dumps(model)}\n"
         )
         kept = f"properties=[{', '.join(name for name in can_fail if not can_fail[name])}]"
-        self.text(0, "hunt", "n.yaml", "--runs", "400", "--budget", "1", "--set", kept)
+        self.text(0, "hunt", "n.yaml", *runs(400, quick=60), "--budget", "1", "--set", kept)
         for name in filter(can_fail.get, can_fail):
             words = (
                 "--runs",
@@ -99,7 +100,7 @@ class HealedTests(test_verdicts.NodeTest):
             self.assertIn("add 'liveness: {after: 500 ms}'", self.text(65, *HUNT))
             self.write(node, fields + "liveness: {after: 500 ms}\ncheck: {timers: 1}")
             self.text(code, "run", "n.yaml")
-            self.text(code, *HUNT, "--strategy", "operation")
+            self.text(code, *SHORT_HUNT, "--strategy", "operation")
             self.assertIn("names 'healed'", self.text(2, "check", "n.yaml"))
         self.write(node, fields)
         self.text(1, *HUNT)
@@ -116,13 +117,15 @@ class HealedTests(test_verdicts.NodeTest):
             self.write(node, GOAL.replace("F good", formula) + "check: {timers: 1}\n" + more)
             self.unchecked("add 'liveness:'", "run", "n.yaml")
             self.text(2, "check", "n.yaml")
-            self.text(code, *HUNT)
+            self.text(code, *SHORT_HUNT)
 
     def test_neither_a_death_nor_shrinking_moves_the_phase(self):
         self.write(JOB, 'n: 4\nduration: 1 s\ngst: 500 ms\nformulas: {P: "F[<= 600ms] healed"}')
-        self.text(0, *HUNT, "--strategy", "deaths")
+        self.text(0, *SHORT_HUNT, "--strategy", "deaths")
         late = "crashes=[{node: replica 2, at: 550 ms}]"
-        self.assertIn("'healed' before 550 ms", self.text(0, *HUNT, "--set", late, "--verbose"))
+        self.assertIn(
+            "'healed' before 550 ms", self.text(0, *SHORT_HUNT, "--set", late, "--verbose")
+        )
         broken = "formulas.P='G (healed -> F[<= 100ms] bad)'"
         self.text(1, "hunt", "n.yaml", "--runs", "1", "--set", broken, "--out", "found")
         saved = [file.read_text() for file in (self.folder / "found").rglob("P-*.yaml")]

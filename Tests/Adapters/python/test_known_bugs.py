@@ -3,14 +3,13 @@
 import itertools
 import json
 import random
-import re
 import shlex
 import shutil
 import sys
 from pathlib import Path
 
 import test_verdicts
-from support import count, run
+from support import count, marked, run
 from test_end_to_end import PROGRAM
 
 SCENARIO = """
@@ -47,16 +46,8 @@ class KnownBugTests(test_verdicts.NodeTest):
         paths = []
         for number, found in enumerate(self.report(*HUNT)["violations"]):
             text = (self.folder / found["original"]).read_text()
-            text = re.sub(r"furtherSeeds: \d+,?\s+", "", text)
-            text = re.sub(
-                r"(\n  )?known: false",
-                lambda old: (
-                    f"{old[1] or ''}furtherSeeds: 5{old[1] or ', '}known: {json.dumps(is_known)}"
-                ),
-                text,
-            )
             paths.append(f"bugs/{name}{number}.yaml")
-            (self.folder / paths[-1]).write_text(text)
+            (self.folder / paths[-1]).write_text(marked(text, is_known))
         return paths
 
     def test_a_known_bug_never_hides_one_with_another_symptom(self):
@@ -116,7 +107,7 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.save("0:wrong:always", "known", is_known=True)
         self.text(0, *HUNT, "--bugs", "bugs")
         self.plant("0:wrong:repeat")
-        self.text(1, *HUNT, "--bugs", "bugs")
+        self.text(1, *HUNT, "--bugs", "bugs", "--fail-fast", "1")
 
     def test_a_known_file_does_not_excuse_a_bug_with_fewer_needs(self):
         self.save("0:wrong:restart", "known", is_known=True)

@@ -11,7 +11,7 @@ import time
 from xml.etree import ElementTree
 
 import test_verdicts
-from support import ADAPTER, ROOT, run, slow
+from support import ADAPTER, ROOT, marked, run, slow
 from test_end_to_end import PROGRAM
 
 GUIDE = (ROOT / "Sources/Guides/Nightly.md").read_text()
@@ -39,6 +39,10 @@ class NightlyTest(test_verdicts.NodeTest):
             name = " ".join(["none", *bug["needs"]]).split()[-1]
             shutil.copy(self.folder / bug["original"], self.folder / f"bugs/{name}.yaml")
 
+    def mark_as_known(self, name):
+        file = self.folder / name
+        file.write_text(marked(file.read_text(), is_known=True))
+
     def statuses(self, code, *words):
         report = self.json(code, *(words or HUNT), "--bugs", "bugs")
         found = {" ".join(each["needs"]): each["status"] for each in report["violations"]}
@@ -48,7 +52,7 @@ class NightlyTest(test_verdicts.NodeTest):
 class BugFolderTests(NightlyTest):
     def test_only_a_new_or_returning_bug_fails_the_hunt(self):
         self.keep()
-        self.edit("bugs/restart.yaml", "known: false", "known: true")
+        self.mark_as_known("bugs/restart.yaml")
         both = {"a restart": "known", "a duplicate": "back again"}
         self.assertEqual(self.statuses(1), (both, []))
         self.edit("n.py", *RECOUNTS)
@@ -64,7 +68,7 @@ class BugFolderTests(NightlyTest):
     def test_a_known_panic_may_move_but_excuses_no_other(self):
         self.edit("n.py", "self.voters = []", "self.voters = {}[0]")
         self.keep("--fail-fast", "1")
-        self.edit("bugs/none.yaml", "known: false", "known: true")
+        self.mark_as_known("bugs/none.yaml")
         self.edit("n.py", "class Replica", "\nclass Replica")
         words = ("hunt", "n.yaml", "--runs", "3", "--budget", "1")
         # The panic ends every run, so none has checked the election.

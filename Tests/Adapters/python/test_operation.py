@@ -1,6 +1,7 @@
 """Connections and the operator's requests, under `run`, `hunt`, `shrink` and `check`."""
 
 import test_verdicts
+from support import runs
 
 # Replica 0 sends 1, 2 and 3 on each connection. Replica 1 reports any other order.
 STREAM = """
@@ -40,7 +41,7 @@ class ConnectionTests(test_verdicts.NodeTest):
         self.write(STREAM, LINKS + 'formulas: {Q: "G !bad"}\n', "connections=True")
         faults = "links.default={delay: {uniform: [1 ms, 20 ms]}, loss: 20 %, duplicate: 50 %}"
         self.text(0, "run", "n.yaml", "--seeds", "1..30", "--set", faults)
-        self.text(0, "hunt", "n.yaml", "--runs", "200")
+        self.text(0, "hunt", "n.yaml", *runs(200, quick=80))
         self.text(0, "check", "n.yaml")
 
     def test_time_passes_on_a_dead_link_without_a_delay(self):

@@ -169,6 +169,7 @@ class ProgressTests(test_saving.SmallSystemTest):
         self.assertEqual(self.report(*HUNT)["exit"], int(bool(failing)))
         self.assertEqual(self.report(*HUNT, *alone)["exit"], int("P" in failing))
         for name in ("P", "Safe"):
-            shrunk = self.report("shrink", "n.yaml", "--property", name, "--out", "small.yaml")
+            words = ("--property", name, "--budget", count("NOCTURNE_CANDIDATES", 6000, quick=30))
+            shrunk = self.report("shrink", "n.yaml", *words, "--out", "small.yaml")
             self.assertEqual(shrunk["exit"] == 0, name in failing, name)
             (self.folder / "small.yaml").unlink(missing_ok=True)

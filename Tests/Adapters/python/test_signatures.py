@@ -1,7 +1,5 @@
 """A failure keeps its identity in sweeps, hunts and shrinking."""
 
-import os
-
 import test_verdicts
 from support import count, slow
 from test_verdicts import ONE_VALUE

@@ -1,6 +1,7 @@
 """A plain hunt finds the bugs that need a write error or several crashes, and passes their fixes."""
 
 import test_verdicts
+from support import runs
 
 GOAL = 'n: 1\nduration: 1 s\nformulas: {P: "F good"}\n'
 HUNT = ("hunt", "n.yaml", "--fail-fast", "1", "--budget", "10")
@@ -26,7 +27,7 @@ class StorageHuntTests(test_verdicts.NodeTest):
                 self.write(node.replace("BUG", bug), fields, options)
                 self.assertRegex(self.text(1, *HUNT, "--runs", "2000"), "P (presumably-)?violated")
         self.write(node.replace("BUG", "False"), fields, options)
-        self.text(0, *HUNT, "--runs", "200", "--strategy", "storage")
+        self.text(0, *HUNT, *runs(200, quick=50), "--strategy", "storage")
 
     def test_a_node_gives_up_at_once_at_its_last_write_or_after_some_retries(self):
         self.compare(FIVE_WRITES, ["True", "self.stored == 4", "self.failed == 10"], GOAL)
@@ -96,7 +97,7 @@ class StorageHuntTests(test_verdicts.NodeTest):
 """
         fields = "gst: 500 ms\nassumes: {clockError: 0 ms}"
         self.write(node, GOAL.replace("F good", "G !bad") + fields)
-        self.text(0, *HUNT, "--runs", "600", "--strategy", "operation,storage")
+        self.text(0, *HUNT, *runs(600, quick=150), "--strategy", "operation,storage")
 
     def test_hunt_and_check_agree_on_what_a_crash_keeps_of_pending_writes(self):
         node = """
@@ -112,7 +113,8 @@ class StorageHuntTests(test_verdicts.NodeTest):
                 self.write(node, GOAL.replace("F good", f"G !(blink({kept}) & !good)") + fields)
                 is_prefix = kept in (1, 3, 7)
                 self.text(int(is_prefix), "check", "n.yaml")
-                self.text(int(is_prefix), *HUNT, "--runs", "300", "--strategy", "storage")
+                length = ("--runs", "300") if is_prefix else runs(300, quick=60)
+                self.text(int(is_prefix), *HUNT, *length, "--strategy", "storage")
 
     def test_check_names_the_write_errors_that_it_leaves_out(self):
         fields = GOAL + "check: {timers: 1, budgets: {store: 1}}"
@@ -123,4 +125,4 @@ class StorageHuntTests(test_verdicts.NodeTest):
     def test_the_strategy_needs_a_restart_or_an_error(self):
         model = "assumes: {storage: [power-loss], replicas: {recovers: false}}"
         self.write(FIVE_WRITES.replace("BUG", "True"), GOAL + model)
-        self.assertIn("forgeries, storage", self.text(0, *HUNT, "--runs", "200"))
+        self.assertIn("forgeries, storage", self.text(0, *HUNT, *runs(200, quick=60)))

@@ -4,7 +4,7 @@ import shlex
 import sys
 
 import test_end_to_end
-from support import EXAMPLES, count, slow
+from support import EXAMPLES, runs, slow
 from test_end_to_end import PROGRAM
 
 BUGS = {
@@ -23,26 +23,24 @@ class TextbookTests(test_end_to_end.ProgramTest):
         scenario = EXAMPLES / f"textbook/{name}.yaml"
         return self.expect(code, PROGRAM, "--node", node, command, scenario, *words)
 
-    def hunt(self, code, name, *words, runs="2000"):
-        return self.on_example(code, "hunt", name, "--runs", runs, *words)
-
     def test_paxos_is_proved_within_bounds_that_catch_its_bug(self):
         self.assertIn("verdict: Agreement holds", self.on_example(0, "check", "paxos"))
         text = self.on_example(1, "check", "paxos", "--set", "mutant=forgetsAccepted")
         self.assertIn("verdict: Agreement violated", text)
 
     def test_no_alarm(self):
-        runs = str(count("NOCTURNE_HUNTED_RUNS", 250, quick=100))
         for name in BUGS:
             with self.subTest(name):
-                self.assertNotIn("not demanded", self.hunt(0, name, runs=runs))
+                text = self.on_example(0, "hunt", name, *runs(250, quick=40))
+                self.assertNotIn("not demanded", text)
 
     def finds_and_shrinks(self, index):
         for name, bugs in BUGS.items():
             bug, broken = list(bugs.items())[index]
             with self.subTest(bug):
                 words = ("--set", f"mutant={bug}", "--set", f"properties=[{broken}]")
-                text = self.hunt(1, name, *words, "--fail-fast", "1", "--budget", "50")
+                words += ("--runs", "2000", "--fail-fast", "1", "--budget", "50")
+                text = self.on_example(1, "hunt", name, *words)
                 verdict = "presumably-violated" if broken in PROGRESS else "violated"
                 self.assertIn(f"verdict: {broken} {verdict}", text)
                 # The shrunk file need not have fewer steps. Only the first one is `.original`.

@@ -44,9 +44,11 @@ class NodeTest(test_end_to_end.ProgramTest):
         return document
 
     def unchecked(self, reason, *words):
-        self.assertIn(reason, self.text(2, *words))
+        text = self.text(2, *words)
+        self.assertIn(reason, text)
         reasons = [each["reason"] for each in self.json(2, *words)["notChecked"]]
         self.assertIn(reason, " ".join(reasons))
+        return text
 
 
 class UncheckedTests(NodeTest):
@@ -136,8 +138,8 @@ class UncheckedTests(NodeTest):
     def again(self, ctx, key): ctx.set_timer("again", 0)
 """
         self.write(node, "n: 1\nlimits: {events: 6k}")
-        self.unchecked("virtual time stood still", "run", "n.yaml")
-        self.assertIn("timer again of replica 0", self.text(2, "run", "n.yaml"))
+        text = self.unchecked("virtual time stood still", "run", "n.yaml")
+        self.assertIn("timer again of replica 0", text)
 
     def test_a_count_holds_in_every_seed(self):
         node = """

@@ -10,6 +10,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from support import compiled_adapter
+
 HERE = Path(__file__).resolve().parent
 CRASH = "crashes=[{node: replica 0, at: 400 ms, restart: 700 ms}]"
 STOP = "operator=[{request: sigterm, member: replica 0, at: 400 ms}]"
@@ -29,7 +31,7 @@ class RoleTests(unittest.TestCase):
         command += ["--node", node or shlex.join([sys.executable, str(HERE / "client.py")])]
         command += [] if node else ["--role", "store=./store"]
         command += [f"--set={each}" for each in settings]
-        variables = {**os.environ, "PYTHONPATH": str(HERE.parents[2] / "Sources/Adapters/python")}
+        variables = {**os.environ, "PYTHONPATH": str(compiled_adapter())}
         done = subprocess.run(
             command, cwd=self.folder, env=variables, capture_output=True, text=True
         )

@@ -12,8 +12,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from support import compiled_adapter
+
 HERE = Path(__file__).resolve().parent
-ADAPTER = HERE.parents[2] / "Sources/Adapters/python"
 ERRORS = {**errno.errorcode, errno.EOPNOTSUPP: "EOPNOTSUPP"}
 LISTENER = "l tcp; l bind lo:0; l listen"
 PAIR = LISTENER + "; c tcp; c connect lo:l -> EINPROGRESS; l accept s"
@@ -42,7 +43,7 @@ def random_case(seed):
 @unittest.skipUnless(sys.platform == "linux", "Linux is the oracle")
 class SocketTests(unittest.TestCase):
     def results(self, *command):
-        variables = {**os.environ, "PYTHONPATH": str(ADAPTER)}
+        variables = {**os.environ, "PYTHONPATH": str(compiled_adapter())}
         done = subprocess.run(command, cwd=HERE, env=variables, capture_output=True, text=True)
         self.assertEqual(done.returncode, 0, done.stdout[-2000:] + done.stderr)
         text = re.sub(r"errno(\d+)", lambda found: ERRORS[int(found[1])], done.stdout)

@@ -59,28 +59,31 @@ struct RandomProtocolTests {
   @Test("Verdicts and path lengths are equal")
   func few() throws {
     var tally = Tally()
-    tally.maxStates = TestScale.count(60_000, quick: 5_000)
-    for seed in UInt64(1)...TestScale.count(100, quick: 15) { try tally.compare(seed) }
-    #expect(tally.different == [] && tally.smaller > 3)
-    guard TestScale.isFull else { return }
+    // All quick seeds give protocols that are small enough to be compared.
+    let seeds: [UInt64] = TestScale.input(
+      Array(1...100), quick: [1, 2, 6, 8, 9, 10, 13, 14, 18, 22])
+    for seed in seeds { try tally.compare(seed) }
+    #expect(tally.different == [])
     // Guards against vacuity: some protocols fail, some pass, and many are reduced.
-    #expect(tally.violated > 10 && tally.compared - tally.violated > 10 && tally.smaller > 50)
+    #expect(min(tally.violated, tally.compared - tally.violated) > seeds.count / 10)
+    #expect(tally.smaller > seeds.count / 2)
   }
 
   @Test(
     "They are also equal with an adversary or a clock",
-    arguments: [(true, false), (false, true), (true, true)])
-  func environment(hasAdversary: Bool, hasClock: Bool) throws {
-    let tally = try Self.compare(seeds: TestScale.count(25, quick: 2), hasAdversary, hasClock)
-    #expect(tally.compared > 0 || !TestScale.isFull)
+    arguments: [(true, false, [1, 10]), (false, true, [1, 13]), (true, true, [6, 9, 10])]
+      as [(Bool, Bool, [UInt64])])
+  func environment(hasAdversary: Bool, hasClock: Bool, quickSeeds: [UInt64]) throws {
+    let seeds = TestScale.input(Array(1...25), quick: quickSeeds)
+    #expect(try Self.compare(seeds: seeds, hasAdversary, hasClock).compared >= quickSeeds.count)
   }
 
-  static func compare(seeds: UInt64, _ hasAdversary: Bool, _ hasClock: Bool) throws -> Tally {
+  static func compare(seeds: [UInt64], _ hasAdversary: Bool, _ hasClock: Bool) throws -> Tally {
     var tally = Tally()
     tally.hasAdversary = hasAdversary
     tally.hasClock = hasClock
     tally.maxStates = 5_000
-    for seed in 1...seeds { try tally.compare(seed) }
+    for seed in seeds { try tally.compare(seed) }
     #expect(tally.different == [])
     return tally
   }
@@ -92,7 +95,7 @@ struct RandomProtocolTestsSlow {
     "Verdicts are equal with an adversary or a clock",
     arguments: [(true, false), (false, true), (true, true)])
   func environment(hasAdversary: Bool, hasClock: Bool) throws {
-    let tally = try RandomProtocolTests.compare(seeds: 90, hasAdversary, hasClock)
+    let tally = try RandomProtocolTests.compare(seeds: Array(1...90), hasAdversary, hasClock)
     #expect(tally.violated > 3 && tally.compared - tally.violated > 3 && tally.smaller > 15)
   }
 

@@ -84,16 +84,22 @@ struct ReferenceClusterTests {
     #expect(system.letters().reduce(0, |) == [0b0010, 0b0110, 0b1110][faults])
   }
 
-  @Test("Random protocols have the same state count", arguments: [false, true], [false, true])
-  func random(hasAdversary: Bool, hasClock: Bool) throws {
-    let seeds: UInt64 = TestScale.count(hasClock ? 25 : 12, quick: 4)
-    #expect(try Self.compare(seeds: seeds, hasAdversary, hasClock) > 0 || !TestScale.isFull)
+  /// Most protocols are too large to be compared. The quick seeds give some that are not.
+  @Test(
+    "Random protocols have the same state count",
+    arguments: [
+      (false, false, [1, 10]), (true, false, [1, 10]), (false, true, [13, 24]),
+      (true, true, [6, 9]),
+    ] as [(Bool, Bool, [UInt64])])
+  func random(hasAdversary: Bool, hasClock: Bool, quickSeeds: [UInt64]) throws {
+    let seeds = TestScale.input(Array(1...(hasClock ? 25 : 12)), quick: quickSeeds)
+    #expect(try Self.compare(seeds: seeds, hasAdversary, hasClock) >= quickSeeds.count)
   }
 
   /// Returns the number of the protocols that were small enough.
-  static func compare(seeds: UInt64, _ hasAdversary: Bool, _ hasClock: Bool) throws -> Int {
+  static func compare(seeds: [UInt64], _ hasAdversary: Bool, _ hasClock: Bool) throws -> Int {
     var compared = 0
-    for seed in 1...seeds {
+    for seed in seeds {
       var setting = RandomProtocol.setting(
         seed: seed, hasAdversary: hasAdversary, hasClock: hasClock)
       setting.properties = []
@@ -116,7 +122,7 @@ struct ReferenceClusterTestsSlow {
   @Test(
     "More random protocols have the same state count", arguments: [false, true], [false, true])
   func random(hasAdversary: Bool, hasClock: Bool) throws {
-    let seeds: UInt64 = hasClock ? 90 : 40
+    let seeds: [UInt64] = Array(1...(hasClock ? 90 : 40))
     #expect(try ReferenceClusterTests.compare(seeds: seeds, hasAdversary, hasClock) >= 15)
   }
 

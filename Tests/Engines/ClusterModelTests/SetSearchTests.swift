@@ -32,13 +32,13 @@ private struct Comparison {
   private var forged = 0
   private var gaveUp = 0
 
-  static func run(count: Int, from first: UInt64) throws {
+  static func run(count: Int, from first: UInt64, after chosen: [UInt64] = []) throws {
     var all = Self()
+    for seed in chosen { try all.compare(seed) }
     for seed in first... {
       try all.compare(seed)
       if all.compared == count { break }
     }
-    guard TestScale.isFull else { return }
     #expect(all.gaveUp <= count / 50, "\(all)")
     #expect(all.violated > count / 10 && all.violated < count * 9 / 10, "\(all)")
     #expect(all.smaller > count / 2 && all.forged > count / 10 && all.beyondBounds > 0, "\(all)")
@@ -115,7 +115,11 @@ private struct Comparison {
 @Suite("The set search")
 struct SetSearchTests {
   @Test("It reaches the facts and the verdicts of the plain search")
-  func few() throws { try Comparison.run(count: TestScale.count(150, quick: 15), from: 1) }
+  func few() throws {
+    // Seed 95 is the first whose set search finds a run beyond the bounds.
+    try Comparison.run(
+      count: TestScale.count(150, quick: 16), from: 1, after: TestScale.input([], quick: [95]))
+  }
 }
 
 @Suite("The set search, on many protocols", .slow)

@@ -41,7 +41,6 @@ struct ReferenceSearch<System: TransitionSystem> {
     first = taken
     deciding = properties.map { _ in nil }
     var parents: [[UInt32]: [UInt32]?] = [:]
-    var level: [[UInt32]] = []
     var next: [[UInt32]] = []
 
     func path(_ row: [UInt32], from parent: [UInt32]?) -> [[UInt32]] {
@@ -82,7 +81,7 @@ struct ReferenceSearch<System: TransitionSystem> {
         properties[$0].quantifier == .always && deciding[$0] != nil
       }
       if stopsAtViolation, isViolated || deadlock != nil { break }
-      level = next
+      let level = next
       next = []
       for row in level {
         let steps = Self.steps(of: row, &system)

@@ -8,6 +8,8 @@ import Testing
 
 @Suite("Digests")
 struct DigestTests {
+  private static let reference = busy()
+
   /// Runs three toy nodes that use every effect, under faults of every kind.
   static func busy(
     seed: UInt64 = 7, properties: [Property<ToyFact>] = [],
@@ -79,7 +81,7 @@ struct DigestTests {
 
   @Test("Equal seeds give equal digests, and different seeds give different digests")
   func seeds() {
-    let first = Self.busy()
+    let first = Self.reference
     let again = Self.busy()
     let other = Self.busy(seed: 8)
     #expect(first.record.traceDigest == again.record.traceDigest)
@@ -97,7 +99,7 @@ struct DigestTests {
   /// Digests are a stable format. Change these values only on purpose.
   @Test("The digests of a reference run are the same in every build")
   func golden() {
-    let record = Self.busy().record
+    let record = Self.reference.record
     #expect(record.events == 21_620)
     #expect(
       record.traceDigest == "121baab5298642fc904d2aeaf2edd602e3d3b13485a38e4e49cc6b97d19b4a85")
@@ -122,7 +124,7 @@ struct DigestTests {
 
   @Test("Turning digests off does not change the run")
   func undigested() {
-    let with = Self.busy()
+    let with = Self.reference
     let without = Self.busy { $0.computesDigest = false }
     #expect(with.lines.count == without.lines.count)
     #expect(zip(with.nodes, without.nodes).allSatisfy { $0.log == $1.log })
@@ -131,7 +133,7 @@ struct DigestTests {
 
   @Test("A running digest covers the events so far")
   func marks() {
-    let long = Self.busy()
+    let long = Self.reference
     let short = Self.busy { $0.eventLimit = 4_096 }
     #expect(long.record.digestCheckpoints.count == Int(long.record.events / 4_096))
     #expect(short.record.digestCheckpoints == Array(long.record.digestCheckpoints.prefix(1)))

@@ -75,8 +75,11 @@ extension SpecCheck {
     let laws = try vector("Laws.tla")
     let result = try check(laws, "", limits: limits)
     #expect(result.kind == nil, "\(result.diagnostics.rendered)")
-    guard usesCaches || TestScale.isFull else { return }
-    #expect(try check(laws.replacing("= 610", with: "= 611"), "", limits: limits).kind == .assume)
+    // A false law must fail. The first spares a debug build a second slow pass without caches.
+    let late = laws.replacing("= 610", with: "= 611")
+    let first = laws.replacing("(S = T) = Same(S, T)", with: "(S = T) # Same(S, T)")
+    let wrong = usesCaches ? late : TestScale.input(late, quick: first)
+    #expect(try check(wrong, "", limits: limits).kind == .assume)
   }
 
   @Test(

@@ -8,7 +8,8 @@ import Testing
   @Test func aBruteForceCheckerAgreesOnRandomHistories() throws {
     var violated = 0
     var withLostAnswers = 0
-    for seed in 0..<TestScale.count(10_000, quick: 1_000) {
+    let count = TestScale.count(10_000, quick: 1_000)
+    for seed in 0..<count {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: seed % 7 == 0 ? 2 : 1, values: [2, 3, nil][seed % 3],
         appends: seed % 5 == 0, lostPercent: seed % 11 * 6, wrongPercent: 25,
@@ -29,9 +30,8 @@ import Testing
       try #require(History(events: prefix.dropLast()).isLinearizableByBruteForce, "seed \(seed)")
       try #require(!history.keepingAnswers(of: conflict).isLinearizableByBruteForce, "seed \(seed)")
     }
-    guard TestScale.isFull else { return }
-    #expect((3_000...7_000).contains(violated))
-    #expect(withLostAnswers > 5_000)
+    #expect((count * 3 / 10...count * 7 / 10).contains(violated))
+    #expect(withLostAnswers > count / 2)
   }
 
   @Test(arguments: [nil, 5])
@@ -64,9 +64,10 @@ import Testing
 
   @Test func theWorkIsLinearInTheLengthOfAWellBehavedHistory() {
     var generator = HistoryGenerator(clients: 5, random: SplitMix64(state: 1))
-    let history = generator.history(operations: 20_000)
+    let operations = TestScale.count(20_000, quick: 5_000)
+    let history = generator.history(operations: operations)
     #expect(history.monitor(limit: (10_000, 500)).verdict == .holds)
-    #expect(history.check(limit: 500 * 20_000).verdict == .holds)
+    #expect(history.check(limit: 500 * operations).verdict == .holds)
   }
 
   @Test func aSearchThatReachesItsLimitIsInconclusive() {

@@ -8,7 +8,9 @@ import Testing
 @Suite("Monitors beside a naive evaluator")
 struct NaiveEvaluatorTests {
   @Test("Quantified, past and timed formulas get the verdicts of the definitions")
-  func agree() { compareWithNaiveEvaluator(verdicts: TestScale.count(8_000, quick: 800), seed: 1) }
+  func agree() {
+    compareWithNaiveEvaluator(verdicts: TestScale.count(8_000, quick: 2_400), seed: 1)
+  }
 }
 
 @Suite("Monitors beside a naive evaluator, on many runs", .slow)
@@ -142,9 +144,7 @@ private func compareWithNaiveEvaluator(verdicts count: Int, seed: UInt64) {
   }
   for prefix in ["", "forall x in 0..1: ", "forall x: "] {
     for name in Sample.Shape.allCases.flatMap({ ["\($0) holds", "\($0) violated"] }) {
-      #expect(
-        !TestScale.isFull || seen[prefix + name, default: 0] * 1_000 >= compared,
-        "too few of \(prefix)\(name)")
+      #expect(seen[prefix + name, default: 0] * 1_000 >= compared, "too few of \(prefix)\(name)")
     }
   }
 }

@@ -91,8 +91,8 @@ struct PendingInputTests {
         if try checker.check(&unfair).verdict != expected { savedByFairness += 1 }
       }
     }
-    guard TestScale.isFull else { return }
-    #expect(violated > 300 && savedByFairness > 20)
+    #expect(violated > TestScale.count(300, quick: 30))
+    #expect(savedByFairness > TestScale.count(20, quick: 2))
   }
 
   @Test("There may be more than 64 inputs")

@@ -53,7 +53,7 @@ struct ClientCrashTests {
 
   @Test("A client that loses its log leaves requests unfinished, or is rejected")
   func forgets() throws {
-    let scenario = try Self.scenario(Self.crashes + "\nmutant: forgetsRequests")
+    let scenario = try Self.scenario(Self.crashes + "\nmutant: forgetsRequests\nsettle: 2")
     var isOpen = 0
     for seed in UInt64(1)...TestScale.count(20, quick: 5) {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)

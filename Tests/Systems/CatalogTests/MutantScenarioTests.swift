@@ -20,18 +20,19 @@ struct MutantScenarioTests {
 
   static let files = ["", "-views", "-reads", "-operators"].map { "noc-mutants" + $0 }
 
-  static let cases: [Case] = cases(mutant: nil)
-  static let honest: [Case] = cases(mutant: "none")
+  /// Many mutants stall, and a debug build does not wait as long as the files do.
+  static let cases: [Case] = cases(with: TestScale.input([:], quick: ["settle": "2"]))
+  static let honest: [Case] = cases(with: ["mutant": "none"])
 
-  /// The cases of all files. If `mutant` is given, it replaces each case's mutant.
-  static func cases(mutant: String?) -> [Case] {
+  /// The cases of all files, with some fields replaced.
+  static func cases(with fields: KeyValuePairs<String, String>) -> [Case] {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     return files.flatMap { name -> [Case] in
       let path = "/\(root)/scenarios/ledger/\(name).yaml"
       guard let bytes = try? Data(contentsOf: URL(filePath: path)) else { return [] }
       let file = ScenarioFile.load(
         SourceText(name: path, bytes: Array(bytes)),
-        overrides: mutant.map { [CommandLineOverride(key: "mutant", value: $0)] } ?? [],
+        overrides: fields.map { CommandLineOverride(key: $0, value: $1) },
         systems: [SystemEntry.nocturne.schema])
       return file.cases.map { Case(file: name, scenario: $0) }
     }

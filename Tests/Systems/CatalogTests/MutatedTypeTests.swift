@@ -72,7 +72,10 @@ struct MutatedTypeTests {
     #expect(unchangedTypes(of: Voting.self) == [])
     #expect(unchangedTypes(of: ThreePhase.self) == [])
     #expect(unchangedTypes(of: AtomicCommit.self) == [])
-    guard TestScale.isFull else { return }
+  }
+
+  @Test("The same holds for the systems with large messages", .needsFullScale)
+  func largeTypes() {
     #expect(unchangedTypes(of: Ledger.self) == [])
     #expect(unchangedTypes(of: Published.self) == [])
     #expect(unchangedTypes(of: Baseline.self) == [])

@@ -6,6 +6,7 @@ import NocturneOutcomes
 import NocturneRegistration
 import NocturneScenarios
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturnePublishedLedger
@@ -96,6 +97,7 @@ struct PublishedDesignTests {
         stores: {ledger: {delay: 5 ms, checksums: false, faults: [{kind: bitRot, chance: 30 %}]}}
         crashes: [{node: replica 0, at: 500 ms, restart: 600 ms, every: 500 ms}]
         duration: 3 s
+        settle: \(TestScale.count(32, quick: 2))
         """, seed: seed)
     #expect(EnvironmentTests.effective("corrupt", [record]) > 0)
   }

@@ -76,7 +76,7 @@ struct TaskMappingTests {
 
   @Test("A stake that does not fit 32 bits is refused")
   func refusal() throws {
-    let overrides = ["parameters.stake": "3000M", "parameters.audit": "50 %"]
+    let overrides = ["parameters.stake": "3000M", "parameters.audit": "50 %", "settle": "1"]
     let large = try scenario("correct", in: "rta-mutants", overrides)
     #expect(try steps(of: large).refusals.map { $0.contains("'stake'") } == [true])
   }

@@ -41,7 +41,7 @@ struct FlatnetTests {
   func mutantsBreakEverything() throws {
     let schema = SystemEntry.flatnet.schema
     #expect(Flatnet.propertyFile.diagnostics.isEmpty)
-    let cases = try Self.mutantCases([:])
+    let cases = try Self.mutantCases(["settle": "2"])
     #expect(cases.map(\.name).sorted() == (schema.operators + schema.mutants.map(\.name)).sorted())
     var broken: Set<String> = []
     for one in cases {

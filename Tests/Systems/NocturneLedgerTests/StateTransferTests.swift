@@ -33,11 +33,13 @@ struct StateTransferTests {
   /// The parts of a state transfer.
   enum Phase: CaseIterable { case storingSnapshot, backfilling }
 
+  private static let commands: UInt64 = TestScale.count(120, quick: 70)
+
   /// Makes a run in which replica 3 lags, and reports its phase after each of its steps.
   private func laggingRun(seed: UInt64, observe: @escaping (Phase?, Ticks) -> Void) throws
     -> ClusterRun
   {
-    let run = try ClusterRun(Self.configuration(commands: 120), seed: seed, delay: 1...10)
+    let run = try ClusterRun(Self.configuration(commands: Self.commands), seed: seed, delay: 1...10)
     run.isolate(3..<4, from: 300, until: 4_000)
     run.didStep = { node, id, now in
       guard id.index == 3, let replica = node.replica else { return }
@@ -65,16 +67,18 @@ struct StateTransferTests {
       let time = first + .milliseconds(round * 150)
       run.plan.faults.crashes.append(Crash(NodeID(3), at: time, restart: time + .milliseconds(30)))
     }
-    try run.complete(120)
+    try run.complete(Int(Self.commands))
     #expect(interrupted == phase)
   }
 
   @Test("With a retention, memory and stores stay small, and restarts and transfers still work")
   func retention() throws {
-    let run = try ClusterRun(Self.configuration(commands: 600, retention: 2), delay: 1...1)
-    run.isolate(3..<4, from: 1_000, until: 2_000)
-    run.crash(0, at: 3_000, restart: 3_500)
-    run.crash(2, at: 5_000, restart: 5_300)
+    let commands: UInt64 = TestScale.count(600, quick: 300)
+    let run = try ClusterRun(Self.configuration(commands: commands, retention: 2), delay: 1...1)
+    // Each fault comes after the same share of the commands, whatever their number.
+    run.isolate(3..<4, from: commands * 5 / 3, until: commands * 10 / 3)
+    run.crash(0, at: commands * 5, restart: commands * 5 + 500)
+    run.crash(2, at: commands * 25 / 3, restart: commands * 25 / 3 + 300)
     var largest = 0
     run.admits = { [unowned run] _, node, context in
       largest = max(largest, run.written[Int(context.me.index)].count)
@@ -84,7 +88,7 @@ struct StateTransferTests {
       return true
     }
     try run.finish()
-    #expect(run.count("shownFinal") == 600)
+    #expect(run.count("shownFinal") == commands)
     // Compacted slots count as durable, because a snapshot covers them.
     #expect(run.verdict("Durability") == .holds)
     // Two retentions of four slots each, a window of 16 with two votes a slot and some in between.

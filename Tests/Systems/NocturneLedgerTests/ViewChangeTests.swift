@@ -47,11 +47,13 @@ struct ViewChangeTests {
 
   @Test("A partitioned primary is replaced, and catches up afterwards")
   func partitionedPrimary() throws {
+    // Fewer commands come more slowly, so that they still outlast the partition.
+    let commands: UInt64 = TestScale.count(300, quick: 100)
     let run = try ClusterRun(
-      Self.configuration(replicas: 4, commands: 300, think: .milliseconds(100)))
+      Self.configuration(replicas: 4, commands: commands, think: .milliseconds(30_000 / commands)))
     run.isolate(0..<1, from: 2_000, until: 12_000)
-    try run.complete(300)
-    #expect(run.count("shownFinal", before: 11_900) > 100)
+    try run.complete(Int(commands))
+    #expect(run.count("shownFinal", before: 11_900) > commands / 3)
     #expect(run.record.ending == .quiet)
   }
 

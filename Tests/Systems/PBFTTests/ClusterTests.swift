@@ -17,6 +17,7 @@ struct ClusterTests {
       name: toy
       system: toy
       duration: 10 min
+      settle: 1
       links: {default: {delay: {uniform: [8 ms, 12 ms]}, loss: \(loss) %}}
       stores: {ledger: {delay: 5 ms}}
       parameters: {window: 4, checkpoint: 2}

@@ -75,7 +75,7 @@ struct CounterTests {
     arguments: zip(ServiceProperties.mutants, ["equivocatePrePrepare, doubleCommit", "silent"]))
   func mutants(mutant: (bug: PBFTMutant, property: String), behaviours: String) throws {
     let record = try run(
-      Self.faultyNetwork
+      Self.faultyNetwork + "settle: 1\n"
         + "mutant: \(mutant.bug.name)\nbyzantine: [{nodes: 0, behaviours: [\(behaviours)]}]")
     let violated = names(in: record) { $0 == .violated || $0 == .presumablyViolated }
     #expect(violated.contains(mutant.property))

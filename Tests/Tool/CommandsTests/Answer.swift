@@ -58,6 +58,9 @@ func fixtureProgram() throws -> String {
   Path.join(Path.parent(of: try Subprocess.ownExecutable()), "NocturneImpureProgram")
 }
 
-func runFixtureProgram(_ words: [String]) throws -> Subprocess.Outcome {
-  try Subprocess(executable: try fixtureProgram(), arguments: words).run()
+/// Runs that program. The backtrace of a trap takes a second in debug, so a test can omit it.
+func runFixtureProgram(_ words: [String], backtrace: Bool = true) throws -> Subprocess.Outcome {
+  let environment = backtrace ? [] : ["SWIFT_BACKTRACE=enable=no"]
+  let arguments = try environment + [fixtureProgram()] + words
+  return try Subprocess(executable: "/usr/bin/env", arguments: arguments).run()
 }

@@ -69,8 +69,8 @@ struct AnswerTests {
     #expect(
       plain.contains("stores.ledger.delay (100 ms)") && plain.contains("time spent  100.0 ms"),
       "\(plain)")
-    let chosen = try folder.run(load + "stores: {ledger: {delay: 100 ms}}").output
-    #expect(!chosen.contains("stores.ledger"))
+    let chosen = try folder.run(load + "stores: {ledger: {delay: 100 ms}}")
+    #expect(chosen.exit == .met && !chosen.output.contains("stores.ledger"))
   }
 
   private static func words(_ line: String) -> [String] {

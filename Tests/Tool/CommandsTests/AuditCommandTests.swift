@@ -18,7 +18,7 @@ struct AuditCommandTests {
     """
 
   /// Runs a shipped scenario with `--ledger`, and audits the result.
-  private func runAndAudit(_ words: String...) throws -> Answer {
+  private func runAndAudit(_ words: [String]) throws -> Answer {
     let folder = try TemporaryFolder()
     let ledger = folder.path + "/ledger"
     let run = nocturne(["run"] + words + ["--ledger", ledger, "--out", folder.path])
@@ -28,7 +28,7 @@ struct AuditCommandTests {
 
   @Test("A ledger of 10,000 events passes", .needsFullScale)
   func coldReplay() throws {
-    let answer = try runAndAudit("noc-cold-replay")
+    let answer = try runAndAudit(["noc-cold-replay"])
     #expect(answer.exit == .met && answer.output.hasPrefix("PASS\n"))
     #expect(answer.output.contains("events: 10000, receipts: 0"))
   }
@@ -37,7 +37,10 @@ struct AuditCommandTests {
     "A ledger passes after a fork and a resurrection",
     arguments: TestScale.sample(["fork", "crashes"], quick: 1))
   func resurrection(name: String) throws {
-    let answer = try runAndAudit("noc-resurrect", "--case", name, "--seed", "1")
+    // The recovery is over after 16 s.
+    let shorter = ["--set", "clients.load.commands=40", "--set", "duration=16 s"]
+    let answer = try runAndAudit(
+      ["noc-resurrect", "--case", name, "--seed", "1"] + TestScale.input([], quick: shorter))
     #expect(answer.exit == .met && answer.output.contains("epoch: 1\n"), "\(answer.output)")
   }
 

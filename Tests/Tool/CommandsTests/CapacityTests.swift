@@ -20,6 +20,8 @@ final class CapacityTests {
     """
   /// Clients that add no load by retries, and hold nothing back.
   private let noRetries = "parameters={retry: 60 s, retryLimit: 60 s, congestionControl: false}"
+  /// The other monitors take a quarter of the time.
+  private let oneProperty = "properties=[Agreement]"
   private let folder: TemporaryFolder
 
   init() throws { folder = try TemporaryFolder() }
@@ -85,7 +87,7 @@ final class CapacityTests {
       ], quick: 1))
   func passingRise(setting: String) throws {
     let answer = try ask(
-      [setting, noRetries], "--latency", "reply.p90=3s", "--seed", "1")
+      [setting, noRetries, oneProperty], "--latency", "reply.p90=3s", "--seed", "1")
     // With bursts, the lanes are the limit a little before the cores are.
     #expect((18...21).contains(try rate(answer)), "\(answer)")
     #expect(answer.output.contains("held for"), "\(answer)")
@@ -109,18 +111,21 @@ final class CapacityTests {
     let settings = [
       "costs=off", "links.default.delay=200 ms", "duration=1 s",
       "clients={lanes: 16, load: {rate: 39/s}}",
-      noRetries,
+      noRetries, oneProperty,
     ]
     // Each lane serves one request in 504 ms.
-    #expect((31...32.5).contains(try rate(ask(settings, "--latency", "reply.p90=600ms"))))
+    let answer = try ask(settings, "--latency", "reply.p90=600ms", "--seed", "1")
+    #expect((31...32.5).contains(try rate(answer)))
   }
 
   @Test("Too few samples decide nothing, unless the search may add seeds")
   func samples() throws {
-    let fixed = try ask(["clients.lanes=1", "duration=3 s"], "--seed", "1", "--json")
+    let settings = ["clients.lanes=1", "duration=3 s", oneProperty]
+    let fixed = try ask(settings, "--seed", "1", "--json")
     #expect(fixed.exit == .inconclusive && fixed.output.contains(#""perSecondMilli":null"#))
-    let free = try ask(["clients.lanes=1", "duration=3 s"])
+    let free = try ask(settings)
     #expect(free.exit == .met && free.output.contains("all lanes"), "\(free)")
+    #expect(free.output.contains("from 7 seeds"), "the search begins with 5")
   }
 
   @Test("The client's own throttle is named, also by 'run'")
@@ -128,9 +133,10 @@ final class CapacityTests {
     let settings = [
       "costs=off", "links.default.delay=130 ms", "duration=2 s",
       "clients={lanes: 99, load: {rate: 80/s, rest: 1 s}}", "expect={reply.max: at most 400 ms}",
+      oneProperty,
     ]
     for command in ["capacity", "run"] {
-      let answer = try ask(settings, command: command)
+      let answer = try ask(settings, "--seed", "1", command: command)
       #expect(answer.output.contains("own congestion control"), "\(answer)")
     }
   }

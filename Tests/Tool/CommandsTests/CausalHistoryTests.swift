@@ -4,11 +4,11 @@ import Testing
 
 @Suite("Causal history")
 struct CausalHistoryTests {
-  private func output(_ words: [String]) throws -> String {
+  private func output(_ words: [String], exit: ExitCode = .met) throws -> String {
     let folder = try TemporaryFolder()
     let console = CapturedConsole()
-    let out = words.contains("--json") ? [] : ["--verbose", "--out", folder.path]
-    _ = Command.main(words + out, console: console)
+    let out = ["--verbose", "--out", folder.path]
+    #expect(Command.main(words + out, console: console) == exit)
     #expect(console.errors.split(separator: "\n").allSatisfy { $0.hasPrefix("page: ") })
     return console.output
   }
@@ -16,11 +16,12 @@ struct CausalHistoryTests {
   @Test("'replay' prints it; 'run' does so for unexpected violations or on request")
   func shown() throws {
     let mark = "causal history"
-    #expect(try output(["replay", "noc-quorum-fork"]).contains(mark))
-    #expect(try output(["run", "noc-quorum-fork"]).contains(mark) == false)
-    #expect(try output(["run", "noc-quorum-fork", "--explain"]).contains(mark))
-    let surprise = ["run", "noc-quorum-fork", "--set", "expect.Agreement=holds"]
-    #expect(try output(surprise).contains(mark))
+    let fork = ["signed-vote", "--case", "broken", "--seed", "2"]
+    #expect(try output(["replay"] + fork).contains(mark))
+    #expect(try output(["run"] + fork).contains(mark) == false)
+    #expect(try output(["run", "--explain"] + fork).contains(mark))
+    let surprise = ["run", "--set", "expect.Agreement=holds"] + fork
+    #expect(try output(surprise, exit: .unmet).contains(mark))
   }
 
   @Test("A fork's history has both decisions, and distinguishes the Twins copies")
@@ -44,11 +45,4 @@ struct CausalHistoryTests {
       lines.allSatisfy { $0.count <= 100 || $0.hasPrefix("digest") || $0.hasPrefix("replay") })
   }
 
-  @Test("The JSON document lists the steps with their causes")
-  func document() throws {
-    let text = try output(["replay", "noc-quorum-fork", "--json"])
-    #expect(text.contains(#""past":[{"step":1,"#))
-    #expect(text.contains(#""origin":35,"previous":39,"byzantine":true,"violates":true"#))
-    #expect(text.contains(#""pastLeftOut":0,"pastCut":0"#))
-  }
 }

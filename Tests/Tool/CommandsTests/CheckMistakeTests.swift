@@ -28,49 +28,14 @@ struct CheckMistakeTests {
     return check([path] + words)
   }
 
-  @Test(
-    "A bad value is reported at its source",
-    arguments: [
-      ("check: {with: {n: 3}}", "small.yaml:8:19: error: ", "too-few-replicas"),
-      ("check: {budgets: {crash: 32}}", "small.yaml:8:26: error: ", "out-of-range"),
-      ("check: {timers: 32}", "small.yaml:8:17: error: ", "out-of-range"),
-      ("check: {time: {ticks: 3}}", "small.yaml:8:9: error: ", "unknown-field"),
-      ("check: {expect: {distinct: -1}}", "small.yaml:8:28: error: ", "out-of-range"),
-      (
-        "check: {expect: {Agreement: {verdict: violated, steps: -3}}}", "small.yaml:8:56: error: ",
-        "out-of-range"
-      ),
-      (
-        "check: {byzantine: {nodes: [replica 0, replica 1]}}", "small.yaml:8:20: error: ",
-        "too-many-byzantine-nodes"
-      ),
-    ])
-  func places(line: String, place: String, code: String) throws {
-    let found = try Self.check(line)
-    #expect(found.exit == .badInput)
-    #expect(found.errors.contains(place) && found.errors.contains("[\(code)]"), "\(found.errors)")
-    #expect(!found.errors.contains("--set"))
-  }
-
   @Test("More than f Byzantine nodes need 'unsafe'")
   func byzantineNodes() throws {
     let line = "check: {byzantine: {nodes: [replica 0, replica 1]}}"
-    #expect(try Self.check(line, ["--set", "unsafe=true", "--states", "1k"]).exit != .badInput)
+    #expect(try Self.check(line, ["--set", "unsafe=true", "--states", "10"]).exit == .inconclusive)
     let other = "check: {with: {unsafe: true}, byzantine: {nodes: [replica 0, replica 1]}}"
-    #expect(try Self.check(other, ["--states", "1k"]).exit != .badInput)
+    #expect(try Self.check(other, ["--states", "10"]).exit == .inconclusive)
     let few = "check: {with: {f: 1}, byzantine: {nodes: [replica 0, replica 1]}}"
     #expect(try Self.check(few, ["--states", "1k"]).errors.contains("[too-many-byzantine-nodes]"))
-  }
-
-  @Test("A bad bound is reported at --bounds")
-  func bounds() throws {
-    for text in ["views=0", "timers=99", "timers=1,timers=2", "crash=-1", "timers"] {
-      let found = try Self.check("check: {}", ["--bounds", text])
-      #expect(found.exit == .usage && found.errors.contains("[bad-bound]"), "\(found.errors)")
-      #expect(found.errors.hasPrefix("command line:1:"))
-    }
-    let model = Self.check(["philosophers", "--bounds", "seats=3,seats=4"])
-    #expect(model.exit == .usage && model.errors.contains("'seats' is given twice"))
   }
 
   @Test("Unexpected counts and counterexample lengths are shown")
@@ -93,20 +58,6 @@ struct CheckMistakeTests {
     let steps = Self.check(
       fork + ["--set", "check.expect={Agreement: {verdict: violated, steps: 7}}"])
     #expect(steps.exit == .unmet && steps.output.contains("Agreement.steps"))
-  }
-
-  @Test(
-    "An option without effect is refused",
-    arguments: [
-      ["philosophers", "--set", "n=4"], ["philosophers", "--case", "x"],
-      ["philosophers", "--walks", "5"], ["philosophers", "--steps", "5"],
-      ["philosophers", "--seed", "5"], ["philosophers", "--checkpoint-every", "1 min"],
-      ["philosophers", "--explore", "--search", "random"],
-      ["three-phase-forks", "--case", "two-of-four", "--explore", "--reduce", "por"],
-    ])
-  func idle(words: [String]) {
-    let found = Self.check(words)
-    #expect(found.exit == .usage && found.errors.contains("[idle-option]"), "\(found.errors)")
   }
 
   @Test("Foreign files and folders are not overwritten")

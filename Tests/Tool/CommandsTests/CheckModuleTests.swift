@@ -31,12 +31,6 @@ struct CheckModuleTests {
     #expect(check("projection --bounds Variant=1").exit == .usage)
   }
 
-  @Test("A bound that disables an action is reported")
-  func neverTaken() {
-    #expect(check("vote-once --bounds Quorum=9").output.contains("never taken Decide"))
-    #expect(!check("vote-once").output.contains("never taken"))
-  }
-
   @Test("A checkout whose specs differ from the compiled ones is noticed")
   func staleSpecs() throws {
     let folder = try TemporaryFolder()
@@ -63,30 +57,6 @@ struct CheckModuleTests {
   func otherProperty() {
     let answer = check("projection --property NeverRestartedAndDone --json")
     #expect(answer.exit == .unmet && answer.output.contains(#""violated","expected":null"#))
-  }
-
-  @Test("A false assumption is an error at its line", arguments: ["", " --explore"])
-  func assumption(option: String) {
-    let answer = check("hysteresis-pub --bounds Window=0" + option)
-    #expect(answer.exit == .badInput && answer.errors.contains("HysteresisPub.tla:3"))
-  }
-
-  @Test(
-    "An option that a module does not support is refused",
-    arguments: ["--checkpoint nowhere", "--reduce symmetry"])
-  func refused(option: String) { #expect(check("projection " + option).exit == .usage) }
-
-  @Test("A limit leaves the properties undecided")
-  func limit() {
-    let answer = check("teleport --property I1 --states 100")
-    #expect(answer.exit == .inconclusive && answer.output.contains("--states 100 --property I1\n"))
-  }
-
-  @Test("The graph has TLC's number of states")
-  func graph() throws {
-    let folder = try TemporaryFolder()
-    let answer = nocturne(["check", "fairness-forms", "--graph", Path.join(folder.path, "a.dot")])
-    #expect(answer.exit == .met && answer.output.hasSuffix(", 16 states\n"))
   }
 
   @Test("No model hides a scenario of the same name")

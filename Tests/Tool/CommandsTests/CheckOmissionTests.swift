@@ -43,6 +43,7 @@ struct CheckOmissionTests {
   func identicalCases(field: String) throws {
     let cases = "cases: [{name: a}, {name: b, set: {clients.load.commands: 3}}]"
     let answer = try check("check: {with: {clients.load.\(field): 1}}\n" + cases)
+    #expect(answer.output.contains(", 2 cases"), "\(answer)")
     #expect(answer.errors.contains("'a' and 'b' are identical") == (field == "commands"))
   }
 

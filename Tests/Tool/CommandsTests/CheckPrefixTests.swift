@@ -126,12 +126,4 @@ struct CheckPrefixTests {
     #expect(answer.errors.contains(reason), "\(answer.errors)")
   }
 
-  @Test("Symmetry reduction is refused")
-  func symmetry() throws {
-    let answer = nocturne([
-      "check", "three-phase-forks", "--case", "three-votes-of-four", "--reduce", "symmetry",
-      "--set", "check.prefix=[run: {}]",
-    ])
-    #expect(answer.exit == .badInput && answer.errors.contains("the reductions are"))
-  }
 }

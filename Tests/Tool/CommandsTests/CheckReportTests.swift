@@ -1,13 +1,13 @@
 import NocturneCatalog
 import NocturneScenarios
 import NocturneOutcomes
-import NocturneReporting
 import NocturneRunner
 import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
 @testable import NocturneHost
+@testable import NocturneReporting
 
 @Suite("The report of check")
 struct CheckReportTests {
@@ -34,10 +34,14 @@ struct CheckReportTests {
     return nocturne(["check", file] + words)
   }
 
-  @Test("The verdict comes first, and a fork of the ledger names its two batches")
+  @Test("The verdict comes first, and a fork of the ledger names its two batches and replays")
   func fork() throws {
     let folder = try TemporaryFolder()
-    let answer = nocturne(["check", "noc-pipeline", "--case", "small-quorum", "--out", folder.path])
+    let saved = folder.path + "/saved.yaml"
+    let answer = nocturne([
+      "check", "noc-pipeline", "--case", "small-quorum", "--out", folder.path, "--save", saved,
+    ])
+    #expect(answer.exit == .met && answer.output.contains("Agreement violated"))
     let lines = answer.output.split(separator: "\n")
     #expect(lines[0].hasPrefix("PASSED noc-pipeline, case small-quorum: it shows the failure"))
     #expect(lines[1].contains("replicas 1 and 2 decided different batches for slot 1"))
@@ -50,19 +54,26 @@ struct CheckReportTests {
     }
     #expect(page.contains(">replica 2</text>") && page.contains("<g class='Byzantine'>"))
     #expect(report.contains("new states") && !answer.output.contains("new states"))
+    // The primary's forgeries contain requests that clients have signed.
+    let run = nocturne(["run", saved, "--quiet", "--out", folder.path])
+    #expect(run.exit == .met && run.output.contains("Agreement violated"), "\(run.errors)")
+    let unsigned = nocturne(["run", saved, "--seed", "1", "--out", folder.path])
+    #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
   }
 
   @Test(
     "The answer fits on one screen",
     arguments: TestScale.sample(
       [
-        "noc-quorum-fork", "noc-pipeline --case one-view", "philosophers --bounds seats=7",
-        "noc-pipeline --case lost-message --set check.heals=false",
-        "projection --variant published",
+        ("noc-quorum-fork", ExitCode.unmet), ("noc-pipeline --case one-view", .met),
+        ("philosophers --bounds seats=7", .met),
+        ("noc-pipeline --case lost-message --set check.heals=false", .inconclusive),
+        ("projection --variant published", .met),
       ], quick: 1))
-  func oneScreen(line: String) {
-    let output = nocturne(["check"] + line.split(separator: " ").map(String.init)).output
-    #expect((10...40).contains(output.count { $0 == "\n" }), "\(output)")
+  func oneScreen(line: String, exit: ExitCode) {
+    let answer = nocturne(["check"] + line.split(separator: " ").map(String.init))
+    #expect(answer.exit == exit, "\(answer)")
+    #expect((10...40).contains(answer.output.count { $0 == "\n" }), "\(answer)")
   }
 
   @Test("Without --case all cases are checked, and the worst decides the exit code")
@@ -84,9 +95,11 @@ struct CheckReportTests {
 
   @Test("No unfinished case is omitted for lack of room")
   func manyUnfinishedCases() throws {
-    let cases = (1...45).map { "- {name: short\($0), set: {check.limits.states: 2}}" }
+    let cases = (1...Screen.height + 1).map {
+      "- {name: short\($0), set: {check.limits.states: 2}}"
+    }
     let answer = try check(extraCase: cases.joined(separator: "\n  "))
-    #expect(answer.output.matches(of: /short\d+ +INCONCLUSIVE/).count == 45)
+    #expect(answer.output.matches(of: /short\d+ +INCONCLUSIVE/).count == cases.count)
   }
 
   @Test("Several cases give one JSON document")
@@ -96,14 +109,6 @@ struct CheckReportTests {
     #expect(
       all.contains(#""case":"safe","met":true"#) && all.contains(#""case":"fork","met":false"#))
     #expect(try check("--json", "--case", "tiny").output.contains(#""cases""#) == false)
-  }
-
-  @Test(
-    "An option for a single case needs --case",
-    arguments: ["save", "graph", "checkpoint", "resume"])
-  func singleCase(option: String) throws {
-    let answer = try check("--\(option)", "/proc/unused")
-    #expect(answer.exit == .usage && answer.errors.contains("[many-cases]"))
   }
 
   @Test("--reduce overrides the scenario's reduction")

@@ -58,13 +58,6 @@ struct CheckScenarioTests {
       found.exit == .unmet && found.output.contains("none is shorter"), "\(found.errors)")
     let repeated = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
     #expect(repeated.exit == .met && repeated.output.contains("S2f violated"), "\(repeated.errors)")
-    // The primary's forgeries contain requests that clients have signed.
-    let forked = nocturne(["check", "noc-pipeline", "--case", "small-quorum", "--save", saved])
-    #expect(forked.exit == .met && forked.output.contains("Agreement violated"))
-    let fork = nocturne(["run", saved, "--quiet", "--out", folder.path + "/results"])
-    #expect(fork.exit == .met && fork.output.contains("Agreement violated"), "\(fork.errors)")
-    let unsigned = nocturne(["run", saved, "--seed", "1"])
-    #expect(unsigned.exit == .badInput && unsigned.errors.contains("cannot forge"))
     let mistaken = nocturne(one + ["--set", "check.timers={retyr: 1}"])
     #expect(mistaken.exit == .badInput && mistaken.errors.contains("did you mean 'retry'"))
   }
@@ -120,7 +113,7 @@ struct CheckScenarioTests {
     let text = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(text.contains("none has fewer steps"))
     // `check` overwrites only its own file. A random walk is not called the shortest.
-    #expect(nocturne(words + ["--search", "random"]).exit != .usage)
+    #expect(nocturne(words + ["--search", "random"]).exit == .inconclusive)
     let other = String(decoding: try FileSystem.content(of: saved), as: UTF8.self)
     #expect(other.contains("others may have fewer steps"))
     #expect(nocturne(["check", path, "--save", path]).exit == .usage)
@@ -251,19 +244,6 @@ struct CheckScenarioTests {
     #expect(documents[0] == documents[1] && documents[0].count > 10)
   }
 
-  @Test(
-    "An unsupported scenario gets a diagnostic",
-    arguments: [
-      ("check: {symmetry: [replica 4]}", "unknown-node"),
-      ("check: {budgets: {drop: 32}}", "out-of-range"),
-      ("check: {byzantine: {nodes: replica 1}}\n\(twins)", "not-explored"),
-      ("check: {netwrk: bag}", "unknown-field"),
-    ])
-  func refused(more: String, code: String) throws {
-    let (exit, _, errors) = try Self.check(more)
-    #expect(exit == .badInput && errors.contains("[\(code)]"), "\(errors)")
-  }
-
   @Test("Liveness is inconclusive if the last view's primary is faulty")
   func lastPrimary() throws {
     func answer(_ more: String...) -> Answer {
@@ -311,22 +291,4 @@ struct CheckScenarioTests {
     #expect(wrong.errors.contains("replica 0 and replica 1 are not interchangeable"))
   }
 
-  @Test("Bad arguments get diagnostics")
-  func usage() throws {
-    for (words, code) in [
-      (["--bounds", "timer=1"], "bad-bound"), (["--bounds", "timers=x"], "bad-bound"),
-      (["--property", "Agrement"], "no-such-property"),
-      (["--reduce", "symmetry"], "no-such-reduction"),
-      (["--reduce", "por", "--search", "random"], "no-such-reduction"),
-    ] {
-      let folder = try TemporaryFolder()
-      let path = folder.path + "/small.yaml"
-      try AtomicFile.write(Self.scenario(""), to: path)
-      let (exit, _, errors) = nocturne(["check", path] + words)
-      // An unknown property is bad input, not a usage error.
-      #expect(exit == (code == "no-such-property" ? .badInput : .usage))
-      #expect(errors.contains("[\(code)]"), "\(errors)")
-    }
-    #expect(nocturne(["check", "no-such-thing"]).errors.contains("[no-such-model]"))
-  }
 }

@@ -53,7 +53,7 @@ struct CheckSpillTests {
       try Self.withFolder { folder in
         let more = ["--memory", memory, "--workers", workers]
         let limited: [String] = words + more
-        #expect(Self.check(limited + ["--no-expect"]).exit != .met)
+        #expect([.inconclusive, .unmet].contains(Self.check(limited + ["--no-expect"]).exit))
         let spill: [String] = limited + ["--spill", Path.join(folder, "inner")]
         #expect(Self.document(spill) == plain)
         #expect(Self.check(spill + ["--json"]).output.contains(/"spilledBytes":[1-9]/))

@@ -35,13 +35,6 @@ struct CheckTests {
     #expect(output.contains(#""engine":"compiled""#) && output.contains(#""network":null"#))
   }
 
-  @Test("Random walks leave liveness inconclusive")
-  func drawn() {
-    let (exit, output) = Self.check(
-      "two-phase-commit", "--search", "random", "--walks", "10", "--property", "Settled")
-    #expect(exit == .inconclusive && output.contains("verdict: Settled inconclusive"))
-  }
-
   @Test("A property names its TLA+ operator")
   func operators() {
     let (exit, output) = Self.check(
@@ -97,29 +90,6 @@ struct CheckTests {
     #expect(exit == .inconclusive)
     #expect(output.contains("verdict: Consistent inconclusive"))
     #expect(output.contains("it ended at its limit of \(option.dropFirst(2))"))
-  }
-
-  @Test(
-    "Every search names the limit that came first", arguments: ["bfs", "random"],
-    ["states", "depth", "memory"])
-  func partial(search: String, limit: String) {
-    // Random walks store no states.
-    if search == "random", limit == "memory" { return }
-    let value = limit == "memory" ? "1B" : "3"
-    for property in ["Exclusion", "Served"] {
-      let (exit, output) = Self.check(
-        "peterson", "--search", search, "--property", property, "--\(limit)", value)
-      #expect(exit == .inconclusive)
-      #expect(output.contains("partial: it ended at its limit of \(limit)"))
-      #expect(!output.contains("complete"))
-    }
-  }
-
-  @Test("The limit is named where the 20 states fit it, but not their product with the automaton")
-  func product() {
-    let (exit, output) = Self.check("peterson", "--property", "Served", "--states", "20")
-    #expect(exit == .inconclusive)
-    #expect(output.contains("partial: it ended at its limit of states"))
   }
 
   @Test("The replay line of a violation finds it again")

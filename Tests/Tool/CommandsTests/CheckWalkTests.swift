@@ -97,6 +97,6 @@ struct CheckWalkTests {
     #expect(lines.count { $0.contains("peripheries=2") } == 1)
     #expect(Command.main(words + ["--states", "5"], console: console) == .inconclusive)
     let missing = ["check", "peterson", "--graph", folder.path + "/no/such/x.dot"]
-    #expect(Command.main(missing, console: console) != .internalFault)
+    #expect(Command.main(missing, console: console) == .met)
   }
 }

@@ -19,10 +19,17 @@ final class ChildProcessTests {
     )
   }
 
+  /// The interpreter itself. `python3` may be a script that looks for it at every start.
+  private static let python: String = {
+    let words = ["python3", "-c", "import sys; print(sys.executable, end='')"]
+    return (try? Subprocess(executable: "/usr/bin/env", arguments: words).run().outputText)
+      ?? "python3"
+  }()
+
   /// The folder's path marks the child's descendants.
   private func command(_ mode: String) -> String {
     let tests = Path.parent(of: Path.parent(of: Path.parent(of: #filePath)))
-    return "python3 '\(tests)/Fixtures/child.py' \(mode) \(folder.path)"
+    return "'\(Self.python)' -S '\(tests)/Fixtures/child.py' \(mode) \(folder.path)"
   }
 
   private func perform(_ verb: String, _ mode: String, _ options: String...) throws
@@ -53,7 +60,7 @@ final class ChildProcessTests {
     }
     #expect((outcomes + [merged]).map(\.exitCode) == [0, 0, 0])
     #expect(digests[0] != nil && Set(digests).count == 1)
-    #expect(outcomes[0].outputText.contains(" --node 'python3 "))
+    #expect(outcomes[0].outputText.contains(/--node '.*child\.py/))
   }
 
   @Test(

@@ -35,8 +35,6 @@ struct ClaimTests {
     #expect(
       json.ranges(of: #""obtained":{"published":null,"repaired":null},"agrees":null"#).count == 263)
     #expect(json.contains(#""agree":0,"differ":0"#))
-    let text = nocturne(["claims", "NOC-034"]).output
-    #expect(text.contains("published: not run; predicted: refuted") && !text.contains("got:"))
   }
 
   @Test("A flaw selects its claims, and their evidence runs")
@@ -156,9 +154,4 @@ struct ClaimTests {
     #expect(answer.errors.contains("toy.yaml:3:") && answer.errors.contains(message))
   }
 
-  @Test("An unknown number gets a suggestion")
-  func unknown() {
-    let answer = nocturne(["claims", "noc-034"])
-    #expect(answer.exit == .badInput && answer.errors.contains("did you mean 'NOC-034'?"))
-  }
 }

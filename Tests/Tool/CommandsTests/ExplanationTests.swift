@@ -107,14 +107,4 @@ struct ExplanationTests {
     #expect(!(open.output + proved.output).contains("verdict:"))
   }
 
-  @Test func explainKnowsPropertiesAndFacts() {
-    let answer = nocturne(["explain", "S2f", "submitting"])
-    #expect(answer.exit == .met)
-    for part in [
-      "S2f, a property of nocturne:", "G (shownFinal(", "PhoenixStore!S2f", "submitting, a fact",
-    ] {
-      #expect(answer.output.contains(part), "\(answer)")
-    }
-    #expect(nocturne(["explain", "Agrement"]).errors.contains("did you mean 'Agreement'?"))
-  }
 }

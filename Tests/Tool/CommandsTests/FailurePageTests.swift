@@ -35,14 +35,15 @@ final class FailurePageTests {
   @Test("A run has a page for an expected violation only on request")
   func expected() {
     let words = ["run"] + Self.fork + ["--out", folder.path]
-    #expect(!nocturne(words).errors.contains("page:"))
+    let plain = nocturne(words)
+    #expect(plain.exit == .met && !plain.errors.contains("page:"))
     #expect(nocturne(words + ["--explain"]).errors.contains("page: \(page)"))
   }
 
   @Test("A copied scenario has its new name, and gives the same run")
   func copy() throws {
     let words = ["new", "scenario", "mine", "--folder", folder.path, "--from"]
-    #expect(nocturne(words + ["no-such-scenario"]).exit != .met)
+    #expect(nocturne(words + ["no-such-scenario"]).exit == .usage)
     #expect(nocturne(words + ["signed-vote"]).exit == .met)
     let outputs = ["signed-vote", folder.path + "/scenarios/mine.yaml"].map {
       nocturne(["run", $0, "--seed", "2", "--out", folder.path]).output

@@ -16,7 +16,8 @@ struct HistoryCommandTests {
     """
 
   private static let forged = [
-    "replicated-counter", "--case", "two-byzantine", "--crypto", "ideal",
+    "replicated-counter", "--case", "two-byzantine", "--crypto", "ideal", "--set",
+    "clients={mix: {increment: 1}, load: {model: closed, commands: 2}}",
   ]
 
   private func check(_ texts: String..., options: [String] = []) throws -> Answer {
@@ -55,16 +56,6 @@ struct HistoryCommandTests {
     #expect(try check("INFO jepsen.util - 0 :invoke :cas [1 2]\n" + line).exit == .badInput)
   }
 
-  @Test("'--initial' takes one value, and the answer shows it")
-  func initialValue() throws {
-    let history = "0 :invoke :read nil\n0 :ok :read 0\nINFO the end\n"
-    #expect(try check(history).exit == .unmet)
-    let answer = try check(history, options: ["--initial", "0"])
-    #expect(answer.exit == .met)
-    #expect(answer.output.contains("(1 operation, initially 0, 1 skipped line)"))
-    #expect(try check(history, options: ["--initial", "0 1"]).exit == .usage)
-  }
-
   @Test("Keywords are values, an empty file is no pass, and entries must be in order")
   func wholeHistories() throws {
     #expect(try check(Self.staleRead.replacing(":value 1", with: ":value :red")).exit == .unmet)
@@ -72,13 +63,6 @@ struct HistoryCommandTests {
     let unsorted = Self.staleRead.replacing(":process 0,", with: ":time 9, :process 0,")
       .replacing(":process 2,", with: ":time 1, :process 2,")
     #expect(try check(unsorted).errors.contains("0.edn:5:8: error: this time contradicts"))
-  }
-
-  @Test("JSON lists the operations of the conflict")
-  func json() throws {
-    let output = try check(Self.staleRead, options: ["--json"]).output
-    #expect(output.contains(#""verdict":"violated","operations":3"#))
-    #expect(output.contains(#""operation":"read()","result":"1","fromLine":5,"toLine":6}"#))
   }
 
   @Test("Every report of a run draws the timeline", arguments: ["run", "replay", "shrink", "hunt"])

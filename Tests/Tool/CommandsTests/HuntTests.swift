@@ -17,7 +17,8 @@ import Testing
 @Suite("Hunting")
 struct HuntTests {
   private let runner = ScenarioRunner(systems: Systems.all)
-  private let runs: UInt64 = TestScale.count(300, quick: 90)
+  /// Run 21 finds the first fork.
+  private let runs: UInt64 = TestScale.count(300, quick: 36)
 
   /// Hunts in the signed vote, without the Byzantine node that its scenario has.
   private func huntVote(_ name: String, _ change: (inout HuntOptions) -> Void = { _ in }) throws
@@ -32,7 +33,10 @@ struct HuntTests {
   @Test("A hunt finds a fork that no seed of the scenario shows")
   func finds() throws {
     #expect(try huntVote("broken") { $0.strategies = [.seeds] }.verdict == .notFound)
-    let report = try huntVote("broken") { $0.strategies = [.swarm] }
+    let report = try huntVote("broken") {
+      $0.strategies = [.swarm]
+      $0.seed = TestScale.count(1, quick: 2)
+    }
     #expect(report.violations.map(\.property).sorted() == ["Agreement", "Spec:VoteOnce"])
   }
 
@@ -66,7 +70,8 @@ struct HuntTests {
 
   @Test("A hunt stays within the fault bound, and never says that a property holds")
   func correct() throws {
-    let report = try huntVote("correct")
+    let runs: UInt64 = TestScale.count(300, quick: 90)
+    let report = try huntVote("correct") { $0.runs = runs }
     #expect(report.verdict == .notFound && report.runs == runs && !report.text.contains("holds"))
     #expect(report.strategies.allSatisfy { $0.runs > 0 && $0.refused == 0 })
   }
@@ -283,7 +288,7 @@ struct HuntTests {
 
   @Test("Beyond f, the properties that must fail are left out, unless there is no other")
   func beyondTheBound() throws {
-    var options = HuntOptions(runs: 50)
+    var options = HuntOptions(runs: TestScale.count(50, quick: 10))
     options.strategies = [.seeds]
     let alone = try runner.huntReport(
       "signed-vote", case: "broken", set: ["unsafe": "true"], options: options)

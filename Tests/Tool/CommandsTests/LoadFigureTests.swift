@@ -7,9 +7,14 @@ import Testing
 @Suite("Figures of load and latency")
 struct LoadFigureTests {
   /// A run of a cluster that answers in 30 ms.
-  private struct Run {
+  private final class Run {
     let answer: Answer
-    let page: String
+    private let folder: TemporaryFolder
+
+    lazy var page: String = {
+      _ = nocturne(["report", folder.path, "--out", folder.path + "/page.html"])
+      return (try? fileText(folder.path + "/page.html")) ?? ""
+    }()
 
     init(_ lines: String...) throws {
       let cluster = [
@@ -18,8 +23,7 @@ struct LoadFigureTests {
       ]
       let folder = try TemporaryFolder()
       answer = try folder.run((cluster + lines).joined(separator: "\n"), "--json")
-      _ = nocturne(["report", folder.path, "--out", folder.path + "/page.html"])
-      page = (try? fileText(folder.path + "/page.html")) ?? ""
+      self.folder = folder
     }
 
     /// The first value of a key in the JSON document.
@@ -114,7 +118,7 @@ struct LoadFigureTests {
     ])
   func phases(load: String) throws {
     let run = try Run(
-      "clients: {count: 4, load: {commands: 1, \(load)}}", "costs: {verify.cmd: 1 ms}")
+      "n: 1", "clients: {count: 4, load: {commands: 1, \(load)}}", "costs: {verify.cmd: 1 ms}")
     #expect(run["completed"] == "4" && run["min"] == run["max"])
   }
 
@@ -161,7 +165,7 @@ struct LoadFigureTests {
   @Test("A page stays until one of its results is replaced")
   func stalePage() throws {
     let folder = try TemporaryFolder()
-    let text = "duration: 1 s\nsweep: {cores: [1, 2]}"
+    let text = "n: 1\nduration: 1 s\nsweep: {cores: [1, 2]}"
     _ = try folder.run(text, "--seeds", "1..2", "--report")
     for seeds in ["1..1", "1..1", "1..2"] {
       _ = try folder.run(text, "--seeds", seeds, "--case", "cores=1")
@@ -192,7 +196,7 @@ struct LoadFigureTests {
       "links.default.duplicate: [1000 ppm, 1/200, 1 %]", "clients.lanes: [100, 500, 1k]",
     ])
   func axis(sweep: String) throws {
-    let run = try Run("clients: {load: {commands: 1}}", "sweep: {\(sweep)}")
+    let run = try Run("n: 1", "clients: {load: {commands: 1}}", "sweep: {\(sweep)}")
     #expect(try run.points("Mean latency").map(\.x) == [10, 50, 100])
   }
 }

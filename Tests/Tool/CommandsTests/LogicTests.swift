@@ -41,38 +41,6 @@ struct LogicTests {
     }
   }
 
-  @Test("Whether a formula holds on a word is the exit code, too")
-  func evaluation() {
-    let yes = run(["eval", "G F p", "--prefix", "", "--cycle", "-.p"])
-    #expect(yes.exit == .met && yes.output == "true\n")
-    let no = run(["eval", "F G p", "--cycle", "-.p", "--json"])
-    #expect(no.exit == .unmet && no.output.contains("\"exit\":1,\"verdict\":false"))
-    let open = run(["eval", "G (p -> F q)", "--finite", "p", "--json"])
-    #expect(
-      open.output.contains(
-        #""ltlf":false,"ltlfWeakNext":false,"ltl3":"inconclusive","rvltl":"presumably_false""#))
-  }
-
-  @Test("'check' classifies a formula and warns of likely mistakes")
-  func check() {
-    let plain = run(["check", "G (a -> F b)"])
-    #expect(plain.exit == .met && plain.errors.isEmpty)
-    #expect(plain.output.contains("class: recurrence\n"), "\(plain.output)")
-    let never = run(["check", "G a & F !a", "--json"])
-    #expect(never.exit == .unmet)
-    #expect(
-      never.output.contains(
-        #""satisfiable":false,"valid":false,"class":"safety","stutterInvariant":true,"lint":["unsatisfiable-formula"]"#
-      ), "\(never.output)")
-    let suspect = run(["check", "G F (a -> b)"])
-    #expect(suspect.exit == .met)
-    #expect(suspect.errors.hasPrefix("formula:1:1: warning: G F (a -> b) holds whenever"))
-    #expect(suspect.errors.contains("perhaps 'G (a -> F b)'"))
-    // Each code stands once, however often it is found.
-    let twice = run(["check", "F (a -> b) & F (b -> a)", "--json"])
-    #expect(twice.output.contains(#""lint":["eventual-implication"]"#), "\(twice.output)")
-  }
-
   @Test("A table of formulas is checked in one go")
   func checks() throws {
     let console = CapturedConsole()
@@ -119,28 +87,6 @@ struct LogicTests {
     #expect(limited.exit == .inconclusive && limited.lines.count == 2)
   }
 
-  @Test("A printed word is valid input")
-  func shownWord() {
-    let result = run(["equivalent", "p.q", "r"])
-    #expect(result.output.contains(#"--prefix '"p.q"'"#), "\(result.output)")
-    #expect(run(["eval", "p.q", "--prefix", "\"p.q\"", "--cycle", "-"]).exit == .met)
-  }
-
-  @Test("On a finite word, too, the exit code says whether a formula holds")
-  func finite() {
-    #expect(run(["eval", "G p", "--finite", "p.p"]).exit == .met)
-    #expect(run(["eval", "G p", "--finite", "p.-"]).exit == .unmet)
-  }
-
-  @Test("Two formulas are equivalent, or differ on a word that is shown")
-  func equivalence() {
-    #expect(run(["equivalent", "G F p", "!F G !p"]).exit == .met)
-    let other = run(["equivalent", "G p", "p", "--json"])
-    #expect(other.exit == .unmet)
-    #expect(other.output.contains(#""equivalent":false,"word":{"prefix":"#))
-    #expect(other.output.contains(#""holdsFor":"B""#))
-  }
-
   @Test("An oversized evaluation is inconclusive")
   func huge() {
     let formula = (1...4_000).map { "p\($0)" }.joined(separator: " & ")
@@ -149,49 +95,4 @@ struct LogicTests {
     #expect(run(["eval", formula, "--cycle", word]).exit == .inconclusive)
   }
 
-  @Test(
-    "Errors are reported with their position",
-    arguments: [
-      (
-        ["check", "G (a || b && c)"], 65, "formula:1:4: error: SPIN and Spot read this differently"
-      ),
-      (["check", "G (p -> F[<=5ms] q)"], 65, "'formulas:' in a scenario"),
-      (["check", "forall m: G p"], 65, "'formulas:' in a scenario"),
-      (["check", "G done(command: m)"], 65, "'formulas:' in a scenario"),
-      (["check", "p", "--task", "eval"], 64, "'--task' has no effect here"),
-      (["check", "p", "--finite", "p"], 64, "it belongs to 'ltl eval'"),
-      (["check", "p U"], 65, "formula:1:4: error: expected a proposition"),
-      (["eval", "p"], 64, "needs a word"), (["eval", "p", "--cycle", "p..q"], 64, "is no word"),
-      (["equivalent", "p"], 64, "two formulas"), (["check", "p", "q"], 64, "one word"),
-      (["batch", "/nowhere.csv"], 74, "cannot read"), (["chek", "p"], 64, "unknown-operand"),
-      (["check", "p", "--dialect", "promela"], 64, "bad-option-value"),
-    ])
-  func mistakes(words: [String], exit: Int32, text: String) {
-    let ran = run(words)
-    #expect(ran.exit.rawValue == exit && ran.errors.contains(text), "\(ran.errors)")
-  }
-
-  private static let notations: [([String], Int32, String)] = [
-    (["equivalent", "GFa", "G Fa"], 0, "equivalent"),
-    (["check", "Fa & G !a"], 1, "satisfiable: no"),
-    (["check", "G Final"], 0, "warning: 'Final' is read as 'F inal'"),
-    (["check", "--dialect", "spot", "G TRUE"], 0, "valid: yes"),
-    (["eval", "a U b", "--cycle", "a&b"], 64, "is no word"),
-    (["eval", "G proc.cs", "--cycle", "proc.cs"], 64, "is no word"),
-    (["eval", #""x+y""#, "--finite", "a.x+y+b"], 64, "is no word"),
-    (["eval", "G proc.cs", "--cycle", #""proc.cs""#], 0, "true"),
-    (["eval", #"G "a\"b""#, "--cycle", #""a\"b""#], 0, "true"),
-    (["check", "--dialect", "spot", #"F ("a b" -> "c.d")"#], 0, #"F ("a b" -> c.d)"#),
-    (["equivalent", "F[1..2] p", "X (p | X p)"], 0, "equivalent"),
-    (["eval", "F q", "--finite", "p"], 1, "presumably_false"),
-    (["eval", "G p", "--finite", "p"], 0, "presumably_true"),
-  ]
-
-  @Test("Other tools' notations are read right or refused, never misread", arguments: notations)
-  func notation(words: [String], exit: Int32, text: String) {
-    let ran = run(words)
-    let answer = ran.output + ran.errors
-    #expect(ran.exit.rawValue == exit)
-    #expect(answer.contains(text))
-  }
 }

@@ -37,7 +37,9 @@ struct OutputCheckTests {
   func occupied() throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "small.yaml")
-    let words = ["shrink", "noc-quorum-fork", "--budget", "2", "--out", file]
+    let words = [
+      "shrink", "signed-vote", "--case", "broken", "--seed", "2", "--budget", "2", "--out", file,
+    ]
     try AtomicFile.write("name: mine\n", to: file)
     let refused = run(words)
     #expect(refused.exit == .usage)

@@ -57,7 +57,9 @@ struct OverwriteProtectionTests {
   func saved() throws {
     let folder = try TemporaryFolder()
     let file = folder.path + "/small.yaml"
-    let words = ["shrink", "noc-quorum-fork", "--budget", "20", "--out", file]
+    let words = [
+      "shrink", "signed-vote", "--case", "broken", "--seed", "2", "--budget", "20", "--out", file,
+    ]
     let console = CapturedConsole()
     #expect(Command.main(words, console: console) == .met)
     let edited = try text(file) + "# mine\n"

@@ -89,8 +89,8 @@ final class ProgressBoundTests {
     #expect(text.contains("liveness.within = 17.736 s\n"))
     #expect(
       run("--seed", "1", "--json").output.contains(#""computed":{"liveness.within":"17.736 s"}"#))
-    let given = run("--seed", "1", "--set", "liveness.within=9 s", "--verbose").output
-    #expect(!given.contains("Derived from"))
+    let given = run("--seed", "1", "--set", "liveness.within=9 s", "--verbose")
+    #expect(given.exit == .met && !given.output.contains("Derived from"))
     #expect(try bound([("liveness.within", "9 s")]) == .seconds(9))
   }
 

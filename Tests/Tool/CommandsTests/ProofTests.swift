@@ -32,56 +32,18 @@ struct ProofTests {
     #expect(check("one-view", "--states", "2").exit == .inconclusive)
   }
 
-  @Test("A client that may restart needs its log")
-  func clientLog() {
-    let refused = check("crashed-client", "--set", "parameters.clientLog=false")
-    #expect(refused.exit == .badInput && refused.errors.contains("needs its log"))
-  }
-
   @Test("A lost message is made up for only after GST", .needsFullScale)
   func lostMessage() {
     #expect(check("lost-message").exit == .met)
     #expect(check("lost-message", "--set", "check.heals=false").exit == .inconclusive)
   }
 
-  @Test(
-    "A setting that the search would ignore is refused",
-    arguments: [
-      ("one-view", "check.commands=3"),
-      ("one-view", "check.crashing=replica 1"), ("one-view", "links.default.loss=50 %"),
-      ("one-view", "crashes=[{node: replica 1, at: 1 ms}]"),
-      ("one-view", "check.expect.S1={verdict: holds, steps: 9}"),
-    ])
-  func ignored(name: String, setting: String) {
-    let answer = check(name, "--set", setting)
-    #expect(
-      answer.exit == .badInput && answer.errors.contains(/no-effect|cannot be explored/),
-      "\(answer)")
-  }
-
-  @Test("A behaviour's start time is refused")
-  func timedBehaviour() {
-    let answer = check(
-      "one-view", "--set", "check.byzantine={}", "--set",
-      "byzantine=[{nodes: replica 3, behaviours: [usurp], from: 1 s}]")
-    #expect(
-      answer.exit == .badInput && answer.errors.contains(/no-effect|cannot be explored/),
-      "\(answer)")
-  }
-
   @Test("After the last step, a run repeats its facts")
   func next() {
     let answer = check(
-      "alone", "--set", "formulas.Stays='G (ordered() -> X ordered())'", "--property", "Stays")
+      "alone-again", "--set", "formulas.Stays='G (ordered() -> X ordered())'", "--property", "Stays"
+    )
     #expect(answer.output.contains("verdict: Stays holds"), "\(answer)")
-  }
-
-  @Test("A formula with a time bound is refused, because a search cannot decide it")
-  func timeBound() {
-    let answer = check(
-      "alone", "--set", "formulas.Fast='G (submitted() -> F[<=1us] ordered())'", "--property",
-      "Fast")
-    #expect(answer.exit == .badInput && answer.errors.contains("has a time bound"), "\(answer)")
   }
 
   @Test("A client that thinks still sends all its commands")

@@ -23,14 +23,11 @@ struct RecordedRunTests {
     let console = CapturedConsole()
     _ = Command.main(["run", file, "--seeds", seeds, "--out", out], console: console)
     let range = seeds.replacing("..", with: "-")
-    return Path.join(out, "swarm/repaired/default/\(range)")
+    return Path.join(out, "swarm/main/default/\(range)")
   }
 
-  /// Without a log, the seeds that draw both the crash and the partition fail.
-  private static let scenario =
-    SeedSweepTests.scenario.replacing(
-      "crashes.0: {chance: 50 %}", with: "crashes.0: {chance: 30 %}")
-    + "\nmutant: skipWAL\n"
+  /// The first seed that forks is 2, and the next is 8.
+  private static let scenario = SeedSweepTests.scenario + "\nparameters: {votesOnce: false}\n"
 
   private func run(_ words: [String]) -> (exit: ExitCode, output: String, errors: String) {
     let console = CapturedConsole()
@@ -76,10 +73,9 @@ struct RecordedRunTests {
     let chosen = run(["replay", result, "--seed", "1"])
     #expect(chosen.output.hasPrefix("PASSED swarm, seed 1:") && chosen.errors.isEmpty)
 
-    let sound = try Self.sweep(in: folder.path, seeds: "1..\(failing - 1)")
-    guard failing > 2 else { return }
+    let sound = try Self.sweep(in: folder.path, seeds: "3..7")
     let first = run(["replay", sound])
-    #expect(first.exit == .met && first.output.hasPrefix("PASSED swarm, seed 1:"))
+    #expect(first.exit == .met && first.output.hasPrefix("PASSED swarm, seed 3:"))
     #expect(first.errors.contains("in which none failed"))
   }
 

@@ -104,9 +104,10 @@ struct ReportTests {
     let folder = try TemporaryFolder()
     let old = folder.path + "/old"
     let new = folder.path + "/new"
-    _ = try folder.run(Self.lively, "--seeds", "1..10", "--out", old)
+    let alone = "n: 1\nproperties: [Agreement]\n" + Self.lively
+    _ = try folder.run(alone, "--seeds", "1..10", "--out", old)
     _ = try folder.run(
-      Self.lively + "stores: {ledger: {delay: 108.5 ms}}", "--seeds", "1..10", "--out", new)
+      alone + "stores: {ledger: {delay: 108.5 ms}}", "--seeds", "1..10", "--out", new)
     for (subject, baseline, words, exit) in [
       (new, old, "slower", ExitCode.unmet), (old, new, "faster", .met),
       (old, old, "no difference", .met),
@@ -121,12 +122,12 @@ struct ReportTests {
     let folder = try TemporaryFolder()
     let good = folder.path + "/good"
     let bad = folder.path + "/bad"
-    let few = "clients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
+    let few = "n: 1\nsettle: 1\nclients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
     _ = try folder.run(few, "--out", good)
     _ = try folder.run(few + "crashes: [{node: replicas, at: 500 ms}]", "--out", bad)
     #expect(nocturne(["report", bad, "--compare", good]).exit == .unmet)
     #expect(nocturne(["report", good, bad, "--format", "junit"]).output.contains("<failure"))
-    _ = try folder.run(few, "--set", "n=7", "--out", good)
+    _ = try folder.run(few, "--set", "n=2", "--out", good)
     #expect(nocturne(["report", good, "--compare", bad]).errors.contains("2 different runs"))
   }
 
@@ -134,17 +135,16 @@ struct ReportTests {
   func expectedViolation() throws {
     let folder = try TemporaryFolder()
     let root = folder.path
-    #expect(
-      nocturne(["run", "signed-vote", "--case", "broken", "--fail-fast", "1", "--out", root]).exit
-        == .met)
-    #expect(try FileSystem.entryNames(in: root + "/signed-vote/main/broken") == ["1-200"])
-    #expect(nocturne(["replay", root + "/signed-vote/main/broken/1-200"]).exit == .met)
+    let words = ["run", "signed-vote", "--case", "broken", "--seeds", "1..20", "--fail-fast", "1"]
+    #expect(nocturne(words + ["--out", root]).exit == .met)
+    #expect(try FileSystem.entryNames(in: root + "/signed-vote/main/broken") == ["1-20"])
+    #expect(nocturne(["replay", root + "/signed-vote/main/broken/1-20"]).exit == .met)
   }
 
   @Test("A changed result is refused, and somebody's file is not replaced")
   func refusals() throws {
     let folder = try TemporaryFolder()
-    _ = try folder.run(Self.lively)
+    _ = try folder.run("n: 1\nclients: {load: {commands: 1}}")
     let mine = try folder.file("mine.html", "mine")
     let page = folder.path + "/page.html"
     let exits = [mine, page, page].map { nocturne(["report", folder.path, "--out", $0]).exit }
@@ -191,10 +191,17 @@ struct ReportTests {
     arguments: TestScale.sample([TraceFormat.perfetto, .shiviz], quick: 1))
   func traces(form: TraceFormat) throws {
     let folder = try TemporaryFolder()
-    _ = try folder.run(
-      "n: 7\nclients: {load: {commands: 27}}\ncosts: {verify.c: 1 ms}\ncrypto: ideal", "--trace",
-      form.rawValue)
-    let place = folder.path + "/trial/repaired/default/1/"
+    let file = try folder.file(
+      "t.yaml",
+      """
+      name: t
+      system: three-phase
+      crypto: ideal
+      costs: {verify.3p: 1 ms}
+      parameters: {slots: 175, payload: 8 B}
+      """)
+    #expect(nocturne(["run", file, "--trace", form.rawValue, "--out", folder.path]).exit == .met)
+    let place = folder.path + "/t/main/default/1/"
     let isSame =
       try nocturne(["replay", place, "--trace", form.rawValue]).output
       == fileText(place + form.fileName)

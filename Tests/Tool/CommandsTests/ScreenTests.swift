@@ -8,23 +8,32 @@ import Testing
 struct ScreenTests {
   @Test(
     "A run answers on 25 lines",
-    .needsFullScale,
-    arguments: ["noc-partition-heal", "noc-quorum-fork", "noc-write-pbft-sweep"])
-  func height(name: String) {
-    #expect(
-      nocturne(["run", name]).output.count {
-        $0 == "\n"
-      } <= 25)
+    arguments: TestScale.sample(
+      ["noc-quorum-fork", "noc-partition-heal", "noc-write-pbft-sweep"], quick: 1))
+  func height(name: String) throws {
+    let folder = try TemporaryFolder()
+    let answer = nocturne(["run", name, "--out", folder.path])
+    #expect(answer.exit == .met && answer.output.hasPrefix("PASSED \(name)"), "\(answer)")
+    #expect(answer.output.count { $0 == "\n" } <= 25)
   }
 
   @Test("Of more cases than lines, the one that fails is on the screen")
   func manyCases() throws {
-    let last = TestScale.count(100, quick: 45)
-    let counts = (1...last).map { "\($0)" }.joined(separator: ", ")
-    let answer = try TemporaryFolder().run(
-      "let: {k: 1}\nsweep: {k: [\(counts)]}\nclients: {count: 0}\nexpect: {completed: below \(last) - $k}"
-    )
-    #expect(answer.output.count { $0 == "\n" } <= 25)
+    let last = TestScale.count(100, quick: 30)
+    let folder = try TemporaryFolder()
+    let file = try folder.file(
+      "many.yaml",
+      """
+      name: many
+      system: signed-vote
+      n: 1
+      crypto: ideal
+      let: {k: 1}
+      sweep: {k: \(Array(1...last))}
+      expect: {messages.dropped: below \(last) - $k}
+      """)
+    let answer = nocturne(["run", file, "--out", folder.path])
+    #expect(answer.exit == .unmet && answer.output.count { $0 == "\n" } <= 25)
     #expect(answer.output.contains("k=\(last)  FAILED"), "\(answer)")
   }
 

@@ -11,28 +11,25 @@ import Testing
 final class SeedSweepTests {
   private let folder: TemporaryFolder
   private let file: String
-  /// The end of a sweep in which several seeds fail with `skipWAL`.
+  /// The end of a sweep in which several seeds of the broken vote fail.
   private let lastSeed = TestScale.count(60, quick: 30)
 
-  /// Correct as written. With `skipWAL`, seeds that draw the crash and the partition fail.
+  private let broken = "parameters.votesOnce=false"
+
+  /// Correct as written. If the replicas vote twice, seeds 2, 8, 11, 12 and others fork.
   static let scenario = """
     name: swarm
-    system: nocturne
-    n: 3
-    f: 0
+    system: signed-vote
     crypto: ideal
-    clients: {count: 1, load: {rate: 1/s, commands: 1}}
-    links: {default: {delay: 1 ms}}
-    stores: {wal: {delay: 0 ms}, ledger: {delay: 100 ms}}
-    partitions:
-      - {from: 0 s, until: 50 ms, sides: [[replica 2], [replicas 0..1, client 0]]}
-      - {from: 50 ms, until: 2 s, sides: [[replica 1], [replica 0, replica 2, client 0]]}
-    crashes: [{node: replica 0, at: 50 ms, restart: 60 ms}]
-    duration: 5 s
+    formulas: {Agreement: "G (count v: decided(value: v) <= 1)", Valid: "G !decided(value: 7)"}
+    links:
+      default: {delay: {uniform: [1 ms, 20 ms]}}
+      leader: {from: replica 0, delay: 1 ms}
+    byzantine: [{nodes: replica 0, behaviours: [equivocate]}]
+    crashes: [{node: replica 3, at: 1 s}]
     draw:
-      partitions.1: {chance: 50 %}
       crashes.0: {chance: 50 %}
-      links.default.delay: {between: [1 ms, 2 ms]}
+      links.leader.delay: {between: [1 ms, 2 ms]}
     """
 
   init() throws {
@@ -52,7 +49,7 @@ final class SeedSweepTests {
 
   @Test("One job and several give the same document")
   func jobs() {
-    let words = ["--seeds", "1..\(lastSeed)", "--each", "--json", "--set", "mutant=skipWAL"]
+    let words = ["--seeds", "1..\(lastSeed)", "--each", "--json", "--set", broken]
     let documents = TestScale.input([1, 2, 5], quick: [1, 5]).map { jobs in
       let console = CapturedConsole()
       _ = Command.main(
@@ -60,12 +57,12 @@ final class SeedSweepTests {
       return console.output
     }
     #expect(Set(documents).count == 1)
-    #expect(documents[0].contains("\"drawn\":{\"partitions.1\":\"off\""))
+    #expect(documents[0].contains("\"drawn\":{\"crashes.0\":\"off\""))
   }
 
   @Test("'--fail-fast' stops at the same seed for any number of jobs")
   func failFast() throws {
-    let all = run("--seeds", "1..\(lastSeed)", "--json", "--set", "mutant=skipWAL")
+    let all = run("--seeds", "1..\(lastSeed)", "--json", "--set", broken)
     #expect(all.exit == .unmet)
     let failing = all.output.split(separator: "{\"seed\":").dropFirst()
       .compactMap { $0.split(separator: ",").first.flatMap { UInt64($0) } }
@@ -73,7 +70,7 @@ final class SeedSweepTests {
     var documents: [String] = []
     for jobs in ["1", "3"] {
       let some = run(
-        "--seeds", "1..\(lastSeed)", "--json", "--set", "mutant=skipWAL", "--fail-fast", "2",
+        "--seeds", "1..\(lastSeed)", "--json", "--set", broken, "--fail-fast", "2",
         "--jobs", jobs)
       #expect(some.exit == .unmet)
       #expect(some.output.contains("\"to\":\(lastSeed),\"count\":\(failing[1]),"))
@@ -129,39 +126,40 @@ final class SeedSweepTests {
     #expect(console.output == text)
     let settings = try String(
       decoding: FileSystem.content(
-        of: Path.join(folder.path, "results/swarm/repaired/default/2/run.txt")), as: UTF8.self)
+        of: Path.join(folder.path, "results/swarm/main/default/2/run.txt")), as: UTF8.self)
     let delay = try #require(
-      text.split(separator: "\n").first { $0.contains("links.default.delay") })
+      text.split(separator: "\n").first { $0.contains("links.leader.delay") })
     let value = try #require(delay.split(separator: " ").dropFirst().first)
-    #expect(settings.contains("links.default.delay = \(value) ms"))
+    #expect(settings.contains("links.leader.delay = \(value) ms"))
   }
 
   @Test("Three failing seeds of a sweep get their own folders")
   func kept() throws {
-    _ = run("--seeds", "1..\(lastSeed)", "--set", "mutant=skipWAL")
+    _ = run("--seeds", "1..\(lastSeed)", "--set", broken)
     let names = try FileSystem.entryNames(
-      in: Path.join(folder.path, "results/swarm/repaired/mutant=skipWAL"))
+      in: Path.join(folder.path, "results/swarm/main/\(broken)"))
     #expect(names.count == 4 && names.contains("1-\(lastSeed)"))
   }
 
   @Test("An uncaught canary fails the sweep")
   func canary() throws {
     let canary =
-      "canary: {set: {mutant: skipWAL}, seeds: 1..\(TestScale.count(30, quick: 12)), breaks: Agreement}\n"
+      "canary: {set: {parameters.votesOnce: false}, seeds: 1..\(TestScale.count(30, quick: 12)), breaks: Agreement}\n"
     try AtomicFile.write(Self.scenario + "\n" + canary, to: file)
     let caught = run("--seeds", "1..3", "--verbose")
     #expect(caught.exit == .met)
-    #expect(caught.output.contains("Canary caught: mutant=skipWAL fails by Agreement with seed "))
-    #expect(!run("--seed", "1").output.contains("anary"), "one seed is not a sweep")
-    // The same canary, of a property that the mutant does not break.
+    #expect(caught.output.contains("Canary caught: \(broken) fails by Agreement with seed "))
+    let single = run("--seed", "1")
+    #expect(single.exit == .met && !single.output.contains("anary"), "one seed is not a sweep")
+    // The same canary, of a property that the second vote does not break.
     try AtomicFile.write(
-      Self.scenario + "\n" + canary.replacing("Agreement", with: "L2"), to: file)
+      Self.scenario + "\n" + canary.replacing("Agreement", with: "Valid"), to: file)
     let missed = run("--seeds", "1..3", "--verbose")
     #expect(missed.exit == .unmet)
-    #expect(missed.output.contains("CANARY NOT CAUGHT: mutant=skipWAL"))
-    #expect(run("--seeds", "1..3").output.contains("The canary mutant=skipWAL should fail"))
+    #expect(missed.output.contains("CANARY NOT CAUGHT: \(broken)"))
+    #expect(run("--seeds", "1..3").output.contains("The canary \(broken) should fail"))
     let document = run("--seeds", "1..3", "--json").output
-    #expect(document.contains("\"canaries\":[{\"case\":\"default\",\"set\":\"mutant=skipWAL\","))
+    #expect(document.contains("\"canaries\":[{\"case\":\"default\",\"set\":\"\(broken)\","))
     #expect(document.contains("\"caught\":false,\"seed\":null"))
     #expect(document.contains("\"met\":false,\"cases\""))
   }

@@ -53,14 +53,6 @@ struct ShrinkBoundTests {
     return try #require(file.cases.first, "\(file.diagnostics.rendered)")
   }
 
-  @Test("The limits stay, and so do the parameters whose defaults make the run larger")
-  func parameters() throws {
-    let result = try shrink(Self.fork, ShrinkOptions())
-    #expect(result.scenario.contains("\nparameters: {slots: 2, payload: 8 B, payloads: 2}\n"))
-    #expect(result.scenario.contains("\nlimits: {events: 5000}\n"))
-    #expect(result.summary.isScripted && !result.summary.isIncomplete)
-  }
-
   @Test("A candidate that needs far more events than the original is stopped")
   func bound() throws {
     let endless = try load(Self.endless)
@@ -106,11 +98,12 @@ struct ShrinkBoundTests {
     try ScenarioRunner(systems: Systems.all).run(folder.file("small.yaml", result.scenario))
   }
 
-  @Test("Without a terminal, progress lines show the size so far")
+  @Test("Progress lines show the size so far, and the result keeps what bounds its run")
   func progress() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file("fork.yaml", Self.fork)
-    let arguments = try ArgumentParser.parse(["shrink", file, "--seed", "1"])
+    let small = folder.path + "/small.yaml"
+    let arguments = try ArgumentParser.parse(["shrink", file, "--seed", "1", "--out", small])
     let console = CapturedConsole(logsProgress: true)
     let now = Atomic<UInt64>(0)
     let command = ShrinkCommand(
@@ -118,7 +111,12 @@ struct ShrinkBoundTests {
       console: console, systems: Systems.all
     ) { now.add(300_000_000, ordering: .relaxed).newValue }
     #expect(try command.shrinkAndReport() == .met)
-    let lines = console.errors.split(separator: "\n")
+    let text = try fileText(small)
+    // The limits stay, and so do the parameters whose defaults make the run larger.
+    #expect(text.contains("\nparameters: {slots: 2, payload: 8 B, payloads: 2}\n"))
+    #expect(text.contains("\nlimits: {events: 5000}\n") && text.contains("\nschedule:\n"))
+    #expect(text.replacing("\n#", with: "").contains("shrunk as far as possible"))
+    let lines = console.errors.split(separator: "\n").filter { $0.hasPrefix("working: ") }
     #expect(lines.first == "working: candidates 1", "\(lines.prefix(1))")
     #expect(lines.dropFirst().first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
     // Three replicas would fork sooner, but they tolerate no Byzantine one.

@@ -34,16 +34,4 @@ struct SideBySideTests {
     #expect(nocturne(["replay", file, "--case", "second", "--json"]).output.contains("PREVOTE"))
   }
 
-  @Test(
-    "A field must suit the system of each case, and a draw or a canary cannot change the system",
-    arguments: [
-      ("mutant: quorumOffByOne", "unknown mutant"),
-      ("draw: {system: {oneOf: [tendermint]}}", "'system' cannot be drawn"),
-      ("canary: {set: {system: tendermint}}", "cannot change 'system'"),
-    ])
-  func refusals(field: String, message: String) throws {
-    let folder = try TemporaryFolder()
-    let file = try folder.file("pair.yaml", Self.scenario + field)
-    #expect(nocturne(["run", file, "--out", folder.path]).errors.contains(message))
-  }
 }

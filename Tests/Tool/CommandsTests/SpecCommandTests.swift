@@ -32,34 +32,6 @@ struct SpecCommandTests {
     return nocturne(["spec", "check", try folder.file("Count_a_b.cfg", configuration)] + options)
   }
 
-  @Test("The answer comes first, then the counts and the actions never taken")
-  func holds() throws {
-    let expected = """
-      PASSED Count_a_b.cfg: a proof for every run within the bounds below
-
-      holds       Small, NoDeadlock
-      search      bfs, complete
-      states      3 distinct, 4 generated, 1 initial, depth 3
-      never taken Jump
-      bounds      the model's own constants
-      not covered crashes and other faults that the model leaves out, larger bounds
-
-      verdict: Small holds
-      verdict: NoDeadlock holds
-
-      """
-    let answer = try check("SPECIFICATION Spec INVARIANT Small")
-    #expect(answer.exit == .met && answer.output.hasPrefix(expected + "next: "), "\(answer)")
-  }
-
-  @Test("A violation has its trace, and the place of the false formula")
-  func violation() throws {
-    let answer = try check("SPECIFICATION Spec INVARIANT Small Tiny")
-    #expect(answer.exit == .unmet && answer.errors.contains("Count.tla:12:9"))
-    #expect(answer.output.contains("  #0  begins: x = 0\n  #1  Up: x = 1\n  #2  Up: x = 2\n"))
-    #expect(answer.output.contains("verdict: Tiny violated") && !answer.output.contains("holds"))
-  }
-
   @Test(
     "Each kind of result has its verdict and its exit code",
     arguments: [

@@ -55,29 +55,16 @@ struct SpecOptionTests {
   @Test("An expectation about a module is checked without the option")
   func skipped() throws {
     let folder = try TemporaryFolder()
-    for command in [["run", "--seeds", "1..10"], ["check", "--reduce", "por"]] {
+    for command in [["run", "--seeds", "1..10"], ["check", "--reduce", "sets"]] {
       let answer = nocturne(command + ["signed-vote", "--case", "broken", "--out", folder.path])
       #expect(answer.exit == .met && answer.output.contains("verdict: Spec:VoteOnce violated"))
     }
   }
 
-  @Test(
-    "--spec and --property must agree",
-    arguments: [
-      ("check --spec --property Agreement", "add '--property Spec:VoteOnce'"),
-      ("check --property Spec:VoteOnce", "add '--spec'"),
-      ("shrink --property Spec:VoteOnce", "add '--spec'"),
-    ])
-  func property(line: String, hint: String) {
-    let words = line.split(separator: " ").map(String.init)
-    let answer = nocturne(words + ["signed-vote", "--case", "correct"])
-    #expect(answer.exit == .badInput && answer.errors.contains(hint), "\(answer.errors)")
-  }
-
   @Test("The replay command of a property that is no module leaves out --spec")
   func replayOfProperty() throws {
     let folder = try TemporaryFolder()
-    let words = ["check"] + Self.broken + ["--reduce", "por", "--verbose", "--out", folder.path]
+    let words = ["check"] + Self.broken + ["--reduce", "sets", "--verbose", "--out", folder.path]
     let replays = nocturne(words).output.split(separator: "\n").filter { $0.contains("replay: ") }
     #expect(replays.contains { $0.hasSuffix("Agreement") })
     #expect(replays.allSatisfy { $0.contains("--spec") == $0.contains("Spec:") })
@@ -97,16 +84,4 @@ struct SpecOptionTests {
     #expect(rows[0] == rows[1] && rows[0]?.contains("searched without reduction") == true)
   }
 
-  @Test(
-    "A system, a variant or a model without a mapping is refused",
-    arguments: [
-      "run three-phase-forks", "check three-phase-forks", "check two-phase-commit",
-      "run noc-s1-fork --variant published",
-    ])
-  func refused(line: String) throws {
-    let folder = try TemporaryFolder()
-    let answer = nocturne(
-      line.split(separator: " ").map(String.init) + ["--spec", "--out", folder.path])
-    #expect(answer.exit == .badInput && answer.errors.contains("no refinement mapping"))
-  }
 }

@@ -10,6 +10,9 @@ struct SpinTests {
   static let needsSpin: ConditionTrait = .enabled(
     if: isInstalled, "SPIN is not installed; '.ci/setup spin gcc' installs it")
 
+  /// These verifiers run for far less time than it takes to optimise them.
+  private static let unoptimised = "-O0"
+
   private static let isInstalled: Bool = {
     let words = ["-c", "command -v spin && command -v gcc"]
     return (try? Subprocess(executable: "/bin/sh", arguments: words).run().exitCode) == 0
@@ -21,7 +24,8 @@ struct SpinTests {
   func twoPhaseCommit(managers: Int, states: UInt64) {
     var warnings: [String] = []
     let peer = SpinBaseline(
-      model: SpinModel.twoPhaseCommit(managers: managers), defines: ["-DSAFETY", "-DNOREDUCE"],
+      model: SpinModel.twoPhaseCommit(managers: managers),
+      defines: ["-DSAFETY", "-DNOREDUCE", Self.unoptimised],
       arguments: ["-m100000"], expectedOutput: " \(states) states, stored", items: states)
     #expect(peer.measurePicosecondsPerItem { warnings.append($0) } != nil, "\(warnings)")
     // A wrong state count is rejected.
@@ -35,7 +39,8 @@ struct SpinTests {
   func philosophers() {
     var warnings: [String] = []
     let peer = SpinBaseline(
-      model: SpinModel.philosophers(count: 4), defines: [], arguments: ["-a", "-f", "-m100000"],
+      model: SpinModel.philosophers(count: 4), defines: [Self.unoptimised],
+      arguments: ["-a", "-f", "-m100000"],
       expectedOutput: "errors: 0", items: 1)
     #expect(peer.measurePicosecondsPerItem { warnings.append($0) } != nil, "\(warnings)")
     // Guard against vacuity: a false property must fail.

@@ -84,7 +84,7 @@ final class StatusTests {
   func standIn() throws {
     let failed = try TemporaryFolder()
     let passed = try TemporaryFolder()
-    let scenario = "crypto: ideal\nclients: {load: {commands: 1}}\n"
+    let scenario = "n: 1\ncrypto: ideal\nclients: {load: {commands: 1}}\n"
     #expect(try failed.run(scenario + "expect: {completed: 9}").exit == .unmet)
     #expect(try passed.run(scenario).exit == .met)
     let copy = ["-c", "rm -r $1/trial/*/; cp -r $0/trial/*/ $1/trial", passed.path, failed.path]

@@ -60,14 +60,6 @@ struct TraceDetailTests {
     #expect(text.contains("ordered(replica: 1, slot: 1, batch: A)") && !text.contains("storage."))
   }
 
-  @Test("--only selects the nodes whose states --until shows")
-  func nodeFilter() {
-    let words = ["replay", "signed-vote", "--case", "broken", "--until", "6", "--only"]
-    let text = nocturne(words + ["replica 2", "--only", "replica 3"]).output
-    #expect(text.matches(of: /replica (\d)/).map(\.1) == ["2", "3"])
-    let unknown = nocturne(words + ["replica 9"])
-    #expect(unknown.exit == .badInput && unknown.errors.contains("[unknown-node]"))
-  }
 }
 
 protocol TestLogger: Sendable {

@@ -23,9 +23,10 @@ final class TrapTests {
     "A sweep names the seeds that trap, and keeps the others",
     arguments: ["overflow", "recursion"], TestScale.sample(["3", "1"], quick: 1))
   func sweep(system: String, jobs: String) throws {
-    let outcome = try runFixtureProgram([
+    let words = try [
       "run", scenario("small"), scenario(system), "--jobs", jobs, "--out", folder.path,
-    ])
+    ]
+    let outcome = try runFixtureProgram(words, backtrace: system == "overflow")
     #expect(outcome.exitCode == 1)
     for text in [location, "48 ran to the end, 2 trapped", "--seed 17"] {
       #expect(outcome.outputText.contains(text))
@@ -56,9 +57,8 @@ final class TrapTests {
   @Test("A search that traps fails with a diagnostic", arguments: ["1", "3"])
   func search(workers: String) throws {
     let file = try scenario("small", "n: 2\n" + formula)
-    let outcome = try runFixtureProgram([
-      "check", file, "--workers", workers, "--json", "--out", folder.path,
-    ])
+    let words = ["check", file, "--workers", workers, "--json", "--out", folder.path]
+    let outcome = try runFixtureProgram(words, backtrace: false)
     #expect(outcome.exitCode == 1 && outcome.outputText.contains(#""code":"trapped""#))
     #expect(outcome.errorText.contains("replay: nocturne check \(file)"))
   }
@@ -69,7 +69,7 @@ final class TrapTests {
       let fields =
         "cases: [{name: a, set: {n: \(n)}}, {name: b}]\n" + formula.replacing("1", with: "2")
       return try runFixtureProgram(
-        ["check", scenario("small", fields), "--out", folder.path] + options
+        ["check", scenario("small", fields), "--out", folder.path] + options, backtrace: false
       ).exitCode
     }
     func storedExitCodes() -> [Int32] {

@@ -10,7 +10,7 @@ import Testing
 @Suite("Clients that stop for good")
 struct DeadClientTests {
   /// Runs a scenario in which no message of client 0 arrives. Returns whether all properties hold.
-  private func holds(_ system: String, _ fields: String) throws -> Bool {
+  private func holds(_ system: String, _ fields: String, seconds: Int = 40) throws -> Bool {
     let path = ".build/dead-client-\(Fingerprint.hash64(Array((system + fields).utf8))).yaml"
     let text = """
       name: dead
@@ -18,7 +18,8 @@ struct DeadClientTests {
       crypto: ideal
       links: {default: {delay: 5 ms}, lossy: {from: client 0, loss: 100 %}}
       clients: {count: 2, load: {commands: 2}}
-      duration: 40 s
+      duration: \(seconds) s
+      settle: 2
       \(fields)
       """
     try AtomicFile.write(Array(text.utf8), to: path)
@@ -47,9 +48,9 @@ struct DeadClientTests {
   @Test("A client is excused if it stops for good while it is down, or before a liveness phase")
   func otherEnds() throws {
     let twice = "crashes: [{node: client 0, at: 1 s, restart: 3 s}, {node: client 0, at: 2 s}]"
-    #expect(try holds("system: nocturne", twice))
-    #expect(
-      try holds("system: hotstuff", "crashes: [{node: client 0, at: 1 s}]\nliveness: {after: 2 s}"))
+    #expect(try holds("system: nocturne", twice, seconds: 5))
+    let early = "crashes: [{node: client 0, at: 1 s}]\nliveness: {after: 2 s}"
+    #expect(try holds("system: hotstuff", early, seconds: 5))
   }
 
   @Test("A hunt demands progress for the other clients", .needsFullScale)

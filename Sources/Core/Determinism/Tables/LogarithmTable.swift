@@ -1,4 +1,4 @@
-// Written by .ci/checks/tables.py, which `.ci/checks/tables.py --check` compares: edit that instead.
+// Written by .ci/checks/tables.py: edit that instead.
 // swift-format-ignore-file
 
 /// Q31 values of log2(1 + c / 256), c from 0 to 256.

@@ -1,4 +1,4 @@
-// Written by .ci/checks/tables.py, which `.ci/checks/tables.py --check` compares: edit that instead.
+// Written by .ci/checks/tables.py: edit that instead.
 // swift-format-ignore-file
 
 /// Q28 upper quantiles of the standard normal distribution, at the tails

@@ -29,9 +29,8 @@ extension Template {
   /// A user's package. It starts as a renamed copy of `signed-vote`, so that system's tests cover
   /// it.
   static func swiftSystem(dependingOn nocturne: Dependency) -> Template {
-    let node = shipped("Sources/Systems/SignedVote/Protocol.swift")
-      .replacing("package static let signedVote", with: "public static let mine")
-      .replacing("package import", with: "public import")
+    let node = shipped("Sources/Systems/SignedVote/Protocol.swift").replacing(
+      "signedVote", with: "mine")
     let mapping = shipped("Sources/Systems/SignedVote/Mapping.swift").replacing(
       #"SpecLibrary.module("VoteOnce")!"#,
       with: #"SourceText(name: "VoteOnce.tla", bytes: PackageResources.VoteOnce_tla)"#)

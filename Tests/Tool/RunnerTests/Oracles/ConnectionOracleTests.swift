@@ -137,9 +137,16 @@ private struct SocketModel: Hashable {
 @Suite("Connections in both engines, against a plain model of sockets")
 struct ConnectionOracleTests {
   @Test(
-    "The checker reaches exactly the logs of the model", arguments: [NetworkSemantics.bag, .fifo],
-    TestScale.sample([[0, 0], [2, 0], [0, 2], [1, 1]], quick: 2))
-  func checker(network: NetworkSemantics, budgets: [Int]) {
+    "The checker reaches exactly the logs of the model",
+    arguments: TestScale.sample([[0, 0], [2, 0], [0, 2], [1, 1]], quick: 2))
+  func checker(budgets: [Int]) {
+    let expected = SocketModel(resets: budgets[0], crashes: budgets[1]).reachableLogs
+    for network in [NetworkSemantics.bag, .fifo] {
+      #expect(checkedLogs(network, budgets) == expected, "\(network)")
+    }
+  }
+
+  private func checkedLogs(_ network: NetworkSemantics, _ budgets: [Int]) -> Set<[String]> {
     var bounds = ClusterBounds(network: network)
     bounds.drops = budgets[0]
     bounds.crashes = budgets[1]
@@ -164,7 +171,7 @@ struct ConnectionOracleTests {
         waiting.append(buffer.successorState(index))
       }
     }
-    #expect(logs == SocketModel(resets: budgets[0], crashes: budgets[1]).reachableLogs)
+    return logs
   }
 
   private func simulate(_ plan: SimulationPlan) throws -> (logs: [String], Simulator) {

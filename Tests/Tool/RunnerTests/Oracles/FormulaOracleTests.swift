@@ -9,7 +9,8 @@ import Testing
 struct FormulaOracleTests {
   @Test("'check' gives each formula the verdict that the fair runs give it")
   func verdicts() throws {
-    try FormulaOracle.compare(formulas: TestScale.count(120, quick: 15), firstSeed: 1)
+    // The first formula that holds only by fairness is among the 19th to the 26th.
+    try FormulaOracle.compare(formulas: TestScale.count(120, quick: 26), firstSeed: 1)
   }
 
   @Test(

@@ -29,10 +29,12 @@ struct Coverage: CustomStringConvertible {
   }
 
   /// Expects each count to be at least its percentage of the count `total`.
+  ///
+  /// The few seeds of a debug build show no shares. They are chosen to reach each case once.
   func expect(percentOf total: String, _ shares: KeyValuePairs<String, Int>) {
-    guard TestScale.isFull else { return }
     for (name, percent) in shares {
-      #expect(self[name] > 0 && self[name] * 100 >= self[total] * percent, "'\(name)' in \(self)")
+      let least = self[total] * TestScale.count(percent, quick: 0)
+      #expect(self[name] > 0 && self[name] * 100 >= least, "'\(name)' in \(self)")
     }
   }
 

@@ -7,7 +7,9 @@ import Testing
 struct RulesOracleTests {
   @Test("Runs of random protocols are paths of the checker, and its counterexamples replay")
   func randomProtocols() throws {
-    try compareRandomProtocols(seeds: 1...TestScale.count(50, quick: 5))
+    // Together, the quick seeds reach every case that is counted.
+    try compareRandomProtocols(
+      seeds: TestScale.input(Array(1...50), quick: [1, 2, 3, 4, 5, 23, 28, 38]))
   }
 
   @Test("Counterexamples of random formulas replay, also those with a loop")
@@ -36,7 +38,7 @@ struct RulesOracleTestsSlow {
   func shippedSystems(small: SmallCase) throws { try small.compare(seeds: 4...33) }
 }
 
-private func compareRandomProtocols(seeds: ClosedRange<UInt64>) throws {
+private func compareRandomProtocols(seeds: some Collection<UInt64>) throws {
   var coverage = Coverage()
   for seed in seeds {
     var dice = Dice(seed)
