@@ -6,7 +6,13 @@ extension Scenario {
   /// The faults that a file has under one top-level field.
   subscript(field field: String) -> [Fault] {
     get { faults.filter { $0.field == field } }
-    set { faults = Fault.fields.flatMap { $0 == field ? newValue : self[field: $0] } }
+    // In place, because each drawn value of each seed comes here.
+    set {
+      let later = Fault.fields.drop { $0 != field }
+      faults.removeAll { $0.field == field }
+      let place = faults.firstIndex { later.contains($0.field) }
+      faults.insert(contentsOf: newValue, at: place ?? faults.endIndex)
+    }
   }
 
   /// Adds a fault after the others of its field.
@@ -20,6 +26,7 @@ extension Scenario {
   /// Gives the faults the order and the names that they would have in a saved file, by joining
   /// and splitting the fields that also have settings.
   mutating func arrangeFaults() {
+    faults = Fault.fields.flatMap { self[field: $0] }
     storeEntries = storeEntries
     linkEntries = linkEntries
     roundEntries = roundEntries
