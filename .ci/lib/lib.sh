@@ -66,9 +66,10 @@ swift_build() {
 swift_test() {
   NO_COLOR=1 swift test "$@" 2>&1 | awk '
     /Test run with [1-9].* passed/ { passed = 1; print; next }
+    /^✔ Test / { ran = 1 }
     /^◇ Test case/ || starting { starting = !/ started\.$/; next }
     !/^(◇|✔|\[[0-9]+\/[0-9]+\]|remark: Incremental)/ { print }
-    END { exit !passed }'
+    END { exit !(passed && ran) }'
 }
 
 build_program() { stage "Build the program in release" 1700 swift_build -c release --product nocturne; }

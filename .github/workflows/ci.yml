@@ -44,7 +44,6 @@ jobs:
           - adapters
           - packages
           # Further tasks.
-          - python-oracles
           - witnesses
           - versions
           - instructions

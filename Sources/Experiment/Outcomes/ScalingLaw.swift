@@ -65,8 +65,8 @@ enum LogLogFit {
     for point in points {
       let x = logarithm(point.x)
       let y = logarithm(point.y)
-      sumX = sumX + x
-      sumY = sumY + y
+      sumX += x
+      sumY += y
       sumXX = sumXX + x * x
       sumXY = sumXY + x * y
     }

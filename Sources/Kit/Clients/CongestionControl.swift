@@ -100,7 +100,7 @@ public struct CongestionControl: Canonical {
   package mutating func didComplete(_ entry: Entry, at now: Ticks) {
     window.didComplete(
       after: now - entry.sentAt, sawOutage: entry.sawSilence || entry.latest > entry.first)
-    answers = answers + 1
+    answers += 1
     unansweredProbes = 0
     answered = max(answered, entry.isProbe ? entry.latest : entry.first)
     if entry.isProbe { probes -= 1 }
@@ -121,7 +121,7 @@ public struct CongestionControl: Canonical {
         isProbeWanted = !wasProbe
         return false
       }
-      probes = probes + 1
+      probes += 1
       entry.isProbe = true
       if isInCrowd { unansweredProbes += 1 }
       // A small client gets too few answers to learn of an overload from them alone.

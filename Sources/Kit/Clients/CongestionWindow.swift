@@ -50,7 +50,7 @@ struct CongestionWindow: Canonical {
   }
 
   mutating func didSend(at now: Ticks) {
-    inFlight = inFlight + 1
+    inFlight += 1
     lastSend = now
   }
 

@@ -30,8 +30,8 @@ import PackagePlugin
   /// Writes where `nocturne new system` finds this package again. A password is left out.
   private static let origin = #"""
     cd "$0" && url=$(git config --file .git/config remote.origin.url 2>/dev/null) || url=$PWD
-    case $url in /* | .*) [ ! -e .git ] || url=file://$(cd "$url" && pwd) ;; esac
-    url=$(printf %s "$url" | sed -E 's|^(https?://)[^/]*@|\1|')
+    case $url in /* | .*) [ ! -e .git ] || url=file://$(cd "$url" 2>/dev/null; pwd) ;; esac
+    url=$(printf %s "$url" | sed -E 's|^(https?://)[^/]*@|\1|; s|^([a-z+]+://[^/:@]*):[^/]*@|\1@|')
     printf 'let repositoryOrigin = ########"%s"########\n' "$url" >"$1"
     """#
 

@@ -130,7 +130,7 @@ package final class LineProcess {
   ) throws(Failure) -> [UInt8] {
     errorHead = []
     recentErrorBytes = 0
-    exchangeCount = exchangeCount + 1
+    exchangeCount += 1
     // Now and then, the system may move this thread to a processor with less work.
     let mayMove = isSharingProcessor && exchangeCount.isMultiple(of: 512)
     if mayMove { nocturne_release_processor() }

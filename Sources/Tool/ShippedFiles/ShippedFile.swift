@@ -9,7 +9,7 @@ package struct ShippedFile: Sendable {
   package static let all = embeddedFiles().map { ShippedFile(path: $0.path, text: $0.text) }
 
   /// The URL from which this program's sources were cloned; their folder if they have no history.
-  public static let origin = repositoryOrigin
+  package static let origin = repositoryOrigin
 
   /// The text of the file with this path; nil if there is none.
   package static func text(of path: String) -> String? { all.first { $0.path == path }?.text }

@@ -22,14 +22,14 @@ IS_FULL = bool(os.getenv("NOCTURNE_FULL"))
 slow = unittest.skipUnless(IS_FULL, "slow; '.ci/long adapters' runs it")
 
 
-def count(variable, full, quick):
-    """The number of random cases. The environment variable can ask for more."""
-    return int(os.getenv(variable, full if IS_FULL else quick))
+def count(full, quick):
+    """The number of random cases."""
+    return full if IS_FULL else quick
 
 
 def runs(full, quick):
     """The option for a hunt that should find nothing, and so makes all its runs."""
-    return "--runs", count("NOCTURNE_HUNTED_RUNS", full, quick)
+    return "--runs", count(full, quick)
 
 
 def marked(text, is_known):

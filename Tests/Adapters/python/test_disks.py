@@ -1,6 +1,5 @@
 """Nocturne's files behind the sandbox: real files as the oracle, crashes, and disk errors."""
 
-import os
 import re
 import sys
 import tempfile
@@ -26,7 +25,7 @@ crashes: [{node: replica 0, at: 10 ms, restart: 100 ms}, {node: replica 0, at: 2
 draw: {crashes.0.at: {between: [1 ms, 25 ms]}}
 seeds: 1..100
 """
-SEEDS = f"1..{count('NOCTURNE_SEEDS', 100, quick=30)}"
+SEEDS = f"1..{count(100, quick=30)}"
 CHECK = "check: {budgets: {crash: 2, restart: 2}}\n"
 REPLACE = """
 def start(ctx):
@@ -74,7 +73,7 @@ class DiskTests(test_verdicts.NodeTest):
 
     @unittest.skipUnless(sys.platform == "linux", "the errors are those of Linux")
     def test_random_calls_agree_with_real_files_also_after_a_process_crash(self):
-        seeds = range(int(os.getenv("FILE_SEEDS", "50")))
+        seeds = range(50)
         with tempfile.TemporaryDirectory() as folder:
             expected = [random_file_calls.results(folder, seed) for seed in seeds]
         source = Path(random_file_calls.__file__).read_text() + textwrap.dedent(f"""

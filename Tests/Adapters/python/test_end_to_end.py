@@ -57,7 +57,7 @@ class NodeTests(ProgramTest):
         )
 
     def test_the_register(self):
-        seeds = ("--seeds", f"1..{count('NOCTURNE_SEEDS', 50, quick=20)}")
+        seeds = ("--seeds", f"1..{count(50, quick=20)}")
         self.with_node(0, EXAMPLES / "register.py", "run", EXAMPLES / "register.yaml", *seeds)
 
     def test_a_model_of_ones_own(self):

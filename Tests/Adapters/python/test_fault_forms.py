@@ -97,7 +97,7 @@ DISKLESS = """
 
 class FaultFormTests(test_verdicts.NodeTest):
     def test_each_way_to_write_a_fault_gives_the_same_verdict(self):
-        for seed in range(count("NOCTURNE_FAULT_FORMS", 24, quick=6)):
+        for seed in range(count(24, quick=6)):
             dice, kind = random.Random(seed), [*TIMED][seed % 3]
             start, length = dice.randint(1, 90), seed // 3 % 2 and dice.choice([300, 6000])
             tries, needed = dice.choice([3, 99]), dice.choice([1, 2, 2])

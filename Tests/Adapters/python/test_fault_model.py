@@ -24,7 +24,7 @@ SHORT_HUNT = ("hunt", "n.yaml", *runs(200, quick=40), "--fail-fast", "1", "--bud
 class RandomModelTests(test_verdicts.NodeTest):
     def test_each_allowed_fault_occurs_and_no_other(self):
         shutil.copy(fault_probe.__file__, self.folder / "n.py")
-        for seed in range(count("NOCTURNE_MODELS", 3, quick=2)):
+        for seed in range(count(3, quick=2)):
             pick = random.Random(seed).choice
             model = {
                 "links": ["reliable", "fair-lossy"][seed % 2],

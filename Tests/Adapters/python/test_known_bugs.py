@@ -55,7 +55,7 @@ class KnownBugTests(test_verdicts.NodeTest):
         bugs = [":".join(each) for each in itertools.product(effects, triggers)]
         pairs = random.Random(1).sample(list(itertools.product(bugs, bugs)), len(bugs) ** 2)
         failing, passing = 0, 0
-        for known, other in pairs[: count("NOCTURNE_BUG_PAIRS", full=60, quick=5)]:
+        for known, other in pairs[: count(full=60, quick=5)]:
             shutil.rmtree(self.folder / "bugs", ignore_errors=True)
             self.plant("1:" + other)
             if self.report(*HUNT, "--fail-fast", "1")["exit"] == 0:

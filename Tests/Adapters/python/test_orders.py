@@ -97,7 +97,7 @@ class OrderTests(test_end_to_end.ProgramTest):
 
     def test_the_search_agrees_with_an_enumeration(self):
         codes = set()
-        for index, (name, events) in enumerate(self.samples(count("NOCTURNE_ORDERS", 84, 7), 4)):
+        for index, (name, events) in enumerate(self.samples(count(84, 7), 4)):
             lanes = 1 + index % 3 // 2
             self.write(events, name, clients={"lanes": lanes})
             steps = shortest_failure(name, orders(events, lanes))
@@ -111,7 +111,7 @@ class OrderTests(test_end_to_end.ProgramTest):
         self.assertEqual(codes, {0, 1})
 
     def test_the_search_agrees_with_that_of_the_whole_ledger(self):
-        for name, events in self.samples(count("NOCTURNE_ORDERS", 21, 2), 2):
+        for name, events in self.samples(count(21, 2), 2):
             code = int(bool(shortest_failure(name, orders(events, 1))))
             for check in ({}, WHOLE) if name != "Eventually" else ():
                 self.write(events, name, n=1, properties=[name], check=check)
@@ -194,7 +194,7 @@ class OrderTests(test_end_to_end.ProgramTest):
         self.assertIn("receipt: too low", self.nocturne(1, "run", "a.yaml"))
 
     def test_the_case_studies_are_proved_and_their_bugs_found(self):
-        for name in ("dispatch", "orders", "records")[: count("NOCTURNE_STUDIES", 3, 1)]:
+        for name in ("dispatch", "orders", "records")[: count(3, 1)]:
             path = EXAMPLES / "ledger" / name
             self.nocturne(0, "check", f"{path}.yaml", application=f"{path}.py")
 

@@ -75,7 +75,7 @@ class PeriodicRunTests(test_end_to_end.ProgramTest):
 
     def test_run_agrees_with_the_definition(self):
         wrong, seen = [], set()
-        for seed in range(count("NOCTURNE_PERIODIC_RUNS", 20, quick=6)):
+        for seed in range(count(20, quick=6)):
             dice = random.Random(seed)
             # The first letter is that of the initial state.
             prefix = ["", *dice.choices(["", "a", "b", "c", "ab", "bc"], k=dice.randrange(3))]

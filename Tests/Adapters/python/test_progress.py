@@ -140,7 +140,7 @@ class ProgressTests(test_saving.SmallSystemTest):
 
     def test_all_commands_agree_with_the_naive_rule(self):
         formulas, seen = ["F leads", RESPONSE, "G F blink", "G F leads", "F G leads"], set()
-        for seed in range(count("NOCTURNE_PROGRESS_RUNS", 60, quick=10)):
+        for seed in range(count(60, quick=10)):
             dice, formula = random.Random(seed), formulas[seed % len(formulas)]
             settle, end, beats = dice.randint(2, 6), dice.choice([500, 2000]), dice.random() < 0.6
             bound = settle * max(1000, end)
@@ -169,7 +169,7 @@ class ProgressTests(test_saving.SmallSystemTest):
         self.assertEqual(self.report(*HUNT)["exit"], int(bool(failing)))
         self.assertEqual(self.report(*HUNT, *alone)["exit"], int("P" in failing))
         for name in ("P", "Safe"):
-            words = ("--property", name, "--budget", count("NOCTURNE_CANDIDATES", 6000, quick=30))
+            words = ("--property", name, "--budget", count(6000, quick=30))
             shrunk = self.report("shrink", "n.yaml", *words, "--out", "small.yaml")
             self.assertEqual(shrunk["exit"] == 0, name in failing, name)
             (self.folder / "small.yaml").unlink(missing_ok=True)

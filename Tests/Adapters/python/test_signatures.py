@@ -139,13 +139,12 @@ class SignatureTests(test_verdicts.NodeTest):
 
     @slow
     def test_shrinking_keeps_the_failure_and_the_network(self):
-        """Set NOCTURNE_SHRINKS for more runs."""
         links = [
             ("False", "delay: {uniform: [1 ms, 20 ms]}, fifo: true"),
             ("False", "delay: 5 ms"),
             ("True", "delay: {uniform: [1 ms, 20 ms]}"),
         ]
-        for seed in range(count("NOCTURNE_SHRINKS", 3, quick=1)):
+        for seed in range(count(3, quick=1)):
             has_timeout, link = links[seed % len(links)]
             fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n" + NEVER_BAD
             self.write(STREAM.replace("TIMEOUT", has_timeout), fields)

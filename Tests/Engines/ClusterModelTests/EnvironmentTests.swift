@@ -157,7 +157,7 @@ struct EnvironmentTests {
     var result = try ModelChecker(system).explore(properties, options)
     while result.limit == .states {
       system = makeSystem()
-      pauses = pauses + 1
+      pauses += 1
       options.limits.states += pause
       result = try ModelChecker(system).resume(from: store, properties, options)
     }

@@ -73,9 +73,8 @@ struct PayloadTests {
 
   @Test("A mutation makes exactly one small change")
   func mutations() throws {
-    let (payload, earlier) = (
-      Payload(try parse(text)), Payload(try parse(#"{"name":"xy","by":"sig:11"}"#))
-    )
+    let payload = Payload(try parse(text))
+    let earlier = Payload(try parse(#"{"name":"xy","by":"sig:11"}"#))
     var random = RandomStream(seed: 1, name: "test", index: 0)
     let found = Set(
       (0..<2_000).compactMap { _ in

@@ -2,7 +2,6 @@ import NocturneCatalog
 import NocturneKit
 import NocturneTestScale
 import Testing
-import FoundationEssentials  // PROBE
 
 @testable import NocturneRunner
 
@@ -188,9 +187,7 @@ private struct Harms {
 
 @Suite("The faults that a hunt draws")
 struct FaultGeneratorTests {
-  private static let models =
-    (1...(Int(ProcessInfo.processInfo.environment["PM"] ?? "") ?? TestScale.count(120, quick: 12)))
-    .map(Assumptions.init)
+  private static let models = (1...TestScale.count(120, quick: 12)).map(Assumptions.init)
 
   @Test("Each harm that a model can allow is allowed by one of the models, and excluded by another")
   func variety() {
@@ -230,7 +227,6 @@ struct FaultGeneratorTests {
         missing.subtract(found)
       }
     }
-    print("PROBE", seed)
     #expect(missing.isEmpty, "never drawn in\n\(model.scenario)")
   }
 }

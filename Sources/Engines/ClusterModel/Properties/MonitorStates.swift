@@ -101,7 +101,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     var next = states[state]
     next.lastBatch = id
     next.parent = state
-    next.depth = next.depth + 1
+    next.depth += 1
     let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
     next.formulas?.advance(to: moment)
     if batches[id].change == .restart { next.formulas?.observe(.restart, at: moment) }

@@ -79,7 +79,7 @@ extension InputTable {
     for index in ranks.indices.sorted(by: { ranks[$0] < ranks[$1] }) where ranks[index] > 0 {
       if ranks[index] != previous {
         previous = ranks[index]
-        next = next + 1
+        next += 1
       }
       var deadline = self[inbox[index]].deadline
       deadline.rank = next

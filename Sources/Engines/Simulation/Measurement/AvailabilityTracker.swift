@@ -19,7 +19,7 @@ struct AvailabilityTracker {
     let current = time.microseconds / Self.second
     if current >= next {
       unserved += secondsWaited(until: time)
-      served = served + 1
+      served += 1
       next = current + 1
     }
     waitingSince = othersWait ? time : nil

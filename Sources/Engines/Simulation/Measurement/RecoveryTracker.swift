@@ -82,7 +82,7 @@ struct ReplyWait {
   }
 
   mutating func recordReply(at now: UInt64) {
-    open = open - 1
+    open -= 1
     since = now
     lastAnswer = now
   }

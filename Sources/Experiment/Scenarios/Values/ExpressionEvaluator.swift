@@ -112,7 +112,7 @@ struct ExpressionEvaluator {
     value.scale = String(one.numerator).count - 1
     while value.scale > 0, value.coefficient.isMultiple(of: 10) {
       value.coefficient = value.coefficient / 10
-      value.scale = value.scale - 1
+      value.scale -= 1
     }
     return (value, isQuantity: false)
   }

@@ -22,7 +22,7 @@ extension Parser {
     size += 1
     try descend()
     defer {
-      depth = depth - 1
+      depth -= 1
       deepest = max(deepest, deepestOutside)
     }
     var result = try operand()

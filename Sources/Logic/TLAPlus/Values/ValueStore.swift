@@ -104,7 +104,7 @@ final class ValueStore: @unchecked Sendable {
         $0.store(tag &<< 32 | UInt64(value.word), ordering: .releasing)
       }
       young.append(value)
-      valueCount = valueCount + 1
+      valueCount += 1
       youngWords = youngWords + items.count + 3
       if youngWords > garbageWords { wantsCollection.store(true, ordering: .relaxed) }
       if 8 * valueCount > 5 * tables[size].count { growTable(from: size) }
@@ -139,7 +139,7 @@ final class ValueStore: @unchecked Sendable {
       while let value = pending.popLast() {
         if heap.isPinned(value) { continue }
         heap.words(of: value)[0].word |= ValueHeap.pin
-        pinnedCount = pinnedCount + 1
+        pinnedCount += 1
         pinnedWords = pinnedWords + heap.items(value).count + 3
         for item in heap.items(value) where !heap.isPinned(item) { pending.append(item) }
       }
@@ -156,7 +156,7 @@ final class ValueStore: @unchecked Sendable {
       for value in dead { remove(value, from: tables[size]) }
       allocator.release(values: dead.map { $0.offset..<$0.offset + heap.items($0).count + 3 })
       young.removeAll(keepingCapacity: true)
-      valueCount = valueCount - dead.count
+      valueCount -= dead.count
       youngWords = 0
       for old in 0..<size {
         tables[old].free()

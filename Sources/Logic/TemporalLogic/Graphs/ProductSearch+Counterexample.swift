@@ -202,7 +202,7 @@ extension ProductSearch {
     var end = queue.count
     while head < queue.count {
       if head == end {
-        depth = depth + 1
+        depth += 1
         end = queue.count
       }
       if depth > maxSteps { return nil }

@@ -51,7 +51,7 @@ extension Exchange {
 
   /// Challenges all workers at once, so that one GPU cannot answer for several of them in time.
   mutating func challengeAll(_ context: inout Context<Market>) {
-    round = round + 1
+    round += 1
     roundStart = now
     context.emit(.router(.challenged(nonce: nonce, at: now)))
     for index in workers.indices {

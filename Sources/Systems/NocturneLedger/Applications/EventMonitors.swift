@@ -32,7 +32,7 @@ struct EventMonitors {
   var bytes: Int { formulas.map { $0.memory.window + $0.memory.history } ?? 0 }
 
   mutating func observe(_ folded: FoldedEvent) {
-    position.step = position.step + 1
+    position.step += 1
     position.microseconds = folded.event.time
     for fact in folded.facts {
       panic = panic ?? PanicMonitor().observe(fact, .latch, at: position)

@@ -71,7 +71,7 @@ extension Client {
     while let next = cursor.buffered.remove(cursor.sequence + 1),
       cursor.sequence == 0 || next.previous == cursor.head
     {
-      cursor.sequence = cursor.sequence + 1
+      cursor.sequence += 1
       cursor.head = next.hash
       context.observe(
         .delivered(

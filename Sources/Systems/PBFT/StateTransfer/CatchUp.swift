@@ -224,7 +224,7 @@ extension PBFTReplica {
       verified.append(
         LogEntry(record: record, header: header, execution: execution, isFetched: true))
       writeRecord(.slot(record), &context)
-      slot = slot - 1
+      slot -= 1
       execution = header.previous
     }
     if verified.isEmpty { return }

@@ -79,7 +79,7 @@ struct RecordReader {
     var prefix = try take(4)
     if prefix.isEmpty {
       if segment == segments.count { return nil }
-      segment = segment + 1
+      segment += 1
       recordCount = 0
       guard segments.contains(fileName) else {
         throw .failed(.a3, "The file \(fileName) is missing.")

@@ -35,13 +35,14 @@ extension CrossReference {
       "README.md", "Package.swift", "Sources", "Tests", "specs", "scenarios", "results", ".github",
       ".ci",
     ]
+    let holdsScripts = path.hasPrefix(".ci") && !path.hasSuffix("__pycache__")
     var found: [SourceText] = []
     for name in path.isEmpty ? tops : try FileSystem.entryNames(in: Path.join(root, path)) {
       let entry = path.isEmpty ? name : Path.join(path, name)
       switch FileSystem.kind(of: Path.join(root, entry), followsLink: false) {
       // The subfolders of `results` hold the user's own runs.
       case .folder where path != "results": found += try texts(in: root, under: entry)
-      case .file where path == ".ci" || suffixes.contains(where: name.hasSuffix):
+      case .file where holdsScripts || suffixes.contains(where: name.hasSuffix):
         found.append(
           SourceText(name: entry, bytes: try FileSystem.content(of: Path.join(root, entry))))
       default: break

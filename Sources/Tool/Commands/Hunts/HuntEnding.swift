@@ -72,7 +72,7 @@ struct HuntEnding {
   private mutating func record(_ failure: RunFailure) {
     let printed = failure.record(arguments, console)
     exit = exit.combined(with: printed.exit)
-    diagnostics = diagnostics + printed.diagnostics
+    diagnostics += printed.diagnostics
   }
 
   /// Swift nodes have made all runs in this process, where a global variable may link them.

@@ -67,9 +67,14 @@ extension Invocation {
   }
 
   private func nocturnePackage() throws(FileError) -> Template.Dependency {
-    let place = arguments.stringValue(.package) ?? ShippedFile.origin
+    let given = arguments.stringValue(.package)
+    let place = given ?? ShippedFile.origin
+    // The program may have been built on another machine.
+    let isGone =
+      given == nil && place.hasPrefix("file://")
+      && FileSystem.kind(of: String(place.trimmingPrefix("file://"))) == nil
     // As for Git, a colon before the first slash makes a URL.
-    if place.prefix(while: { $0 != "/" }).contains(":") { return .url(place) }
+    if place.prefix(while: { $0 != "/" }).contains(":"), !isGone { return .url(place) }
     guard SourceTree.exists(at: place), let path = FileSystem.realPath(of: place) else {
       throw FileError(
         "use", place,

@@ -72,8 +72,8 @@ struct SendQueue {
 
   /// Begins the next round, and returns its probe.
   mutating func timeOut() -> Packet {
-    round = round + 1
-    backoff = backoff + 1
+    round += 1
+    backoff += 1
     var probe = flying.first?.segment ?? Packet(kind: .data, offset: acknowledged)
     let missing = probe.bytes.dropFirst(acknowledged - probe.offset)
     probe.offset = acknowledged

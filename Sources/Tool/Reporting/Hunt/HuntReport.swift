@@ -1,7 +1,7 @@
 public import NocturneDeterminism
 package import NocturneDiagnostics
 public import NocturneOutcomes
-package import NocturneTemporalLogic
+public import NocturneTemporalLogic
 
 /// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
 @Canonical
@@ -34,9 +34,9 @@ public struct HuntReport: HasRequirements, Canonical {
 
   public let scenario: String
   /// The case and the overrides of the command line.
-  public var settings: [String] = []
+  package var settings: [String] = []
   /// The folder of `--bugs`, if any.
-  public var bugFolder: String?
+  package var bugFolder: String?
   /// Those of its files that have been run.
   package var bugFiles: [BugFile] = []
   /// The fault model of each case.
@@ -45,40 +45,40 @@ public struct HuntReport: HasRequirements, Canonical {
   /// The strategies that cannot be used for the scenario, and the faults that it refuses.
   package private(set) var skipped: [Skipped] = []
   /// In the order in which they were found.
-  public var violations: [Violation] = []
+  public package(set) var violations: [Violation] = []
   /// The failures of further bugs, after ``maxSavedBugs``.
-  public var unsavedFailures: UInt64 = 0
+  package var unsavedFailures: UInt64 = 0
   /// The runs in which a known panic has stopped a node. They count as no check of a property.
-  public var knownPanicRuns: UInt64 = 0
+  package var knownPanicRuns: UInt64 = 0
   /// The processes of `--node` that the machine has killed or frozen. Their runs were made again.
-  public var lostProcesses = 0
+  package var lostProcesses = 0
   /// The reason for the first refused run.
-  public var firstRefusal: String?
+  package var firstRefusal: String?
   package var coverage = Coverage()
   /// The runs that met a pending property only after their duration.
-  public var continuedRuns: UInt64 = 0
+  package var continuedRuns: UInt64 = 0
   /// The runs that have demanded no progress.
-  public var reducedRuns: UInt64 = 0
+  package var reducedRuns: UInt64 = 0
   /// The fields that were smaller in those runs.
-  public var reductions: [String] = []
+  package var reductions: [String] = []
   /// The runs whose files were audited.
-  public var auditedRuns: UInt64 = 0
+  package var auditedRuns: UInt64 = 0
   /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
   /// the report is always the same.
-  public var cpuUs: UInt64?
-  public var isInterrupted = false
+  package var cpuUs: UInt64?
+  package var isInterrupted = false
   /// The things that the scenario asks for, and that no run has checked.
   package var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
-  public var ignoredFacts: String?
+  package var ignoredFacts: String?
   /// The runs to which the hunt has added the pause of a single task, such as a goroutine.
-  public var taskPauseRuns: UInt64 = 0
+  package var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
-  public var spinPlaces: [String] = []
+  package var spinPlaces: [String] = []
   /// The bound on progress of the run that came closest to it.
   package var progress: ProgressBound?
   /// The failure of the child process of `--node` that ended the hunt.
-  public var childFailure: RuntimeFailure?
+  package var childFailure: RuntimeFailure?
 
   package init(scenario: String) { self.scenario = scenario }
 
@@ -103,7 +103,7 @@ public struct HuntReport: HasRequirements, Canonical {
   }
 
   /// `violated`, also by a known bug, or `notFound`; `inconclusive` if something was not checked.
-  package var verdict: Verdict {
+  public var verdict: Verdict {
     violations.contains { $0.verdict != .inconclusive }
       ? .violated : isMet ? .notFound : .inconclusive
   }

@@ -7,41 +7,41 @@ extension HuntReport {
   @Canonical
   public struct Violation: Canonical {
     package let symptom: Symptom
-    public var explanation: String
+    public package(set) var explanation: String
     /// The description or the formula of the property; empty if it has none.
-    public var meaning = ""
+    package var meaning = ""
     /// The step that has panicked, with its log.
     package var panic: TraceEntry?
     /// The text of a scenario file that repeats the run; nil if its fields cannot be drawn.
-    public var scenario: String?
+    public package(set) var scenario: String?
     /// The seed of that file; nil if a run with only this property cannot show it, as for a trap.
-    public var seed: UInt64?
+    public package(set) var seed: UInt64?
     /// For a stall, the fault that it needs, and the assumption that excludes this fault.
-    public var cause: String?
+    public package(set) var cause: String?
     /// The kinds of fault without which the run passes.
-    public var needs: [String] = []
+    public package(set) var needs: [String] = []
     /// The reason why the file does not repeat the failure in a new process.
-    public var replayFailure: String?
+    package var replayFailure: String?
     /// The number of runs that violate the property.
-    public var runs: UInt64 = 1
+    public package(set) var runs: UInt64 = 1
     /// The number of the first of them, from 1; 0 if only a saved file has shown the bug.
-    public var firstRun: UInt64 = 0
-    public var strategy = ""
-    public var caseName = ""
+    public package(set) var firstRun: UInt64 = 0
+    public package(set) var strategy = ""
+    public package(set) var caseName = ""
     /// The property and a digest of the run, for the names of its files.
-    public var name = ""
+    package var name = ""
     /// The file of `--bugs` that has shown it, if any.
-    public private(set) var file: String?
+    package private(set) var file: String?
     /// Whether that file is marked as known.
-    public private(set) var isKnown = false
+    package private(set) var isKnown = false
     /// The path of the saved scenario.
-    public var saved: String?
+    package var saved: String?
     /// The path of the run as it was found. Unlike a schedule, it passes after a fix.
-    public var original: String?
+    package var original: String?
     /// The command that repeats the run.
-    public var replay: String?
+    package var replay: String?
     /// The steps of the shrunk run, if there is one.
-    public private(set) var steps: UInt64?
+    package private(set) var steps: UInt64?
     /// The result of shrinking, in sentences.
     private(set) var shrinking = ""
 

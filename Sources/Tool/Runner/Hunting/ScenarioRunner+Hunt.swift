@@ -52,7 +52,7 @@ extension ScenarioRunner {
   ///   - options: The number of runs, the seed and the strategies.
   /// - Returns: A report without a bug.
   /// - Throws: ``UnmetHunt``, or ``RunFailure`` if the scenario is invalid.
-  /// - Precondition: `options` has a strategy, and at least one job.
+  /// - Precondition: `options` has a strategy.
   @discardableResult
   public func hunt(
     _ scenario: String, case caseName: String? = nil,

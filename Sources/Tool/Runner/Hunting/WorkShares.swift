@@ -35,7 +35,7 @@ struct WorkShares: Sendable {
         var index = 0
         while rest >= weights[index] {
           rest = rest - weights[index]
-          index = index + 1
+          index += 1
         }
         defer { runs[index] += 1 }
         return (index, runs[index] - 1)

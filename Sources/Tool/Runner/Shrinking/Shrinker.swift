@@ -269,8 +269,8 @@ struct Shrinker {
         failures = 0
         if best.steps == nil { acceptedScenarios.append(best.scenario) }
       } else {
-        next = next + 1
-        failures = failures + 1
+        next += 1
+        failures += 1
       }
     }
   }

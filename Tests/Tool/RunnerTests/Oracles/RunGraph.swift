@@ -39,7 +39,7 @@ struct RunGraph {
     mutating func crash(_ node: Int) {
       modes[node] = nil
       writes[node] = 0
-      crashes = crashes - 1
+      crashes -= 1
       for timer in 0..<2 { timers &= ~RunGraph.input(timer: timer, of: node) }
       facts.setDown(true, node: node)
     }
