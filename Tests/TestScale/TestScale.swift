@@ -1,4 +1,4 @@
-public import Testing
+import Testing
 
 #if canImport(FoundationEssentials)
   import FoundationEssentials

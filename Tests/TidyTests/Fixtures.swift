@@ -18,6 +18,7 @@ extension Fixture {
     Fixture(.imports, "import struct Traces.Trace", [1]),
     Fixture(.imports, "import FoundationEssentials", [1]),
     Fixture(.imports, "import Glibc", [1]),
+    Fixture(.imports, "package import NocturneDeterminism", [1]),
     Fixture(.imports, "Sources/Tool/Reporting/A.swift", "import FoundationEssentials", []),
     Fixture(.imports, "Sources/Tool/Commands/A.swift", "import NocturneMachine\nimport Glibc", []),
     Fixture(.imports, "Sources/Tool/Commands/A.swift", "import Foundation", [1]),

@@ -61,6 +61,9 @@ extension Rule {
   static let imports = Rule(name: "imports follow the layers") { file in
     let allowed = file.module.map { $0.dependencies().map(Module.target) + $0.toolchainImports }
     return imports(of: file).compactMap { module, line in
+      if file.lines[line - 1].contains("package import ") {
+        return file.violation(line, "'package import' turns off cross-module optimisation")
+      }
       if module == "Foundation" {
         // Apple's SDK has no FoundationEssentials, so an `#else` branch may import Foundation.
         let isFallback = line > 1 && file.lines[line - 2] == "#else"

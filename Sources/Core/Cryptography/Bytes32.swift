@@ -1,4 +1,4 @@
-@_exported public import NocturneDeterminism
+@_exported import NocturneDeterminism
 
 /// 32 bytes stored inline as four big-endian words, so word order equals byte order.
 @frozen

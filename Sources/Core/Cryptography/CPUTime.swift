@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Virtual CPU time in nanoseconds: the cost of an operation or of a step.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The virtual CPU time of cryptographic operations and other work. Costs default to 0.
 ///

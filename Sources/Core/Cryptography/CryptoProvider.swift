@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Holds the keys of one run, and signs and verifies for its nodes.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A 32-byte digest: SHA-256 of a protocol value, or BLAKE2b-256 of a trace.
 @Canonical

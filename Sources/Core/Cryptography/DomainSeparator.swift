@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Domain separation: binds each hash and signature to a message type and a chain.
 ///

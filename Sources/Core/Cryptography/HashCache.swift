@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A SHA-256 cache shared by the nodes of one run, which often hash the same bytes.
 ///

@@ -1,5 +1,5 @@
 import NocturneCSodium
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// One-shot hash functions.
 public enum Hashing {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// A binary Merkle tree over a list of digests.
 ///

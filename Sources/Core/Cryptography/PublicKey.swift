@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A 32-byte Ed25519 public key.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A detached 64-byte signature: Ed25519's R and S, or a padded fingerprint in ideal mode.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A domain-separation tag, such as `pp` or `cmd`: names the type of a hashed or signed value.
 ///

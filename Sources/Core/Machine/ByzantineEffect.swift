@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A record of a Byzantine node's misbehaviour. The engine uses it to mark forged messages and to
 /// count faults.

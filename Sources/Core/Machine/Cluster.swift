@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneDeterminism
+import NocturneCryptography
+import NocturneDeterminism
 
 /// The nodes of a cluster, in their initial states.
 public struct Cluster<N: Node>: Sendable {

@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneDeterminism
+import NocturneCryptography
+import NocturneDeterminism
 
 extension Context {
   /// Signs `body` with the node's key. `tag` provides domain separation.

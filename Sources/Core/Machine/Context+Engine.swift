@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneDeterminism
+import NocturneCryptography
+import NocturneDeterminism
 
 // The interface for the simulator and the model checker. Nodes do not use it.
 extension Context {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The result of a write whose caller waits for it.
 @usableFromInline

@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneDeterminism
+import NocturneCryptography
+import NocturneDeterminism
 
 /// A node's interface to the world during one step: network, timers, stores and cryptography.
 ///

@@ -1,4 +1,4 @@
-@_exported public import NocturneDeterminism
+@_exported import NocturneDeterminism
 
 /// A deterministic state machine: a value that changes only in ``step(_:_:)``.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// An instruction from the people who run a cluster, such as to add a member or take a snapshot.
 ///

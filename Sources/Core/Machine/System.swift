@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The message, timer, record and fact types of a system under test.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The start or the end of a pause of one task, such as a goroutine. The node's other tasks go on.
 ///

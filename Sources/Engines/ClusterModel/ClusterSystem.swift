@@ -1,8 +1,8 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneFaults
-package import NocturneMachine
-package import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneMachine
+import NocturneModelChecking
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// A cluster as a transition system for the model checker. It runs the same node code as the

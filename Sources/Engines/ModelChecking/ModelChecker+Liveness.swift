@@ -1,4 +1,4 @@
-public import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 extension ModelChecker {
   /// Checks temporal formulas on all fair runs of the system.

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 import NocturneTemporalLogic
 
 /// Explores a system, and checks its properties.

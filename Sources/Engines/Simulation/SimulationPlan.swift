@@ -1,9 +1,9 @@
-public import NocturneCryptography
-public import NocturneDeterminism
-public import NocturneFaults
-public import NocturneMachine
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The configuration of a run: network, stores, faults, load, limits and tracing.
 public struct SimulationPlan: Sendable {

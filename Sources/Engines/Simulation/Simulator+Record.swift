@@ -1,8 +1,8 @@
 import NocturneCryptography
 import NocturneDeterminism
-package import NocturneFaults
+import NocturneFaults
 import NocturneMachine
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension Simulator {

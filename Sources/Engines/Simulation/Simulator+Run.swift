@@ -1,7 +1,7 @@
 import NocturneCryptography
 import NocturneDeterminism
 import NocturneMachine
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension Simulator {

@@ -1,9 +1,9 @@
-public import NocturneCryptography
-package import NocturneDeterminism
-package import NocturneFaults
-public import NocturneMachine
-public import NocturneOutcomes
-public import NocturneTemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// A deterministic discrete-event simulation of a cluster, with faults and property monitors.
 ///

@@ -1,5 +1,5 @@
-package import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneModelChecking
+import NocturneOutcomes
 import NocturneTLAPlus
 import NocturneTemporalLogic
 

@@ -1,9 +1,9 @@
 import NocturneDeterminism
-package import NocturneDiagnostics
-package import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneModelChecking
+import NocturneOutcomes
 import Synchronization
-package import NocturneTLAPlus
+import NocturneTLAPlus
 import NocturneTemporalLogic
 
 /// The result of model checking a specification. As in TLC, the first violation ends the search.

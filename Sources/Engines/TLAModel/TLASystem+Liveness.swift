@@ -1,4 +1,4 @@
-package import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTLAPlus
 import NocturneTemporalLogic
 

@@ -1,7 +1,7 @@
-package import NocturneDeterminism
-package import NocturneModelChecking
+import NocturneDeterminism
+import NocturneModelChecking
 import Synchronization
-package import NocturneTLAPlus
+import NocturneTLAPlus
 
 /// The states and steps of a TLA+ specification, for the model checker.
 ///

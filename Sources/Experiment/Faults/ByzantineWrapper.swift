@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A node with the Byzantine behaviours that rewrite its inputs and effects, if any.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Clock skew and drift of some nodes, from a given time on.
 ///

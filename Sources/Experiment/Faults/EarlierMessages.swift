@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneMachine
 
 /// The latest different messages that a mutator has seen, with an index of their values.

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Identifies a planned crash, pause or partition. The repetitions of a fault count as one.
 package struct FaultStart: Equatable, Sendable {

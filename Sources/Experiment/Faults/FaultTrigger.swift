@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// A fault that hits the node which has just done something, such as voting.
 ///

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// The state of the attack that sends forgeries out of turn, after any step of the node.
 @Canonical

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A node that can be made Byzantine. It describes how its messages can be forged.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The delay, bandwidth and random faults of a directed link.
 @frozen

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The liveness phase of a run: a quorum of correct nodes stabilises and must then make progress.
 ///

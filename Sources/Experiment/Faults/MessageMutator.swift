@@ -1,6 +1,6 @@
 import NocturneCryptography
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A message whose fields reflection cannot find, such as JSON text. It changes itself.
 package protocol SelfMutatingMessage {

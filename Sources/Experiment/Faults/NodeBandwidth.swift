@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The capacity of the network interfaces of some nodes. Each node's links share its interface.
 package struct NodeBandwidth: Hashable, Sendable {

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// The latest different messages that a Byzantine node has received from other nodes.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Partial synchrony: after the global stabilisation time (GST), delays are bounded.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// One item of a prefix: the scripted run after which a model check starts.
 package enum PrefixStep: Equatable, Sendable {

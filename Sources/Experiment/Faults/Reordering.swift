@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The extra delays by which a link lets later messages overtake earlier ones.
 ///

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// The state of a replay attack: the latest messages that a Byzantine node sent or received.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A partition that applies to the messages of some rounds, whenever they are sent.
 ///

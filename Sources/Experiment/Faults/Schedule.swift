@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A scripted order of events: each step performs one pending input.
 ///

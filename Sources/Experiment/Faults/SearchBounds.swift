@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The clock of a model check in which time passes. All nodes read the same time.
 package struct SteppedClock: Hashable, Sendable {

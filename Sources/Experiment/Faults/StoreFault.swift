@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A random disk fault of one store of some nodes, during an interval of time.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The write latency and integrity protection of a store.
 package struct StoreProfile: Equatable, Sendable {

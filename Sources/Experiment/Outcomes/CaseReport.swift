@@ -1,5 +1,5 @@
-@_exported public import NocturneDeterminism
-package import NocturneTemporalLogic
+@_exported import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// The outcome of one case over all seeds.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The events that happen before a violation, shortened for display.
 @Canonical

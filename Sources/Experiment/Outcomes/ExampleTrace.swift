@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// A run in printable form: a counterexample, a witness, or the causal history of a violation.
 ///

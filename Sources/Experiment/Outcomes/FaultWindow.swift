@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The time interval during which a planned fault is active.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 extension LatencyRecord {
   /// A percentile is reported only if this many samples are above it. With fewer, it is noise.

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The metrics of one run, or the totals of several runs.
 ///

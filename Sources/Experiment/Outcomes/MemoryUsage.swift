@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The memory use of a run, in a measure that is the same in every build and on every machine.
 ///

@@ -1,6 +1,6 @@
 import NocturneCryptography
 import NocturneDeterminism
-package import NocturneMachine
+import NocturneMachine
 
 /// A short name for a digest in a trace, such as `batch A`.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The counters and gauges of the correct nodes in one run, over time.
 @Canonical

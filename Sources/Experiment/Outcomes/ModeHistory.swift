@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The modes that the nodes of one run reported, over time.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The result of model checking: verdicts, counterexamples and state counts.
 public struct ModelCheckResult: Sendable {

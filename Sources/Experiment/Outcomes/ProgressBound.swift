@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The time that a run had for its progress, and how much of it the run needed.
 ///

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// The result for one property over all seeds of a case.
 @Canonical

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The result of a command, or of one thing that it was asked for. The highest value is the worst.
 @Canonical

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// The result of one run: digests, verdicts and measurements.
 ///

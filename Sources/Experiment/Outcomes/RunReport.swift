@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The result of a scenario over all cases and seeds, as shown in `report.txt` and `result.json`.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A runtime error that ended a run, such as an index out of range or a failed precondition.
 @Canonical

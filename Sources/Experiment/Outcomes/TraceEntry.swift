@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneMachine
 
 /// One event of a run, as shown in reports and trace files.

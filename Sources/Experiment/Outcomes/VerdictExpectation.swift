@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The verdict that a scenario expects for a property.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A scenario case whose random fields have been sampled for one seed.
 package struct SampledCase: Sendable {

@@ -1,5 +1,5 @@
 import NocturneCryptography
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// One configuration from a scenario file, after expanding `cases:` and `sweep:`.
 public struct ScenarioCase: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A parsed and validated scenario file: its cases and diagnostics.
 package struct ScenarioFile: Sendable {

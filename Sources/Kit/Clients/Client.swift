@@ -1,5 +1,5 @@
 import NocturneDeterminism
-public import NocturneMachine
+import NocturneMachine
 
 /// A client for any request-reply protocol. It generates load, retries with exponential backoff,
 /// waits for matching replies, and measures latency.

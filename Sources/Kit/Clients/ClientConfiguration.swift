@@ -1,6 +1,6 @@
 import NocturneFaults
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneMachine
+import NocturneScenarios
 
 /// The settings of one ``Client``.
 @Canonical

@@ -1,5 +1,5 @@
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneMachine
+import NocturneScenarios
 
 /// Decides when a client's requests become due.
 @Canonical

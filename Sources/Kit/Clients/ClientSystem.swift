@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// A system that uses the generic ``Client``. Its timer type includes the client's timers.
 ///

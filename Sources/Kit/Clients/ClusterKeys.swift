@@ -1,6 +1,6 @@
-public import NocturneCryptography
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneCryptography
+import NocturneMachine
+import NocturneScenarios
 
 /// The public keys of a cluster whose nodes are its replicas, followed by its clients.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// Keeps clients from overloading their servers, by a window and a retry budget.
 ///

@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// Generates a client's open-loop or closed-loop load. A conforming type sends the requests.
 ///

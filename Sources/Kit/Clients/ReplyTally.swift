@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// The latest reply of each replica to one request.
 ///

@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// Exponential backoff: a delay that doubles with each retry, up to a limit.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// The system-specific part of a ``Client``: it builds requests and reads replies.
 public protocol Workload: Canonical {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A record of a file system's log. To apply it twice in a row is the same as to apply it once.
 @Canonical

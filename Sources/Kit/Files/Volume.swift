@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneMachine
+import NocturneMachine
 
 /// A node's files and descriptors, from one start on.
 @Canonical

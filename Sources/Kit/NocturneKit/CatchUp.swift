@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Decides whom a node that is behind asks for its next page, and when it gives up.
 ///

@@ -1,6 +1,6 @@
-public import NocturneCryptography
-public import NocturneMachine
-public import NocturneTemporalLogic
+import NocturneCryptography
+import NocturneMachine
+import NocturneTemporalLogic
 
 /// Lets formulas name the cases of an enumeration and their values.
 ///

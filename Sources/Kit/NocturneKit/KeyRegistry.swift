@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneDeterminism
+import NocturneCryptography
+import NocturneDeterminism
 
 /// The public keys of a cluster of any size, by node. Copies share their memory.
 ///

@@ -1,7 +1,7 @@
-public import NocturneDeterminism
-public import NocturneFiles
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneDeterminism
+import NocturneFiles
+import NocturneMachine
+import NocturneScenarios
 
 /// A system whose nodes have files. Its schema must call `addFiles()`.
 public protocol SystemWithFiles: System {

@@ -1,6 +1,6 @@
 import NocturneCryptography
 import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// What a run keeps of a panic: a text for the reader, and the identity.
 @Canonical

@@ -1,6 +1,6 @@
-public import NocturneClients
-public import NocturneFaults
-public import NocturneMachine
+import NocturneClients
+import NocturneFaults
+import NocturneMachine
 
 /// A node of a system that has replicas and generic clients.
 @Canonical

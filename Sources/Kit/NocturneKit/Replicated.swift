@@ -1,18 +1,18 @@
-@_exported public import NocturneClients
-@_exported public import NocturneClusterModel
-@_exported public import NocturneCryptography
-@_exported public import NocturneDeterminism
-@_exported public import NocturneDiagnostics
-@_exported public import NocturneFaults
-@_exported public import NocturneFiles
-@_exported public import NocturneLinearizability
-@_exported public import NocturneMachine
-@_exported public import NocturneQuorums
-@_exported public import NocturneRegistration
-@_exported public import NocturneScenarios
-@_exported public import NocturneShippedSpecs
-@_exported public import NocturneTLAPlus
-@_exported public import NocturneTemporalLogic
+@_exported import NocturneClients
+@_exported import NocturneClusterModel
+@_exported import NocturneCryptography
+@_exported import NocturneDeterminism
+@_exported import NocturneDiagnostics
+@_exported import NocturneFaults
+@_exported import NocturneFiles
+@_exported import NocturneLinearizability
+@_exported import NocturneMachine
+@_exported import NocturneQuorums
+@_exported import NocturneRegistration
+@_exported import NocturneScenarios
+@_exported import NocturneShippedSpecs
+@_exported import NocturneTLAPlus
+@_exported import NocturneTemporalLogic
 
 extension SystemEntry {
   /// Registers a system of `n` replicas, each with a signing key.

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneScenarios
+import NocturneDeterminism
+import NocturneScenarios
 
 /// The mutants of a system: deliberate bugs that show that its properties can fail.
 ///

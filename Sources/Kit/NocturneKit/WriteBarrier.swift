@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 import NocturneOutcomes
 
 /// Gives a node blocking writes: its later effects wait until such a write is durable.

@@ -1,6 +1,6 @@
 import NocturneCryptography
-public import NocturneFaults
-public import NocturneMachine
+import NocturneFaults
+import NocturneMachine
 
 /// A replica whose Byzantine version, under `check`, reuses the signatures that it overhears.
 ///

@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneMachine
+import NocturneCryptography
+import NocturneMachine
 
 /// The signatures of several replicas on one body. A ``ValidatorSet`` verifies it.
 @Canonical

@@ -1,6 +1,6 @@
 import NocturneClusterModel
-public import NocturneCryptography
-public import NocturneMachine
+import NocturneCryptography
+import NocturneMachine
 
 /// A value that nodes sign, such as a vote or a proposal.
 public protocol Signable: Hashable, Canonical {

@@ -1,6 +1,6 @@
-public import NocturneCryptography
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneCryptography
+import NocturneMachine
+import NocturneScenarios
 
 /// The replicas that may vote: their public keys, and how many of them make a quorum.
 @Canonical

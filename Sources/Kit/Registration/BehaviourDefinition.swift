@@ -1,7 +1,7 @@
 import NocturneDeterminism
-public import NocturneFaults
+import NocturneFaults
 import NocturneMachine
-public import NocturneScenarios
+import NocturneScenarios
 
 /// A Byzantine behaviour that scenario files can name: its options and its attack.
 public struct BehaviourDefinition<N: Forging>: Sendable {

@@ -1,12 +1,12 @@
-public import NocturneClusterModel
-public import NocturneCryptography
+import NocturneClusterModel
+import NocturneCryptography
 import NocturneDeterminism
-public import NocturneFaults
-public import NocturneMachine
+import NocturneFaults
+import NocturneMachine
 import NocturneOutcomes
-public import NocturneScenarios
-public import NocturneSimulation
-public import NocturneTemporalLogic
+import NocturneScenarios
+import NocturneSimulation
+import NocturneTemporalLogic
 
 /// Describes how to build a system's cluster from a scenario, and which properties it has.
 public struct Blueprint<N: Node>: Sendable {

@@ -1,9 +1,9 @@
-package import NocturneScenarios
+import NocturneScenarios
 import NocturneTemporalLogic
-package import NocturneDiagnostics
-package import NocturneFaults
-package import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneModelChecking
+import NocturneOutcomes
 
 /// An error that prevents the model checking of a scenario.
 package enum ModelCheckError: Error, Sendable {

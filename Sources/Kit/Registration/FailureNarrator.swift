@@ -1,7 +1,7 @@
 import NocturneMachine
-package import NocturneOutcomes
+import NocturneOutcomes
 import Synchronization
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// Follows the facts of one run, to describe a failure in a system's own terms.
 package protocol FailureNarrator<Fact>: Sendable {

@@ -1,8 +1,8 @@
 import NocturneClusterModel
 import NocturneDiagnostics
-public import NocturneModelChecking
-package import NocturneOutcomes
-public import NocturneScenarios
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneScenarios
 import NocturneTLAPlus
 
 /// A compiled model or a TLA+ module, registered for `nocturne check`.

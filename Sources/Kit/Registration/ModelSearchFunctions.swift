@@ -1,6 +1,6 @@
 import NocturneClusterModel
-public import NocturneModelChecking
-public import NocturneTemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// The model checker's searches, compiled for the type of one model.
 ///

@@ -1,6 +1,6 @@
 import NocturneDiagnostics
 import NocturneDeterminism
-public import NocturneOutcomes
+import NocturneOutcomes
 
 /// Prints a node's state field by field. Bytes are printed in hexadecimal.
 @usableFromInline

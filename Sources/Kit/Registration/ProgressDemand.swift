@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneScenarios
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The progress that a property demands, as its parsed formula says.
 package struct ProgressDemand: Equatable, Sendable {

@@ -1,4 +1,4 @@
-package import NocturneCryptography
+import NocturneCryptography
 
 /// A correct node at the end of a run.
 package struct FinishedNode {

@@ -1,10 +1,10 @@
-package import NocturneCryptography
-package import NocturneDeterminism
-package import NocturneFaults
-package import NocturneOutcomes
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
 import NocturneScenarios
-package import NocturneSimulation
-package import NocturneTemporalLogic
+import NocturneSimulation
+import NocturneTemporalLogic
 
 /// The settings for a run of one seed.
 package struct RunRequest: Sendable {

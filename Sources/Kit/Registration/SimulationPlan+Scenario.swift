@@ -1,9 +1,9 @@
 import NocturneCryptography
 import NocturneDeterminism
 import NocturneFaults
-package import NocturneMachine
-package import NocturneScenarios
-package import NocturneSimulation
+import NocturneMachine
+import NocturneScenarios
+import NocturneSimulation
 
 extension SimulationPlan {
   /// Converts a validated scenario to the simulator's plan.

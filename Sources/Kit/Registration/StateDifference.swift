@@ -1,5 +1,5 @@
 import NocturneDeterminism
-public import NocturneOutcomes
+import NocturneOutcomes
 
 /// Finds the fields that differ between two states of a node.
 ///

@@ -1,7 +1,7 @@
 import NocturneClusterModel
-package import NocturneDiagnostics
-package import NocturneFaults
-package import NocturneModelChecking
+import NocturneDiagnostics
+import NocturneFaults
+import NocturneModelChecking
 import NocturneSimulation
 
 /// Step-by-step access to a model's states, for `check --explore` and `check --graph`.

@@ -1,10 +1,10 @@
 import NocturneDeterminism
-package import NocturneFaults
-public import NocturneMachine
-public import NocturneScenarios
-package import NocturneOutcomes
+import NocturneFaults
+import NocturneMachine
+import NocturneScenarios
+import NocturneOutcomes
 import NocturneTLAPlus
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// A registered system: its scenario schema, and its entry points for both engines.
 public struct SystemEntry: Sendable {

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// A value that is not shown by reflection.
 package protocol CustomValueView {

@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The result of checking a complete history for linearizability.
 package struct HistoryCheck: Sendable {

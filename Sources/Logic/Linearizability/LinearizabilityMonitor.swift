@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-public import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 extension Property {
   /// The property `Linearizable`: the clients' operations have an order that `model` allows.

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A register with read, write, compare-and-set and append. It is empty at the start.
 public struct RegisterModel: SequentialModel, Sendable {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The specification of an object: what each operation does if operations run one at a time.
 ///

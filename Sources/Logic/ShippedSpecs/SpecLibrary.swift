@@ -1,4 +1,4 @@
-public import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The files of `specs/`, which are compiled into the program.
 ///

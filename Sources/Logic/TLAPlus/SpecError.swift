@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The errors in a module or a configuration.
 package struct SpecError: Error, Sendable {

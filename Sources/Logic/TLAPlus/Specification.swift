@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 import Synchronization
 
 /// A module with its configuration, compiled and ready to be evaluated on any thread.

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneDiagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Evaluates a specification on states, for a model checker. One thread may use it at a time.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// A named correctness property over the facts that a system emits.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The verdict on a property. The simulator and the model checker share these values.
 public enum Verdict: String, CaseIterable, Sendable {

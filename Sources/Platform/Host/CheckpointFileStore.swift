@@ -1,5 +1,5 @@
 import NocturneCPlatform
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Stores a model checker's checkpoint in a folder, with one file per block.
 package struct CheckpointFileStore: BlockStore {

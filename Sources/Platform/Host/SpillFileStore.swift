@@ -1,5 +1,5 @@
 import NocturneCPlatform
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Stores the blocks that a search spills to disk, in a locked folder.
 ///

@@ -1,5 +1,5 @@
 import NocturneClassics
-package import NocturneKit
+import NocturneKit
 
 /// The models that `check` explores without a scenario.
 package enum Models {

@@ -4,7 +4,7 @@ import NocturneFlatnet
 import NocturneHotStuff
 import NocturneIntentAlgebra
 import NocturneLedger
-package import NocturneKit
+import NocturneKit
 import NocturnePublishedLedger
 import NocturneReplicatedCounter
 import NocturneSignedVote

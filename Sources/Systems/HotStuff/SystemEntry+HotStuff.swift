@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 extension SystemEntry {
   /// Chained HotStuff with generic clients.

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The mathematics of the FLATNET paper (section 2, appendix B.1), as a system of one node.
 enum IntentAlgebra: System {

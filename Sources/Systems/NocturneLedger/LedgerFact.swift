@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The events that the ledger's properties check. A fact stays true once it is emitted.
 @Canonical

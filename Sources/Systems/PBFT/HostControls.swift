@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 // Controls for a host that monitors the replica's health, and may take it out of service.
 extension PBFTReplica {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The constants that all replicas share. The replicas are nodes 0 to n − 1 of the cluster.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A step of the protocol that a replica reports to its application.
 public enum PBFTEvent: Sendable {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// One replica of PBFT, with the application that it replicates.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A system that hosts PBFT as a sub-protocol.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The state machine that a ``PBFTReplica`` replicates, and the source of its proposals.
 ///

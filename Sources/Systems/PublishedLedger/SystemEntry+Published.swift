@@ -1,5 +1,5 @@
 import NocturneDiagnostics
-package import NocturneKit
+import NocturneKit
 
 extension SystemEntry {
   /// The Nocturne ledger as its paper describes it, with all its flaws.

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 import NocturnePBFT
 
 /// A counter that stays correct while up to f of its 3f + 1 replicas are Byzantine.

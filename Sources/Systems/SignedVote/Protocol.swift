@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Agreement on one value: the leader proposes, each replica votes once, and a quorum decides.
 enum Voting: System {

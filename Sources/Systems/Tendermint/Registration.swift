@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// The values of `parameters:`, and the scenario's leaders and mutant.
 @Canonical

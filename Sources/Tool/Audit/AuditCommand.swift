@@ -1,4 +1,4 @@
-package import NocturneCommands
+import NocturneCommands
 import NocturneHost
 import NocturneCryptography
 import NocturneMachine

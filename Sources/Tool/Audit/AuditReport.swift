@@ -1,5 +1,5 @@
-package import NocturneHost
-package import NocturneKit
+import NocturneHost
+import NocturneKit
 import Synchronization
 
 /// The checks of an audit. `Audit.md` describes them.

@@ -1,5 +1,5 @@
-public import NocturneCommands
-public import NocturneKit
+import NocturneCommands
+import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
 import NocturneRunner

@@ -1,7 +1,7 @@
-package import NocturneExternalNodes
-package import NocturneKit
-package import NocturneOutcomes
-package import NocturneRunner
+import NocturneExternalNodes
+import NocturneKit
+import NocturneOutcomes
+import NocturneRunner
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {

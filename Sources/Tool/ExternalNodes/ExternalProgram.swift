@@ -1,7 +1,7 @@
-package import NocturneKit
+import NocturneKit
 import NocturneHost
 import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneOutcomes
 import Synchronization
 
 /// The program of `--node`: it starts the children, and lends one to each run or search.

@@ -1,6 +1,6 @@
 import NocturneHost
 import NocturneKit
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The first child of `--node`, whose hello says what kind of program it is.
 package struct StartedChild {

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for selecting and running a scenario.
 package enum RunDiagnostic: String, DiagnosticCode {

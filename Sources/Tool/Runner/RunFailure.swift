@@ -1,7 +1,7 @@
-public import NocturneDiagnostics
-public import NocturneKit
-public import NocturneHost
-public import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneKit
+import NocturneHost
+import NocturneOutcomes
 
 extension RuntimeFailure {
   /// Whether the child hangs or is not deterministic. Other failures may be due to one run, such as

@@ -1,7 +1,7 @@
-public import NocturneDiagnostics
+import NocturneDiagnostics
 import NocturneHost
-public import NocturneRegistration
-public import NocturneScenarios
+import NocturneRegistration
+import NocturneScenarios
 
 /// Runs, shrinks and checks the scenarios of a set of systems.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for stored results.
 package enum StoredResultDiagnostic: String, DiagnosticCode {

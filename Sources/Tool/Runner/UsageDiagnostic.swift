@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for commands and operands.
 package enum UsageDiagnostic: String, DiagnosticCode {

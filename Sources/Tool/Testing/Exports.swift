@@ -1,6 +1,6 @@
-@_exported public import NocturneAudit
-@_exported public import NocturneCommands
-@_exported public import NocturneKit
-@_exported public import NocturneOutcomes
-@_exported public import NocturneReporting
-@_exported public import NocturneRunner
+@_exported import NocturneAudit
+@_exported import NocturneCommands
+@_exported import NocturneKit
+@_exported import NocturneOutcomes
+@_exported import NocturneReporting
+@_exported import NocturneRunner

@@ -1,9 +1,9 @@
-package import NocturneCommands
+import NocturneCommands
 import NocturneDiagnostics
 import NocturneHost
 import NocturneRegistration
 import NocturneReporting
-package import NocturneRunner
+import NocturneRunner
 
 /// The rows that run when none is named, in the order of the report.
 private let standardBenchmarks: [Benchmark] =

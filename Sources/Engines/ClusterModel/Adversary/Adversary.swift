@@ -1,7 +1,7 @@
-package import NocturneCryptography
-package import NocturneDeterminism
-package import NocturneFaults
-package import NocturneMachine
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// The Byzantine nodes of a search. It lists what they can send, given what they have received.
 ///

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTemporalLogic
 
 extension ClusterSystem {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneModelChecking
+import NocturneModelChecking
 
 /// The moves that are possible in a state.
 struct EnabledMoves {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 import NocturneMachine
 import NocturneTemporalLogic
 

@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneFaults
-package import NocturneModelChecking
+import NocturneModelChecking
 
 /// The way in which a set search delivers messages.
 package enum SetDelivery: Sendable {

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 
 /// Budgets for faults, timers and requests. A search explores every run within these budgets.
 package struct ClusterBounds: Hashable, Sendable {

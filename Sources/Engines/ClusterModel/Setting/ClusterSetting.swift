@@ -1,10 +1,10 @@
-package import NocturneCryptography
-package import NocturneDeterminism
-package import NocturneFaults
-package import NocturneMachine
-package import NocturneModelChecking
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneModelChecking
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The input to model checking: a cluster, its fault budgets, its adversary and its properties.
 package struct ClusterSetting<N: Node> {

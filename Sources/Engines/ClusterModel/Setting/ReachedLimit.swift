@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneMachine
+import NocturneDeterminism
+import NocturneMachine
 
 /// A limit that has withheld a step from a search.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneMachine
+import NocturneMachine
 
 /// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/stabilises``.
 ///

@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneFaults
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// Notes which bounded events lay on the way to each snapshot when it was found.
 struct SnapshotOrigins {

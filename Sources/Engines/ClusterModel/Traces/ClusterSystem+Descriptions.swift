@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneFaults
-package import NocturneModelChecking
+import NocturneModelChecking
 import NocturneOutcomes
 
 extension ClusterSystem {

@@ -1,7 +1,7 @@
 import NocturneDeterminism
-package import NocturneFaults
+import NocturneFaults
 import NocturneMachine
-package import NocturneModelChecking
+import NocturneModelChecking
 
 extension ClusterSystem {
   /// Returns the moves of a path, after those of the nodes' starts and of the prefix.

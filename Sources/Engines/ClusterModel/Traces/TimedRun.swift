@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneMachine
-package import NocturneModelChecking
+import NocturneModelChecking
 
 extension ClusterSystem {
   /// Whether a counterexample of a frozen clock goes another way if each timer takes its time.

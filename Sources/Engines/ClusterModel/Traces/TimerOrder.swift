@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneModelChecking
+import NocturneModelChecking
 
 extension ClusterSystem {
   /// Whether the timers of a counterexample cannot fire in its order, given their true delays.

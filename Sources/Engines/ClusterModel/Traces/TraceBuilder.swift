@@ -1,8 +1,8 @@
 import NocturneDeterminism
 import NocturneFaults
 import NocturneMachine
-package import NocturneModelChecking
-package import NocturneOutcomes
+import NocturneModelChecking
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension ClusterSystem {

@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The share of the runs within the bounds that a search has covered.
 package enum Coverage: Comparable, Hashable, Sendable {

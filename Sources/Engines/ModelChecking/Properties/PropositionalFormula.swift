@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// A Boolean formula over propositions, without temporal operators.
 package struct PropositionalFormula: Sendable {

@@ -1,4 +1,4 @@
-public import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// An LTL formula that every fair run must satisfy.
 ///

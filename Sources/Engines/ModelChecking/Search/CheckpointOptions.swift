@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Configures the checkpoints from which another process can resume a breadth-first search.
 ///

@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The result of a search: for invariant violations, witnesses and deadlocks, or for fair runs
 /// that violate temporal formulas.

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneTemporalLogic
 
 /// Random walks, for state spaces too large to explore. They can find violations, but cannot prove

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The options of a search. The number of workers never affects the result.
 public struct SearchOptions: Sendable {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-public import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// A run from an initial state, obtained by replaying it on the system. It may end in a loop.
 package struct StatePath: Hashable, Sendable {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Lets a breadth-first search continue on disk when it reaches ``SearchLimits/bytes``.
 ///

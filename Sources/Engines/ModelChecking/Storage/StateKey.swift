@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A state's fingerprint, used as its key in the visited table.
 @usableFromInline

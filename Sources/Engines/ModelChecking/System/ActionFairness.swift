@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// A weak or strong fairness condition on an action, or on a disjunction of actions.
 ///

@@ -1,7 +1,7 @@
-package import NocturneDeterminism
-package import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 import NocturneMachine
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The steps that a trigger has seen so far.
 struct TriggerState {

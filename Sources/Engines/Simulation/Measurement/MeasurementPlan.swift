@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Defines the time window in which throughput and latency are measured.
 ///

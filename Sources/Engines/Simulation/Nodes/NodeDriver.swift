@@ -1,7 +1,7 @@
-public import NocturneDeterminism
-package import NocturneFaults
-public import NocturneMachine
-public import NocturneOutcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
 
 /// How the simulator runs and inspects the nodes of one type.
 ///

@@ -1,5 +1,5 @@
 import NocturneCryptography
-public import NocturneDeterminism
+import NocturneDeterminism
 import NocturneFaults
 import NocturneMachine
 import NocturneOutcomes

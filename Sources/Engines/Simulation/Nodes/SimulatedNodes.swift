@@ -1,7 +1,7 @@
 import NocturneCryptography
 import NocturneDeterminism
 import NocturneFaults
-public import NocturneMachine
+import NocturneMachine
 import NocturneOutcomes
 import NocturneTemporalLogic
 

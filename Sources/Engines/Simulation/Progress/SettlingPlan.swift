@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneOutcomes
 
 /// The settings for the unmeasured part of a run, which follows its duration.

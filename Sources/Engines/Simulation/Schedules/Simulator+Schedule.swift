@@ -1,8 +1,8 @@
 import NocturneCryptography
 import NocturneDeterminism
-package import NocturneFaults
+import NocturneFaults
 import NocturneMachine
-package import NocturneOutcomes
+import NocturneOutcomes
 
 extension Simulator {
   /// Performs the steps of a schedule, then continues in time order if the schedule asks for it.

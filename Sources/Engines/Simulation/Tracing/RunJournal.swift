@@ -1,6 +1,6 @@
 import NocturneDeterminism
-package import NocturneFaults
-package import NocturneOutcomes
+import NocturneFaults
+import NocturneOutcomes
 
 /// The causal history of a run, and the schedule that replays it. Recorded only on request.
 package struct RunJournal: Sendable {

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 
 /// A kind of fault that a fault model does not allow.
 package struct ExcessFault: Hashable, Sendable {

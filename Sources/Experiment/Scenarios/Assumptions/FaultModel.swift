@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The assumptions of a protocol: the faults under which it claims to be correct.
 ///

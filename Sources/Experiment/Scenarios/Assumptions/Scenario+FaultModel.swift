@@ -1,6 +1,6 @@
-package import NocturneDeterminism
-package import NocturneFaults
-package import NocturneOutcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
 
 /// The faults that the fault model allows in one group of nodes, as numbers.
 package struct FaultAllowance: Sendable {

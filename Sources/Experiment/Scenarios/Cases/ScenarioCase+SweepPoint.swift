@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 extension ScenarioCase {
   /// The case's offered load and its coordinates in the parameter sweep.

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 extension ScenarioDiagnostic {
   /// The text that `nocturne explain` prints. A test checks that every code has one.

@@ -1,6 +1,6 @@
-public import NocturneDeterminism
-public import NocturneFaults
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
 
 /// One fault of a scenario, in whichever field the file has written it.
 ///

@@ -1,7 +1,7 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneFaults
 import NocturneMachine
-package import NocturneOutcomes
+import NocturneOutcomes
 
 extension Scenario {
   /// The last fixed time at which a fault begins or ends. GST and a liveness phase end faults too.

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 import NocturneMachine
 
 extension Scenario {

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The `check:` section of a scenario: the bounds and expected results of model checking.
 public struct CheckSettings: Equatable, Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// One line of a scenario's `events:`, which a client submits to a ledger.

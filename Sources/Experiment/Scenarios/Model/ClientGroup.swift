@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// Clients that share one load and one request mix.
 public struct ClientGroup: Hashable, Sendable {

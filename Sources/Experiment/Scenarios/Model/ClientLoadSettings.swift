@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The timing of a client's commands.
 public struct ClientLoadSettings: Hashable, Sendable {

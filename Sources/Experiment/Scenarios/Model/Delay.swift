@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 import NocturneFaults
 
 /// A constant or randomly distributed delay.

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 
 /// An entry of `links:`: settings for the links from some nodes to others.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The `liveness:` section: a quorum of correct replicas stabilises and must then make progress.
 public struct LivenessSettings: Hashable, Sendable {

@@ -1,6 +1,6 @@
-public import NocturneCryptography
-public import NocturneDeterminism
-package import NocturneFaults
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
 
 /// A named entry of `classes:`: the hardware of some nodes.
 public struct NodeClass: Equatable, Sendable {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The nodes of one role, such as the replicas. They have consecutive IDs.
 public struct NodeGroup: Hashable, Sendable {

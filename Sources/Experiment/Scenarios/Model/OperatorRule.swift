@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneMachine
 
 /// An item of `operator:`: one request to some servers.

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The type of a system's parameter.
 public enum ParameterKind: Hashable, Sendable {

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// The parameters of a system or the options of a behaviour, by name.
 ///

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// A configuration that is known to fail. Every seed sweep runs it, to show that failures are
 /// detected.

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// An entry of `roles:`: some nodes that run one program. It never names the executable, so that a

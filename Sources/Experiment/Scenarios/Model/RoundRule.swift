@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-public import NocturneFaults
+import NocturneDeterminism
+import NocturneFaults
 
 /// The leader that a scenario chooses for some rounds.
 package struct ChosenLeader: Equatable, Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The resource limits of a run. Reaching a limit makes the run inconclusive.
 package struct RunLimits: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 /// The `bug:` section, which makes a run that a hunt has saved into a regression test.
 ///

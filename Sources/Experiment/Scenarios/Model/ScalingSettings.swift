@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The section `scaling:`: the growth of figures over a sweep.
 package struct ScalingSettings: Equatable, Sendable {

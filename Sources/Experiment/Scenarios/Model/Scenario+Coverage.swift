@@ -1,6 +1,6 @@
-package import NocturneDeterminism
-package import NocturneFaults
-package import NocturneOutcomes
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 // The things that a scenario asks for, besides its expectations.

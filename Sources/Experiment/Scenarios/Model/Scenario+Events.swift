@@ -1,5 +1,5 @@
 import NocturneCryptography
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneDiagnostics
 
 extension Scenario {

@@ -1,9 +1,9 @@
-public import NocturneCryptography
-public import NocturneDeterminism
-public import NocturneFaults
-package import NocturneMachine
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneCryptography
+import NocturneDeterminism
+import NocturneFaults
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// One case of a scenario file, validated and with all defaults filled in.
 ///

@@ -1,5 +1,5 @@
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// An entry of `expect:`: the expected verdict of a property, or the expected value of a metric.
 package struct ScenarioExpectation: Hashable, Sendable {

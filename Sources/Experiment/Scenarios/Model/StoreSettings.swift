@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneFaults
+import NocturneFaults
 import NocturneMachine
 
 /// A store's write latency, and its protection against corrupt records.

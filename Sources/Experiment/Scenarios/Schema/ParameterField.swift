@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 /// A parameter of a system, with the property of the system's settings that holds its value.
 ///

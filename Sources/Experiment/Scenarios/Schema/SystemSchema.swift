@@ -1,7 +1,7 @@
-public import NocturneDeterminism
-public import NocturneMachine
-package import NocturneOutcomes
-public import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneMachine
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The names and defaults that a system offers to scenario files.
 ///

@@ -1,4 +1,4 @@
-public import NocturneDeterminism
+import NocturneDeterminism
 
 // The part of `JSON` that a ledger's application uses.
 extension JSON {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// An exact rate: `count` events per `span`, in lowest terms.
 package struct Rate: Hashable, Sendable {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneFaults
+import NocturneFaults
 import NocturneTemporalLogic
 
 extension Scenario {

@@ -1,5 +1,5 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 // Other data files, such as the papers' claims, share the syntax of scenario files.
 

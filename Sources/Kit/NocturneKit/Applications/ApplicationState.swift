@@ -1,7 +1,7 @@
 import NocturneCryptography
 import NocturneDeterminism
-public import NocturneScenarios
-public import NocturneTemporalLogic
+import NocturneScenarios
+import NocturneTemporalLogic
 
 /// The state of a ledger's application, as one event sees it: a JSON value for each key.
 public struct ApplicationState {

@@ -1,6 +1,6 @@
 import NocturneDiagnostics
-public import NocturneScenarios
-public import NocturneTemporalLogic
+import NocturneScenarios
+import NocturneTemporalLogic
 
 /// The rules of a ledger: the function `fold` of the Nocturne paper, section 4.2.
 ///

@@ -1,9 +1,9 @@
-public import NocturneDeterminism
-public import NocturneDiagnostics
-public import NocturneMachine
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneMachine
 import NocturneShippedSpecs
 import NocturneOutcomes
-public import NocturneTLAPlus
+import NocturneTLAPlus
 
 /// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
 public struct SpecBinding: Sendable {

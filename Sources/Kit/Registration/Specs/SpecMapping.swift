@@ -1,6 +1,6 @@
-public import NocturneDeterminism
-public import NocturneMachine
-public import NocturneScenarios
+import NocturneDeterminism
+import NocturneMachine
+import NocturneScenarios
 
 /// A refinement mapping: it translates the steps of nodes into steps of a TLA+ module.
 ///

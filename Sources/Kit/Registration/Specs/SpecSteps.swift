@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneTLAPlus
+import NocturneDeterminism
+import NocturneTLAPlus
 
 /// The output of a refinement mapping: the steps of the module for one step of a node.
 ///

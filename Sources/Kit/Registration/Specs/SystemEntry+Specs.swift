@@ -1,7 +1,7 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneOutcomes
-package import NocturneScenarios
-package import NocturneTLAPlus
+import NocturneScenarios
+import NocturneTLAPlus
 
 extension SystemEntry {
   /// Returns a copy whose runs check every step, as with `--spec`.

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The errors in history files.
 package enum HistoryDiagnostic: String, DiagnosticCode {

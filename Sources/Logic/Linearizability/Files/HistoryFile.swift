@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneDiagnostics
+import NocturneDiagnostics
 import NocturneTemporalLogic
 
 /// A history that Jepsen has recorded, of one register or of a key-value store.

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A state of a specification. It is valid only for that ``Specification`` and its copies.
 package struct SpecState: Hashable, Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A model configuration in TLC's `.cfg` format.
 ///

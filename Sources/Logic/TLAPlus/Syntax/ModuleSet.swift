@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A parsed module, with all modules that it extends or instantiates.
 package struct ModuleSet: Sendable {

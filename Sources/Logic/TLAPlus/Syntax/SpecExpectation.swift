@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The result that a configuration expects, from its comment
 /// `\* expect: verdict=violated violated=Agreement traceStates=5`.

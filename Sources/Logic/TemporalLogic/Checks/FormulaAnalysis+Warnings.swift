@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 extension FormulaAnalysis {
   /// Returns warnings about likely mistakes in the formula, each with a suggestion.

@@ -1,4 +1,4 @@
-@_exported public import NocturneDeterminism
+@_exported import NocturneDeterminism
 
 /// One value of a fact: a number or a string.
 @Canonical

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// Follows the facts of a run through their projection, so that a trace shows what formulas see.
 package struct FactNamer: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 /// The status of a property at some point in a run.
 package struct PropertyStatus: Hashable, Sendable {

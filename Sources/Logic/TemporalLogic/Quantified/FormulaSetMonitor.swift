@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// Monitors several formulas on one run, over a shared ``FactBase``.

@@ -1,5 +1,5 @@
-public import NocturneDeterminism
-public import NocturneDiagnostics
+import NocturneDeterminism
+import NocturneDiagnostics
 
 /// Maps a system's facts to the propositions that its formulas use.
 ///

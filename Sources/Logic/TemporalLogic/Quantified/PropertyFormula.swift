@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// A user's formula over a system's propositions, such as an entry of a scenario's `formulas:`.
 package struct PropertyFormula: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for formulas and properties. ``explanation`` describes each code.
 package enum LogicDiagnostic: String, DiagnosticCode {

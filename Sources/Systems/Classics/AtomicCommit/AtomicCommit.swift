@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Two-phase commit, written as nodes. Each resource manager prepares or aborts. The coordinator
 /// may commit once all have prepared.

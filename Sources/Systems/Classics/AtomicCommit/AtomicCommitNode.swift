@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A participant of two-phase commit.
 @Canonical

@@ -1,5 +1,5 @@
-public import NocturneModelChecking
-package import NocturneTemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// The alternating bit protocol over two lossy FIFO channels.
 ///

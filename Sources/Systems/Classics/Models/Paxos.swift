@@ -1,4 +1,4 @@
-public import NocturneModelChecking
+import NocturneModelChecking
 
 /// Single-decree Paxos with three acceptors and two values. The network is a set of messages.
 ///

@@ -1,4 +1,4 @@
-public import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTemporalLogic
 
 /// Peterson's mutual exclusion of two processes.

@@ -1,5 +1,5 @@
-public import NocturneModelChecking
-package import NocturneTemporalLogic
+import NocturneModelChecking
+import NocturneTemporalLogic
 
 /// The dining philosophers. Each takes the left fork, then the right fork, eats, and releases both.
 ///

@@ -1,4 +1,4 @@
-public import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTemporalLogic
 
 /// Dijkstra's self-stabilising token ring: from any state, it converges to one circulating token.

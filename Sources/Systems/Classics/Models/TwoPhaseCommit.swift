@@ -1,4 +1,4 @@
-public import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTemporalLogic
 
 /// Two-phase commit. The network is a set, so a message can be received any number of times.

@@ -1,4 +1,4 @@
-public import NocturneModelChecking
+import NocturneModelChecking
 import NocturneTemporalLogic
 
 /// ``TwoPhaseCommit`` over a network that is a multiset: receiving a message consumes it.

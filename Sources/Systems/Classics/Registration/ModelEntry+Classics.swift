@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 extension ModelEntry {
   /// The textbook models, in the order in which `nocturne list` shows them.

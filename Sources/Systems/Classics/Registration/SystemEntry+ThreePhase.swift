@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 extension SystemEntry {
   /// The system `three-phase`: PBFT's normal case, used for benchmarks.

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 extension ThreePhase {
   /// The properties for simulation. The monitor is written by hand because this system is a

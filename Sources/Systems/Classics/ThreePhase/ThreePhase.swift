@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// PBFT's normal case with a fixed leader: PREPREPARE, PREPARE and COMMIT for each slot.
 ///

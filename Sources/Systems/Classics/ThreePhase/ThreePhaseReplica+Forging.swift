@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 extension ThreePhaseReplica: Forging {
   /// If there are more possible messages than this, the adversary constructs none.

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A replica of ``ThreePhase``. Replica 0 is the leader.
 @Canonical

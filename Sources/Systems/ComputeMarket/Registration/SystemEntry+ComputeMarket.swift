@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 import NocturnePBFT
 
 extension SystemEntry {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 extension SystemEntry {
   /// The ledger with an application, as a system of the application's name.

@@ -1,5 +1,5 @@
-@_exported public import NocturneKit
-@_exported public import NocturnePBFT
+@_exported import NocturneKit
+@_exported import NocturnePBFT
 
 /// The pipeline stage that orders and stores batches by PBFT (`Protocol.md`, P4–P6, P8, P15, P16).
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A replica's executed slots. Each slot is first executed, then durable, then final.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// An executed slot, kept for peers and clients that ask later.
 @Canonical

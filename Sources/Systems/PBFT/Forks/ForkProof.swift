@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// Two conflicting quorum certificates. They prove that more than f replicas are faulty.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A quorum's signatures on one digest for one slot, in a form that can be compared with others.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The value that one slot decides.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// One replica's signature in a quorum certificate. Certificates list them ascending by replica.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Hashes and verifies. A `Context` charges virtual time for this; a `CryptoProvider` does not.
 public protocol CryptoVerifier: ~Copyable {

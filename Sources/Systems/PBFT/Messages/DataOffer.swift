@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Announces a large message by its identifier (HAVE). A receiver that lacks it answers with WANT.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The messages between replicas.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A PREPREPARE: the primary's signed assignment of a batch to a slot.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A FETCH: asks for a non-empty range of slots. 0...0 asks which slot the peer stored last.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 // Signatures and certificates are checked against the configuration alone, never against state.
 extension PBFTConfiguration {

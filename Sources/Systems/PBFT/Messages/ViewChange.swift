@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A VIEWCHANGE: a replica stops voting in earlier views, and reports what it has prepared.
 public typealias ViewChange = Signed<ViewChangeBody>

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A PREPARE or a COMMIT. Only the tag of the signature differs.
 public typealias PhaseVote = Signed<PhaseVoteBody>

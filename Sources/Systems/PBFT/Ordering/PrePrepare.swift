@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 // The pre-prepare phase: the primary proposes batches, and backups accept them in slot order.
 extension PBFTReplica {

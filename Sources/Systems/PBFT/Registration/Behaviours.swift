@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 extension BehaviourDefinition where N: PBFTNode {
   /// PBFT's attacks, as behaviours of the group `replica` in scenario files.

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 extension SystemSchema {
   /// Adds PBFT's stores, parameters, cost names and validation. Call it after setting `check`.

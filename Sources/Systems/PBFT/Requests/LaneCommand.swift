@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Identifies a lane: one of a client's independent sequences of numbered commands.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A request that a backup expects the primary to order.
 @Canonical

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 import NocturneDiagnostics
 
 extension SystemEntry {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A deterministic state machine that PBFT replicates for generic clients.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The records that a replica stores.
 @Canonical

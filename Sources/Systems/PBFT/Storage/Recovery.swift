@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 // Crash recovery. A restarted replica never contradicts a vote that it has logged.
 extension PBFTReplica {

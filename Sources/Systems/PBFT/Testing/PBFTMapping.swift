@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A node whose facts report PBFT's views and decisions, so that `PBFTMapping` can follow it.
 package protocol SpecifiedPBFTNode: PBFTNode {

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// A bug that can be planted in PBFT, to show that a system's properties catch it.
 ///

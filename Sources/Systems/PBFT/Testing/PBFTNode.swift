@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The knowledge about an application that PBFT's adversary needs.
 public protocol AttackableApplication: ReplicatedApplication {

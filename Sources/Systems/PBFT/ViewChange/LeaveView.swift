@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 // The first half of a view change: timeouts and VIEWCHANGE (Castro and Liskov, §4.4 and §4.5.2).
 extension PBFTReplica {

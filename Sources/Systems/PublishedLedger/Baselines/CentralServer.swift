@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// One trusted server that orders all writes, as in operational transformation.
 ///

@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A replica of a last-writer-wins register, a state-based CRDT.
 ///

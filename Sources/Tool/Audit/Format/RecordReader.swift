@@ -1,4 +1,4 @@
-package import NocturneHost
+import NocturneHost
 import NocturneCryptography
 import NocturneMachine
 

@@ -1,5 +1,5 @@
 import NocturneDiagnostics
-package import NocturneHost
+import NocturneHost
 import Synchronization
 
 /// A console that records its output, for tests.

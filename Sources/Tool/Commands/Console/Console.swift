@@ -1,5 +1,5 @@
 import NocturneDiagnostics
-package import NocturneHost
+import NocturneHost
 import NocturneReporting
 
 /// The standard streams of a command. Tests replace them with a ``CapturedConsole``.

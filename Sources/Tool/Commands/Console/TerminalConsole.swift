@@ -1,6 +1,6 @@
 import NocturneDiagnostics
 import NocturneCPlatform
-package import NocturneHost
+import NocturneHost
 import Synchronization
 
 /// The standard output and error of this process.

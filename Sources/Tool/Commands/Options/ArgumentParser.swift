@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 import NocturneRunner
 
 /// Parses a command line according to ``OptionTable``.

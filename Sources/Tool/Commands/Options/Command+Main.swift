@@ -1,6 +1,6 @@
 import NocturneDiagnostics
 import NocturneHost
-public import NocturneRegistration
+import NocturneRegistration
 import NocturneReporting
 import NocturneRunner
 import NocturneScenarios

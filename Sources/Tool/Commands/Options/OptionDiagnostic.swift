@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for command-line options.
 package enum OptionDiagnostic: String, DiagnosticCode {

@@ -1,7 +1,7 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 import NocturneDiagnostics
 import NocturneLinearizability
-package import NocturneRunner
+import NocturneRunner
 
 /// The value of an option, checked against the format that the option requires.
 package enum OptionValue: Hashable, Sendable {

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneRunner
+import NocturneDeterminism
+import NocturneRunner
 
 /// A valid command line: its command, operands and typed option values.
 package struct ParsedArguments: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneRunner
+import NocturneRunner
 
 /// A subcommand: its help texts, its operands and its implementation.
 package struct Subcommand: Sendable {

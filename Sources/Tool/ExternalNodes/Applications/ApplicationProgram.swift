@@ -1,7 +1,7 @@
 import NocturneHost
 import NocturneModelChecking
-package import NocturneKit
-package import NocturneOutcomes
+import NocturneKit
+import NocturneOutcomes
 import Synchronization
 
 /// The program of `--node`, if it is a ledger's application. The ledger's own nodes call it.

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The result of `capacity`, as text, as a page and as JSON.
 package struct CapacityReport: HasRequirements {

@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneDeterminism
+import NocturneOutcomes
 
 /// The runs of one case at one load.
 package struct LoadProbe {

@@ -1,5 +1,5 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension ModelCheckReport {

@@ -1,5 +1,5 @@
 import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The report of one model-checking search, as text, JSON or HTML.

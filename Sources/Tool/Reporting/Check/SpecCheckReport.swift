@@ -1,7 +1,7 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
-package import NocturneTLAModel
-package import NocturneTLAPlus
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneTLAModel
+import NocturneTLAPlus
 import NocturneTemporalLogic
 
 /// The result of `spec check`, compared with the configuration's expectation.

@@ -1,6 +1,6 @@
 import NocturneDeterminism
-package import NocturneLinearizability
-package import NocturneOutcomes
+import NocturneLinearizability
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The page on which one steps through a failure. It is one file, and makes no request.

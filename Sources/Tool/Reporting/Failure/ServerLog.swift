@@ -1,6 +1,6 @@
 import NocturneDiagnostics
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// A run as an operator sees it: faults, client operations and log lines on one time line.
 package struct ServerLog {

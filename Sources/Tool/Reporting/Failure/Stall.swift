@@ -1,5 +1,5 @@
-package import NocturneDeterminism
-package import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneTemporalLogic
 
 /// The step at which a run's progress towards a pending or overdue obligation has ended.
 package struct Stall {

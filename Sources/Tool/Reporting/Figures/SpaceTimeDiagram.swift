@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// An SVG diagram with a vertical line for each node and an arrow for each message.
 ///

@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// One result in the output of `report`, whichever command made it.
 package struct ReportedResult {

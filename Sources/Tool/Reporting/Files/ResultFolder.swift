@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The path and the files of a result folder, in memory. The caller writes them to disk.
 package struct ResultFolder: Sendable {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The output of `report`. Every format names each result that has not passed.
 package struct ResultsDocument {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// Renders a trace as plain text or as JSON Lines.
 package enum TraceFormatter {

@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The output formats of `replay --trace`.
 package enum TraceFormat: String, CaseIterable, Sendable {

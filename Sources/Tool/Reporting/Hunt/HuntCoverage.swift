@@ -1,4 +1,4 @@
-package import NocturneDeterminism
+import NocturneDeterminism
 
 extension HuntReport {
   /// The parts of a system that simulated runs have reached.

@@ -1,6 +1,6 @@
 import NocturneDeterminism
 import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneTemporalLogic
 
 // The rules by which failures become bugs, and by which a bug is new or known.
 extension HuntReport {

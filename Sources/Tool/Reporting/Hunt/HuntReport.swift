@@ -1,7 +1,7 @@
-public import NocturneDeterminism
-package import NocturneDiagnostics
-public import NocturneOutcomes
-public import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 /// The result of `hunt`, as JSON and as text. A hunt can miss violations, so it never says `holds`.
 @Canonical

@@ -1,6 +1,6 @@
-public import NocturneDeterminism
-package import NocturneOutcomes
-public import NocturneTemporalLogic
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 extension HuntReport {
   /// A bug, and a run that shows it.

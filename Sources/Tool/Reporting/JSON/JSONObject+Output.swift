@@ -1,5 +1,5 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 /// The version of this program, as `version` and every JSON document give it.
 package enum ProductVersion {

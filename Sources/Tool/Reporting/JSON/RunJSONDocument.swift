@@ -1,6 +1,6 @@
 import NocturneDeterminism
-package import NocturneDiagnostics
-public import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 /// The JSON document of `run` and `replay`, and `result.json`.
 package struct RunJSONDocument: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 extension [SpecResult] {
   /// The value of `spec`: the totals of all modules, then each module. Left out if none ran.

@@ -1,6 +1,6 @@
-package import NocturneDiagnostics
-package import NocturneLinearizability
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneLinearizability
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The result of `history check`, as JSON and as text.

@@ -1,5 +1,5 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 /// The result of `shrink`, as JSON and as text.
 package struct ShrinkReport: Sendable {

@@ -1,5 +1,5 @@
 import NocturneDiagnostics
-package import NocturneTLAPlus
+import NocturneTLAPlus
 
 /// The output of `spec parse` for a valid module.
 package struct SpecParseReport: Sendable {

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The full report of `run`: `report.txt`, `report.html`, and the output of `--verbose`.

@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension RunReport {

@@ -1,6 +1,6 @@
 import NocturneDiagnostics
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.

@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// The output of `run FOLDER`: one row for each file, the failed ones first.
 package struct SuiteSummary {

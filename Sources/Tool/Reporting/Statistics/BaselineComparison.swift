@@ -1,5 +1,5 @@
 import NocturneDeterminism
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// Compares the performance of a result with a baseline, on the seeds that both have.
 ///

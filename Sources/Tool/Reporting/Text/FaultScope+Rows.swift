@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 extension FaultScope: JSONRecord {}
 

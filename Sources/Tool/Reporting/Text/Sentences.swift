@@ -1,6 +1,6 @@
 import NocturneDeterminism
-package import NocturneOutcomes
-package import NocturneTemporalLogic
+import NocturneOutcomes
+import NocturneTemporalLogic
 
 // The sentences that all report formats share.
 

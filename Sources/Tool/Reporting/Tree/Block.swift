@@ -1,4 +1,4 @@
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// A part of a report. A report is an array of blocks, which renders as text, HTML or Markdown.
 ///

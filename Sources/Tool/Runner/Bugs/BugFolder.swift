@@ -1,5 +1,5 @@
 import NocturneHost
-package import NocturneKit
+import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
 

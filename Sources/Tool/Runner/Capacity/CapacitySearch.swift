@@ -1,7 +1,7 @@
 import NocturneHost
 import NocturneKit
 import NocturneOutcomes
-package import NocturneReporting
+import NocturneReporting
 
 /// Searches each case for the highest open load that meets its latency bounds.
 package struct CapacitySearch {

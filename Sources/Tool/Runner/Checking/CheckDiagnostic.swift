@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The diagnostic codes for an invalid model, scenario or option of `check`.
 package enum CheckDiagnostic: String, DiagnosticCode {

@@ -1,9 +1,9 @@
-package import NocturneKit
-package import NocturneDiagnostics
+import NocturneKit
+import NocturneDiagnostics
 import NocturneHost
 import NocturneModelChecking
 import NocturneOutcomes
-package import NocturneReporting
+import NocturneReporting
 
 /// The search of one model or one case of a scenario.
 package struct CheckJob {

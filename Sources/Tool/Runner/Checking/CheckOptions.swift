@@ -1,6 +1,6 @@
-public import NocturneKit
+import NocturneKit
 import NocturneHost
-package import NocturneModelChecking
+import NocturneModelChecking
 
 /// The options of a call to `check`. They correspond to the options of `nocturne check`.
 public struct CheckOptions: Sendable {

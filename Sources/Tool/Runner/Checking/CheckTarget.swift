@@ -1,6 +1,6 @@
-package import NocturneDiagnostics
-package import NocturneOutcomes
-package import NocturneKit
+import NocturneDiagnostics
+import NocturneOutcomes
+import NocturneKit
 
 /// A compiled model or one case of a scenario, validated and ready for the model checker.
 package protocol CheckTarget {

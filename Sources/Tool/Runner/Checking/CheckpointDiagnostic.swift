@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The codes for errors of `check --checkpoint` and `check --resume`.
 package enum CheckpointDiagnostic: String, DiagnosticCode {

@@ -1,7 +1,7 @@
-package import NocturneKit
+import NocturneKit
 import NocturneModelChecking
-package import NocturneDiagnostics
-package import NocturneOutcomes
+import NocturneDiagnostics
+import NocturneOutcomes
 
 /// One case of a scenario, with the overrides of its `check:` section applied.
 package struct ScenarioCheckTarget: CheckTarget, Sendable {

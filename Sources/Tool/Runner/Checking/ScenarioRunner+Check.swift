@@ -1,6 +1,6 @@
 import NocturneKit
 import NocturneDiagnostics
-public import NocturneOutcomes
+import NocturneOutcomes
 import NocturneReporting
 
 /// The error of a check whose expectations are unmet or undecided.

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 
 /// The codes for errors of `check --spill`.
 package enum SpillDiagnostic: String, DiagnosticCode {

@@ -1,6 +1,6 @@
-package import NocturneKit
-package import NocturneHost
-package import NocturneModelChecking
+import NocturneKit
+import NocturneHost
+import NocturneModelChecking
 
 /// The folder in which a breadth-first search continues when its memory is full.
 package struct SpillFolder {

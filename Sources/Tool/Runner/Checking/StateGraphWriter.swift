@@ -1,5 +1,5 @@
 import NocturneModelChecking
-package import NocturneKit
+import NocturneKit
 
 /// Writes a model's state graph in Graphviz's DOT language, breadth first.
 package struct StateGraphWriter {

@@ -1,7 +1,7 @@
 import NocturneHost
 import NocturneKit
-package import NocturneOutcomes
-package import NocturneReporting
+import NocturneOutcomes
+import NocturneReporting
 import NocturneSimulation
 
 /// All that a hunt has learnt so far. It can be saved, resumed, and merged with other shards.

@@ -2,7 +2,7 @@ import NocturneDiagnostics
 import NocturneHost
 import NocturneKit
 import NocturneOutcomes
-public import NocturneReporting
+import NocturneReporting
 
 /// The options of a hunt. They correspond to the options of `nocturne hunt`.
 public struct HuntOptions: Sendable {

@@ -1,5 +1,5 @@
-package import NocturneDiagnostics
-package import NocturneHost
+import NocturneDiagnostics
+import NocturneHost
 import NocturneScenarios
 
 /// A file of input, which may be a stranger's. It may also be a path or a link that the stranger

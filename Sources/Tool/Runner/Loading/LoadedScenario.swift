@@ -1,5 +1,5 @@
-package import NocturneKit
-package import NocturneDiagnostics
+import NocturneKit
+import NocturneDiagnostics
 import NocturneHost
 import NocturneOutcomes
 

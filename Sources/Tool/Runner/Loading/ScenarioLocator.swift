@@ -1,9 +1,9 @@
-package import NocturneDiagnostics
-package import NocturneHost
+import NocturneDiagnostics
+import NocturneHost
 import NocturneReporting
 import NocturneScenarios
 import NocturneShippedFiles
-package import Synchronization
+import Synchronization
 
 /// Finds a scenario by path, or by name: first under `scenarios/`, then among the shipped ones.
 package enum ScenarioLocator {

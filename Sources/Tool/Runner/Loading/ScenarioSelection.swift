@@ -1,4 +1,4 @@
-package import NocturneKit
+import NocturneKit
 
 /// A scenario's name, and the choices that replace the defaults in its file.
 package struct ScenarioSelection: Sendable {

@@ -1,4 +1,4 @@
-package import NocturneDiagnostics
+import NocturneDiagnostics
 import NocturneHost
 import NocturneShippedSpecs
 

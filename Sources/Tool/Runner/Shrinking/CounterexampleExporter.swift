@@ -1,5 +1,5 @@
 import NocturneReporting
-package import NocturneKit
+import NocturneKit
 import NocturneDiagnostics
 import NocturneOutcomes
 import NocturneSimulation

@@ -1,8 +1,8 @@
-public import NocturneKit
+import NocturneKit
 import NocturneDiagnostics
 import NocturneHost
 import NocturneOutcomes
-package import NocturneReporting
+import NocturneReporting
 
 /// The options of a call to `shrink`.
 public struct ShrinkOptions: Sendable {

@@ -1,8 +1,8 @@
-package import NocturneKit
+import NocturneKit
 import NocturneHost
 import NocturneSimulation
-package import NocturneOutcomes
-package import NocturneReporting
+import NocturneOutcomes
+import NocturneReporting
 
 extension LoadedScenario {
   /// Violations after this step get no causal history, because recording it takes too much memory.

@@ -1,5 +1,5 @@
-package import NocturneKit
-package import NocturneOutcomes
+import NocturneKit
+import NocturneOutcomes
 import NocturneReporting
 
 extension CaseAggregator {

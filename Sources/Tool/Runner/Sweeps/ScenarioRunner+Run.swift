@@ -1,5 +1,5 @@
-public import NocturneCryptography
-public import NocturneOutcomes
+import NocturneCryptography
+import NocturneOutcomes
 import NocturneReporting
 import Synchronization
 

@@ -1,6 +1,6 @@
-package import NocturneKit
+import NocturneKit
 import NocturneHost
-package import NocturneOutcomes
+import NocturneOutcomes
 import NocturneReporting
 
 /// Runs all cases, seeds and canaries of a scenario, for both the library and the command line.

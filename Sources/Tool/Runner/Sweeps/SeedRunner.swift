@@ -1,7 +1,7 @@
-package import NocturneKit
-package import NocturneDiagnostics
+import NocturneKit
+import NocturneDiagnostics
 import NocturneHost
-package import NocturneOutcomes
+import NocturneOutcomes
 
 /// Runs single seeds of a case, after sampling its random parameters (`draw:`).
 package struct SeedRunner: Sendable {

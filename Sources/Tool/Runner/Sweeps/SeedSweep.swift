@@ -1,7 +1,7 @@
 import NocturneTemporalLogic
-package import NocturneKit
+import NocturneKit
 import NocturneHost
-package import NocturneOutcomes
+import NocturneOutcomes
 import Synchronization
 
 /// Runs a range of seeds in parallel. The results do not depend on the number of threads.

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// Forges PBFT messages from an honest replica's state and the keys of its colluders.
 public struct ByzantineReplica<Application: AttackableApplication> {

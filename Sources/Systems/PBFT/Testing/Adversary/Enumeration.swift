@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The messages that a Byzantine replica may send under `check`, given the overheard messages.
 ///

@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 // A schedule can inject a message at a Byzantine replica. The replica renews its own signatures.
 // Each signature of another node must be valid or zero; otherwise the result is nil.

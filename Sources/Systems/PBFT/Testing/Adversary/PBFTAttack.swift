@@ -1,4 +1,4 @@
-public import NocturneKit
+import NocturneKit
 
 /// The attacks of a Byzantine replica in a run. `BehaviourDefinition.pbft` describes each.
 @Canonical
