@@ -13,7 +13,8 @@ KERNELS = {
     "all faults": "run all-faults --case n4 --set canary=[] --seeds 1..12 --jobs 1",
     "all faults with specs": "run all-faults --case n4 --set canary=[] --seeds 1..5 --spec --jobs 1",
     "ledger hunt": "hunt all-faults --case n4 --runs 12 --jobs 1",
-    "HotStuff hunt": "hunt hotstuff --runs 20 --jobs 1",
+    # One strategy, or the count would follow the mix: a mutated run costs four plain ones.
+    "HotStuff hunt": "hunt hotstuff --runs 40 --strategy mutations --jobs 1",
     "compiled model": "check two-phase-commit --bounds managers=6 --property Consistent --workers 1",
     "ledger model": "check noc-pipeline --case crashed-client --property Agreement --workers 1",
     "cluster model": "check atomic-commit --bounds managers=6 --property Consistent --workers 1",
