@@ -60,8 +60,8 @@ struct Module {
 extension Rule {
   static let imports = Rule(name: "imports follow the layers") { file in
     let allowed = file.module.map { $0.dependencies().map(Module.target) + $0.toolchainImports }
-    return imports(of: file).compactMap { module, line in
-      if file.lines[line - 1].contains("package import ") {
+    return imports(of: file).compactMap { module, line, isPackage in
+      if isPackage {
         return file.violation(line, "'package import' turns off cross-module optimisation")
       }
       if module == "Foundation" {
@@ -75,13 +75,15 @@ extension Rule {
     }
   }
 
-  private static func imports(of file: SourceFile) -> [(module: String, line: Int)] {
+  private static func imports(of file: SourceFile) -> [(module: String, line: Int, isPackage: Bool)]
+  {
     let kinds = ["class", "enum", "func", "let", "protocol", "struct", "typealias", "var"]
     return file.tokens.indices.compactMap { index in
       guard file.tokens[index].isWord("import"), !file.tokens[index].isAttached else { return nil }
       var name = index + 1
       if let kind = file.token(name), kinds.contains(kind.text) { name += 1 }
-      return file.token(name).map { ($0.text, $0.line) }
+      let isPackage = index > 0 && file.tokens[index - 1].isWord("package")
+      return file.token(name).map { ($0.text, $0.line, isPackage) }
     }
   }
 }

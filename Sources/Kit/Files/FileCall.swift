@@ -1,7 +1,7 @@
 import NocturneDeterminism
 
 /// A system call on a node's files, with its meaning on Linux. An unnamed `Int` is a descriptor.
-package enum FileCall: Equatable, Sendable {
+public enum FileCall: Equatable, Sendable {
   /// Gives a descriptor.
   case open(String, [OpenFlag])
   case close(Int)
@@ -31,18 +31,18 @@ package enum FileCall: Equatable, Sendable {
   case link(String, as: String)
 
   /// A flag of `open`. With `folder`, the path must lead to a folder.
-  package enum OpenFlag: UInt8, CaseIterable, Canonical {
+  public enum OpenFlag: UInt8, CaseIterable, Canonical {
     case read, write, create, exclusive, truncate, append, sync, folder
   }
 
   /// The place from which a seek counts.
-  package enum Origin: CaseIterable, Sendable { case start, current, end }
+  public enum Origin: CaseIterable, Sendable { case start, current, end }
   /// A kind of lock.
-  package enum Lock: UInt8, CaseIterable, Canonical { case shared, exclusive }
+  public enum Lock: UInt8, CaseIterable, Canonical { case shared, exclusive }
 }
 
 /// The result of a ``FileCall``.
-package enum FileResult: Equatable, Sendable {
+public enum FileResult: Equatable, Sendable {
   case done
   case number(Int)
   case bytes([UInt8])
@@ -51,7 +51,7 @@ package enum FileResult: Equatable, Sendable {
 }
 
 /// The error of a ``FileCall``. Its raw value is the name in POSIX.
-package enum FileFailure: String, Error {
+public enum FileFailure: String, Error {
   case notFound = "ENOENT"
   case exists = "EEXIST"
   case notFolder = "ENOTDIR"

@@ -54,7 +54,7 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   public mutating func endStep(_ context: inout Context<S>) { barrier.endStep(&context) }
 
   @discardableResult
-  package mutating func perform(_ call: FileCall, _ context: inout Context<S>) throws(FileFailure)
+  public mutating func perform(_ call: FileCall, _ context: inout Context<S>) throws(FileFailure)
     -> FileResult
   {
     defer { volume.writeChanges(through: &barrier, &context) }
@@ -62,7 +62,7 @@ public struct NodeFiles<S: SystemWithFiles>: Canonical {
   }
 
   /// Opens a file or a folder, and returns its descriptor.
-  package mutating func open(
+  public mutating func open(
     _ path: String, _ flags: [FileCall.OpenFlag], _ context: inout Context<S>
   ) throws(FileFailure) -> Int {
     guard case .number(let descriptor) = try perform(.open(path, flags), &context) else {

@@ -58,7 +58,7 @@ public struct RegisterModel: SequentialModel, Sendable {
 
   public let initialState: Value
 
-  package init(initialState: Value = .empty) { self.initialState = initialState }
+  public init(initialState: Value = .empty) { self.initialState = initialState }
 
   public func apply(_ operation: Operation, to state: Value) -> (state: Value, result: Result) {
     switch operation {
@@ -98,7 +98,7 @@ public struct KeyValueModel: SequentialModel, Sendable {
     public var key: String
     public var action: RegisterModel.Operation
 
-    package init(key: String, _ action: RegisterModel.Operation) {
+    public init(key: String, _ action: RegisterModel.Operation) {
       self.key = key
       self.action = action
     }
@@ -107,7 +107,7 @@ public struct KeyValueModel: SequentialModel, Sendable {
   private let register: RegisterModel
 
   /// Creates a store in which every key holds `initialState`.
-  package init(initialState: State = .empty) {
+  public init(initialState: State = .empty) {
     register = RegisterModel(initialState: initialState)
   }
 

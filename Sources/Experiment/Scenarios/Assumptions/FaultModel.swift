@@ -9,7 +9,7 @@ import NocturneDeterminism
 ///   Programming* (2011), §2.2 to §2.5.
 public struct FaultModel: Hashable, Sendable {
   /// The promise of a link between two nodes that are up.
-  package enum Links: String, CaseIterable, Sendable {
+  public enum Links: String, CaseIterable, Sendable {
     /// Each message arrives once. A partition holds messages back, and loses none.
     case reliable
     /// Messages can be lost and duplicated. One that is sent again and again arrives in the end.
@@ -19,7 +19,7 @@ public struct FaultModel: Hashable, Sendable {
   }
 
   /// The promise about the speed of messages, nodes and stores.
-  package enum Timing: String, CaseIterable, Sendable {
+  public enum Timing: String, CaseIterable, Sendable {
     /// Messages may always be far slower than the scenario's links say.
     case asynchronous
     /// Anything may be slow for a while. Then the scenario's delays hold.
@@ -29,7 +29,7 @@ public struct FaultModel: Hashable, Sendable {
   }
 
   /// A fault that stores and files must survive.
-  package enum StorageFault: String, CaseIterable, Sendable {
+  public enum StorageFault: String, CaseIterable, Sendable {
     /// The process dies, and the operating system keeps what was written.
     case processCrash = "process-crash"
     /// Data that is not yet durable can be lost or torn.
@@ -69,23 +69,23 @@ public struct FaultModel: Hashable, Sendable {
   }
 
   /// It is always `connections` in a system that has messages for connection events.
-  package var links = Links.fairLossy
+  public var links = Links.fairLossy
   /// Whether every link keeps the order of its messages.
   public var isFIFO = false
-  package var timing = Timing.partiallySynchronous
+  public var timing = Timing.partiallySynchronous
   /// The largest difference between a wall clock and the true time; `Ticks.never` for any.
   public var clockError = Ticks.never
   public var replicas: Role
   public var clients = Role(recovers: false)
   /// The further roles by their plural names. One that is not listed has the default ``Role``.
   public var others: [Named<Role>] = []
-  package var storage = StorageFault.allCases
+  public var storage = StorageFault.allCases
   private var hasCommittee = false
 
   /// Up to f of 3f + 1 replicas behave arbitrarily, as in PBFT.
   public static let byzantine = Self(replicas: Role(byzantine: .f, dead: .f))
   /// Up to f of 2f + 1 replicas crash, as in Paxos and Raft.
-  package static let crash = Self(replicas: Role(dead: .f))
+  public static let crash = Self(replicas: Role(dead: .f))
   /// Up to f replicas behave arbitrarily, and only the first 3f + 1 vote. So n can be large.
   public static let byzantineCommittee = Self(replicas: byzantine.replicas, hasCommittee: true)
 

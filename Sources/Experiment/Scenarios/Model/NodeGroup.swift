@@ -11,10 +11,10 @@ public struct NodeGroup: Hashable, Sendable {
   public let first: NodeID
   public let count: Int
 
-  package var nodes: NodeSet { NodeSet((0..<count).map(node)) }
+  public var nodes: NodeSet { NodeSet((0..<count).map(node)) }
 
   /// Returns the ID of the group's node at `index`, from 0.
-  package func node(_ index: Int) -> NodeID { NodeID(Int(first.index) + index) }
+  public func node(_ index: Int) -> NodeID { NodeID(Int(first.index) + index) }
 }
 
 extension [NodeGroup] {

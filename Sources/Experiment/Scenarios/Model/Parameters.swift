@@ -45,7 +45,7 @@ public struct Parameters: Hashable, Sendable {
     if case .boolean(let value) = self[name] { value } else { nil }
   }
 
-  package func word(_ name: String) -> String? {
+  public func word(_ name: String) -> String? {
     if case .word(let value) = self[name] { value } else { nil }
   }
 

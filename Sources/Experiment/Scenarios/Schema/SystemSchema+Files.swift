@@ -6,7 +6,7 @@ extension SystemSchema {
 
   /// Declares that the nodes have files. I/O errors leave the fault model, because most programs
   /// stop at one. To keep them, set `faultModel.storage` after this call.
-  package mutating func addFiles() {
+  public mutating func addFiles() {
     if !stores.contains(where: { $0.name == Self.fileStore }) {
       stores.append(Store(Self.fileStore))
     }

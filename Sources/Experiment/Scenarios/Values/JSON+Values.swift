@@ -2,10 +2,10 @@ import NocturneDeterminism
 
 // The part of `JSON` that a ledger's application uses.
 extension JSON {
-  package init(_ number: Int) { self.init(trusting: ArraySlice("\(number)".utf8)) }
-  package init(_ flag: Bool) { self.init(trusting: ArraySlice("\(flag)".utf8)) }
+  public init(_ number: Int) { self.init(trusting: ArraySlice("\(number)".utf8)) }
+  public init(_ flag: Bool) { self.init(trusting: ArraySlice("\(flag)".utf8)) }
 
-  package init(_ text: String) {
+  public init(_ text: String) {
     let escaped = text.utf8.flatMap { byte -> [UInt8] in
       if byte < 0x20 { return Array("\\u00\(byte >> 4)\(String(byte & 15, radix: 16))".utf8) }
       return byte == 0x22 || byte == 0x5C ? [0x5C, byte] : [byte]
@@ -13,10 +13,10 @@ extension JSON {
     self.init("\"", [escaped[...]], "\"")
   }
 
-  package init(list: [JSON]) { self.init("[", list.map(\.bytes), "]") }
+  public init(list: [JSON]) { self.init("[", list.map(\.bytes), "]") }
 
   /// Creates an object, whose keys keep this order.
-  package init(object: [(String, JSON)]) {
+  public init(object: [(String, JSON)]) {
     self.init("{", object.map { JSON($0).bytes + ":".utf8 + $1.bytes }, "}")
   }
 
@@ -28,11 +28,11 @@ extension JSON {
   }
 
   /// The value of an object's field; nil if it has none, or if this is no object.
-  package subscript(key: String) -> JSON? { members.last { $0.key.stringValue == key }?.value }
+  public subscript(key: String) -> JSON? { members.last { $0.key.stringValue == key }?.value }
 
-  package var stringValue: String? { try? string("") }
+  public var stringValue: String? { try? string("") }
   /// Nil unless the value is an integer that fits into 64 bits.
-  package var intValue: Int? { Int(text) }
+  public var intValue: Int? { Int(text) }
 }
 
 /// Values are equal if they are written in the same way.

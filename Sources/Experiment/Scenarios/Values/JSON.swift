@@ -37,13 +37,13 @@ public struct JSON: Hashable, Sendable {
     WireError(message: message, range: bytes.indices, hint: hint)
   }
 
-  package var text: String { String(decoding: bytes, as: UTF8.self) }
+  public var text: String { String(decoding: bytes, as: UTF8.self) }
   package var isList: Bool { bytes.first == UInt8(ascii: "[") }
   package var isObject: Bool { bytes.first == UInt8(ascii: "{") }
   package var isString: Bool { bytes.first == UInt8(ascii: "\"") }
-  package var isNull: Bool { bytes.first == UInt8(ascii: "n") }
+  public var isNull: Bool { bytes.first == UInt8(ascii: "n") }
 
-  package var boolean: Bool? {
+  public var boolean: Bool? {
     bytes.first == UInt8(ascii: "t") ? true : bytes.first == UInt8(ascii: "f") ? false : nil
   }
 
@@ -97,7 +97,7 @@ public struct JSON: Hashable, Sendable {
   }
 
   /// The elements of a list, or the keys and values of an object in turn. Empty for other values.
-  package var parts: [JSON] {
+  public var parts: [JSON] {
     guard isList || isObject else { return [] }
     var scanner = Scanner(bytes.dropFirst())
     var parts = [JSON]()
@@ -110,7 +110,7 @@ public struct JSON: Hashable, Sendable {
   }
 
   /// The keys and values of an object, in order. Empty for other values.
-  package var members: [(key: JSON, value: JSON)] {
+  public var members: [(key: JSON, value: JSON)] {
     let parts = isObject ? parts : []
     return stride(from: 0, to: parts.count, by: 2).map { (parts[$0], parts[$0 + 1]) }
   }

@@ -1,14 +1,14 @@
 import NocturneKit
 
 /// A node whose facts report PBFT's views and decisions, so that `PBFTMapping` can follow it.
-package protocol SpecifiedPBFTNode: PBFTNode {
+public protocol SpecifiedPBFTNode: PBFTNode {
   /// The event that a fact reports. Only `view` and `decided` are needed; others may give nil.
   static func event(in fact: S.Fact) -> PBFTEvent?
 }
 
 extension SpecBinding {
   /// Binds the replicas of a system to the module `XavierPBFT`.
-  package static func pbft<N: SpecifiedPBFTNode>(_ node: N.Type) -> SpecBinding {
+  public static func pbft<N: SpecifiedPBFTNode>(_ node: N.Type) -> SpecBinding {
     SpecBinding(shipped: "XavierPBFT", mapping: PBFTMapping<N>.self)
   }
 }
