@@ -31,6 +31,10 @@ public struct ScenarioRunner: Sendable {
   }
 
   func load(_ selection: ScenarioSelection, command: String) throws(RunFailure) -> LoadedScenario {
+    if let idle = selection.settings.first(where: { ($0.key + ".").hasPrefix("check.") }) {
+      throw CommandLineText([command, selection.scenario, "--set", idle.argument]).usageError(
+        RunDiagnostic.unknownForm, at: 3, "only 'check' reads the fields under 'check'")
+    }
     let input = try LoadedScenario(selection, systems, command: command)
     if !input.warnings.isEmpty { onWarnings(input.warnings) }
     return input

@@ -68,6 +68,32 @@ struct HuntTests {
     #expect(answer.exit == .unmet && answer.output.contains("Spec:VoteOnce violated"))
   }
 
+  @Test("A hunt does not pass if one of its cases never ran")
+  func idleCase() throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file(
+      "two.yaml", SeedSweepTests.scenario + "\nproperties: [Agreement]\nsweep: {n: [4, 5, 6]}")
+    var options = HuntOptions(runs: 1)
+    options.strategies = [.seeds]
+    let error = try #require(throws: UnmetHunt.self) { try runner.hunt(file, options: options) }
+    #expect(error.report.verdict == .inconclusive && error.description.contains("never ran"))
+    options.runs = 30
+    try runner.hunt(file, options: options)
+  }
+
+  @Test("A call that can check nothing throws")
+  func idleCalls() throws {
+    var options = HuntOptions(runs: 5)
+    #expect(throws: RunFailure.self) {
+      try runner.hunt("signed-vote", case: "correct", set: ["check.timers": "0"], options: options)
+    }
+    options.strategies = []
+    #expect(throws: RunFailure.self) { try runner.hunt("signed-vote", options: options) }
+    let folder = try TemporaryFolder()
+    let bare = try folder.file("bare.yaml", "name: bare\nsystem: signed-vote\nn: 1")
+    #expect(throws: UnmetCheck.self) { try runner.check(bare) }
+  }
+
   @Test("A hunt stays within the fault bound, and never says that a property holds")
   func correct() throws {
     let runs: UInt64 = TestScale.count(300, quick: 90)

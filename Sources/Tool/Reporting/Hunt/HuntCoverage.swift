@@ -71,7 +71,7 @@ extension HuntReport {
       return listed[kind, default: []].subtracting(reached[kind] ?? []).sorted()
     }
 
-    func all(_ kind: Kind) -> [String] {
+    package func all(_ kind: Kind) -> [String] {
       listed[kind, default: []].union(reached[kind] ?? []).sorted()
     }
   }

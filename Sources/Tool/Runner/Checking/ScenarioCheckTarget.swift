@@ -204,6 +204,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     for index in record.properties.indices {
       record.properties[index].isNamed = named.contains(record.properties[index].name)
     }
+    if scenario.properties.isEmpty, record.properties.isEmpty, check.expectations.isEmpty {
+      let reason = "it checks no property; add one under 'formulas:'"
+      record.gaps.append(Requirement("a property", uncheckedBecause: reason))
+    }
     if let assumed { return assumed.addScope(of: scenario, check, to: &record) }
     record.faultScope = scenario.faultScope(of: check)
     if record.coversAnyDelivery {

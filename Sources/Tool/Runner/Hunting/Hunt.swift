@@ -47,7 +47,7 @@ struct Hunt {
     cases = all.filter { !$0.strategies.isEmpty }
     if cases.isEmpty {
       throw refusal(
-        "none of the strategies can be used: \(all[0].skipped[0].value)",
+        "none of the strategies can be used: \(all[0].skipped.first?.value ?? "none is given")",
         hint: "leave out '--strategy'")
     }
     let label = "\(CommandLineText.program) hunt \(input.reference), run "

@@ -89,7 +89,10 @@ package struct HuntState: Canonical {
       && cases.contains(where: \.checks.progress)
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
-    return (doubts + open + all + (lacksProgress ? [progress] : [])).withoutDuplicates
+    // If the only case has not run, the report says that no run came to its end.
+    let idle = report.coverage.all(.case).count > 1 ? report.coverage.unreached(.case) : []
+    let unrun = idle.map { Requirement("case \($0)", uncheckedBecause: "case \($0) never ran") }
+    return (doubts + open + unrun + all + (lacksProgress ? [progress] : [])).withoutDuplicates
   }
 
   /// Lists the strategies, and everything that the runs should reach.

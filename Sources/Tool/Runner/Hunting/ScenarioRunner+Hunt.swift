@@ -7,11 +7,12 @@ import NocturneReporting
 /// The options of a hunt. They correspond to the options of `nocturne hunt`.
 public struct HuntOptions: Sendable {
   /// The number of runs, in all shards together; nil to run until the time is over.
-  public var runs: UInt64?
+  package var runs: UInt64?
   /// The limit on wall-clock time; nil for none.
-  public var maxMilliseconds: UInt64?
+  package var maxMilliseconds: UInt64?
   /// Hunts with different seeds make different runs.
   public var seed: UInt64 = 1
+  /// As for `--strategy`.
   public var strategies = HuntStrategy.allCases
   /// The number of threads. The result of a given number of runs does not depend on it.
   package var jobs = processorCount
@@ -32,7 +33,13 @@ public struct HuntOptions: Sendable {
     export: String, failure: @Sendable ([(path: String, bytes: [UInt8])]) -> String?
   )
 
-  public init(runs: UInt64?) { self.runs = runs }
+  /// A test makes a fixed number of runs, so that its result is the same on every machine.
+  public init(runs: UInt64, seed: UInt64 = 1) {
+    self.runs = runs
+    self.seed = seed
+  }
+
+  package init(runs: UInt64?) { self.runs = runs }
 }
 
 /// The error of a hunt that has found a bug, or has left a property unchecked.
@@ -52,7 +59,6 @@ extension ScenarioRunner {
   ///   - options: The number of runs, the seed and the strategies.
   /// - Returns: A report without a bug.
   /// - Throws: ``UnmetHunt``, or ``RunFailure`` if the scenario is invalid.
-  /// - Precondition: `options` has a strategy.
   @discardableResult
   public func hunt(
     _ scenario: String, case caseName: String? = nil,
