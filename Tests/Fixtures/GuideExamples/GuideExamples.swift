@@ -2,7 +2,7 @@ import NocturneKit
 import NocturnePBFT
 import NocturneTesting
 
-// What the guides tell a user to write. It compiles only if all of it is public.
+// The calls that the guides name. This file compiles only if all of it is public.
 
 // MARK: Files.md
 
