@@ -10,106 +10,6 @@ import argparse, collections, re, statistics, sys, tempfile
 from mutant_runs import COMMAND, each, listing, mutants, nocturne, options, table, write
 from mutant_proofs import pipeline, reductions
 
-# Plain seeds
-
-# These need a fork, and so more faults than `all-faults` draws. `noc-mutants-operators` shows them.
-AFTER_A_FORK = [
-    "haltsOnOldProof",
-    "haltsSilently",
-    "accusesAllSigners",
-    "resumesFromGenesis",
-    "resumesOnOneSignature",
-    "cutsWithoutReceipts",
-    "waitsForAllReports",
-]
-Failure = collections.namedtuple("Failure", "case seed properties mismatch")
-
-
-def first_failure(mutant, last, *words, start=("n4", 1), cases=("n4", "n7")):
-    """The first failing run of `all-faults` from `start` on, with the properties that it breaks besides the modules."""
-    for case in cases[cases.index(start[0]) :]:
-        report = nocturne(
-            "run",
-            "all-faults",
-            "--case",
-            case,
-            "--seeds",
-            f"{start[1] if case == start[0] else 1}..{last}",
-            "--fail-fast",
-            1,
-            "--jobs",
-            1,
-            *words,
-            sets=[f"mutant={mutant['name']}", "canary=[]"],
-        ).json["cases"][0]
-        for seed in (run["seed"] for run in report["each"] if not run["met"]):
-            broken = [
-                p
-                for p in report["properties"]
-                if not p["met"] and p["firstSeed"] == seed and not p["name"].startswith("Spec:")
-            ]
-            return Failure(case, seed, broken, (report.get("spec") or {}).get("firstMismatch"))
-
-
-def seeds(size=2000):
-    def row(mutant):
-        checked = first_failure(mutant, size, "--spec")
-        # `--spec` does not change a run, so the earlier seeds pass without it too.
-        plain = checked and (
-            checked if checked.properties else first_failure(mutant, size, start=checked[:2])
-        )
-        where = [
-            "NOT FOUND" if not f else f.seed if f.case == "n4" else f"{f.seed} of {f.case}"
-            for f in (plain, checked)
-        ]
-        wrong = ["", "", ""]
-        if step := checked and checked.mismatch:
-            wrong = [
-                f"{step['module']} {(step['nearest'] or '').split('(')[0]}".strip(),
-                step["step"],
-                "".join(str(p["steps"]) for p in checked.properties if p["name"] == "Agreement"),
-            ]
-        return [
-            mutant["name"],
-            mutant["breaks"],
-            where[0],
-            ", ".join(p["name"] for p in plain.properties) if plain else "",
-            where[1],
-            *wrong,
-        ]
-
-    rows = each(
-        row, [mutant for mutant in mutants("nocturne") if mutant["name"] not in AFTER_A_FORK]
-    )
-    write(
-        "mutants",
-        f"""# Mutants
-
-Made by `{COMMAND}`: each mutant of the ledger under `all-faults`, seeds 1 to {size} of each case
-in turn, until the first that fails. The mutants that act only after a fork are left out.
-
-With `--spec`, the table names the module and the action that the wrong step came nearest to. *Step* is that
-step's number in the run, and *fork* the step at which the same run violates Agreement, if it does.
-Where no module is named, a property fails first: a module allows a node to do nothing, and does not cover every part.
-"""
-        + table(
-            [
-                "mutant",
-                "breaks",
-                "without `--spec`: seed",
-                "found by",
-                "with `--spec`: seed",
-                "module and action",
-                "step",
-                "fork",
-            ],
-            rows,
-        ),
-    )
-    found = sum(row[4] != "NOT FOUND" for row in rows)
-    return 0 < found == len(rows), f"{found} of {len(rows)} mutants found"
-
-
 # Hunting
 
 # One scenario for each system. FLATNET's also has a case for the published design, which is known to fail.
@@ -130,6 +30,16 @@ SCENARIOS = {
         "expect={}",
     ],
 }
+# These need a fork, and so more faults than `all-faults` draws. `noc-mutants-operators` shows them.
+AFTER_A_FORK = [
+    "haltsOnOldProof",
+    "haltsSilently",
+    "accusesAllSigners",
+    "resumesFromGenesis",
+    "resumesOnOneSignature",
+    "cutsWithoutReceipts",
+    "waitsForAllReports",
+]
 # Mutants that only make a system slow need a scenario with a deadline. It has no faults either.
 OTHER_SCENARIOS = {
     ("tendermint", "sendsWholeHistory"): ["tendermint-slow-links", "--strategy", "operation"],
@@ -328,6 +238,20 @@ def shrink_run(mutant, name, scenario, case, seed, *sets):
     return shrunk
 
 
+Failure = collections.namedtuple("Failure", "seed properties")
+
+
+def first_failure(mutant, first, last):
+    """The first failing run of `all-faults` among these seeds, with the properties that it breaks."""
+    words = f"run all-faults --case n4 --seeds {first}..{last} --fail-fast 1 --jobs 1".split()
+    # The event limit skips runs that never end.
+    sets = [f"mutant={mutant['name']}", "canary=[]", "limits.events=40k"]
+    report = nocturne(*words, sets=sets).json["cases"][0]
+    for seed in (run["seed"] for run in report["each"] if not run["met"]):
+        broken = [p for p in report["properties"] if not p["met"] and p["firstSeed"] == seed]
+        return Failure(seed, broken)
+
+
 def shrink(size=40):
     def from_own_case(mutant):
         runs = (
@@ -338,12 +262,7 @@ def shrink(size=40):
 
     def from_all_faults(mutant):
         seed = 1
-        # The event limit skips runs that never end.
-        while seed <= size and (
-            failure := first_failure(
-                mutant, size, "--set", "limits.events=40k", start=("n4", seed), cases=["n4"]
-            )
-        ):
+        while seed <= size and (failure := first_failure(mutant, seed, size)):
             if names := [p["name"] for p in failure.properties if p["verdict"] == "violated"]:
                 name = mutant["breaks"] if mutant["breaks"] in names else names[0]
                 return shrink_run(
@@ -374,7 +293,6 @@ def shrink(size=40):
 
 
 MODES = {
-    "mutants": seeds,
     "hunt": hunt,
     "hunt-correct": hunt_correct,
     "shrink": shrink,
