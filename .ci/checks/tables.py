@@ -11,9 +11,7 @@ from decimal import Decimal, getcontext
 from statistics import NormalDist
 
 getcontext().prec = 60
-FOLDER = (
-    pathlib.Path(__file__).resolve().parents[2] / "Sources" / "Core" / "Determinism" / "Tables"
-)
+FOLDER = pathlib.Path(__file__).resolve().parents[2] / "Sources" / "Core" / "Determinism" / "Tables"
 PI = Decimal("3.14159265358979323846264338327950288419716939937510582097494459")
 LN2 = Decimal(2).ln()
 
