@@ -6,7 +6,7 @@ package struct FaultStart: Equatable, Sendable {
   private let node: NodeID?
   private let time: Ticks
 
-  /// - Parameter node: Ignored for a partition.
+  /// A partition ignores `node`.
   package init(_ kind: FaultKind, of node: NodeID? = nil, at time: Ticks) {
     self.kind = kind
     self.node = kind == .partition ? nil : node

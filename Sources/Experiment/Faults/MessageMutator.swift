@@ -7,7 +7,7 @@ package protocol SelfMutatingMessage {
   /// Returns the canonical bytes after one small change, and the words for the trace; nil if there
   /// is nothing to change. It may take values from the `earlier` messages.
   ///
-  /// - Parameter field: As for ``MessageMutator/field``.
+  /// `field` is as for `MessageMutator.field`.
   func mutated(field: Int?, using earlier: [any Labelled], _ random: inout RandomStream) -> (
     bytes: [UInt8], field: String?, how: String
   )?

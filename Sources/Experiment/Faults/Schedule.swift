@@ -142,7 +142,7 @@ public struct ScheduleError: Error, Equatable, Sendable {
   /// The maximum number of pending inputs that an error lists.
   package static let maxPending = 40
 
-  /// Descriptions of the pending inputs, earliest first; at most ``maxPending``.
+  /// Descriptions of the pending inputs, earliest first; at most `maxPending`.
   public var pending: [String]
 
   package init(step: Int, reason: Reason, pending: [String]) {

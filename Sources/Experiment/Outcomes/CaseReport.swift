@@ -14,7 +14,7 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   public var position = 0
   /// Latency and throughput of each seed with requests.
   package var samples: [SeedPerformance] = []
-  /// The ``LatencyRecord/percentiles`` of client latency in each of up to ten groups of seeds.
+  /// The `LatencyRecord.percentiles` of client latency in each of up to ten groups of seeds.
   /// Confidence intervals are computed from their spread.
   public var seedGroupPercentiles: [[UInt64]] = []
   /// The number of runs, one per seed.

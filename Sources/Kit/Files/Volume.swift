@@ -38,8 +38,8 @@ package struct Volume: Canonical {
 
   /// Starts from a store's records.
   ///
-  /// - Parameter image: The records of the files that the node has had from the beginning.
-  /// - Parameter afterPowerLoss: Nil if nothing has seen the last crash. Its kind is then chosen.
+  /// `image` has the files that the node has had from the beginning. If nothing has seen the last
+  /// crash, `afterPowerLoss` is nil, and the kind of crash is chosen.
   package mutating func mount<S>(
     _ log: [FileChange], on image: [FileChange] = [], afterPowerLoss: Bool? = nil,
     _ context: inout Context<S>

@@ -28,7 +28,7 @@ extension SystemEntry {
   ///   - implements: `[.quorum]` if the replicas use the scenario's quorum size.
   ///   - faultModel: The faults that the protocol tolerates.
   ///   - properties: The text of a properties file. Every scenario checks them by default.
-  ///   - schema: Adds to the schema, for example mutants, costs and validation.
+  ///   - extend: Adds to the schema, for example mutants, costs and validation.
   ///   - replica: Makes the initial state of every replica, given all their public keys.
   @inlinable
   public init<N: Forging>(

@@ -164,7 +164,7 @@ public struct ModelCheckRequest: Sendable {
   /// Set if one single search is a set search.
   var setDelivery: SetDelivery?
   public var variant: String
-  /// The values of ``ModelEntry/bounds``, in order; nil for a default.
+  /// The values of `ModelEntry.bounds`, in order; nil for a default.
   public var bounds: [Int?]
   /// The names of the properties to check.
   public var properties: [String]

@@ -51,7 +51,7 @@ public struct Violation: Canonical {
 
   /// A summary if two nodes conflict: `replicas 1 and 3 decided different batches for slot 1`.
   public var headline: String?
-  /// The ``Panic/signature`` of a panic, an exit or a hang; nil for other violations.
+  /// The `Panic.signature` of a panic, an exit or a hang; nil for other violations.
   public var signature: String?
 
   /// Replaces each `node i` in the explanation and the headline by `names[i]`.

@@ -8,7 +8,7 @@ package final class FileReader {
 
   /// Opens a regular file. Anything else could block, or show the state of this process.
   ///
-  /// - Parameter isStream: Whether the user has asked for a pipe or a device.
+  /// Set `isStream` if the user has asked for a pipe or a device.
   package init(_ path: String, isStream: Bool = false) throws(FileError) {
     if !isStream, let kind = FileSystem.kind(of: path) {
       if kind == .folder { throw FileError("read", path, code: EISDIR) }

@@ -64,7 +64,7 @@ package enum FileSystem {
 
   /// Reads a whole file. Throws if it is larger than `limit` bytes.
   ///
-  /// - Parameter isStream: Whether to accept a pipe, a device or a file of the kernel.
+  /// Only with `isStream` does it accept a pipe, a device or a file of the kernel.
   package static func content(
     of path: String, limit: Int = 1 << 30, isStream: Bool = false
   ) throws(FileError) -> [UInt8] {

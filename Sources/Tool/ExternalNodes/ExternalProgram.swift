@@ -36,8 +36,8 @@ package final class ExternalProgram: NodeHost {
 
   /// Takes over the first child. A process can have only one such program.
   ///
-  /// - Parameter onWalkFailure: Called if the child fails during `check --explore` or `--graph`,
-  ///   which cannot throw. It must end the process.
+  /// `onWalkFailure` must end the process. It is called if the child fails during `check --explore`
+  /// or `--graph`, which cannot throw.
   package init(
     _ started: StartedChild, verifiesEveryRun: Bool,
     onWalkFailure: @escaping @Sendable (ChildFailure) -> Void

@@ -13,7 +13,7 @@ package struct CommandLineText {
 
   private static let node = Mutex<(words: [String], launcherWords: Int)>(([], 0))
 
-  /// - Parameter launcherWords: How many of the first words `program` adds itself, as a script.
+  /// If `program` is a script, it adds the first `launcherWords` words itself.
   package static func setNodeOptions(_ words: [String], launcherWords: Int) {
     node.withLock { $0 = (words, launcherWords) }
   }

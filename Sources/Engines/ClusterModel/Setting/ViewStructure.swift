@@ -1,6 +1,6 @@
 import NocturneMachine
 
-/// The views of a protocol, for ``ClusterBounds/views`` and ``ClusterSetting/stabilises``.
+/// The views of a protocol, for `ClusterBounds.views` and `ClusterSetting.stabilises`.
 ///
 /// It is optional. Without it, the checker reads the `view` of each message and timer: it
 /// withholds messages of views beyond the bound, and timers of the last view.

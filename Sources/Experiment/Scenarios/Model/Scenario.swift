@@ -46,7 +46,7 @@ public struct Scenario: Equatable, Sendable {
   public package(set) var costs: [Named<CPUTime>] = []
   /// The number of CPU cores per node.
   public package(set) var cores = 1
-  /// The classes of nodes with their own hardware. ``bandwidth`` includes their bandwidth rules.
+  /// The classes of nodes with their own hardware. `bandwidth` includes their bandwidth rules.
   public package(set) var classes: [Named<NodeClass>] = []
   package var chosenLeaders: [ChosenLeader] = []
   package var operatorRules: [OperatorRule] = []
@@ -104,7 +104,7 @@ public struct Scenario: Equatable, Sendable {
   public var variant: ProtocolVariantChoice {
     chosenVariant ?? ProtocolVariantChoice(base: names.system.defaultVariant)
   }
-  /// The nodes in each geographic region. ``links`` includes the delays between regions.
+  /// The nodes in each geographic region. `links` includes the delays between regions.
   public var regions: [Named<NodeSet>] { placement.regions }
   /// The bandwidth of nodes; later rules override earlier ones.
   package var bandwidth: [NodeBandwidth] {

@@ -5,7 +5,7 @@ public protocol RegistryEntry: Sendable {
 
 /// A list of named entries, such as a program's systems. Write it as an array literal.
 ///
-/// ``adding(_:_:)`` defers an entry until it is used. So a run of one system does not pay for
+/// `adding(_:_:)` defers an entry until it is used. So a run of one system does not pay for
 /// parsing the properties of all others.
 public struct Registry<Entry: RegistryEntry>: RandomAccessCollection, ExpressibleByArrayLiteral,
   Sendable

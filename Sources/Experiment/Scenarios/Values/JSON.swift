@@ -61,7 +61,7 @@ public struct JSON: Hashable, Sendable {
       && ascii.withUTF8Buffer { unsafe bytes.dropFirst().dropLast().elementsEqual($0) }
   }
 
-  /// - Parameter what: The value's name in the error.
+  /// An error calls the value `what`.
   package func integer(_ what: String, upTo limit: UInt64 = maxInteger) throws(WireError) -> UInt64
   {
     guard let number, number <= limit else {

@@ -38,12 +38,12 @@ public struct Proposition: Sendable {
   public let summary: String
   public let fields: [Field]
   public let lifetime: Lifetime
-  /// The index of the field that holds the log slot, which ``FactBase/collectGarbage(upTo:)`` uses.
+  /// The index of the field that holds the log slot, which `FactBase.collectGarbage(upTo:)` uses.
   public let slotField: Int?
   /// Whether a field can hold a string.
   public let hasStrings: Bool
 
-  /// - Precondition: There are at most ``FactValues/maxCount`` fields.
+  /// - Precondition: There are at most `FactValues.maxCount` fields.
   public init(
     _ name: String, _ fields: [Field], _ summary: String, lifetime: Lifetime = .latched,
     slot slotField: Int? = nil, verb: String? = nil
@@ -69,7 +69,7 @@ public enum ValueKind: String, Sendable {
   case time
   /// The first 64 bits of a hash.
   case digest
-  /// The fingerprint of a string; see ``FactBase/internName(_:)``.
+  /// The fingerprint of a string; see `FactBase.internName(_:)`.
   case name
   /// A number or a string; see ``FactDatum``.
   case value
@@ -129,7 +129,7 @@ public struct FactValues: Equatable, Sendable {
   @usableFromInline var storage: InlineArray<8, UInt64> = .init(repeating: 0)
   public private(set) var count: Int
 
-  /// - Precondition: There are at most ``maxCount`` values.
+  /// - Precondition: There are at most `maxCount` values.
   public init(_ values: UInt64...) {
     count = values.count
     for (column, value) in values.enumerated() { storage[column] = value }

@@ -1,6 +1,6 @@
 import NocturneDeterminism
 
-/// A handle to a formula in a ``FormulaStore``. Within a store, equal formulas have equal IDs.
+/// A handle to a formula in a `FormulaStore`. Within a store, equal formulas have equal IDs.
 public struct FormulaID: Hashable, Comparable, Sendable {
   public let index: Int32
 

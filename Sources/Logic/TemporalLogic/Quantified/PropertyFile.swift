@@ -62,7 +62,7 @@ extension FactProjection {
 /// The parsed contents of a `.properties` file.
 ///
 /// A property is compiled when it is first used, because every start of the program reads the files
-/// of all systems. Test that ``diagnostics`` is empty: using an invalid property traps.
+/// of all systems. Test that `diagnostics` is empty: using an invalid property traps.
 public struct PropertyFile<Projection: FactProjection>: Sendable {
   private let properties: [ParsedProperty]
   private let syntaxErrors: [Diagnostic]

@@ -9,7 +9,7 @@ import Synchronization
 extension Command {
   /// Performs a command line in this process. `words` follow the program's name.
   ///
-  /// - Parameter isOwnCommandLine: Only this process's own command line may start a child.
+  /// Only this process's own command line may start a child.
   package static func main(
     _ words: [String], console: any Console, program: Program, isOwnCommandLine: Bool = false
   ) -> ExitCode {

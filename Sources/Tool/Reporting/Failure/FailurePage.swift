@@ -82,8 +82,8 @@ package struct FailurePage {
 extension FailurePage {
   /// The page of a simulated run.
   ///
-  /// - Parameter omission: A sentence that says which steps `events` lacks; empty if none.
-  /// - Parameter violatingSteps: Set if `events` are not the simulator's, but a ledger's.
+  /// `omission` says which steps `events` lacks, if any. Give `violatingSteps` if the events are
+  /// not the simulator's, but a ledger's.
   package init(
     _ summary: PropertySummary, of item: CaseReport, subject: String, events: [TraceEntry],
     omission: String, stall: Stall? = nil, violatingSteps: [UInt64]? = nil

@@ -24,7 +24,7 @@ package struct Stall {
   /// A kind that goes on into the last tenth of the wait does not count: it is a retry, or the
   /// progress of others.
   ///
-  /// - Parameter wait: The times at which the wait began and at which the run gave up.
+  /// `wait` has the times at which the wait began and at which the run gave up.
   package mutating func advance(
     toLastOf facts: OrderedMap<String, RunPosition>, or delivery: (step: UInt64, time: UInt64)?,
     wait: (start: UInt64, end: UInt64)

@@ -27,7 +27,7 @@ package struct ReportedResult {
     content = .run(run)
   }
 
-  /// - Parameter command: The command that repeats the hunt.
+  /// The result of a hunt that `command` repeats.
   package init(_ hunt: HuntReport, command: String, at path: String, exit: Int32) {
     let summary = HuntSummary(hunt, isVerbose: true)
     name = "hunt " + summary.subject
@@ -37,7 +37,7 @@ package struct ReportedResult {
     content = .hunt(hunt, command: command)
   }
 
-  /// - Parameter text: The command's own report. Its first two paragraphs are the answer.
+  /// The result of a command with this report, whose first two paragraphs are the answer.
   package init(name: String, text: String, at path: String, exit: Int32) {
     self.name = name
     self.path = path

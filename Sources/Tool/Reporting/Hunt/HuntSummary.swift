@@ -7,7 +7,7 @@ package struct HuntSummary {
   private let isVerbose: Bool
   private let next: String?
 
-  /// - Parameter next: The command to go on with.
+  /// `next` is the command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
     self.report = report
     self.isVerbose = isVerbose

@@ -13,9 +13,8 @@ package struct RunSummary: Sendable {
 
   /// Summarises `report`, which must have at least one case.
   ///
-  /// - Parameters:
-  ///   - folder: Holds the full results.
-  ///   - next: The command to go on with; nil for the one that replays a run.
+  /// `folder` holds the full results. `next` is the command to go on with; nil for the one that
+  /// replays a run.
   package init(_ report: RunReport, folder: String?, next: String? = nil) {
     self.report = report
     self.folder = folder

@@ -6,7 +6,7 @@ package struct SuiteSummary {
   private let reports: [RunReport]
   private let unusable: Int
 
-  /// - Parameter unusable: The number of files that have no report, because of an error.
+  /// `unusable` counts the files that have no report, because of an error.
   package init(_ reports: [RunReport], in folder: String, unusable: Int) {
     self.folder = folder
     self.reports = reports.sorted { $0.outcome > $1.outcome }

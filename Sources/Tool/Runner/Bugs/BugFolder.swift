@@ -67,7 +67,7 @@ package struct BugFolder: Sendable {
   ///
   /// A file that cannot be read excuses nothing.
   ///
-  /// - Parameter folder: The folder that the user has named; nil for the file's own.
+  /// `folder` is the one that the user has named; nil for the file's own.
   package init(around input: LoadedScenario, in folder: String?) {
     let own = Path.join(Path.parent(of: input.path), ".")
     path = folder ?? own

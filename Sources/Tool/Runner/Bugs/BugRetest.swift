@@ -135,7 +135,7 @@ extension LoadedScenario {
 
   /// Tests a saved failure, and gives it the seed that `run` is to show.
   ///
-  /// - Parameter known: The known bugs of a folder that the user has named; nil for its own.
+  /// `known` has the known bugs of a folder that the user has named; nil for the file's own.
   package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
     -> LoadedScenario
   {

@@ -39,7 +39,7 @@ extension ScenarioRunner {
 
   /// Loads and validates every case, so that bad input is refused before the first search.
   ///
-  /// - Parameter singleCaseOption: The name of a given option that applies to one case only.
+  /// `singleCaseOption` names a given option that applies to one case only.
   package func makeCheckJobs(
     _ name: String, caseName: String?, overrides: [Setting], _ options: CheckOptions,
     singleCaseOption: String? = nil

@@ -80,10 +80,8 @@ extension ScenarioRunner {
 
   /// Makes a hunt, or the rest of one.
   ///
-  /// - Parameters:
-  ///   - earlier: A state that `onBatch` has received in a hunt with the same input and options.
-  ///   - onBug: Receives a failure as soon as it is found. A milder run may replace it later.
-  ///   - onBatch: Receives each state from which the hunt can resume.
+  /// `onBatch` receives each state from which the hunt can resume as `earlier`, with the same input
+  /// and options. `onBug` receives a failure at once; a milder run may replace it later.
   package func hunt(
     _ input: LoadedScenario, options: HuntOptions, from earlier: HuntState? = nil,
     onBug: @escaping (HuntReport.Violation) -> Void = { _ in },

@@ -12,8 +12,8 @@ extension LoadedScenario {
 
   /// Adds a short causal history to the first unexpected violation, and the cause of a stall.
   ///
-  /// - Parameter includesExpected: Whether an expected violation counts too.
-  /// - Parameter isLong: Whether each such violation gets its whole history.
+  /// With `includesExpected`, an expected violation counts too. With `isLong`, each such violation
+  /// gets its whole history.
   package func addCausalHistories(
     _ scenarioCase: ScenarioCase, _ report: inout CaseReport, includesExpected: Bool,
     isLong: Bool = false

@@ -22,7 +22,7 @@ package struct SeedRunner: Sendable {
 
   /// Runs a seed; returns nil if it is known to trap.
   ///
-  /// - Parameter labelSuffix: Distinguishes the trap labels of different requests for one seed.
+  /// `labelSuffix` distinguishes the trap labels of different requests for one seed.
   package func runUnlessKnownToTrap(request: RunRequest, labelSuffix: String = "")
     throws(RunFailure) -> RunOutcome?
   {
