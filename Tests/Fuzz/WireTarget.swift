@@ -21,7 +21,7 @@ extension FuzzTarget {
     var tape = [Conversation.Exchange]()
     var number = 1
     for line in repeatElement(lines.dropFirst(), count: 4).joined() {
-      tape.append(([], "{\"seq\":\(number),".utf8 + line))
+      tape.append(([], "{\"seq\":\(number),".utf8 + line, []))
       if !line.starts(with: "\"choose\"".utf8) { number += 1 }
     }
     let faults = [
