@@ -27,7 +27,8 @@ PROGRESS = re.compile(r"^(working: |note: this is a slow debug).*\n", re.MULTILI
 # A newcomer's first pages show each answer whole, and it fits on a screen, apart from traces.
 SCREEN = 25
 TRACE = re.compile(
-    r"^(?: *#\d|The (?:steps|replicas agree|state is)|replica \d).*\n(?: .*\n)*", re.MULTILINE
+    r"^(?: *#\d|The (?:(?:end of the )?run \(|replicas agree|state )|From \d|replica \d).*\n(?: .*\n)*",
+    re.MULTILINE,
 )
 
 

@@ -7,7 +7,6 @@ const SCALAR = 0;
 const LIST = 1;
 
 const data = JSON.parse(document.getElementById("run").textContent);
-const texts = (list) => data.lists[list].map((index) => data.texts[index]);
 
 function groups(items, size = 3) {
   const found = [];
@@ -15,57 +14,49 @@ function groups(items, size = 3) {
   return found;
 }
 
+// A fact has only the first 12 digits of a digest.
+const names = new Map([
+  ...Object.entries(data.names).map(([hash, name]) => [hash.slice(0, 12), name]),
+  ...Object.entries(data.names),
+]);
+
 /** Names or shortens hashes, and escapes characters that could hide or reorder text. */
 function readable(text) {
-  const name = (hash) => (Object.hasOwn(data.names, hash) ? data.names[hash] : `${hash}…`);
-  const isNumber = (digits) => /0{8}|^\d{24,}…?$/.test(digits);
+  const isLongHash = (word) => /^[0-9a-f]{24,}$/.test(word) && !/0{8}|^\d+$/.test(word);
+  const short = (word) =>
+    names.get(word.replace(/^0x/, "")) ?? (isLongHash(word) ? `${word.slice(0, 12)}…` : word);
   return text
-    .replace(
-      /(?<![0-9a-f])([0-9a-f]{12})(?:[0-9a-f]{12,}…?|…+)/g,
-      (digits, hash) => (isNumber(digits) ? digits : name(hash)),
-    )
-    .replace(/(?<=: )[0-9a-f]{12}(?=[,)])/g, (hash) => data.names[hash] ?? hash)
+    .replace(/[\w+/]{20,}=*/g, (word) => names.get(word) ?? word)
+    .replace(/[0-9A-Za-z]{8,}/g, short)
     .replace(/[\p{Cc}\p{Cf}]/gu, (character) => `\\u{${character.codePointAt(0).toString(16)}}`);
 }
 
 /** Swift prints the types in a fact with their module. */
 const withoutModules = (fact) => fact.replace(/(?<=\(|: )(?:[A-Z]\w*\.)+(?=[A-Z]\w*\()/g, "");
 
-const steps = data.steps.map((fields, index) => {
-  const [number, time, originNumber, round, isPartitioned] = fields;
-  const [node, action, from, label, input, forgery] = fields.slice(5, 11).map((at) =>
-    data.texts[at]
-  );
-  const [facts, log, dropped, changes, state, message, actions] = fields.slice(11);
-  return {
-    index,
-    number,
-    time,
-    originNumber,
-    round,
-    isPartitioned,
-    node,
-    action,
-    from,
-    label,
-    input,
-    forgery,
-    state,
-    message,
-    facts: texts(facts).map(withoutModules),
-    log: texts(log),
-    specActions: texts(actions),
-    dropped: groups(texts(dropped)).map(([label, to, reason]) => ({ label, to, reason })),
-    changes: groups(data.lists[changes], 4).map(([path, keys, value, isAddition]) => ({
-      path: data.texts[path],
-      keys,
-      value,
-      isAddition,
-    })),
-    isViolating: data.violating.includes(number),
-    effects: [],
-  };
-});
+const steps = data.steps.map((record, index) => ({
+  log: [],
+  specActions: [],
+  dropped: [],
+  changes: [],
+  sends: [],
+  writes: [],
+  ...record,
+  index,
+  number: record.step,
+  time: record.virtualUs,
+  originNumber: record.origin,
+  round: record.view,
+  isPartitioned: record.partitioned,
+  forgery: [
+    record.byzantine && "from a Byzantine node",
+    record.forged && `forged or delayed by ${record.forged}`,
+    record.corrupted && "corrupted in transit",
+  ].filter(Boolean).join(", "),
+  facts: record.facts.map(withoutModules),
+  isViolating: data.violating.includes(record.step),
+  effects: [],
+}));
 
 // In a search, all starts have the number 0. The last one stands for them.
 const stepByNumber = new Map(steps.map((step) => [step.number, step]));
@@ -111,13 +102,13 @@ function causalPast(last) {
   return past;
 }
 
-/** Builds a value, or nothing for an empty list. `writer` is the last step that changed a part. */
+/** Builds a value, unless the record has none. `writer` is the last step that changed a part. */
 function buildValue(reference, writer, key = "") {
+  if (reference === undefined) return undefined;
   if (reference < 0) {
     return { key, text: data.texts[-1 - reference], shape: SCALAR, parts: [], writer };
   }
   const [shape, text, ...rest] = data.lists[reference];
-  if (shape === undefined) return undefined;
   const parts = groups(rest, 2).map(([name, part]) => buildValue(part, writer, data.texts[name]));
   return { key, text: data.texts[text], shape, parts, writer };
 }
@@ -129,7 +120,7 @@ const indexOfPart = (
 
 /** Applies one change to `holder.parts[0]`, and returns the old and the new value. */
 function applyChange(holder, change, step) {
-  const [keys, after] = [texts(change.keys), buildValue(change.value, step)];
+  const [keys, after] = [change.keys, buildValue(change.after, step)];
   let [parent, index] = [holder, 0];
   for (const key of keys) {
     parent = parent.parts[index];
@@ -138,7 +129,7 @@ function applyChange(holder, change, step) {
     index = indexOfPart(parent, key);
   }
   if (after) after.key = keys.at(-1) ?? "";
-  if (index < 0 || (change.isAddition && parent.shape === LIST)) {
+  if (index < 0 || (change.before === null && parent.shape === LIST)) {
     if (after) parent.parts.splice(index < 0 ? parent.parts.length : index, 0, after);
     return { after };
   }
@@ -149,7 +140,7 @@ function applyChange(holder, change, step) {
 /** A node's state after the steps up to this index, and the changes of its last step. */
 function stateAt(node, index) {
   const own = (stepsOfNode.get(node) ?? []).filter((step) => step.index <= index);
-  const first = own.findLastIndex((step) => data.lists[step.state].length > 0);
+  const first = own.findLastIndex((step) => step.state !== undefined);
   if (first < 0) return { changes: [] };
   const holder = { parts: [buildValue(own[first].state)] };
   let changes = [];
@@ -165,7 +156,7 @@ function stateAt(node, index) {
 
 /** The state to which a step's changes apply. */
 function stateBefore(step) {
-  return data.lists[step.state].length > 0
+  return step.state !== undefined
     ? buildValue(step.state)
     : stateAt(step.node, step.index - 1).value;
 }
@@ -200,7 +191,7 @@ function searchText(step) {
     ...step.log,
     ...step.specActions,
     ...words(step.message),
-    ...step.changes.flatMap((change) => [change.path, ...words(change.value)]),
+    ...step.changes.flatMap((change) => [change.path, ...words(change.after)]),
   ].join(" ")).toLowerCase();
   return step.searchText;
 }

@@ -213,7 +213,7 @@ class Diagram {
       step.index > 0 && step.number > steps[step.index - 1].number + 1 && step.node !== "model" &&
       hasClock &&
       span("badge", `${step.number - steps[step.index - 1].number - 1} left out`),
-      step.beginsRound && span("badge", `round ${step.round}`),
+      step.beginsRound && span("badge", "new view"),
       step.forgery &&
       span(
         "badge bad",
@@ -223,7 +223,7 @@ class Diagram {
           ? "forged"
           : "Byzantine",
       ),
-      span(FAULTS.has(step.action) ? "fault" : "", readable(input)),
+      span(FAULTS.has(step.action) ? "input fault" : "input", readable(input)),
       span(
         details.length > 0 ? "facts" : "changes",
         readable((details.length > 0 ? details : changes).join("; ")),

@@ -83,6 +83,14 @@ function section(title, isOpen, build) {
   return fold;
 }
 
+const valueText = (reference) => oneLine(buildValue(reference), 300);
+
+function sendText({ label, to, message, forged, original, withheld }) {
+  const remark = withheld ? " (withheld)" : forged ? ` (forged or delayed by ${forged})` : "";
+  return readable(`${label} to ${to.join(", ")}${remark}: `) + valueText(message) +
+    (original === undefined || original === message ? "" : `\nhonest: ${valueText(original)}`);
+}
+
 function stepPanel(step) {
   const { value, changes, isDown } = stateAt(step.node, step.index);
   const message = buildValue(step.message);
@@ -107,6 +115,11 @@ function stepPanel(step) {
     lines("Facts", step.facts.map(readable)),
     lines("Log", step.log.map(readable)),
     message && section("Message", true, () => tree(message, "message")),
+    lines("Sends", step.sends.map(sendText)),
+    lines(
+      "Begins to write",
+      step.writes.map(({ store, record }) => `${readable(store)}: ${valueText(record)}`),
+    ),
     changes.length > 0 && section("Changes", true, () => changeTable(changes)),
     lines("Leads to", [...effects, ...dropped]),
     before && section("State before", false, () => tree(before, "state", step)),

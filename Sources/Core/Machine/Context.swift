@@ -68,6 +68,8 @@ public struct Context<S: System>: ~Copyable {
   public var collectsMetrics = false
   /// The lines from ``log(_:)``; nil unless the engine traces this step.
   public var logLines: [String]?
+  /// The effects of a traced step before Byzantine behaviours have changed them.
+  package var honestEffects: [Effect<S>]?
   /// The costs of the jobs in each call of ``inParallel(_:)``, until the simulator takes them.
   var parallelGroups: [[CPUTime]] = []
   var isInParallelGroup = false

@@ -80,8 +80,6 @@ public struct SimulationPlan: Sendable {
   package var onEvent: (@Sendable (TraceEntry) -> Void)?
   /// A scripted order of events, which replaces ordering by time.
   public var schedule: Schedule?
-  /// If set, a step of the schedule is not enabled while it would break a link's promise.
-  package var linkGuarantees: LinkGuarantee.Lookup?
   /// The nodes between which the links are connections, if the system has those.
   public var connectedNodes = NodeSet()
   public var operatorRequests: [OperatorRequest] = []

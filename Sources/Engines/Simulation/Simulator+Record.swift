@@ -120,6 +120,9 @@ extension Simulator {
       var settling = Settling(self, after: record)
       record = settling.decide()
     }
+    record.measured.skippedSteps = skippedSteps.first.map {
+      "\(skippedSteps.count) of the schedule's steps; step \($0.step + 1) \($0.reason)"
+    }
     record.totalEvents = recorder.events
     record.stoppedNodes = stoppedNodes
     assertInvariants(isAtRest: record.ending == .quiet)

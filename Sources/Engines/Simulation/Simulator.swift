@@ -83,8 +83,8 @@ public final class Simulator {
   var instant: (time: UInt64, firstEvent: UInt64) = (0, 0)
   /// The `order` of each pending message that a schedule has delivered and kept.
   var keptCopies: [UInt64] = []
-  /// The promise for each pending input of a schedule, by its `order`.
-  var guarantees = LookupTable<UInt64, LinkGuarantee?>()
+  /// The steps that a lenient schedule has skipped.
+  var skippedSteps: [ScheduleError] = []
   /// The total encoded size of the node states, when last measured.
   var stateBytes: UInt64 = 0
   var nextStateMeasurement: UInt64 = 0

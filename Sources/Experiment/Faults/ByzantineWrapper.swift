@@ -68,6 +68,7 @@ public struct ByzantineWrapper<N: Forging>: Node {
     let mark = context.count
     if isAllowed { node.step(filteredInput, &context) }
     var output = InterceptedEffects(context.removeEffects(since: mark))
+    if context.logLines != nil { context.honestEffects = output.effects }
     for position in behaviours.indices where behaviours[position].isActive(at: now) {
       behaviours[position].rewriteEffects(
         &output, after: filteredInput, at: node, among: colluders, &context)

@@ -87,7 +87,7 @@ public struct OutgoingMessage<S: System> {
   private var isUnicast = false
 
   /// Extracts the message that an effect sends; nil for other effects.
-  init?(_ effect: Effect<S>) {
+  package init?(_ effect: Effect<S>) {
     switch effect {
     case .send(let message, let receiver):
       self.init(message, to: [receiver])

@@ -94,33 +94,3 @@ extension Sampler {
     return sampler
   }
 }
-
-/// The promises of a link that loses no message.
-package struct LinkGuarantee: Sendable {
-  /// Whether no message overtakes an earlier one.
-  package var isOrdered: Bool
-  /// The longest delay; `Ticks.never` if there is no bound.
-  package var maxDelay: Ticks
-
-  /// Returns the promises for a message that is sent at this time; nil if it may get lost.
-  package typealias Lookup =
-    @Sendable (_ from: NodeID, _ to: NodeID, _ sent: Ticks) -> LinkGuarantee?
-
-  /// The promise to keep the order, without a bound on the delay.
-  package static let ordered = Self()
-
-  private init() {
-    isOrdered = true
-    maxDelay = .never
-  }
-
-  /// Returns nil if the link can lose or damage a message. It ignores `changes` and `heldUntil`.
-  package init?(_ link: LinkProfile) {
-    guard link.loss == .never, link.corrupt == .never else { return nil }
-    let leg = [link.delay, link.jitter ?? .instant]
-    let parts = (leg + (link.relay.map { leg + [$0] } ?? [])).map(\.bounds)
-    let reordering = link.reorder.longest
-    isOrdered = link.isOrdered || reordering == .zero && parts.allSatisfy { $0?.count == 1 }
-    maxDelay = parts.reduce(reordering) { $0 + Ticks($1?.upperBound ?? .max) }
-  }
-}

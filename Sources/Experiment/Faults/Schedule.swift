@@ -91,8 +91,14 @@ public struct Schedule: Equatable, Sendable {
   public var continuesAfterLastStep: Bool
   /// Whether a step that cannot be performed is skipped. Otherwise it is an error.
   public var isLenient = false
-  /// Whether the timers that no step names still fire on time.
-  public var firesOverdueTimers = false
+  /// Whether a step cannot be performed while its message would overtake another on its link.
+  package var keepsOrderOfLinks = false
+  /// The steps before which a node's earlier timers fire, although no step names them.
+  package var overdueTimers = OverdueTimers.neverFire
+
+  package enum OverdueTimers: Sendable {
+    case neverFire, fireBeforeTimers, fireBeforeInputs
+  }
 
   /// Whether the schedule has a `heal` step, which then sets GST.
   package var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }

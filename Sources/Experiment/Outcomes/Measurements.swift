@@ -26,6 +26,8 @@ package struct Measurements: Canonical {
   package var progress: ProgressBound?
   /// A description of the loop in zero time that has ended a run.
   package var standstill: String?
+  /// A description of the steps of a schedule that a run has skipped.
+  package var skippedSteps: String?
   package var messages = MessageStatistics()
   package var crypto = SignatureCounts()
   /// The longest queue of waiting inputs that any node had.
@@ -103,6 +105,7 @@ package struct Measurements: Canonical {
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
     progress = ProgressBound.merging([progress, other.progress])
     standstill = [standstill, other.standstill].compactMap(\.self).min()
+    skippedSteps = [skippedSteps, other.skippedSteps].compactMap(\.self).min()
     messages.sent &+= other.messages.sent
     messages.delivered &+= other.messages.delivered
     messages.drops = zip(messages.drops, other.messages.drops).map(&+)

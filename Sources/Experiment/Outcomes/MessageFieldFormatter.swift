@@ -8,9 +8,16 @@ package struct NamedDigest: Canonical {
   package var hex: String
   /// The label of the message's field, such as `batch`.
   package var noun: String
-  /// A letter per distinct digest of a sequence number: `A`, then `B` for a conflicting digest.
-  /// Sequence numbers above 1 are appended, as in `A2`.
+  /// A letter for each digest of a slot, or else of a view: `A`, then `B` for a conflicting digest.
+  /// Numbers above 1 are appended, as in `A2`.
   package var symbol: String
+
+  /// Returns nil if there is no further letter. They count from 0.
+  package static func symbol(letter: Int, number: UInt64) -> String? {
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZ".dropFirst(letter).first.map {
+      number > 1 ? "\($0)\(number)" : "\($0)"
+    }
+  }
 }
 
 /// A message that describes its own values in traces, where reflection does not find them.
@@ -24,7 +31,10 @@ public protocol TraceDescribable {
 /// It prints the labelled numbers and flags of a message's enum case. If the message holds exactly
 /// one digest outside its arrays, that digest gets a name. A `UInt64` named `digest` counts too.
 package struct MessageFieldFormatter: Sendable {
-  private var namesBySlot = OrderedMap<UInt64, [NamedDigest]>()
+  /// By the fingerprint of the digest.
+  private var names = LookupTable<UInt64, NamedDigest>()
+  /// The number of names that each slot or view has.
+  private var letterCounts = LookupTable<UInt64, Int>()
   /// The message types that have no values to print. They are skipped, because reflection is slow.
   private var labelsWithoutValues: [UInt8] = []
 
@@ -44,24 +54,24 @@ package struct MessageFieldFormatter: Sendable {
       if numbers.isEmpty { labelsWithoutValues.append(message.label) }
       return (text, nil)
     }
-    let name = shortName(for: first.hex, noun: first.label, slot: message.slot)
+    let number = message.slot > 0 ? message.slot : UInt64(message.view)
+    let name = shortName(for: first.hex, noun: first.label, number: number)
     return ("\(text) \(name.noun) \(name.symbol)", name)
   }
 
-  /// Returns a digest's short name: a letter, or a hexadecimal prefix once all 26 letters are used.
-  private mutating func shortName(for hex: String, noun: String, slot: UInt64) -> NamedDigest {
-    let names = namesBySlot[max(slot, 1)] ?? []
-    if let known = names.first(where: { $0.hex == hex }) { return known }
-    guard let letter = Self.letters.dropFirst(names.count { $0.noun == noun }).first else {
+  /// Returns a digest's short name, or a hexadecimal prefix once all letters are used.
+  private mutating func shortName(for hex: String, noun: String, number: UInt64) -> NamedDigest {
+    let key = Fingerprint.hash64(Array(hex.utf8))
+    if let known = names[key] { return known }
+    let count = letterCounts[max(number, 1)] ?? 0
+    guard let symbol = NamedDigest.symbol(letter: count, number: number) else {
       return NamedDigest(hex: hex, noun: noun, symbol: String(hex.prefix(12)))
     }
-    let name = NamedDigest(
-      hex: hex, noun: noun, symbol: slot > 1 ? "\(letter)\(slot)" : "\(letter)")
-    namesBySlot[max(slot, 1)] = names + [name]
+    letterCounts.insert(max(number, 1), count + 1)
+    let name = NamedDigest(hex: hex, noun: noun, symbol: symbol)
+    names.insert(key, name)
     return name
   }
-
-  private static let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
   /// The labelled numbers and flags of an enum case. Nested enums are unwrapped.
   private static func numericFields(in value: Any) -> [(label: String, value: Any)] {

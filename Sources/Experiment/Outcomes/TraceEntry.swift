@@ -33,6 +33,10 @@ package struct TraceEntry: Canonical {
   package var state: [ValuePart] = []
   /// The whole message of a delivery, if values were recorded.
   package var message: [ValuePart] = []
+  /// The messages that the step sent, if values were recorded. Some may never arrive.
+  package var sends: [SentMessage] = []
+  /// The writes that the step began, if values were recorded.
+  package var writes: [BegunWrite] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
   package var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.
@@ -55,6 +59,43 @@ package struct TraceEntry: Canonical {
   /// The messages that the step sent and that never arrived. Recorded only together with
   /// ``causes``.
   package var dropped: [DroppedMessage] = []
+
+  /// A message and its receivers.
+  @Canonical
+  package struct SentMessage: Canonical {
+    /// The message type.
+    package var label: String
+    package var view: UInt32
+    package var slot: UInt64
+    package var to: [String]
+    package var message: [ValuePart]
+    /// The Byzantine behaviours that forged or delayed it; nil for an honest message.
+    package var forged: String?
+    /// The message that the honest code sent in its place; empty if there is none.
+    package var original: [ValuePart] = []
+    /// Whether only the honest code sent it, and a Byzantine behaviour has dropped it.
+    package var isWithheld = false
+
+    package init(label: String, view: UInt32, slot: UInt64, to: [String], message: [ValuePart]) {
+      self.label = label
+      self.view = view
+      self.slot = slot
+      self.to = to
+      self.message = message
+    }
+  }
+
+  /// A write that is not yet durable.
+  @Canonical
+  package struct BegunWrite: Canonical {
+    package var store: String
+    package var record: [ValuePart]
+
+    package init(store: String, record: [ValuePart]) {
+      self.store = store
+      self.record = record
+    }
+  }
 
   /// A message that never arrived.
   @Canonical
@@ -111,11 +152,18 @@ package struct TraceEntry: Canonical {
   /// The node's input as text, such as `PREPARE view 0 slot 1 from replica 2`.
   package var input: String { note.isEmpty ? plainInput : "\(plainInput), \(note)" }
 
+  /// Such as `view 2 slot 5`; empty in a system that has neither.
+  package var position: String {
+    slot > 0 ? "view \(view) slot \(slot)" : view > 0 ? "view \(view)" : ""
+  }
+
   private var plainInput: String {
-    let viewAndSlot = view == 0 && slot == 0 ? "" : " view \(view) slot \(slot)"
+    let viewAndSlot = position.isEmpty ? "" : " " + position
     return switch action {
     case "deliver": "\(label)\(viewAndSlot)\(values) from \(from ?? "")"
     case "drop": "\(label)\(viewAndSlot)\(values) from \(from ?? "") is lost"
+    // The key of a timer need not be a slot.
+    case "timer" where view == 0 && slot > 0: "timer \(label) \(slot) fires"
     case "timer": "timer \(label)\(viewAndSlot) fires"
     // A write to a file is not durable before `fsync`.
     case "stored" where label == "files": "a file operation ends"

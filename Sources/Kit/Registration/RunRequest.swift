@@ -21,9 +21,9 @@ package struct RunRequest: Sendable {
   /// The reason to go on after the duration.
   package var goal = SettlingPlan.Goal.allVerdicts
   /// If set, the trace holds only the events with these numbers, each with its state changes. If
-  /// nil, it holds all events in `captured`, without state changes.
+  /// nil, it holds all events in `captured`.
   package var keptEvents: [UInt64]?
-  /// Whether the kept events also have whole states and messages.
+  /// Whether the events have states, their changes, and whole messages and writes.
   package var keepsValues = false
   /// Whether a run without kept events finds `RunOutcome.lastNewFacts` within `captured`.
   package var findsLastNewFacts = false
@@ -39,8 +39,6 @@ package struct RunRequest: Sendable {
   package var cutsKnownHangsShort = false
   /// Replaces the scenario's schedule.
   package var schedule: Schedule?
-  /// If set, a step of the schedule is not enabled while it would break a link's promise.
-  package var linkGuarantees: LinkGuarantee.Lookup?
   /// If set, its result becomes ``RunOutcome/exported``.
   package var export: RunExport?
   /// The modules against which the steps are checked.

@@ -32,7 +32,7 @@ struct SimulationSetup<N: Node> {
     var plan = makePlan()
     var driver = driver
     plan.behaviours = behaviours
-    if request.keptEvents != nil {
+    if request.keptEvents != nil || request.keepsValues {
       driver.diffStates = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     }
     if request.keepsValues {
@@ -103,7 +103,6 @@ struct SimulationSetup<N: Node> {
       plan.known += scenario.properties.filter { $0 != own }.map { Symptom(property: $0) }
     }
     if let schedule = request.schedule { plan.schedule = schedule }
-    plan.linkGuarantees = request.linkGuarantees
     let limit = min(plan.eventLimit, request.maxEvents, request.until ?? .max)
     plan.eventLimit = min(limit, request.maxEventsInDuration)
     plan.settling.eventLimit = limit

@@ -158,7 +158,8 @@ package final class ExternalProgram: NodeHost {
   {
     let conversation = try startConversation(
       maxTapeBytes: Conversation.maxTapeBytes, isNew: request.needsNewProcess)
-    let describes = request.until != nil || request.keptEvents?.isEmpty == false
+    let describes =
+      request.until != nil || request.keepsValues || request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
       fieldConstraints: declared.fieldConstraints,

@@ -27,6 +27,11 @@ WAITS = """
     @message("GO")
     def on_go(self, ctx, sender, body): ctx.write("disk", 1, wait=True); ctx.emit("bad")
 """
+RECORDS = """
+    def on_start(self, ctx): self.count = 0; ctx.send(0, "GO", {"x": "a"})
+    @message("GO")
+    def on_go(self, ctx, sender, body): self.count = 7; ctx.write("disk", [7, None]); ctx.emit("bad")
+"""
 FORGES = """
     @message("GO")
     def on_go(self, ctx, sender, body): ctx.emit("bad")
@@ -48,17 +53,20 @@ class OutputTests(test_saving.SmallSystemTest):
 
     def test_strings_differ_from_each_other_and_from_numbers(self):
         self.both(0, NAMES, "n: 3", "F (count v: chose(v) = 3)")
-        for output in self.both(1, NAMES, "n: 3", r"G !chose(\"Zoë\")"):
+        run, check = self.both(1, NAMES, "n: 3", r"G !chose(\"Zoë\")")
+        for output in (run, check):
             self.assertIn('chose(value: "Zoë") holds', output)
-            self.assertIn('+chose(value: "Zoë")', output)
+        self.assertIn('r0 chose(value "Zoë")', run)
+        self.assertIn('+chose(value: "Zoë")', check)
 
     def test_a_formula_reads_the_escapes_of_a_trace(self):
         text = r"a\n\r\t\u001B\u2028\\n"
         formula = r"G !chose(\"%s\")"
         code = NAMES.replace("Zoë", text + "😀")
         written = (text + r"\ud83d\ude00").replace("\\", "\\\\")
-        for output in self.both(1, code, "n: 1", formula % written):
-            self.assertIn(f'+chose(value: "{text}😀")', output)
+        run, check = self.both(1, code, "n: 1", formula % written)
+        self.assertIn(f'r0 chose(value "{text}😀")', run)
+        self.assertIn(f'+chose(value: "{text}😀")', check)
         for bad in ("q", "ud800", "u+123"):
             self.write(code, "n: 1", formula % (r"\\" + bad))
             self.assertIn("no valid escape", self.nocturne(65, "run", "n.yaml"))
@@ -111,8 +119,27 @@ class OutputTests(test_saving.SmallSystemTest):
         self.assertRegex(self.nocturne(1, "run", "n.yaml"), "THE CAUSE.*left out.*THE END")
 
     def test_a_waiting_fact_is_shown_at_its_handler(self):
-        for output in self.both(1, WAITS, "n: 1"):
-            self.assertRegex(output, r"GO[^←]*← here \+bad, once a write is durable")
+        run, check = self.both(1, WAITS, "n: 1")
+        self.assertIn("gets GO from r0 r0 bad ← the violation", run)
+        self.assertRegex(check, r"GO[^←]*← here \+bad, once a write is durable")
+
+    def test_the_trace_has_causes_bodies_sends_writes_and_changes(self):
+        self.write(RECORDS, "n: 1")
+        output = self.nocturne(1, "replay", "n.yaml", "--trace", "jsonl")
+        for part in (
+            '"sends":[{"label":"GO","view":0,"slot":0,"to":["replica 0"],"message":{"x":"a"}}]',
+            '"origin":1,"previous":1,"message":{"x":"a"}',
+            '"writes":[{"store":"disk","record":[7,null]}]',
+            '"before":"0","after":7}',
+        ):
+            self.assertIn(part, output)
+
+    def test_a_declared_resilience_decides_f(self):
+        self.write(NAMES.replace('["Zoë", "7", 7][ctx.me]', "ctx.f"), "n: 10", "G !chose(1)")
+        self.nocturne(0, "run", "n.yaml", "--set", "requireCoverage=false")
+        fast = ["--set", "assumes.resilience=5f + 1"]
+        self.nocturne(1, "run", "n.yaml", *fast)
+        self.assertIn("at least 5f + 1", self.nocturne(65, "run", "n.yaml", *fast, "--set", "f=2"))
 
     def test_a_long_body_leaves_room_for_its_sender(self):
         output = self.check(1, FORGES, "check: {byzantine: {nodes: replica 3}}", "G !bad")

@@ -61,6 +61,7 @@ RELAY = """
         if not self.has_part: print("a part is missing")
         ctx.emit("bad")
 """
+SYNCHRONY = "assumes: {timing: synchronous}\n"
 TICKS = """
     def on_start(self, ctx):
         self.ticks = 0
@@ -165,18 +166,17 @@ class SignatureTests(test_verdicts.NodeTest):
             self.write(LEASES, "n: 3\n" + links + formula)
             self.assertIn("replica 2, name: take", self.text(0, "shrink", "n.yaml"))
 
-    def test_shrinking_postpones_no_timer(self):
-        self.write(TICKS, "n: 1\n" + NEVER_BAD)
+    def test_shrinking_postpones_no_timer_under_synchrony(self):
+        self.write(TICKS, "n: 1\n" + SYNCHRONY + NEVER_BAD)
         self.text(0, "shrink", "n.yaml", "--out", "small.yaml")
         self.assertNotIn("missing", self.text(0, "replay", "small.yaml", "--trace", "text"))
 
-    def test_shrinking_skips_no_message_to_any_node(self):
-        for links in ["{delay: 5 ms}}", "{delay: 5 ms, loss: 1 %}}\ngst: 0 ms"]:
-            self.write(RELAY, f"n: 3\nlinks: {{default: {links}\n" + NEVER_BAD)
-            self.text(0, "shrink", "n.yaml", "--out", f"{len(links)}.yaml")
-            self.assertNotIn(
-                "missing", self.text(0, "replay", f"{len(links)}.yaml", "--trace", "text")
-            )
+    def test_shrinking_skips_a_message_only_if_the_fault_model_allows_it(self):
+        for name, assumes in [("any", ""), ("timely", SYNCHRONY)]:
+            self.write(RELAY, "n: 3\nlinks: {default: {delay: 5 ms}}\n" + assumes + NEVER_BAD)
+            self.text(0, "shrink", "n.yaml", "--out", f"{name}.yaml")
+            trace = self.text(0, "replay", f"{name}.yaml", "--trace", "text")
+            self.assertEqual("missing" in trace, name == "any")
 
     def test_the_caller_of_a_helper_and_of_exit_is_part_of_the_place(self):
         for statement in ["raise KeyError(why)", "raise SystemExit(why)", "os._exit(3)"]:

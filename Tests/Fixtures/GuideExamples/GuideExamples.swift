@@ -46,6 +46,7 @@ struct Writer: Forging {
 
 func registration() -> SystemEntry {
   var model = FaultModel.crash
+  model.resilience = Resilience(5, plus: 1)
   model.links = .reliable
   model.timing = .synchronous
   model.storage = [.processCrash, .powerLoss]

@@ -43,7 +43,7 @@ struct CheckReportTests {
     ])
     #expect(answer.exit == .met && answer.output.contains("Agreement violated"))
     let lines = answer.output.split(separator: "\n")
-    #expect(lines[0].hasPrefix("PASSED noc-pipeline, case small-quorum: it shows the failure"))
+    #expect(lines[0] == "EXPECTED FAILURE noc-pipeline, case small-quorum")
     #expect(lines[1].contains("replicas 1 and 2 decided different batches for slot 1"))
     #expect(lines.count { $0.hasSuffix("← here") } == 2)
     let results = folder.path + "/noc-pipeline/repaired/small-quorum/check/"

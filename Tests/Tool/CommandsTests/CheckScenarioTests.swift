@@ -174,7 +174,7 @@ struct CheckScenarioTests {
     }
     let replay = nocturne(["replay", saved, "--seed", "1"])
     #expect(
-      replay.exit == .met && replay.output.contains("from replica 0, Byzantine, forged by say"))
+      replay.exit == .met && replay.output.contains("from r0, a forgery"))
     #expect(nocturne(["shrink", saved, "--out", small]).exit == .met)
     let shrunk = String(decoding: try FileSystem.content(of: small), as: UTF8.self)
     #expect(shrunk.contains("- say: {type: COMMIT") && !shrunk.contains("does not misbehave"))

@@ -17,7 +17,7 @@ final class FailurePageTests {
   func replay() throws {
     let answer = nocturne(["replay"] + Self.fork + ["--out", folder.path])
     #expect(answer.errors == "page: \(page)\n")
-    #expect(answer.output.count { $0 == "\n" } <= 40 && answer.output.contains("← here"))
+    #expect(answer.output.count { $0 == "\n" } <= 40 && answer.output.contains("← the violation"))
     let first = try fileText(page)
     #expect(first.contains("decided different values") && first.contains("<noscript>"))
     _ = nocturne(["replay"] + Self.fork + ["--out", folder.path])

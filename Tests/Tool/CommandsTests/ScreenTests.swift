@@ -7,14 +7,16 @@ import Testing
 @Suite("One screen")
 struct ScreenTests {
   @Test(
-    "A run answers on 25 lines",
+    "A run answers on 25 lines, apart from its whiteboard",
     arguments: TestScale.sample(
       ["noc-quorum-fork", "noc-partition-heal", "noc-write-pbft-sweep"], quick: 1))
   func height(name: String) throws {
     let folder = try TemporaryFolder()
     let answer = nocturne(["run", name, "--out", folder.path])
-    #expect(answer.exit == .met && answer.output.hasPrefix("PASSED \(name)"), "\(answer)")
-    #expect(answer.output.count { $0 == "\n" } <= 25)
+    let word = name == "noc-quorum-fork" ? "EXPECTED FAILURE" : "PASSED"
+    #expect(answer.exit == .met && answer.output.hasPrefix("\(word) \(name)"), "\(answer)")
+    let rest = answer.output.split(separator: "\n\n").filter { !$0.hasPrefix("The run") }
+    #expect(rest.joined(separator: "\n\n").count { $0 == "\n" } <= 25)
   }
 
   @Test("Of more cases than lines, the one that fails is on the screen")

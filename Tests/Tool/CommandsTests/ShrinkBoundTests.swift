@@ -92,7 +92,7 @@ struct ShrinkBoundTests {
     options.isStopped = { sizes.withLock { $0.count >= successes } }
     let result = try shrink(Self.fork, options)
     let seen = sizes.withLock { $0 }
-    #expect(result.summary.isIncomplete && seen.count == successes)
+    #expect(result.summary.ending == .stopped && seen.count == successes)
     #expect(result.summary.before == seen.first && result.summary.after == seen.last)
     let folder = try TemporaryFolder()
     try ScenarioRunner(systems: Systems.all).run(folder.file("small.yaml", result.scenario))
@@ -115,11 +115,11 @@ struct ShrinkBoundTests {
     // The limits stay, and so do the parameters whose defaults make the run larger.
     #expect(text.contains("\nparameters: {slots: 2, payload: 8 B, payloads: 2}\n"))
     #expect(text.contains("\nlimits: {events: 5000}\n") && text.contains("\nschedule:\n"))
-    #expect(text.replacing("\n#", with: "").contains("shrunk as far as possible"))
+    #expect(text.replacing("\n#", with: "").contains("Shrinking has ended"))
     let lines = console.errors.split(separator: "\n").filter { $0.hasPrefix("working: ") }
     #expect(lines.first == "working: candidates 1", "\(lines.prefix(1))")
     #expect(lines.dropFirst().first?.hasSuffix("smallest: 4 nodes, 1 fault, 44 steps") == true)
     // Three replicas would fork sooner, but they tolerate no Byzantine one.
-    #expect(lines.last?.hasSuffix("4 nodes, 1 fault, 29 steps") == true)
+    #expect(lines.last?.hasSuffix("4 nodes, 1 fault, 6 steps") == true)
   }
 }

@@ -32,12 +32,7 @@ struct ShrinkRoundTests {
 
   @Test("Triggers and partitions count as faults, and leaders do not")
   func faults() throws {
-    var edited = try load(Self.faulty).scenario
-    #expect(edited.faultCount == 3)
-    edited.keepOnlyFault(nil)
-    let scenario = try load(edited.yaml).scenario
-    #expect(scenario.faultCount == 0 && scenario.faultPlan.triggers.isEmpty)
-    #expect(scenario.chosenLeaders.map(\.node.index) == [1, 2])
+    #expect(try load(Self.faulty).scenario.faultCount == 3)
   }
 
   @Test(

@@ -97,13 +97,13 @@ struct ShrinkTests {
   func script(subject: Subject) throws {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
-    guard run.scenario.schedule == nil else { return }
-    let isMade = shrinker.tryConvertToSchedule()
-    #expect(isMade)
+    guard run.steps == nil else { return }
+    shrinker.makeSchedule(ofAtMost: .max)
+    #expect(shrinker.best.steps != nil)
     #expect(shrinker.best.violation.explanation == run.violation.explanation)
     // With CPU costs, the violation is observed after its step.
     let steps = run.entries.filter { $0.event <= run.violation.step }
-    #expect(shrinker.best.entries.count == steps.count)
+    #expect(shrinker.best.entries.count <= steps.count)
     #expect(shrinker.best.scenario.links.allSatisfy { $0.loss ?? .never == .never })
   }
 
@@ -136,6 +136,8 @@ struct ShrinkTests {
     let size = sizes["\(name) \(subject.seed)"] ?? sizes[name] ?? 0
     #expect(steps.count <= size, "\(steps.count) steps")
     #expect(scenario.nodeCount <= run.scenario.nodeCount)
+    let second = try ScenarioRunner(systems: Systems.all).shrink(file).summary
+    #expect(second.after == second.before, "a second shrink removes nothing")
   }
 
   /// The maximum length of each shrunk schedule. On reliable links it skips no message or timer.
@@ -161,7 +163,7 @@ struct ShrinkTests {
     #expect(shrinker.isFinished)
     let steps = try #require(shrinker.best.steps)
     #expect(steps.count < run.entries.count)
-    trial.links = ReliableLinks.candidates(for: run.scenario)[0]
+    trial.seed = shrinker.best.seed
     for position in steps.indices {
       var fewer = steps
       fewer.remove(at: position)
@@ -171,13 +173,17 @@ struct ShrinkTests {
     }
   }
 
-  @Test("A smaller cluster is found, and the schedule's nodes are carried over")
-  func nodes() throws {
-    let (run, trial) = try #require(Self.subjects.first { $0.caseName == "skipWAL" }).failing()
-    #expect(run.scenario.nodeCount == 4)
-    var shrinker = Shrinker(run, trial)
-    shrinker.shrink()
-    #expect(shrinker.best.scenario.nodeCount == 2)
+  @Test(
+    "A cluster shrinks only to the fewest replicas for an f of at least 1",
+    arguments: [
+      ("n: 10", [4, 7]), ("n: 4", []), ("n: 6", [4]), ("n: 6\nf: 1", []), ("n: 3", [2]),
+      ("n: 13\nassumes: {resilience: 5f + 1}", [6, 11]),
+      ("n: 9\nf: 1\nassumes: {resilience: 5f - 1}", [4]),
+    ])
+  func clusters(fields: String, sizes: [Int]) throws {
+    let source = SourceText(name: "a", text: "name: a\nsystem: signed-vote\n" + fields)
+    let scenario = try #require(ScenarioFile.load(source, systems: Systems.all.schemas).cases.first)
+    #expect(scenario.scenario.smallerClusters.map(\.replicas) == sizes)
   }
 
   @Test("A small budget gives a partial result, marked incomplete")
@@ -211,63 +217,17 @@ struct ShrinkTests {
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()
     #expect(!shrinker.isFinished)
-    #expect(shrinker.best.size.isNoLarger(than: run.size), "\(shrinker.best.size) of \(run.size)")
+    #expect(shrinker.best.size.steps <= run.size.steps, "\(shrinker.best.size) of \(run.size)")
 
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "small.yaml")
     let console = CapturedConsole()
     let words = subject.words + ["--budget", "\(budget)", "--out", file]
     #expect(Command.main(words, console: console) == .met)
-    #expect(console.output.contains("stopped before the run was minimal\n"))
-    #expect(!console.output.contains("no schedule shows the violation"))
+    #expect(console.output.contains("has used up its budget"))
+    #expect(!console.output.contains("No schedule shows"))
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
-    #expect(text.contains("shrunk only in part") && !text.contains("as far as possible"))
-  }
-
-  @Test(
-    "A run that needs none of its faults is found by another seed", .needsFullScale)
-  func fewerFaults() throws {
-    let yaml = """
-      name: faulty
-      system: nocturne
-      n: 4
-      clients: {count: 2, load: {rate: 10/s, commands: 4}}
-      links: {default: {delay: {uniform: [1 ms, 10 ms]}}}
-      byzantine: [{nodes: client 1, behaviours: [doubleSubmit]}]
-      crashes: [{node: replica 3, at: 300 ms, restart: 600 ms}]
-      parameters: {window: 8, checkpoint: 4, retry: 200 ms, requestTimeout: 200 ms, viewTimeout: 300 ms}
-      crypto: ideal
-      mutant: noPreparedCarry
-      duration: 5 s
-      properties: [Agreement]
-      """
-    let file = ScenarioFile.load(
-      SourceText(name: "faulty", text: yaml), systems: Systems.all.schemas)
-    #expect(file.diagnostics.isEmpty)
-    let one = try #require(file.cases.first)
-    #expect(one.scenario.faultCount == 2)
-    // The search takes only the symptom from the original run.
-    let fork = try #require(Self.subjects.first { $0.caseName == "skipWAL" })
-    let (original, rerunner) = try fork.failing(budget: 200)
-    var trial = CandidateRunner(for: original, rerunner)
-    trial.maxEvents = .max
-    let run = FewerFaultsSearch(of: one.scenario, below: 3).findFailingRun(&trial)
-    let reduced = try #require(run)
-    #expect(reduced.faultCount == 0)
-    #expect(reduced.scenario.byzantine.isEmpty)
-    #expect(reduced.violation.explanation.contains("ordered"))
-    // The run is that of its own seed.
-    let again = trial.captureTrace(of: reduced)
-    #expect(again.contains { $0.step == reduced.violation.step })
-    trial.seed = reduced.seed
-    #expect(trial.reproduceFailure(reduced.scenario, nil)?.violation == reduced.violation)
-
-    // Without the mutant no seed shows it.
-    var sound = one.scenario
-    sound.mutant = nil
-    trial.rerunner.count = 0
-    #expect(FewerFaultsSearch(of: sound, below: 3).findFailingRun(&trial) == nil)
-    #expect(trial.rerunner.count == 200)
+    #expect(text.contains("has used up its budget") && !text.contains("has ended"))
   }
 
   @Test("The default property is the required violation")

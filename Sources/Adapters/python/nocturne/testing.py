@@ -228,7 +228,9 @@ class TestContext(Context):
         if unknown := sorted(set(parameters) - set(values)):
             raise ValueError(f"the parameter {unknown[0]!r} is not declared")
         is_crash = served.hello["faultModel"] == "crash"
-        f = (n - 1) // (2 if is_crash else 3)
+        bound = served.hello.get("assumes", {}).get("resilience", "2f+1" if is_crash else "3f+1")
+        factor, offset = bound.replace(" ", "").split("f")
+        f = max(n - int(offset or 0), 0) // int(factor or 1)
         start = {
             "me": me,
             "n": n,

@@ -53,9 +53,11 @@ extension Simulator {
 
   /// Returns the names of the behaviours that forged a message; nil for a genuine message.
   func behaviourNames(forgeryID mark: UInt16) -> String? {
-    guard mark > 0 else { return nil }
-    return tally.behaviourSets[Int(mark) - 1].numbers.map { plan.behaviours[$0] }.joined(
-      separator: ", ")
+    mark > 0 ? names(of: tally.behaviourSets[Int(mark) - 1]) : nil
+  }
+
+  func names(of behaviours: BehaviourSet) -> String {
+    behaviours.numbers.map { plan.behaviours[$0] }.joined(separator: ", ")
   }
 
   private func isCorrect(_ node: NodeID) -> Bool {

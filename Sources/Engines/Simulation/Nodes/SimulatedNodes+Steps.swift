@@ -127,7 +127,10 @@ extension SimulatedNodes {
   /// Passes a step to the trace and to the step monitors.
   @inline(never)
   private func finishWatchedStep(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {
-    if let lines = context.logLines.take() { simulator.addToTrace(log: lines, of: host) }
+    if let lines = context.logLines.take() {
+      simulator.addToTrace(log: lines, of: host)
+      traceEffects(of: host, after: input, simulator)
+    }
     isStepWatched = !specs.isEmpty
     guard isStepWatched else { return }
     let node = simulator.hosts[host].identity

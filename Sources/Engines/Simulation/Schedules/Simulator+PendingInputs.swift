@@ -31,53 +31,17 @@ extension Simulator {
       mark: inputKey(of: matching[position]))
   }
 
-  /// Whether an input at `time` would come before a message or a timer that is promised to come
-  /// first. Without an input: whether any message in flight is promised to arrive.
-  func skipsPromisedInput(before input: EventQueue.Entry?, at time: UInt64) -> Bool {
-    guard plan.linkGuarantees != nil else { return false }
-    // The input itself must not be late either.
-    return pendingEvents().contains { other in
-      let kind = EventClass(order: other.order)
-      guard kind == .timer || kind == .delivery else { return false }
-      let node = hosts[Int(other.to)].identity
-      if kind == .timer {
-        // Even a slow node takes its own timers in their order.
-        if let input, EventClass(order: input.order) == .timer, input.to == other.to,
-          other.time < input.time
-        {
-          return true
-        }
-        // A node's link to itself has a deadline exactly if the node is punctual.
-        let isPunctual = plannedGuarantee(for: other, from: node)?.maxDelay ?? .never != .never
-        return input != nil && isPunctual && other.time < time
-      }
-      guard let link = guarantee(for: other) else { return false }
-      guard let input else {
-        return other.from != node.index && !isConnection(Int(other.from), Int(other.to))
-      }
-      let isOvertaken =
-        EventClass(order: input.order) == .delivery && input.from == other.from
-        && input.to == other.to && input.order > other.order
-      return link.isOrdered && isOvertaken || Ticks(other.time) + link.maxDelay < Ticks(time)
+  /// Whether an earlier message between two correct nodes must still arrive on this input's link.
+  func overtakesMessage(_ input: EventQueue.Entry) -> Bool {
+    let receiver = hosts[Int(input.to)]
+    guard EventClass(order: input.order) == .delivery, receiver.isCorrect,
+      hosts[Int(input.from)].isCorrect
+    else { return false }
+    return pendingEvents { $0.from == input.from && $0.to == input.to }.contains {
+      EventClass(order: $0.order) == .delivery && $0.order < input.order
+        && Self.sequenceNumber(of: $0.order) > receiver.sequenceAtStart
+        && !keptCopies.contains($0.order)
     }
-  }
-
-  private func guarantee(for message: EventQueue.Entry) -> LinkGuarantee? {
-    let receiver = hosts[Int(message.to)]
-    guard Self.sequenceNumber(of: message.order) > receiver.sequenceAtStart,
-      !receiver.blockedBy.contains(.down), !keptCopies.contains(message.order),
-      !isConnection(Int(message.from), Int(message.to)) || mustArrive(message)
-    else { return nil }
-    return plannedGuarantee(for: message, from: NodeID(Int(message.from)))
-  }
-
-  /// Asks the plan once for each input, because that takes longer than a step.
-  private func plannedGuarantee(for input: EventQueue.Entry, from sender: NodeID) -> LinkGuarantee?
-  {
-    if let known = guarantees[input.order] { return known }
-    let found = plan.linkGuarantees?(sender, hosts[Int(input.to)].identity, Ticks(input.time))
-    guarantees.insert(input.order, found)
-    return found
   }
 
   /// Returns the index of the best match with the same view and slot; nil if there is none.

@@ -21,8 +21,10 @@ extension Simulator {
       if let reason = performScheduleStep(step, before: later, isLenient: schedule.isLenient) {
         // The input may be missing only because a limit was reached.
         guard checkRunIsWithinLimits() else { return exceededLimit ?? .eventLimit }
-        if schedule.isLenient { continue }
-        throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
+        guard schedule.isLenient else {
+          throw ScheduleError(step: position, reason: reason, pending: describePendingEvents())
+        }
+        skippedSteps.append(ScheduleError(step: position, reason: reason, pending: []))
       }
     }
     processFaultsAndCompletions(until: now)
@@ -100,7 +102,6 @@ extension Simulator {
       return perform(step) { resetConnection(one, other) }
     case .heal:
       guard plan.livenessPhase != nil, !isInLivenessPhase else { return .noLivenessPhase }
-      if !hasReliableLinks, skipsPromisedInput(before: nil, at: now) { return .inputNotPending }
       advance(to: step.at)
       return perform(step) {
         dropMessagesInFlight()
@@ -123,24 +124,27 @@ extension Simulator {
   private func performInput(_ step: Schedule.Step, isLenient: Bool) -> ScheduleError.Reason? {
     guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
     let isNever = candidate.entry.time == Ticks.never.microseconds
-    let isPunctual =
-      plan.schedule?.firesOverdueTimers == true
-      && EventClass(order: candidate.entry.order) == .timer
-    let time =
-      (isPunctual ? nil : step.at?.microseconds) ?? (isNever ? now : max(now, candidate.entry.time))
-    if skipsPromisedInput(before: candidate.entry, at: time) { return .inputNotPending }
-    fireOverdueTimers(before: time, except: candidate.entry)
+    let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
+    if plan.schedule?.keepsOrderOfLinks == true, overtakesMessage(candidate.entry) {
+      return .inputNotPending
+    }
+    fireOverdueTimers(before: candidate.entry)
     processFaultsAndCompletions(until: time)
     // Look up the input again: a fault may have removed it meanwhile.
     guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
     return deliverScheduledInput(step, found, at: time)
   }
 
-  /// Fires the timers that are due before `time`, if the schedule asks for that.
-  private func fireOverdueTimers(before time: UInt64, except wanted: EventQueue.Entry? = nil) {
-    while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
+  /// Fires the timers of an input's node that are due before it, if the schedule asks for that.
+  private func fireOverdueTimers(before input: EventQueue.Entry) {
+    switch plan.schedule?.overdueTimers {
+    case .fireBeforeInputs: break
+    case .fireBeforeTimers where EventClass(order: input.order) == .timer: break
+    default: return
+    }
+    while checkRunIsWithinLimits() {
       let timers = pendingEvents {
-        EventClass(order: $0.order) == .timer && $0.order != wanted?.order && $0.time < time
+        EventClass(order: $0.order) == .timer && $0.to == input.to && $0.time < input.time
       }
       guard let entry = timers.first else { return }
       queue.removeAll { $0.order == entry.order }
@@ -150,7 +154,6 @@ extension Simulator {
   }
 
   private func advance(to time: Ticks?) {
-    fireOverdueTimers(before: time?.microseconds ?? now)
     now = max(now, time?.microseconds ?? now)
     processFaultsAndCompletions(until: now)
   }

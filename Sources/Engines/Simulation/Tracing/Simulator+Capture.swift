@@ -90,6 +90,12 @@ extension Simulator {
     captured[index].setLog(lines, isCorrect: hosts[host].isCorrect)
   }
 
+  func addToTrace(sends: [TraceEntry.SentMessage], writes: [TraceEntry.BegunWrite]) {
+    guard let index = traceIndex(ofEvent: recorder.events) else { return }
+    captured[index].sends = sends
+    captured[index].writes = writes
+  }
+
   func addToTrace(_ partition: Partition) {
     guard let index = traceIndex(ofEvent: recorder.events) else { return }
     let sides = partition.sides.map {
@@ -130,6 +136,7 @@ extension Simulator {
   /// Streams out the trace entries that precede every step still in progress.
   func streamTraceEntries() {
     guard let stream = plan.stream else { return }
+    recordStateChanges()
     let working = deferredSteps.map(\.step).filter { $0 > 0 }.min() ?? .max
     let done = Array(captured.prefix { $0.step < working })
     captured.removeFirst(done.count)

@@ -21,6 +21,8 @@ extension FaultModel {
         .about("Whether the scenario's delays hold never, in the end, or always.")
       Field("clockError", \.clockError, durationOrAny, .described(declared))
         .about("The largest difference between a wall clock and the true time.")
+      Field("resilience", \.resilience, resilience, ifNil: declared)
+        .about("The fewest replicas for f faults, such as `5f + 1`. It decides the default of `f`.")
       Field("replicas", \.replicas, Role.mapping(over: base.replicas), .described(declared))
         .about("The faults of the nodes that `n` counts.")
       Field("clients", \.clients, Role.mapping(over: base.clients), .described(declared))
@@ -45,6 +47,18 @@ extension FaultModel {
         hint: "only the system decides that; a child process sets 'connections'")
     }
   }
+
+  private static let resilience = FieldType<Resilience>.scalar(
+    "a number of replicas in terms of f", example: "5f + 1",
+    pattern: "^[0-9]* *f( *[+-] *[0-9]+)?$",
+    parse: { (text, _) throws(ScalarParseError) in
+      guard let resilience = Resilience(parsing: text) else {
+        throw ScalarParseError(
+          .badValue, "'\(text.prefix(60))' is no resilience",
+          hint: "write the fewest replicas for f faults, such as '5f + 1'")
+      }
+      return resilience
+    }, write: { $0.text })
 
   private static let durationOrAny = FieldType<Ticks>.numberWithUnit(
     .duration, or: ("any", .never), make: { Ticks(UInt64($0)) },

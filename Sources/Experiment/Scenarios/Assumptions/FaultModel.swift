@@ -75,6 +75,8 @@ public struct FaultModel: Hashable, Sendable {
   public var timing = Timing.partiallySynchronous
   /// The largest difference between a wall clock and the true time; `Ticks.never` for any.
   public var clockError = Ticks.never
+  /// The replicas that f faults need. By default 3f + 1, or 2f + 1 if none may be Byzantine.
+  public var resilience: Resilience?
   public var replicas: Role
   public var clients = Role(recovers: false)
   /// The further roles by their plural names. One that is not listed has the default ``Role``.
@@ -87,24 +89,22 @@ public struct FaultModel: Hashable, Sendable {
   /// Up to f of 2f + 1 replicas crash, as in Paxos and Raft.
   public static let crash = Self(replicas: Role(dead: .f))
   /// Up to f replicas behave arbitrarily, and only the first 3f + 1 vote. So n can be large.
-  public static let byzantineCommittee = Self(replicas: byzantine.replicas, hasCommittee: true)
+  public static let byzantineCommittee = Self(
+    resilience: byzantine.sizeBound, replicas: byzantine.replicas, hasCommittee: true)
 
   /// Whether some replica may be Byzantine.
   public var isByzantine: Bool { replicas.byzantine != 0 }
 }
 
-// The sizes follow from the system's own model. A scenario's `assumes:` changes no quorum.
+// The sizes follow from the system's own model, of which a scenario changes only the resilience.
 extension FaultModel {
   /// The number of replicas that vote. They have the lowest IDs.
   public func voters(replicas: Int, faults: Int) -> Int {
-    hasCommittee ? min(replicas, minReplicas(faults: faults)) : replicas
+    hasCommittee ? min(replicas, sizeBound.minReplicas(faults: faults)) : replicas
   }
 
-  var replicasPerFault: Int { isByzantine ? 3 : 2 }
-
-  func maxFaults(replicas: Int) -> Int { (replicas - 1) / replicasPerFault }
-
-  func minReplicas(faults: Int) -> Int { replicasPerFault * faults + 1 }
+  /// The declared resilience, or its default.
+  package var sizeBound: Resilience { resilience ?? Resilience(isByzantine ? 3 : 2, plus: 1) }
 
   func maxByzantine(faults: Int) -> Int { isByzantine ? faults : 0 }
 

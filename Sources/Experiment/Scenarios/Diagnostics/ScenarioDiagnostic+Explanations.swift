@@ -231,7 +231,7 @@ extension ScenarioDiagnostic {
       example: "crashes: [{node: replica 0, at: 1 s, restart: 9 s, every: 5 s}]\n\n"
         + "# mended\ncrashes: [{node: replica 0, at: 1 s, restart: 3 s, every: 5 s}]"),
     .tooFewReplicas: Explanation(
-      "There are fewer than 3f + 1 replicas",
+      "There are too few replicas for f",
       "With fewer, f Byzantine nodes can make two honest replicas decide differently (Pease, Shostak and "
         + "Lamport, 1980). To study that, set unsafe: true.",
       example: "n: 3\nf: 1\n\n# mended\nn: 4\nf: 1"),

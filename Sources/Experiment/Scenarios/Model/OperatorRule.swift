@@ -56,12 +56,12 @@ extension ScenarioValidator {
     let size = scenario.cluster
     let members = servers.subtracting(scenario.spares).count
     if !size.isUnsafe, members > 0, members < servers.count,
-      members < context.system.faultModel.minReplicas(faults: size.faults)
+      members < scenario.sizeModel.sizeBound.minReplicas(faults: size.faults)
     {
       section.report(
         .tooFewReplicas, at: \.spares,
         "the \(members) members without the spares cannot tolerate f = \(size.faults)",
-        hint: "write 'f: \(context.system.faultModel.maxFaults(replicas: members))'")
+        hint: "write 'f: \(scenario.sizeModel.sizeBound.maxFaults(replicas: members))'")
     }
     for request in requests
     where request.receivers.isEmpty || !request.receivers.subtracting(servers).isEmpty

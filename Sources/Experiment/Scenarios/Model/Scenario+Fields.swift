@@ -46,7 +46,7 @@ extension Scenario {
         "repeats them. See [Applications](Applications.md)."),
     Field(
       "f", \.chosenFaults, replicaCount(atLeast: 0),
-      ifNil: "(n - 1) / 3; for crash faults (n - 1) / 2"
+      ifNil: "the most that `assumes.resilience` allows, as (n - 1) / 3"
     )
     .about("The number of faulty replicas that the system tolerates."),
     Field(
@@ -181,7 +181,9 @@ extension Scenario {
     Field("expect", \.expected, ExpectationParser.forSimulation)
       .about("The expected verdict of a property, or value of a figure."),
     Field("requireCoverage", \.asksForCoverage, .boolean)
-      .about("Whether some seed must inject each listed fault, and exercise each named property."),
+      .about(
+        "Whether some seed must inject each listed fault, and exercise each named property. If",
+        "false, a schedule skips the steps that cannot be taken."),
     Field("paper", \.paperFigures, PaperEntry.all, .described("{}"))
       .about("Figures that a paper states. The run verifies each mark."),
     Field("scaling", \.scaling, ScalingSettings.type, ifNil: "none")

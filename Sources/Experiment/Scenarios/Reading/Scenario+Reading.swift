@@ -80,9 +80,19 @@ extension Scenario {
     throw InvalidScenario(error.message)
   }
 
-  func completedCluster(_ model: FaultModel) -> ClusterSize {
+  /// The fault model from which the default of f and the quorums follow.
+  package var sizeModel: FaultModel { sizeModel(of: names.system) }
+
+  private func sizeModel(of system: SystemSchema) -> FaultModel {
+    var model = system.faultModel
+    model.resilience = faultModel.resilience ?? model.resilience
+    return model
+  }
+
+  func completedCluster(of system: SystemSchema) -> ClusterSize {
+    let model = sizeModel(of: system)
     var size = cluster
-    size.faults = chosenFaults ?? model.maxFaults(replicas: size.replicas)
+    size.faults = chosenFaults ?? model.sizeBound.maxFaults(replicas: size.replicas)
     size.quorum = chosenQuorum ?? model.quorumSize(replicas: size.replicas, faults: size.faults)
     return size
   }
@@ -94,7 +104,7 @@ extension Scenario {
     // A system without replicas has no f, so skip the checks that involve it.
     cluster =
       system.hasNodeGroup(.replicas)
-      ? completedCluster(system.faultModel) : ClusterSize(replicas: 0, isUnsafe: true)
+      ? completedCluster(of: system) : ClusterSize(replicas: 0, isUnsafe: true)
     if system.hasNodeGroup(.clients) {
       clientGroups = clients.assigning(clientNodes, kinds: system.requestKinds)
       assignEventTimes()
@@ -114,6 +124,7 @@ extension Scenario {
     schedule = script.map {
       Schedule($0.compactMap(\.step), continuesAfterLastStep: $0.last?.ending == .run)
     }
+    schedule?.isLenient = !asksForCoverage
     if faultModel.isFIFO, check?.statedFields.contains("network") == false {
       check?.network = .fifo
     }

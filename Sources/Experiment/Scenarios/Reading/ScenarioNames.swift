@@ -48,12 +48,12 @@ struct ScenarioNames: Equatable, Sendable {
         _ = context.withoutReporting { field.set(&outline, [], node, context) }
       }
     }
-    peek("n", "f", "clients")
+    peek("n", "f", "clients", "assumes")
     context.names.groups = makeGroups(outline, tree, context)
     peek("byzantine", "regions")
     context.names.twins = outline.byzantine.flatMap(\.twins).map(\.node)
     if system.hasNodeGroup(.replicas) {
-      let size = outline.completedCluster(system.faultModel)
+      let size = outline.completedCluster(of: system)
       context.names.builtInVariables = [
         Named("n", "\(size.replicas)"), Named("f", "\(size.faults)"),
       ]

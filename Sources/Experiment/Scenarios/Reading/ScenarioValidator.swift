@@ -8,7 +8,7 @@ struct ScenarioValidator {
   let scenario: Scenario
 
   var context: ParseContext { section.context }
-  private var model: FaultModel { context.system.faultModel }
+  private var model: FaultModel { scenario.sizeModel }
 
   func validateAll() {
     checkClusterSize()
@@ -103,11 +103,11 @@ struct ScenarioValidator {
     }
     guard !size.isUnsafe else { return }
     let maxByzantine = model.maxByzantine(faults: size.faults)
-    if size.replicas < model.minReplicas(faults: size.faults) {
+    if size.replicas < model.sizeBound.minReplicas(faults: size.faults) {
       section.report(
         .tooFewReplicas, at: \.cluster.replicas,
         "\(size.replicas) replicas cannot tolerate f = \(size.faults): "
-          + "n must be at least \(model.replicasPerFault)f + 1",
+          + "n must be at least \(model.sizeBound.text)",
         hint: "take \(suggestedClusterSize(size)), or set 'unsafe: true' to allow this")
     } else if 2 * size.quorum - voters <= maxByzantine {
       let common = max(0, 2 * size.quorum - voters)
@@ -121,11 +121,11 @@ struct ScenarioValidator {
     }
   }
 
-  /// Suggests how to satisfy n ≥ 3f + 1: a larger n if within the limit, otherwise a smaller f.
+  /// Suggests how to satisfy the resilience: a larger n if within the limit, otherwise a smaller f.
   private func suggestedClusterSize(_ size: ClusterSize) -> String {
-    let needed = model.minReplicas(faults: size.faults)
+    let needed = model.sizeBound.minReplicas(faults: size.faults)
     return needed <= context.system.maxReplicas
-      ? "n: \(needed)" : "f: \(model.maxFaults(replicas: size.replicas)) or less"
+      ? "n: \(needed)" : "f: \(model.sizeBound.maxFaults(replicas: size.replicas)) or less"
   }
 
   private func checkByzantineCount() {

@@ -49,7 +49,7 @@ extension Invocation {
       return exit
     }
     console.writeReport {
-      if arguments.has(.run) { command.summary }
+      if arguments.has(.run) { command.summary(exit: exit) }
       if !ids.isEmpty {
         command.flaws.flatMap(command.describe) + command.claims.flatMap(command.describe)
       } else if arguments.has(.run) {
@@ -101,10 +101,14 @@ private struct ClaimsCommand {
     Block.line("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
   }
 
-  @Blocks var summary: [Block] {
-    if Interrupt.isRequested {
+  @Blocks func summary(exit: ExitCode) -> [Block] {
+    if exit == .unmet {
+      Block.line("FAILED claims: a verdict differs from its prediction")
+    } else if exit == .met {
+      Block.line("PASSED claims: each verdict is as predicted")
+    } else if Interrupt.isRequested {
       Block.line("INCONCLUSIVE, because the run was interrupted")
-    } else if results.experimentCount == 0 {
+    } else {
       Block.line("INCONCLUSIVE, because no experiment can decide what was selected")
     }
     Block.line(

@@ -52,12 +52,17 @@ struct HuntEnding {
       }
     } catch { record(.file(error)) }
     if arguments.has(.json) { return }
-    console.write(HuntSummary(report, isVerbose: arguments.has(.verbose), next: next).text)
-    for bug in report.unaccepted where bug.isRepeatable && part == nil && !Interrupt.isRequested {
-      if let file = bug.saved, let folder = try? arguments.resultPath(failures) {
-        FailurePage.save(of: file, in: folder, call.program.systems, arguments, console)
-      }
+    var summary = HuntSummary(report, isVerbose: arguments.has(.verbose), next: next)
+    var pages: [(page: FailurePage, file: String)] = []
+    for bug in report.unaccepted where bug.isRepeatable && part == nil {
+      guard let file = bug.saved,
+        let page = FailurePage.page(ofFile: file, call.program.systems, arguments)
+      else { continue }
+      summary.whiteboards[bug.name] = page.whiteboard
+      pages.append((page, file))
     }
+    console.write(summary.text)
+    for (page, file) in pages { page.save(beside: file, console) }
   }
 
   /// Prints the JSON document, if it is wanted.

@@ -29,22 +29,27 @@ extension FailurePage {
     }
   }
 
-  /// Writes the page of a saved run into `folder`, and prints its path.
-  static func save(
-    of file: String, in folder: String, _ systems: Registry<SystemEntry>,
-    _ arguments: ParsedArguments,
-    _ console: any Console
-  ) {
+  /// Returns the page of a saved run; nil if the file does not fail.
+  static func page(
+    ofFile file: String, _ systems: Registry<SystemEntry>, _ arguments: ParsedArguments
+  )
+    -> FailurePage?
+  {
     var selection = ScenarioSelection(file)
-    guard let plain = try? LoadedScenario(selection, systems, command: "replay"),
+    guard !Interrupt.isRequested,
+      let plain = try? LoadedScenario(selection, systems, command: "replay"),
       let item = try? plain.report(plain.cases[0], seed: plain.seeds.first)
-    else { return }
+    else { return nil }
     // The modules only name the actions. The page is about the file's own property.
     selection.checksSpecs = arguments.has(.spec)
     let input = (try? LoadedScenario(selection, systems, command: "replay")) ?? plain
+    return input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)
+  }
+
+  /// Writes the page of a saved run beside its file, and prints its path.
+  func save(beside file: String, _ console: any Console) {
     let name = Path.name(of: file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file)
-    input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)?
-      .save(as: name + ".html", below: folder, console)
+    save(as: name + ".html", below: Path.parent(of: file), console)
   }
 }
 
@@ -58,12 +63,13 @@ extension LoadedScenario {
   }
 
   /// Writes the page of a case's most important failure, if it has one, and prints its path.
-  func savePage(
-    _ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int, _ arguments: ParsedArguments,
+  func save(
+    _ page: FailurePage?, of scenarioCase: ScenarioCase, _ item: CaseReport,
+    _ arguments: ParsedArguments,
     _ console: any Console
   ) {
     let seed = item.mainFailure?.firstSeed.map { ["seed=\($0)"] } ?? []
-    failurePage(scenarioCase, item, maxSteps: maxSteps)?.save(
+    page?.save(
       subject: scenarioCase.scenario.name, details: seed + [scenarioCase.name] + changes, arguments,
       console)
   }

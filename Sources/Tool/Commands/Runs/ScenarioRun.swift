@@ -23,9 +23,6 @@ struct ScenarioRun {
   /// The maximum length of a failing seed's trace. `--trace` writes all events.
   private static let maxSavedEvents: UInt64 = 1_000
 
-  /// The most steps on a failure's page. Tracing is slow, and a failing run must end soon.
-  private static let maxPageSteps = 200
-
   /// A case that runs longer than this is saved at once, in case the process is killed later.
   private static let saveAfterMicroseconds: UInt64 = 2_000_000
 
@@ -160,13 +157,17 @@ struct ScenarioRun {
   }
 
   /// Writes the page of the first unexpected failure. With `--explain`, an expected one counts too.
-  func saveFailurePage(_ report: RunReport) {
+  ///
+  /// - Parameter shown: The page of the failure that the summary has shown, if any.
+  func saveFailurePage(_ report: RunReport, shown: FailurePage?) {
     let failed = zip(input.cases, report.cases).filter { $1.mainFailure != nil }
     let first = failed.first { $1.mainFailure?.isExpected == false }
     guard let (scenarioCase, item) = first ?? (arguments.has(.explain) ? failed.first : nil) else {
       return
     }
-    input.savePage(scenarioCase, item, maxSteps: Self.maxPageSteps, arguments, console)
+    let page =
+      shown ?? input.failurePage(scenarioCase, item, maxSteps: LoadedScenario.maxQuickSteps)
+    input.save(page, of: scenarioCase, item, arguments, console)
   }
 
   private func makeHTMLReport(_ report: RunReport) -> FullReport {
@@ -227,8 +228,10 @@ struct ScenarioRun {
       let first = isTraced ? 1 : end - Self.maxSavedEvents + 1
       let until = last ?? (outcome.events > end ? end : nil)
       let window = first..<end + 1
-      trace = try? input.run(scenarioCase, seed: seeds.first, captured: window, until: until)
-        .captured
+      trace = try? input.run(
+        scenarioCase, seed: seeds.first, captured: window, until: until,
+        keepsValues: arguments.stringValue(.trace) == TraceFormat.jsonl.rawValue
+      ).captured
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds

@@ -53,7 +53,8 @@ private struct ReplayCommand {
     request.until = step
     if let form {
       request.captured = 1..<UInt64.max
-      request.isJournalled = form != .jsonl
+      request.isJournalled = true
+      request.keepsValues = form == .jsonl
       request.stream = { [console] entries in
         console.write(writer.withLock { $0.renderNextEvents(entries) })
       }
@@ -86,11 +87,12 @@ private struct ReplayCommand {
         console.write(
           writer.withLock { $0.renderFinalEvents(outcome.captured, of: report.cases[0]) })
       }
-      printTextReport(outcome, report, form)
-      if step == nil, form == nil {
-        input.savePage(
-          scenarioCase, item, maxSteps: LoadedScenario.maxTracedSteps, arguments, console)
-      }
+      let hasPage = step == nil && form == nil
+      let page =
+        hasPage
+        ? input.failurePage(scenarioCase, item, maxSteps: LoadedScenario.maxTracedSteps) : nil
+      printTextReport(outcome, report, form, page?.whiteboard)
+      input.save(page, of: scenarioCase, item, arguments, console)
     }
     return exit
   }
@@ -134,7 +136,9 @@ private struct ReplayCommand {
   }
 
   /// Prints the text report. With a JSON trace, the report goes to standard error.
-  private func printTextReport(_ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?) {
+  private func printTextReport(
+    _ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?, _ whiteboard: Whiteboard?
+  ) {
     var text = ""
     if arguments.has(.until) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
@@ -148,7 +152,8 @@ private struct ReplayCommand {
         && input.cases[0].scenario.schedule == nil
       let shrink = arguments.sameScenario(
         for: .shrink, ["--seed", "\(report.seeds.first)", "--out", "shrunk.yaml"])
-      text = RunSummary(report, folder: nil, next: canShrink ? shrink : nil).text
+      text =
+        RunSummary(report, folder: nil, next: canShrink ? shrink : nil, whiteboard: whiteboard).text
     } else {
       text = FullReport(report).text
     }

@@ -133,7 +133,7 @@ struct RunCommand {
     let report = try run.runAllCases()
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
-    printOrCollectReport(report, of: run.input)
+    let page = printOrCollectReport(report, of: run.input)
     for warning in report.cases.flatMap({ run.input.warnings(about: $0.gaps, in: $0.name) })
     where !diagnostics.contains(warning) {
       console.writeError([warning].rendered)
@@ -157,7 +157,7 @@ struct RunCommand {
     }
     if !arguments.has(.quiet), !arguments.has(.json), report.isComplete, report.childFailure == nil
     {
-      run.saveFailurePage(report)
+      run.saveFailurePage(report, shown: page)
     }
     if arguments.has(.report) {
       console.writeErrorLine("report: \(try run.writeHTMLReport(report))")
@@ -184,7 +184,10 @@ struct RunCommand {
       hint: "change one 'name:', or run the two with an --out of their own")
   }
 
-  private mutating func printOrCollectReport(_ report: RunReport, of input: LoadedScenario) {
+  /// - Returns: The page of the failure that the answer shows, if any.
+  private mutating func printOrCollectReport(_ report: RunReport, of input: LoadedScenario)
+    -> FailurePage?
+  {
     if arguments.has(.json) {
       reports.append(report)
     } else if arguments.has(.quiet) {
@@ -195,9 +198,13 @@ struct RunCommand {
       reports.append(report)
     } else {
       let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
+      let page = input.failurePage(of: report)
+      let next = huntCommand(after: report, input)
       console.write(
-        RunSummary(report, folder: folder, next: huntCommand(after: report, input)).text)
+        RunSummary(report, folder: folder, next: next, whiteboard: page?.whiteboard).text)
+      return page
     }
+    return nil
   }
 
   /// After a pass, the command that tries more faults. It leaves out the cases that should fail.

@@ -11,8 +11,8 @@ extension Subcommand {
     details: """
       Turns a run that violates a property into a scripted scenario that violates it with fewer \
       nodes, faults, requests and steps. The scenario is printed, or written to --out; 'run' and \
-      'replay' accept it. If faults remain, other seeds are tried without them, and the file says \
-      if one was taken. The default property is the first one violated, unexpected violations \
+      'replay' accept it. It starts from the seed that fails earliest, and the file says \
+      which that is. The default property is the first one violated, unexpected violations \
       first. The default seed is the scenario's first that violates something. After Ctrl-C, the \
       smallest run so far is the result, and the exit code is 2.
       """,
@@ -106,16 +106,13 @@ struct ShrinkCommand {
       console.writeLine(
         document.json(exit: Int(exit.rawValue), text: result.scenario, diagnostics: diagnostics))
     } else if let path {
-      console.write(document.text)
-      console.writeLine("run: " + CommandLineText.shellLine(["run", path]))
-      if !Interrupt.isRequested {
-        FailurePage.save(of: path, in: Path.parent(of: path), systems, arguments, console)
-      }
+      let page = FailurePage.page(ofFile: path, systems, arguments)
+      let command = CommandLineText.shellLine(["run", path])
+      console.write(document.text(whiteboard: page?.whiteboard, next: command))
+      page?.save(beside: path, console)
     } else {
       console.write(result.scenario)
-      if document.isIncomplete {
-        console.writeErrorLine("stopped before the run was minimal")
-      }
+      if document.ending != .finished { console.writeErrorLine(document.ending.sentence) }
     }
     return exit
   }

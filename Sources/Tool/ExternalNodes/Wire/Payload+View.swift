@@ -64,5 +64,14 @@ extension ValueView {
 }
 
 extension External.Message: CustomValueView {
+  var valueView: ValueView {
+    if let packet = Packet(self) { return ValueView(scalar: packet.summary) }
+    guard isRequest || isReply else { return body.valueView }
+    let names = isRequest ? ["client", "request", "operation"] : ["request", "result", "outcome"]
+    return ValueView(.map, "{", zip(names, body.json.parts).map { ($0, Payload($1)) })
+  }
+}
+
+extension External.Record: CustomValueView {
   var valueView: ValueView { body.valueView }
 }

@@ -30,7 +30,7 @@ package struct CapacityReport: HasRequirements {
 
   /// The answer on one screen. `command` repeats the search, without `--precision`.
   package func summary(command: String) -> String {
-    var screen = Screen(outcome: outcome, subject: subject, gist: gaps.first?.reason ?? "")
+    var screen = Screen(word: outcome.word, subject: subject, gist: gaps.first?.reason ?? "")
     screen.evidence = cases.flatMap { $0.answer(isWhole: cases.count == 1) }
     screen.scope = scope + reports.map(\.faultScope).rows(assumingIn: 2)
     screen.ending = ending(command: command)

@@ -28,7 +28,8 @@ package struct CheckSummary: Sendable {
     let subject = ([first.model] + first.settings + ["\(cases.count) cases"]).joined(
       separator: ", ")
     return Screen(
-      outcome: first.outcome, subject: cases.count == 1 ? cases[0].subject : subject, gist: gist,
+      word: first.outcome.word(showsFailure: cases.allSatisfy { !$0.violations.isEmpty }),
+      subject: cases.count == 1 ? cases[0].subject : subject, gist: gist,
       failures: failures, evidence: evidence, details: details, scope: scope, ending: ending,
       report: page
     ).text
@@ -62,8 +63,7 @@ package struct CheckSummary: Sendable {
     if cases[0].violations.isEmpty {
       return "no property holds or is violated, so this proves nothing"
     }
-    return cases.count == 1
-      ? "it shows the failure that is expected" : "each case fails as expected"
+    return cases.count == 1 ? "" : "each case fails as expected"
   }
 
   private var headlines: [Headline] {

@@ -32,7 +32,8 @@ package struct ModelCheckReport: Sendable {
   /// The first line of a report: the subject, and whether its expectations are met.
   package var headline: String {
     let reason = record.outcome == .inconclusive ? ": \(record.unchecked[0].reason)" : ""
-    return "\(record.outcome.word) \(subject)\(reason)".printable()
+    let word = record.outcome.word(showsFailure: !violations.isEmpty)
+    return "\(word) \(subject)\(reason)".printable()
   }
 
   /// The model, the case and the settings.

@@ -13,6 +13,8 @@ package struct FailurePage {
   package var isShort = false
   /// Whether the page shows a ``ServerLog`` in place of the steps.
   package var isLog = false
+  /// Nil unless the steps are those of nodes.
+  package private(set) var whiteboard: Whiteboard?
   private let subject: String
   private let verdict: String
   private let evidence: [Block]
@@ -20,6 +22,7 @@ package struct FailurePage {
   private let run: ExampleTrace
   /// The step on which the page opens, if that is not the violation.
   private var opening: UInt64?
+  private var names: ShortNames?
 
   /// The number of steps in the diagram that needs no script.
   private static let staticSteps = 40
@@ -29,7 +32,7 @@ package struct FailurePage {
       Block.title(subject)
       Block.paragraph(Text.abbreviatingHashes(verdict), .unmet)
       evidence
-      if !isLog { conflict }
+      if !isLog { whiteboard?.pageBlocks ?? conflict }
       Block.line(replay)
     }
     let (end, script) =
@@ -48,12 +51,20 @@ package struct FailurePage {
     // A browser refuses every script but this one, should any text escape its quoting.
     let script = text(".js")
     let hash = HistogramLog.base64(Array(SHA256.hash(script.utf8)))
-    let data = ViewerData(run, opening: opening).json.jsonText().replacing("<", with: "\\u003c")
+    let data = ViewerData(run, opening: opening, names: names ?? ShortNames(run.events)).json
+      .jsonText().replacing("<", with: "\\u003c")
     var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"
     end += "<style>\(Markup(stringLiteral: text(".css")))</style>"
     end += "<script type='application/json' id='run'>\(Markup(stringLiteral: data))</script>"
     end += "<script>\(Markup(stringLiteral: script))</script>"
     return (end, "sha256-" + hash)
+  }
+
+  /// Adds the whiteboard, in at most `height` lines of a terminal.
+  package mutating func drawWhiteboard(_ cast: Cast, stall: Stall? = nil, height: Int) {
+    let names = ShortNames(run.events)
+    whiteboard = Whiteboard(run, cast, stall: stall, names: names, height: height)
+    self.names = names
   }
 
   /// The steps that emitted the facts that conflict.
@@ -121,6 +132,7 @@ extension FailurePage {
       evidence: [found.meaning, .note("This is \(report.describeLength(of: run)).")]
         + (mismatch?.mismatchRows(isBrief: false) ?? []),
       replay: report.replayCommand(for: found.name), run: run.markingNamedFacts())
+    if run.stem == nil, run.drawing.isEmpty { drawWhiteboard(Cast(), height: 0) }
   }
 
   /// The page of a history that is not linearizable. Its steps are the lines of the file.

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The step at which a run's progress towards a pending or overdue obligation has ended.
@@ -6,6 +7,13 @@ package struct Stall {
   package private(set) var step: UInt64
   private var reason = "the wait began there"
   private let obligation: String
+  /// The time from which the run stands for what goes on for ever, in microseconds.
+  package var tailStart = UInt64.max
+  /// The types of all messages that have arrived, and of those since ``tailStart``.
+  package var types: [String] = []
+  package var lateTypes: [String] = []
+  /// The last step of the part that leads to the stall.
+  package var endOfStory = UInt64.max
 
   /// Returns nil if the result is no wait.
   package init?(_ result: MonitorResult) {
@@ -17,6 +25,11 @@ package struct Stall {
   }
 
   var sentence: String { "Progress ended at step \(step): \(reason)." }
+
+  func story(in events: [TraceEntry]) -> [TraceEntry] { events.filter { $0.step <= endOfStory } }
+  func tail(of events: [TraceEntry]) -> [TraceEntry] {
+    events.filter { $0.microseconds >= tailStart }
+  }
 
   /// Moves to the last new fact of an awaited kind, or of any kind if the run has none of those.
   /// If it has no facts at all, moves to its last delivery.

@@ -1,15 +1,14 @@
 import NocturneOutcomes
 
-/// A run in the form that `Sources/Viewer/data.js` reads.
+/// A run in the form that `Sources/Viewer/data.js` reads: the records of `--trace jsonl`.
 ///
-/// Steps repeat their texts and values very often. So each is listed once, and named by its index.
+/// Steps repeat their values very often. So each is listed once, in its node's own notation, and a
+/// record names it by its index.
 struct ViewerData {
   private var texts = Catalogue<String>()
   private var lists = Catalogue<[Int]>()
-  /// The texts that are keys. The hashes in them stay whole, so that different keys still differ.
-  private var keys = Set<Int>()
-  private var steps: [[Int]] = []
-  private var names: [NamedDigest] = []
+  private var steps: [JSONObject] = []
+  private let names: ShortNames
   private let violating: [UInt64]
   private let stem: Int?
   private let opening: UInt64?
@@ -29,74 +28,51 @@ struct ViewerData {
   /// A longer message is cut, because a snapshot in each of many messages would fill the page.
   private static let maxMessageParts = 400
 
-  init(_ run: ExampleTrace, opening: UInt64?) {
+  init(_ run: ExampleTrace, opening: UInt64?, names: ShortNames) {
     stem = run.stem
     self.opening = opening
+    self.names = names
     let isModel = run.events.isEmpty
     violating = isModel && stem == nil ? [UInt64(run.steps.count)] : run.violatingSteps
-    for event in isModel ? Self.events(ofModel: run) : run.events { add(event) }
+    var events = isModel ? Self.events(ofModel: run) : run.events
     // A run of nodes has no event for a loop in which nothing happens.
     if let stem, let last = run.events.last, last.step <= stem {
-      add(
+      events.append(
         TraceEntry(
           step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network"))
+    }
+    let messages = MessageWriter(events.suffix(Whiteboard.maxEvents), names: names)
+    var summaries: [[UInt64]: String] = [:]
+    for var event in events {
+      if !event.message.isEmpty {
+        let key = [event.payload, UInt64(texts.index(of: event.label))]
+        let text = summaries[key] ?? messages.text(of: TracedMessage(deliveredBy: event), number: 0)
+        summaries[key] = text
+        let fields = text.dropFirst(event.label.count)
+        event.values = fields.first == "(" ? " " + fields.dropFirst().dropLast() : String(fields)
+      }
+      steps.append(event.record { list(of: $0, isState: $1) } + ["input": event.input])
     }
   }
 
   var json: JSONObject {
-    let symbols = Dictionary(names.map { ($0.hex.prefix(12), $0.symbol) }) { first, _ in first }
-    let short = texts.items.enumerated().map {
-      keys.contains($0) ? $1 : Text.replacingHashes(in: $1) { hash, _ in hash.prefix(12) + "…" }
+    // Only the first digits of a signature are worth their room.
+    let short = texts.items.map { text in
+      Text.replacingHashes(in: text) { hash, _ in hash.count < 128 ? hash : hash.prefix(12) + "…" }
     }
     return [
       "texts": short, "lists": lists.items, "steps": steps, "violating": violating,
-      "stem": stem, "opening": opening,
-      "names": JSONObject(symbols.sorted(by: <)) { (String($0.key), $0.value) },
+      "stem": stem, "opening": opening, "names": JSONObject(names.all) { ($0.hash, $0.name) },
     ]
   }
 
-  private mutating func add(_ event: TraceEntry) {
-    let numbers = [
-      event.step, event.microseconds, event.causes?.origin ?? 0, UInt64(event.view),
-      event.isPartitioned ? 1 : 0,
-    ]
-    let forgery = [
-      event.isFromByzantineNode ? "from a Byzantine node" : nil,
-      event.forged.map { "forged or delayed by " + $0 },
-      event.isCorrupted ? "corrupted in transit" : nil,
-    ]
-    let words = [
-      event.node, event.action, event.from ?? "", event.label, event.input,
-      forgery.compactMap(\.self).joined(separator: ", "),
-    ]
-    let dropped = event.dropped.flatMap { [$0.label, $0.to, "\($0.reason)"] }
-    let changes = event.changes.flatMap { change in
-      let keys = change.keys.map { index(ofKey: $0) }
-      let isAddition = change.before == nil ? 1 : 0
-      return [
-        texts.index(of: change.path), lists.index(of: keys), list(of: change.value), isAddition,
-      ]
-    }
-    var message = Array(event.message.prefix(Self.maxMessageParts))
-    if message.count < event.message.count {
-      message.append(ValuePart(depth: 1, key: "…", shape: .scalar, text: "the rest is left out"))
-    }
-    let contents = [
-      list(of: event.facts), list(of: event.log), list(of: dropped), lists.index(of: changes),
-      list(of: event.state), list(of: message), list(of: event.specActions),
-    ]
-    steps.append(numbers.map { Int(clamping: $0) } + words.map { texts.index(of: $0) } + contents)
-    if let name = event.namedDigest { names.append(name) }
-  }
-
-  private mutating func list(of words: [String]) -> Int {
-    let indices = words.map { texts.index(of: $0) }
-    return lists.index(of: indices)
-  }
-
-  private mutating func list(of parts: [ValuePart]) -> Int {
+  private mutating func list(of parts: [ValuePart], isState: Bool) -> Int {
     var rest = parts[...]
-    return rest.isEmpty ? lists.index(of: []) : takeValue(from: &rest)
+    if !isState, parts.count > Self.maxMessageParts {
+      rest = parts.prefix(Self.maxMessageParts)
+      rest.append(ValuePart(depth: 1, key: "…", shape: .scalar, text: "the rest is left out"))
+    }
+    return takeValue(from: &rest)
   }
 
   /// Lists the first value: its shape, its text, and a key and a reference for each of its parts.
@@ -106,18 +82,12 @@ struct ViewerData {
     let shape = value.shape == .scalar ? 0 : value.shape == .list ? 1 : 2
     var numbers = [shape, texts.index(of: value.text)]
     while let part = rest.first, part.depth > value.depth {
-      numbers.append(index(ofKey: part.key))
+      numbers.append(texts.index(of: part.key))
       let isScalar = part.shape == .scalar
       numbers.append(
         isScalar ? -1 - texts.index(of: rest.removeFirst().text) : takeValue(from: &rest))
     }
     return lists.index(of: numbers)
-  }
-
-  private mutating func index(ofKey key: String) -> Int {
-    let index = texts.index(of: key)
-    keys.insert(index)
-    return index
   }
 
   /// The steps of a model without nodes, as the events of one node that has all variables.

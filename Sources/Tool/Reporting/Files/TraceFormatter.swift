@@ -22,7 +22,7 @@ package enum TraceFormatter {
           $0.action + ($0.label.isEmpty ? "" : " \($0.label)\(isLong($0) ? "" : $0.values)")
         },
         .left("") { ($0.from.map { $0 + " → " } ?? "") + $0.node },
-        .left("") { $0.view == 0 && $0.slot == 0 ? "" : "view \($0.view) slot \($0.slot)" },
+        .left("") { $0.position },
         .right("") { isEmpty($0) ? "" : "\($0.length, of: "byte")" },
         .left("") { isEmpty($0) ? "" : String($0.payload.canonicalBytes.hex.prefix(12)) },
       ])
@@ -42,11 +42,47 @@ package enum TraceFormatter {
   /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
   package static func jsonLines(_ entries: [TraceEntry]) -> String {
     entries.map { entry in
-      let rest: JSONObject = [
-        "length": entry.length, "payload": entry.payload.canonicalBytes.hex,
-        "forged": entry.forged.unlessNil, "facts": entry.facts, "log": entry.log.unlessEmpty,
-      ]
-      return (entry.headerJSON + rest).jsonText() + "\n"
+      entry.record { parts, _ in TraceValue(parts) }.jsonText() + "\n"
     }.joined()
+  }
+}
+
+extension TraceEntry {
+  /// All that is known of the event. A key without a value is left out.
+  ///
+  /// - Parameter encode: Writes a value that is not empty: a state or a part of one, or else a
+  ///   message or a record.
+  func record(encode: (_ parts: [ValuePart], _ isState: Bool) -> any JSONEncodable) -> JSONObject {
+    func value(_ parts: [ValuePart], isState: Bool = false) -> any JSONEncodable {
+      parts.isEmpty ? 0.only(if: false) : encode(parts, isState)
+    }
+    let sends = sends.jsonObjects {
+      [
+        "label": $0.label, "view": $0.view, "slot": $0.slot, "to": $0.to,
+        "message": value($0.message),
+        "forged": $0.forged.unlessNil, "original": value($0.original),
+        "withheld": true.only(if: $0.isWithheld),
+      ]
+    }
+    let writes = writes.jsonObjects { ["store": $0.store, "record": value($0.record)] }
+    let dropped = dropped.jsonObjects {
+      ["label": $0.label, "to": $0.to, "reason": "\($0.reason)"]
+    }
+    let changes = changes.jsonObjects {
+      [
+        "path": $0.path, "keys": $0.keys, "before": $0.before,
+        "after": value($0.value, isState: true),
+      ]
+    }
+    let causes = [causes?.origin, causes?.previous].map { $0 == 0 ? nil : $0 }
+    return headerJSON + [
+      "length": length, "payload": payload.canonicalBytes.hex, "forged": forged.unlessNil,
+      "facts": facts, "log": log.unlessEmpty, "origin": causes[0].unlessNil,
+      "previous": causes[1].unlessNil, "byzantine": true.only(if: isFromByzantineNode),
+      "corrupted": true.only(if: isCorrupted), "partitioned": true.only(if: isPartitioned),
+      "message": value(message), "sends": sends.unlessEmpty, "writes": writes.unlessEmpty,
+      "dropped": dropped.unlessEmpty, "state": value(state, isState: true),
+      "changes": changes.unlessEmpty, "specActions": specActions.unlessEmpty,
+    ]
   }
 }

@@ -6,6 +6,8 @@ package struct HuntSummary {
   private let report: HuntReport
   private let isVerbose: Bool
   private let next: String?
+  /// The whiteboards of the shrunk runs, by `HuntReport.Violation.name`.
+  package var whiteboards: [String: Whiteboard] = [:]
 
   /// `next` is the command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
@@ -19,7 +21,7 @@ package struct HuntSummary {
   var subject: String { ([report.scenario] + report.settings).joined(separator: ", ") }
 
   package var text: String {
-    var screen = Screen(outcome: report.outcome, subject: subject, gist: gist)
+    var screen = Screen(word: report.outcome.word, subject: subject, gist: gist)
     if report.bugFolder != nil { screen.failures = BugTable(report).blocks(isWhole: isVerbose) }
     screen.evidence = violations.enumerated().flatMap {
       describe($1, isWhole: $0 == 0 || isVerbose)
@@ -90,6 +92,7 @@ package struct HuntSummary {
         "IT DOES NOT REPEAT in a new process: \(reason). Look for state that outlives a run, such "
           + "as a global variable. If there is none, please report this.")
     }
+    if isWhole, violation.panic == nil { whiteboards[violation.name]?.blocks ?? [] }
     Block.gap
   }
 

@@ -83,7 +83,7 @@ extension HuntReport {
       } else if after < before {
         shrinking = " Shrunk from \(before, of: unit) to \(commas: after)."
       }
-      if shrunk.isIncomplete { shrinking += " 'shrink' can go on from the saved file." }
+      if shrunk.ending != .finished { shrinking += " " + shrunk.ending.sentence }
     }
 
     package init(_ symptom: Symptom, explanation: String) {

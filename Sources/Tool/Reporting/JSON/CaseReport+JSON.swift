@@ -28,6 +28,7 @@ extension CaseReport: JSONRecord {
       "ignoredNodes": measured.ignoredNodes.unlessEmpty,
       "spinPlaces": measured.spinPlaces.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
+      "skippedSteps": measured.skippedSteps.unlessNil,
       "progress": measured.progress.map(\.json).unlessNil,
     ]
   }

@@ -25,16 +25,22 @@ package struct ShrinkReport: Sendable {
       "\(nodes, of: "node"), \(faults, of: "fault"), \(steps, of: "step")"
     }
 
-    /// The sum of all components, for ranking runs.
-    package var total: UInt64 { UInt64(nodes) + faults + steps + messages }
-
-    /// Whether no component exceeds that of `other`.
-    package func isNoLarger(than other: Self) -> Bool {
-      zip(counts, other.counts).allSatisfy { $0.value <= $1.value }
-    }
-
     package var counts: [(name: String, value: UInt64)] {
       [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
+    }
+  }
+
+  /// The reason why no further candidate was tried.
+  package enum Ending: Sendable {
+    case finished, budgetUsedUp, stopped
+
+    package var sentence: String {
+      switch self {
+      case .finished: "Shrinking has ended: it finds nothing more to remove."
+      case .budgetUsedUp:
+        "Shrinking has used up its budget; 'shrink' can go on from the saved file."
+      case .stopped: "Shrinking was stopped; 'shrink' can go on from the saved file."
+      }
     }
   }
 
@@ -53,10 +59,7 @@ package struct ShrinkReport: Sendable {
   package var candidates: Int
   /// The path of the output file, if one was written.
   package var out: String?
-  /// Whether shrinking stopped before the run was minimal.
-  package var isIncomplete: Bool
-  /// Whether shrinking stopped before it tried to convert the run to a scripted schedule.
-  package var stoppedBeforeScripting = false
+  package var ending: Ending
   /// Whether the run is that of a program, and has too many steps for a readable schedule.
   package var isTooLongForSchedule = false
   /// The violation in the shrunk run, in words.
@@ -67,7 +70,7 @@ package struct ShrinkReport: Sendable {
 
   package init(
     scenario: String, caseName: String, seed: UInt64, property: String, isScripted: Bool,
-    before: FailingRunSize, after: FailingRunSize, candidates: Int, isIncomplete: Bool
+    before: FailingRunSize, after: FailingRunSize, candidates: Int, ending: Ending
   ) {
     self.scenario = scenario
     self.caseName = caseName
@@ -77,7 +80,7 @@ package struct ShrinkReport: Sendable {
     self.before = before
     self.after = after
     self.candidates = candidates
-    self.isIncomplete = isIncomplete
+    self.ending = ending
   }
 
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
@@ -85,34 +88,43 @@ package struct ShrinkReport: Sendable {
     let json: JSONObject = [
       "scenario": scenario, "case": caseName, "seed": seed, "property": property,
       "scripted": isScripted, "before": before, "after": after, "candidates": candidates,
-      "complete": !isIncomplete, "out": out, "text": text.only(if: out == nil),
+      "complete": ending == .finished, "out": out, "text": text.only(if: out == nil),
       "faultModel": faultScope,
     ]
     return json.output(of: "shrink", exit: exit, diagnostics: diagnostics)
   }
 
-  /// The summary for the terminal, with the sizes before and after shrinking.
-  package var text: String { blocks.text }
+  /// The answer for the terminal. Its first word says whether the file repeats the failure.
+  package func text(whiteboard: Whiteboard?, next: String) -> String {
+    let place = ["", "default"].contains(caseName) ? "" : ", case \(caseName)"
+    var screen = Screen(
+      word: outcome.word, subject: "shrink of \(scenario)\(place), seed \(seed)",
+      gist: replayFailure == nil ? "the smaller run still fails \(property)" : "")
+    screen.failures = [
+      .paragraph(Text.abbreviatingHashes("\(property): \(explanation.firstLine)."))
+    ]
+    screen.evidence = [.lines(explanation.laterLines), .gap] + (whiteboard?.blocks ?? [])
+    screen.scope = scope
+    screen.ending = ["run: " + next]
+    screen.hasMore = false
+    return screen.text
+  }
 
-  @Blocks private var blocks: [Block] {
-    Block.title(
-      "\(property) of \(scenario), \(caseName), seed \(seed): \(candidates, of: "candidate") tried")
+  private var outcome: OverallResult {
+    replayFailure != nil ? .unmet : ending == .stopped ? .inconclusive : .met
+  }
+
+  @Blocks private var scope: [Block] {
     let sizes = zip(before.counts, after.counts).map { ($0.name, $0.value, $1.value) }
     Table(
       (events.map { [("events", $0, $1)] } ?? []) + sizes,
       [.left("", \.0), .count("before", \.1), .count("after", \.2)])
-    [faultScope].rows(assumingIn: 2)
-    if events != nil {
-      Block.lines([""] + explanation.laterLines + [""])
-    } else if isTooLongForSchedule {
-      Block.paragraph("the run has too many steps for a schedule, so it is still a timed scenario")
-    } else if !isScripted {
-      Block.paragraph(
-        stoppedBeforeScripting
-          ? "stopped before the run could become a schedule, so it is still a timed scenario"
-          : "no schedule shows the violation, so the run is still a timed scenario")
+    Block.paragraph("\(candidates, of: "candidate") tried. \(ending.sentence)")
+    if isTooLongForSchedule {
+      Block.paragraph("The run has too many steps for a schedule, so it is still a timed scenario.")
+    } else if !isScripted, events == nil, ending == .finished {
+      Block.paragraph("No schedule shows the failure, so the run is still a timed scenario.")
     }
-    if explanation.contains(ChildFailure.shortWait) { Block.paragraph(ChildFailure.shortWait) }
-    if isIncomplete { Block.paragraph("stopped before the run was minimal") }
+    [faultScope].rows(assumingIn: 2)
   }
 }

@@ -150,7 +150,9 @@ package struct FullReport {
     if report.isMet {
       Block.paragraph("PASSED. All expectations are met: \(expectations).", .strong)
     } else {
-      Block.paragraph(report.outcomeText + (headlines.isEmpty ? "." : ":"), .strong)
+      Block.paragraph(
+        (report.isMet ? report.word : report.outcomeText) + (headlines.isEmpty ? "." : ":"), .strong
+      )
     }
     if report.mismatches > 0 {
       let warning = "the second run of some seeds differs from the first; trust no figure."

@@ -10,11 +10,16 @@ extension RunReport {
       ? "Every property is vacuous, so this shows nothing about them." : "No property is violated."
   }
 
+  /// The first word of the answer. A scenario that also has a case without a failure has passed.
+  var word: String {
+    outcome.word(showsFailure: !cases.isEmpty && cases.allSatisfy { $0.mainFailure != nil })
+  }
+
   /// The overall result in a few words, such as `PASSED`.
   package var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
     let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
-    return outcomeText + (isRefused ? ", but a module is NOT checked" : "")
+    return (isMet ? word : outcomeText) + (isRefused ? ", but a module is NOT checked" : "")
   }
 
   /// The scenario, its only case, the settings and the seeds.

@@ -5,17 +5,19 @@ import NocturneTemporalLogic
 
 /// The one-screen summary that `run` prints: the result, the main metrics, and how to see more.
 package struct RunSummary: Sendable {
-  private static let maxStepLines = 10
-
   private let report: RunReport
   private let folder: String?
   private let next: String?
+  private let whiteboard: Whiteboard?
 
   /// Summarises `report`, which must have at least one case.
   ///
   /// `folder` holds the full results. `next` is the command to go on with; nil for the one that
-  /// replays a run.
-  package init(_ report: RunReport, folder: String?, next: String? = nil) {
+  /// replays a run. `whiteboard` shows the failure of `RunReport.explainedCase`.
+  package init(
+    _ report: RunReport, folder: String?, next: String? = nil, whiteboard: Whiteboard? = nil
+  ) {
+    self.whiteboard = whiteboard
     self.report = report
     self.folder = folder
     self.next = next
@@ -23,7 +25,7 @@ package struct RunSummary: Sendable {
 
   package var text: String {
     Screen(
-      outcome: report.outcome, subject: report.subject, gist: gist, failures: failures,
+      word: report.word, subject: report.subject, gist: gist, failures: failures,
       evidence: evidence, details: details, scope: scope, ending: ending, report: folder
     ).text
   }
@@ -42,11 +44,8 @@ package struct RunSummary: Sendable {
     guard report.cases.contains(where: { $0.mainFailure != nil }) else {
       return String(report.noViolationText.lowercased().dropLast())
     }
-    return report.cases.count > 1
-      ? "each case ends as the scenario expects"
-      : report.showsKnownBug
-        ? "it shows only a bug that is marked as known"
-        : "it shows the failure that the scenario expects"
+    if report.cases.count > 1 { return "each case ends as the scenario expects" }
+    return report.showsKnownBug ? "it shows only a bug that is marked as known" : ""
   }
 
   /// The words that name a case, unless it is the only one.
@@ -65,7 +64,8 @@ package struct RunSummary: Sendable {
   @Blocks private var failures: [Block] {
     report.headlines.briefBlocks(atMost: maxHeadlines)
     meanings
-    if let item = report.cases.first(where: { $0.loadWarning != nil }), let text = item.loadWarning
+    if let item = report.cases.first(where: { $0.loadWarning != nil && $0.mainViolation == nil }),
+      let text = item.loadWarning
     {
       Block.paragraph(naming("Case \(item.name): ") + text).brief
     }
@@ -79,8 +79,11 @@ package struct RunSummary: Sendable {
     if let spec = mismatched.lazy.compactMap(\.specs.firstMismatched).first {
       Block.gap
       spec.mismatchRows(isBrief: true)
-    } else if let steps = described.lazy.compactMap(lastSteps).first {
-      steps
+    } else if let log = described.lazy.compactMap(lastLines).first {
+      log
+    } else if let whiteboard, let item = report.explainedCase {
+      if report.cases.count > 1 { [.gap, .line("In case \(item.name):")] }
+      whiteboard.blocks.dropFirst(report.cases.count > 1 ? 1 : 0).map(\.self)
     }
   }
 
@@ -96,7 +99,7 @@ package struct RunSummary: Sendable {
       return caseTable(rows: max(room - notes.height - 3, 1)) + notes + paper
     }
     // The speed of a run that is wrong would only distract.
-    if cases[0].mainViolation != nil, !evidence.isEmpty { return [cases[0].faultsRow] + paper }
+    if cases[0].mainFailure != nil, !evidence.isEmpty { return [cases[0].faultsRow] + paper }
     let holding = names(with: .presumablyHolds).map { $0 + " (presumably)" } + names(with: .holds)
     return
       ([.list("holds", holding, lines: 1)] + cases[0].figureRows + [
@@ -121,31 +124,11 @@ package struct RunSummary: Sendable {
     }
   }
 
-  /// The steps that conflict, and as many of their last causes as fit in a few lines.
-  private func lastSteps(of item: CaseReport) -> [Block]? {
-    if let past = item.mainViolation?.past, let log = ServerLog(past) {
-      let title = "The last faults (!), facts (>) and log lines; 'replay --trace log' prints all:"
-      return [.gap, .paragraph(title), .lines(log.summary(violating: past.violating).texts), .gap]
-    }
-    guard let property = item.mainViolation, let past = property.past,
-      let violation = property.result.violation, violation.drawing.isEmpty
-    else { return nil }
-    func trace(last count: Int) -> [Block] {
-      let earlier = past.steps.dropLast(count).filter { past.violating.contains($0.step) }
-      // A fact that has waited for a write takes two steps.
-      let hasWaited = earlier.flatMap(\.facts).contains { $0.hasSuffix(TraceEntry.heldSuffix) }
-      let events = earlier.suffix(hasWaited ? 3 : 1) + past.steps.suffix(count)
-      let run = ExampleTrace(
-        events: Array(events).preferringFacts(in: violation.explanation),
-        violatingSteps: past.violating)
-      return [.indented { Block.trace(run, height: .max) }]
-    }
-    let height = Self.maxStepLines + (past.steps.last?.traceback.count ?? 0)
-    let count = (2...6).last { trace(last: $0).height <= height } ?? 1
-    let title = "The steps that violate \(property.name)\(naming(", case \(item.name)")):"
-    // The last steps rarely show that a node has forgotten something.
-    let loss = past.steps.compactMap(\.powerLossText).suffix(1).map { Block.paragraph($0).brief }
-    return [.gap, .paragraph(title)] + trace(last: count) + loss + [.gap]
+  /// The end of the servers' logs.
+  private func lastLines(of item: CaseReport) -> [Block]? {
+    guard let past = item.mainViolation?.past, let log = ServerLog(past) else { return nil }
+    let title = "The last faults (!), facts (>) and log lines; 'replay --trace log' prints all:"
+    return [.gap, .paragraph(title), .lines(log.summary(violating: past.violating).texts), .gap]
   }
 
   /// The first drawing of a violation in the case, with a title.
@@ -228,6 +211,7 @@ package struct RunSummary: Sendable {
           ? "the file's own seed passes; the failure came after \(further)"
           : "the file's own, and \(further)")
     }
+    Block.row("skipped", cases.lazy.compactMap(\.measured.skippedSteps).first ?? "")
     Block.row("not covered", "other seeds, and faults that the scenario does not list")
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)
@@ -255,6 +239,11 @@ package struct RunSummary: Sendable {
 }
 
 extension RunReport {
+  /// The case whose failure a summary shows: the first unexpected one, or that of the only case.
+  package var explainedCase: CaseReport? {
+    cases.first { $0.mainFailure.map { !$0.isExpected || cases.count == 1 } ?? false }
+  }
+
   /// The output of `run --quiet`: only verdicts, digests and replay commands.
   @Blocks package var quietBlocks: [Block] {
     for item in cases {

@@ -19,7 +19,7 @@ package struct SuiteSummary {
     let counts = results.withoutDuplicates.map { result in
       "\(results.count { $0 == result }) \(result.lowercased())"
     }
-    var screen = Screen(outcome: outcome, subject: folder, gist: counts.joined(separator: ", "))
+    var screen = Screen(word: outcome.word, subject: folder, gist: counts.joined(separator: ", "))
     let failed = reports.filter { !$0.isMet }
     screen.failures = failed.compactMap(\.headlines.first).briefBlocks(atMost: 3)
     screen.details = { height in

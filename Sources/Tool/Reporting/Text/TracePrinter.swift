@@ -228,48 +228,23 @@ extension TraceEntry {
   }
 }
 
+extension TraceEntry {
+  /// How closely a violation's explanation names a fact.
+  enum FactRank: Comparable { case quoted, named, unrelated }
+
+  static func rank(ofFact fact: String, in explanation: String) -> FactRank {
+    if explanation.contains(fact.trimmingPrefix("+")) { return .quoted }
+    return explanation.words.contains(name(ofFact: fact)) ? .named : .unrelated
+  }
+}
+
 extension [TraceEntry] {
   /// Lists first the facts that a violation's explanation names, because reports show only a few.
   func preferringFacts(in explanation: String) -> Self {
-    let words = explanation.words
-    return map { event in
+    map { event in
       var event = event
-      func rank(_ fact: String) -> Int {
-        explanation.contains(fact.trimmingPrefix("+"))
-          ? 0 : words.contains(TraceEntry.name(ofFact: fact)) ? 1 : 2
-      }
-      event.facts = event.facts.map { (rank($0), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
-      return event
-    }
-  }
-
-  /// Replaces hexadecimal digests in facts, logs and state changes with short names like `batch A`.
-  func replacingDigestsWithNames() -> Self {
-    let names = Dictionary(compactMap(\.namedDigest).map { ($0.hex, $0) }) { first, _ in first }
-    if names.isEmpty { return self }
-    // A proposition has only the first 12 digits of a digest.
-    let whole = Dictionary(names.keys.sorted().map { ($0.prefix(12), $0) }) { first, _ in first }
-    func completeDigests(_ fact: String) -> String {
-      fact.split(separator: " ", omittingEmptySubsequences: false).map { word in
-        whole[word.dropLast()].map { $0 + word.suffix(1) } ?? String(word)
-      }.joined(separator: " ")
-    }
-    func nameDigests(_ text: String) -> String {
-      Text.replacingHashes(in: text) { hex, prefix in
-        guard let name = names[hex] else { return hex }
-        let hasNoun = prefix.hasSuffix(name.noun + ": ") || prefix.hasSuffix(name.noun + " ")
-        return hasNoun ? name.symbol : "\(name.noun) \(name.symbol)"
-      }
-    }
-    return map { event in
-      var event = event
-      event.facts = event.facts.map(completeDigests).map(nameDigests)
-      event.log = event.log.map(nameDigests)
-      event.changes = event.changes.map {
-        StateChange(
-          nameDigests($0.path), before: $0.before.map(nameDigests), after: $0.after.map(nameDigests)
-        )
-      }
+      event.facts = event.facts.map { (TraceEntry.rank(ofFact: $0, in: explanation), $0) }
+        .sorted { $0.0 < $1.0 }.map(\.1)
       return event
     }
   }

@@ -5,7 +5,8 @@ struct Screen {
   /// The most lines, apart from the evidence. A command may add two that name its files.
   static let height = 23
 
-  let outcome: OverallResult
+  /// The first word of the answer.
+  let word: String
   let subject: String
   /// The answer in a few words; may be empty.
   let gist: String
@@ -26,7 +27,7 @@ struct Screen {
 
   var text: String {
     let head =
-      [.title("\(outcome.word) \(subject)" + (gist.isEmpty ? "" : ": " + gist)), .gap]
+      [.title("\(word) \(subject)" + (gist.isEmpty ? "" : ": " + gist)), .gap]
       + failures + [.gap]
     let more = "More: --verbose, 'nocturne explain WORD'" + (report.map { ", or \($0)" } ?? "")
     let foot = scope + [.gap, .lines(ending + (hasMore ? [more] : []))]
@@ -36,9 +37,12 @@ struct Screen {
 
 extension OverallResult {
   /// The first word of an answer.
-  var word: String {
+  package var word: String { word(showsFailure: false) }
+
+  /// The same for an answer that may show nothing but failures.
+  func word(showsFailure: Bool) -> String {
     switch self {
-    case .met: "PASSED"
+    case .met: showsFailure ? "EXPECTED FAILURE" : "PASSED"
     case .unmet: "FAILED"
     case .inconclusive: "INCONCLUSIVE"
     }

@@ -52,7 +52,7 @@ struct FaultGenerator {
     let (own, dead) = scenario.faultyNodes(in: allowed)
     // The scenario may have more than the model allows. Those get no further behaviour.
     byzantine = Array(own.prefix(allowed.byzantine))
-    let voters = schema.faultModel.voters(
+    let voters = scenario.sizeModel.voters(
       replicas: scenario.cluster.replicas, faults: scenario.cluster.faults)
     var others = servers.prefix(voters).filter { !own.contains($0) && !dead.contains($0) }
     random.shuffle(&others)

@@ -36,8 +36,7 @@ struct ReducedScenario: Sendable {
       attempt("duration=\(durationText(duration))") { $0.duration = duration }
     }
     // A child's code, a formula or a parameter may be right for only one size of cluster.
-    // With f = 1 already, the protocol may need its further replicas, as one with 5f + 1 does.
-    let fewest = whole.faultModel.isByzantine ? 4 : 3
+    let fewest = whole.sizeModel.sizeBound.minReplicas(faults: 1)
     if whole.cluster.faults > 1, schema.hello.isEmpty, whole.formulas.isEmpty,
       whole.chosenFaults == nil, whole.chosenQuorum == nil,
       whole.faultModel == whole.defaults.faultModel,

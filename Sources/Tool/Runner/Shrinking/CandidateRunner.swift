@@ -8,8 +8,6 @@ struct CandidateRunner {
   /// The seed of the candidates.
   var seed: UInt64
   let symptom: Symptom
-  /// The promises that the schedule of a candidate must keep.
-  var links: ReliableLinks?
   /// The number of events after which a candidate is stopped and rejected.
   var maxEvents: UInt64
   /// See ``RunRequest/cutsKnownHangsShort``.
@@ -21,6 +19,8 @@ struct CandidateRunner {
   private var maxEventsInDuration = UInt64.max
   /// The bound on progress of the original stall. A candidate must stall as long.
   private var stallBound = Ticks.zero
+  /// False if the original is a schedule that fails only because it leaves timers out.
+  private var checksOverdueTimers = true
 
   /// Violations after this step are ignored.
   private static let maxViolationStep: UInt64 = 500_000
@@ -44,6 +44,9 @@ struct CandidateRunner {
     if verdict == .presumablyViolated {
       maxEventsInDuration = 2 * record.events + 500
       stallBound = record.progress?.end ?? original.scenario.duration * original.scenario.settle
+    }
+    if let steps = original.steps {
+      checksOverdueTimers = failsWithOverdueTimers(original.scenario, steps)
     }
   }
 
@@ -69,7 +72,8 @@ struct CandidateRunner {
     let run = rerunner.search(scenario, request, seeds: [seed]) { outcome in
       outcome.record.symptoms.first.flatMap { FailingRun(scenario, outcome, showing: $0) }
     }
-    return run.flatMap { $0.verdict == verdict && $0.violation.step < maxViolationStep ? $0 : nil }
+    guard let run, run.verdict == verdict, run.violation.step < maxViolationStep else { return nil }
+    return run.withOwnSchedule
   }
 
   /// Validates a candidate as its saved file would be validated, and runs it.
@@ -102,11 +106,6 @@ struct CandidateRunner {
     guard
       var run = rerunner.find(symptom, in: scenario, request, seeds: seeds, where: addsNoFailure)
     else { return nil }
-    if steps != nil, !heals, let links, links.hasDeadlines, links.mayLoseAny,
-      !failsOnTime(scenario, request)
-    {
-      return nil
-    }
     if let bound = run.outcome.record.progress, bound.end < stallBound {
       // Removing the last fault must not shorten the wait.
       var longer = scenario
@@ -114,10 +113,12 @@ struct CandidateRunner {
       return reproduceFailure(edited: longer, steps, seeds: Array(seeds.drop { $0 != run.seed }))
     }
     guard steps != nil else { return run }
-    run.steps = run.outcome.performedSteps.filter { $0.event > 0 }.map(\.step)
+    run.takePerformedSteps()
     // The `heal` step may have been skipped, like any other.
-    return needsHealing && !run.continuesAfterGST || !keepsAssumptions(scenario, run.steps)
-      ? nil : run
+    guard run.continuesAfterGST || !needsHealing, keepsAssumptions(scenario, run.steps) else {
+      return nil
+    }
+    return !checksOverdueTimers || failsWithOverdueTimers(scenario, run.steps ?? []) ? run : nil
   }
 
   /// Returns the run without the faults that other seeds can do without.
@@ -147,24 +148,16 @@ struct CandidateRunner {
     scenario.brokenAssumptions(with: steps).isSubset(of: brokenAssumptions)
   }
 
-  /// Whether a run also fails without any fault. A cluster that stalls like that may be too small
-  /// for the protocol, so it does not show the original bug.
-  mutating func needsNoFault(_ run: FailingRun) -> Bool {
-    var bare = run.scenario
-    bare.faults = []
-    bare.chosenLeaders = []
-    bare.removeDeaths()
-    // A `heal` step would drop the messages in flight.
-    bare.setSchedule(nil)
-    bare.liveness?.after = .zero
-    return reproduceFailure(edited: bare, nil) != nil
-  }
-
-  /// Whether a schedule also fails if the timers that it leaves out fire on time.
-  /// If not, it needs a slow node: say, one that misses the end of its lease. That is another bug.
-  private func failsOnTime(_ scenario: Scenario, _ request: RunRequest) -> Bool {
-    var request = request
-    request.schedule?.firesOverdueTimers = true
+  /// Whether a schedule also fails if the timers that it leaves out fire. No real run can leave
+  /// them out: even a slow node takes its inputs in their order, and only a slow clock can delay a
+  /// timer.
+  private func failsWithOverdueTimers(_ scenario: Scenario, _ steps: [Schedule.Step]) -> Bool {
+    let mayDrift = scenario.faultModel.clockError == .never
+    if mayDrift, !steps.contains(where: { if case .timer = $0.action { true } else { false } }) {
+      return true
+    }
+    var request = makeRequest(scenario, steps, seed: seed)
+    request.schedule?.overdueTimers = mayDrift ? .fireBeforeTimers : .fireBeforeInputs
     request.captured = 0..<0
     request.isJournalled = false
     let outcome = rerunner.run(scenario, request, for: "on time")
@@ -190,12 +183,6 @@ struct CandidateRunner {
     var run = run
     run.scenario.limits.events = limit
     return run
-  }
-
-  /// Whether `run`, continued to its end, has no more events than `other`. False if unknown.
-  func isNoLonger(_ run: FailingRun, than other: FailingRun) -> Bool {
-    let length = wholeLength(of: other, atMost: 10 * min(maxEvents, Self.quickRun))
-    return length.flatMap { wholeLength(of: run, atMost: $0) } != nil
   }
 
   /// The number of events of a run that goes on after its violation; nil if it reaches a limit.
@@ -235,10 +222,11 @@ struct CandidateRunner {
     if maxEventsInDuration < Self.maxViolationStep {
       request.captured = 1..<maxEventsInDuration + 1
     }
-    if steps != nil { request.linkGuarantees = links?.guarantees(in: scenario) }
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
       schedule.isLenient = true
+      schedule.keepsOrderOfLinks =
+        scenario.faultModel.links == .reliable && scenario.faultModel.isFIFO
       schedule.continuesAfterLastStep = schedule.startsLivenessPhase
       return schedule
     }

@@ -1,9 +1,52 @@
 import NocturneOutcomes
 import NocturneKit
+import NocturneReporting
 import NocturneSimulation
 
 // The scenarios under which a schedule can repeat a run.
 extension FailingRun {
+  /// The run with the steps of its scenario's schedule, if they decide it or end at GST.
+  var withOwnSchedule: FailingRun {
+    guard let own = scenario.schedule, own.continuesAfterLastStep == own.startsLivenessPhase else {
+      return self
+    }
+    var run = self
+    var edited = scenario
+    run.takePerformedSteps()
+    run.addPlaceholderSchedule(to: &edited, isHealed: own.startsLivenessPhase)
+    guard let valid = try? edited.reloaded() else { return self }
+    run.scenario = valid
+    return run
+  }
+
+  /// The scenarios for a schedule of the whole run, the simplest first.
+  var scenariosForSchedule: [Scenario] {
+    [false, true].map { scenarioForSchedule(keepsStoreFaults: $0, isHealed: false) }
+      .withoutDuplicates
+  }
+
+  /// The same for a schedule that ends at GST. The first have instant links.
+  var scenariosForScheduleUntilGST: [Scenario] {
+    ([false, true].map { scenarioForSchedule(keepsStoreFaults: $0, isHealed: true) }
+      + [false, true].map(scenarioWithoutLinkFaults)).withoutDuplicates
+  }
+
+  /// A schedule may drop a message if its fault model allows that. But a lost message can stall a
+  /// correct protocol, or break the order of a link. So a run that loses none assumes reliable
+  /// links.
+  private func assumeOwnLinks(in edited: inout Scenario, isHealed: Bool) {
+    let isOrdered =
+      scenario.linkRules.allSatisfy { $0.value.isOrdered != false }
+      && scenario.defaultLink.isOrdered == true || scenario.faultModel.isFIFO
+    let faults = scenario.kindsOfFault(forProgress: true)
+    guard scenario.schedule == nil, scenario.faultModel.links != .connections,
+      isHealed || isOrdered,
+      !faults.contains(.loss), !faults.contains(.duplicate)
+    else { return }
+    edited.faultModel.links = .reliable
+    edited.faultModel.isFIFO = isOrdered
+  }
+
   /// Adds a schedule with only the `heal` step and the crashes of clients, which decide how the
   /// system is set up. The real steps are passed to each run separately.
   private func addPlaceholderSchedule(to edited: inout Scenario, isHealed: Bool) {
@@ -14,15 +57,16 @@ extension FailingRun {
     let actions =
       crashing.subtracting(scenario.serverNodes).map(Schedule.Action.crash)
       + (isHealed ? [.heal] : [])
-    if !actions.isEmpty { edited.setSchedule(actions.map { Schedule.Step($0) }) }
+    edited.setSchedule(actions.isEmpty ? nil : actions.map { Schedule.Step($0) })
     if isHealed { edited.liveness?.after = nil }
     edited.fixCore(without: outcome.record.stoppedNodes)
+    assumeOwnLinks(in: &edited, isHealed: isHealed)
   }
 
   /// The scenario with its link delays, but without crashes and link faults.
   ///
   /// - Parameter keepsPartitions: Whether to keep partitions and pauses.
-  func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> Scenario {
+  private func scenarioWithoutLinkFaults(keepsPartitions: Bool) -> Scenario {
     var edited = scenario
     edited.chosenGST = nil
     edited.faults.removeAll {
@@ -35,7 +79,7 @@ extension FailingRun {
 
   /// The scenario without the fields that a schedule replaces. Recorded steps lack store faults,
   /// so those may be kept. The leaders of `rounds:` stay, because the nodes read them.
-  func scenarioForSchedule(keepsStoreFaults: Bool, isHealed: Bool = false) -> Scenario {
+  private func scenarioForSchedule(keepsStoreFaults: Bool, isHealed: Bool) -> Scenario {
     var edited = scenario
     let defaults = scenario.defaults
     edited.linkRules = []
@@ -51,12 +95,7 @@ extension FailingRun {
       edited.liveness = nil
       edited.duration = defaults.duration
     }
-    edited.setSchedule(nil)
     addPlaceholderSchedule(to: &edited, isHealed: isHealed)
-    // Shrinking may go on from the saved file, and must then keep the order too.
-    if scenario.defaultLink.isOrdered == true, !scenario.hasLossyLinks {
-      edited.defaultLink.isOrdered = true
-    }
     for (index, store) in defaults.stores.enumerated() where outcome.stores.contains(store.name) {
       if !keepsStoreFaults {
         edited.stores[index] = store

@@ -55,27 +55,18 @@ struct FailingRun {
   /// Whether the schedule reaches GST, after which the run continues unscripted.
   var continuesAfterGST: Bool { steps?.contains { $0.action == .heal } ?? false }
 
-  /// The number of faults declared in the scenario, plus those in the schedule's steps.
-  var faultCount: Int {
-    let byStep = (steps ?? []).reduce(0) { count, step in
-      let isFault =
-        switch step.action {
-        case .crash, .restart, .reset, .inject: true
-        default: false
-        }
-      return count + [isFault, step.keepsCopy, step.flippedBit != nil, step.fails].count { $0 }
-    }
-    return scenario.faultCount + byStep
+  /// Takes the steps that a scripted run could perform as its schedule.
+  mutating func takePerformedSteps() {
+    steps = outcome.performedSteps.filter { $0.event > 0 }.map(\.step)
   }
 
   var size: ShrinkReport.FailingRunSize {
-    let counted = continuesAfterGST ? outcome.journal?.steps ?? [] : entries
     // The steps in which a stall is only waited out do not count.
     let last = verdict == .violated ? .max : violation.step
     return .init(
       nodes: scenario.nodeCount,
       faults: outcome.record.faults.reduce(0) { $0 + $1.injected },
-      steps: UInt64(counted.count { !$0.step.isFirstStart && $0.event <= last }),
+      steps: UInt64(entries.count { !$0.step.isFirstStart && $0.event <= last }),
       messages: outcome.record.messages.delivered)
   }
 }

@@ -22,19 +22,8 @@ extension Scenario {
 
   var hasNoFaults: Bool { faultCount == 0 && chosenLeaders.isEmpty }
 
-  /// Keeps only one of those faults, by its number from 0, or none.
-  mutating func keepOnlyFault(_ number: Int?) {
-    var next = 0
-    faults = faults.compactMap { fault in
-      defer { next += fault.count }
-      guard let number, (next..<next + fault.count).contains(number) else {
-        return fault.count == 0 ? fault : nil
-      }
-      var kept = fault
-      if fault.count > 1 { kept.behaviours = [fault.behaviours[number - next]] }
-      return kept
-    }
-  }
+  /// Whether any link can lose a message at random.
+  var hasLossyLinks: Bool { links.contains { $0.loss ?? .never != .never } }
 
   /// Lets no node stop for good, and lets a liveness phase heal every server.
   mutating func removeDeaths() {

@@ -75,15 +75,14 @@ extension ScenarioRunner {
       scenario: scenarioCase.scenario.name, caseName: scenarioCase.name, seed: seed,
       property: first.symptom.property, isScripted: shrinker.best.steps != nil, before: first.size,
       after: shrinker.best.size, candidates: shrinker.candidates,
-      isIncomplete: !shrinker.isFinished)
+      ending: shrinker.isFinished ? .finished : rerunner.isStopped() ? .stopped : .budgetUsedUp)
     summary.explanation = shrinker.best.violation.brief
     if shrinker.best.outcome.narration != nil {
       summary.events = (
         UInt64(first.scenario.events.count), UInt64(shrinker.best.scenario.events.count)
       )
     }
-    summary.stoppedBeforeScripting = !shrinker.isFinished && !shrinker.hasTriedSchedule
-    summary.isTooLongForSchedule = shrinker.hasSkippedSchedule && !summary.isScripted
+    summary.isTooLongForSchedule = shrinker.isTooLongForSchedule
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events)
     summary.faultScope = shrinker.best.scenario.faultScope

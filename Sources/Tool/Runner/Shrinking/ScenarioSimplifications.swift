@@ -107,14 +107,10 @@ struct ScenarioSimplifications {
     // Without its last event, the scenario would have generated commands.
     if scenario.events.count > 1 { removeItems(of: \.events) }
     // A smaller cluster tolerates fewer faults, so it could stall without the bug.
-    for count in 1..<max(1, scenario.cluster.replicas)
-    where !lacksProgress || scenario.liveness != nil {
-      set(\.cluster.replicas, to: count)
-      guard scenario.chosenFaults != nil || scenario.chosenQuorum != nil else { continue }
-      all.append {
-        $0.cluster.replicas = count
-        $0.chosenFaults = nil
-        $0.chosenQuorum = nil
+    for size in scenario.smallerClusters where !lacksProgress || scenario.liveness != nil {
+      all.append { [hasOwnFaults = scenario.chosenFaults != nil] in
+        $0.cluster.replicas = size.replicas
+        if hasOwnFaults { $0.chosenFaults = size.faults }
       }
     }
     for (index, (group, path)) in zip(scenario.clientGroups, scenario.clientGroupPaths).enumerated()
@@ -275,7 +271,6 @@ struct ScenarioSimplifications {
     reset(\.warmup)
     if scenario.cluster.replicas > 0 { reset(\.cluster.isUnsafe) }
     reset(\.chosenQuorum)
-    reset(\.chosenFaults)
   }
 
   /// Returns the set without each of its nodes; nothing if `all` or a long range reads better.
@@ -290,32 +285,5 @@ extension Fault {
     var edited = self
     edit(&edited)
     return edited
-  }
-}
-
-extension Scenario {
-  /// Whether progress depends on the links and `gst`, so that the shrinker must keep them.
-  ///
-  /// A liveness phase allows any timing before it begins, and a schedule promises no timing.
-  var promisesProgressByTiming: Bool { liveness == nil && schedule == nil }
-
-  /// Whether a number of nodes or lanes, or a size in bytes, exceeds that of `other`.
-  func isLarger(than other: Scenario) -> Bool {
-    func amounts(_ scenario: Scenario) -> [Int] {
-      let groups = scenario.activeClientGroups
-      let parameters = scenario.parameters
-      return [
-        scenario.nodeCount, groups.map(\.lanes).max() ?? 0, groups.map(\.payloadBytes).max() ?? 0,
-      ]
-        + parameters.values.compactMap { parameters.size($0.name) }
-    }
-    return zip(amounts(self), amounts(other)).contains { $0 > $1 }
-  }
-
-  /// Whether a parameter that counts something, such as rounds, exceeds that of `other`.
-  func hasHigherCount(than other: Scenario) -> Bool {
-    parameters.values.contains {
-      parameters.count($0.name) ?? 0 > other.parameters.count($0.name) ?? 0
-    }
   }
 }

@@ -18,7 +18,8 @@ struct ScheduleFormatter {
     _ entries: [RunJournal.Entry], until: String = "", remarks: (UInt64) -> [String] = { _ in [] }
   ) -> String {
     let words =
-      "Each step performs one pending input; messages that no step delivers\(until) are lost."
+      "Each step performs one pending input; messages that no step delivers\(until) "
+      + (scenario.faultModel.links == .reliable ? "stay in flight." : "are lost.")
     var text = ScenarioHeader.wrapToCommentWidth(words).map { "# \($0)\n" }.joined()
     text += "schedule:\n"
     var heading = ""

@@ -1,12 +1,34 @@
 import NocturneKit
 import NocturneSimulation
 
-// The passes over a schedule.
+// The passes over a schedule. They leave a run without one as it is.
 extension Shrinker {
-  mutating func removeUnneededSteps() {
+  private var steps: [Schedule.Step] { best.steps ?? [] }
+
+  mutating func keepCausalPast() {
+    if best.steps != nil { tryCandidate(best.causalHistory) }
+  }
+
+  /// Removes all steps of one node, or all of one type. They are rarely next to each other.
+  mutating func removeGroupsOfSteps() {
+    func type(_ step: Schedule.Step) -> Int? {
+      switch step.action {
+      case .deliver(let label, _, _, _), .inject(let label, _, _, _): Int(label)
+      case .timer(let label, _, _): -1 - Int(label)
+      default: nil
+      }
+    }
+    for group in [{ $0.action.node.map { Int($0.index) } }, type] as [(Schedule.Step) -> Int?] {
+      for value in Set(steps.compactMap(group)).sorted() {
+        tryCandidate(steps.filter { group($0) != value })
+      }
+    }
+  }
+
+  mutating func removeSteps() {
     removeStepsExceptWrites()
-    _ = DeltaDebugging.minimise(best.steps ?? [], canContinue: { canContinue }) { steps in
-      tryCandidate(steps) ? best.steps : nil
+    _ = DeltaDebugging.minimise(steps, canContinue: { canContinue }) {
+      tryCandidate($0) ? steps : nil
     }
   }
 
@@ -14,67 +36,52 @@ extension Shrinker {
   /// late. So they stay, and those that are no longer pending drop out by themselves.
   private mutating func removeStepsExceptWrites() {
     let others = best.positionsExceptWrites
-    let count = best.steps?.count ?? 0
-    guard count > 200, 3 * others.count < 2 * count else { return }
+    guard steps.count > 200, 3 * others.count < 2 * steps.count else { return }
     _ = DeltaDebugging.minimise(others, canContinue: { canContinue }) { kept in
       let removed = Set(best.positionsExceptWrites).subtracting(kept)
-      let steps = (best.steps ?? []).enumerated().filter { !removed.contains($0.offset) }
-      return tryCandidate(steps.map(\.element)) ? best.positionsExceptWrites : nil
+      let rest = steps.enumerated().filter { !removed.contains($0.offset) }
+      return tryCandidate(rest.map(\.element)) ? best.positionsExceptWrites : nil
     }
   }
 
-  /// Tries to remove duplication, corruption and store faults from each step.
-  mutating func simplifySteps() {
-    for position in (best.steps ?? []).indices {
-      guard var steps = best.steps, steps.indices.contains(position) else { return }
-      if steps[position].fails || !steps[position].survivingWrites.isEmpty {
-        steps[position].fails = false
-        steps[position].survivingWrites = []
-        _ = tryCandidate(steps)
-      }
-      guard steps[position].keepsCopy || steps[position].flippedBit != nil else { continue }
-      steps[position].keepsCopy = false
-      if tryCandidate(steps) { continue }
-      steps[position].flippedBit = nil
-      _ = tryCandidate(steps)
+  /// Tries each step without its duplication, its corruption and its store faults.
+  mutating func removeFaultsOfSteps() {
+    for position in steps.indices {
+      editStep(at: position) { $0.fails = false }
+      editStep(at: position) { $0.survivingWrites = [] }
+      editStep(at: position) { $0.keepsCopy = false }
+      editStep(at: position) { $0.flippedBit = nil }
     }
   }
 
   /// Removes as many explicit `at:` times as possible.
-  mutating func removeUnneededStepTimes() {
-    let untimed = (best.steps ?? []).map(\.withoutTime)
-    if untimed == best.steps || tryCandidate(untimed) { return }
-    let timed = (best.steps ?? []).indices.filter { best.steps?[$0].at != nil }
+  mutating func removeTimes() {
+    guard best.steps != nil, !tryCandidate(steps.map(\.withoutTime)) else { return }
+    let timed = steps.indices.filter { steps[$0].at != nil }
     _ = DeltaDebugging.minimise(timed, canContinue: { canContinue }) { kept in
-      guard var steps = best.steps else { return nil }
-      let count = steps.count
-      for position in steps.indices where !kept.contains(position) { steps[position].at = nil }
-      let known = best
-      guard tryCandidate(steps) else { return nil }
-      // Reject a run with fewer steps, because the indices in `timed` would be wrong.
-      if best.steps?.count != count { best = known }
-      return best.steps?.count == count && best.steps == steps ? kept : nil
+      let keptPositions = Set(kept)
+      let fewer = steps.enumerated().map { keptPositions.contains($0) ? $1 : $1.withoutTime }
+      // Without a step, the positions in `timed` would be wrong.
+      return tryCandidate(fewer, where: { $0.count == fewer.count }) ? kept : nil
     }
   }
 
-  /// Rounds the remaining `at:` times up to round numbers.
-  mutating func roundStepTimes() {
-    for position in (best.steps ?? []).indices {
-      guard let steps = best.steps, steps.indices.contains(position),
-        let time = steps[position].at?.microseconds
-      else { continue }
+  /// Rounds the remaining `at:` times up to round numbers. The last ones first make room for others.
+  mutating func roundTimes() {
+    for position in steps.indices.reversed() {
       for unit in [1_000_000, 100_000, 10_000, 1_000] as [UInt64] {
-        let (units, rest) = time.quotientAndRemainder(dividingBy: unit)
-        if rest == 0 { break }
-        var rounded = steps
-        rounded[position].at = Ticks((units + 1) * unit)
-        let known = best
-        guard tryCandidate(rounded) else { continue }
-        if best.steps?.count == rounded.count, best.steps?[position].at == rounded[position].at {
-          break
-        }
-        best = known
+        guard steps.indices.contains(position), let time = steps[position].at?.microseconds,
+          time % unit != 0
+        else { break }
+        editStep(at: position) { $0.at = Ticks((time / unit + 1) * unit) }
       }
     }
+  }
+
+  private mutating func editStep(at position: Int, _ edit: (inout Schedule.Step) -> Void) {
+    var edited = steps
+    guard edited.indices.contains(position) else { return }
+    edit(&edited[position])
+    tryCandidate(edited)
   }
 }

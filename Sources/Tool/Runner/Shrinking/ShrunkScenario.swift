@@ -13,10 +13,6 @@ struct ShrunkScenario {
   let events: [TraceEntry]
 
   private var property: String { summary.property }
-  private var demandsProgress: Bool {
-    input.system(of: run.scenario).variant(for: run.scenario).demand(run.scenario, property)
-      .isLiveness
-  }
   private var seed: UInt64 { summary.seed }
   private var caseName: String? { input.hasSingleCase ? nil : summary.caseName }
 
@@ -33,25 +29,23 @@ struct ShrunkScenario {
     let details = input.bug == nil ? [caseName, property, "\(seed)"] : ["shrunk"]
     saved.prepareForSaving(name: [saved.name] + details, seed: run.seed)
     saved.chosenProperties = [property]
-    saved.asksForCoverage =
-      (run.steps != nil || saved.faultCount == 0) && (saved.liveness == nil || demandsProgress)
+    // After a fix, the run may lack a fault's effect, or the input that a step names.
+    saved.asksForCoverage = false
     return saved
   }
 
   private var comments: String {
     let place = caseName.map { ", case \($0)" } ?? ""
-    let extent = summary.isIncomplete ? "only in part (stopped early)" : "as far as possible"
     var lines = [
-      "\(ScenarioHeader.mark)\(input.reference)\(place), seed \(seed), shrunk \(extent) while "
-        + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:")
+      "\(ScenarioHeader.mark)\(input.reference)\(place), seed \(seed), shrunk while "
+        + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:"),
+      run.violation.sentence + ".", summary.ending.sentence,
     ]
-    lines.append(run.violation.sentence + ".")
     for (old, new) in zip(summary.before.counts, summary.after.counts) {
       lines.append("\(old.name): \(old.value) before, \(new.value) after")
     }
     if run.seed != seed {
-      lines.append(
-        "Seed \(run.seed) shows it with fewer faults than seed \(seed): this is that run.")
+      lines.append("Seed \(run.seed) shows it more simply than seed \(seed): this is that run.")
     }
     if let inactiveNodesNote { lines.append(inactiveNodesNote) }
     let replay = input.replayCommand(input.cases[0], seed: seed)

@@ -32,68 +32,6 @@ extension LoadedScenario {
     }
   }
 
-  /// Returns the page of the case's most important violation or stall; nil if there is none, or if
-  /// it comes too late or does not repeat.
-  ///
-  /// Of a run with more than `maxSteps` steps, it keeps the last steps of the violation's causal
-  /// past, or those around the end of progress.
-  package func failurePage(_ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int)
-    -> FailurePage?
-  {
-    guard let property = item.mainFailure, let seed = property.firstSeed else { return nil }
-    var request = makeTraceRequest(scenarioCase, seed: seed, property.name)
-    request.cutsKnownHangsShort = true
-    let violation = property.result.violation
-    if violation != nil { request.goal = .knownViolation }
-    var stall = Stall(property.result)
-    request.findsLastNewFacts = stall != nil
-    guard let first = try? run(scenarioCase, request), let journal = first.journal,
-      first.record.properties.first?.result.violation?.step == violation?.step
-    else { return nil }
-    let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
-    let subject = "\(scenarioCase.scenario.name)\(name), seed \(seed)"
-    if let run = first.narration {
-      let note =
-        "The replicas agree, so each step is one event. '--trace text' prints their messages."
-      return FailurePage(
-        property, of: item, subject: subject, events: run.events, omission: note,
-        violatingSteps: run.violatingSteps)
-    }
-    if request.keptEvents == nil {
-      var page = FailurePage(
-        property, of: item, subject: subject, events: first.captured, omission: "")
-      page.isLog = true
-      return page
-    }
-    let end = violation?.step ?? journal.history.count
-    let limit = UInt64(maxSteps)
-    stall?.advance(in: first, until: violation?.microseconds)
-    var omission = ""
-    if end <= limit {
-      request.keptEvents = Array(1..<end + 1)
-    } else if let violation, stall == nil {
-      let past = CausalPast.eventsToTrace(journal.history, violation, atMost: maxSteps)
-      request.keptEvents = past.events
-      omission = past.older > 0 ? "the last \(commas: limit) steps of " : ""
-      omission += "the violation's causal past"
-    } else {
-      let last = min(max((stall?.step ?? end) + limit / 4, limit), end)
-      request.keptEvents = Array(last - limit + 1...last)
-      request.maxEvents = last
-      omission = "the steps \(commas: last - limit + 1) to \(commas: last)"
-    }
-    request.keepsValues = true
-    guard let events = try? run(scenarioCase, request).captured else { return nil }
-    if !omission.isEmpty {
-      omission = "The run has more than \(commas: limit) steps, so this page keeps \(omission)."
-      if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }
-    }
-    var page = FailurePage(
-      property, of: item, subject: subject, events: events, omission: omission, stall: stall)
-    page.isShort = !omission.isEmpty && maxSteps < Self.maxTracedSteps
-    return page
-  }
-
   /// Returns space-time diagrams for up to three violations. Without any, returns one overview.
   package func diagrams(of report: RunReport) -> [(name: String, diagram: SpaceTimeDiagram)] {
     let ordered = report.cases.filter { !$0.isMet } + report.cases.filter(\.isMet)
@@ -153,7 +91,7 @@ extension LoadedScenario {
   }
 
   /// A run that records the causes of all events until a violation, and traces none of them yet.
-  private func makeTraceRequest(_ scenarioCase: ScenarioCase, seed: UInt64, _ property: String)
+  func makeTraceRequest(_ scenarioCase: ScenarioCase, seed: UInt64, _ property: String)
     -> RunRequest
   {
     var request = RunRequest(
@@ -166,19 +104,5 @@ extension LoadedScenario {
     if !scenarioCase.scenario.roles.isEmpty { request.keptEvents = nil }
     request.maxEvents = Self.maxExplainedStep - 1
     return request
-  }
-}
-
-extension Stall {
-  /// - Parameter deadline: The time of the violation; nil if the wait lasts to the run's end.
-  fileprivate mutating func advance(in run: RunOutcome, until deadline: UInt64?) {
-    let steps = run.journal?.steps ?? []
-    func time(_ entry: RunJournal.Entry?) -> UInt64 { entry?.step.at?.microseconds ?? 0 }
-    let start = time(steps.last { $0.event <= step })
-    let delivery = steps.last { if case .deliver = $0.step.action { true } else { false } }
-    // If the whole run has led towards the goal, its progress counts until it falls quiet.
-    let end = run.record.ending == .quiet && start == 0 ? .max : deadline ?? time(steps.last)
-    advance(
-      toLastOf: run.lastNewFacts, or: delivery.map { ($0.event, time($0)) }, wait: (start, end))
   }
 }

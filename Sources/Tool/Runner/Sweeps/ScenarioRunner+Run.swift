@@ -31,9 +31,10 @@ public struct RunOptions: Sendable {
 /// The error for a scenario whose expectations failed or remained undecided.
 public struct UnmetExpectations: Error, CustomStringConvertible {
   public let report: RunReport
+  let whiteboard: Whiteboard?
 
   /// The summary that `nocturne run` prints, with the replay command.
-  public var description: String { RunSummary(report, folder: nil).text }
+  public var description: String { RunSummary(report, folder: nil, whiteboard: whiteboard).text }
 }
 
 extension ScenarioRunner {
@@ -68,7 +69,7 @@ extension ScenarioRunner {
       }
     }
     let report = try sweep.runAllCases()
-    guard report.isMet else { throw UnmetExpectations(report: report) }
-    return report
+    if report.isMet { return report }
+    throw UnmetExpectations(report: report, whiteboard: input.failurePage(of: report)?.whiteboard)
   }
 }

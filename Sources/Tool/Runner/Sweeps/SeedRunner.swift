@@ -68,11 +68,12 @@ package struct SeedRunner: Sendable {
 extension LoadedScenario {
   package func run(
     _ scenarioCase: ScenarioCase, seed: UInt64, captured: Range<UInt64> = 0..<0,
-    until: UInt64? = nil
+    until: UInt64? = nil, keepsValues: Bool = false
   ) throws(RunFailure) -> RunOutcome {
     var request = RunRequest(
       seed: seed, crypto: cryptoMode(of: scenarioCase.scenario), captured: captured)
     request.until = until
+    request.keepsValues = keepsValues
     request.isJournalled = captured.lowerBound == 1
     return try run(scenarioCase, request)
   }

@@ -1,0 +1,159 @@
+/// One thing that a node has done, such as sending a message or emitting a fact.
+struct Action {
+  /// The lower ones give way first if there is too little room.
+  enum Weight: Comparable {
+    /// It only keeps the order of the others.
+    case hidden
+    case minor, plain, deviation, conflict
+  }
+
+  let node: String
+  let step: UInt64
+  var position: Position
+  var weight = Weight.plain
+  /// The verb for one node and for several; empty for a fact.
+  var verb = (one: "", many: "")
+  var text: String
+  /// The content in full. Nodes that do the same with equal contents share an entry.
+  var content: [TraceValue] = []
+  /// For a message, the other nodes to which it went, and those that got it.
+  var receivers: Set<String> = []
+  var reached: Set<String> = []
+  /// The word before the nodes that got a Byzantine node's message. Its other receivers do not
+  /// matter.
+  var preposition: String?
+  /// The words that follow the receivers.
+  var ending = ""
+  /// The earlier actions of other nodes that have led to it, by index.
+  var causes: [Int] = []
+}
+
+/// The equal actions of several nodes.
+struct Entry {
+  var actions: [Action]
+  /// The first column, such as `view 3` or `hop 2`.
+  var row = ""
+
+  var weight: Action.Weight { actions[0].weight }
+  var step: UInt64 { actions.map(\.step).max() ?? 0 }
+
+  func subject(_ cast: Cast) -> String {
+    actions[0].node == "network" ? "" : cast.list(actions.map(\.node))
+  }
+
+  func predicate(_ cast: Cast) -> String {
+    let first = actions[0]
+    let verb = actions.count == 1 ? first.verb.one : first.verb.many
+    let reached = Set(actions.flatMap(\.reached))
+    let missed = Set(actions.flatMap(\.receivers)).subtracting(reached.map(Cast.identity))
+    var text = (verb.isEmpty ? "" : verb + " ") + first.text
+    if actions.count > 1 { text = text.replacing(/\ to itself$/, with: " to themselves") }
+    if let preposition = first.preposition {
+      let reached = reached.subtracting([first.node])
+      let isAll =
+        reached.count > 1
+        && cast.servers.allSatisfy { reached.contains($0) || cast.isByzantine($0) }
+      if !isAll || first.weight > .plain { text += " \(preposition) \(cast.list(reached))" }
+    } else if missed.contains(where: { !cast.isByzantine($0) }) {
+      let others = reached.subtracting(actions.count == 1 ? [first.node] : [])
+      text +=
+        " (reaches \(reached.isEmpty ? "nobody" : others.isEmpty ? "only itself" : cast.list(others)))"
+    }
+    return text + first.ending
+  }
+}
+
+/// Puts actions into rows. No action comes before one that has led to it, or before an earlier one
+/// of its node. So a view gets a second row only if a node goes back to it.
+struct RowOrder {
+  private struct Likeness: Hashable {
+    let position: Position
+    let texts: [String]
+    let content: [TraceValue]
+
+    init(_ action: Action) {
+      position = action.position
+      texts = [
+        action.verb.one, action.text, action.ending, action.preposition ?? "", "\(action.weight)",
+      ]
+      content = action.content
+    }
+  }
+
+  private let actions: [Action]
+  private let lowest: Action.Weight
+  /// Equal actions have equal numbers.
+  private let kinds: [Int]
+  /// The number of actions of each kind that have no row yet.
+  private var remaining: [Int]
+  private var queues: [ArraySlice<Int>]
+  /// For each action that has a row, the number of its hop.
+  private var hops: [Int?]
+
+  /// Returns the entries in order, without those below the weight `lowest`.
+  static func entries(of actions: [Action], lowest: Action.Weight) -> [Entry] {
+    var order = RowOrder(actions, lowest: lowest)
+    let hasViews = actions.contains { $0.position.view > 0 }
+    let hasRounds = actions.contains { $0.position != Position() }
+    var entries: [Entry] = []
+    var hop = 1
+    while case let group = order.nextGroup(in: entries.last?.actions[0].position), !group.isEmpty {
+      let causes = group.flatMap { actions[$0].causes }
+      if causes.contains(where: { order.hops[$0] == hop }) { hop += 1 }
+      order.place(group, in: hop)
+      let position = actions[group[0]].position
+      let view = hasViews || position.slot == 0 ? ["view \(position.view)"] : []
+      let row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+      entries.append(
+        Entry(
+          actions: group.map { actions[$0] },
+          row: hasRounds ? row.joined(separator: " ") : "hop \(hop)"))
+    }
+    return entries
+  }
+
+  private init(_ actions: [Action], lowest: Action.Weight) {
+    self.actions = actions
+    self.lowest = lowest
+    var numbers: [Likeness: Int] = [:]
+    kinds = actions.map { action in
+      let likeness = Likeness(action)
+      numbers[likeness] = numbers[likeness] ?? numbers.count
+      return numbers[likeness] ?? 0
+    }
+    remaining = Array(repeating: 0, count: numbers.count)
+    for kind in kinds { remaining[kind] += 1 }
+    queues = Dictionary(grouping: actions.indices) { actions[$0].node }.sorted { $0.key < $1.key }
+      .map { $0.value[...] }
+    hops = actions.map { _ in nil }
+  }
+
+  private var enabled: [Int] {
+    queues.compactMap(\.first).filter { actions[$0].causes.allSatisfy { hops[$0] != nil } }
+  }
+
+  /// Stays in the current row if it can. It prefers a group that no further node will join.
+  private mutating func nextGroup(in current: Position?) -> [Int] {
+    while let hidden = enabled.first(where: { actions[$0].weight < lowest }) {
+      place([hidden], in: actions[hidden].causes.compactMap { hops[$0] }.max() ?? 0)
+    }
+    let all = enabled
+    let positions = all.map { actions[$0].position }
+    let position = positions.first { $0 == current } ?? positions.min()
+    let groups = Dictionary(grouping: all.filter { actions[$0].position == position }) { kinds[$0] }
+    func rank(_ group: [Int]) -> (Int, Int) {
+      (group.count == remaining[kinds[group[0]]] ? 0 : 1, group.min() ?? 0)
+    }
+    return groups.values.min { rank($0) < rank($1) } ?? []
+  }
+
+  private mutating func place(_ group: [Int], in hop: Int) {
+    for index in group {
+      hops[index] = hop
+      remaining[kinds[index]] -= 1
+    }
+    for queue in queues.indices where queues[queue].first.map(group.contains) == true {
+      queues[queue].removeFirst()
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import NocturneOutcomes
+
+/// The nodes of a run, and what a whiteboard cannot see of them in a trace.
+package struct Cast {
+  /// The names of the nodes that are no clients.
+  package var servers: [String] = []
+  package var byzantine: [String] = []
+  package var quorum = 0
+  /// The faults that have no event, such as `has a clock that is 5 ms ahead`, by node.
+  package var conditions: [(node: String, text: String)] = []
+  /// The types of message that the system declares.
+  package var messageTypes: [String] = []
+  private var groups: [Substring] = []
+
+  package init() {}
+
+  /// Completes it by the nodes that these events name.
+  func adding(_ events: [TraceEntry]) -> Self {
+    var cast = self
+    let nodes = Set(events.flatMap { [$0.node, $0.from ?? $0.node] }).subtracting(["network"])
+    cast.groups = (servers + nodes.sorted()).map(Self.group).withoutDuplicates
+    cast.byzantine =
+      (byzantine + events.filter(\.isFromByzantineNode).compactMap(\.from))
+      .withoutDuplicates
+    return cast
+  }
+
+  /// The node of which this may be the twin.
+  static func identity(of node: String) -> String { node.filter { $0 != "′" } }
+
+  func isByzantine(_ node: String) -> Bool { byzantine.contains(Self.identity(of: node)) }
+
+  /// Such as `r1` for `replica 1`.
+  func short(_ node: String) -> String {
+    let group = Self.group(of: node)
+    let isAmbiguous = groups.count { $0.first == group.first } > 1
+    return isAmbiguous || group == node
+      ? node : String(group.prefix(1) + node.dropFirst(group.count + 1))
+  }
+
+  /// The short names in order, such as `r0, r1, r1`.
+  func list(_ nodes: some Sequence<String>) -> String {
+    let sorted = nodes.sorted {
+      (Self.group(of: $1), $0.count { $0.isNumber }, $0) < (
+        Self.group(of: $0), $1.count { $0.isNumber }, $1
+      )
+    }
+    return Text.list(sorted.map(short), within: 60)
+  }
+
+  /// Explains the short names, and names the Byzantine nodes.
+  func legend(of events: [TraceEntry], hasHashes: Bool) -> String {
+    let examples = groups.compactMap { group in
+      events.first { Self.group(of: $0.node) == group }?.node
+    }
+    .map(Self.identity).filter { short($0) != $0 }.map { "\(short($0)) is \($0)" }
+    let twins = Set(events.map(\.node).filter { $0.hasSuffix("′") })
+    var text = (examples + (hasHashes ? ["A, B2 are hashes"] : [])).joined(separator: "; ")
+    if !byzantine.isEmpty {
+      text += "; \(list(byzantine)) \(byzantine.count == 1 ? "is" : "are") Byzantine"
+    }
+    return text + (twins.isEmpty ? "" : ", with the twin \(list(twins))")
+  }
+
+  private static func group(of node: String) -> Substring {
+    node.lastIndex(of: " ").map { node[..<$0] } ?? node[...]
+  }
+}

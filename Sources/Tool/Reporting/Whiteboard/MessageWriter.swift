@@ -1,0 +1,216 @@
+import NocturneOutcomes
+
+/// A view and a slot. Both are 0 where a system has none.
+struct Position: Hashable, Comparable {
+  var view: UInt32 = 0
+  var slot: UInt64 = 0
+
+  /// The number in the names of its hashes.
+  var number: UInt64 { slot > 0 ? slot : UInt64(view) }
+
+  static func < (left: Self, right: Self) -> Bool {
+    (left.view, left.slot) < (right.view, right.slot)
+  }
+}
+
+/// A message of a trace, sent or delivered.
+struct TracedMessage {
+  let label: String
+  let position: Position
+  /// The number in the sender's name.
+  let sender: String
+  let parts: [ValuePart]
+
+  init(deliveredBy event: TraceEntry) {
+    label = event.label
+    position = Position(view: event.view, slot: event.slot)
+    sender = (event.from ?? "").filter(\.isNumber)
+    parts = event.message
+  }
+
+  init(_ sent: TraceEntry.SentMessage, from node: String, isOriginal: Bool = false) {
+    label = sent.label
+    position = Position(view: sent.view, slot: sent.slot)
+    sender = node.filter(\.isNumber)
+    parts = isOriginal ? sent.original : sent.message
+  }
+
+  /// Its plain fields, without the cases of the enumerations that only name its type.
+  var body: TraceValue {
+    var value = TraceValue(parts)?.plain ?? TraceValue(shape: .record, text: "")
+    while value.shape == .record, value.parts.count == 1,
+      value.parts[0].shape == .record || isType(value.parts[0].key)
+    {
+      value = value.parts[0]
+    }
+    value.key = ""
+    if value.shape == .record {
+      value.parts.removeAll { $0.isScalar && isType($0.text) }
+      return value
+    }
+    let isEmpty = value.isScalar && (["null", "None"].contains(value.text) || isType(value.text))
+    return TraceValue(shape: .record, text: "", parts: isEmpty ? [] : [value])
+  }
+
+  private func isType(_ word: String) -> Bool {
+    word.lowercased() == label.lowercased().filter { $0 != "_" }
+  }
+}
+
+/// Writes the messages and facts of one run, without what their row and their sender say already.
+struct MessageWriter {
+  let names: ShortNames
+  /// The types of which some message has a view or a slot.
+  private(set) var positionedTypes: Set<String> = []
+  /// For each type, the fields that repeat the view, the slot or the sender.
+  private var redundant: [String: Set<String>] = [:]
+  /// For each type, the fields that have the same value in all messages.
+  private var constant: [String: Set<String>] = [:]
+  /// The hashes under which nodes keep values, such as blocks.
+  private var hashes: [[TraceValue]: String] = [:]
+
+  private static let room = 72
+  private static let fieldNames = (
+    view: ["view", "round"], slot: ["slot", "height", "sequence"],
+    sender: ["sender", "signer", "from", "author", "voter", "node", "replica"]
+  )
+
+  /// Learns from these events. Their `names` may come from more.
+  init(_ events: [TraceEntry], names: ShortNames) {
+    self.names = names
+    var examples: [String: [(message: TracedMessage, body: TraceValue)]] = [:]
+    for event in events {
+      let delivered = event.from != nil && event.forged == nil && !event.isCorrupted
+      let messages =
+        event.sends.filter { $0.forged == nil }.map { TracedMessage($0, from: event.node) }
+        + (delivered && event.sends.isEmpty ? [TracedMessage(deliveredBy: event)] : [])
+      for message in messages {
+        if message.position != Position() { positionedTypes.insert(message.label) }
+        if examples[message.label]?.count ?? 0 < 200 {
+          examples[message.label, default: []].append((message, message.body))
+        }
+      }
+      if event.from != nil, event.view > 0 || event.slot > 0 { positionedTypes.insert(event.label) }
+      for change in event.changes { learnHash(from: change) }
+    }
+    for (label, all) in examples { learnFields(of: label, from: all) }
+  }
+
+  private mutating func learnHash(from change: StateChange) {
+    guard let hash = change.keys.last?.unquoted, names.isHash(hash),
+      let value = TraceValue(change.value)?.plain
+    else { return }
+    for content in [value] + value.parts where content.shape == .record && content.parts.count > 1 {
+      hashes[content.parts] = hash
+    }
+  }
+
+  private mutating func learnFields(
+    of label: String, from all: [(message: TracedMessage, body: TraceValue)]
+  ) {
+    for key in all[0].body.parts.map(\.key) {
+      let values = all.map { $0.body[key] }
+      let varies = values.contains { $0 != values[0] }
+      func repeats(_ names: [String], _ known: (TracedMessage) -> String) -> Bool {
+        // A small run may have only one value, which then equals the view by chance.
+        (varies || names.contains(key))
+          && all.allSatisfy { $0.body[key]?.text == known($0.message) }
+      }
+      let hasPosition = positionedTypes.contains(label)
+      if hasPosition && repeats(Self.fieldNames.view, { "\($0.position.view)" })
+        || hasPosition && repeats(Self.fieldNames.slot, { "\($0.position.slot)" })
+        || Self.fieldNames.sender.contains(key) && repeats([key], \.sender)
+      {
+        redundant[label, default: []].insert(key)
+      }
+      if !varies, all.count > 1 { constant[label, default: []].insert(key) }
+    }
+  }
+
+  /// The fields that the row and the sender do not show. Equal votes have equal fields.
+  func fields(of message: TracedMessage) -> [TraceValue] {
+    let known = ["\(message.position.view)", "\(message.position.slot)", message.sender]
+    return message.body.parts.filter {
+      redundant[message.label]?.contains($0.key) != true || !known.contains($0.text)
+    }
+  }
+
+  /// Such as `VOTE A3`, `PROPOSE A3(parent A2)` or `PROMISE(ballot 3, accepted none)`.
+  ///
+  /// - Parameter number: The view or slot for new names, if the message has none.
+  func text(of message: TracedMessage, number: UInt64, isWhole: Bool = false) -> String {
+    let own = message.position.number
+    let writer = ValueWriter(names: names, number: own > 0 ? own : number)
+    var fields = fields(of: message)
+    let body = message.body.parts
+    if let block = name(ofBlock: body, writer)
+      ?? name(ofBlock: body.filter { !Self.fieldNames.sender.contains($0.key) }, writer)
+    {
+      return "\(message.label) \(block)"
+    }
+    var head = message.label
+    if let index = fields.firstIndex(where: { hashes[$0.parts] != nil }),
+      let block = name(ofBlock: fields[index].parts, writer)
+    {
+      fields.remove(at: index)
+      head += " " + block
+    } else if fields.count == 1, names.isHash(fields[0].text) {
+      return "\(head) \(writer.short(fields[0].text))"
+    }
+    let text = list(fields, of: message.label, writer, room: isWhole ? 2 * Self.room : Self.room)
+    return head + (text.isEmpty ? "" : head == message.label ? "(\(text))" : " with " + text)
+  }
+
+  /// Shortens the long fields until all fit, and then leaves out those that never change.
+  private func list(_ fields: [TraceValue], of label: String, _ writer: ValueWriter, room: Int)
+    -> String
+  {
+    let varying = fields.filter { constant[label]?.contains($0.key) != true }
+    var text = ""
+    for (fields, share) in [(fields, room), (fields, room / 2), (varying, room / 2), (varying, 20)]
+    where text.isEmpty || text.count > room && !fields.isEmpty {
+      text = fields.map { writer.text(ofField: $0, room: share) }.joined(separator: ", ")
+    }
+    return Text.truncated(text, to: room)
+  }
+
+  /// A proposal rarely has its own hash. But a node that keeps it under that hash gives it a name.
+  private func name(ofBlock parts: [TraceValue], _ writer: ValueWriter) -> String? {
+    guard let hash = hashes[parts] else { return nil }
+    let name = writer.short(hash)
+    let links = parts.compactMap { part in
+      writer.hashes(in: part).flatMap { $0 == name ? nil : "\(part.key) \($0)" }
+    }
+    return name + (links.isEmpty ? "" : "(\(links.joined(separator: ", ")))")
+  }
+
+  /// Such as `certified A3` or `committed(height 2, block A2)`.
+  func text(ofFact fact: String, at node: String, in position: Position) -> String {
+    let name = TraceEntry.name(ofFact: fact)
+    let list = fact.drop { $0 != "(" }.dropFirst().dropLast().replacing(/"(\w{8,})"/) {
+      names.isHash($0.1) ? $0.1 : $0.0
+    }
+    var fields = list.split(separator: ", ").map { $0.replacing(": ", with: " ") }
+    fields.removeAll { field in
+      ["node", "replica"].contains { field == "\($0) \(node.filter(\.isNumber))" }
+    }
+    let hashes = fields.compactMap { $0.split(separator: " ").last }.filter { names.isHash($0) }
+    let rest = fields.filter { field in
+      !Self.fieldNames.view.contains { field.hasPrefix($0 + " ") }
+    }
+    let number = fields.lazy.filter { !rest.contains($0) }.compactMap {
+      $0.split(separator: " ").last.flatMap { UInt64($0) }
+    }.first
+    let writer = ValueWriter(
+      names: names, number: position.slot > 0 ? position.slot : number ?? position.number)
+    let verb = (fact.first == "-" ? "no longer " : "") + name
+    // The name of a hash has its view.
+    if rest.count == 1, hashes.count == 1, case let short = writer.short(String(hashes[0])),
+      number == nil || UInt64(short.dropFirst()) ?? 1 == max(number ?? 0, 1)
+    {
+      return "\(verb) \(short)"
+    }
+    let text = Text.truncated(writer.short(fields.joined(separator: ", ")), to: Self.room)
+    return verb + (fields.isEmpty ? "" : "(\(text))")
+  }
+}

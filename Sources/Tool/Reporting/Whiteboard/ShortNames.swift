@@ -1,0 +1,123 @@
+import NocturneOutcomes
+
+/// The short names of the hashes of one run, such as `A3` for the first hash of view or slot 3.
+final class ShortNames {
+  /// By the first 12 characters, because a fact has only those of a digest.
+  private var known: [Substring: [(hash: String, name: String)]] = [:]
+  private var used: Set<String> = []
+  /// The hashes of 32 bits. They look like times, so only the name of a field shows them.
+  private var numbers: Set<String> = []
+
+  private static let fieldNames = ["hash", "digest", "block", "parent", "root", "batch"]
+
+  /// Takes over the names that the engine has given, so that all traces of a run agree on those.
+  init(_ events: [TraceEntry]) {
+    for digest in events.compactMap(\.namedDigest)
+    where digest.symbol.count < 12 && name(of: digest.hex) == nil {
+      add(digest.hex, as: digest.symbol)
+      // Values show a digest of 64 bits as a number.
+      if let number = UInt64(digest.hex, radix: 16) { add(String(number), as: digest.symbol) }
+    }
+    for event in events {
+      for parts in event.sends.map(\.message) + [event.message] { learnNumbers(from: parts) }
+    }
+  }
+
+  private func learnNumbers(from parts: [ValuePart]) {
+    for part in parts where (8...14).contains(part.text.utf8.count) && UInt64(part.text) != nil {
+      if Self.fieldNames.contains(where: part.key.lowercased().contains) {
+        numbers.insert(part.text)
+      }
+    }
+  }
+
+  func isHash(_ word: some StringProtocol) -> Bool {
+    Self.looksRandom(word) || numbers.contains(String(word))
+  }
+
+  var isEmpty: Bool { used.isEmpty }
+
+  /// Each hash with its name.
+  var all: [(hash: String, name: String)] { known.values.joined().sorted { $0.hash < $1.hash } }
+
+  /// Whether a word looks random: hexadecimal, in base 64, or a long number that is not round.
+  static func looksRandom(_ word: some StringProtocol) -> Bool {
+    guard word.utf8.count >= 8 else { return false }
+    var counts = (digits: 0, hex: 0, lower: 0, upper: 0)
+    for byte in word.utf8.dropFirst(word.hasPrefix("0x") ? 2 : 0) {
+      switch byte {
+      case 0x30...0x39: counts.digits += 1
+      case 0x61...0x66: counts.hex += 1
+      case 0x67...0x7A: counts.lower += 1
+      case 0x41...0x5A: counts.upper += 1
+      case 0x2B, 0x2F, 0x3D: counts.lower += 1
+      default: return false
+      }
+    }
+    if counts.upper > 0 { return word.utf8.count >= 22 && counts.lower > 0 && counts.digits > 1 }
+    if counts.lower > 0 || counts.digits == 0 || word.contains("00000000") { return false }
+    return counts.hex > 0 || counts.digits >= 15 && !extremes.contains(String(word))
+  }
+
+  /// A forger likes these numbers.
+  private static let extremes = [String(UInt64.max), String(Int64.max), String(1 << 53 - 1)]
+
+  /// Replaces the hashes that have a name. With a `number`, the others get one in that view or
+  /// slot.
+  func shortening(_ text: String, naming number: UInt64? = nil) -> String {
+    func short(_ word: String) -> String {
+      if word.utf8.count < 8 { return word }
+      if let name = name(of: word) { return name }
+      if word.utf8.count >= 24, word.allSatisfy({ $0 == "0" }) { return "zero" }
+      guard let number, isHash(word) else { return word }
+      let symbols = (0..<26).compactMap { NamedDigest.symbol(letter: $0, number: number) }
+      let name = symbols.first { !used.contains($0) } ?? String(word.prefix(8))
+      add(word, as: name)
+      return name
+    }
+    if text.utf8.count < 8 || isHash(text) { return short(text) }
+    var result = ""
+    var word = ""
+    for scalar in text.unicodeScalars {
+      if scalar.isASCII, scalar.properties.isAlphabetic || scalar.properties.isASCIIHexDigit {
+        word.unicodeScalars.append(scalar)
+      } else {
+        result += short(word) + String(scalar)
+        word = ""
+      }
+    }
+    return result + short(word)
+  }
+
+  private func name(of hash: String) -> String? {
+    let digits = hash.trimmingPrefix("0x")
+    return known[digits.prefix(12)]?.first {
+      $0.hash.hasPrefix(digits) || digits.hasPrefix($0.hash)
+    }?
+    .name
+  }
+
+  private func add(_ hash: String, as name: String) {
+    let digits = hash.trimmingPrefix("0x")
+    known[digits.prefix(12), default: []].append((String(digits), name))
+    used.insert(name)
+  }
+}
+
+extension [TraceEntry] {
+  /// Replaces the digests in facts, logs and state changes with their short names.
+  func replacingDigestsWithNames() -> Self {
+    let names = ShortNames(self)
+    if names.isEmpty { return self }
+    func short(_ text: String) -> String { names.shortening(text) }
+    return map { event in
+      var event = event
+      event.facts = event.facts.map(short)
+      event.log = event.log.map(short)
+      event.changes = event.changes.map {
+        StateChange(short($0.path), before: $0.before.map(short), after: $0.after.map(short))
+      }
+      return event
+    }
+  }
+}

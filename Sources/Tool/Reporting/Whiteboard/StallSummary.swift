@@ -1,0 +1,137 @@
+import NocturneOutcomes
+
+/// Describes the end of a stalled run: what each node keeps doing, and how their states differ.
+struct StallSummary {
+  private let stall: Stall
+  private let events, tail: [TraceEntry]
+  private let cast: Cast
+  private let messages: MessageWriter
+  /// The nodes that are down at the end.
+  private let down: Set<String>
+
+  private static let maxFields = 5
+
+  init(_ stall: Stall, _ events: [TraceEntry], _ cast: Cast, _ messages: MessageWriter) {
+    self.stall = stall
+    self.events = events
+    self.cast = cast
+    self.messages = messages
+    tail = stall.tail(of: events)
+    let changes = events.filter { ["crash", "start"].contains($0.action) }
+    down = Set(
+      Dictionary(changes.map { ($0.node, $0.action) }) { $1 }.filter { $1 == "crash" }.keys)
+  }
+
+  var lines: [String] {
+    let times = [stall.tailStart, events.last?.microseconds ?? 0].map(NumberFormat.seconds)
+    let title = tail.isEmpty ? "Then nothing happens any more." : "From \(times[0]) to \(times[1]):"
+    func indented(_ texts: [String]) -> [String] {
+      texts.flatMap { Text.wrapped($0, indent: 2, hanging: 6).prefix(3) }
+    }
+    let fields = fields
+    return [title] + indented(habits + stoppedTypes)
+      + (fields.isEmpty ? [] : ["The state at the end:"] + indented(fields))
+  }
+
+  private var nodes: [String] {
+    (cast.servers + Set(events.map(\.node)).sorted()).withoutDuplicates.filter { $0 != "network" }
+  }
+
+  /// One sentence for each group of nodes that do the same.
+  private var habits: [String] {
+    let texts = nodes.map { down.contains($0) ? "down" : tail.isEmpty ? "" : habit(of: $0) }
+    return texts.withoutDuplicates.filter { !$0.isEmpty }.prefix(6).map { text in
+      "\(cast.list(zip(nodes, texts).filter { $1 == text }.map(\.0))): \(text)"
+    }
+  }
+
+  private func habit(of node: String) -> String {
+    let own = tail.filter { $0.node == node }
+    let sends = own.flatMap(\.sends).filter { !$0.isWithheld }
+    let sent = sends.map(\.label).withoutDuplicates.map { label in
+      let all = sends.filter { $0.label == label }
+      let text = text(of: TracedMessage(all[all.count - 1], from: node))
+      let isSame = all.allSatisfy { $0.message == all[0].message }
+      return isSame ? "repeating \(text)" : "sending new \(text)"
+    }
+    let deliveries = own.filter { $0.from != nil && $0.from != node }
+    let ignored = deliveries.map(\.label).withoutDuplicates.filter { label in
+      deliveries.allSatisfy { $0.label != label || $0.changes.isEmpty && $0.sends.isEmpty }
+    }
+    let timers = Set(own.filter { $0.action == "timer" }.map(\.label)).sorted()
+    let parts =
+      (sent.isEmpty ? ["sending nothing"] : sent)
+      + (ignored.isEmpty ? [] : ["ignoring \(ignored.sorted().joined(separator: ", "))"])
+      + [timers.isEmpty ? "no timer fires" : "timer \(timers.joined(separator: ", ")) fires"]
+    return parts.joined(separator: "; ")
+  }
+
+  private func text(of message: TracedMessage) -> String {
+    let position = message.position
+    let view = position.view > 0 ? ["view \(position.view)"] : []
+    let place = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+    return messages.text(of: message, number: 0)
+      + (place.isEmpty ? "" : " of " + place.joined(separator: " "))
+  }
+
+  private var stoppedTypes: [String] {
+    let late = stall.lateTypes + tail.flatMap(\.sends).map(\.label)
+    let seen = stall.types + events.flatMap(\.sends).map(\.label)
+    let lists = [
+      (
+        "No longer sent",
+        cast.messageTypes.filter { seen.contains($0) && !late.contains($0) && !tail.isEmpty }
+      ),
+      ("Never sent", cast.messageTypes.filter { !seen.contains($0) }),
+    ]
+    return lists.filter { !$1.isEmpty }.map { "\($0): \(Text.list($1, within: 80))" }
+  }
+
+  /// The fields in which the correct servers differ, and then short ones in which they agree.
+  private var fields: [String] {
+    var states: [String: TraceValue] = [:]
+    events.forEachState { states[$0.node] = $1 }
+    let live = cast.servers.filter {
+      states[$0] != nil && !down.contains($0) && !cast.isByzantine($0)
+    }
+    let writer = ValueWriter(names: messages.names)
+    let tables = live.map { Self.flattened(states[$0]?.fieldsOfNode, writer) }
+    var differing: [String] = []
+    var equal: [String] = []
+    for path in tables.flatMap({ $0.map(\.key) }).withoutDuplicates {
+      let values = tables.map { $0.first { $0.key == path } }
+      let texts = values.map { $0.map { writer.text(of: $0, room: 70) } ?? "none" }
+      if texts.withoutDuplicates.count == 1 {
+        equal.append("\(path) \(texts[0])")
+      } else if texts != live.map({ $0.filter(\.isNumber) }) {
+        let groups = texts.withoutDuplicates.map { text in
+          "\(text) at \(cast.list(zip(live, texts).filter { $1 == text }.map(\.0)))"
+        }
+        differing.append("\(path): " + groups.joined(separator: "; "))
+      }
+    }
+    // A field that has never changed is a setting.
+    let changed = Set(events.filter { $0.action != "start" }.flatMap(\.changes).flatMap(\.keys))
+    equal = equal.failedFirst {
+      !changed.contains(String($0.prefix { $0 != " " }.split(separator: ".").last ?? ""))
+    }
+    let shown = differing.sorted { $0.count / 50 < $1.count / 50 }.prefix(Self.maxFields)
+    let more =
+      differing.count > shown.count
+      ? ["… and \(differing.count - shown.count) more that differ"] : []
+    return shown + more
+      + (equal.isEmpty ? [] : ["the same at \(cast.list(live)): " + Text.list(equal, within: 150)])
+  }
+
+  /// The fields of a state, with their paths as keys. A long record gives its own fields.
+  private static func flattened(_ value: TraceValue?, _ writer: ValueWriter, at path: [String] = [])
+    -> [TraceValue]
+  {
+    guard var value else { return [] }
+    if value.shape == .record, path.isEmpty || path.count < 3 && value.leaves.count > 3 {
+      return value.parts.flatMap { flattened($0, writer, at: path + [$0.key]) }
+    }
+    value.key = path.joined(separator: ".")
+    return [value]
+  }
+}

@@ -1,0 +1,171 @@
+import NocturneOutcomes
+
+/// A message, a record or a state from a trace, as a tree.
+struct TraceValue: Hashable {
+  /// The name under which its container has it.
+  var key = ""
+  var shape = ValuePart.Shape.scalar
+  /// See `ValuePart.text`.
+  var text: String
+  var parts: [TraceValue] = []
+
+  var isScalar: Bool { shape == .scalar }
+
+  /// Whether its keys are names, and not data.
+  var hasFields: Bool {
+    shape == .record
+      || shape == .map && !parts.isEmpty
+        && parts.allSatisfy { $0.key.first?.isLetter == true && !ShortNames.looksRandom($0.key) }
+  }
+
+  /// All scalars, each with the keys that lead to it.
+  var leaves: [(path: [String], text: String)] {
+    isScalar ? [([], text)] : parts.flatMap { part in part.leaves.map { ([part.key] + $0, $1) } }
+  }
+
+  subscript(key: String) -> TraceValue? { parts.first { $0.key == key } }
+}
+
+extension TraceValue {
+  /// Returns nil if the value was not recorded.
+  init?(_ parts: [ValuePart]) {
+    var rest = parts[...]
+    if rest.isEmpty { return nil }
+    self.init(taking: &rest)
+  }
+
+  private init(taking rest: inout ArraySlice<ValuePart>) {
+    let first = rest.removeFirst()
+    self.init(key: first.key, shape: first.shape, text: first.text)
+    while let next = rest.first, next.depth > first.depth { parts.append(Self(taking: &rest)) }
+  }
+
+  /// Makes one of a step's changes.
+  mutating func apply(_ change: StateChange) { apply(change, at: change.keys[...]) }
+
+  private mutating func apply(_ change: StateChange, at keys: ArraySlice<String>) {
+    guard let key = keys.first else { return self = Self(change.value) ?? self }
+    let found = shape == .list ? Int(key) : parts.firstIndex { $0.key == key }
+    let index = min(found ?? parts.count, parts.count)
+    if keys.count > 1 {
+      if index < parts.count { parts[index].apply(change, at: keys.dropFirst()) }
+      return
+    }
+    let isInsertion = index == parts.count || shape == .list && change.before == nil
+    var new = Self(change.value)
+    new?.key = key
+    parts.replaceSubrange(index..<index + (isInsertion ? 0 : 1), with: new.map { [$0] } ?? [])
+    if shape == .list { for index in parts.indices { parts[index].key = String(index) } }
+  }
+
+  /// The value without signatures, quotes and wrappers; nil if it is only a signature.
+  var plain: TraceValue? {
+    var value = self
+    value.key = key.unquoted
+    if let bytes = hexadecimalBytes { value = Self(key: value.key, text: bytes) }
+    if value.isScalar {
+      value.text = value.text.unquoted
+      return value.isSignature ? nil : value
+    }
+    value.text = ""
+    value.parts = parts.compactMap(\.plain)
+    if value.parts.isEmpty, !parts.isEmpty {
+      // The keys of a map of signatures are its signers.
+      guard shape == .map, !hasFields else { return nil }
+      value.shape = .set
+      value.parts = parts.map { Self(key: $0.key.unquoted, text: "") }
+    }
+    if value.shape == .set { value.parts.sort { ($0.key.count, $0.key) < ($1.key.count, $1.key) } }
+    if value.hasFields {
+      value.shape = .record
+      value.parts = value.parts.flatMap { $0.isEnvelope ? $0.parts : [$0] }
+    }
+    // So a pair of a signer and its signature becomes the signer.
+    guard value.parts.count == 1, parts.count > 1, value.shape != .map else { return value }
+    if value.shape == .record, value.parts[0].isScalar, !key.allSatisfy(\.isNumber) || key.isEmpty {
+      return value
+    }
+    value.parts[0].key = value.key
+    return value.parts[0]
+  }
+
+  /// Whether its key adds nothing to the names of its fields.
+  private var isEnvelope: Bool { shape == .record && (key == "body" || Int(key) != nil) }
+
+  private var isSignature: Bool {
+    // An ideal signature of a Swift node ends in zeros.
+    text.hasPrefix("sig:") || text.hasSuffix(", 64 bytes")
+      || text.utf8.count == 128 && text.allSatisfy(\.isHexDigit)
+      || key.lowercased().hasPrefix("sig") && ShortNames.looksRandom(text)
+  }
+
+  /// Rust's JSON has a hash or a signature as a list of numbers.
+  private var hexadecimalBytes: String? {
+    guard shape == .list, [20, 32, 64].contains(parts.count) else { return nil }
+    let bytes = parts.compactMap { UInt8($0.text) }
+    return bytes.count == parts.count && bytes.contains { $0 > 127 } ? bytes.hex : nil
+  }
+}
+
+extension TraceValue: JSONEncodable {
+  func appendJSON(to text: inout String, depth: Int?) { json.appendJSON(to: &text, depth: depth) }
+
+  /// A set becomes a list. A number that JavaScript would round becomes a string.
+  private var json: any JSONEncodable {
+    switch shape {
+    case .list: return parts
+    case .set: return parts.map { Self(text: $0.key) }
+    case .map, .record: return JSONObject(parts) { ($0.key.unquoted, $0) }
+    case .scalar: break
+    }
+    switch text {
+    case "nil", "null", "None": return nil as Int?
+    case "true", "True": return true
+    case "false", "False": return false
+    default:
+      guard let number = Int64(text), number.magnitude < 1 << 53, String(number) == text else {
+        return text.unquoted
+      }
+      return number
+    }
+  }
+}
+
+extension String {
+  /// The content of a JSON string; any other text stays.
+  var unquoted: String {
+    guard utf8.count > 1, utf8.first == 0x22, utf8.last == 0x22 else { return self }
+    let content = String(decoding: utf8.dropFirst().dropLast(), as: UTF8.self)
+    guard content.utf8.contains(0x5C) else { return content }
+    return content.replacing(/\\(u[0-9a-fA-F]{4}|.)/) { match in
+      let code = UInt32(match.1.dropFirst(), radix: 16).flatMap(Unicode.Scalar.init)
+      let known = ["n": "\n", "t": "\t", "r": "\r", "\"": "\"", "\\": "\\", "/": "/"]
+      return code.map { String($0) } ?? known[String(match.1)] ?? String(match.0)
+    }
+  }
+}
+
+extension [TraceEntry] {
+  /// Calls `body` with each event, and with its node's state after it. A crash keeps the state.
+  func forEachState(_ body: (TraceEntry, TraceValue?) -> Void) {
+    var states: [String: TraceValue] = [:]
+    for event in self {
+      if let state = TraceValue(event.state) { states[event.node] = state }
+      for change in event.changes { states[event.node]?.apply(change) }
+      body(event, states[event.node])
+    }
+  }
+}
+
+extension TraceValue {
+  /// The plain fields of a node's state, without the case that names its role.
+  var fieldsOfNode: TraceValue? {
+    var value = plain
+    while let whole = value, whole.shape == .record, whole.parts.count == 1,
+      whole.parts[0].shape == .record
+    {
+      value = whole.parts[0]
+    }
+    return value
+  }
+}
