@@ -92,7 +92,9 @@ package struct HuntSummary {
         "IT DOES NOT REPEAT in a new process: \(reason). Look for state that outlives a run, such "
           + "as a global variable. If there is none, please report this.")
     }
-    if isWhole, violation.panic == nil { whiteboards[violation.name]?.blocks ?? [] }
+    if isWhole, let board = whiteboards[violation.name] {
+      (violation.panic == nil ? board : board.withoutEnding).blocks
+    }
     Block.gap
   }
 

@@ -92,11 +92,12 @@ struct VoteCounter {
     let hasRounds = last.message.position != Position()
     let inRound = others.filter { hasRounds && votes[$0].message.position == last.message.position }
     found += inRound.suffix(size).map { votes[$0] }
-    if found.count < size {
-      found += others.filter { $0 >= recent && !inRound.contains($0) }.suffix(size).map {
-        votes[$0]
-      }
+    // Messages of other rounds are a likely cause only if they complete a quorum.
+    var mixed = found
+    for index in others.reversed() where index >= recent && mixed.count < size {
+      if !mixed.contains(where: { $0.sender == votes[index].sender }) { mixed.append(votes[index]) }
     }
+    if mixed.count == size || !hasRounds { found = mixed }
     return Quorum(votes: found, size: size)
   }
 }

@@ -21,7 +21,7 @@ package struct Whiteboard: Sendable {
   /// The sentences of a terminal, and those of a page.
   private let brief, whole: [Sentence]
   /// A traceback, or the end of a stall.
-  private let ending: [String]
+  private var ending: [String]
 
   /// The most events that it reads.
   package static let maxEvents = 1_500
@@ -69,6 +69,13 @@ package struct Whiteboard: Sendable {
     let rowWidth = (brief.map(\.row.count).max() ?? 0) + 2
     let lines = zip(brief.rowLabels, brief).flatMap { Layout.lines(of: $1.text, row: $0, rowWidth) }
     return [.gap, .paragraph(heading), .lines(lines + ending), .gap]
+  }
+
+  /// The rows alone, for an answer that has the traceback already.
+  var withoutEnding: Whiteboard {
+    var board = self
+    board.ending = []
+    return board
   }
 
   /// The same with more rows. Each names its last step, which the page's script makes a link.

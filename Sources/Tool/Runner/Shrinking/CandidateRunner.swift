@@ -19,8 +19,9 @@ struct CandidateRunner {
   private var maxEventsInDuration = UInt64.max
   /// The bound on progress of the original stall. A candidate must stall as long.
   private var stallBound = Ticks.zero
-  /// False if the original is a schedule that fails only because it leaves timers out.
-  private var checksOverdueTimers = true
+  /// A candidate must not leave out a timer that is due before one of its steps. No real run can:
+  /// even a slow node takes its inputs in their order, and only a slow clock can delay a timer.
+  private var overdueTimers: Schedule.OverdueTimers
 
   /// Violations after this step are ignored.
   private static let maxViolationStep: UInt64 = 500_000
@@ -39,14 +40,19 @@ struct CandidateRunner {
     let record = original.outcome.record
     seed = record.seed
     symptom = original.symptom
+    let mayDrift = original.scenario.faultModel.clockError == .never
+    overdueTimers = mayDrift ? .fireBeforeTimers : .fireBeforeInputs
     maxEvents = 2 * record.totalEvents + 500
     brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
     if verdict == .presumablyViolated {
       maxEventsInDuration = 2 * record.events + 500
       stallBound = record.progress?.end ?? original.scenario.duration * original.scenario.settle
     }
-    if let steps = original.steps {
-      checksOverdueTimers = failsWithOverdueTimers(original.scenario, steps)
+    guard let steps = original.steps else { return }
+    // A schedule of the model checker or of the user may leave timers out.
+    let request = makeRequest(original.scenario, steps, seed: seed)
+    if rerunner.run(original.scenario, request, for: "on time")?.hasUnscriptedTimer != false {
+      overdueTimers = .neverFire
     }
   }
 
@@ -115,10 +121,9 @@ struct CandidateRunner {
     guard steps != nil else { return run }
     run.takePerformedSteps()
     // The `heal` step may have been skipped, like any other.
-    guard run.continuesAfterGST || !needsHealing, keepsAssumptions(scenario, run.steps) else {
-      return nil
-    }
-    return !checksOverdueTimers || failsWithOverdueTimers(scenario, run.steps ?? []) ? run : nil
+    let isWhole = run.continuesAfterGST || !needsHealing
+    return isWhole && keepsAssumptions(scenario, run.steps) && !run.outcome.hasUnscriptedTimer
+      ? run : nil
   }
 
   /// Returns the run without the faults that other seeds can do without.
@@ -146,22 +151,6 @@ struct CandidateRunner {
 
   private func keepsAssumptions(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> Bool {
     scenario.brokenAssumptions(with: steps).isSubset(of: brokenAssumptions)
-  }
-
-  /// Whether a schedule also fails if the timers that it leaves out fire. No real run can leave
-  /// them out: even a slow node takes its inputs in their order, and only a slow clock can delay a
-  /// timer.
-  private func failsWithOverdueTimers(_ scenario: Scenario, _ steps: [Schedule.Step]) -> Bool {
-    let mayDrift = scenario.faultModel.clockError == .never
-    if mayDrift, !steps.contains(where: { if case .timer = $0.action { true } else { false } }) {
-      return true
-    }
-    var request = makeRequest(scenario, steps, seed: seed)
-    request.schedule?.overdueTimers = mayDrift ? .fireBeforeTimers : .fireBeforeInputs
-    request.captured = 0..<0
-    request.isJournalled = false
-    let outcome = rerunner.run(scenario, request, for: "on time")
-    return outcome.flatMap { FailingRun(scenario, $0, showing: symptom) }.map(addsNoFailure) == true
   }
 
   func captureTrace(of run: FailingRun) -> [TraceEntry] {
@@ -225,11 +214,23 @@ struct CandidateRunner {
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
       schedule.isLenient = true
+      schedule.overdueTimers = overdueTimers
       schedule.keepsOrderOfLinks =
         scenario.faultModel.links == .reliable && scenario.faultModel.isFIFO
       schedule.continuesAfterLastStep = schedule.startsLivenessPhase
       return schedule
     }
     return request
+  }
+}
+
+extension RunOutcome {
+  /// Whether a timer has fired between the steps of a schedule, although none names it.
+  fileprivate var hasUnscriptedTimer: Bool {
+    let scripted = Set(performedSteps.map(\.event))
+    let last = scripted.max() ?? 0
+    return (journal?.steps ?? []).prefix { $0.event < last }.contains {
+      if case .timer = $0.step.action { !scripted.contains($0.event) } else { false }
+    }
   }
 }
