@@ -66,7 +66,7 @@ extension Shrinker {
     }
   }
 
-  /// Rounds the remaining `at:` times up to round numbers. The last ones first make room for others.
+  /// Rounds the remaining `at:` times up. It begins at the end, to make room for earlier ones.
   mutating func roundTimes() {
     for position in steps.indices.reversed() {
       for unit in [1_000_000, 100_000, 10_000, 1_000] as [UInt64] {
