@@ -3,7 +3,7 @@ import NocturneOutcomes
 
 /// Reads from a trace what each node has done.
 struct ActionReader {
-  /// What is known of a node at the current event.
+  /// The history of a node up to the current event.
   private struct History {
     var position = Position()
     /// The actions of others that it has learnt of since its own last action.
