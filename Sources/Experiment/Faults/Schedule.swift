@@ -93,12 +93,9 @@ public struct Schedule: Equatable, Sendable {
   public var isLenient = false
   /// Whether a step cannot be performed while its message would overtake another on its link.
   package var keepsOrderOfLinks = false
-  /// The steps before which a node's earlier timers fire, although no step names them.
-  package var overdueTimers = OverdueTimers.neverFire
-
-  package enum OverdueTimers: Sendable {
-    case neverFire, fireBeforeTimers, fireBeforeInputs
-  }
+  /// Whether timers that no step names fire too: before a later input of their node, and before
+  /// the last step.
+  package var firesOverdueTimers = false
 
   /// Whether the schedule has a `heal` step, which then sets GST.
   package var startsLivenessPhase: Bool { steps.contains { $0.action == .heal } }

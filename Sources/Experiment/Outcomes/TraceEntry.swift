@@ -37,6 +37,8 @@ package struct TraceEntry: Canonical {
   package var sends: [SentMessage] = []
   /// The writes that the step began, if values were recorded.
   package var writes: [BegunWrite] = []
+  /// The timers that the step set or cancelled, if values were recorded.
+  package var timers: [String] = []
   /// The event's direct predecessors in the happens-before relation, if they were recorded.
   package var causes: CausalHistory.DirectCauses?
   /// Whether the event delivers a message from a Byzantine node.
@@ -154,7 +156,9 @@ package struct TraceEntry: Canonical {
 
   /// Such as `view 2 slot 5`; empty in a system that has neither.
   package var position: String {
-    slot > 0 ? "view \(view) slot \(slot)" : view > 0 ? "view \(view)" : ""
+    // The `slot` of a write is its ticket.
+    if action == "stored" || action == "failed" { return "" }
+    return slot > 0 ? "view \(view) slot \(slot)" : view > 0 ? "view \(view)" : ""
   }
 
   private var plainInput: String {

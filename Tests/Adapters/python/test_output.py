@@ -130,7 +130,7 @@ class OutputTests(test_saving.SmallSystemTest):
             '"sends":[{"label":"GO","view":0,"slot":0,"to":["replica 0"],"message":{"x":"a"}}]',
             '"origin":1,"previous":1,"message":{"x":"a"}',
             '"writes":[{"store":"disk","record":[7,null]}]',
-            '"before":"0","after":7}',
+            '"before":0,"after":7}',
         ):
             self.assertIn(part, output)
 

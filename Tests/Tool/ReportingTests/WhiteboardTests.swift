@@ -25,7 +25,7 @@ struct WhiteboardTests {
     arguments: 1...40 as ClosedRange<UInt64>)
   func order(seed: UInt64) {
     let actions = actions(seed: seed)
-    let entries = RowOrder.entries(of: actions, lowest: .plain)
+    let entries = RowOrder.entries(of: actions, lowest: .plain, hasViewZero: true)
     let shown = entries.flatMap(\.actions).map(\.step)
     #expect(shown.sorted() == actions.filter { $0.weight == .plain }.map(\.step))
     #expect(entries.count < shown.count, "some nodes share an entry")

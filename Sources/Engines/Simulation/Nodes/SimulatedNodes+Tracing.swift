@@ -4,7 +4,7 @@ import NocturneMachine
 import NocturneOutcomes
 
 extension SimulatedNodes {
-  /// Adds the sends and the writes of a traced step to its entry, if the trace has values.
+  /// Adds the effects of a traced step to its entry, if the trace has values.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
   func traceEffects(of host: Int, after input: Input<S>, _ simulator: Simulator) {
@@ -39,7 +39,13 @@ extension SimulatedNodes {
       let name = simulator.storeName(UInt16(store.index), ofHost: host)
       writes.append(TraceEntry.BegunWrite(store: name, record: describe(record)))
     }
-    simulator.addToTrace(sends: sends, writes: writes)
+    let timers: [String] = effects.compactMap {
+      switch $0 {
+      case .setTimer(let timer, _), .cancelTimer(let timer): timer.labelText
+      default: nil
+      }
+    }
+    simulator.addToTrace(sends: sends, writes: writes, timers: timers)
   }
 
   /// The most similar message of that type which the honest code has sent, or has just received.

@@ -116,36 +116,33 @@ extension Simulator {
       }
       return perform(step) { processEvent(entry, at: now) }
     case .deliver, .timer, .stored, .client:
-      return performInput(step, isLenient: isLenient)
+      return performInput(step, isLast: later.isEmpty, isLenient: isLenient)
     }
   }
 
   /// Performs a step that names a pending input.
-  private func performInput(_ step: Schedule.Step, isLenient: Bool) -> ScheduleError.Reason? {
+  private func performInput(_ step: Schedule.Step, isLast: Bool, isLenient: Bool) -> ScheduleError
+    .Reason?
+  {
     guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
     let isNever = candidate.entry.time == Ticks.never.microseconds
     let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
     if plan.schedule?.keepsOrderOfLinks == true, overtakesMessage(candidate.entry) {
       return .inputNotPending
     }
-    fireOverdueTimers(before: candidate.entry)
+    // A slow node takes its inputs in their order. But none may be paused to the end, because its
+    // facts would then outlive their timers, as a lease does.
+    let input = candidate.entry
+    fireOverdueTimers { $0.to == input.to ? $0.time < input.time : isLast && $0.time < time }
     processFaultsAndCompletions(until: time)
     // Look up the input again: a fault may have removed it meanwhile.
     guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
     return deliverScheduledInput(step, found, at: time)
   }
 
-  /// Fires the timers of an input's node that are due before it, if the schedule asks for that.
-  private func fireOverdueTimers(before input: EventQueue.Entry) {
-    switch plan.schedule?.overdueTimers {
-    case .fireBeforeInputs: break
-    case .fireBeforeTimers where EventClass(order: input.order) == .timer: break
-    default: return
-    }
-    while checkRunIsWithinLimits() {
-      let timers = pendingEvents {
-        EventClass(order: $0.order) == .timer && $0.to == input.to && $0.time < input.time
-      }
+  private func fireOverdueTimers(where isOverdue: (EventQueue.Entry) -> Bool) {
+    while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
+      let timers = pendingEvents { EventClass(order: $0.order) == .timer && isOverdue($0) }
       guard let entry = timers.first else { return }
       queue.removeAll { $0.order == entry.order }
       processEvent(entry, at: max(now, entry.time))

@@ -90,10 +90,13 @@ extension Simulator {
     captured[index].setLog(lines, isCorrect: hosts[host].isCorrect)
   }
 
-  func addToTrace(sends: [TraceEntry.SentMessage], writes: [TraceEntry.BegunWrite]) {
+  func addToTrace(
+    sends: [TraceEntry.SentMessage], writes: [TraceEntry.BegunWrite], timers: [String]
+  ) {
     guard let index = traceIndex(ofEvent: recorder.events) else { return }
     captured[index].sends = sends
     captured[index].writes = writes
+    captured[index].timers = timers
   }
 
   func addToTrace(_ partition: Partition) {

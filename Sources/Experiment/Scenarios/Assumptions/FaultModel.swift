@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneFaults
 
 /// The assumptions of a protocol: the faults under which it claims to be correct.
 ///
@@ -104,12 +105,25 @@ extension FaultModel {
   }
 
   /// The declared resilience, or its default.
-  package var sizeBound: Resilience { resilience ?? Resilience(isByzantine ? 3 : 2, plus: 1) }
+  package var sizeBound: Resilience { resilience ?? defaultResilience }
+
+  var defaultResilience: Resilience { Resilience(isByzantine ? 3 : 2, plus: 1) }
 
   func maxByzantine(faults: Int) -> Int { isByzantine ? faults : 0 }
 
   /// The smallest size at which any two quorums share a replica that is not Byzantine.
   func quorumSize(replicas: Int, faults: Int) -> Int {
     (voters(replicas: replicas, faults: faults) + maxByzantine(faults: faults)) / 2 + 1
+  }
+}
+
+extension Schedule {
+  /// Lets it run on changed code, which may lack some inputs and have others.
+  ///
+  /// The run must still be a real one, so no step may overtake such an input.
+  package mutating func makeLenient(under model: FaultModel) {
+    isLenient = true
+    keepsOrderOfLinks = model.links == .reliable && model.isFIFO
+    firesOverdueTimers = true
   }
 }

@@ -28,7 +28,7 @@ public struct Resilience: Hashable, Sendable {
       + (offset == 0 ? "" : " \(offset < 0 ? "-" : "+") \(abs(offset))")
   }
 
-  package func minReplicas(faults: Int) -> Int { factor * faults + offset }
+  package func minReplicas(faults: Int) -> Int { max(factor * faults + offset, 1) }
 
   func maxFaults(replicas: Int) -> Int { max(replicas - offset, 0) / factor }
 }

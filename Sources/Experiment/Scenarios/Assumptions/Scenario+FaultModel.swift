@@ -130,8 +130,10 @@ extension Scenario {
     let names = zip(
       FaultModel.StorageFault.allCases, ["process crash", "power loss", "I/O errors"])
     let storage = names.map { model.storage.contains($0) ? $1 : "no " + $1 }.joined(separator: ", ")
+    let bound = sizeModel.sizeBound
+    let size = bound == sizeModel.defaultResilience ? [] : ["n ≥ \(bound.text)"]
     let parts =
-      ["\(links), \(timing), \(clocks)"] + allowances.map(\.text)
+      ["\(links), \(timing), \(clocks)"] + size + allowances.map(\.text)
       + (stores.isEmpty ? [] : [storage])
     return parts.joined(separator: "; ")
   }

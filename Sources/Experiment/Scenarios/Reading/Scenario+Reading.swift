@@ -124,7 +124,7 @@ extension Scenario {
     schedule = script.map {
       Schedule($0.compactMap(\.step), continuesAfterLastStep: $0.last?.ending == .run)
     }
-    schedule?.isLenient = !asksForCoverage
+    if !asksForCoverage { schedule?.makeLenient(under: faultModel) }
     if faultModel.isFIFO, check?.statedFields.contains("network") == false {
       check?.network = .fifo
     }

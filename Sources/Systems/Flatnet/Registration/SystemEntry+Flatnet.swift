@@ -56,8 +56,7 @@ extension Flatnet {
 
 extension Scenario {
   var committee: NodeSet {
-    NodeSet(
-      0..<FaultModel.byzantineCommittee.voters(replicas: cluster.replicas, faults: cluster.faults))
+    NodeSet(0..<sizeModel.voters(replicas: cluster.replicas, faults: cluster.faults))
   }
 
   /// The nodes that issue intents.

@@ -94,7 +94,7 @@ struct ShrinkCommand {
     }
     var document = result.summary
     document.out = path
-    var exit = Interrupt.isRequested ? ExitCode.inconclusive : .met
+    var exit = document.ending == .stopped ? ExitCode.inconclusive : .met
     if let reason = document.replayFailure {
       console.writeErrorLine(
         "error: the shrunk file does not repeat the failure; please report this: \(reason)")

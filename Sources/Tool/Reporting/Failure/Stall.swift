@@ -14,6 +14,10 @@ package struct Stall {
   package var lateTypes: [String] = []
   /// The last step of the part that leads to the stall.
   package var endOfStory = UInt64.max
+  /// Whether the run ends because no input is pending.
+  package var isQuiet = false
+  /// The nodes that are down at the end.
+  package var down: Set<String> = []
 
   /// Returns nil if the result is no wait.
   package init?(_ result: MonitorResult) {

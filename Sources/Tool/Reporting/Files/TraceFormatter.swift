@@ -70,7 +70,7 @@ extension TraceEntry {
     }
     let changes = changes.jsonObjects {
       [
-        "path": $0.path, "keys": $0.keys, "before": $0.before,
+        "path": $0.path, "keys": $0.keys, "before": $0.before.map { TraceValue(text: $0) },
         "after": value($0.value, isState: true),
       ]
     }
@@ -81,7 +81,8 @@ extension TraceEntry {
       "previous": causes[1].unlessNil, "byzantine": true.only(if: isFromByzantineNode),
       "corrupted": true.only(if: isCorrupted), "partitioned": true.only(if: isPartitioned),
       "message": value(message), "sends": sends.unlessEmpty, "writes": writes.unlessEmpty,
-      "dropped": dropped.unlessEmpty, "state": value(state, isState: true),
+      "timers": timers.unlessEmpty, "dropped": dropped.unlessEmpty,
+      "state": value(state, isState: true),
       "changes": changes.unlessEmpty, "specActions": specActions.unlessEmpty,
     ]
   }

@@ -24,10 +24,6 @@ package struct ShrinkReport: Sendable {
     package var text: String {
       "\(nodes, of: "node"), \(faults, of: "fault"), \(steps, of: "step")"
     }
-
-    package var counts: [(name: String, value: UInt64)] {
-      [("nodes", UInt64(nodes)), ("faults", faults), ("steps", steps), ("messages", messages)]
-    }
   }
 
   /// The reason why no further candidate was tried.
@@ -83,6 +79,14 @@ package struct ShrinkReport: Sendable {
     self.ending = ending
   }
 
+  /// The sizes that can be compared. A schedule has its faults and its messages as steps.
+  package var sizes: [(name: String, before: UInt64, after: UInt64)] {
+    (events.map { [("events", $0, $1)] } ?? [])
+      + [("nodes", UInt64(before.nodes), UInt64(after.nodes))]
+      + (isScripted ? [] : [("faults", before.faults, after.faults)])
+      + [("steps", before.steps, after.steps)]
+  }
+
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
   package func json(exit: Int, text: String, diagnostics: [Diagnostic] = []) -> String {
     let json: JSONObject = [
@@ -99,7 +103,7 @@ package struct ShrinkReport: Sendable {
     let place = ["", "default"].contains(caseName) ? "" : ", case \(caseName)"
     var screen = Screen(
       word: outcome.word, subject: "shrink of \(scenario)\(place), seed \(seed)",
-      gist: replayFailure == nil ? "the smaller run still fails \(property)" : "")
+      gist: replayFailure == nil ? "the result still fails \(property)" : "")
     screen.failures = [
       .paragraph(Text.abbreviatingHashes("\(property): \(explanation.firstLine)."))
     ]
@@ -115,10 +119,7 @@ package struct ShrinkReport: Sendable {
   }
 
   @Blocks private var scope: [Block] {
-    let sizes = zip(before.counts, after.counts).map { ($0.name, $0.value, $1.value) }
-    Table(
-      (events.map { [("events", $0, $1)] } ?? []) + sizes,
-      [.left("", \.0), .count("before", \.1), .count("after", \.2)])
+    Table(sizes, [.left("", \.name), .count("before", \.before), .count("after", \.after)])
     Block.paragraph("\(candidates, of: "candidate") tried. \(ending.sentence)")
     if isTooLongForSchedule {
       Block.paragraph("The run has too many steps for a schedule, so it is still a timed scenario.")

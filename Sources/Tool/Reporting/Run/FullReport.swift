@@ -148,11 +148,9 @@ package struct FullReport {
   @Blocks private var answer: [Block] {
     let headlines = report.headlines(withAllFailures: true)
     if report.isMet {
-      Block.paragraph("PASSED. All expectations are met: \(expectations).", .strong)
+      Block.paragraph("\(report.word). All expectations are met: \(expectations).", .strong)
     } else {
-      Block.paragraph(
-        (report.isMet ? report.word : report.outcomeText) + (headlines.isEmpty ? "." : ":"), .strong
-      )
+      Block.paragraph(report.outcomeText + (headlines.isEmpty ? "." : ":"), .strong)
     }
     if report.mismatches > 0 {
       let warning = "the second run of some seeds differs from the first; trust no figure."

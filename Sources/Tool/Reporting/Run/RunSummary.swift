@@ -42,6 +42,9 @@ package struct RunSummary: Sendable {
       return "but a module is NOT checked"
     }
     guard report.cases.contains(where: { $0.mainFailure != nil }) else {
+      if report.cases.contains(where: { $0.measured.skippedSteps != nil }) {
+        return "but steps were SKIPPED, so the bug may remain"
+      }
       return String(report.noViolationText.lowercased().dropLast())
     }
     if report.cases.count > 1 { return "each case ends as the scenario expects" }
@@ -257,6 +260,7 @@ extension RunReport {
       for spec in item.specs where spec.isRefused {
         Block.line("not checked: \(spec.property): \(spec.refusals.joined(separator: "; "))")
       }
+      if let steps = item.measured.skippedSteps { Block.line("skipped: \(steps)") }
       Block.lines(["digest: \(item.digest)", "replay: \(item.replay)"])
     }
     if !isMet { Block.line("status: \(conclusion)") }

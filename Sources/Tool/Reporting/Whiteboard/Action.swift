@@ -56,8 +56,9 @@ struct Entry {
       if !isAll || first.weight > .plain { text += " \(preposition) \(cast.list(reached))" }
     } else if missed.contains(where: { !cast.isByzantine($0) }) {
       let others = reached.subtracting(actions.count == 1 ? [first.node] : [])
-      text +=
-        " (reaches \(reached.isEmpty ? "nobody" : others.isEmpty ? "only itself" : cast.list(others)))"
+      let list = reached.isEmpty ? "nobody" : others.isEmpty ? "only itself" : cast.list(others)
+      let isAlike = actions.allSatisfy { $0.reached.union([$0.node]).isSuperset(of: reached) }
+      text += " (\(isAlike ? "reaches" : "some reach") \(list))"
     }
     return text + first.ending
   }
@@ -91,7 +92,7 @@ struct RowOrder {
   private var hops: [Int?]
 
   /// Returns the entries in order, without those below the weight `lowest`.
-  static func entries(of actions: [Action], lowest: Action.Weight) -> [Entry] {
+  static func entries(of actions: [Action], lowest: Action.Weight, hasViewZero: Bool) -> [Entry] {
     var order = RowOrder(actions, lowest: lowest)
     let hasViews = actions.contains { $0.position.view > 0 }
     let hasRounds = actions.contains { $0.position != Position() }
@@ -103,7 +104,8 @@ struct RowOrder {
       order.place(group, in: hop)
       let position = actions[group[0]].position
       let view = hasViews || position.slot == 0 ? ["view \(position.view)"] : []
-      let row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+      var row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+      if position == Position(), !hasViewZero { row = ["start"] }
       entries.append(
         Entry(
           actions: group.map { actions[$0] },

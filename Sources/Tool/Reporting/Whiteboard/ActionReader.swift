@@ -9,6 +9,7 @@ struct ActionReader {
     /// The actions of others that it has learnt of since its own last action.
     var causes: [Int] = []
     var lastAction: Int?
+    var hasCrashed = false
     var votes = VoteCounter()
     var pendingWrites: [TraceEntry.BegunWrite] = []
     var sent: Set<[TraceValue]> = []
@@ -24,7 +25,8 @@ struct ActionReader {
   private let isStall: Bool
   /// Whether the explanation names a fact of the violating steps. If not, it is about all of them.
   private let namesFacts: Bool
-  private var down: Set<String> = []
+  /// The nodes that crash and do not return. Every message to them is lost.
+  private let dead: Set<String>
   private var histories: [String: History] = [:]
   /// The messages that each step has sent, with their actions.
   private var sent: [UInt64: [(message: TraceEntry.SentMessage, action: Int)]] = [:]
@@ -44,6 +46,10 @@ struct ActionReader {
         TraceEntry.rank(ofFact: $0, in: run.explanation ?? "") < .unrelated
       }
     restarts = Self.restarts(in: whole)
+    let changes = whole.filter { ["crash", "start"].contains($0.action) }.map {
+      ($0.node, $0.action)
+    }
+    dead = Set(Dictionary(changes) { $1 }.filter { $1 == "crash" }.keys)
     event = run.events[0]
     for (node, text) in cast.conditions {
       actions.append(
@@ -143,11 +149,12 @@ struct ActionReader {
 
   private mutating func readDelivery(hasEffect: Bool) {
     let message = TracedMessage(deliveredBy: event)
-    let origin = sent[event.causes?.origin ?? 0]?.first {
+    let copies = (sent[event.causes?.origin ?? 0] ?? []).filter {
       !$0.message.isWithheld && $0.message.message == event.message
         && $0.message.label == event.label
         && $0.message.to.contains(Cast.identity(of: event.node))
-    }?.action
+    }.map(\.action)
+    let origin = copies.first { !actions[$0].reached.contains(event.node) } ?? copies.last
     let sender = origin.map { actions[$0].node } ?? event.from ?? ""
     let number = history.position.number
     let vote = VoteCounter.Vote(message, fields: messages.fields(of: message), from: sender)
@@ -169,7 +176,7 @@ struct ActionReader {
     }
     if cast.isByzantine(event.node) { return }
     guard hasEffect else {
-      guard isStall, event.changes.isEmpty, sender != event.node else { return }
+      guard isStall, cast.ignores(event), sender != event.node else { return }
       // Every protocol ignores late votes.
       let isLate = history.votes.hasActed(on: vote)
       let isNew = history.ignored.insert("\(event.label) \(message.position)").inserted
@@ -179,7 +186,7 @@ struct ActionReader {
     if quorum.votes.count == 1 {
       if isViolating, origin != nil { add(text, verb: ("gets", "get"), .minor) }
     } else if quorum.isFull, !isViolating {
-      add("\(quorum.votes.count) \(event.label)", verb: ("has", "have"), .minor)
+      add(quorum.brief, verb: ("has", "have"), .minor)
     } else {
       let weight: Action.Weight = quorum.repeatsSender || isViolating ? .deviation : .plain
       add(quorum.text(messages, cast, number: number), verb: ("has", "have"), weight)
@@ -200,7 +207,6 @@ struct ActionReader {
       }
     case "crash": readCrash()
     case "start":
-      down.remove(event.node)
       if let states = restarts[event.step] { readRestart(states.before, states.after) }
     case "reset": add(event.input, .deviation)
     case "pause": add("", verb: ("pauses", "pause"), .deviation)
@@ -218,6 +224,9 @@ struct ActionReader {
   }
 
   private mutating func readCrash() {
+    // It matters whether two nodes are down together, so a crash keeps its place in time.
+    let earlier = histories.values.filter(\.hasCrashed).compactMap(\.lastAction).sorted()
+    history.causes += earlier
     let writes = history.pendingWrites.filter { $0.store != "files" }
     let pending = writes.first.map { write in
       let record = TraceValue(write.record)?.plain.map { " " + values.text(of: $0, room: 60) } ?? ""
@@ -225,7 +234,7 @@ struct ActionReader {
       return "while its write\(record)\(more) to \(write.store) is pending"
     }
     add(pending ?? "", verb: ("crashes", "crash"), .deviation)
-    down.insert(event.node)
+    history.hasCrashed = true
     history.pendingWrites = []
     history.votes = VoteCounter()
     history.sent = []
@@ -234,7 +243,7 @@ struct ActionReader {
   private mutating func readRestart(_ before: TraceValue?, _ after: TraceValue?) {
     // A lost vote or counter is short, and a lost buffer is long.
     let lost = values.differences(of: after, from: before, called: "before")
-      .sorted { $0.count / 30 < $1.count / 30 }
+      .sorted { $0.count / 30 < $1.count / 30 }.failedFirst { $0.hasSuffix("another)") }
     var text = lost.isEmpty ? "" : "with " + Text.list(lost, within: 240)
     if before == nil || after == nil { text = "" }
     if let loss = event.log.first(where: { $0.hasPrefix("lost: ") }) {
@@ -282,7 +291,7 @@ struct ActionReader {
       let receivers = message.to
       let index = distinct.firstIndex {
         message.to = $0.to
-        return $0 == message
+        return $0 == message && !$0.to.contains(where: receivers.contains)
       }
       message.to = receivers
       if let index { distinct[index].to += receivers } else { distinct.append(message) }
@@ -352,7 +361,7 @@ struct ActionReader {
 
   private mutating func markLosses(of sent: TraceEntry.SentMessage) {
     let drops = event.dropped.filter { $0.label == sent.label && sent.to.contains($0.to) }
-    let lost = Set(drops.filter { $0.reason != .twin }.map(\.to)).subtracting(down)
+    let lost = Set(drops.filter { $0.reason != .twin }.map(\.to)).subtracting(dead)
       .filter { !cast.isByzantine($0) }
     guard !lost.isEmpty, let last = actions.indices.last else { return }
     actions[last].receivers.subtract(lost)

@@ -11,6 +11,8 @@ package struct Cast {
   /// The types of message that the system declares.
   package var messageTypes: [String] = []
   private var groups: [Substring] = []
+  /// The nodes whose states the trace has. A program need not report its own.
+  private var transparent: Set<String> = []
 
   package init() {}
 
@@ -19,6 +21,7 @@ package struct Cast {
     var cast = self
     let nodes = Set(events.flatMap { [$0.node, $0.from ?? $0.node] }).subtracting(["network"])
     cast.groups = (servers + nodes.sorted()).map(Self.group).withoutDuplicates
+    cast.transparent = Set(events.filter { !$0.changes.isEmpty || $0.state.count > 1 }.map(\.node))
     cast.byzantine =
       (byzantine + events.filter(\.isFromByzantineNode).compactMap(\.from))
       .withoutDuplicates
@@ -29,6 +32,12 @@ package struct Cast {
   static func identity(of node: String) -> String { node.filter { $0 != "′" } }
 
   func isByzantine(_ node: String) -> Bool { byzantine.contains(Self.identity(of: node)) }
+
+  /// Whether the step is known to have no effect at all.
+  func ignores(_ event: TraceEntry) -> Bool {
+    transparent.contains(event.node) && event.changes.isEmpty && event.sends.isEmpty
+      && event.facts.isEmpty && event.writes.isEmpty && event.timers.isEmpty
+  }
 
   /// Such as `r1` for `replica 1`.
   func short(_ node: String) -> String {

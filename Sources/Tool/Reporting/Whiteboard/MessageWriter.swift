@@ -66,12 +66,16 @@ struct MessageWriter {
   private var redundant: [String: Set<String>] = [:]
   /// For each type, the fields that have the same value in all messages.
   private var constant: [String: Set<String>] = [:]
+  /// The fields that several types share, and that never change, such as `epoch 0`.
+  private var common: Set<TraceValue> = []
+  /// Whether a message belongs to view 0. If not, that is only the time before the first round.
+  private(set) var hasViewZero = false
   /// The hashes under which nodes keep values, such as blocks.
   private var hashes: [[TraceValue]: String] = [:]
 
   private static let room = 72
   private static let fieldNames = (
-    view: ["view", "round"], slot: ["slot", "height", "sequence"],
+    view: ["view", "round", "term"], slot: ["slot", "height", "sequence", "seq"],
     sender: ["sender", "signer", "from", "author", "voter", "node", "replica"]
   )
 
@@ -94,6 +98,14 @@ struct MessageWriter {
       for change in event.changes { learnHash(from: change) }
     }
     for (label, all) in examples { learnFields(of: label, from: all) }
+    hasViewZero = positionedTypes.contains { label in
+      examples[label]?.contains { $0.message.position == Position() } ?? false
+    }
+    let fields = examples.values.flatMap { Set($0.flatMap(\.body.parts)) }
+    for (key, all) in Dictionary(grouping: fields, by: \.key)
+    where all.count > 2 && Set(all).count == 1 && key.first?.isLetter == true {
+      if all[0].isScalar, !names.isHash(all[0].text) { common.insert(all[0]) }
+    }
   }
 
   private mutating func learnHash(from change: StateChange) {
@@ -112,14 +124,13 @@ struct MessageWriter {
       let values = all.map { $0.body[key] }
       let varies = values.contains { $0 != values[0] }
       func repeats(_ names: [String], _ known: (TracedMessage) -> String) -> Bool {
-        // A small run may have only one value, which then equals the view by chance.
-        (varies || names.contains(key))
-          && all.allSatisfy { $0.body[key]?.text == known($0.message) }
+        // A field of another name may equal the view by chance.
+        names.contains(key) && all.allSatisfy { $0.body[key]?.text == known($0.message) }
       }
       let hasPosition = positionedTypes.contains(label)
       if hasPosition && repeats(Self.fieldNames.view, { "\($0.position.view)" })
         || hasPosition && repeats(Self.fieldNames.slot, { "\($0.position.slot)" })
-        || Self.fieldNames.sender.contains(key) && repeats([key], \.sender)
+        || repeats(Self.fieldNames.sender, \.sender)
       {
         redundant[label, default: []].insert(key)
       }
@@ -142,6 +153,7 @@ struct MessageWriter {
     let own = message.position.number
     let writer = ValueWriter(names: names, number: own > 0 ? own : number)
     var fields = fields(of: message)
+    if !isWhole, !fields.allSatisfy(common.contains) { fields.removeAll(where: common.contains) }
     let body = message.body.parts
     if let block = name(ofBlock: body, writer)
       ?? name(ofBlock: body.filter { !Self.fieldNames.sender.contains($0.key) }, writer)
@@ -195,6 +207,14 @@ struct MessageWriter {
       ["node", "replica"].contains { field == "\($0) \(node.filter(\.isNumber))" }
     }
     let hashes = fields.compactMap { $0.split(separator: " ").last }.filter { names.isHash($0) }
+    if !hashes.isEmpty {
+      var known = common.map { "\($0.key) \($0.text)" }
+      if position.slot > 0 {
+        known += Self.fieldNames.slot.map { "\($0) \(position.slot)" }
+        known += Self.fieldNames.view.map { "\($0) \(position.view)" }
+      }
+      fields.removeAll { known.contains(String($0)) }
+    }
     let rest = fields.filter { field in
       !Self.fieldNames.view.contains { field.hasPrefix($0 + " ") }
     }

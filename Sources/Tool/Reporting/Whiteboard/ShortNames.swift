@@ -5,7 +5,7 @@ final class ShortNames {
   /// By the first 12 characters, because a fact has only those of a digest.
   private var known: [Substring: [(hash: String, name: String)]] = [:]
   private var used: Set<String> = []
-  /// The hashes of 32 bits. They look like times, so only the name of a field shows them.
+  /// The hashes that are decimal numbers. They look like times, so only a field's name shows them.
   private var numbers: Set<String> = []
 
   private static let fieldNames = ["hash", "digest", "block", "parent", "root", "batch"]
@@ -19,16 +19,16 @@ final class ShortNames {
       if let number = UInt64(digest.hex, radix: 16) { add(String(number), as: digest.symbol) }
     }
     for event in events {
-      for parts in event.sends.map(\.message) + [event.message] { learnNumbers(from: parts) }
+      for part in (event.sends.map(\.message) + [event.message]).joined()
+      where part.text.utf8.count >= 8 && UInt64(part.text) != nil && Self.namesHash(part.key) {
+        if !Self.extremes.contains(part.text) { numbers.insert(part.text) }
+      }
     }
   }
 
-  private func learnNumbers(from parts: [ValuePart]) {
-    for part in parts where (8...14).contains(part.text.utf8.count) && UInt64(part.text) != nil {
-      if Self.fieldNames.contains(where: part.key.lowercased().contains) {
-        numbers.insert(part.text)
-      }
-    }
+  /// Whether a field of this name is likely to hold a hash.
+  static func namesHash(_ key: String) -> Bool {
+    key.unquoted == "id" || fieldNames.contains(where: key.lowercased().contains)
   }
 
   func isHash(_ word: some StringProtocol) -> Bool {
@@ -40,7 +40,7 @@ final class ShortNames {
   /// Each hash with its name.
   var all: [(hash: String, name: String)] { known.values.joined().sorted { $0.hash < $1.hash } }
 
-  /// Whether a word looks random: hexadecimal, in base 64, or a long number that is not round.
+  /// Whether a word looks random: hexadecimal, or in base 64.
   static func looksRandom(_ word: some StringProtocol) -> Bool {
     guard word.utf8.count >= 8 else { return false }
     var counts = (digits: 0, hex: 0, lower: 0, upper: 0)
@@ -55,8 +55,8 @@ final class ShortNames {
       }
     }
     if counts.upper > 0 { return word.utf8.count >= 22 && counts.lower > 0 && counts.digits > 1 }
-    if counts.lower > 0 || counts.digits == 0 || word.contains("00000000") { return false }
-    return counts.hex > 0 || counts.digits >= 15 && !extremes.contains(String(word))
+    let isPaddedNumber = word.utf8.count < 40 && word.contains("00000000")
+    return counts.lower == 0 && counts.digits > 0 && counts.hex > 0 && !isPaddedNumber
   }
 
   /// A forger likes these numbers.

@@ -6,8 +6,6 @@ struct StallSummary {
   private let events, tail: [TraceEntry]
   private let cast: Cast
   private let messages: MessageWriter
-  /// The nodes that are down at the end.
-  private let down: Set<String>
 
   private static let maxFields = 5
 
@@ -17,14 +15,13 @@ struct StallSummary {
     self.cast = cast
     self.messages = messages
     tail = stall.tail(of: events)
-    let changes = events.filter { ["crash", "start"].contains($0.action) }
-    down = Set(
-      Dictionary(changes.map { ($0.node, $0.action) }) { $1 }.filter { $1 == "crash" }.keys)
   }
 
   var lines: [String] {
     let times = [stall.tailStart, events.last?.microseconds ?? 0].map(NumberFormat.seconds)
-    let title = tail.isEmpty ? "Then nothing happens any more." : "From \(times[0]) to \(times[1]):"
+    let end =
+      stall.isQuiet ? "Then nothing happens any more: no timer is set." : "Then the time is up."
+    let title = tail.isEmpty ? end : "From \(times[0]) to \(times[1]):"
     func indented(_ texts: [String]) -> [String] {
       texts.flatMap { Text.wrapped($0, indent: 2, hanging: 6).prefix(3) }
     }
@@ -39,7 +36,7 @@ struct StallSummary {
 
   /// One sentence for each group of nodes that do the same.
   private var habits: [String] {
-    let texts = nodes.map { down.contains($0) ? "down" : tail.isEmpty ? "" : habit(of: $0) }
+    let texts = nodes.map { stall.down.contains($0) ? "down" : tail.isEmpty ? "" : habit(of: $0) }
     return texts.withoutDuplicates.filter { !$0.isEmpty }.prefix(6).map { text in
       "\(cast.list(zip(nodes, texts).filter { $1 == text }.map(\.0))): \(text)"
     }
@@ -56,7 +53,7 @@ struct StallSummary {
     }
     let deliveries = own.filter { $0.from != nil && $0.from != node }
     let ignored = deliveries.map(\.label).withoutDuplicates.filter { label in
-      deliveries.allSatisfy { $0.label != label || $0.changes.isEmpty && $0.sends.isEmpty }
+      deliveries.allSatisfy { $0.label != label || cast.ignores($0) }
     }
     let timers = Set(own.filter { $0.action == "timer" }.map(\.label)).sorted()
     let parts =
@@ -92,7 +89,7 @@ struct StallSummary {
     var states: [String: TraceValue] = [:]
     events.forEachState { states[$0.node] = $1 }
     let live = cast.servers.filter {
-      states[$0] != nil && !down.contains($0) && !cast.isByzantine($0)
+      states[$0] != nil && !stall.down.contains($0) && !cast.isByzantine($0)
     }
     let writer = ValueWriter(names: messages.names)
     let tables = live.map { Self.flattened(states[$0]?.fieldsOfNode, writer) }
@@ -100,9 +97,11 @@ struct StallSummary {
     var equal: [String] = []
     for path in tables.flatMap({ $0.map(\.key) }).withoutDuplicates {
       let values = tables.map { $0.first { $0.key == path } }
-      let texts = values.map { $0.map { writer.text(of: $0, room: 70) } ?? "none" }
-      if texts.withoutDuplicates.count == 1 {
+      let (path, texts) = Self.firstDifference(of: values, at: path, writer)
+      if Set(values).count == 1 {
         equal.append("\(path) \(texts[0])")
+      } else if Set(texts).count == 1 {
+        differing.append("\(path) differs")
       } else if texts != live.map({ $0.filter(\.isNumber) }) {
         let groups = texts.withoutDuplicates.map { text in
           "\(text) at \(cast.list(zip(live, texts).filter { $1 == text }.map(\.0)))"
@@ -121,6 +120,23 @@ struct StallSummary {
       ? ["… and \(differing.count - shown.count) more that differ"] : []
     return shown + more
       + (equal.isEmpty ? [] : ["the same at \(cast.list(live)): " + Text.list(equal, within: 150)])
+  }
+
+  /// The texts of values. If their short forms hide that they differ, those of the first part that
+  /// does.
+  private static func firstDifference(
+    of values: [TraceValue?], at path: String, _ writer: ValueWriter
+  ) -> (path: String, texts: [String]) {
+    let texts = values.map { $0.map { writer.text(of: $0, room: 70) } ?? "none" }
+    guard Set(texts).count == 1, Set(values).count > 1,
+      let key = values.flatMap({ $0?.parts ?? [] }).map(\.key).first(where: { key in
+        Set(values.map { $0?[key] }).count > 1
+      })
+    else { return (path, texts) }
+    let parts = values.map { value in
+      value?.shape == .set ? value?[key].map { _ in TraceValue(text: "present") } : value?[key]
+    }
+    return firstDifference(of: parts, at: "\(path).\(writer.short(key))", writer)
   }
 
   /// The fields of a state, with their paths as keys. A long record gives its own fields.

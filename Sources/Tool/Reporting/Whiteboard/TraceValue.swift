@@ -103,12 +103,20 @@ extension TraceValue {
   private var hexadecimalBytes: String? {
     guard shape == .list, [20, 32, 64].contains(parts.count) else { return nil }
     let bytes = parts.compactMap { UInt8($0.text) }
-    return bytes.count == parts.count && bytes.contains { $0 > 127 } ? bytes.hex : nil
+    let isRandom =
+      bytes.contains { $0 > 127 } && bytes.contains { $0 < 128 } && bytes != bytes.sorted()
+    return bytes.count == parts.count && isRandom ? bytes.hex : nil
   }
 }
 
 extension TraceValue: JSONEncodable {
-  func appendJSON(to text: inout String, depth: Int?) { json.appendJSON(to: &text, depth: depth) }
+  func appendJSON(to output: inout String, depth: Int?) {
+    if text.utf8.contains(0x2E), text.wholeMatch(of: /-?(0|[1-9][0-9]*)\.[0-9]+/) != nil {
+      output += text
+    } else {
+      json.appendJSON(to: &output, depth: depth)
+    }
+  }
 
   /// A set becomes a list. A number that JavaScript would round becomes a string.
   private var json: any JSONEncodable {

@@ -26,7 +26,14 @@ struct ValueWriter {
   /// The first hash in a value, or all those of a list; nil if it has none.
   func hashes(in value: TraceValue) -> String? {
     if value.isScalar { return names.isHash(value.text) ? short(value.text) : nil }
-    if value.shape == .record { return value.parts.lazy.compactMap(hashes).first }
+    if value.shape == .record {
+      // Without its name, a client's key would pass for the hash of its command.
+      return value.parts.failedFirst { !ShortNames.namesHash($0.key) }.lazy.compactMap { part in
+        hashes(in: part).map {
+          part.isScalar && !ShortNames.namesHash(part.key) ? labelled($0, by: part.key) : $0
+        }
+      }.first
+    }
     let found = value.parts.suffix(8).compactMap {
       names.isHash($0.key) ? short($0.key) : hashes(in: $0)
     }
@@ -62,6 +69,7 @@ struct ValueWriter {
 
   private func text(of value: TraceValue, levels: Int) -> String {
     if value.isScalar {
+      if let cut = value.text.wholeMatch(of: /\w+…, (\d+ bytes)/) { return String(cut.1) }
       return ["nil", "null", "None"].contains(value.text) ? "none" : short(value.text)
     }
     if value.parts.isEmpty { return "empty" }

@@ -24,6 +24,11 @@ struct VoteCounter {
     fileprivate let size: Int
 
     fileprivate var senders: Set<String> { Set(votes.map { Cast.identity(of: $0.sender) }) }
+    /// Such as `3 VOTE`.
+    var brief: String {
+      "\(votes.count) \(votes[0].message.label)"
+        + (votes.contains(where: \.isOwn) ? " (own included)" : "")
+    }
     var repeatsSender: Bool { senders.count < votes.count }
     /// Whether enough different nodes have sent the same.
     var isFull: Bool {

@@ -45,8 +45,9 @@ package struct Whiteboard: Sendable {
     let cast = cast.adding(run.events)
     let messages = MessageWriter(shown.events + (stall?.tail(of: run.events) ?? []), names: names)
     let actions = ActionReader(shown, of: run.events, cast, messages).actions
-    let layouts = [.minor, .plain].map {
-      Layout(RowOrder.entries(of: actions, lowest: $0), cast, last: shown.violatingSteps.last)
+    let layouts = [Action.Weight.minor, .plain].map {
+      let entries = RowOrder.entries(of: actions, lowest: $0, hasViewZero: messages.hasViewZero)
+      return Layout(entries, cast, last: shown.violatingSteps.last)
     }
     ending =
       stall.map { StallSummary($0, run.events, cast, messages).lines }

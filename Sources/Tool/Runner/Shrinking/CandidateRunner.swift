@@ -19,9 +19,9 @@ struct CandidateRunner {
   private var maxEventsInDuration = UInt64.max
   /// The bound on progress of the original stall. A candidate must stall as long.
   private var stallBound = Ticks.zero
-  /// A candidate must not leave out a timer that is due before one of its steps. No real run can:
-  /// even a slow node takes its inputs in their order, and only a slow clock can delay a timer.
-  private var overdueTimers: Schedule.OverdueTimers
+  /// Whether the original leaves out a timer that is due, as a schedule of the model checker or of
+  /// the user may. If not, no candidate does.
+  private(set) var leavesOutTimers = false
 
   /// Violations after this step are ignored.
   private static let maxViolationStep: UInt64 = 500_000
@@ -40,8 +40,6 @@ struct CandidateRunner {
     let record = original.outcome.record
     seed = record.seed
     symptom = original.symptom
-    let mayDrift = original.scenario.faultModel.clockError == .never
-    overdueTimers = mayDrift ? .fireBeforeTimers : .fireBeforeInputs
     maxEvents = 2 * record.totalEvents + 500
     brokenAssumptions = original.scenario.brokenAssumptions(with: original.steps)
     if verdict == .presumablyViolated {
@@ -49,11 +47,11 @@ struct CandidateRunner {
       stallBound = record.progress?.end ?? original.scenario.duration * original.scenario.settle
     }
     guard let steps = original.steps else { return }
-    // A schedule of the model checker or of the user may leave timers out.
     let request = makeRequest(original.scenario, steps, seed: seed)
-    if rerunner.run(original.scenario, request, for: "on time")?.hasUnscriptedTimer != false {
-      overdueTimers = .neverFire
+    let onTime = rerunner.run(original.scenario, request, for: "on time").flatMap {
+      FailingRun(original.scenario, $0, showing: symptom)
     }
+    leavesOutTimers = onTime?.needsUnscriptedTimer ?? true
   }
 
   /// Runs the unmodified case until it fails, and keeps its steps. Returns nil if it does not fail.
@@ -118,11 +116,15 @@ struct CandidateRunner {
       longer.settle = (stallBound.microseconds - 1) / bound.base.microseconds + 1
       return reproduceFailure(edited: longer, steps, seeds: Array(seeds.drop { $0 != run.seed }))
     }
-    guard steps != nil else { return run }
+    guard let steps else { return run }
     run.takePerformedSteps()
+    if !heals, let fewer = run.steps, fewer.count < steps.count {
+      // The last step may now be another one, and the timers that are due before it would fire.
+      return reproduceFailure(scenario, fewer, seeds: [run.seed])
+    }
     // The `heal` step may have been skipped, like any other.
     let isWhole = run.continuesAfterGST || !needsHealing
-    return isWhole && keepsAssumptions(scenario, run.steps) && !run.outcome.hasUnscriptedTimer
+    return isWhole && keepsAssumptions(scenario, run.steps) && !run.needsUnscriptedTimer
       ? run : nil
   }
 
@@ -213,24 +215,11 @@ struct CandidateRunner {
     }
     request.schedule = steps.map { steps in
       var schedule = Schedule(steps)
-      schedule.isLenient = true
-      schedule.overdueTimers = overdueTimers
-      schedule.keepsOrderOfLinks =
-        scenario.faultModel.links == .reliable && scenario.faultModel.isFIFO
+      schedule.makeLenient(under: scenario.faultModel)
+      schedule.firesOverdueTimers = !leavesOutTimers
       schedule.continuesAfterLastStep = schedule.startsLivenessPhase
       return schedule
     }
     return request
-  }
-}
-
-extension RunOutcome {
-  /// Whether a timer has fired between the steps of a schedule, although none names it.
-  fileprivate var hasUnscriptedTimer: Bool {
-    let scripted = Set(performedSteps.map(\.event))
-    let last = scripted.max() ?? 0
-    return (journal?.steps ?? []).prefix { $0.event < last }.contains {
-      if case .timer = $0.step.action { !scripted.contains($0.event) } else { false }
-    }
   }
 }

@@ -7,9 +7,9 @@ import NocturneSimulation
 extension FailingRun {
   /// The run with the steps of its scenario's schedule, if they decide it or end at GST.
   var withOwnSchedule: FailingRun {
-    guard let own = scenario.schedule, own.continuesAfterLastStep == own.startsLivenessPhase else {
-      return self
-    }
+    guard let own = scenario.schedule, own.continuesAfterLastStep == own.startsLivenessPhase,
+      !needsUnscriptedTimer
+    else { return self }
     var run = self
     var edited = scenario
     run.takePerformedSteps()

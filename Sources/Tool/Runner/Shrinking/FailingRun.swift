@@ -55,6 +55,21 @@ struct FailingRun {
   /// Whether the schedule reaches GST, after which the run continues unscripted.
   var continuesAfterGST: Bool { steps?.contains { $0.action == .heal } ?? false }
 
+  /// Whether a timer that no step of the schedule names has a part in the failure: it precedes a
+  /// step of its node, or violates the property.
+  var needsUnscriptedTimer: Bool {
+    let performed = outcome.performedSteps
+    let scripted = Set(performed.map(\.event))
+    let last = Dictionary(performed.map { ($0.step.action.node, $0.event) }, uniquingKeysWith: max)
+    let violating = (violation.against + [violation.step]).filter { $0 < scripted.max() ?? 0 }
+    return (outcome.journal?.steps ?? []).contains {
+      guard case .timer(_, let node, _) = $0.step.action, !scripted.contains($0.event) else {
+        return false
+      }
+      return $0.event < last[node] ?? 0 || violating.contains($0.event)
+    }
+  }
+
   /// Takes the steps that a scripted run could perform as its schedule.
   mutating func takePerformedSteps() {
     steps = outcome.performedSteps.filter { $0.event > 0 }.map(\.step)

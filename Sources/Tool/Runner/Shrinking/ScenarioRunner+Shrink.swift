@@ -84,7 +84,8 @@ extension ScenarioRunner {
     }
     summary.isTooLongForSchedule = shrinker.isTooLongForSchedule
     let scenario = ShrunkScenario(
-      input: input, summary: summary, run: shrinker.best, events: shrinker.events)
+      input: input, summary: summary, run: shrinker.best, events: shrinker.events,
+      isStrict: shrinker.runner.leavesOutTimers)
     summary.faultScope = shrinker.best.scenario.faultScope
     do {
       try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: first.symptom)
@@ -177,7 +178,9 @@ extension LoadedScenario {
       ?? open.first { !$0.isExpected } ?? open.first
     if let chosen { return (chosen.name, chosen.result) }
     throw nothingToShrinkError(
-      "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"),
+      seeds.count > 1
+        ? "no seed violates \(name ?? "a property")"
+        : "seed \(seed) " + (name.map { "does not violate \($0)" } ?? "violates no property"),
       hint: record.properties.first { $0.result.verdict == .inconclusive }?.result.obligation)
   }
 

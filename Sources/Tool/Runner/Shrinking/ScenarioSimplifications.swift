@@ -13,6 +13,8 @@ struct ScenarioSimplifications {
   /// Whether to keep the timing, the resources and the ends of faults, because progress needs them.
   private let keepsAssumptions: Bool
   private(set) var all: [Edit] = []
+  /// The edits among ``all`` that lower n.
+  private(set) var smallerClusters: [Edit] = []
 
   /// - Parameter lacksProgress: Whether the failure is a lack of progress. Then GST and timeouts
   ///   are kept, because removing them would cause that failure trivially.
@@ -108,11 +110,12 @@ struct ScenarioSimplifications {
     if scenario.events.count > 1 { removeItems(of: \.events) }
     // A smaller cluster tolerates fewer faults, so it could stall without the bug.
     for size in scenario.smallerClusters where !lacksProgress || scenario.liveness != nil {
-      all.append { [hasOwnFaults = scenario.chosenFaults != nil] in
+      smallerClusters.append { [hasOwnFaults = scenario.chosenFaults != nil] in
         $0.cluster.replicas = size.replicas
         if hasOwnFaults { $0.chosenFaults = size.faults }
       }
     }
+    all += smallerClusters
     for (index, (group, path)) in zip(scenario.clientGroups, scenario.clientGroupPaths).enumerated()
     {
       if group.name != nil { remove(index..<index + 1, of: \.clients.groups) }

@@ -11,14 +11,7 @@ extension Shrinker {
 
   /// Removes all steps of one node, or all of one type. They are rarely next to each other.
   mutating func removeGroupsOfSteps() {
-    func type(_ step: Schedule.Step) -> Int? {
-      switch step.action {
-      case .deliver(let label, _, _, _), .inject(let label, _, _, _): Int(label)
-      case .timer(let label, _, _): -1 - Int(label)
-      default: nil
-      }
-    }
-    for group in [{ $0.action.node.map { Int($0.index) } }, type] as [(Schedule.Step) -> Int?] {
+    for group in [\.nodeNumber, \.typeNumber] as [(Schedule.Step) -> Int?] {
       for value in Set(steps.compactMap(group)).sorted() {
         tryCandidate(steps.filter { group($0) != value })
       }
@@ -83,5 +76,18 @@ extension Shrinker {
     guard edited.indices.contains(position) else { return }
     edit(&edited[position])
     tryCandidate(edited)
+  }
+}
+
+extension Schedule.Step {
+  var nodeNumber: Int? { action.node.map { Int($0.index) } }
+
+  /// A number for each type of message or timer; nil for other steps.
+  var typeNumber: Int? {
+    switch action {
+    case .deliver(let label, _, _, _), .inject(let label, _, _, _): Int(label)
+    case .timer(let label, _, _): -1 - Int(label)
+    default: nil
+    }
   }
 }

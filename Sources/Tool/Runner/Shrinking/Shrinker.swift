@@ -14,6 +14,7 @@ struct Shrinker {
   /// cannot grow: no later edit can trade a fault for more steps.
   private static let passes: [Pass] = [
     { $0.removeBehaviours() },
+    { $0.takeSmallerCluster() },
     { $0.takeEarliestSeed() },
     { $0.makeSchedule(ofAtMost: 1_000) },
     { $0.keepCausalPast() },
@@ -46,8 +47,8 @@ struct Shrinker {
   /// The other seeds may take so many events in all, but they are at most `maxSeeds`.
   private static let eventsOfSeeds: UInt64 = 60_000
   private static let maxSeeds = 150
-  /// The number of seeds with which a run without a schedule tries to do without a fault.
-  private static let seedsWithoutFault = 24
+  /// The number of seeds with which a run without a schedule tries an edit of its scenario.
+  private static let seedsForEdit = 24
 
   /// The number of candidates so far.
   var candidates: Int { runner.rerunner.count }
@@ -147,12 +148,25 @@ struct Shrinker {
         var edited = best.scenario
         guard edited.faults[fault].behaviours.count > 1 else { break }
         edited.faults[fault].behaviours.remove(at: index)
-        let seeds = [best.seed] + otherSeeds.prefix(Self.seedsWithoutFault)
-        guard let valid = try? edited.validated() else { continue }
-        for seed in seeds where canContinue {
-          if accept(runner.reproduceFailure(valid, nil, seeds: [seed])) { break }
-        }
+        if let valid = try? edited.validated() { tryWithSomeSeeds(valid) }
       }
+    }
+  }
+
+  /// A schedule rarely fits a smaller cluster, because its quorums and its leaders are others.
+  private mutating func takeSmallerCluster() {
+    guard best.steps == nil, best.scenario.schedule == nil else { return }
+    for edit in simplifications.smallerClusters {
+      var edited = best.scenario
+      edit(&edited)
+      if let valid = try? edited.reloaded(), tryWithSomeSeeds(valid) { return }
+    }
+  }
+
+  @discardableResult
+  private mutating func tryWithSomeSeeds(_ scenario: Scenario) -> Bool {
+    ([best.seed] + otherSeeds.prefix(Self.seedsForEdit)).contains {
+      canContinue && accept(runner.reproduceFailure(scenario, nil, seeds: [$0]))
     }
   }
 
@@ -171,7 +185,7 @@ struct Shrinker {
   /// Removing a fault changes a seed's whole run, so one seed cannot show that the fault is needed.
   private mutating func removeFaultsWithOtherSeeds() {
     guard best.steps == nil, best.scenario.schedule == nil else { return }
-    accept(runner.removingFaults(from: best, furtherSeeds: Self.seedsWithoutFault))
+    accept(runner.removingFaults(from: best, furtherSeeds: Self.seedsForEdit))
   }
 
   /// After GST, a run that lacks progress goes on by itself.
@@ -209,16 +223,15 @@ struct Shrinker {
   /// Tries each simplification. A success does not start again from the first, because the earlier
   /// ones would nearly always be rejected again.
   private mutating func simplifyScenario() {
-    var edits = simplifications
+    var edits = simplifications.all
     var next = 0
     while next < edits.count, canContinue {
-      if trySimplerScenario(edits[next]) { edits = simplifications } else { next += 1 }
+      if trySimplerScenario(edits[next]) { edits = simplifications.all } else { next += 1 }
     }
   }
 
-  private var simplifications: [ScenarioSimplifications.Edit] {
+  private var simplifications: ScenarioSimplifications {
     ScenarioSimplifications(best.scenario, property: runner.property, lacksProgress: lacksProgress)
-      .all
   }
 
   /// Tries an edit of the scenario, with the schedule mapped to its nodes.

@@ -11,6 +11,8 @@ struct ShrunkScenario {
   let run: FailingRun
   /// The events of the run, for comments.
   let events: [TraceEntry]
+  /// Whether the schedule leaves out a timer, which a lenient one would fire.
+  let isStrict: Bool
 
   private var property: String { summary.property }
   private var seed: UInt64 { summary.seed }
@@ -30,7 +32,7 @@ struct ShrunkScenario {
     saved.prepareForSaving(name: [saved.name] + details, seed: run.seed)
     saved.chosenProperties = [property]
     // After a fix, the run may lack a fault's effect, or the input that a step names.
-    saved.asksForCoverage = false
+    saved.asksForCoverage = isStrict
     return saved
   }
 
@@ -41,9 +43,7 @@ struct ShrunkScenario {
         + (run.verdict == .violated ? "it violates \(property):" : "\(property) stays open:"),
       run.violation.sentence + ".", summary.ending.sentence,
     ]
-    for (old, new) in zip(summary.before.counts, summary.after.counts) {
-      lines.append("\(old.name): \(old.value) before, \(new.value) after")
-    }
+    lines += summary.sizes.map { "\($0.name): \($0.before) before, \($0.after) after" }
     if run.seed != seed {
       lines.append("Seed \(run.seed) shows it more simply than seed \(seed): this is that run.")
     }

@@ -6,8 +6,8 @@ import NocturneSimulation
 extension LoadedScenario {
   /// The most steps on the page of `run`. Tracing is slow, and a failing run must end soon.
   package static let maxQuickSteps = 300
-  /// The number of each node's last steps that show what it keeps doing in a stall.
-  private static let stepsOfHabit = 24
+  /// The number of each node's last inputs of each type that show what it keeps doing in a stall.
+  private static let stepsOfHabit = 6
   /// The number of steps after the end of progress that still belong to a stall's story.
   private static let stepsAfterProgress: UInt64 = 40
 
@@ -58,6 +58,7 @@ extension LoadedScenario {
     let cast = Cast(scenario, system(of: scenario).variant(for: scenario).schema)
     stall?.advance(in: first, until: violation?.microseconds)
     stall?.divide(first, types: cast.messageTypes, stepsAfterProgress: Self.stepsAfterProgress)
+    stall?.down = Set(journal.nodesDown(after: violation?.step ?? .max).map(scenario.name))
     var (kept, omission) = Self.keptEvents(of: journal, violation, stall, atMost: maxSteps)
     request.keptEvents = kept
     request.keepsValues = true
@@ -88,7 +89,7 @@ extension LoadedScenario {
     }
     let last = min(max(min(stall?.endOfStory ?? end, end) + limit / 8, limit), end)
     let later = journal.steps.filter { $0.event > last && $0.event <= end }
-    let habits = Dictionary(grouping: later, by: \.step.action.node).values
+    let habits = Dictionary(grouping: later) { [$0.step.nodeNumber, $0.step.typeNumber] }.values
       .flatMap { $0.suffix(stepsOfHabit) }.map(\.event).sorted()
     return (
       Array(last - limit + 1...last) + habits,
@@ -110,6 +111,18 @@ extension Cast {
       let errors = (skew == 0 ? [] : [offset]) + (drift == 0 ? [] : [drift < 0 ? "slow" : "fast"])
       conditions += fault.nodes.map {
         (scenario.name(of: $0), "has a clock that is " + errors.joined(separator: " and "))
+      }
+    }
+  }
+}
+
+extension RunJournal {
+  fileprivate func nodesDown(after event: UInt64) -> NodeSet {
+    steps.prefix { $0.event <= event }.reduce(NodeSet()) { down, entry in
+      switch entry.step.action {
+      case .crash(let node): down.union([node])
+      case .restart(let node): down.subtracting([node])
+      default: down
       }
     }
   }
@@ -140,13 +153,13 @@ extension Stall {
       default: false
       }
     }
-    endOfStory = max(step, lastFault?.event ?? 0) + stepsAfterProgress
-    let start = time(steps.last { $0.event <= endOfStory })
-    if run.journal?.history.count ?? 0 > endOfStory + stepsAfterProgress {
-      tailStart = time(steps.last) - (time(steps.last) - start) / 2
-    } else {
-      endOfStory = .max
-    }
+    isQuiet = run.record.ending == .quiet
+    let last = max(step, lastFault?.event ?? 0)
+    let isLong = run.journal?.history.count ?? 0 > last + 2 * stepsAfterProgress
+    if isLong { endOfStory = last + stepsAfterProgress }
+    let start = time(steps.last { $0.event <= (isLong ? endOfStory : last) })
+    let end = time(steps.last)
+    if isLong || !isQuiet && start < end { tailStart = end - (end - start) / 2 }
     var lastArrivals: [UInt8: UInt64] = [:]
     for entry in steps {
       if case .deliver(let label, _, _, _) = entry.step.action { lastArrivals[label] = time(entry) }
