@@ -5,7 +5,7 @@ import test_saving
 LINKS = "links: {default: {delay: 5 ms}}\n"
 HEARTBEATS = """
     def on_start(self, ctx):
-        self.entries = [7] * 16 + [ctx.me + 5]
+        self.entries = [7] * 16 + [ctx.me]
         self.lease = 1734567891234567 + ctx.me
         if ctx.me == 0: ctx.set_timer("beat", 10_000)
     @timer("beat")
@@ -100,7 +100,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
             "r0: repeating BEAT; repeating NOISE; timer beat fires",
             "r1, r2: sending nothing; ignoring NOISE; no timer fires",
             "Never sent: VOTE",
-            "entries.16: 5 at r0; 6 at r1; 7 at r2",
+            "entries.16: 0 at r0; 1 at r1; 2 at r2",
             "lease: 1734567891234567 at r0; 1734567891234568 at r1",
         ):
             self.assertIn(part, output)

@@ -83,7 +83,7 @@ extension Simulator {
     entry.to == node.index || hosts[Int(entry.to)].identity == node
   }
 
-  private func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
+  func matchesAction(_ entry: EventQueue.Entry, _ action: Schedule.Action) -> Bool {
     let kind = EventClass(order: entry.order)
     switch action {
     case .deliver(let label, let from, let to, _):

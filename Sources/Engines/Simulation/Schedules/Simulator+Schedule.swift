@@ -116,38 +116,44 @@ extension Simulator {
       }
       return perform(step) { processEvent(entry, at: now) }
     case .deliver, .timer, .stored, .client:
-      return performInput(step, isLast: later.isEmpty, isLenient: isLenient)
+      return performInput(step, before: later, isLenient: isLenient)
     }
   }
 
   /// Performs a step that names a pending input.
-  private func performInput(_ step: Schedule.Step, isLast: Bool, isLenient: Bool) -> ScheduleError
-    .Reason?
-  {
-    guard let candidate = findPendingInput(step, isLenient) else { return .inputNotPending }
-    let isNever = candidate.entry.time == Ticks.never.microseconds
-    let time = step.at?.microseconds ?? (isNever ? now : max(now, candidate.entry.time))
-    if plan.schedule?.keepsOrderOfLinks == true, overtakesMessage(candidate.entry) {
-      return .inputNotPending
+  private func performInput(
+    _ step: Schedule.Step, before later: ArraySlice<Schedule.Step>, isLenient: Bool
+  ) -> ScheduleError.Reason? {
+    guard let input = findPendingInput(step, isLenient)?.entry else { return .inputNotPending }
+    let isNever = input.time == Ticks.never.microseconds
+    let time = step.at?.microseconds ?? (isNever ? now : max(now, input.time))
+    if plan.schedule?.keepsOrderOfLinks == true, overtakesMessage(input) { return .inputNotPending }
+    // A slow node still takes its timers. And none may be paused to the end, because its facts
+    // would then outlive their timers, as a lease does.
+    let hasFired = fireOverdueTimers { timer in
+      (timer.to == input.to ? timer.time < input.time : later.isEmpty && timer.time < time)
+        && !later.contains { matchesAction(timer, $0.action) }
     }
-    // A slow node takes its inputs in their order. But none may be paused to the end, because its
-    // facts would then outlive their timers, as a lease does.
-    let input = candidate.entry
-    fireOverdueTimers { $0.to == input.to ? $0.time < input.time : isLast && $0.time < time }
     processFaultsAndCompletions(until: time)
-    // Look up the input again: a fault may have removed it meanwhile.
-    guard let found = findPendingInput(step, isLenient) else { return .inputNotPending }
+    // Look up the input again: a fault or a timer may have removed it meanwhile.
+    guard let found = findPendingInput(step, isLenient),
+      !hasFired || found.entry.order == input.order
+    else { return .inputNotPending }
     return deliverScheduledInput(step, found, at: time)
   }
 
-  private func fireOverdueTimers(where isOverdue: (EventQueue.Entry) -> Bool) {
+  /// Fires these timers, if the schedule asks for that. Returns whether there was one.
+  private func fireOverdueTimers(where isOverdue: (EventQueue.Entry) -> Bool) -> Bool {
+    var hasFired = false
     while plan.schedule?.firesOverdueTimers == true, checkRunIsWithinLimits() {
-      let timers = pendingEvents { EventClass(order: $0.order) == .timer && isOverdue($0) }
-      guard let entry = timers.first else { return }
+      let timers = pendingEvents { EventClass(order: $0.order) == .timer }
+      guard let entry = timers.first(where: isOverdue) else { break }
       queue.removeAll { $0.order == entry.order }
       processEvent(entry, at: max(now, entry.time))
       processFaultsAndCompletions(until: now)
+      hasFired = true
     }
+    return hasFired
   }
 
   private func advance(to time: Ticks?) {

@@ -105,7 +105,7 @@ struct RowOrder {
       let position = actions[group[0]].position
       let view = hasViews || position.slot == 0 ? ["view \(position.view)"] : []
       var row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
-      if position == Position(), !hasViewZero { row = ["start"] }
+      if position == Position(), !hasViewZero { row = [entries.last?.row ?? "start"] }
       entries.append(
         Entry(
           actions: group.map { actions[$0] },

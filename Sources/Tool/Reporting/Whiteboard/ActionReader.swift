@@ -12,7 +12,8 @@ struct ActionReader {
     var hasCrashed = false
     var votes = VoteCounter()
     var pendingWrites: [TraceEntry.BegunWrite] = []
-    var sent: Set<[TraceValue]> = []
+    /// The step in which it has first sent each message.
+    var sent: [[TraceValue]: UInt64] = [:]
     /// The types and positions of the messages that have had no effect.
     var ignored: Set<String> = []
   }
@@ -195,9 +196,10 @@ struct ActionReader {
 
   private mutating func readOtherInput(hasEffect: Bool) {
     switch event.action {
-    case "timer" where hasEffect || isStall && !event.changes.isEmpty:
-      let weight: Action.Weight = run.isRoutine(timer: event, cast) ? .minor : .plain
-      add("(\(event.label))", verb: ("times out", "time out"), weight)
+    case "timer" where hasEffect || !event.changes.isEmpty:
+      let isRoutine = run.isRoutine(timer: event, cast)
+      if isRoutine, !hasEffect, !isStall { break }
+      add("(\(event.label))", verb: ("times out", "time out"), isRoutine ? .minor : .plain)
     case "stored", "failed":
       if let index = history.pendingWrites.firstIndex(where: { $0.store == event.label }) {
         history.pendingWrites.remove(at: index)
@@ -237,7 +239,7 @@ struct ActionReader {
     history.hasCrashed = true
     history.pendingWrites = []
     history.votes = VoteCounter()
-    history.sent = []
+    history.sent = [:]
   }
 
   private mutating func readRestart(_ before: TraceValue?, _ after: TraceValue?) {
@@ -245,7 +247,7 @@ struct ActionReader {
     let lost = values.differences(of: after, from: before, called: "before")
       .sorted { $0.count / 30 < $1.count / 30 }.failedFirst { $0.hasSuffix("another)") }
     var text = lost.isEmpty ? "" : "with " + Text.list(lost, within: 240)
-    if before == nil || after == nil { text = "" }
+    if before == nil || after == nil || !event.traceback.isEmpty { text = "" }
     if let loss = event.log.first(where: { $0.hasPrefix("lost: ") }) {
       text = "after a power loss; \(loss)" + (text.isEmpty ? "" : "; " + text)
     }
@@ -319,7 +321,8 @@ struct ActionReader {
       receivers.count > 1 && receivers.isSuperset(of: Set(cast.servers).subtracting([me]))
     let address = receivers.isEmpty ? "itself" : isBroadcast ? "all" : cast.list(receivers)
     let whole = fields + [TraceValue(text: "\(sent.label) \(message.position) \(address)")]
-    let isNew = history.sent.insert(whole).inserted
+    let isNew = history.sent[whole] ?? event.step == event.step
+    if isNew { history.sent[whole] = event.step }
     if sent.isWithheld {
       let matters = isNew && !receivers.allSatisfy(cast.isByzantine)
       return add(

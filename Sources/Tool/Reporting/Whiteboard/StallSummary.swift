@@ -48,7 +48,9 @@ struct StallSummary {
     let sent = sends.map(\.label).withoutDuplicates.map { label in
       let all = sends.filter { $0.label == label }
       let text = text(of: TracedMessage(all[all.count - 1], from: node))
-      let isSame = all.allSatisfy { $0.message == all[0].message }
+      let isSame = all.allSatisfy {
+        ($0.message, $0.view, $0.slot) == (all[0].message, all[0].view, all[0].slot)
+      }
       return isSame ? "repeating \(text)" : "sending new \(text)"
     }
     let deliveries = own.filter { $0.from != nil && $0.from != node }
@@ -93,27 +95,32 @@ struct StallSummary {
     }
     let writer = ValueWriter(names: messages.names)
     let tables = live.map { Self.flattened(states[$0]?.fieldsOfNode, writer) }
+    let changed = Set(events.filter { $0.action != "start" }.flatMap(\.changes).flatMap(\.keys))
+    func isSetting(_ path: some StringProtocol) -> Bool {
+      !changed.contains(String(path.split(separator: ".").last ?? ""))
+    }
     var differing: [String] = []
     var equal: [String] = []
     for path in tables.flatMap({ $0.map(\.key) }).withoutDuplicates {
       let values = tables.map { $0.first { $0.key == path } }
+      if isSetting(path), values.map({ $0?.text }) == live.map({ $0.filter(\.isNumber) }) {
+        continue
+      }
       let (path, texts) = Self.firstDifference(of: values, at: path, writer)
       if Set(values).count == 1 {
-        equal.append("\(path) \(texts[0])")
+        // A trace has only the beginning of a long value.
+        let isCut = values[0]?.leaves.contains { $0.text.contains("…") } ?? false
+        if !isCut { equal.append("\(path) \(texts[0])") }
       } else if Set(texts).count == 1 {
         differing.append("\(path) differs")
-      } else if texts != live.map({ $0.filter(\.isNumber) }) {
+      } else {
         let groups = texts.withoutDuplicates.map { text in
           "\(text) at \(cast.list(zip(live, texts).filter { $1 == text }.map(\.0)))"
         }
         differing.append("\(path): " + groups.joined(separator: "; "))
       }
     }
-    // A field that has never changed is a setting.
-    let changed = Set(events.filter { $0.action != "start" }.flatMap(\.changes).flatMap(\.keys))
-    equal = equal.failedFirst {
-      !changed.contains(String($0.prefix { $0 != " " }.split(separator: ".").last ?? ""))
-    }
+    equal = equal.failedFirst { isSetting($0.prefix { $0 != " " }) }
     let shown = differing.sorted { $0.count / 50 < $1.count / 50 }.prefix(Self.maxFields)
     let more =
       differing.count > shown.count

@@ -111,7 +111,10 @@ extension TraceValue {
 
 extension TraceValue: JSONEncodable {
   func appendJSON(to output: inout String, depth: Int?) {
-    if text.utf8.contains(0x2E), text.wholeMatch(of: /-?(0|[1-9][0-9]*)\.[0-9]+/) != nil {
+    // A hash in hexadecimal can look like `1e5`, but it has no sign.
+    if text.utf8.contains(where: { $0 == 0x2E || $0 == 0x2B || $0 == 0x2D }),
+      text.wholeMatch(of: /-?(0|[1-9][0-9]*)(\.[0-9]+(e[-+][0-9]+)?|e[-+][0-9]+)/) != nil
+    {
       output += text
     } else {
       json.appendJSON(to: &output, depth: depth)

@@ -96,13 +96,20 @@ struct VoteCounter {
     }
     let hasRounds = last.message.position != Position()
     let inRound = others.filter { hasRounds && votes[$0].message.position == last.message.position }
-    found += inRound.suffix(size).map { votes[$0] }
+    for index in inRound.suffix(size).reversed() { found.appendIfNewSender(votes[index]) }
     // Messages of other rounds are a likely cause only if they complete a quorum.
     var mixed = found
     for index in others.reversed() where index >= recent && mixed.count < size {
-      if !mixed.contains(where: { $0.sender == votes[index].sender }) { mixed.append(votes[index]) }
+      mixed.appendIfNewSender(votes[index])
     }
     if mixed.count == size || !hasRounds { found = mixed }
     return Quorum(votes: found, size: size)
+  }
+}
+
+extension [VoteCounter.Vote] {
+  /// Different messages of one sender are a stream, and no quorum.
+  fileprivate mutating func appendIfNewSender(_ vote: Element) {
+    if !contains(where: { $0.sender == vote.sender }) { append(vote) }
   }
 }

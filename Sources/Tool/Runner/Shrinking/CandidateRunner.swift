@@ -118,8 +118,8 @@ struct CandidateRunner {
     }
     guard let steps else { return run }
     run.takePerformedSteps()
-    if !heals, let fewer = run.steps, fewer.count < steps.count {
-      // The last step may now be another one, and the timers that are due before it would fire.
+    if let fewer = run.steps, fewer.count < steps.count {
+      // Without the other steps, further timers may fire.
       return reproduceFailure(scenario, fewer, seeds: [run.seed])
     }
     // The `heal` step may have been skipped, like any other.
