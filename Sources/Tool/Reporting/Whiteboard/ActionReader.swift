@@ -227,8 +227,8 @@ struct ActionReader {
 
   private mutating func readCrash() {
     // It matters whether two nodes are down together, so a crash keeps its place in time.
-    let earlier = histories.values.filter(\.hasCrashed).compactMap(\.lastAction).sorted()
-    history.causes += earlier
+    let earlier = histories.filter { $0 != event.node && $1.hasCrashed }
+    history.causes += earlier.values.compactMap(\.lastAction).sorted()
     let writes = history.pendingWrites.filter { $0.store != "files" }
     let pending = writes.first.map { write in
       let record = TraceValue(write.record)?.plain.map { " " + values.text(of: $0, room: 60) } ?? ""
