@@ -129,7 +129,7 @@ function applyChange(holder, change, step) {
     index = indexOfPart(parent, key);
   }
   if (after) after.key = keys.at(-1) ?? "";
-  if (index < 0 || (change.before === null && parent.shape === LIST)) {
+  if (index < 0 || (change.before === undefined && parent.shape === LIST)) {
     if (after) parent.parts.splice(index < 0 ? parent.parts.length : index, 0, after);
     return { after };
   }

@@ -70,7 +70,8 @@ extension TraceEntry {
     }
     let changes = changes.jsonObjects {
       [
-        "path": $0.path, "keys": $0.keys, "before": $0.before.map { TraceValue(text: $0) },
+        "path": $0.path, "keys": $0.keys,
+        "before": $0.before.map { TraceValue(text: $0) }.unlessNil,
         "after": value($0.value, isState: true),
       ]
     }
