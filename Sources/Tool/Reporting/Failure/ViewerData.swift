@@ -41,7 +41,10 @@ struct ViewerData {
         TraceEntry(
           step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network"))
     }
-    let messages = MessageWriter(events.suffix(Whiteboard.maxEvents), names: names)
+    // Many types of message have stopped before the end of a stall.
+    let half = Whiteboard.maxEvents / 2
+    let examples = Array(events.dropLast(half).prefix(half) + events.suffix(half))
+    let messages = MessageWriter(examples, names: names)
     var summaries: [[UInt64]: String] = [:]
     for var event in events {
       if !event.message.isEmpty {
