@@ -25,6 +25,7 @@ type Context struct {
 	spares     []int
 	ticket     uint64
 	hosts      []string
+	machine    machineDescription
 	server     *server
 }
 

@@ -36,7 +36,7 @@ var errorNumbers = map[string]syscall.Errno{
 	"ENOTCONN": syscall.ENOTCONN, "ECONNREFUSED": syscall.ECONNREFUSED, "ECONNRESET": syscall.ECONNRESET,
 	"ETIMEDOUT": syscall.ETIMEDOUT, "EPIPE": syscall.EPIPE, "EADDRINUSE": syscall.EADDRINUSE,
 	"EADDRNOTAVAIL": syscall.EADDRNOTAVAIL, "EDESTADDRREQ": syscall.EDESTADDRREQ, "EMSGSIZE": syscall.EMSGSIZE,
-	"EOPNOTSUPP": syscall.EOPNOTSUPP,
+	"EOPNOTSUPP": syscall.EOPNOTSUPP, "ENETUNREACH": syscall.ENETUNREACH,
 }
 
 // OpenFile is os.OpenFile on the node's files. The System must set Files.

@@ -4,6 +4,7 @@ package nocturne
 
 import (
 	"fmt"
+	"os"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -19,13 +20,22 @@ const hasOverlay = true
 const realCall = syscall.SimReal
 
 // simulateRuntime sets the clocks and the randomness for one step.
-func simulateRuntime(me int, seed uint64, in *line) {
+func simulateRuntime(ctx *Context, seed uint64, in *line) {
 	if seed != 0 {
 		seed++ // The packages' initialisation has used the first one.
 	}
 	runtime.Sim.SetSeed(seed)
-	runtime.Sim.SetClocks(uint64(me), in.Now, in.Monotonic)
+	runtime.Sim.SetClocks(ctx.machine.Date, uint64(ctx.Me), in.Now, in.Monotonic)
 }
+
+// chargeClockLoops makes the time that has passed within a step its cost.
+func chargeClockLoops(ctx *Context) {
+	if runtime.Sim.Elapsed > 0 {
+		ctx.Work(time.Duration(runtime.Sim.Elapsed))
+	}
+}
+
+func isStartedByNocturne() bool { return runtime.Sim.IsProgram || os.Getenv("NOCTURNE_WIRE") != "" }
 
 func hasReadTime() bool { return runtime.Sim.HasReadClock }
 
@@ -45,7 +55,8 @@ func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
 	k.network = network{ctx: ctx}
 	k.machine = machine{ctx: ctx, devices: map[int]*device{}}
-	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
+	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}, folder: ctx.machine.Home}
+	runtime.Sim.Lack = ctx.lack
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}
 	runtime.Sim.Interrupt = k.tasks.interrupt
@@ -119,6 +130,7 @@ func (c call) string(index int) string {
 
 func (k *kernel) perform(c call) (int, syscall.Errno) {
 	const copyFileRange, openProcess, accessAt2 = 326, 434, 439
+	const anotherProgram = "another program"
 	if result, isDone := k.machine.perform(c); isDone {
 		return result, 0
 	}
@@ -129,11 +141,11 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		return 0, syscall.ENOTTY
 	case syscall.SYS_PIPE2:
 		if isCalledBy("os/exec.") {
-			k.ctx.refuse("another process")
-		} else if !isCalledBy("internal/poll.") {
-			k.ctx.refuse("a pipe")
+			k.ctx.lack(anotherProgram)
+		} else if !isCalledBy("internal/poll.") { // Package net then copies without splice.
+			k.ctx.lack("a pipe")
 		}
-		return 0, syscall.ENOSYS // Package net then copies without splice.
+		return 0, syscall.ENOSYS
 	case syscall.SYS_SENDFILE, copyFileRange, openProcess, accessAt2:
 		return 0, syscall.ENOSYS // The standard library then takes an older way.
 	case syscall.SYS_FCNTL:
@@ -145,12 +157,19 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_MUNMAP:
 		k.files.unmap(c.int(0))
 		return 0, 0
+	case syscall.SYS_MADVISE, syscall.SYS_MPROTECT:
+		return k.files.advise(c)
+	case syscall.SYS_GETCWD:
+		return copy(c.bytes(0), k.files.folder+"\x00"), 0
+	case syscall.SYS_SYNC:
+		k.ctx.refuse("sync, which cannot fail; use fsync")
 	case syscall.SYS_EXIT_GROUP:
 		k.exit(c.int(0) & 0xff)
 	case syscall.SYS_KILL:
 		return 0, k.signal(c.int(0), syscall.Signal(c.int(1)))
 	case syscall.SimFork:
-		k.ctx.refuse("another process")
+		k.ctx.lack(anotherProgram)
+		return 0, syscall.ENOENT
 	}
 	if index := c.int(0) - runtime.SimFirstSocket; 0 <= index && index < len(k.network.sockets) {
 		return k.network.perform(k.network.sockets[index], c)
@@ -169,8 +188,19 @@ func isCalledBy(prefix string) bool {
 	}
 }
 
-// refuseCall names a system call by the function that has made it.
-func (c *Context) refuseCall(trap uintptr) (int, syscall.Errno) {
+// lastLack is the last thing that the program has asked for in vain.
+var lastLack string
+
+// lack tells Nocturne that the machine does not have something. The call must then fail.
+func (c *Context) lack(thing string) {
+	if thing != lastLack {
+		lastLack = thing
+		c.do("lacks", thing)
+	}
+}
+
+// lackCall names a system call by the function that has made it.
+func (c *Context) lackCall(trap uintptr) (int, syscall.Errno) {
 	callers := make([]uintptr, 32)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(1, callers)])
 	for {
@@ -178,7 +208,8 @@ func (c *Context) refuseCall(trap uintptr) (int, syscall.Errno) {
 		name := frame.Function
 		isOwn := strings.HasPrefix(name, "nocturne.") || strings.HasPrefix(name, "syscall.sim")
 		if !more || !isOwn && !strings.Contains(name, "Syscall") {
-			c.refuse("%s (system call %d)", name, trap)
+			c.lack(fmt.Sprintf("the system call %d (%s)", trap, name))
+			return 0, syscall.ENOSYS
 		}
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"errors"
+	"fmt"
+	"path"
 	"strings"
 	"syscall"
 	"time"
@@ -15,6 +17,8 @@ import (
 type fileTable struct {
 	ctx  *Context
 	open map[int]*openFile
+	// folder is the current one.
+	folder string
 	// mappings is in the order of their addresses.
 	mappings []*mapping
 }
@@ -40,11 +44,38 @@ func (t *fileTable) do(name string, values ...any) (int, syscall.Errno) {
 
 // path reads a folder's descriptor, and the name that follows it.
 func (t *fileTable) path(c call, index int) string {
-	name := c.string(index + 1)
-	if folder := t.open[c.int(index)]; folder != nil && !strings.HasPrefix(name, "/") {
-		return folder.path + "/" + name
+	if folder := t.open[c.int(index)]; folder != nil {
+		return below(folder.path, c.string(index+1))
 	}
-	return name
+	return below(t.folder, c.string(index+1))
+}
+
+func below(folder, name string) string {
+	if name == "" || strings.HasPrefix(name, "/") {
+		return name
+	}
+	return folder + "/" + name
+}
+
+func (t *fileTable) enter(folder string) (int, syscall.Errno) {
+	status, err := fileResult[FileStatus](t.ctx, "stat", folder)
+	if err != nil {
+		return 0, errno(err)
+	} else if !status.Folder {
+		return 0, syscall.ENOTDIR
+	}
+	t.folder = path.Clean(folder)
+	return 0, 0
+}
+
+// access lets the user do anything, except to execute a file.
+func (t *fileTable) access(path string, mode int) (int, syscall.Errno) {
+	const execute = 1
+	status, err := fileResult[FileStatus](t.ctx, "stat", path)
+	if err == nil && mode&execute != 0 && !status.Folder {
+		return 0, syscall.EACCES
+	}
+	return 0, errno(err)
 }
 
 // withoutFiles lets packages look for their optional files, such as /etc/localtime.
@@ -59,11 +90,11 @@ func (t *fileTable) withoutFiles(c call) (int, syscall.Errno) {
 			*(*syscall.Stat_t)(c.Pointers[2]) = syscall.Stat_t{Mode: syscall.S_IFDIR}
 			return 0, 0
 		}
-	case syscall.SYS_READLINKAT, syscall.SYS_UNLINKAT:
+	case syscall.SYS_READLINKAT, syscall.SYS_UNLINKAT, syscall.SYS_FACCESSAT, syscall.SYS_CHDIR:
 	case syscall.SYS_FSTAT, syscall.SYS_FSYNC:
 		return 0, syscall.EBADF
 	default:
-		return t.ctx.refuseCall(c.Trap)
+		return t.ctx.lackCall(c.Trap)
 	}
 	return 0, syscall.ENOENT
 }
@@ -89,7 +120,7 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_FTRUNCATE:
 		return t.truncate(descriptor, c.int(1))
 	case syscall.SYS_TRUNCATE:
-		opened, err := t.openPath(c.string(0), syscall.O_WRONLY)
+		opened, err := t.openPath(below(t.folder, c.string(0)), syscall.O_WRONLY)
 		if err != 0 {
 			return 0, err
 		}
@@ -99,6 +130,17 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 		return t.do("fsync", descriptor)
 	case syscall.SYS_FLOCK:
 		return t.lock(descriptor, c.int(1))
+	case syscall.SYS_FCNTL:
+		return t.control(c)
+	case syscall.SYS_CHDIR:
+		return t.enter(below(t.folder, c.string(0)))
+	case syscall.SYS_FCHDIR:
+		if t.open[descriptor] == nil {
+			return 0, syscall.EBADF
+		}
+		return t.enter(t.open[descriptor].path)
+	case syscall.SYS_FACCESSAT:
+		return t.access(t.path(c, 0), c.int(2))
 	case syscall.SYS_FSTAT:
 		return t.status("fstat", descriptor, (*syscall.Stat_t)(c.Pointers[1]))
 	case syscall.SYS_NEWFSTATAT:
@@ -120,17 +162,19 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 		return 0, syscall.EINVAL
 	case syscall.SYS_FALLOCATE:
 		return t.allocate(descriptor, c.int(1), c.int(2)+c.int(3))
-	case syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FADVISE64:
-		return 0, 0 // The files have no permissions and no times.
+	case syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FADVISE64,
+		syscall.SYS_FCHOWN, syscall.SYS_FCHOWNAT:
+		return 0, 0 // All files have the same owner, permissions and times.
 	}
-	return t.ctx.refuseCall(c.Trap)
+	return t.ctx.lackCall(c.Trap)
 }
 
 func (t *fileTable) openPath(path string, flags int) (int, syscall.Errno) {
-	const ignored = syscall.O_CLOEXEC | syscall.O_NONBLOCK | syscall.O_NOFOLLOW | syscall.O_DIRECT
+	const ignored = syscall.O_CLOEXEC | syscall.O_NONBLOCK | syscall.O_NOFOLLOW | syscall.O_DIRECT | syscall.O_NOATIME
 	words, unknown := openFlags(flags &^ ignored)
 	if unknown != 0 {
-		t.ctx.refuse("the flag %#o to open %s", unknown, path)
+		t.ctx.lack(fmt.Sprintf("the flag %#o to open a file", unknown))
+		return 0, syscall.EOPNOTSUPP
 	}
 	descriptor, err := t.do("open", path, words)
 	if err == 0 {
@@ -202,11 +246,30 @@ func (t *fileTable) lock(descriptor, how int) (int, syscall.Errno) {
 	}
 }
 
+// control has the locks of fcntl(2). Those of a process never conflict, because there is no other.
+func (t *fileTable) control(c call) (int, syscall.Errno) {
+	file, lock := t.open[c.int(0)], (*syscall.Flock_t)(c.Pointers[2])
+	switch c.int(1) {
+	case syscall.F_GETLK, syscall.F_SETLK, syscall.F_SETLKW:
+	default:
+		t.ctx.lack(fmt.Sprint("the command ", c.int(1), " of fcntl"))
+		return 0, syscall.EINVAL
+	}
+	forbidden, isLock := map[int16]int{syscall.F_RDLCK: syscall.O_WRONLY, syscall.F_WRLCK: syscall.O_RDONLY}[lock.Type]
+	if file != nil && c.int(1) == syscall.F_GETLK {
+		lock.Type = syscall.F_UNLCK
+	} else if file == nil || isLock && file.flags&syscall.O_ACCMODE == forbidden {
+		return 0, syscall.EBADF
+	}
+	return 0, 0
+}
+
 func (t *fileTable) status(name string, subject any, result *syscall.Stat_t) (int, syscall.Errno) {
 	status, err := fileResult[FileStatus](t.ctx, name, subject)
+	user, date := t.ctx.machine.UID, syscall.Timespec{Sec: t.ctx.machine.Date}
 	*result = syscall.Stat_t{
 		Ino: uint64(status.Inode), Nlink: uint64(status.Links), Size: status.Size, Blksize: 4096,
-		Mode: syscall.S_IFREG | 0o644,
+		Mode: syscall.S_IFREG | 0o644, Uid: user, Gid: user, Atim: date, Mtim: date, Ctim: date,
 	}
 	if status.Folder {
 		result.Mode = syscall.S_IFDIR | 0o755

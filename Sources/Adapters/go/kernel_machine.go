@@ -4,13 +4,15 @@ package nocturne
 
 import (
 	"fmt"
+	"os"
 	"runtime"
 	"strings"
 	"syscall"
+	"time"
 	"unsafe"
 )
 
-// A machine answers what a server asks about its host. The answers are the same on all real hosts.
+// A machine answers what a server asks about its host, from Nocturne's description of it.
 type machine struct {
 	ctx *Context
 	// devices has the open ones, by descriptor.
@@ -23,39 +25,52 @@ type device struct {
 	isRandom, isLog bool
 }
 
-// machineBytes is the size of the memory, and of the disk.
-const machineBytes = 8 << 30
-
 // perform reports whether the call is for the machine. None of those fails.
 func (m *machine) perform(c call) (result int, isDone bool) {
-	limit := syscall.Rlimit{Cur: runtime.SimMaxSockets, Max: runtime.SimMaxSockets}
+	own := m.ctx.machine
 	switch c.Trap {
 	case syscall.SYS_STATFS, syscall.SYS_FSTATFS:
-		const ext4, blocks = 0xEF53, machineBytes / 4096
+		const ext4 = 0xEF53
+		blocks := own.Memory / 4096 // The disk is as large, and never full.
 		*(*syscall.Statfs_t)(c.Pointers[1]) = syscall.Statfs_t{
 			Type: ext4, Bsize: 4096, Frsize: 4096, Blocks: blocks, Bfree: blocks, Bavail: blocks, Namelen: 255,
 		}
 	case syscall.SYS_SYSINFO:
-		*(*syscall.Sysinfo_t)(c.Pointers[0]) = syscall.Sysinfo_t{
-			Totalram: machineBytes, Freeram: machineBytes, Unit: 1,
+		*(*syscall.Sysinfo_t)(c.Pointers[0]) = syscall.Sysinfo_t{Totalram: own.Memory, Freeram: own.Memory, Unit: 1}
+	case syscall.SYS_GETRLIMIT:
+		writeLimit(c.int(0), c.Pointers[1])
+	case syscall.SYS_PRLIMIT64:
+		writeLimit(c.int(1), c.Pointers[3])
+	case syscall.SYS_GETRUSAGE:
+		*(*syscall.Rusage)(c.Pointers[1]) = syscall.Rusage{}
+	case syscall.SYS_SCHED_GETAFFINITY:
+		*(*uint64)(c.Pointers[2]) = 1<<own.Cores - 1
+		return 8, true
+	case syscall.SYS_GETGROUPS:
+		if c.int(0) > 0 {
+			*(*uint32)(c.Pointers[1]) = own.UID
 		}
-	case syscall.SYS_GETRLIMIT, syscall.SYS_PRLIMIT64:
-		resource, answer := c.int(0), c.Pointers[1]
-		if c.Trap == syscall.SYS_PRLIMIT64 {
-			resource, answer = c.int(1), c.Pointers[3]
+		return 1, true
+	case syscall.SYS_CLOCK_GETTIME:
+		const realTime, coarseRealTime = 0, 5
+		now := time.Now().UnixNano()
+		if c.int(0) != realTime && c.int(0) != coarseRealTime {
+			now = runtime.Sim.Monotonic
 		}
-		if resource != syscall.RLIMIT_NOFILE {
-			limit = syscall.Rlimit{Cur: 1<<64 - 1, Max: 1<<64 - 1}
-		}
-		if answer != nil {
-			*(*syscall.Rlimit)(answer) = limit
-		}
-	case syscall.SYS_SETRLIMIT, syscall.SYS_GETRUSAGE, syscall.SYS_MADVISE, syscall.SYS_RT_SIGACTION:
-	case syscall.SYS_GETCWD:
-		return copy(c.bytes(0), "/node\x00"), true
+		*(*syscall.Timespec)(c.Pointers[1]) = syscall.NsecToTimespec(now)
+	case syscall.SYS_NANOSLEEP:
+		time.Sleep(time.Duration((*syscall.Timespec)(c.Pointers[0]).Nano()))
+	case syscall.SYS_SETRLIMIT, syscall.SYS_RT_SIGACTION, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK:
 	case syscall.SYS_UNAME:
-		name := &(*syscall.Utsname)(c.Pointers[0]).Nodename
-		copy((*[64]byte)(unsafe.Pointer(name))[:], m.ctx.Hosts()[m.ctx.Me])
+		fields := (*[6][65]byte)(c.Pointers[0])
+		for i, text := range []string{"Linux", m.ctx.Hosts()[m.ctx.Me], "6.1.0", "#1", "x86_64", "(none)"} {
+			copy(fields[i][:64], text+"\x00")
+		}
+	case syscall.SYS_READLINKAT:
+		if c.string(1) != "/proc/self/exe" {
+			return 0, false
+		}
+		return copy(c.bytes(2), "/usr/bin/"+os.Args[0]), true
 	case syscall.SYS_OPENAT:
 		return m.open(c.string(1))
 	default:
@@ -64,14 +79,28 @@ func (m *machine) perform(c call) (result int, isDone bool) {
 	return 0, true
 }
 
+func writeLimit(resource int, answer unsafe.Pointer) {
+	limit := uint64(1<<64 - 1)
+	if resource == syscall.RLIMIT_NOFILE {
+		limit = runtime.SimMaxSockets
+	}
+	if answer != nil {
+		*(*syscall.Rlimit)(answer) = syscall.Rlimit{Cur: limit, Max: limit}
+	}
+}
+
 func (m *machine) open(path string) (descriptor int, exists bool) {
 	var opened device
-	switch path {
+	switch own := m.ctx.machine; path {
 	case "/etc/hosts":
 		opened.unread = "127.0.0.1 localhost\n"
 		for node, name := range m.ctx.Hosts() {
 			opened.unread += fmt.Sprintln(strings.TrimSuffix(Address(node, 0), ":0"), name)
 		}
+	case "/etc/passwd":
+		opened.unread = fmt.Sprintf("root:x:0:0::/root:/bin/sh\n%s:x:%d:%[2]d::%s:/bin/sh\n", own.User, own.UID, own.Home)
+	case "/etc/group":
+		opened.unread = fmt.Sprintf("root:x:0:\n%s:x:%d:\n", own.User, own.UID)
 	case "/dev/random", "/dev/urandom":
 		opened.isRandom = true
 	case "/dev/stdout", "/dev/stderr":

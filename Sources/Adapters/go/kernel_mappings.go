@@ -9,11 +9,12 @@ import (
 	"unsafe"
 )
 
-// A mapping is a read-only mmap. Linux maps a copy of the file in memory, which gets each change.
-// So a store, or a load beyond the file's end, is a fault as it really is.
+// A mapping is plain memory, or a read-only view of a file. Linux then maps a copy of the file, which
+// gets each change. So a store, or a load beyond the file's end, is a fault as it really is.
 type mapping struct {
 	address, length int
-	inode           int64
+	// inode is 0 for plain memory.
+	inode int64
 	// source is a descriptor of the node's file. mirror is a real one, of the copy.
 	source, mirror int
 }
@@ -22,20 +23,53 @@ type mapping struct {
 // choose them.
 const firstMapping = 0x5000 << 32
 
+func (t *fileTable) freeAddress() int {
+	const page = 4096
+	if len(t.mappings) == 0 {
+		return firstMapping
+	}
+	last := t.mappings[len(t.mappings)-1]
+	return (last.address + last.length + 2*page) &^ (page - 1)
+}
+
+func (t *fileTable) mapMemory(c call) (int, syscall.Errno) {
+	m := &mapping{address: t.freeAddress(), length: c.int(1)}
+	_, err := realSyscall(syscall.SYS_MMAP, m.address, m.length, c.int(2), c.int(3)|syscall.MAP_FIXED, -1, 0)
+	if err == 0 {
+		t.mappings = append(t.mappings, m)
+	}
+	return m.address, err
+}
+
+// advise is madvise(2) or mprotect(2). Both can change plain memory.
+func (t *fileTable) advise(c call) (int, syscall.Errno) {
+	for _, m := range t.mappings {
+		if m.inode == 0 && m.address <= c.int(0) && c.int(0)+c.int(1) <= m.address+m.length {
+			return realSyscall(c.Trap, c.int(0), c.int(1), c.int(2))
+		}
+	}
+	if c.Trap == syscall.SYS_MPROTECT {
+		return t.ctx.lackCall(c.Trap)
+	}
+	return 0, 0
+}
+
 func (t *fileTable) mapFile(c call) (int, syscall.Errno) {
-	const createMemoryFile, page = 319, 4096
+	const createMemoryFile = 319
 	descriptor := c.int(4)
-	if t.open[descriptor] == nil || c.int(2) != syscall.PROT_READ {
-		t.ctx.refuse("an mmap that is not a read-only view of a file")
+	if c.int(3)&syscall.MAP_FIXED != 0 {
+		t.ctx.refuse("an mmap at a fixed address")
+	} else if c.int(3)&syscall.MAP_ANONYMOUS != 0 {
+		return t.mapMemory(c)
+	} else if t.open[descriptor] == nil {
+		return 0, syscall.EBADF
+	} else if c.int(2) != syscall.PROT_READ {
+		t.ctx.refuse("a writable mmap of a file")
 	} else if t.open[descriptor].flags&syscall.O_WRONLY != 0 {
 		return 0, syscall.EACCES
 	}
-	m := &mapping{address: firstMapping, length: c.int(1), inode: t.inode(descriptor)}
+	m := &mapping{address: t.freeAddress(), length: c.int(1), inode: t.inode(descriptor)}
 	m.source, _ = t.do("dup", descriptor)
-	if count := len(t.mappings); count > 0 {
-		last := t.mappings[count-1]
-		m.address = (last.address + last.length + 2*page) &^ (page - 1)
-	}
 	mirror, _, err := syscall.RawSyscall6(realCall|createMemoryFile, uintptr(unsafe.Pointer(new(byte))), 0, 0, 0, 0, 0)
 	if err != 0 {
 		t.ctx.refuse("a further mmap: %v", err)
@@ -55,9 +89,11 @@ func (t *fileTable) unmap(address int) {
 		if m.address == address {
 			t.mappings = append(t.mappings[:i:i], t.mappings[i+1:]...)
 			realSyscall(syscall.SYS_MUNMAP, address, m.length)
-			realSyscall(syscall.SYS_CLOSE, m.mirror)
-			m.mirror = -1
-			t.do("close", m.source)
+			if m.inode != 0 {
+				realSyscall(syscall.SYS_CLOSE, m.mirror)
+				m.mirror = -1
+				t.do("close", m.source)
+			}
 			return
 		}
 	}
@@ -98,7 +134,7 @@ func (t *fileTable) inode(descriptor int) int64 {
 // follow repeats a change in the mappings of its file. After an error, its effect is not known.
 func (t *fileTable) follow(descriptor int, err syscall.Errno, change func(*mapping)) {
 	for _, m := range t.mappings {
-		if m.inode != t.inode(descriptor) {
+		if m.inode == 0 || m.inode != t.inode(descriptor) {
 			continue
 		} else if err != 0 {
 			t.load(m)

@@ -8,7 +8,6 @@ import (
 	"math/bits"
 	"net/netip"
 	"runtime"
-	"strings"
 	"syscall"
 	"unsafe"
 )
@@ -21,8 +20,6 @@ type network struct {
 	sockets []*socket
 	// unanswered has the calls that Nocturne has not got yet, each with a comma before it.
 	unanswered []byte
-	// resolver is about to send a DNS query. That has the name for the refusal.
-	resolver *socket
 }
 
 // A socket has the latest news, less what the program has read and written since.
@@ -66,9 +63,6 @@ func (n *network) ask(name string, values ...any) (JSON, syscall.Errno) {
 	n.post(name, values...)
 	s := n.ctx.server
 	answer := parseLine(s.ask(fmt.Appendf(nil, `{"seq":%d,"sockets":%s}`, s.seq, n.takeCalls())))
-	if answer.Refused != "" {
-		n.ctx.refuse("%s", answer.Refused)
-	}
 	n.take(answer.News)
 	return answer.Result, errorNumbers[answer.Error]
 }
@@ -91,12 +85,18 @@ func (n *network) take(list newsList) {
 func (n *network) open(family, kind, protocol int) (int, syscall.Errno) {
 	name := map[int]string{syscall.SOCK_STREAM: "tcp", syscall.SOCK_DGRAM: "udp"}[kind]
 	switch {
-	case family == syscall.AF_INET6, family == syscall.AF_NETLINK:
+	case family == syscall.AF_INET6:
+		// Package net asks this once, whatever the program wants.
+		if !isCalledBy("net.(*ipStackCapabilities).probe") {
+			n.ctx.lack("IPv6")
+		}
 		return 0, syscall.EAFNOSUPPORT
 	case family == syscall.AF_UNIX:
-		n.ctx.refuse("a Unix socket")
+		n.ctx.lack("a Unix socket")
+		return 0, syscall.EAFNOSUPPORT
 	case family != syscall.AF_INET, name == "":
-		n.ctx.refuse("a socket that is neither TCP nor UDP")
+		n.ctx.lack("a socket that is neither TCP nor UDP")
+		return 0, syscall.EAFNOSUPPORT
 	case protocol > syscall.IPPROTO_UDP:
 		return 0, syscall.EPROTONOSUPPORT
 	}
@@ -131,32 +131,27 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 	}
 	switch c.Trap {
 	case syscall.SYS_READ, syscall.SYS_RECVFROM:
-		return n.read(s, c)
+		bytes, sender, err := n.read(s, c.int(2), c.int(3))
+		setAddress(c.Pointers[4], sender)
+		return copy(c.bytes(1), bytes), err
 	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
-		if s == n.resolver {
-			n.ctx.refuse("DNS for %s, which is neither localhost nor a node", queriedName(c.bytes(1)))
-		}
-		if c.Pointers[4] == nil {
-			return n.write(s, c.bytes(1))
-		}
-		return n.write(s, c.bytes(1), c.address(4))
+		return n.write(s, c.bytes(1), c.Pointers[4])
 	case syscall.SYS_WRITEV:
-		var all []byte
-		for _, part := range unsafe.Slice((*syscall.Iovec)(c.Pointers[1]), c.int(2)) {
-			all = append(all, unsafe.Slice(part.Base, part.Len)...)
-		}
-		return n.write(s, all)
+		return n.write(s, joined((*syscall.Iovec)(c.Pointers[1]), c.int(2)), nil)
+	case syscall.SYS_RECVMSG:
+		return n.receiveMessage(s, (*syscall.Msghdr)(c.Pointers[1]), c.int(2))
+	case syscall.SYS_SENDMSG:
+		return n.sendMessage(s, (*syscall.Msghdr)(c.Pointers[1]))
+	case syscall.SYS_RECVMMSG, sendBatch:
+		return n.transferBatch(s, c)
 	case syscall.SYS_BIND:
-		return n.do("bind", s.number, c.address(1))
+		return n.do("bind", s.number, addressAt(c.Pointers[1]))
 	case syscall.SYS_LISTEN:
 		return n.do("listen", s.number)
 	case syscall.SYS_ACCEPT4:
 		return n.add(func(number int) syscall.Errno { return n.askForAddress(c, "accept", s.number, number) })
 	case syscall.SYS_CONNECT:
-		if c.address(1) == "127.0.0.1:53" {
-			n.resolver = s
-		}
-		return n.do("connect", s.number, c.address(1))
+		return n.do("connect", s.number, addressAt(c.Pointers[1]))
 	case syscall.SYS_GETSOCKNAME:
 		return 0, n.askForAddress(c, "getsockname", s.number)
 	case syscall.SYS_GETPEERNAME:
@@ -176,22 +171,13 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 		n.post("close", s.number)
 		return 0, 0
 	}
-	return n.ctx.refuseCall(c.Trap)
-}
-
-// queriedName reads the labels after the header of a query (RFC 1035, §4.1).
-func queriedName(query []byte) string {
-	var labels []string
-	for at := 12; at < len(query) && query[at] > 0 && at+int(query[at]) < len(query); at += 1 + int(query[at]) {
-		labels = append(labels, string(query[at+1:][:query[at]]))
-	}
-	return strings.Join(labels, ".")
+	return n.ctx.lackCall(c.Trap)
 }
 
 func (n *network) askForAddress(c call, name string, values ...any) syscall.Errno {
 	result, err := n.ask(name, values...)
 	if err == 0 {
-		c.setAddress(1, decode[string](result))
+		setAddress(c.Pointers[1], decode[string](result))
 	}
 	return err
 }
@@ -210,35 +196,41 @@ func (n *network) setOption(s *socket, c call) (int, syscall.Errno) {
 	return n.do("setsockopt", s.number, name, value)
 }
 
-func (n *network) read(s *socket, c call) (int, syscall.Errno) {
-	if flags := c.int(3) &^ syscall.MSG_DONTWAIT; flags != 0 {
-		n.ctx.refuse("the flags %#x to read a socket", flags)
+// read returns at most so many bytes of a stream, or a whole datagram with its sender.
+func (n *network) read(s *socket, room, flags int) (bytes []byte, sender string, err syscall.Errno) {
+	if flags &^= syscall.MSG_DONTWAIT | syscall.MSG_CMSG_CLOEXEC; flags != 0 {
+		n.ctx.lack(fmt.Sprintf("the flags %#x to read a socket", flags))
+		return nil, "", syscall.EOPNOTSUPP
 	}
 	if len(s.bytes) > 0 {
-		count := copy(c.bytes(1), s.bytes)
-		s.bytes = s.bytes[count:]
-		n.post("consume", s.number, count)
-		return count, 0
+		if room > len(s.bytes) {
+			room = len(s.bytes)
+		}
+		bytes, s.bytes = s.bytes[:room], s.bytes[room:]
+		n.post("consume", s.number, room)
+		return bytes, "", 0
 	} else if s.events&canRead == 0 {
-		return 0, syscall.EAGAIN
+		return nil, "", syscall.EAGAIN
 	}
 	result, err := n.ask("recv", s.number)
 	if err != 0 || string(result) == "null" {
-		return 0, err
+		return nil, "", err
 	}
 	datagram := decode[[2]string](result)
-	bytes, _ := hex.DecodeString(datagram[0])
-	c.setAddress(4, datagram[1])
-	return copy(c.bytes(1), bytes), 0
+	bytes, _ = hex.DecodeString(datagram[0])
+	return bytes, datagram[1], 0
 }
 
-func (n *network) write(s *socket, bytes []byte, address ...any) (int, syscall.Errno) {
+func (n *network) write(s *socket, bytes []byte, address unsafe.Pointer) (int, syscall.Errno) {
 	if s.events&canWrite == 0 {
 		return 0, syscall.EAGAIN
 	} else if len(bytes) > maxChunk {
 		bytes = bytes[:maxChunk]
 	}
-	values := append([]any{s.number, hex.EncodeToString(bytes)}, address...)
+	values := []any{s.number, hex.EncodeToString(bytes)}
+	if address != nil {
+		values = append(values, addressAt(address))
+	}
 	if len(bytes) < s.room && len(n.unanswered) < maxChunk {
 		s.room -= len(bytes)
 		n.post("send", values...)
@@ -251,16 +243,19 @@ func (n *network) write(s *socket, bytes []byte, address ...any) (int, syscall.E
 	return decode[int](result), 0
 }
 
-func (c call) address(index int) string {
-	raw := *(*syscall.RawSockaddrInet4)(c.Pointers[index])
+func addressAt(place unsafe.Pointer) string {
+	raw := *(*syscall.RawSockaddrInet4)(place)
 	return netip.AddrPortFrom(netip.AddrFrom4(raw.Addr), bits.ReverseBytes16(raw.Port)).String()
 }
 
-// setAddress writes the address that a call asks for, if it does.
-func (c call) setAddress(index int, text string) {
-	if address := netip.MustParseAddrPort(text); c.Pointers[index] != nil {
-		*(*syscall.RawSockaddrInet4)(c.Pointers[index]) = syscall.RawSockaddrInet4{
-			Family: syscall.AF_INET, Port: bits.ReverseBytes16(address.Port()), Addr: address.Addr().As4(),
-		}
+// setAddress writes an address if there is one and a call asks for it. It returns the length.
+func setAddress(place unsafe.Pointer, text string) uint32 {
+	if place == nil || text == "" {
+		return 0
 	}
+	address := netip.MustParseAddrPort(text)
+	*(*syscall.RawSockaddrInet4)(place) = syscall.RawSockaddrInet4{
+		Family: syscall.AF_INET, Port: bits.ReverseBytes16(address.Port()), Addr: address.Addr().As4(),
+	}
+	return syscall.SizeofSockaddrInet4
 }

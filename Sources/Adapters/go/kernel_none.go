@@ -6,9 +6,11 @@ package nocturne
 
 const hasOverlay, realCall = false, 0
 
-func simulateRuntime(int, uint64, *line) {}
-func watchProcess(*server)               {}
-func hasReadTime() bool                  { return false }
+func simulateRuntime(*Context, uint64, *line) {}
+func chargeClockLoops(*Context)               {}
+func isStartedByNocturne() bool               { return true }
+func watchProcess(*server)                    {}
+func hasReadTime() bool                       { return false }
 
 type kernel struct{}
 

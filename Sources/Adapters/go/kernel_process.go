@@ -94,6 +94,8 @@ func lastReply(cause any, callers []uintptr) []byte {
 	// A role may be allowed to exit with code 2, but never to panic.
 	if !runtime.Sim.IsProgram {
 		b = append(b, `"exit":2,`...)
+	} else if lastLack != "" {
+		b = append(appendList(append(b, `"do":[`...), "lacks", lastLack), "],"...)
 	}
 	text, isText := cause.(string)
 	if !isText {

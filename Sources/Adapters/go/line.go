@@ -11,7 +11,7 @@ type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number    uint64
 	Monotonic, Round, Slot, Size, Seed, Task, Tickets uint64
 	Me, N, F, Quorum, From, Client, Member            int
-	In, Type, Name, Mutant, Error, Refused            string
+	In, Type, Name, Mutant, Error                     string
 	Body, Operation, State, Result                    JSON
 	Clients                                           *int
 	Leaders                                           [][3]uint64
@@ -20,9 +20,20 @@ type line struct {
 	Drop                                              []uint64
 	Parameters                                        map[string]JSON
 	Durable                                           []Record
+	Machine                                           machineDescription
 	Hosts                                             []string
 	Seen                                              []Received
 	News                                              newsList
+}
+
+// A machineDescription has all that a node can learn about its host.
+type machineDescription struct {
+	// Date is the Unix time at the start of the run, and the time of every file.
+	Date       int64
+	User, Home string
+	UID        uint32
+	Cores      int
+	Memory     uint64
 }
 
 // socketNews is the state of a socket, with the bytes that have arrived.

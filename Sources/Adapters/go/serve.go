@@ -20,6 +20,11 @@ func Main(system System) {
 		fmt.Println(codeDigest())
 		return
 	}
+	if system.Run != nil && !isStartedByNocturne() {
+		fmt.Fprintln(os.Stderr, "error: this program has a simulated runtime, so only Nocturne can start it, with --node or --role")
+		fmt.Fprintln(os.Stderr, "hint: to run it by hand, make another one with 'go build'")
+		os.Exit(64)
+	}
 	wire := *os.Stdout
 	*os.Stdout = *os.Stderr // This also redirects a logger that already holds the pointer.
 	if err := serve(system, newPipe(os.Stdin), newPipe(&wire), os.Stderr); err != nil {
@@ -184,7 +189,7 @@ func (s *server) step(in *line) Node {
 		s.instances[in.ID] = &instance{seed: in.Seed, context: Context{
 			Me: in.Me, N: in.N, F: in.F, Quorum: in.Quorum, parameters: in.Parameters, server: s,
 			clients: in.Clients, mutant: in.Mutant, leaders: in.Leaders, neighbours: in.Neighbours,
-			spares: in.Spares, hosts: in.Hosts,
+			spares: in.Spares, hosts: in.Hosts, machine: in.Machine,
 		}}
 	}
 	it := s.instances[in.ID]
@@ -194,7 +199,8 @@ func (s *server) step(in *line) Node {
 	ctx := &it.context
 	ctx.now, ctx.ticket = time.Duration(in.Now)*time.Microsecond, in.Ticket
 	ctx.monotonic = time.Duration(in.Monotonic) * time.Microsecond
-	simulateRuntime(ctx.Me, it.seed, in)
+	simulateRuntime(ctx, it.seed, in)
+	defer chargeClockLoops(ctx)
 	if s.system.Run != nil {
 		// A pause without effect must not change the later choices, or shrinking could not remove it.
 		if s.stepProgram(ctx, in) && it.seed != 0 {

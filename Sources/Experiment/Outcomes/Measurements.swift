@@ -22,6 +22,8 @@ package struct Measurements: Canonical {
   package var ignoredNodes: [String] = []
   /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
   package var spinPlaces: [String] = []
+  /// The things that programs have asked for, and that their machines lack.
+  package var lacks: [String] = []
   /// Nil unless a property demands progress, and a run was not at rest after its duration.
   package var progress: ProgressBound?
   /// A description of the loop in zero time that has ended a run.
@@ -103,6 +105,7 @@ package struct Measurements: Canonical {
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
+    lacks = Self.merge(lacks: lacks, other.lacks)
     progress = ProgressBound.merging([progress, other.progress])
     standstill = [standstill, other.standstill].compactMap(\.self).min()
     skippedSteps = [skippedSteps, other.skippedSteps].compactMap(\.self).min()
@@ -208,5 +211,14 @@ extension Array {
         append(other)
       }
     }
+  }
+}
+
+extension Measurements {
+  /// The first of both lists in alphabetical order, because a program may scan a whole network.
+  package static func merge(lacks: [String], _ others: [String]) -> [String] {
+    if others.isEmpty { return lacks }
+    let all = others.reduce(lacks) { $0.contains($1) ? $0 : $0 + [$1] }
+    return Array(all.sorted().prefix(50))
   }
 }

@@ -11,7 +11,7 @@ import PackagePlugin
 /// The links also make SwiftPM notice new and deleted files.
 @main struct EmbedFiles: BuildToolPlugin {
   private static let suffixes = [
-    ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".mod", ".rs", ".toml", ".js", ".css",
+    ".tla", ".cfg", ".yaml", ".tsv", ".py", ".go", ".s", ".mod", ".rs", ".toml", ".js", ".css",
     ".swift",
   ]
 

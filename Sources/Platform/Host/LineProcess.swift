@@ -58,16 +58,16 @@ package final class LineProcess {
   /// Starts a program, without a shell.
   ///
   /// - Parameter words: The program, which is looked up on the PATH, and its arguments.
-  /// - Parameter defaults: Environment variables that the child gets unless they are set.
+  /// - Parameter variables: They are added to this process's environment, or replace a part of it.
   /// - Precondition: `words` is not empty.
-  package init(_ words: [String], defaults: [String: String]) throws(FileError) {
+  package init(_ words: [String], variables: [String: String]) throws(FileError) {
     input = try Pipe(words[0])
     output = try Pipe(words[0])
     errors = try Pipe(words[0])
     lifeline = try Pipe(words[0])
     let script = ["/bin/sh", "-c", "exec >&- 2>&-; read line; kill -s KILL 0"]
     keeper = try Self.spawn(script, [:], Array(repeating: lifeline.reading, count: 3), group: 0)
-    let environment = ProcessInfo.processInfo.environment.merging(defaults) { set, _ in set }
+    let environment = ProcessInfo.processInfo.environment.merging(variables) { _, new in new }
       .merging(Installation.pythonEnvironment) { _, extended in extended }
     child = try Self.spawn(
       words, environment, [input.reading, output.writing, errors.writing], group: keeper)

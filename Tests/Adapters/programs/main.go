@@ -13,7 +13,6 @@ import (
 	"net"
 	"nocturne"
 	"os"
-	"os/exec"
 	"runtime"
 	"sync"
 	"syscall"
@@ -55,18 +54,14 @@ var programs = map[string]func(node){
 	"exit":         func(node) { os.Exit(3) },
 	"clock":        func(n node) { n.Emit("saw", time.Now().Nanosecond()) },
 	"busy":         spin,
-	"internet":     func(node) { net.Dial("tcp", "192.0.2.1:80") },
-	"dns":          func(node) { net.Dial("tcp", "example.org:80") },
 	"write":        func(node) { os.WriteFile("escaped", nil, 0o644) },
-	"exec":         func(node) { exec.Command("true").Run() },
-	"pipe":         func(node) { os.Pipe() },
 	"null": func(n node) {
 		must(0, os.WriteFile(os.DevNull, []byte("lost"), 0))
 		if len(must(os.ReadFile(os.DevNull))) == 0 {
 			n.Emit("good")
 		}
 	},
-	"mmap": func(node) { syscall.Mmap(3, 0, 1, 0, 0) },
+	"mmap": func(node) { syscall.Mmap(-1, 0, 1, 0, syscall.MAP_FIXED) },
 }
 
 func main() {

@@ -230,15 +230,8 @@ class ProgramTests(unittest.TestCase):
             )
             self.assertIn("exit 3 in main.fail (+12) < ", text)
 
-    def test_the_real_world_is_refused_by_name(self):
-        for program, name in [
-            ("internet", "the real address 192.0.2.1"),
-            ("dns", "DNS for example"),
-            ("write", "a real write to escaped"),
-            ("exec", "another process"),
-            ("pipe", "a pipe"),
-            ("mmap", "an mmap that is not a read-only view"),
-        ]:
+    def test_what_would_be_silently_wrong_is_refused_by_name(self):
+        for program, name in [("write", "a real write to escaped"), ("mmap", "an mmap at a fixed")]:
             self.assertIn("cannot simulate: " + name, self.nocturne(65, program, "run"))
 
     def test_check_says_why_it_cannot_work(self):

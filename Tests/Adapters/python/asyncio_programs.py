@@ -80,6 +80,25 @@ async def everyday(node):
     node.emit("done", node.me)
 
 
+async def plain(node):
+    import plain_calls
+
+    assert await plain_calls.calls() == WORD
+    node.emit("done", node.me)
+
+
+async def timed_loop(node):
+    end, readings = time.monotonic() + 0.11, 0
+    while time.monotonic() < end:
+        readings += 1
+    assert 10_900 < readings < 11_100
+    node.emit("done", node.me)
+
+
+def create_in_c():
+    return __import__("ctypes").CDLL(None).creat(b"real", 0o600)
+
+
 async def datagrams(node):
     loop, other = asyncio.get_running_loop(), address(1 - node.me, 53)
     transport, peer = await loop.create_datagram_endpoint(Peer, address(node.me, 53))
@@ -170,7 +189,7 @@ serve(
     properties=[Property("Done", "F[<= 1s] (done(replica: 0) && done(replica: 1))", "both end")],
     messages=["NOTE"],
     stores=["log"],
-    files=NAME in ("files", "everyday"),
+    files=NAME in ("files", "everyday", "plain"),
     clients="register" if NAME == "register" else None,
     once=NAME == "register",
 )

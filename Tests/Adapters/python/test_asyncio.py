@@ -1,5 +1,6 @@
 """Asyncio programs as nodes. It needs NOCTURNE."""
 
+import ctypes
 import graphlib
 import json
 import os
@@ -14,10 +15,11 @@ from pathlib import Path
 from subprocess import PIPE, Popen
 
 import everyday_files
+import plain_calls
 from support import ADAPTER, compiled_adapter, run, slow
 
 PROGRAMS = Path(__file__).resolve().with_name("asyncio_programs.py")
-START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1}
+START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1, "environment": []}
 SCENARIO = """
 name: probe
 system: probe
@@ -135,21 +137,34 @@ class AsyncioTests(unittest.TestCase):
 
     def test_the_real_world_is_refused(self):
         cases = {
-            "asyncio.open_connection('example.org', 80)": "DNS for example.org",
             "asyncio.open_connection(*address(0, 80), ssl=True)": "TLS",
             "__import__('_socket').socket()": "a real socket",
             "__import__('threading').Thread().start()": "threads",
             "asyncio.to_thread(time.sleep, 1)": "a job of an executor",
             "__import__('logging').FileHandler('log')": "open /node/log",
-            "os.system('true')": "a subprocess",
+            "open(sys.modules['nocturne'].__file__, 'a')": "this open",
+            "os.open(sys.modules['nocturne'].__file__ + '.py', os.O_CREAT)": "this open",
+            "setattr(__import__('ssl').SSLContext(), 'keylog_filename', 'a.py')": "this open",
+            "__import__('linecache').getline('probe.yaml', 1)": "this open",
             "open('data', 'w')": "files=True",
         }
         self.expect_replies("refused", cases)
-        for code, name in [
-            ("asyncio.open_connection('192.0.2.1', 80)", "the real address"),
-            ("__import__('socket').create_connection(address(1, 80))", "a blocking socket"),
-        ]:
-            self.assertIn(name, self.expect(65, "evaluate", word=code))
+        code = "__import__('socket').create_connection(address(1, 80))"
+        self.assertIn("a blocking socket", self.expect(65, "evaluate", word=code))
+
+    def test_a_failure_names_what_the_machine_lacks(self):
+        output = self.expect(1, "evaluate", word="asyncio.open_connection('example.org', 80)")
+        self.assertIn("the host example.org", output)
+
+    def test_plain_calls_are_those_of_linux(self):
+        self.expect(0, "plain", word=plain_calls.work())
+
+    def test_time_passes_in_a_loop_that_reads_the_clock(self):
+        self.expect(0, "timed_loop")
+
+    @unittest.skipUnless(ctypes.CDLL(None).syscall(444, None, 0, 1) > 0, "needs Landlock")
+    def test_compiled_code_cannot_write_a_real_file(self):
+        self.expect_replies("panic", {"int(str(create_in_c()) + '!')": "'-1!'"})
 
     def test_nodes_cannot_share_what_an_import_has_drawn(self):
         (self.folder / "library.py").write_text("import uuid\nID = str(uuid.uuid4())")

@@ -95,7 +95,7 @@ class DiskTests(test_verdicts.NodeTest):
             ("os.symlink('a', 'b')", "os.symlink"),
             ("os.mkdir('a', dir_fd=7)", "os.mkdir with dir_fd"),
             ("open('/dev/urandom')", "/dev/urandom"),
-            ("mmap.mmap(-1, 8)", "mmap that is anonymous"),
+            ("mmap.mmap(7, 8, mmap.MAP_PRIVATE)", "mmap that is private"),
         ]:
             self.library(f"def start(ctx): {call}")
             self.assertIn("the sandbox has no " + name, self.command(1, "run"))

@@ -15,6 +15,7 @@ import support  # noqa: F401 (finds the adapter)
 from nocturne import sandbox
 from nocturne.testing import TestContext
 
+DATE = 1_893_456_000
 NODE = "from nocturne import *\nclass N(Node): pass\nserve(N, 'n', files=True)\n"
 HIDDEN = """
 import dataclasses, functools, os, time
@@ -77,7 +78,7 @@ class FileTests(unittest.TestCase):
         sandbox(module)
         self.context(self.folder)
         for reading in module.Lease().readings():
-            self.assertAlmostEqual(reading, 10**9, places=2)
+            self.assertAlmostEqual(reading, DATE, places=2)
         self.assertEqual(module.save(), (False, True))
         self.assertEqual(self.context(self.folder).files.open("data/log", "rb").read(), b"kept")
 
@@ -87,7 +88,7 @@ class FileTests(unittest.TestCase):
         (self.folder / "n.py").write_text(NODE.replace("class", "sandbox('timed')\nclass"))
         first, second = self.context(), self.context()
         first.advance(3_000_000)
-        self.assertEqual([round(module.handler(each)) - 10**9 for each in (first, second)], [3, 0])
+        self.assertEqual([round(module.handler(each)) - DATE for each in (first, second)], [3, 0])
 
     def test_pathlib_cannot_reach_the_machine(self):
         module = sys.modules["modern"] = types.ModuleType("modern")

@@ -56,12 +56,13 @@ from node import Replica
 import lib
 from nocturne.testing import TestContext, debug
 
+def is_simulated(): return sum(abs(each - 1893456000) < 9 for each in lib.clocks())
 def outside():
-    assert min(lib.clocks()) > 1.5e9 and lib.save() == "x" and time.timezone == -7200
+    assert not is_simulated() and lib.save() == "x" and time.timezone == -7200
     assert type(lib.DICE) is random.Random
     os.remove("state")
 def inside():
-    assert max(lib.clocks()) < 1.1e9 and lib.save() == "x" and not os.path.exists("state")
+    assert is_simulated() == 7 and lib.save() == "x" and not os.path.exists("state")
 
 @pytest.fixture(scope="module")
 def shared():

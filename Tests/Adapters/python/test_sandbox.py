@@ -24,7 +24,7 @@ def readings(default=time.time, *, named=time.time):
     yield from (plain(), clock.now(), clock.shared(), clock.wrapped(), slotted.now(), closure())
     yield from (partial(), nested.a[0]["b"][0][0](), default(), named())
     # The monotonic clock has another origin.
-    yield from (now - 10**6 + 10**9 for now in (timeit.default_timer(), sched.scheduler().timefunc()))
+    yield from (now - 10**6 + 1893456000 for now in (timeit.default_timer(), sched.scheduler().timefunc()))
     yield from (calendar.timegm(time.gmtime()), START / 10**9)
     yield from (datetime.now().timestamp(), bound().timestamp(), datetime.today().timestamp())
     assert type(datetime.now().date()) is date
@@ -89,12 +89,14 @@ class SandboxTests(test_verdicts.NodeTest):
         source = """
             import helper
             def start():
-                for index, now in enumerate(helper.readings()): assert 0 <= now - 10**9 < 1, index
+                for index, now in enumerate(helper.readings()): assert 0 <= now - 1893456000 < 1, index
                 return 1
             """
         self.with_library(0, source, "n: 1", "run")
         # The helper may be older than the sandbox, and hold the real clock.
-        (self.folder / "helper.py").write_text(HELPER.replace("time.time_ns()", "10**18"))
+        (self.folder / "helper.py").write_text(
+            HELPER.replace("time.time_ns()", "1893456000 * 10**9")
+        )
         self.with_library(0, source, "n: 1", "run", first="import helper", trusted=["helper"])
         early = self.with_library(65, source, "n: 1", "run", first="import helper")
         self.assertIn("helper was imported outside the sandbox", early)
@@ -106,7 +108,7 @@ class SandboxTests(test_verdicts.NodeTest):
         late += "with contextlib.suppress(queue.Empty): queue.Queue().get(timeout=100)\n"
         (self.folder / "late.py").write_text(late)
         for statement in ("import late", "late = importlib.import_module('late')"):
-            source = f"import importlib\ndef start():\n {statement}\n assert late.START == 10**9\n return int(late.NUMBER * 99)\n"
+            source = f"import importlib\ndef start():\n {statement}\n assert late.START == 1893456000\n return int(late.NUMBER * 99)\n"
             self.with_library(0, source, "n: 2", "run", "--verify")
         (self.folder / "late.py").write_text("")
         self.assertIn(
@@ -122,7 +124,7 @@ class SandboxTests(test_verdicts.NodeTest):
                 with contextlib.suppress(queue.Empty): queue.SimpleQueue().get(timeout=100)
                 lock = threading.Lock()
                 assert lock.acquire(timeout=1) and not lock.acquire(timeout=50)
-                assert 250 <= time.time() - 10**9 < 251
+                assert 250 <= time.time() - 1893456000 < 251
                 return 1
             """
         self.with_library(0, source, "n: 1\nduration: 300 s", "run")

@@ -40,7 +40,7 @@ class RoleTests(unittest.TestCase):
 
     def test_a_role_gets_its_settings_only_inside_the_simulation(self):
         log = self.nocturne(0, LOG)
-        variables = "[SYNC=yes LD_PRELOAD=store0.so GOMAXPROCS=4]"
+        variables = "[HOME=/node USER=node TZ=UTC SYNC=yes LD_PRELOAD=store0.so GOMAXPROCS=4]"
         self.assertIn(
             f"[store /etc/store/0.conf] {variables} store0 [127.0.0.1/8 10.0.0.1/16]", log
         )
@@ -92,7 +92,7 @@ class RoleTests(unittest.TestCase):
         self.nocturne(0, "replay --files stopped", STOP, "formulas=off", node=role)
         written = (self.folder / "stopped/store0/node/steps").read_text()
         self.assertEqual(written, (self.folder / "steps").read_text())
-        self.assertIn("2001-09-09", (self.folder / "stopped/store0/node/log").read_text())
+        self.assertIn("2030-01-01", (self.folder / "stopped/store0/node/log").read_text())
 
     def test_the_files_of_any_step_can_be_written(self):
         self.nocturne(0, "replay --until 1 --files early")

@@ -70,6 +70,20 @@ func perform(name, verb, word, to string) (result string, err error) {
 			return "EOF", err
 		}
 		return string(buffer[:count]), nil
+	case "sendmsg":
+		if to != "" {
+			return "ok", Sendmsg(own, []byte(word), nil, address(to), 0)
+		}
+		err = Sendmsg(own, []byte(word), nil, nil, 0)
+	case "recvmsg":
+		count, _, flags, sender, err := Recvmsg(own, buffer[:3], make([]byte, 64), 0)
+		if err != nil {
+			return "", err
+		} else if result = fmt.Sprintf("%s,%d", buffer[:count], flags); sender != nil {
+			name, _ := text(sender, nil)
+			result += "," + name
+		}
+		return result, nil
 	case "fill":
 		unread = untilBlocked(Write, own)
 	case "drain":

@@ -56,6 +56,11 @@ class Case:
             own.sendto(word.encode(), self.address(to)) if to else own.send(word.encode())
         elif verb == "recv":
             return own.recv(100).decode() or "EOF"
+        elif verb == "sendmsg":
+            own.sendmsg([word.encode()], *([[], 0, self.address(to)] if to else []))
+        elif verb == "recvmsg":
+            data, _, flags, sender = own.recvmsg(3, 64)
+            return f"{data.decode()},{flags}" + (f",{self.text(sender)}" if sender else "")
         elif verb == "fill":
             self.unread = await self.until_blocked(lambda: own.send(bytes(1 << 16)))
         elif verb == "drain":

@@ -32,6 +32,9 @@ func systemCall(function, lastValues string) edit {
 const rawCall = "if sim.IsProgram && trap&SimReal == 0 { return simCall(trap, a1, a2, a3, a4, a5, a6) }; " +
 	"trap &^= SimReal;"
 
+// simulatedInstruction replaces SYSCALL in assembly.
+const simulatedInstruction = "CALL runtime·simInstruction(SB)"
+
 // givingWay lets another goroutine go first, before each function whose name matches.
 func givingWay(file, functions, state string) edit {
 	return edit{file, everywhere + `(?m)^func ` + functions + `\([^{\n]*\{`, "$0 " + state + ".Yield();"}
@@ -75,7 +78,7 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	inProgram("env_posix.go", "gogetenv", `return ""`),
 	// A copy of the real GODEBUG would move the heap's addresses.
 	{"runtime/proc.go", `gostring(?:nocopy)?(\(p\)\[len\(prefix\):\])`, "gostringnocopy$1"},
-	inProgram("runtime1.go", "goargs", "if simArguments() { return }"),
+	inProgram("runtime1.go", "goargs", "simArguments(); return"),
 	before("runtime/alg.go", "alginit",
 		"for i := range hashkey { key := uint64(i); hashkey[i] = uintptr(simNext(&key) | 1) }; return"),
 	{"os/tempfile.go", `(return .*)\b(fastrand|runtime_rand)\(\)`, "${1}sim.RandomOr(uint64($2()))"},
@@ -147,10 +150,14 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("net/interface_linux.go", "interfaceTable", "if sim.IsProgram { return simInterfaces(ifindex), nil }"),
 	before("net/interface_linux.go", "interfaceAddrTable", "if sim.IsProgram { return simAddresses(ifi), nil }"),
 	before("syscall/exec_unix.go", "forkExec",
-		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOSYS }"),
-	// Otherwise a program that is not found would pass for the reason.
+		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOENT }"),
+	// A program that is not found would not get that far.
 	before("os/exec/exec.go", "(c *Cmd) Start", "if sim.IsProgram { syscall.Syscall(syscall.SimFork, 0, 0, 0) }"),
-	before("syscall/zsyscall_linux_amd64.go", "Getpid", "if sim.IsProgram { return 2 }"),
+	{"syscall/asm_linux_amd64.s", everywhere + `(?s)(TEXT ·(?:rawSyscallNoError|gettimeofday)\(.*?)\bSYSCALL\b`, "${1}" + simulatedInstruction},
+	inProgram("vdso_linux.go", "vdsoauxv", "return"),
+	inProgram("os_linux.go", "getHugePageSize", "return 0"),
+	before("net/dnsclient_unix.go", "(r *Resolver) tryOneName",
+		`if sim.IsProgram && (r == nil || r.Dial == nil) { return dnsmessage.Parser{}, "", simUnknownHost(name) }`),
 	inProgram("netpoll_epoll.go", "netpollinit", "return"),
 	inProgram("netpoll_epoll.go", "netpollBreak", "return"),
 	inProgram("netpoll_epoll.go", "netpollopen", "if simWatch(fd, pd) { return 0 }; return 1"),
@@ -175,6 +182,8 @@ var releases = map[string]release{
 				"//go:uintptrkeepalive\n//go:nosplit\nfunc RawSyscall6$1 { " + rawCall +
 					" return realSyscall6(trap, a1, a2, a3, a4, a5, a6) }; func realSyscall6$1",
 			},
+			// The assembly of golang.org/x/sys calls it.
+			{"syscall/syscall_linux.go", `\z`, "\n//go:linkname RawSyscall6\n"},
 			givingWay("sync/map.go", mapMethods, "sim"),
 			before("runtime/stubs.go", "fastrand", "if Sim.Seed != 0 { return uint32(Sim.Seed) }"),
 			before("runtime/stubs.go", "fastrand64", "if Sim.Seed != 0 { return Sim.Seed }"),
@@ -184,14 +193,16 @@ var releases = map[string]release{
 		func simUnblock(poll *pollDesc, mode int32) *g { return netpollunblock(poll, mode, true) }`,
 	},
 	"go1.24": recentRelease("getproccount", "sync/hashtriemap.go"),
-	"go1.25": recentRelease("getCPUCount", "sync/hashtriemap.go"),
-	"go1.26": recentRelease("getCPUCount", "sync/map.go"),
+	"go1.25": recentRelease("getCPUCount", "sync/hashtriemap.go", withoutCgroups),
+	"go1.26": recentRelease("getCPUCount", "sync/map.go", withoutCgroups),
 }
 
+var withoutCgroups = inProgram("cgroup_linux.go", "defaultGOMAXPROCSInit", "return")
+
 // recentRelease takes the function that counts the processors, and the file of sync.Map.
-func recentRelease(processorCount, mapFile string) release {
+func recentRelease(processorCount, mapFile string, further ...edit) release {
 	return release{
-		append(atomicFunctions("doc_64.go"),
+		append(append(atomicFunctions("doc_64.go"), further...),
 			inProgram("os_linux.go", processorCount, "return 1"),
 			before("syscall/syscall_linux.go", "RawSyscall6", rawCall),
 			givingWay(mapFile, mapMethods, "sim"),

@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path"
@@ -21,13 +22,6 @@ import (
 
 //go:embed overlay
 var additions embed.FS
-
-// framePointer is the body of simFrame, in overlay/runtime.go.
-const framePointer = `#include "textflag.h"
-TEXT ·simFrame<ABIInternal>(SB), NOSPLIT|NOFRAME, $0
-	MOVQ BP, AX
-	RET
-`
 
 // fallback, as the first argument, lets an untested toolchain make a plain build. That is enough
 // for step functions that need no seeded maps or clock.
@@ -81,10 +75,30 @@ func build(arguments []string) error {
 	// Without -trimpath, the folder's name would move the program's addresses.
 	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
 	flags = append(flags, "-gcflags=all="+noIntrinsics, "-gcflags=std=")
-	if goCommand(append(flags, arguments...)...).Run() != nil {
-		return errors.New("the build has failed (if a package needs cgo: C code cannot be simulated)")
+	flags = append(flags, "-asmflags=all='-D=SYSCALL="+simulatedInstruction+"'", "-asmflags=std=")
+	var messages strings.Builder
+	command := goCommand(append(flags, arguments...)...)
+	command.Stderr = io.MultiWriter(os.Stderr, &messages)
+	if command.Run() == nil {
+		return nil
+	} else if name := packageWithC(arguments[len(arguments)-1:], messages.String()); name != "" {
+		return errors.New("the build has failed, because " + name + " needs cgo: C code cannot be simulated")
 	}
-	return nil
+	return errors.New("the build has failed")
+}
+
+// packageWithC returns a dependency that uses cgo, and that the compiler's messages name; or "".
+func packageWithC(packages []string, messages string) string {
+	const format = "{{if and .CgoFiles (not .Standard)}}{{.ImportPath}} {{.Name}}{{end}}"
+	command := exec.Command("go", append([]string{"list", "-e", "-deps", "-buildvcs=false", "-f", format}, packages...)...)
+	command.Env = append(os.Environ(), "CGO_ENABLED=1")
+	text, _ := command.Output()
+	for words := strings.Fields(string(text)); len(words) > 1; words = words[2:] {
+		if strings.Contains(messages, words[0]) || strings.Contains(messages, "undefined: "+words[1]+".") {
+			return words[0]
+		}
+	}
+	return ""
 }
 
 func goCommand(arguments ...string) *exec.Cmd {
@@ -125,10 +139,9 @@ func findRelease(version, platform string) (release, error) {
 // changedFiles returns the texts of all edited and added files, by their paths under source.
 func changedFiles(source string, chosen release) (map[string]string, error) {
 	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
-	files["runtime/nocturne.s"] = framePointer
-	for _, name := range []string{"runtime", "syscall", "net"} {
-		text, _ := additions.ReadFile("overlay/" + name + ".go")
-		files[name+"/nocturne.go"] = strings.TrimPrefix(string(text), "//go:build ignore")
+	for _, name := range []string{"runtime.go", "runtime.s", "syscall.go", "net.go"} {
+		text, _ := additions.ReadFile("overlay/" + name)
+		files[strings.Replace(name, ".", "/nocturne.", 1)] = strings.TrimPrefix(string(text), "//go:build ignore")
 	}
 	for _, change := range append(commonEdits, chosen.edits...) {
 		if files[change.file] == "" {

@@ -9,12 +9,15 @@ import itertools
 import os
 import pathlib
 import stat
+import struct
 from collections.abc import Callable, Iterator
 from types import ModuleType
 from typing import Any
 
-from ._files import Path, _error, _files, _refuse
-from ._holders import HOME
+from . import _context
+from ._files import Path, _error, _files, _refuse, lack
+from ._machine import HOME
+from ._surroundings import machine
 
 _LOCKS = {fcntl.LOCK_UN: [], fcntl.LOCK_SH: ["shared"], fcntl.LOCK_EX: ["exclusive"]}
 
@@ -45,6 +48,19 @@ def _flock(file: Any, operation: int) -> None:
         raise
 
 
+def _fcntl(fd: Any, command: int, argument: Any = 0) -> Any:
+    """These locks belong to a process, and no other process has a node's files."""
+    _files()._on("fstat", fd)
+    if command in (fcntl.F_SETLK, fcntl.F_SETLKW):
+        return bytes(argument)
+    if command == fcntl.F_GETLK:
+        return struct.pack("h", fcntl.F_UNLCK) + bytes(argument)[2:]
+    if command in (fcntl.F_GETFD, fcntl.F_SETFD):
+        return fcntl.FD_CLOEXEC if command == fcntl.F_GETFD else 0
+    lack(f"the command {command} of fcntl")
+    raise _error(errno.EINVAL)
+
+
 def _open(*values: Any, **options: Any) -> Any:
     return _files().open(*values, **options)
 
@@ -54,8 +70,10 @@ def _exists(path: Path) -> bool:
 
 
 def _absolute(path: Any) -> Any:
-    home = os.fsencode(HOME) if isinstance(path, bytes) else HOME
-    return os.path.normpath(os.path.join(home, path))
+    files = _context.current and _context.current._files
+    folder = files._current if files else HOME
+    start: Any = os.fsencode(folder) if isinstance(path, bytes) else folder
+    return os.path.normpath(os.path.join(start, path))
 
 
 def _list(path: Any = None) -> list[Any]:
@@ -161,13 +179,17 @@ def _remove(path: Path) -> None:
 
 
 def _stat(path: Path | int) -> os.stat_result:
-    """All times are the start of the run. A ZIP file could not hold 0."""
-    found = _files()._status(path)
-    mode = (stat.S_IFDIR if found["folder"] else stat.S_IFREG) | 0o700
-    fields = (mode, found["inode"], 0, found["links"], 0, 0, found["size"], *[10**9] * 3)
-    times = {f"st_{kind}time_ns": 10**18 for kind in "amc"}
+    """The standard streams are pipes."""
+    if path in (0, 1, 2):
+        kind, found = stat.S_IFIFO, {"inode": 0, "links": 1, "size": 0}
+    else:
+        found = _files()._status(path)
+        kind = stat.S_IFDIR if found["folder"] else stat.S_IFREG
+    owner, date = machine()["uid"], machine()["date"]
+    fields = (kind | 0o700, found["inode"], 0, found["links"], owner, owner, found["size"])
+    times = {f"st_{each}time_ns": date * 10**9 for each in "amc"}
     blocks = {"st_blksize": 4096, "st_blocks": (found["size"] + 511) // 512}
-    return os.stat_result(fields, {**times, **blocks})
+    return os.stat_result((*fields, date, date, date), {**times, **blocks})
 
 
 def _move_path(path: pathlib.Path, target: Path) -> pathlib.Path:
@@ -198,11 +220,11 @@ _OS_FUNCTIONS: dict[str, Callable[..., Any]] = {
     "scandir": lambda path=".": _Listing(path),
     **dict.fromkeys(["chmod", "fchmod"], lambda path, mode: _require(path)),
     "utime": lambda path, times=None, ns=None: _require(path),
-    "access": lambda path, mode: _exists(path),
+    "access": lambda path, mode, effective_ids=False: _exists(path),
     "readlink": _read_link,
     "listxattr": lambda path: [],
     "statvfs": _disk_status,
-    "getcwd": lambda: HOME,
+    "getcwd": lambda: _absolute(""),
     "open": lambda path, flags, mode=0: _files()._open(path, flags),
     "close": lambda fd: _files()._on("close", fd),
     "dup": lambda fd: _files()._duplicate(fd),

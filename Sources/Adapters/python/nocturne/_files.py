@@ -12,7 +12,8 @@ from collections.abc import Callable
 from typing import IO, Any, Union
 
 from ._context import Context
-from ._surroundings import _node, _refusal
+from ._machine import HOME
+from ._surroundings import _node, _refusal, _surroundings
 
 Path = Union[str, "os.PathLike[str]"]
 # Takes a call and the number of the step's effects so far. Returns the answer.
@@ -59,6 +60,19 @@ def _refuse(name: str) -> None:
     _refusal(name)()
 
 
+def lack(what: str) -> None:
+    """Reports what the program has asked for. The caller then fails as it would on Linux."""
+    _surroundings().lack(what)
+
+
+def lacking(what: str, number: int) -> Any:
+    def fail(*values: Any, **options: Any) -> None:
+        lack(what)
+        raise _error(number)
+
+    return fail
+
+
 def _files() -> Files:
     return _node().files
 
@@ -90,6 +104,8 @@ class Files:
 
     def __init__(self, ctx: Context, backend: Backend) -> None:
         self._ctx, self._backend = ctx, backend
+        # The current folder. Only a program can change it.
+        self._current = HOME
 
     def open(
         self,
@@ -210,7 +226,11 @@ class Files:
         return answer["result"]
 
     def _at(self, call: str, *paths: Path) -> Any:
-        return self._call(call, *map(_name, paths))
+        return self._call(call, *map(self._locate, paths))
+
+    def _locate(self, path: Path) -> str:
+        name = _name(path)
+        return posixpath.join(self._current, name) if name and self._current != HOME else name
 
     def _on(self, call: str, file: int | IO[Any], *values: Any) -> Any:
         descriptor = file if isinstance(file, int) else file.fileno()
@@ -227,7 +247,7 @@ class Files:
         if access not in ACCESS:
             _refuse(f"os.open with the flags {access:#o}")
         words = ACCESS[access] + [word for word, bits in FLAGS.items() if flags & bits]
-        return _NULL + int(self._call("open", _name(path), words))
+        return _NULL + int(self._call("open", self._locate(path), words))
 
     def _duplicate(self, descriptor: int) -> int:
         return _NULL + int(self._on("dup", descriptor))

@@ -13,7 +13,7 @@ import weakref
 from typing import Any
 
 from ._files import ACCESS, FLAGS, ORIGINS, Path
-from ._holders import HOME
+from ._machine import HOME
 
 _LOCKS = {(): fcntl.LOCK_UN, ("shared",): fcntl.LOCK_SH, ("exclusive",): fcntl.LOCK_EX}
 

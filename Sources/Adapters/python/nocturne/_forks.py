@@ -18,6 +18,7 @@ from ._context import to_json
 from ._isolation import isolate
 from ._kernel import Kernel
 from ._program import ProgramSystem
+from ._real_files import forbid_writes
 from ._server import Server, _decode
 
 _SECONDS_TO_WRITE_A_STACK = 0.3
@@ -95,7 +96,7 @@ class Relay(Server):
             return reply[:-1].decode()
         code = self.forks.pop(self.current).end()
         how = f"exited with code {code}" if code >= 0 else f"was killed by signal {-code}"
-        return f'{{"seq":{self.seq},"panic":"the program {how}"}}'
+        return f'{{"seq":{self.seq},"do":[],"panic":"the program {how}"}}'
 
     def start(self) -> None:
         self.end(self.current)
@@ -108,6 +109,7 @@ class Relay(Server):
         try:
             for other in self.forks.values():
                 other.close()
+            forbid_writes()
             faulthandler.register(signal.SIGQUIT, 2, all_threads=False)
             # Finalizers must run at the same moments, whatever the relay has done before.
             gc.freeze()

@@ -6,7 +6,6 @@ import collections
 import contextlib
 import functools
 import gc
-import os
 import sys
 import sysconfig
 from collections.abc import Iterable
@@ -14,8 +13,6 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import CellType, FrameType, FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
-# The current folder of each node.
-HOME = "/node"
 # These modules of Python run code that the sandbox cannot see, and that can read the clock.
 _OPAQUE = ("ctypes", "sqlite3")
 _STANDARD_FOLDER = sysconfig.get_path("stdlib")
@@ -50,22 +47,6 @@ def is_foreign(package: str) -> bool:
 
 def is_standard(path: str) -> bool:
     return path.startswith((_STANDARD_FOLDER, "<frozen ")) and "-packages" not in path
-
-
-def is_installed(path: object) -> bool:
-    """Whether the path is in a package, with its constant data, or where packages are installed.
-
-    The folder of the script does not count, because a scenario could name a secret in it.
-    """
-    name = os.fsdecode(path) if isinstance(path, (str, os.PathLike)) else ""
-    name = os.path.normpath(name) + "/"
-    own = (HOME, "/tmp")  # Each node has these two.
-    for folder in sys.path:
-        if os.path.isabs(folder) and folder not in own and name.startswith(folder + "/"):
-            package = name[len(folder) + 1 :].partition("/")[0]
-            if "-packages" in folder or is_standard(folder) or package in sys.modules:
-                return True
-    return False
 
 
 def foreign_importer() -> list[str]:

@@ -3,45 +3,44 @@
 from __future__ import annotations
 
 import asyncio
+import errno
 import fcntl
 import gc
 import io
 import mimetypes
 import mmap
-import os
 import select
 import shutil
 import socket
+import subprocess
 import sys
 import tempfile
 import threading
 from collections.abc import Callable, Iterator
+from types import ModuleType
 from typing import Any
 
 from . import _patches, _surroundings
-from ._file_calls import OS_FILE_CALLS, keep_to_plain_calls
+from ._file_calls import keep_to_plain_calls
+from ._files import lacking
 from ._hashes import draw_hashes
-from ._holders import imports_of, is_installed, is_standard, package_of, replace_everywhere
+from ._holders import imports_of, is_standard, package_of, replace_everywhere
 from ._loop import Future, Task
+from ._names import SOCKET_CALLS
+from ._process import PROCESS_CALLS, forget_real_machine, start_program
 from ._program import ProgramSystem
+from ._real_files import is_in_package
 from ._sandbox import _DIVERTED, _REPLACED, _Dependencies
-from ._sockets import Poll, Socket, getaddrinfo, numeric_host, refusing, select_at_once
-from ._surroundings import _Diverted, _refuse, early_draws, guard, trusted_packages
+from ._sockets import Poll, Socket, refusing, select_at_once
+from ._surroundings import _divert_method, _Diverted, _refuse, early_draws, guard, trusted_packages
 
-_REFUSED_EVENTS = {
-    "socket.__new__": "a real socket",
-    **dict.fromkeys(["socket.gethostbyname", "socket.gethostbyaddr", "socket.getnameinfo"], "DNS"),
-    **dict.fromkeys(["os.fork", "os.forkpty", "os.exec", "os.posix_spawn"], "a subprocess"),
-    **dict.fromkeys(["os.system", "subprocess.Popen"], "a subprocess"),
-    **dict.fromkeys(["os.kill", "os.killpg"], "a signal"),
-    **{f"os.{name}": f"os.{name}" for name in ("chdir", "chown", "symlink")},
+_CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
+    **PROCESS_CALLS,
+    io: _REPLACED[io],
+    fcntl: {**_REPLACED[fcntl], "ioctl": lacking("the call ioctl", errno.ENOTTY)},
+    socket: SOCKET_CALLS,
+    select: {"poll": Poll, "select": select_at_once},
 }
-# These have no audit event.
-_REFUSED_CALLS = [
-    *("getrandom", "mkfifo", "mknod", "pipe", "posix_fallocate"),
-    *("readv", "sendfile", "sync", "writev"),
-]
-_FILE_CALLS = {os: OS_FILE_CALLS, io: _REPLACED[io], fcntl: _REPLACED[fcntl]}
 
 
 def isolate(system: ProgramSystem) -> str | None:
@@ -57,7 +56,10 @@ def isolate(system: ProgramSystem) -> str | None:
     sys.addaudithook(_audit)
     guard(("__main__.",), _DIVERTED)
     del _surroundings._watched[:], _surroundings._states[:]  # Each node has its own generators.
-    replace_everywhere([(old, _Diverted(old, new)) for old, new in _stand_ins(system.has_files)])
+    replace_everywhere([(old, _Diverted(old, new)) for old, new in _stand_ins()])
+    _divert_method(subprocess.Popen, "__init__", start_program)
+    _keep_from_tls()
+    forget_real_machine()
     _replace_class(socket.socket, Socket)
     _replace_class(mmap.mmap, _REPLACED[mmap]["mmap"])
     draw_hashes(Task, Future, Socket)
@@ -81,21 +83,21 @@ def _find_obstacle(system: ProgramSystem) -> str | None:
     return _Dependencies(imports_of(sys.modules["__main__"]), trusted_packages).find_obstacle()
 
 
-def _stand_ins(has_files: bool) -> Iterator[tuple[Any, Callable[..., Any]]]:
-    yield socket.getaddrinfo, getaddrinfo
-    yield socket.gethostbyname, numeric_host
-    yield socket.gethostname, lambda: Socket.network.host_name
+def _stand_ins() -> Iterator[tuple[Any, Callable[..., Any]]]:
     yield asyncio.as_completed, _starting_in_order(asyncio.as_completed.__call__)  # type: ignore[operator]
-    yield os.getpid, _REPLACED[os]["getpid"]
-    yield select.poll, Poll
-    yield select.select, select_at_once
-    for name in filter(vars(os).get, _REFUSED_CALLS):
-        yield getattr(os, name), refusing(f"os.{name}")
-    for module, calls in _FILE_CALLS.items():
+    for module, calls in _CALLS.items():
         for name, simulated in calls.items():
-            real = getattr(module, name, None)
-            if real and not isinstance(real, type):
-                yield real, _file_call(name, real.__call__, simulated, has_files)
+            if real := getattr(module, name, None):
+                yield real, _opening(real.__call__, simulated) if name == "open" else simulated
+
+
+def _keep_from_tls() -> None:
+    """OpenSSL would read real files and random numbers. Clients make a context for HTTP too."""
+    if ssl := sys.modules.get("ssl"):  # asyncio imports it, if this Python has it.
+        for name in ("load_cert_chain", "load_verify_locations", "set_default_verify_paths"):
+            _divert_method(ssl.SSLContext, name, lambda *values, **options: None)
+        for name in ("wrap_bio", "wrap_socket"):
+            _divert_method(ssl.SSLContext, name, refusing("TLS"))
 
 
 def _starting_in_order(real: Any) -> Callable[..., Any]:
@@ -105,14 +107,11 @@ def _starting_in_order(real: Any) -> Callable[..., Any]:
     )
 
 
-def _file_call(name: str, real: Any, simulated: Any, has_files: bool) -> Callable[..., Any]:
+def _opening(real: Any, simulated: Any) -> Callable[..., Any]:
+    """The audit refuses to write a file of a package."""
+
     def call(*values: Any, **options: Any) -> Any:
-        path = values[0] if values else ""
-        if name in ("open", "stat", "lstat", "listdir", "scandir") and is_installed(path):
-            return real(*values, **options)  # The audit refuses a write.
-        if not has_files and name != "getcwd":
-            _refuse(f"a real file ({name} {path}); pass files=True to serve")
-        return simulated(*values, **options)
+        return (real if values and is_in_package(values[0]) else simulated)(*values, **options)
 
     return call
 
@@ -129,8 +128,8 @@ def _replace_class(old: type, new: type) -> None:
 def _audit(event: str, values: tuple[Any, ...]) -> None:
     if not _surroundings.is_program:
         return
-    if event in _REFUSED_EVENTS:
-        _refuse(_REFUSED_EVENTS[event])
+    if event == "socket.__new__":
+        _refuse("a real socket")
     # Only a compiled module has a path here.
     if event == "import" and values[1] and not is_standard(values[1]):
         package = package_of(values[0])

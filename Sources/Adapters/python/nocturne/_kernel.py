@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import atexit
 import contextlib
+import errno
 import gc
 import io
 import os
@@ -18,12 +19,17 @@ from typing import Any, NoReturn
 
 from . import _context, _surroundings
 from ._context import to_json
+from ._files import Files
 from ._loop import Loop
 from ._panics import is_users, panic_of
 from ._program import WAKE, Main, Program
-from ._server import Server, _decode, _report, mount
+from ._real_files import is_in_package, look_at
+from ._server import Server, _decode, _report
 from ._sockets import Network
 from ._surroundings import Surroundings, _monotonic_clock, _refuse
+
+# A loop may wait for the clock. A reading takes 1 µs, and after this many without a wait, 100 µs.
+_QUICK_READINGS = 10_000
 
 
 class Kernel(Surroundings):
@@ -33,20 +39,17 @@ class Kernel(Surroundings):
         start = self.read()
         self.node = node = Program(server.system, server.choose, start)
         node._effects, node._surroundings = [], self
-        mount(node, self.call_files)
+        node._files = Files(node, self.call_files)
         # Two generators, because `random.seed` must not change `os.urandom`.
         self.random = random.Random(start["seed"])
         random.seed(self.random.getrandbits(64))
         for generator, *_ in _surroundings.unseeded:
             generator.seed(self.random.getrandbits(64))
-        for name in [each for each in os.environ if each.lower().endswith("_proxy")]:
-            del os.environ[name]  # No node can reach the real machine's proxy.
-        if role := start.get("role"):
-            sys.argv += role["args"][1:]
-            # Not `putenv`, which would also reach the real loader and the C library.
-            variables = [each.encode().split(b"=", 1) for each in role["environment"]]
-            vars(os.environ)["_data"].clear()
-            vars(os.environ)["_data"].update(variables)
+        sys.argv += start.get("role", {}).get("args", [])[1:]
+        # Not `putenv`, which would also reach the real loader and the C library.
+        variables = [each.encode().split(b"=", 1) for each in start["environment"]]
+        vars(os.environ)["_data"].clear()
+        vars(os.environ)["_data"].update(variables)
         self.network = Network(node, self.call_sockets)
         self.loop = Loop(self)
         asyncio.set_event_loop(self.loop)
@@ -54,6 +57,8 @@ class Kernel(Surroundings):
         # The monotonic time for which the timer is set.
         self.wake: int | None = None
         self.is_writing = self.is_exiting = False
+        # The time that all readings of the clock have taken, and the text of the latest `lacks`.
+        self.busy, self.lacked = 0, ""
 
     def run(self, main: Main) -> NoReturn:
         _context.current, _surroundings.is_program = self.node, True
@@ -138,6 +143,13 @@ class Kernel(Surroundings):
             return self.read()
 
     def call_files(self, call: list[Any], after: int) -> dict[str, Any]:
+        if call[0] in ("stat", "listdir") and is_in_package(call[1]):
+            try:
+                return {"result": look_at(*call), "tickets": 0}
+            except OSError as error:
+                return {"error": errno.errorcode[error.errno or errno.EIO], "tickets": 0}
+        if not self.server.system.has_files:
+            _refuse(f"a real file ({call[0]} {call[1]}); pass files=True to serve")
         while self.is_writing:  # A job of the executor has the disk.
             self.wait()
         with _without_finalizers():
@@ -151,9 +163,16 @@ class Kernel(Surroundings):
         return {**answer, "tickets": 0}
 
     def count_reading(self) -> int:
-        """Always 1 µs, because one step of a program can have many honest readings."""
-        self.elapsed += 1
+        self.readings += 1
+        duration = 1 if self.readings <= _QUICK_READINGS else 100
+        self.elapsed += duration
+        self.busy += duration
         return self.elapsed
+
+    def lack(self, what: str) -> None:
+        if what != self.lacked:
+            self.lacked = what
+            self.node._add(to_json(["lacks", what]))
 
     def sleep(self, duration: int) -> None:
         if self.loop.is_in_job:
@@ -177,8 +196,8 @@ class Kernel(Surroundings):
         fields = to_json(panic_of(error, text))
         if isinstance(error, SystemExit):
             code = error.code if isinstance(error.code, int) else error.code is not None
-            fields += f',"exit":{code % 256},"do":{self.take_effects()}'
-        self.reply("panic", fields)
+            fields += f',"exit":{code % 256}'
+        self.reply("panic", f'{fields},"do":{self.take_effects()}')
         _exit(1)
 
 

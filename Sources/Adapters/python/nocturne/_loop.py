@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import errno
 import functools
 import gc
 import selectors
@@ -15,7 +16,9 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any
 
 from ._context import MILLISECOND, SECOND
-from ._sockets import refusing
+from ._files import lacking
+from ._process import start_program
+from ._sockets import reach_unix_socket, refusing
 from ._surroundings import _change_built_in, _monotonic_clock, _refuse
 
 if TYPE_CHECKING:
@@ -192,6 +195,6 @@ class Loop(BaseSelectorEventLoop):
 
     _make_self_pipe = _close_self_pipe = _write_to_self = _ignore
     _make_ssl_transport = start_tls = refusing("TLS")
-    subprocess_exec = subprocess_shell = refusing("a subprocess")
-    connect_read_pipe = connect_write_pipe = refusing("a pipe")
-    create_unix_connection = create_unix_server = refusing("a Unix socket")
+    subprocess_exec = subprocess_shell = start_program
+    connect_read_pipe = connect_write_pipe = lacking("a pipe", errno.ENOSYS)
+    create_unix_connection = create_unix_server = reach_unix_socket

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import mmap
+from mmap import mmap as _RealMapping
 from typing import Any
 
 from ._files import RawFile, _error, _files, _refuse
@@ -12,6 +13,10 @@ from ._surroundings import _refusal
 
 class Mapping:
     """As a shared `mmap.mmap` from the start of a file, with indices and slices only."""
+
+    def __new__(cls, fileno: int, *values: Any, **options: Any) -> Any:
+        """An anonymous mapping is only memory."""
+        return _RealMapping(fileno, *values, **options) if fileno == -1 else super().__new__(cls)
 
     def __init__(
         self,
@@ -24,8 +29,8 @@ class Mapping:
     ) -> None:
         if length < 0:
             raise OverflowError("memory mapped length must be positive")
-        if fileno == -1 or offset or flags != mmap.MAP_SHARED or access == mmap.ACCESS_COPY:
-            _refuse("mmap that is anonymous or private, or has an offset")
+        if offset or flags != mmap.MAP_SHARED or access == mmap.ACCESS_COPY:
+            _refuse("mmap that is private, or has an offset")
         self._files = files = _files()
         status = files._status(fileno)
         if status["folder"]:
@@ -45,7 +50,7 @@ class Mapping:
         self._file = RawFile(files, files._duplicate(fileno), fileno, "rb+", closefd=True)
 
     def __getattr__(self, name: str) -> Any:
-        if name.startswith("_") or not hasattr(mmap.mmap, name):
+        if name.startswith("_") or not hasattr(_RealMapping, name):
             raise AttributeError(name)
         return _refusal(f"mmap.{name}")
 

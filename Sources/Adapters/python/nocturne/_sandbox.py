@@ -32,6 +32,7 @@ from ._file_calls import (
     OS_FILE_CALLS,
     _absolute,
     _exists,
+    _fcntl,
     _flock,
     _glob_path,
     _move_path,
@@ -41,7 +42,9 @@ from ._file_calls import (
     keep_to_plain_calls,
 )
 from ._files import _files
-from ._holders import HOME, imports_of, is_compiled, is_foreign, modules_of, package_of
+from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
+from ._machine import HOME
+from ._machine_calls import MACHINE_CALLS
 from ._mapping import Mapping
 from ._patches import set_attribute, set_item
 from ._surroundings import (
@@ -49,7 +52,6 @@ from ._surroundings import (
     _generator,
     _import_module,
     _monotonic_clock,
-    _node,
     _refusal,
     _refuse,
     _sleep,
@@ -58,6 +60,7 @@ from ._surroundings import (
     imported_inside,
     importing,
     is_importing,
+    machine,
     trusted_packages,
     watch_generators,
 )
@@ -113,6 +116,7 @@ _Path = _with_refusals(
     touch=lambda path, mode=0, exist_ok=True: _open(path, "ab" if exist_ok else "xb").close(),
     chmod=OS_FILE_CALLS["chmod"],
     is_symlink=lambda path: False,
+    home=classmethod(lambda cls: cls(machine()["home"])),
     cwd=classmethod(lambda cls: cls(HOME)),
     absolute=lambda path: type(path)(HOME, path),
     resolve=_refusing_options("resolve", lambda path: type(path)(_absolute(path))),
@@ -147,12 +151,15 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
     },
     os: {
         **OS_FILE_CALLS,
+        **MACHINE_CALLS[os],
         "fdopen": _open,
         "urandom": lambda count: _generator().randbytes(count),
-        "getpid": lambda: 1_000 + _node().me,
     },
-    # The locks of `lockf` belong to a process, and no other process has a node's files.
-    fcntl: {"flock": _flock, "lockf": lambda *values: None},
+    fcntl: {
+        "flock": _flock,
+        "fcntl": _fcntl,
+        "lockf": lambda fd, *values: _fcntl(fd, fcntl.F_SETLK) or None,
+    },
     mmap: {"mmap": Mapping},
     io: {"open": _open},
 }
@@ -164,6 +171,7 @@ _HARMLESS = {
 }
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
     *((time, name, each) for name, each in _REPLACED[time].items()),
+    *((module, *each) for module, calls in MACHINE_CALLS.items() for each in calls.items()),
     (importlib, "import_module", _import_module),
     (os, "urandom", _REPLACED[os]["urandom"]),
     *(

@@ -7,6 +7,7 @@ import os
 import re
 import sys
 from collections.abc import Callable
+from os import getpid  # The sandbox replaces the one in `os`.
 from typing import Any, NoReturn
 
 from . import _context
@@ -148,10 +149,10 @@ class Server:
 
     def report_exits(self) -> None:
         """Lets `os._exit` in a step send its frames first."""
-        real_exit, process = os._exit, os.getpid()
+        real_exit, process = os._exit, getpid()
 
         def report_and_exit(status: int) -> NoReturn:
-            if _context.current and os.getpid() == process:
+            if _context.current and getpid() == process:
                 from ._panics import panic_of
 
                 code = status % 256

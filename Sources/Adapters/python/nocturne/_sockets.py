@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import errno
+import io
 import itertools
-import re
 import select
 import socket
 import struct
@@ -15,15 +15,14 @@ from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from typing import Any
 
 from ._context import to_json
-from ._files import _CHUNK, _error
+from ._files import _CHUNK, _error, lack, lacking
+from ._names import _PROTOCOLS, addresses, numeric_host
 from ._program import Program, address
 from ._surroundings import _refuse
 
 _RealSocket = socket.socket
-_ANY, _LOOPBACK = "0.0.0.0", "127.0.0.1"
 # Far from the descriptors of the machine and of the files.
 _FIRST_DESCRIPTOR = 1 << 30
-_PROTOCOLS = {SOCK_STREAM: socket.IPPROTO_TCP, SOCK_DGRAM: socket.IPPROTO_UDP}
 # The options that have an effect, by level and number.
 _OPTIONS = {
     (SOL_SOCKET if name.startswith("SO_") else socket.IPPROTO_TCP, getattr(socket, name, -1)): name
@@ -38,31 +37,7 @@ def refusing(what: str) -> Any:
     return lambda *values, **options: _refuse(what)
 
 
-def numeric_host(host: str | bytes) -> str:
-    name = host.decode() if isinstance(host, bytes) else host
-    name = Socket.network.addresses.get(name.lower(), name)
-    if not re.fullmatch(r"\d+(\.\d+){3}", name):
-        kind = "IPv6" if ":" in name else "DNS"
-        _refuse(f"{kind} for {name}; the only host names are localhost and those of the nodes")
-    return name
-
-
-def getaddrinfo(
-    host: Any, port: Any, family: int = 0, type: int = 0, proto: int = 0, flags: int = 0
-) -> list[Any]:
-    if family not in (0, AF_INET):
-        _refuse("IPv6")
-    default = _ANY if flags & socket.AI_PASSIVE else _LOOPBACK
-    place = numeric_host(host or default), int(port or 0)
-    return [
-        (AF_INET, kind, _PROTOCOLS[kind], "", place) for kind in _PROTOCOLS if type in (0, kind)
-    ]
-
-
-def _to_wire(place: tuple[str, int]) -> str:
-    if not 0 <= place[1] < 2**16:
-        raise OverflowError("port must be 0-65535.")
-    return f"{numeric_host(place[0])}:{place[1]:d}"
+reach_unix_socket = lacking("a Unix socket", errno.ENOENT)
 
 
 def _from_wire(text: str) -> tuple[str, int]:
@@ -74,9 +49,8 @@ class Network:
     """All sockets of this process. `exchange` sends some calls, and returns the answer."""
 
     def __init__(self, node: Program, exchange: Callable[[str], dict[str, Any]]) -> None:
-        self.node, self.exchange, self.host_name = node, exchange, node.hosts[node.me]
-        self.addresses = {name.lower(): address(i, 0)[0] for i, name in enumerate(node.hosts)}
-        self.addresses.update({"": _ANY, "localhost": _LOOPBACK, "<broadcast>": "255.255.255.255"})
+        self.node, self.exchange = node, exchange
+        addresses.update({name.lower(): address(i, 0)[0] for i, name in enumerate(node.hosts)})
         self.sockets: weakref.WeakValueDictionary[int, Socket] = weakref.WeakValueDictionary()
         self.descriptors = itertools.count(_FIRST_DESCRIPTOR)
         # The calls that Nocturne has not got yet, and the bytes that they write.
@@ -98,8 +72,6 @@ class Network:
 
     def ask(self, *call: Any) -> Any:
         answer = self.exchange(self.take_calls(call))
-        if "refused" in answer:
-            _refuse(answer["refused"])
         self.take(answer["news"])
         if "error" in answer:
             raise _error(getattr(errno, answer["error"]))
@@ -166,15 +138,20 @@ class Socket:
     def __init__(
         self, family: int = AF_INET, type: int = SOCK_STREAM, proto: int = 0, fileno: Any = None
     ) -> None:
-        if family == socket.AF_INET6:  # Libraries try it, and do without.
+        if family not in (AF_INET, socket.AF_UNIX):
+            lack("IPv6" if family == socket.AF_INET6 else f"the socket family {family:d}")
             raise _error(errno.EAFNOSUPPORT)
-        if family != AF_INET or type not in _PROTOCOLS or fileno is not None:
+        if fileno is not None:
             _refuse("a real socket")
-        self._register(type, proto)
-        self.network.post("open", self._descriptor, "udp" if type == SOCK_DGRAM else "tcp")
+        if (kind := type & ~(socket.SOCK_NONBLOCK | socket.SOCK_CLOEXEC)) not in _PROTOCOLS:
+            lack(f"the socket type {kind:d}")
+            raise _error(errno.ESOCKTNOSUPPORT)
+        self._register(family, socket.SocketKind(kind), proto)
+        self.setblocking(not type & socket.SOCK_NONBLOCK)
+        self.network.post("open", self._descriptor, "udp" if kind == SOCK_DGRAM else "tcp")
 
-    def _register(self, type: int, proto: int) -> None:
-        self.family, self.type, self.proto = AF_INET, type, proto
+    def _register(self, family: int, type: int, proto: int) -> None:
+        self.family, self.type, self.proto = family, type, proto
         self._descriptor = next(self.network.descriptors)
         self.network.sockets[self._descriptor] = self
         self.timeout: float | None = None
@@ -212,6 +189,13 @@ class Socket:
             if self.timeout != 0:
                 _refuse("a blocking socket; use those of asyncio")
             raise
+
+    def _to_wire(self, place: tuple[str, int]) -> str:
+        if self.family != AF_INET:
+            reach_unix_socket()
+        if not 0 <= place[1] < 2**16:
+            raise OverflowError("port must be 0-65535.")
+        return f"{numeric_host(place[0])}:{place[1]:d}"
 
     def fileno(self) -> int:
         return self._descriptor
@@ -254,14 +238,14 @@ class Socket:
             self._ask("setsockopt", name, value % 2**32)
 
     def bind(self, place: tuple[str, int]) -> None:
-        self._ask("bind", _to_wire(place))
+        self._ask("bind", self._to_wire(place))
 
     def listen(self, backlog: int = 0) -> None:
         self._ask("listen")
 
     def accept(self) -> tuple[Socket, tuple[str, int]]:
         new = Socket.__new__(Socket)
-        new._register(self.type, self.proto)
+        new._register(self.family, self.type, self.proto)
         new._options.update(self._options)
         try:
             return new, _from_wire(self._ask("accept", new._descriptor, needs=EVENT_READ))
@@ -270,28 +254,41 @@ class Socket:
             raise
 
     def connect(self, place: tuple[str, int]) -> None:
-        self._ask("connect", _to_wire(place))
+        self._ask("connect", self._to_wire(place))
 
     def recv(self, count: int, flags: int = 0) -> bytes:
         return self.recvfrom(count, flags)[0]
 
     def recv_into(self, buffer: Any, count: int = 0) -> int:
-        view = memoryview(buffer).cast("B")
-        data = self.recv(count or len(view))
-        view[: len(data)] = data
-        return len(data)
+        return self.recvfrom_into(buffer, count)[0]
+
+    def recvfrom_into(self, buffer: Any, count: int = 0) -> tuple[int, Any]:
+        size, _, _, sender = self.recvmsg_into([memoryview(buffer).cast("B")[: count or None]])
+        return size, sender
+
+    def recvmsg_into(self, buffers: Iterable[Any], *values: int) -> tuple[int, Any, int, Any]:
+        views = [memoryview(each).cast("B") for each in buffers]
+        data, control, flags, sender = self.recvmsg(sum(map(len, views)), *values)
+        source = io.BytesIO(data)
+        return sum(map(source.readinto, views)), control, flags, sender
 
     def recvfrom(self, count: int, flags: int = 0) -> tuple[bytes, Any]:
+        data, _, _, sender = self.recvmsg(count, 0, flags)
+        return data, sender
+
+    def recvmsg(self, count: int, room: int = 0, flags: int = 0) -> tuple[bytes, Any, int, Any]:
+        """There are no control messages."""
         if flags:
             _refuse(f"the flags {flags:#x} to read a socket")
         if self._unread:
             data = bytes(self._unread[:count])
             del self._unread[:count]
             self.network.post("consume", self._descriptor, len(data))
-            return data, None
+            return data, [], 0, None
         if datagram := self._ask("recv", needs=EVENT_READ):
-            return bytes.fromhex(datagram[0])[:count], _from_wire(datagram[1])
-        return b"", None
+            data = bytes.fromhex(datagram[0])
+            return data[:count], [], socket.MSG_TRUNC * (len(data) > count), _from_wire(datagram[1])
+        return b"", [], 0, None
 
     def send(self, data: Any) -> int:
         part = bytes(memoryview(data).cast("B")[:_CHUNK])
@@ -302,11 +299,17 @@ class Socket:
         self.network.post("send", self._descriptor, part.hex())
         return len(part)
 
-    def sendmsg(self, buffers: Iterable[Any]) -> int:
-        return self.send(b"".join(buffers))
+    def sendmsg(
+        self, buffers: Iterable[Any], control: Iterable[Any] = (), flags: int = 0, place: Any = None
+    ) -> int:
+        if list(control) or flags & ~socket.MSG_NOSIGNAL:
+            lack("control messages and flags for sendmsg")
+            raise _error(errno.EOPNOTSUPP)
+        data = b"".join(buffers)
+        return self.sendto(data, place) if place else self.send(data)
 
     def sendto(self, data: Any, place: tuple[str, int]) -> int:
-        return int(self._ask("send", bytes(data)[:_CHUNK].hex(), _to_wire(place)))
+        return int(self._ask("send", bytes(data)[:_CHUNK].hex(), self._to_wire(place)))
 
     def shutdown(self, how: int) -> None:
         self._ask("shutdown", ["read", "write", "both"][how])

@@ -21,10 +21,10 @@ from typing import Any, cast
 
 from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
-from ._holders import foreign_importer, is_called_by_program, is_installed, replace_everywhere
+from ._holders import foreign_importer, is_called_by_program, replace_everywhere
+from ._machine import DEFAULT, set_variables
+from ._real_files import is_code, is_in_package
 
-# `time.time` starts here, because a library may take 0 for "never": 2001-09-09.
-_EPOCH = 10**9 * SECOND
 # A loop may wait for the clock. So a reading takes 1 µs, and after this many in a step, 1 ms.
 _QUICK_READINGS = 64
 # The audit events that change the machine, or depend on what an earlier run has left there.
@@ -33,7 +33,8 @@ _GUARDED = {
     *("socket.bind", "socket.connect", "subprocess.Popen"),
 }
 # The modules that may use real files below a library's call.
-_TOOLS = ("pdb.", f"{__package__}._folder.")
+_TOOLS = ("pdb.", f"{__package__}._folder.", f"{__package__}._real_files.")
+_WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 
 # The prefixes of the sandboxed modules' names.
 _packages: list[str] = []
@@ -83,6 +84,10 @@ class Surroundings:
 
     def refuse(self, error: Exception) -> None:
         self.refusal = error
+
+    def lack(self, what: str) -> None:
+        """Only a program can report it, and go on."""
+        _refuse(f"the sandbox lacks {what}")
 
     def end_step(self, ctx: Context) -> None:
         # The library may have caught it, and a run must not pass without that call's effect.
@@ -154,23 +159,31 @@ def importing() -> Iterator[None]:
     random.seed(0)
     seeded = random.getstate()
     _imports.append(_Import())
+    user = DEFAULT["user"]
+    variables = set_variables({"HOME": DEFAULT["home"], "USER": user, "LOGNAME": user})
     try:
         yield
     finally:
         _imports.pop()
+        set_variables(variables)
         if random.getstate() != seeded:
             early_draws.add("a package that `sandbox` names")
         random.setstate(state)
         imported_inside.update(sys.modules.keys() - loaded)
 
 
+def machine() -> dict[str, Any]:
+    return DEFAULT if _imports else _node()._start.get("machine", DEFAULT)
+
+
 def _wall_clock() -> int:
+    date: int = machine()["date"] * SECOND
     if _imports:
-        return _EPOCH + _imports[-1].count_reading()
+        return date + _imports[-1].count_reading()
     # Turning the log on must not change a run.
     is_for_log = is_program and not is_called_by_program(("logging.",))
     own = _surroundings()
-    return _EPOCH + _node().now + (own.elapsed if is_for_log else own.count_reading())
+    return date + _node().now + (own.elapsed if is_for_log else own.count_reading())
 
 
 def _monotonic_clock() -> int:
@@ -245,15 +258,15 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
     """Refuses what a library does to the machine through other modules, such as `codecs`."""
     if event not in _GUARDED or (event, *values) == ("sqlite3.connect", ":memory:"):
         return
-    # A traceback reads source files.
-    is_reading = event == "open" and not values[2] & (os.O_WRONLY | os.O_RDWR)
-    if (
-        is_program
-        and (is_reading or event in ("os.listdir", "os.scandir"))
-        and is_installed(values[0])
-    ):
-        return
-    if not (is_reading and str(values[0]).endswith(".py")) and _is_in_library(_TOOLS):
+    # An `open` by compiled code has only a mode, and no flags.
+    is_reading = event == "open" and not (values[2] & _WRITING or {*"wax+"} & {*(values[1] or "")})
+    if is_program:
+        is_listing = event in ("os.listdir", "os.scandir")
+        is_loading = (is_listing or is_code(str(values[0]))) and not _is_in_library()
+        is_allowed = (is_reading or is_listing) and (is_loading or is_in_package(values[0]))
+    else:  # A traceback reads source files.
+        is_allowed = is_reading and str(values[0]).endswith(".py") or not _is_in_library(_TOOLS)
+    if not is_allowed:
         path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
         way = "turn off what calls it, or pass the package that does so to `sandbox`"
         name = f"way to simulate this {event}{path}"
@@ -368,15 +381,7 @@ def guard(prefixes: tuple[str, ...], diverted: list[tuple[Any, str, Callable[...
     # The compiled form would wait in real time.
     _patches.set_attribute(queue, "SimpleQueue", vars(queue)["_PySimpleQueue"])
     # A run must not depend on the machine's time zone.
-    _patches.undo.append(functools.partial(_set_time_zone, os.getenv("TZ")))
-    _set_time_zone("UTC")
-
-
-def _set_time_zone(name: str | None) -> None:
-    os.environ.pop("TZ", None)
-    if name is not None:
-        os.environ["TZ"] = name
-    time.tzset()
+    _patches.undo.append(functools.partial(set_variables, set_variables({"TZ": DEFAULT["zone"]})))
 
 
 def watch_generators() -> None:

@@ -69,6 +69,8 @@ extension Scenario {
       .about("The system's own parameters."),
     Field("roles", \.roles, ProgramRole.all, .described("none"))
       .about("The programs of the nodes, with their arguments and files."),
+    Field("date", \.date, CalendarTime.type)
+      .about("The date and time at the start of a run, for nodes that read the system's clock."),
     Field("clients", \.clients, ClientGroup.type)
       .about("The clients and their load, in a system that has them."),
   ]

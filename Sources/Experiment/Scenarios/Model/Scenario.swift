@@ -28,6 +28,8 @@ public struct Scenario: Equatable, Sendable {
   /// The system's own parameters, in the order of its schema.
   public package(set) var parameters = Parameters()
   package var roles: [Named<ProgramRole>] = []
+  /// The date at which the wall clocks of programs begin.
+  package var date = CalendarTime.standard
   package var clients = ClientGroup()
   /// The events that the clients submit, in the order of their lines; none for a generated load.
   package var events: [ClientEvent] = []

@@ -54,8 +54,9 @@ package struct NodeCommand: Sendable {
     let process: LineProcess
     do {
       // Without a fixed seed, Python iterates over sets in another order in each process.
-      process = try LineProcess(
-        words, defaults: environment.merging(["PYTHONHASHSEED": "0"]) { set, _ in set })
+      let seed = Subprocess.environmentVariable("PYTHONHASHSEED") ?? "0"
+      let common = ["PYTHONHASHSEED": seed, "TZ": NodeMachine.zone, "NOCTURNE_WIRE": "1"]
+      process = try LineProcess(words, variables: common.merging(environment) { _, own in own })
     } catch {
       throw ChildFailure(
         .invalid, "your program cannot start: '\(error.path)': \(error.reason)",

@@ -35,6 +35,7 @@ final class Session: @unchecked Sendable {
   /// The role of each node that runs a program; empty if the scenario has none.
   let roles: [NodeRole]
   let crashKinds: CrashKinds
+  let date: CalendarTime
   /// Called once, as soon as the child has failed.
   private let onFailure: @Sendable (ChildFailure) -> Void
   private let describes: Bool
@@ -56,6 +57,7 @@ final class Session: @unchecked Sendable {
   private var panickedNodes = NodeSet()
   private var logWatcher: LogWatcher
   private var signals: UInt64 = 0
+  private var lacks: [String] = []
   private var aborted = false
   private var tasks = PausedTasks()
   private var busyNode: NodeID?
@@ -106,6 +108,7 @@ final class Session: @unchecked Sendable {
       fieldConstraints: fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
     volume = hello.hasFiles ? Volume(scenario.faultModel, store: hello.fileStore) : nil
     crashKinds = CrashKinds(scenario.faultModel)
+    date = scenario.date
     let declared = hello.declared
     neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
     abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
@@ -124,11 +127,16 @@ final class Session: @unchecked Sendable {
   /// Whether some node has emitted a fact for which a role waits.
   func hasSeen(_ fact: String) -> Bool { withConversation { !logWatcher.awaited.contains(fact) } }
 
+  func note(lacks new: [String]) {
+    withConversation { lacks = Measurements.merge(lacks: lacks, new) }
+  }
+
   func countSignal() { withConversation { signals += 1 } }
 
   /// Adds what only the programs show, so that a run without it does not count as checked.
   func complete(_ measured: inout Measurements, of scenario: Scenario) {
     pausedTasks.complete(&measured, of: scenario)
+    measured.lacks = withConversation { lacks }
     scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
   }
 

@@ -17,6 +17,8 @@ struct ExternalReplica: Node {
   private var volume: Volume?
   /// Nil unless the node is a program that has started.
   private var system: OperatingSystem?
+  /// The last thing that the program has asked for in vain.
+  private var lastLack: String?
   /// Whether the program has got SIGTERM.
   private var isStopping = false
   let node: NodeID
@@ -70,18 +72,25 @@ struct ExternalReplica: Node {
     barrier = WriteBarrier()
     system = nil
     var hasExited = false
+    var lacks: [String] = []
     session.step(&moved, fields, &context, chooses: chooses, mayExit: mayExit) {
       call, context throws(WireError) in
       switch call {
       case .file(let json, let after): return try files.answer(json, after: after, &context)
       case .sockets(let json):
-        if let line = try next.system?.sockets.answer(json) { return line }
+        if let line = try next.system?.sockets.answer(json, lacks: &lacks) { return line }
         throw json.error("only a program has sockets")
       }
     } body: { reply, context throws(WireError) in
       hasExited = reply.exitCode != nil
+      if session.hello.isProgram { lacks += NodeMachine.lacks(in: reply.effects) }
+      for lack in lacks.suffix(8) {
+        context.log(TraceEntry.processPrefix + "its machine lacks \(lack)")
+      }
+      next.lastLack = lacks.last ?? next.lastLack
       try next.take(reply, files.changes, &context)
     }
+    if !lacks.isEmpty { session.note(lacks: lacks) }
     next.handle = moved
     next.volume = files.volume
     self = next
@@ -99,6 +108,7 @@ struct ExternalReplica: Node {
   private mutating func endProcess(_ context: inout Context<S>) {
     handle.index = nil
     isStopping = false
+    lastLack = nil
     system?.sockets.closeAll()
     volume?.closeAll()
     if let delay = role?.settings.restartDelay {
@@ -153,7 +163,7 @@ struct ExternalReplica: Node {
         me: context.me, configuration: session.configuration,
         mayPause: session.pausedAtStart.contains(context.me),
         neighbours: session.neighbours.dropFirst(Int(context.me.index)).first, durable: durable,
-        seed: session.drawSeed(&context), role: role))
+        seed: session.drawSeed(&context), role: role, date: session.date))
   }
 
   /// The files that the node's program sees, or saw before its crash; nil if they are too large.
@@ -185,7 +195,10 @@ struct ExternalReplica: Node {
   {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
-    if let panic = reply.panic?.report {
+    if var panic = reply.panic?.report {
+      if let lastLack {
+        panic.text += "; before that, it had asked for \(lastLack), which its machine lacks"
+      }
       // The panic must not wait, and the node releases nothing any more.
       hasPanicked = true
       barrier = WriteBarrier()

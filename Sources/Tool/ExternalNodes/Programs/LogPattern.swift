@@ -50,9 +50,9 @@ struct LogPattern: Sendable {
       guard let end = ends.last(where: { following($0) != nil }), let after = following(end) else {
         return nil
       }
-      let number = JSON(trusting: word[..<end]).number
+      let text = String(decoding: word[..<end], as: UTF8.self)
       values[field] =
-        number.map { JSON(Int($0)) } ?? JSON(String(decoding: word[..<end], as: UTF8.self))
+        Int(text).flatMap { $0.magnitude <= JSON.maxInteger ? JSON($0) : nil } ?? JSON(text)
       rest = after.dropFirst(next.count)
     }
     return values
@@ -94,7 +94,17 @@ struct LogWatcher {
       lines.removeSubrange(max(gap - 1, 0)...gap)
     }
     return lines.flatMap { line in
-      patterns[Int(node.index)].compactMap { $0.effect(of: Array(line), at: node) }
+      let plain = Self.withoutColours(line)
+      return patterns[Int(node.index)].compactMap { $0.effect(of: plain, at: node) }
     }
+  }
+
+  /// Removes the control sequences of ECMA-48, such as `ESC [ 3 1 m`.
+  private static func withoutColours(_ line: ArraySlice<UInt8>) -> [UInt8] {
+    let pieces = line.split(separator: 0x1B, omittingEmptySubsequences: false)
+    return pieces[0]
+      + pieces.dropFirst().flatMap {
+        $0.first == UInt8(ascii: "[") ? $0.dropFirst().drop { $0 < 0x40 }.dropFirst() : $0
+      }
   }
 }

@@ -47,11 +47,16 @@ final class NodeProcesses {
     let own = command.roles.first { $0.name == name }?.command
     guard own != nil || spawnsAll else { return nil }
     // Libraries use all this before they could read a line.
-    let values = ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
+    let machine = input["machine"]
+    let values =
+      ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
+      + ["date", "pid", "uid"].map { machine?[$0]?.text ?? "0" }
     var environment = ["NOCTURNE_NODE": values.joined(separator: " ")]
-    for (key, list) in input["role"]?.members ?? [] {
+    let lists = [
+      ("NOCTURNE_ARGS", input["role"]?["args"]), ("NOCTURNE_ENVIRONMENT", input["environment"]),
+    ]
+    for case (let variable, let list?) in lists {
       let words = list.parts.compactMap(\.stringValue).map { $0 + "\0" }.joined()
-      let variable = key.isString("args") ? "NOCTURNE_ARGS" : "NOCTURNE_ENVIRONMENT"
       environment[variable] = hexadecimalText(Array(words.utf8))
     }
     return try (own ?? command).start(environment).process

@@ -13,6 +13,8 @@ struct NodeRole: Sendable {
   let settings: ProgramRole
   /// The field `role` of the input `start`.
   let json: JSON
+  /// Each is `NAME=value`.
+  let variables: [String]
   let image: [FileChange]
   let patterns: [LogPattern]
 
@@ -56,7 +58,7 @@ struct NodeRole: Sendable {
         .replacing("{address}", with: "\(IPAddress(of: node))")
     }
     let arguments = ([name] + settings.arguments).map(filled)
-    let variables = settings.environment.map { "\($0.name)=\(filled($0.value))" }
+    variables = settings.environment.map { "\($0.name)=\(filled($0.value))" }
     let bytes = (arguments + variables).joined(separator: " ").utf8
     guard bytes.count <= Self.maxArgumentBytes, !bytes.contains(0) else {
       throw Mistake(
@@ -67,10 +69,7 @@ struct NodeRole: Sendable {
       throw Mistake(
         path + ".environment", "the names 'NOCTURNE_…' are reserved", hint: "take another name")
     }
-    json = JSON(object: [
-      ("args", JSON(list: arguments.map { JSON($0) })),
-      ("environment", JSON(list: variables.map { JSON($0) })),
-    ])
+    json = JSON(object: [("args", JSON(list: arguments.map { JSON($0) }))])
     var image = DiskImage()
     for file in settings.files {
       do { try image.add(Array(filled(file.value).utf8), at: filled(file.name)) } catch {

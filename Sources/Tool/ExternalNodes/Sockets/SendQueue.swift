@@ -9,8 +9,9 @@ import NocturneKit
 struct SendQueue {
   private static let maxSegmentBytes = 1 << 14
   private static let maxProbeBytes = 1_460
-  /// Linux's shortest timeout.
+  /// Linux's shortest and longest timeout.
   private static let minTimeout = Ticks.milliseconds(200)
+  private static let maxTimeout = Ticks.seconds(120)
 
   private var unsent: ArraySlice<UInt8> = []
   /// The segments in flight, in order. One without a time must be sent.
@@ -31,11 +32,10 @@ struct SendQueue {
   var byteCount: Int { unsent.count + nextOffset - acknowledged }
   var isFinished: Bool { hasSentClose && flying.isEmpty }
 
-  /// The backoff ends far below Linux's two minutes, so that a short run recovers from a partition.
   var timeout: Ticks {
     let (mean, deviation) = roundTrip ?? (0, 0)
     let first = Ticks(mean) + max(Ticks(deviation) * 4, Self.minTimeout)
-    return min(first * (1 << UInt64(min(backoff, 3))), max(Self.minTimeout * 8, Ticks(mean) * 2))
+    return min(first * (1 << UInt64(min(backoff, 10))), Self.maxTimeout)
   }
 
   mutating func append(_ bytes: ArraySlice<UInt8>) {

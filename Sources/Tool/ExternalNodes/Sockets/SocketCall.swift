@@ -72,6 +72,7 @@ enum SocketError: String, Error {
   case brokenPipe = "EPIPE"
   case addressInUse = "EADDRINUSE"
   case foreignAddress = "EADDRNOTAVAIL"
+  case unreachable = "ENETUNREACH"
   case noDestination = "EDESTADDRREQ"
   case tooLong = "EMSGSIZE"
   case invalid = "EINVAL"

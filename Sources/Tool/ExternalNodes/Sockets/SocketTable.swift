@@ -63,8 +63,8 @@ struct SocketTable {
 
   // MARK: The program's calls
 
-  /// Names the part of the real world that a call needs; nil if it can be simulated.
-  func obstacle(to call: SocketCall, on number: Int) -> String? {
+  /// The address that a call would reach, if no node has it.
+  func foreignAddress(in call: SocketCall, on number: Int) -> IPAddress? {
     var socket: Socket? { sockets.first { $0.number == number } }
     let target: Endpoint? =
       switch call {
@@ -74,10 +74,7 @@ struct SocketTable {
       case .send(_, let peer) where socket?.isDatagram == true: peer ?? socket?.peer
       default: nil
       }
-    guard let address = target?.address, node(at: address) == nil else { return nil }
-    return address.isBroadcastOrMulticast
-      ? "broadcast or multicast to \(address)"
-      : "the real address \(address); replica 0 is 10.0.0.1"
+    return target.flatMap { node(at: $0.address) == nil ? $0.address : nil }
   }
 
   /// Returns the call's result, if it has one.

@@ -17,7 +17,7 @@ struct EffectReader {
     ("count", 1...2, "counter, by?"), ("gauge", 2...2, "gauge, value"),
     ("latency", 2...2, "stage, time"), ("phase", 2...2, "phase, slot"),
     ("sockets", 1...1, "calls"), ("fail", 3...3, "client, request, outcome"),
-    ("paused", 1...1, "task"), ("spinning", 1...1, "place"),
+    ("paused", 1...1, "task"), ("spinning", 1...1, "place"), ("lacks", 1...1, "text"),
   ]
   private static let names = forms.map(\.name)
 
@@ -67,7 +67,7 @@ struct EffectReader {
       switch try split(effect) {
       case ("sockets", let values): try sockets.performUnanswered(values[0].list("the calls"))
       case ("paused", _): context.measure(.taskPaused)
-      case ("spinning", let values): _ = try values[0].string("the place")
+      case ("spinning", let values), ("lacks", let values): _ = try values[0].string("this value")
       case ("write", let values):
         guard values.count == 2 else { throw effect.error("a program waits for a write itself") }
         let (record, store) = try write(values)
@@ -119,7 +119,8 @@ struct EffectReader {
       let number = try values[1].integer("the request")
       context.send(
         .reply(to: number, .null, outcome: Payload(values[2])), to: try client(values[0]))
-    case "sockets", "paused", "spinning": throw effect.error("only a program has this effect")
+    case "sockets", "paused", "spinning", "lacks":
+      throw effect.error("only a program has this effect")
     case "work":
       let times = try values.dropFirst().first?.integer("the count", upTo: 1 << 20) ?? 1
       guard values[0].isString else {

@@ -12,6 +12,7 @@ enum WireInput {
     let durable: [External.Record]
     let seed: UInt64?
     let role: NodeRole?
+    let date: CalendarTime
   }
 
   case start(Start)
@@ -128,7 +129,12 @@ extension [UInt8] {
     }
     add("]")
     if let seed = start.seed { add(",\"seed\":", seed) }
+    add(",\"machine\":", Payload(NodeMachine(date: start.date, node: start.me).json))
     if let role = start.role { add(",\"role\":", Payload(role.json)) }
+    if hello.isProgram {
+      let variables = NodeMachine.environment(with: start.role?.variables ?? [])
+      add(",\"environment\":", Payload(JSON(list: variables.map { JSON($0) })))
+    }
   }
 
   fileprivate mutating func add(_ text: StaticString, fieldsOf message: External.Message) {

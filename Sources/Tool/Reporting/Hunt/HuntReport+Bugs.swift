@@ -115,6 +115,7 @@ extension HuntReport {
     cpuUs = cpuUs.flatMap { own in other.cpuUs.map { own + $0 } }
     bugFiles = (bugFiles + other.bugFiles).withoutDuplicates
     spinPlaces = (spinPlaces + other.spinPlaces).withoutDuplicates
+    lacks = Measurements.merge(lacks: lacks, other.lacks)
     progress = ProgressBound.merging([progress, other.progress])
     firstRefusal = firstRefusal ?? other.firstRefusal
     ignoredFacts = ignoredFacts ?? other.ignoredFacts

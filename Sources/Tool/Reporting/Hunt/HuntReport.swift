@@ -75,6 +75,8 @@ public struct HuntReport: HasRequirements, Canonical {
   package var taskPauseRuns: UInt64 = 0
   /// The places at which a task seemed to spin, and had to wait for a paused one.
   package var spinPlaces: [String] = []
+  /// See `Measurements.lacks`.
+  package var lacks: [String] = []
   /// The bound on progress of the run that came closest to it.
   package var progress: ProgressBound?
   /// The failure of the child process of `--node` that ended the hunt.
@@ -131,7 +133,8 @@ public struct HuntReport: HasRequirements, Canonical {
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
       "faultModel": faultScopes.first, "reducedRuns": reducedRuns, "auditedRuns": auditedRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
-      "spinPlaces": spinPlaces.sorted().unlessEmpty, "progress": progress.map(\.json).unlessNil,
+      "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,
+      "progress": progress.map(\.json).unlessNil,
       "unsavedFailures": (unsavedFailures > 0 ? unsavedFailures : nil).unlessNil,
       "knownPanicRuns": (knownPanicRuns > 0 ? knownPanicRuns : nil).unlessNil,
       "lostProcesses": (lostProcesses > 0 ? lostProcesses : nil).unlessNil,

@@ -142,7 +142,8 @@ package struct HuntSummary {
     if violations.isEmpty {
       Block.list("checked", checked)
       Block.list("strategies", report.strategies.filter { $0.runs > $0.refused }.map(\.name))
-      let gaps = (report.violations.isEmpty ? [] : [Self.hiddenBugs]) + gaps
+      let gaps =
+        (report.violations.isEmpty ? [] : [Self.hiddenBugs]) + describeLacks(report.lacks) + gaps
       Block.rows(
         "not covered", gaps.isEmpty ? ["faults that no run has drawn"] : Array(gaps.prefix(6)))
       Block.indented(12) { Block.more(gaps.count - 6) }
@@ -150,8 +151,7 @@ package struct HuntSummary {
       Block.row("progress", report.progress?.text ?? "")
       Block.row("held back", describeSpins(at: report.spinPlaces))
     } else {
-      Block.row(
-        "not covered", Self.hiddenBugs)
+      Block.rows("not covered", [Self.hiddenBugs] + describeLacks(report.lacks))
     }
     Block.list("not checked", uncheckedReasons, separator: "; ")
     Block.row("ignored", report.ignoredFacts ?? "")
@@ -206,6 +206,7 @@ package struct HuntSummary {
     if let refusal = report.firstRefusal { Block.paragraph("the first refusal: " + refusal) }
     uncheckedReasons.map { Block.paragraph("not checked: " + $0) }
     Block.paragraph(report.ignoredFacts ?? "")
+    describeLacks(report.lacks).map { Block.paragraph("not covered: " + $0) }
     if !report.violations.isEmpty { Block.paragraph("not covered: " + Self.hiddenBugs) }
     unreached
     if report.outcome != .unmet { limitsOfPauses }

@@ -26,7 +26,7 @@ extension CaseReport: JSONRecord {
       "modes": measured.modes.unlessNil, "history": measured.history.unlessNil,
       "paper": paper.unlessEmpty, "spec": specs.summaryJSON,
       "ignoredNodes": measured.ignoredNodes.unlessEmpty,
-      "spinPlaces": measured.spinPlaces.unlessEmpty,
+      "spinPlaces": measured.spinPlaces.unlessEmpty, "lacks": measured.lacks.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
       "skippedSteps": measured.skippedSteps.unlessNil,
       "progress": measured.progress.map(\.json).unlessNil,

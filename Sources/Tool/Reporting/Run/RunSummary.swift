@@ -215,7 +215,10 @@ package struct RunSummary: Sendable {
           : "the file's own, and \(further)")
     }
     Block.row("skipped", cases.lazy.compactMap(\.measured.skippedSteps).first ?? "")
-    Block.row("not covered", "other seeds, and faults that the scenario does not list")
+    Block.rows(
+      "not covered",
+      ["other seeds, and faults that the scenario does not list"]
+        + describeLacks(cases.flatMap(\.measured.lacks)))
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)
       Block.row("progress", cases.progressText)

@@ -361,3 +361,9 @@ extension CaseReport {
     return texts
   }
 }
+
+/// One line about the things that programs have asked for in vain; none if there are none.
+func describeLacks(_ lacks: [String]) -> [String] {
+  let list = Text.list(lacks.withoutDuplicates, within: 140)
+  return lacks.isEmpty ? [] : ["what the nodes' machines lack: " + list]
+}

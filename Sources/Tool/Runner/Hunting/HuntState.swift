@@ -155,6 +155,7 @@ package struct HuntState: Canonical {
     if own.count >= hunted.listedFaults.count { listed[index].runs += 1 }
     doubt(record.standstill.map { Requirement("the run", uncheckedBecause: $0) })
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
+    report.lacks = Measurements.merge(lacks: report.lacks, record.lacks)
     report.spinPlaces = (report.spinPlaces + record.spinPlaces).withoutDuplicates
     if record.progress?.needed ?? .zero > .zero { report.continuedRuns += 1 }
     report.progress = ProgressBound.merging([report.progress, record.progress])

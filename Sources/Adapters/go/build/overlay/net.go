@@ -26,3 +26,11 @@ func simAddresses(of *Interface) (found []Addr) {
 	}
 	return found
 }
+
+// simUnknownHost is the answer to every question of DNS. The nodes' names are in /etc/hosts.
+func simUnknownHost(name string) error {
+	if sim.Lack != nil {
+		sim.Lack("the host " + name[:len(name)-1]) // Without the dot of the root.
+	}
+	return &DNSError{Err: errNoSuchHost.Error(), Name: name, IsNotFound: true}
+}

@@ -13,6 +13,12 @@ type SimState struct {
 	// Wall is the simulated time in nanoseconds. With 0, package time uses the real clocks.
 	Wall, Monotonic int64
 	HasReadClock    bool
+	// Elapsed is the time that has passed within this step, in nanoseconds.
+	Elapsed int64
+	// Answers has the results of the system calls that cannot fail, by number; 0 for all others.
+	Answers [simAnswerCount]uint64
+	// Lack tells Nocturne that the machine does not have something. It is nil before the start.
+	Lack func(thing string)
 	// Seed decides the order of maps. It is not a sequence, because caches make maps at moments
 	// that a node's inputs do not decide. With 0, the randomness is real.
 	Seed uint64
@@ -25,6 +31,8 @@ type SimState struct {
 	// nanoseconds is the part of a program's wall clock below 1 µs. It differs between the nodes,
 	// because many seed a generator with the time, and would then draw the same timeouts for ever.
 	nanoseconds int64
+	// readings counts those of the clock in this step.
+	readings int
 
 	// lastReply is the adapter's, and lastLine is its result. See Watch.
 	lastReply func(cause any, callers []uintptr) []byte
@@ -48,7 +56,11 @@ const (
 	// SimFirstSocket is the lowest descriptor of a simulated socket.
 	SimFirstSocket = 1 << 20
 	SimMaxSockets  = 8192
-	simEpoch       = 1_700_000_000e9
+	simAnswerCount = 187
+	// A loop may wait for the clock. So after this many readings in a step, each takes simReading.
+	// The earlier ones are free, so that a new log line does not change a run.
+	simFreeReadings = 10_000
+	simReading      = 100_000
 )
 
 // simVariable returns the value of a real variable, whose name and "=" are given. It needs no heap.
@@ -61,14 +73,14 @@ func simVariable(prefix string) string {
 	return ""
 }
 
-// simStart reads NOCTURNE_NODE: the seed, the node and its two clocks.
+// simStart reads NOCTURNE_NODE: the seed, the node, its two clocks, the date, the process and the user.
 func simStart() {
 	Sim.SetSeed(1)
 	text := simVariable("NOCTURNE_NODE=")
 	if text == "" {
 		return
 	}
-	var numbers [4]uint64
+	var numbers [7]uint64
 	for at, field := 0, 0; at < len(text); at++ {
 		if text[at] == ' ' {
 			field++
@@ -79,7 +91,12 @@ func simStart() {
 	Sim.IsProgram, Sim.Me = true, numbers[1]
 	Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
 	Sim.SetSeed(numbers[0])
-	Sim.SetClocks(numbers[1], numbers[2], numbers[3])
+	Sim.SetClocks(int64(numbers[4]), numbers[1], numbers[2], numbers[3])
+	const getpid, umask, getuid, getgid, geteuid, getegid, getppid, getpgrp, gettid = 39, 95, 102, 104, 107, 108, 110, 111, 186
+	answers, process, user := &Sim.Answers, numbers[5], numbers[6]
+	answers[getpid], answers[getpgrp], answers[gettid], answers[getppid] = process, process, process, 1
+	answers[getuid], answers[geteuid], answers[getgid], answers[getegid] = user, user, user, user
+	answers[umask] = 0o022
 }
 
 // simWords decodes a variable with hexadecimal words, each of which ends in a zero byte.
@@ -97,18 +114,16 @@ func simWords(prefix string) []string {
 }
 
 // simArguments gives the program its role's name, the real arguments, and then those of the role.
-// Without a role, it reports false.
-func simArguments() bool {
+func simArguments() {
 	words := simWords("NOCTURNE_ARGS=")
 	if len(words) == 0 {
-		return false
+		words = append(words, "node")
 	}
 	argslice = []string{words[0]}
 	for i := int32(1); i < argc; i++ {
 		argslice = append(argslice, gostringnocopy(argv_index(argv, i)))
 	}
 	argslice = append(argslice, words[1:]...)
-	return true
 }
 
 // SetSeed starts all sequences of random numbers anew.
@@ -118,13 +133,17 @@ func (s *SimState) SetSeed(seed uint64) {
 	}
 }
 
-// SetClocks takes the fields "me", "now" and "monotonic" of an input.
-func (s *SimState) SetClocks(me, now, monotonic uint64) {
+// SetClocks takes the machine's date, and the fields "me", "now" and "monotonic" of an input.
+func (s *SimState) SetClocks(date int64, me, now, monotonic uint64) {
 	if monotonic == 0 {
 		monotonic = now + 1e12
 	}
-	s.Wall, s.Monotonic = simEpoch+int64(now)*1000+s.nanoseconds, int64(monotonic+me*1e9)*1000
-	s.HasReadClock = false
+	s.Wall = date*1e9 + int64(now)*1000 + s.nanoseconds
+	// On a second core, a step can begin before a long one has ended.
+	if next := int64(monotonic+me*1e9) * 1000; next > s.Monotonic || !s.IsProgram {
+		s.Monotonic = next
+	}
+	s.HasReadClock, s.readings, s.Elapsed = false, 0, 0
 }
 
 // Now replaces a reading of the real clocks. A signal during a real one would get no stack.
@@ -133,6 +152,11 @@ func (s *SimState) Now(real func() (int64, int32, int64)) (int64, int32, int64) 
 		return real()
 	}
 	s.HasReadClock = true
+	if s.readings++; s.readings > simFreeReadings {
+		s.Wall += simReading
+		s.Monotonic += simReading
+		s.Elapsed += simReading
+	}
 	return s.Wall / 1e9, int32(s.Wall % 1e9), s.Monotonic
 }
 
@@ -205,6 +229,8 @@ type simStackFrame struct {
 
 // simFrame returns its caller's frame pointer.
 func simFrame() *simStackFrame
+
+func simInstruction()
 
 // RunUntilIdle returns when all other goroutines wait, with the time of the next timer or 0.
 func (s *SimState) RunUntilIdle() int64 {

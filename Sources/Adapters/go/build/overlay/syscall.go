@@ -58,6 +58,15 @@ func simPerform(call SimCall) (int, Errno) {
 		return int(count), err
 	case call.Trap == SYS_READ && first == 0:
 		return 0, 0
+	case call.Trap == SYS_FSTAT && first <= 2:
+		*(*Stat_t)(call.Pointers[1]) = Stat_t{Mode: S_IFIFO | 0o600, Nlink: 1, Blksize: 4096}
+		return 0, 0
+	case call.Trap == SYS_FSYNC && first <= 2:
+		return 0, EINVAL
+	case call.Trap == SYS_LSEEK && first <= 2:
+		return 0, ESPIPE
+	case call.Trap < uintptr(len(sim.Answers)) && sim.Answers[call.Trap] != 0:
+		return int(sim.Answers[call.Trap]), 0
 	case call.Trap == getRandom:
 		bytes := unsafe.Slice((*byte)(call.Pointers[0]), call.Values[1])
 		for i := range bytes {

@@ -1,0 +1,44 @@
+//go:build ignore
+
+#include "go_asm.h"
+#include "textflag.h"
+
+TEXT ·simFrame<ABIInternal>(SB), NOSPLIT|NOFRAME, $0
+	MOVQ BP, AX
+	RET
+
+// simInstruction takes the place of the instruction SYSCALL, for the calls that cannot fail. It is
+// no Go, because its caller may have told the scheduler that it is in a system call.
+TEXT ·simInstruction(SB), NOSPLIT|NOFRAME, $0
+	LEAQ ·Sim(SB), CX
+	CMPB SimState_IsProgram(CX), $0
+	JNE  simulated
+	SYSCALL
+	RET
+
+simulated:
+	CMPQ AX, $96 // gettimeofday
+	JEQ  time
+	CMPQ AX, $const_simAnswerCount
+	JAE  unknown
+	MOVQ SimState_Answers(CX)(AX*8), AX
+	TESTQ AX, AX
+	JZ   unknown
+	RET
+
+unknown:
+	MOVQ $-38, AX // ENOSYS
+	RET
+
+time:
+	MOVQ SimState_Wall(CX), AX
+	MOVQ $1000, R11
+	XORL DX, DX
+	DIVQ R11
+	MOVQ $1000000, R11
+	XORL DX, DX
+	DIVQ R11
+	MOVQ AX, 0(DI)
+	MOVQ DX, 8(DI)
+	XORL AX, AX
+	RET

@@ -1,0 +1,73 @@
+//go:build nocturne
+
+package nocturne
+
+import (
+	"syscall"
+	"unsafe"
+)
+
+// The package syscall lacks this number.
+const sendBatch = 307
+
+// A batchItem is the mmsghdr of recvmmsg(2).
+type batchItem struct {
+	syscall.Msghdr
+	count uint32
+}
+
+// joined returns the bytes of all buffers.
+func joined(buffers *syscall.Iovec, count int) (all []byte) {
+	for _, part := range unsafe.Slice(buffers, count) {
+		all = append(all, unsafe.Slice(part.Base, part.Len)...)
+	}
+	return all
+}
+
+// sendMessage is sendmsg(2). It ignores ancillary data, because a node has one address.
+func (n *network) sendMessage(s *socket, m *syscall.Msghdr) (int, syscall.Errno) {
+	return n.write(s, joined(m.Iov, int(m.Iovlen)), unsafe.Pointer(m.Name))
+}
+
+// receiveMessage is recvmsg(2), without ancillary data.
+func (n *network) receiveMessage(s *socket, m *syscall.Msghdr, flags int) (int, syscall.Errno) {
+	buffers, room := unsafe.Slice(m.Iov, m.Iovlen), 0
+	for _, part := range buffers {
+		room += int(part.Len)
+	}
+	bytes, sender, err := n.read(s, room, flags)
+	if err != 0 {
+		return 0, err
+	}
+	count := 0
+	for _, part := range buffers {
+		count += copy(unsafe.Slice(part.Base, part.Len), bytes[count:])
+	}
+	m.Namelen, m.Controllen, m.Flags = setAddress(unsafe.Pointer(m.Name), sender), 0, 0
+	if count < len(bytes) {
+		m.Flags = syscall.MSG_TRUNC
+	}
+	return count, 0
+}
+
+// transferBatch is sendmmsg(2) or recvmmsg(2). An error ends the batch.
+func (n *network) transferBatch(s *socket, c call) (int, syscall.Errno) {
+	const waitForOne = 0x10000
+	items := unsafe.Slice((*batchItem)(c.Pointers[1]), c.int(2))
+	for i := range items {
+		var count int
+		var err syscall.Errno
+		if c.Trap == sendBatch {
+			count, err = n.sendMessage(s, &items[i].Msghdr)
+		} else {
+			count, err = n.receiveMessage(s, &items[i].Msghdr, c.int(3)&^waitForOne)
+		}
+		if err != 0 && i == 0 {
+			return 0, err
+		} else if err != 0 {
+			return i, 0
+		}
+		items[i].count = uint32(count)
+	}
+	return len(items), 0
+}

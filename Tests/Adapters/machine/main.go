@@ -1,0 +1,111 @@
+// A server that knows nothing of Nocturne. Its argument names the part to run.
+package main
+
+import (
+	"crypto/rand"
+	"fmt"
+	"log"
+	"net"
+	"os"
+	"os/exec"
+	"os/user"
+	"runtime"
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+func callWithoutError(trap uintptr) uintptr
+func rawCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)
+
+// A package's initialisation comes before the node's start.
+var early = fmt.Sprint(os.Getuid(), os.Getpid(), time.Now().Year(), os.Getenv("HOME"))
+
+func show(name string) func(...any) {
+	return func(values ...any) { fmt.Println(append([]any{"=", name}, values...)...) }
+}
+
+// ask prints all that the standard library knows of the machine.
+func ask() {
+	show("early")(early)
+	show("now")(time.Now().Truncate(time.Second), time.Local)
+	show("process")(os.Getpid(), os.Getppid(), syscall.Gettid(), syscall.Getpgrp(), syscall.Umask(0o22))
+	show("ids")(os.Getuid(), os.Geteuid(), os.Getgid(), os.Getegid(), callWithoutError(syscall.SYS_GETUID))
+	show("groups")(os.Getgroups())
+	show("user")(user.Current())
+	show("group")(user.LookupGroupId(fmt.Sprint(os.Getgid())))
+	show("home")(os.UserHomeDir())
+	show("cache")(os.UserCacheDir())
+	show("folder")(os.Getwd())
+	show("program")(os.Executable())
+	show("start")(os.Args, os.Environ(), os.TempDir())
+	show("host")(os.Hostname())
+	show("cores")(runtime.NumCPU(), runtime.GOMAXPROCS(0))
+	show("interfaces")(net.Interfaces())
+	show("addresses")(net.InterfaceAddrs())
+	show("zone")(time.LoadLocation("Asia/Tokyo"))
+	for _, path := range []string{"/etc/passwd", "/etc/localtime", "/proc/self/status", "/sys/devices/system/cpu/online"} {
+		text, err := os.ReadFile(path)
+		show(path)(len(text), err)
+	}
+	file, _ := os.Stat(".")
+	show("file")(file.ModTime(), file.Sys().(*syscall.Stat_t).Uid)
+	var (
+		clock  syscall.Timeval
+		name   syscall.Utsname
+		memory syscall.Sysinfo_t
+		usage  syscall.Rusage
+		disk   syscall.Statfs_t
+		limit  syscall.Rlimit
+		cores  [16]uint64
+		random [8]byte
+	)
+	rand.Read(random[:])
+	rawCall(syscall.SYS_PRLIMIT64, 0, syscall.RLIMIT_NOFILE, 0, uintptr(unsafe.Pointer(&limit)), 0, 0)
+	rawCall(syscall.SYS_SCHED_GETAFFINITY, 0, 128, uintptr(unsafe.Pointer(&cores)), 0, 0, 0)
+	show("errors")(syscall.Gettimeofday(&clock), syscall.Uname(&name), syscall.Sysinfo(&memory),
+		syscall.Getrusage(0, &usage), syscall.Statfs(".", &disk))
+	show("clock")(clock.Sec)
+	show("structures")(name, memory, usage, disk, limit, cores, random)
+}
+
+// lack asks for things that the machine does not have, and needs the last one.
+func lack() {
+	_, err := net.LookupHost("updates.example.org")
+	show("name")(err.(*net.DNSError).IsNotFound)
+	show("address")(net.Dial("tcp", "192.0.2.1:80"))
+	show("IPv6")(net.Dial("tcp", "[::1]:80"))
+	show("Unix")(net.Dial("unix", "/dev/log"))
+	show("call")(os.Symlink("a", "b"))
+	if err := exec.Command("/bin/true").Run(); len(os.Args) > 2 {
+		log.Panic(err)
+	}
+}
+
+func loop() {
+	start := time.Now()
+	for time.Since(start) < 150*time.Millisecond {
+	}
+	time.Sleep(time.Millisecond)
+	show("loop")(time.Since(start).Truncate(time.Millisecond))
+	fmt.Println("\x1b[31mthe balance\x1b[0m is \x1b[1m-5\x1b[0m")
+}
+
+// resend writes one byte after a second.
+func resend() {
+	if name, _ := os.Hostname(); name == "s0" {
+		listener, _ := net.Listen("tcp", ":80")
+		connection, _ := listener.Accept()
+		connection.Read(make([]byte, 1))
+		show("arrival")(time.Now().Second())
+		return
+	}
+	time.Sleep(100 * time.Millisecond)
+	connection, _ := net.Dial("tcp", "s0:80")
+	time.Sleep(time.Second)
+	connection.Write([]byte("x"))
+}
+
+func main() {
+	map[string]func(){"ask": ask, "calls": calls, "lack": lack, "loop": loop, "resend": resend}[os.Args[1]]()
+}

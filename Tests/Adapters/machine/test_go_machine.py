@@ -1,0 +1,135 @@
+"""The machine of a server in Go. It needs NOCTURNE, and Go on the PATH."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+LINKS = {"links": {"default": {"delay": "1 ms"}}}
+
+
+def answers(text):
+    return re.findall(r"(?m)(?:^|  )= (.*)", text)
+
+
+@unittest.skipUnless(sys.platform == "linux", "Linux is the oracle")
+class MachineTests(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.folder)
+        cls.folder.chmod(0o777)
+        # Another user may be unable to reach the original.
+        cls.program = shutil.copy(os.environ["NOCTURNE"], cls.folder)
+        build = [os.environ["NOCTURNE"], "build", ".", "--out", cls.folder / "server"]
+        subprocess.run(build, cwd=HERE, check=True)
+
+    def printed(self, code, *command, **variables):
+        done = subprocess.run(
+            command,
+            cwd=self.folder,
+            env={**os.environ, **variables},
+            capture_output=True,
+            text=True,
+        )
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def simulated(self, *arguments, code=0, verb="replay --trace log", prefix=(), **fields):
+        role = {"args": arguments, "restart": "1 h", "count": fields.pop("count", 1)}
+        scenario = {"name": "s", "system": "server", "roles": {"s": role}, **fields}
+        (self.folder / "s.yaml").write_text(json.dumps(scenario))
+        words = [*verb.split(), "s.yaml", "--node", "./server"]
+        return self.printed(code, *prefix, self.program, *words)
+
+    def test_the_real_machine_changes_no_answer(self):
+        others = ["env", "HOME=/x", "USER=x", "TZ=Asia/Tokyo", "LANG=de_DE", "TMPDIR=."]
+        others += ["taskset", "--cpu-list", str(min(os.sched_getaffinity(0)))]
+        if os.geteuid() == 0:
+            others += ["setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups"]
+        found = answers(self.simulated("ask", count=2))
+        self.assertEqual(found, answers(self.simulated("ask", count=2, prefix=others)))
+        for line in (
+            "early 1000 1000 2030/node",
+            "early 1000 1001 2030/node",
+            "ids 1000 1000 1000 1000 1000",
+            "user &{1000 1000 node  /node} <nil>",
+            "now 2030-01-01 00:00:00 +0000 UTC UTC",
+            "file 2030-01-01 00:00:00 +0000 UTC 1000",
+            "clock 1893456000",
+        ):
+            self.assertIn(line, found)
+
+    def test_a_scenario_sets_the_date(self):
+        found = answers(self.simulated("ask", date="2028-02-29T23:59:58Z"))
+        self.assertIn("now 2028-02-29 23:59:58 +0000 UTC UTC", found)
+        self.assertIn("no date", self.simulated("ask", code=65, date="2027-02-29"))
+
+    @unittest.skipUnless(shutil.which("strace"), "it needs strace")
+    def test_a_node_opens_no_real_file_and_asks_for_no_identity(self):
+        trace = self.folder / "calls"
+        self.simulated(
+            "ask", prefix=["strace", "--follow-forks", "--output-separately", "-o", trace]
+        )
+        logs = [each.read_text() for each in self.folder.glob("calls.*")]
+        nodes = [each.partition('execve("./server"')[2] for each in logs]
+        log = "".join(each for each in nodes if "= early" in each)
+        self.assertIn("write(", log)
+        forbidden = r"(?m)^(?:open|get\w*[ug]id|getppid|gettime|\w*stat|uname|readlink|socket).*"
+        self.assertEqual(re.findall(forbidden, log), [])
+
+    def test_plain_calls_give_the_results_of_linux(self):
+        subprocess.run(
+            ["go", "build", "-buildvcs=false", "-o", self.folder / "plain"], cwd=HERE, check=True
+        )
+        linux = answers(self.printed(0, "./plain", "calls"))
+        self.assertGreater(len(linux), 25)
+        self.assertEqual(answers(self.simulated("calls")), linux)
+
+    def test_what_the_machine_lacks_fails_and_is_listed(self):
+        log = self.simulated("lack")
+        self.assertRegex(
+            log, "(?s)= name true.*network is unreachable.*not supported.*not implemented"
+        )
+        lacks = json.loads(self.simulated("lack", verb="run --json --quiet"))["cases"][0]["lacks"]
+        self.assertEqual(
+            [each.partition(" (")[0] for each in lacks],
+            [
+                *("IPv6", "a Unix socket", "a route to 192.0.2.1", "another program"),
+                *("the host updates.example.org", "the system call 266"),
+            ],
+        )
+        for verb in ("run", "hunt --runs 3"):
+            self.assertIn("machines lack: IPv6, a Unix socket", self.simulated("lack", verb=verb))
+        failure = " ".join(self.simulated("lack", "needed", code=1, verb="run").split())
+        self.assertIn("it had asked for another program, which its machine lacks", failure)
+
+    def test_time_passes_in_a_loop_that_reads_the_clock(self):
+        self.assertRegex(self.simulated("loop"), r"151\.\d+ ms .*= loop 151ms")
+
+    def test_a_stream_backs_off(self):
+        cut = {"from": "1 s", "until": "31 s", "sides": ["replica 0", "replica 1"]}
+        log = self.simulated("resend", count=2, duration="60 s", partitions=[cut], **LINKS)
+        # Linux waits for 0.2 s, and doubles that each time.
+        self.assertIn("arrival 52", answers(log))
+
+    def test_a_start_by_hand_fails(self):
+        self.assertIn("only Nocturne can start it", self.printed(64, "./server", "ask"))
+
+    def test_only_cgo_gets_its_hint(self):
+        folder = Path(tempfile.mkdtemp(dir=self.folder))
+        (folder / "c").mkdir()
+        (folder / "go.mod").write_text("module m\ngo 1.19\n")
+        (folder / "c/c.go").write_text('package c\nimport "C"\nfunc F() {}\n')
+        for text, needs in [('import "m/c"\nvar _ = c.F', True), ("var _ = typo", False)]:
+            (folder / "main.go").write_text(f"package main\n{text}\nfunc main() {{}}\n")
+            build = [os.environ["NOCTURNE"], "build", ".", "--out", "out"]
+            done = subprocess.run(build, cwd=folder, capture_output=True, text=True)
+            self.assertNotEqual(done.returncode, 0)
+            self.assertEqual("needs cgo" in done.stderr, needs, done.stderr)

@@ -1,0 +1,36 @@
+"""Plain calls that servers make. Their results are compared with those on Linux."""
+
+import asyncio
+import fcntl
+import mmap
+import os
+import socket
+import struct
+import tempfile
+
+
+async def calls():
+    with socket.socket(type=socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as own:
+        own.bind(("127.0.0.1", 0))
+        seen = [own.sendmsg([b"ab", b"cd"], [], 0, own.getsockname()) for _ in range(3)]
+        await asyncio.sleep(0.01)
+        parts = [bytearray(1), bytearray(5)]
+        seen += [own.recvmsg(9)[:3], own.recvmsg_into(parts)[:3], parts]
+        seen.append(own.recvmsg(3) == (b"abc", [], socket.MSG_TRUNC, own.getsockname()))
+    with mmap.mmap(-1, 8) as memory:
+        seen += [memory.write(b"abc"), memory[:4]]
+    with tempfile.TemporaryDirectory() as folder:
+        before = os.getcwd()
+        os.chdir(folder)
+        with open("lock", "w") as file:  # noqa: ASYNC230
+            lock = struct.pack("hhqqi4x", fcntl.F_WRLCK, 0, 0, 0, 0)
+            seen += [fcntl.fcntl(file, each, lock) for each in (fcntl.F_SETLK, fcntl.F_GETLK)]
+            seen.append(fcntl.lockf(file, fcntl.LOCK_EX | fcntl.LOCK_NB))
+        seen += [os.access(each, os.R_OK | os.W_OK) for each in ("lock", "none")]
+        seen += [os.listdir(folder), os.path.samefile(os.path.abspath("lock"), f"{folder}/lock")]
+        os.chdir(before)
+    return repr(seen)
+
+
+def work():
+    return asyncio.run(calls())
