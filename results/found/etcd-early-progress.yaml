@@ -26,6 +26,6 @@ clients:
 links: {default: {delay: {uniform: [1 ms, 5 ms]}}}
 stores: {files: {delay: {uniform: [100 us, 2 ms]}}}
 duration: 5 s
-seeds: 9
+seeds: 13
 properties: [WatchBookmarks]
 bug: {property: WatchBookmarks, furtherSeeds: 300, known: false}

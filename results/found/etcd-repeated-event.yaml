@@ -27,7 +27,7 @@ links: {default: {delay: {uniform: [1 ms, 5 ms]}}}
 stores: {files: {delay: {uniform: [100 us, 2 ms]}}}
 crashes: [{node: replica 2, at: 2525.356 ms, restart: 2525.994 ms}]
 duration: 5.072 s
-seeds: 11
+seeds: 18
 properties: [WatchReliable]
 requireCoverage: false
 bug: {property: WatchReliable, needs: [a restart], known: false}

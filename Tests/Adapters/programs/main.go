@@ -88,7 +88,7 @@ func must[T any](value T, err error) T {
 }
 
 func spin(node) {
-	for start := time.Now(); time.Since(start) < time.Second; {
+	for {
 	}
 }
 

@@ -210,7 +210,7 @@ struct ShrinkTests {
 
   @Test(
     "A partial result is never larger than the original",
-    arguments: TestScale.sample([1, 2, 3, 5, 8, 40, 80, 110], quick: 2))
+    arguments: TestScale.sample([1, 2, 3, 5, 8, 40, 60, 80], quick: 2))
   func stopped(budget: Int) throws {
     let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
     let (run, trial) = try subject.failing(budget: budget)
