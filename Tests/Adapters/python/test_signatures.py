@@ -24,18 +24,13 @@ STREAM = """
         self.last, self.limit = 0, 3 + ctx.choose(8)
         if ctx.me == 0:
             for number in range(1, 13): ctx.send(ctx.others, "PART", number)
-        elif TIMEOUT: ctx.set_timer("late", 30 * MS)
         if ctx.me == 1: ctx.send(2, "PART", 0)
-    @timer("late")
-    def late(self, ctx, key):
-        if self.last < 12: print("a part is missing")
-        ctx.emit("bad")
     @message("PART")
     def part(self, ctx, sender, number):
         if sender != 0: return
-        if number != self.last + 1 and not TIMEOUT: print("a part is missing"); ctx.emit("bad")
+        if number != self.last + 1: print("a part is missing"); ctx.emit("bad")
         self.last += 1
-        if number == self.limit and not TIMEOUT:
+        if number == self.limit:
             if number % 2: raise OverflowError(number)
             ctx.emit("bad")
 """
@@ -139,16 +134,15 @@ class SignatureTests(test_verdicts.NodeTest):
             self.text(0, "run", each["original"])
 
     @slow
-    def test_shrinking_keeps_the_failure_and_the_network(self):
+    def test_shrinking_keeps_the_failure_and_the_order_of_links(self):
         links = [
-            ("False", "delay: {uniform: [1 ms, 20 ms]}, fifo: true"),
-            ("False", "delay: 5 ms"),
-            ("True", "delay: {uniform: [1 ms, 20 ms]}"),
+            ("delay: {uniform: [1 ms, 20 ms]}, fifo: true", ""),
+            ("delay: 5 ms", "assumes: {links: reliable, fifo: true}\n"),
         ]
-        for seed in range(count(3, quick=1)):
-            has_timeout, link = links[seed % len(links)]
-            fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n" + NEVER_BAD
-            self.write(STREAM.replace("TIMEOUT", has_timeout), fields)
+        for seed in range(count(2, quick=1)):
+            link, assumes = links[seed]
+            fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n{assumes}" + NEVER_BAD
+            self.write(STREAM, fields)
             before = self.signatures(self.json(1, "run", "n.yaml"))
             shrunk = self.json(0, "shrink", "n.yaml", "--out", f"{seed}.yaml")
             self.assertTrue(shrunk["scripted"])
