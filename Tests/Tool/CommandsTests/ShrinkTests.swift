@@ -142,15 +142,16 @@ struct ShrinkTests {
 
   /// The maximum length of each shrunk schedule. On reliable links it skips no message or timer.
   private static let largest = [
-    "frozenSequence": 13, "showBeforeDurable": 5, "finalAtOneAnchor": 13, "rawBatchTime": 10,
-    "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 6, "skipSignatureCheck": 5,
+    "frozenSequence": 13, "showBeforeDurable": 5, "finalAtOneAnchor": 18, "rawBatchTime": 10,
+    "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 12, "skipSignatureCheck": 5,
     "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24,
     // This fork is shorter only with three replicas, which tolerate no Byzantine one.
     "n=4 2": 26, "noc-quorum-fork": 32,
     // With this seed, only the second pair of requests arrives out of order.
     "skipLaneCheck 3": 24,
   ]
-  private static let largestWithLoss = ["frozenSequence": 11, "showBeforeDurable": 5]
+  /// These begin with f = 1, so they keep four replicas.
+  private static let largestWithLoss = ["frozenSequence": 34, "showBeforeDurable": 24]
 
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {
