@@ -96,6 +96,7 @@ func (k *kernel) runUntilIdle() {
 		k.tasks.visits = map[*place]int{}
 	}
 	next := runtime.Sim.RunUntilIdle()
+	k.noteUnanswered()
 	k.network.endStep()
 	if next == 0 && k.wake != 0 {
 		k.ctx.CancelTimer(wakeTimer)
@@ -131,6 +132,7 @@ func (c call) string(index int) string {
 func (k *kernel) perform(c call) (int, syscall.Errno) {
 	const copyFileRange, openProcess, accessAt2 = 326, 434, 439
 	const anotherProgram = "another program"
+	k.noteUnanswered()
 	if result, isDone := k.machine.perform(c); isDone {
 		return result, 0
 	}
@@ -175,6 +177,21 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		return k.network.perform(k.network.sockets[index], c)
 	}
 	return k.files.perform(c)
+}
+
+// noteUnanswered follows up a call from assembly code, which could not reach the kernel. The callers
+// of sync and exit_group, as in golang.org/x/sys, do not look for an error.
+func (k *kernel) noteUnanswered() {
+	if !runtime.Sim.HasUnanswered {
+		return
+	}
+	runtime.Sim.HasUnanswered = false
+	trap, argument := runtime.Sim.Unanswered[0], runtime.Sim.Unanswered[1]
+	if trap == syscall.SYS_SYNC || trap == syscall.SYS_EXIT_GROUP {
+		k.perform(call{Trap: trap, Values: [6]uintptr{argument}})
+	} else {
+		k.ctx.lack(fmt.Sprintf("the system call %d (from assembly code)", trap))
+	}
 }
 
 func isCalledBy(prefix string) bool {

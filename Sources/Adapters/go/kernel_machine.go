@@ -61,11 +61,6 @@ func (m *machine) perform(c call) (result int, isDone bool) {
 	case syscall.SYS_NANOSLEEP:
 		time.Sleep(time.Duration((*syscall.Timespec)(c.Pointers[0]).Nano()))
 	case syscall.SYS_SETRLIMIT, syscall.SYS_RT_SIGACTION, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK:
-	case syscall.SYS_UNAME:
-		fields := (*[6][65]byte)(c.Pointers[0])
-		for i, text := range []string{"Linux", m.ctx.Hosts()[m.ctx.Me], "6.1.0", "#1", "x86_64", "(none)"} {
-			copy(fields[i][:64], text+"\x00")
-		}
 	case syscall.SYS_READLINKAT:
 		if c.string(1) != "/proc/self/exe" {
 			return 0, false

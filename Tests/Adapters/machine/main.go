@@ -10,16 +10,20 @@ import (
 	"os/exec"
 	"os/user"
 	"runtime"
+	"strconv"
 	"syscall"
 	"time"
 	"unsafe"
 )
 
-func callWithoutError(trap uintptr) uintptr
+func callWithoutError(trap, argument uintptr) uintptr
 func rawCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)
 
 // A package's initialisation comes before the node's start.
-var early = fmt.Sprint(os.Getuid(), os.Getpid(), time.Now().Year(), os.Getenv("HOME"))
+var (
+	host, _ = os.Hostname()
+	early   = fmt.Sprint(os.Getuid(), os.Getpid(), time.Now().Year(), os.Getenv("HOME"), " ", host)
+)
 
 func show(name string) func(...any) {
 	return func(values ...any) { fmt.Println(append([]any{"=", name}, values...)...) }
@@ -30,7 +34,7 @@ func ask() {
 	show("early")(early)
 	show("now")(time.Now().Truncate(time.Second), time.Local)
 	show("process")(os.Getpid(), os.Getppid(), syscall.Gettid(), syscall.Getpgrp(), syscall.Umask(0o22))
-	show("ids")(os.Getuid(), os.Geteuid(), os.Getgid(), os.Getegid(), callWithoutError(syscall.SYS_GETUID))
+	show("ids")(os.Getuid(), os.Geteuid(), os.Getgid(), os.Getegid(), callWithoutError(syscall.SYS_GETUID, 0))
 	show("groups")(os.Getgroups())
 	show("user")(user.Current())
 	show("group")(user.LookupGroupId(fmt.Sprint(os.Getgid())))
@@ -88,12 +92,11 @@ func loop() {
 	}
 	time.Sleep(time.Millisecond)
 	show("loop")(time.Since(start).Truncate(time.Millisecond))
-	fmt.Println("\x1b[31mthe balance\x1b[0m is \x1b[1m-5\x1b[0m")
 }
 
 // resend writes one byte after a second.
 func resend() {
-	if name, _ := os.Hostname(); name == "s0" {
+	if host == "s0" {
 		listener, _ := net.Listen("tcp", ":80")
 		connection, _ := listener.Accept()
 		connection.Read(make([]byte, 1))
@@ -106,6 +109,13 @@ func resend() {
 	connection.Write([]byte("x"))
 }
 
+// raw makes the system call with the given number, and does not look at its result.
+func raw() {
+	trap, _ := strconv.Atoi(os.Args[2])
+	callWithoutError(uintptr(trap), 3)
+	time.Sleep(time.Hour)
+}
+
 func main() {
-	map[string]func(){"ask": ask, "calls": calls, "lack": lack, "loop": loop, "resend": resend}[os.Args[1]]()
+	map[string]func(){"ask": ask, "calls": calls, "lack": lack, "loop": loop, "raw": raw, "resend": resend}[os.Args[1]]()
 }

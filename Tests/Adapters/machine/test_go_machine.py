@@ -56,8 +56,8 @@ class MachineTests(unittest.TestCase):
         found = answers(self.simulated("ask", count=2))
         self.assertEqual(found, answers(self.simulated("ask", count=2, prefix=others)))
         for line in (
-            "early 1000 1000 2030/node",
-            "early 1000 1001 2030/node",
+            "early 1000 1000 2030/node s0",
+            "early 1000 1001 2030/node s1",
             "ids 1000 1000 1000 1000 1000",
             "user &{1000 1000 node  /node} <nil>",
             "now 2030-01-01 00:00:00 +0000 UTC UTC",
@@ -109,6 +109,12 @@ class MachineTests(unittest.TestCase):
             self.assertIn("machines lack: IPv6, a Unix socket", self.simulated("lack", verb=verb))
         failure = " ".join(self.simulated("lack", "needed", code=1, verb="run").split())
         self.assertIn("it had asked for another program, which its machine lacks", failure)
+
+    def test_no_call_from_assembly_code_is_lost(self):
+        sync, exit_group, reboot = "162", "231", "169"
+        self.assertIn("use fsync", self.simulated("raw", sync, code=65, verb="run"))
+        self.assertIn("code 3", self.simulated("raw", exit_group, code=1, verb="run"))
+        self.assertIn("the system call 169", self.simulated("raw", reboot, verb="run"))
 
     def test_time_passes_in_a_loop_that_reads_the_clock(self):
         self.assertRegex(self.simulated("loop"), r"151\.\d+ ms .*= loop 151ms")

@@ -1,5 +1,6 @@
 """A program sees one ordinary machine, and nothing of the real one. It needs NOCTURNE."""
 
+import json
 import os
 import re
 import shlex
@@ -15,6 +16,20 @@ SCENARIO = "{name: probe, system: probe, n: 1, duration: 1 s, date: 2027-01-04T1
 EARLY = """
 import getpass, os, time
 SEEN = time.time(), os.cpu_count(), os.getuid(), os.path.expanduser("~"), getpass.getuser()
+"""
+OVERDRAFT = """
+from nocturne import Fact, serve
+async def main(node):
+    print("\\x1b[1;31mthe balance\\x1b[0m is \\x1b[1m-5\\x1b[0m")
+    await node.next()
+serve(main, "probe", fault_model="crash", facts=[Fact("balance", "cents")])
+"""
+DIARY = """
+from datetime import datetime
+from nocturne.ledger import Application, serve
+class Diary(Application):
+    def fold(self, state, event): assert datetime.fromtimestamp(0).hour == 0
+serve(Diary, "probe")
 """
 ELSEWHERE = {
     "HOME": "/tmp",
@@ -65,6 +80,25 @@ class MachineTests(unittest.TestCase):
                     break
         self.maxDiff = None
         self.assertEqual(self.log(python=python), self.log(*wrapper, python=python))
+
+    def answer(self, program, *words):
+        (self.folder / "node.py").write_text(program)
+        node = shlex.join([sys.executable, "node.py"])
+        command = [os.environ["NOCTURNE"], *words, "s.yaml", "--node", node]
+        result = run(command, cwd=self.folder, **ELSEWHERE)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        return result.stdout
+
+    def test_a_pattern_reads_a_sign_and_ignores_colours(self):
+        roles = "--set=roles={bank: {facts: {balance: 'the balance is {cents}'}}}"
+        log = self.answer(OVERDRAFT, "replay", "--trace", "log", roles)
+        self.assertRegex(log, r"(?s)  the balance is -5\n.*> balance\(cents: -5\)")
+
+    def test_an_application_of_the_ledger_has_the_zone_of_the_machine(self):
+        events = '{"time": 0, "client": "ada", "type": "write"}\n'
+        scenario = {"name": "s", "system": "probe", "duration": "3 s", "events": events}
+        (self.folder / "s.yaml").write_text(json.dumps(scenario))
+        self.answer(DIARY, "run")
 
     def test_a_node_opens_only_code_and_packages(self):
         if not shutil.which("strace") or run(["strace", "true"]).returncode:

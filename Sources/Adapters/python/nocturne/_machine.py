@@ -18,6 +18,7 @@ DEFAULT: dict[str, Any] = {
     "cores": 1,
     "memory": 8 << 30,
     "pid": 1_000,
+    "host": "localhost",
 }
 
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from types import ModuleType
 from typing import Any
 
-from ._surroundings import _node, is_importing, machine
+from ._surroundings import machine
 
 _PAGE = 4_096
 _OPEN_FILES = 8_192
@@ -23,8 +23,7 @@ def _field(name: str) -> Callable[..., Any]:
 
 
 def _uname() -> os.uname_result:
-    host = "localhost" if is_importing() else _node()._hosts[_node().me]
-    return os.uname_result(("Linux", host, "6.1.0", "#1", _ARCHITECTURE))
+    return os.uname_result(("Linux", machine()["host"], "6.1.0", "#1", _ARCHITECTURE))
 
 
 def _sysconf(name: str | int) -> int:

@@ -61,7 +61,7 @@ class Program(Context):
     @property
     def hosts(self) -> list[str]:
         """The host names of the replicas, and then those of the clients that run a program."""
-        return self._hosts
+        return list(self._start.get("hosts") or (f"replica{index}" for index in range(self.n)))
 
     async def next(self) -> Request | OperatorRequest | Received:
         """Waits for the next request or message."""

@@ -236,7 +236,7 @@ final class Session: @unchecked Sendable {
     _ reply: Conversation.Reply, _ context: inout Context<External>,
     _ body: (Conversation.Reply, inout Context<External>) throws(WireError) -> Void
   ) {
-    var log = conversation.log
+    var log = LogWatcher.withoutColours(conversation.log)
     if let code = reply.exitCode {
       log += "\n\(TraceEntry.processPrefix)exited with code \(code)\n".utf8
     }

@@ -94,17 +94,19 @@ struct LogWatcher {
       lines.removeSubrange(max(gap - 1, 0)...gap)
     }
     return lines.flatMap { line in
-      let plain = Self.withoutColours(line)
-      return patterns[Int(node.index)].compactMap { $0.effect(of: plain, at: node) }
+      patterns[Int(node.index)].compactMap { $0.effect(of: Array(line), at: node) }
     }
   }
 
-  /// Removes the control sequences of ECMA-48, such as `ESC [ 3 1 m`.
-  private static func withoutColours(_ line: ArraySlice<UInt8>) -> [UInt8] {
-    let pieces = line.split(separator: 0x1B, omittingEmptySubsequences: false)
+  /// Removes the sequences that set a colour or a style, such as `ESC [ 1 ; 3 1 m` (ECMA-48, 8.3.117).
+  static func withoutColours(_ log: [UInt8]) -> [UInt8] {
+    guard log.contains(0x1B) else { return log }
+    let pieces = log.split(separator: 0x1B, omittingEmptySubsequences: false)
     return pieces[0]
-      + pieces.dropFirst().flatMap {
-        $0.first == UInt8(ascii: "[") ? $0.dropFirst().drop { $0 < 0x40 }.dropFirst() : $0
+      + pieces.dropFirst().flatMap { piece in
+        let rest = piece.dropFirst().drop { (0x30...0x3B).contains($0) }
+        let isColour = piece.first == UInt8(ascii: "[") && rest.first == UInt8(ascii: "m")
+        return isColour ? rest.dropFirst() : [0x1B] + piece
       }
   }
 }

@@ -8,6 +8,7 @@ struct NodeMachine {
 
   let date: CalendarTime
   let node: NodeID
+  let role: NodeRole?
 
   /// The field `machine` of the input `start`. Servers use their process number as a seed.
   var json: JSON {
@@ -15,6 +16,7 @@ struct NodeMachine {
       ("date", JSON(date.unixSeconds)), ("zone", JSON(Self.zone)), ("user", JSON(Self.user)),
       ("uid", JSON(1_000)), ("home", JSON(Self.home)), ("cores", JSON(1)),
       ("memory", JSON(8 << 30)), ("pid", JSON(1_000 + Int(node.index))),
+      ("host", JSON(role?.host ?? "replica\(node.index)")),
     ])
   }
 

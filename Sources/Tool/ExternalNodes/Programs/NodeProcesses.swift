@@ -52,6 +52,7 @@ final class NodeProcesses {
       ["seed", "me", "now", "monotonic"].map { input[$0]?.text ?? "0" }
       + ["date", "pid", "uid"].map { machine?[$0]?.text ?? "0" }
     var environment = ["NOCTURNE_NODE": values.joined(separator: " ")]
+    environment["NOCTURNE_HOST"] = machine?["host"]?.stringValue
     let lists = [
       ("NOCTURNE_ARGS", input["role"]?["args"]), ("NOCTURNE_ENVIRONMENT", input["environment"]),
     ]

@@ -129,7 +129,8 @@ extension [UInt8] {
     }
     add("]")
     if let seed = start.seed { add(",\"seed\":", seed) }
-    add(",\"machine\":", Payload(NodeMachine(date: start.date, node: start.me).json))
+    let machine = NodeMachine(date: start.date, node: start.me, role: start.role)
+    add(",\"machine\":", Payload(machine.json))
     if let role = start.role { add(",\"role\":", Payload(role.json)) }
     if hello.isProgram {
       let variables = NodeMachine.environment(with: start.role?.variables ?? [])

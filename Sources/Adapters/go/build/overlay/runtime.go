@@ -10,6 +10,8 @@ type SimState struct {
 	IsProgram bool
 	// Me is the index of that node.
 	Me uint64
+	// Host is the name of its machine.
+	Host string
 	// Wall is the simulated time in nanoseconds. With 0, package time uses the real clocks.
 	Wall, Monotonic int64
 	HasReadClock    bool
@@ -17,6 +19,9 @@ type SimState struct {
 	Elapsed int64
 	// Answers has the results of the system calls that cannot fail, by number; 0 for all others.
 	Answers [simAnswerCount]uint64
+	// Unanswered has the number and the first argument of the last call that assembly code made in vain.
+	Unanswered    [2]uintptr
+	HasUnanswered bool
 	// Lack tells Nocturne that the machine does not have something. It is nil before the start.
 	Lack func(thing string)
 	// Seed decides the order of maps. It is not a sequence, because caches make maps at moments
@@ -89,6 +94,7 @@ func simStart() {
 		}
 	}
 	Sim.IsProgram, Sim.Me = true, numbers[1]
+	Sim.Host = simVariable("NOCTURNE_HOST=")
 	Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
 	Sim.SetSeed(numbers[0])
 	Sim.SetClocks(int64(numbers[4]), numbers[1], numbers[2], numbers[3])

@@ -21,12 +21,16 @@ simulated:
 	JEQ  time
 	CMPQ AX, $const_simAnswerCount
 	JAE  unknown
-	MOVQ SimState_Answers(CX)(AX*8), AX
-	TESTQ AX, AX
+	MOVQ SimState_Answers(CX)(AX*8), R11
+	TESTQ R11, R11
 	JZ   unknown
+	MOVQ R11, AX
 	RET
 
 unknown:
+	MOVB $1, SimState_HasUnanswered(CX)
+	MOVQ AX, SimState_Unanswered(CX)
+	MOVQ DI, (SimState_Unanswered+8)(CX)
 	MOVQ $-38, AX // ENOSYS
 	RET
 

@@ -67,6 +67,12 @@ func simPerform(call SimCall) (int, Errno) {
 		return 0, ESPIPE
 	case call.Trap < uintptr(len(sim.Answers)) && sim.Answers[call.Trap] != 0:
 		return int(sim.Answers[call.Trap]), 0
+	case call.Trap == SYS_UNAME:
+		fields := (*[6][65]byte)(call.Pointers[0])
+		for i, text := range []string{"Linux", sim.Host, "6.1.0", "#1", "x86_64", "(none)"} {
+			copy(fields[i][:64], text+"\x00")
+		}
+		return 0, 0
 	case call.Trap == getRandom:
 		bytes := unsafe.Slice((*byte)(call.Pointers[0]), call.Values[1])
 		for i := range bytes {
