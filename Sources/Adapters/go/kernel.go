@@ -37,6 +37,9 @@ func chargeClockLoops(ctx *Context) {
 
 func isStartedByNocturne() bool { return runtime.Sim.IsProgram || os.Getenv("NOCTURNE_WIRE") != "" }
 
+// unseal gives the real machine to a process that is not one node of a program.
+func unseal() { runtime.Sim.IsSealed = runtime.Sim.IsProgram }
+
 func hasReadTime() bool { return runtime.Sim.HasReadClock }
 
 // A kernel performs the system calls of a program. It needs no lock, because a goroutine gives
@@ -152,12 +155,12 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 		return 0, syscall.ENOSYS // The standard library then takes an older way.
 	case syscall.SYS_FCNTL:
 		if command := c.int(1); syscall.F_GETFD <= command && command <= syscall.F_SETFL {
-			return 0, 0
+			return k.files.flags(c)
 		}
 	case syscall.SYS_MMAP:
 		return k.files.mapFile(c)
 	case syscall.SYS_MUNMAP:
-		k.files.unmap(c.int(0))
+		k.files.unmap(c.int(0), c.int(1))
 		return 0, 0
 	case syscall.SYS_MADVISE, syscall.SYS_MPROTECT:
 		return k.files.advise(c)
@@ -205,13 +208,16 @@ func isCalledBy(prefix string) bool {
 	}
 }
 
-// lastLack is the last thing that the program has asked for in vain.
-var lastLack string
+// lastLack is the last thing that the program has asked for in vain, with the number of that input.
+var lastLack struct {
+	thing string
+	seq   uint64
+}
 
 // lack tells Nocturne that the machine does not have something. The call must then fail.
 func (c *Context) lack(thing string) {
-	if thing != lastLack {
-		lastLack = thing
+	if thing != lastLack.thing {
+		lastLack.thing, lastLack.seq = thing, c.server.seq
 		c.do("lacks", thing)
 	}
 }

@@ -68,6 +68,15 @@ func (t *fileTable) enter(folder string) (int, syscall.Errno) {
 	return 0, 0
 }
 
+// rename takes the current folder along.
+func (t *fileTable) rename(from, to string) (int, syscall.Errno) {
+	_, err := t.do("rename", from, to)
+	if from = path.Clean(from); err == 0 && strings.HasPrefix(t.folder+"/", from+"/") {
+		t.folder = path.Join(to, t.folder[len(from):])
+	}
+	return 0, err
+}
+
 // access lets the user do anything, except to execute a file.
 func (t *fileTable) access(path string, mode int) (int, syscall.Errno) {
 	const execute = 1
@@ -155,16 +164,21 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 		}
 		return t.do("unlink", t.path(c, 0))
 	case syscall.SYS_RENAMEAT:
-		return t.do("rename", t.path(c, 0), t.path(c, 2))
+		return t.rename(t.path(c, 0), t.path(c, 2))
 	case syscall.SYS_LINKAT:
 		return t.do("link", t.path(c, 0), t.path(c, 2))
 	case syscall.SYS_READLINKAT:
 		return 0, syscall.EINVAL
 	case syscall.SYS_FALLOCATE:
 		return t.allocate(descriptor, c.int(1), c.int(2)+c.int(3))
-	case syscall.SYS_FCHMOD, syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FADVISE64,
-		syscall.SYS_FCHOWN, syscall.SYS_FCHOWNAT:
-		return 0, 0 // All files have the same owner, permissions and times.
+	// All files have the same owner, permissions and times.
+	case syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FCHOWNAT:
+		if c.Pointers[1] != nil {
+			return t.access(t.path(c, 0), 0)
+		}
+		return 0, 0
+	case syscall.SYS_FCHMOD, syscall.SYS_FCHOWN, syscall.SYS_FADVISE64:
+		return 0, 0
 	}
 	return t.ctx.lackCall(c.Trap)
 }
@@ -246,6 +260,18 @@ func (t *fileTable) lock(descriptor, how int) (int, syscall.Errno) {
 	}
 }
 
+// flags reads or sets those of a descriptor. Only O_APPEND would have an effect.
+func (t *fileTable) flags(c call) (int, syscall.Errno) {
+	file := t.open[c.int(0)]
+	if file != nil && c.int(1) == syscall.F_GETFL {
+		return file.flags & (syscall.O_ACCMODE | syscall.O_APPEND), 0
+	} else if file != nil && c.int(1) == syscall.F_SETFL && (c.int(2)^file.flags)&syscall.O_APPEND != 0 {
+		t.ctx.lack("a change of O_APPEND")
+		return 0, syscall.EINVAL
+	}
+	return 0, 0
+}
+
 // control has the locks of fcntl(2). Those of a process never conflict, because there is no other.
 func (t *fileTable) control(c call) (int, syscall.Errno) {
 	file, lock := t.open[c.int(0)], (*syscall.Flock_t)(c.Pointers[2])
@@ -269,7 +295,7 @@ func (t *fileTable) status(name string, subject any, result *syscall.Stat_t) (in
 	user, date := t.ctx.machine.UID, syscall.Timespec{Sec: t.ctx.machine.Date}
 	*result = syscall.Stat_t{
 		Ino: uint64(status.Inode), Nlink: uint64(status.Links), Size: status.Size, Blksize: 4096,
-		Mode: syscall.S_IFREG | 0o644, Uid: user, Gid: user, Atim: date, Mtim: date, Ctim: date,
+		Mode: syscall.S_IFREG | 0o600, Uid: user, Gid: user, Atim: date, Mtim: date, Ctim: date,
 	}
 	if status.Folder {
 		result.Mode = syscall.S_IFDIR | 0o755

@@ -32,9 +32,16 @@ func (t *fileTable) freeAddress() int {
 	return (last.address + last.length + 2*page) &^ (page - 1)
 }
 
+// mapMemory passes on no flag that would ask the real machine for memory or for a right.
 func (t *fileTable) mapMemory(c call) (int, syscall.Errno) {
+	const addressSpace = 1 << 44
 	m := &mapping{address: t.freeAddress(), length: c.int(1)}
-	_, err := realSyscall(syscall.SYS_MMAP, m.address, m.length, c.int(2), c.int(3)|syscall.MAP_FIXED, -1, 0)
+	isReserved := c.int(2)&syscall.PROT_WRITE != 0 && c.int(3)&syscall.MAP_NORESERVE == 0
+	if size := uint64(m.length); isReserved && size > t.ctx.machine.Memory || size > uint64(firstMapping+addressSpace-m.address) {
+		return 0, syscall.ENOMEM
+	}
+	flags := c.int(3)&(syscall.MAP_SHARED|syscall.MAP_PRIVATE) | syscall.MAP_ANONYMOUS | syscall.MAP_NORESERVE
+	_, err := realSyscall(syscall.SYS_MMAP, m.address, m.length, c.int(2), flags|syscall.MAP_FIXED, -1, 0)
 	if err == 0 {
 		t.mappings = append(t.mappings, m)
 	}
@@ -77,18 +84,21 @@ func (t *fileTable) mapFile(c call) (int, syscall.Errno) {
 	m.mirror, t.mappings = int(mirror), append(t.mappings, m)
 	const flags = syscall.MAP_SHARED | syscall.MAP_FIXED
 	if _, err = realSyscall(syscall.SYS_MMAP, m.address, m.length, syscall.PROT_READ, flags, m.mirror, c.int(5)); err != 0 {
-		t.unmap(m.address)
+		t.unmap(m.address, m.length)
 		return 0, err
 	}
 	t.load(m)
 	return m.address, 0
 }
 
-func (t *fileTable) unmap(address int) {
+// unmap forgets only a whole mapping. An allocator may trim one, to align it.
+func (t *fileTable) unmap(address, length int) {
+	if address >= firstMapping && address+length <= t.freeAddress() {
+		realSyscall(syscall.SYS_MUNMAP, address, length)
+	}
 	for i, m := range t.mappings {
-		if m.address == address {
+		if m.address == address && length >= m.length {
 			t.mappings = append(t.mappings[:i:i], t.mappings[i+1:]...)
-			realSyscall(syscall.SYS_MUNMAP, address, m.length)
 			if m.inode != 0 {
 				realSyscall(syscall.SYS_CLOSE, m.mirror)
 				m.mirror = -1

@@ -3,6 +3,7 @@
 package nocturne
 
 import (
+	"net/netip"
 	"syscall"
 	"unsafe"
 )
@@ -29,7 +30,7 @@ func (n *network) sendMessage(s *socket, m *syscall.Msghdr) (int, syscall.Errno)
 	return n.write(s, joined(m.Iov, int(m.Iovlen)), unsafe.Pointer(m.Name))
 }
 
-// receiveMessage is recvmsg(2), without ancillary data.
+// receiveMessage is recvmsg(2). Its only ancillary data is that of IP_PKTINFO.
 func (n *network) receiveMessage(s *socket, m *syscall.Msghdr, flags int) (int, syscall.Errno) {
 	buffers, room := unsafe.Slice(m.Iov, m.Iovlen), 0
 	for _, part := range buffers {
@@ -43,11 +44,29 @@ func (n *network) receiveMessage(s *socket, m *syscall.Msghdr, flags int) (int, 
 	for _, part := range buffers {
 		count += copy(unsafe.Slice(part.Base, part.Len), bytes[count:])
 	}
-	m.Namelen, m.Controllen, m.Flags = setAddress(unsafe.Pointer(m.Name), sender), 0, 0
+	m.Namelen, m.Flags = setAddress(unsafe.Pointer(m.Name), sender), 0
+	m.Controllen = n.setPacketInfo(s, m, sender)
 	if count < len(bytes) {
 		m.Flags = syscall.MSG_TRUNC
 	}
 	return count, 0
+}
+
+// setPacketInfo writes the address at which a datagram has arrived, and returns the length of that.
+func (n *network) setPacketInfo(s *socket, m *syscall.Msghdr, sender string) uint64 {
+	const size = syscall.SizeofInet4Pktinfo
+	if !s.wantsPacketInfo || sender == "" || m.Controllen < uint64(syscall.CmsgSpace(size)) {
+		return 0
+	}
+	device, local := int32(2), netip.MustParseAddrPort(Address(n.ctx.Me, 0)).Addr()
+	if netip.MustParseAddrPort(sender).Addr().IsLoopback() {
+		device, local = 1, netip.MustParseAddr("127.0.0.1")
+	}
+	header := syscall.Cmsghdr{Len: uint64(syscall.CmsgLen(size)), Level: syscall.IPPROTO_IP, Type: syscall.IP_PKTINFO}
+	*(*syscall.Cmsghdr)(unsafe.Pointer(m.Control)) = header
+	info := syscall.Inet4Pktinfo{Ifindex: device, Spec_dst: local.As4(), Addr: local.As4()}
+	*(*syscall.Inet4Pktinfo)(unsafe.Add(unsafe.Pointer(m.Control), syscall.SizeofCmsghdr)) = info
+	return uint64(syscall.CmsgSpace(size))
 }
 
 // transferBatch is sendmmsg(2) or recvmmsg(2). An error ends the batch.

@@ -23,7 +23,11 @@ type network struct {
 }
 
 // A socket has the latest news, less what the program has read and written since.
-type socket socketNews
+type socket struct {
+	socketNews
+	// wantsPacketInfo is the option IP_PKTINFO.
+	wantsPacketInfo bool
+}
 
 // The bits of socketNews.events.
 const canRead, canWrite = 1, 2
@@ -64,6 +68,9 @@ func (n *network) ask(name string, values ...any) (JSON, syscall.Errno) {
 	s := n.ctx.server
 	answer := parseLine(s.ask(fmt.Appendf(nil, `{"seq":%d,"sockets":%s}`, s.seq, n.takeCalls())))
 	n.take(answer.News)
+	if answer.Lacks != "" {
+		n.ctx.lack(answer.Lacks)
+	}
 	return answer.Result, errorNumbers[answer.Error]
 }
 
@@ -117,7 +124,7 @@ func (n *network) add(create func(number int) syscall.Errno) (int, syscall.Errno
 	} else if number == len(n.sockets) {
 		n.sockets = append(n.sockets, nil)
 	}
-	n.sockets[number] = &socket{number: number, events: canRead | canWrite}
+	n.sockets[number] = &socket{socketNews: socketNews{number: number, events: canRead | canWrite}}
 	err := create(number)
 	if err != 0 {
 		n.sockets[number] = nil
@@ -157,10 +164,11 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 	case syscall.SYS_GETPEERNAME:
 		return 0, n.askForAddress(c, "getpeername", s.number)
 	case syscall.SYS_GETSOCKOPT:
-		if c.int(1) == syscall.SOL_SOCKET && c.int(2) == syscall.SO_ERROR {
-			_, err := n.ask("error", s.number)
-			*(*int32)(c.Pointers[3]) = int32(err)
+		if c.int(1) != syscall.SOL_SOCKET || c.int(2) != syscall.SO_ERROR {
+			return n.lackOption(c)
 		}
+		_, err := n.ask("error", s.number)
+		*(*int32)(c.Pointers[3]) = int32(err)
 		return 0, 0
 	case syscall.SYS_SETSOCKOPT:
 		return n.setOption(s, c)
@@ -182,7 +190,20 @@ func (n *network) askForAddress(c call, name string, values ...any) syscall.Errn
 	return err
 }
 
+func (n *network) lackOption(c call) (int, syscall.Errno) {
+	n.ctx.lack(fmt.Sprintf("the socket option %d of level %d", c.int(2), c.int(1)))
+	return 0, syscall.ENOPROTOOPT
+}
+
 func (n *network) setOption(s *socket, c call) (int, syscall.Errno) {
+	if c.int(1) == syscall.IPPROTO_IP && c.int(2) == syscall.IP_PKTINFO {
+		s.wantsPacketInfo = *(*byte)(c.Pointers[3]) != 0
+	}
+	// These would change what a peer or the program reads.
+	isTimestamp := c.int(2) == syscall.SO_TIMESTAMP || c.int(2) == syscall.SO_TIMESTAMPNS
+	if c.int(1) == syscall.IPPROTO_UDP || c.int(1) == syscall.SOL_SOCKET && isTimestamp {
+		return n.lackOption(c)
+	}
 	name := socketOptions[[2]int{c.int(1), c.int(2)}]
 	if name == "" {
 		return 0, 0

@@ -9,6 +9,7 @@ const hasOverlay, realCall = false, 0
 func simulateRuntime(*Context, uint64, *line) {}
 func chargeClockLoops(*Context)               {}
 func isStartedByNocturne() bool               { return true }
+func unseal()                                 {}
 func watchProcess(*server)                    {}
 func hasReadTime() bool                       { return false }
 

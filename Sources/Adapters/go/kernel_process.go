@@ -94,8 +94,8 @@ func lastReply(cause any, callers []uintptr) []byte {
 	// A role may be allowed to exit with code 2, but never to panic.
 	if !runtime.Sim.IsProgram {
 		b = append(b, `"exit":2,`...)
-	} else if lastLack != "" {
-		b = append(appendList(append(b, `"do":[`...), "lacks", lastLack), "],"...)
+	} else if lastLack.seq == answering.seq {
+		b = append(appendList(append(b, `"do":[`...), "lacks", lastLack.thing), "],"...)
 	}
 	text, isText := cause.(string)
 	if !isText {

@@ -11,7 +11,7 @@ type line struct {
 	Seq, ID, Now, Ticket, Key, Of, Request, Number    uint64
 	Monotonic, Round, Slot, Size, Seed, Task, Tickets uint64
 	Me, N, F, Quorum, From, Client, Member            int
-	In, Type, Name, Mutant, Error                     string
+	In, Type, Name, Mutant, Error, Lacks              string
 	Body, Operation, State, Result                    JSON
 	Clients                                           *int
 	Leaders                                           [][3]uint64

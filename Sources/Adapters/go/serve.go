@@ -15,6 +15,7 @@ import (
 // Main hosts the system's nodes until standard input ends. From then on, whatever the program
 // prints to os.Stdout goes to standard error, and so into Nocturne's traces.
 func Main(system System) {
+	unseal()
 	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
 	if os.Getenv("NOCTURNE_IDENTIFY") != "" {
 		fmt.Println(codeDigest())

@@ -25,6 +25,7 @@ func folders() {
 	os.WriteFile("a/file", []byte("text"), 0o644)
 	for _, path := range []string{"a", "a/file", "none", "a/file/x"} {
 		show("access")(path, Access(path, 0), Access(path, 6), Access(path, 1))
+		show("attributes")(Chown(path, -1, -1), os.Chtimes(path, time.Now(), time.Now()))
 	}
 	above, _ := os.Open("a")
 	for _, path := range []string{"none", "a/file", "a/b", "../b/.."} {
@@ -34,12 +35,16 @@ func folders() {
 		show("chdir")(path, err, filepath.Base(folder) == "a", missing)
 	}
 	show("fchdir")(Chdir("b"), above.Chdir(), os.Truncate("file", 2), Fchdir(99))
+	here, _ := Getwd()
+	show("rename")(os.Rename(here, here+"2"))
 	show("file")(os.ReadFile("file"))
 }
 
 func locks() {
 	for _, access := range []int{O_RDONLY, O_WRONLY, O_RDWR} {
 		file, _ := os.OpenFile("file", access, 0)
+		flags, _, _ := Syscall(SYS_FCNTL, file.Fd(), F_GETFL, 0)
+		show("flags")(flags & O_ACCMODE)
 		for _, kind := range []int16{F_RDLCK, F_WRLCK, F_UNLCK} {
 			probe := Flock_t{Type: F_WRLCK}
 			show("lock")(access, kind, FcntlFlock(file.Fd(), F_SETLK, &Flock_t{Type: kind}),
@@ -56,6 +61,9 @@ func memory() {
 	show("madvise")(Madvise(pages[4096:], MADV_DONTNEED))
 	show("pages")(pages[0], pages[4096], pages[1])
 	show("munmap")(Munmap(pages))
+	start, _, _ := Syscall6(SYS_MMAP, 0, 8192, PROT_READ, MAP_ANON|MAP_PRIVATE, ^uintptr(0), 0)
+	Syscall(SYS_MUNMAP, start, 4096, 0)
+	show("rest")(*(*byte)(unsafe.Add(nil, start+4096)))
 	show("mmap")(Mmap(99, 0, 1, PROT_READ, MAP_SHARED))
 }
 
@@ -83,4 +91,10 @@ func batches() {
 	for range "12" {
 		transfer(listener, SYS_RECVMMSG, make([]byte, 3), make([]byte, 3), make([]byte, 3))
 	}
+	raw, _ := listener.SyscallConn()
+	raw.Control(func(descriptor uintptr) { SetsockoptInt(int(descriptor), IPPROTO_IP, IP_PKTINFO, 1) })
+	sender.Write([]byte("x"))
+	control := make([]byte, 64)
+	_, length, _, _, err := listener.ReadMsgUDP(make([]byte, 1), control)
+	show("packet")(control[:length], err)
 }

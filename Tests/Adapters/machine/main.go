@@ -19,6 +19,12 @@ import (
 func callWithoutError(trap, argument uintptr) uintptr
 func rawCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)
 
+func init() {
+	if _, isPlain := os.LookupEnv("PLAIN"); !isPlain {
+		fmt.Println("init:", os.WriteFile("real", nil, 0o644))
+	}
+}
+
 // A package's initialisation comes before the node's start.
 var (
 	host, _ = os.Hostname()
@@ -70,6 +76,10 @@ func ask() {
 	show("errors")(syscall.Gettimeofday(&clock), syscall.Uname(&name), syscall.Sysinfo(&memory),
 		syscall.Getrusage(0, &usage), syscall.Statfs(".", &disk))
 	show("clock")(clock.Sec)
+	for _, size := range []int{16 << 20, 12 << 30} {
+		_, err := syscall.Mmap(-1, 0, size, syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_PRIVATE|syscall.MAP_LOCKED)
+		show("memory")(size>>20, err)
+	}
 	show("structures")(name, memory, usage, disk, limit, cores, random)
 }
 
@@ -80,21 +90,29 @@ func lack() {
 	show("address")(net.Dial("tcp", "192.0.2.1:80"))
 	show("IPv6")(net.Dial("tcp", "[::1]:80"))
 	show("Unix")(net.Dial("unix", "/dev/log"))
+	socket, _ := syscall.Socket(syscall.AF_INET, syscall.SOCK_DGRAM, 0)
+	show("option")(syscall.SetsockoptInt(socket, syscall.IPPROTO_UDP, 103, 2))
 	show("call")(os.Symlink("a", "b"))
-	if err := exec.Command("/bin/true").Run(); len(os.Args) > 2 {
+	exec.Command("/bin/true").Run()
+	if time.Sleep(time.Millisecond); len(os.Args) > 2 {
+		_, err := net.Dial(os.Args[2], "192.0.2.1:80")
 		log.Panic(err)
 	}
 }
 
 func loop() {
 	start := time.Now()
-	for time.Since(start) < 150*time.Millisecond {
+	for time.Since(start) < 100*time.Millisecond {
+	}
+	show("half")()
+	for now := (syscall.Timeval{}); now.Usec < 150_000; {
+		syscall.Gettimeofday(&now)
 	}
 	time.Sleep(time.Millisecond)
 	show("loop")(time.Since(start).Truncate(time.Millisecond))
 }
 
-// resend writes one byte after a second.
+// resend writes heartbeats after a second.
 func resend() {
 	if host == "s0" {
 		listener, _ := net.Listen("tcp", ":80")
@@ -106,7 +124,9 @@ func resend() {
 	time.Sleep(100 * time.Millisecond)
 	connection, _ := net.Dial("tcp", "s0:80")
 	time.Sleep(time.Second)
-	connection.Write([]byte("x"))
+	for ; ; time.Sleep(100 * time.Millisecond) {
+		connection.Write([]byte("x"))
+	}
 }
 
 // raw makes the system call with the given number, and does not look at its result.

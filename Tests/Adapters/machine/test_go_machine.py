@@ -39,6 +39,7 @@ class MachineTests(unittest.TestCase):
             text=True,
         )
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        self.assertFalse((self.folder / "real").exists())
         return done.stdout + done.stderr
 
     def simulated(self, *arguments, code=0, verb="replay --trace log", prefix=(), **fields):
@@ -63,6 +64,8 @@ class MachineTests(unittest.TestCase):
             "now 2030-01-01 00:00:00 +0000 UTC UTC",
             "file 2030-01-01 00:00:00 +0000 UTC 1000",
             "clock 1893456000",
+            "memory 16 <nil>",
+            "memory 12288 cannot allocate memory",
         ):
             self.assertIn(line, found)
 
@@ -88,7 +91,7 @@ class MachineTests(unittest.TestCase):
         subprocess.run(
             ["go", "build", "-buildvcs=false", "-o", self.folder / "plain"], cwd=HERE, check=True
         )
-        linux = answers(self.printed(0, "./plain", "calls"))
+        linux = answers(self.printed(0, "./plain", "calls", PLAIN="yes"))
         self.assertGreater(len(linux), 25)
         self.assertEqual(answers(self.simulated("calls")), linux)
 
@@ -102,13 +105,15 @@ class MachineTests(unittest.TestCase):
             [each.partition(" (")[0] for each in lacks],
             [
                 *("IPv6", "a Unix socket", "a route to 192.0.2.1", "another program"),
-                *("the host updates.example.org", "the system call 266"),
+                *("the host updates.example.org", "the socket option 103 of level 17"),
+                "the system call 266",
             ],
         )
         for verb in ("run", "hunt --runs 3"):
             self.assertIn("machines lack: IPv6, a Unix socket", self.simulated("lack", verb=verb))
-        failure = " ".join(self.simulated("lack", "needed", code=1, verb="run").split())
-        self.assertIn("it had asked for another program, which its machine lacks", failure)
+        for network, last in [("none", "another program"), ("tcp", "a route to 192.0.2.1")]:
+            failure = " ".join(self.simulated("lack", network, code=1, verb="run").split())
+            self.assertIn(f"it had asked for {last}, which its machine lacks", failure)
 
     def test_no_call_from_assembly_code_is_lost(self):
         sync, exit_group, reboot = "162", "231", "169"
@@ -117,7 +122,8 @@ class MachineTests(unittest.TestCase):
         self.assertIn("the system call 169", self.simulated("raw", reboot, verb="run"))
 
     def test_time_passes_in_a_loop_that_reads_the_clock(self):
-        self.assertRegex(self.simulated("loop"), r"151\.\d+ ms .*= loop 151ms")
+        log = self.simulated("loop")
+        self.assertRegex(log, r"(?s) 100\.000 ms [^=]*= half.* 151\.\d+ ms .*= loop 151ms")
 
     def test_a_stream_backs_off(self):
         cut = {"from": "1 s", "until": "31 s", "sides": ["replica 0", "replica 1"]}

@@ -14,10 +14,14 @@ import early  # noqa: E402, F401
 MODULES = """
     datetime email.utils getpass grp locale mimetypes multiprocessing
     pathlib pkgutil platform pwd resource shutil socket ssl stat subprocess tempfile time uuid
+    syslog threading
 """
 # Each question, and its answer on the first node. `...` stands for any answer that is no error.
 QUESTIONS = {
     "early.SEEN": (1893456000, 1, 1000, "/node", "node"),
+    "early.HOST": "localhost",
+    "os.environ.update(TZ='Europe/Berlin'), time.tzset(), time.tzname[0]": (None, None, "UTC"),
+    "threading.get_native_id(), ssl.RAND_bytes(4), syslog.syslog('x')": ...,
     "int(time.time()), time.tzname, time.timezone": (1799056800, ("UTC", "UTC"), 0),
     "str(datetime.datetime.now().astimezone())[:16], time.strftime('%Z %b')": ...,
     "time.mktime(time.localtime(0)), email.utils.formatdate(localtime=True)": ...,
@@ -44,6 +48,13 @@ QUESTIONS = {
     "os.stat('.')[4::4], os.stat(early.__file__)[4::4]": ((1000, 1799056800),) * 2,
     "sorted(os.listdir('/')), os.listdir(early.__path__[0])": ...,
     "open(early.__path__[0] + '/data').read(), pkgutil.get_data('early', 'data')": ("x", b"x"),
+    "os.fstat(file := os.open(early.__path__[0] + '/data', 0))[6], os.read(file, 9)": (1, b"x"),
+    "os.fsync(1)": "EINVAL",
+    "open('/dev/urandom', 'rb').read(4), uuid.uuid1()": ...,
+    "open('/dev/stderr', 'w', 1).write('a line\\n')": 7,
+    "open('/proc/meminfo')": "ENOENT",
+    "open(early.__path__[0] + '/log', 'w')": "EACCES",
+    "os.open(early.__file__ + '.py', os.O_CREAT)": "EACCES",
     "open(early.__path__[0] + '/link')": "ENOENT",
     "open(early.__path__[0] + '/../ssl/key')": "ENOENT",
     "open('/etc/passwd')": "ENOENT",

@@ -14,8 +14,9 @@ async def calls():
         own.bind(("127.0.0.1", 0))
         seen = [own.sendmsg([b"ab", b"cd"], [], 0, own.getsockname()) for _ in range(3)]
         await asyncio.sleep(0.01)
+        seen.append(fcntl.fcntl(own, fcntl.F_SETFL, fcntl.fcntl(own, fcntl.F_GETFL)))
         parts = [bytearray(1), bytearray(5)]
-        seen += [own.recvmsg(9)[:3], own.recvmsg_into(parts)[:3], parts]
+        seen += [own.recvmsg(9, 0, socket.MSG_DONTWAIT)[:3], own.recvmsg_into(parts)[:3], parts]
         seen.append(own.recvmsg(3) == (b"abc", [], socket.MSG_TRUNC, own.getsockname()))
     with mmap.mmap(-1, 8) as memory:
         seen += [memory.write(b"abc"), memory[:4]]
@@ -26,8 +27,18 @@ async def calls():
             lock = struct.pack("hhqqi4x", fcntl.F_WRLCK, 0, 0, 0, 0)
             seen += [fcntl.fcntl(file, each, lock) for each in (fcntl.F_SETLK, fcntl.F_GETLK)]
             seen.append(fcntl.lockf(file, fcntl.LOCK_EX | fcntl.LOCK_NB))
+        with open("lock") as file:  # noqa: ASYNC230
+            try:
+                fcntl.lockf(file, fcntl.LOCK_EX)
+            except OSError as error:
+                seen.append(error.errno)
         seen += [os.access(each, os.R_OK | os.W_OK) for each in ("lock", "none")]
         seen += [os.listdir(folder), os.path.samefile(os.path.abspath("lock"), f"{folder}/lock")]
+        seen += [os.access(each, os.X_OK) for each in ("lock", ".")]
+        os.mkdir("a")
+        os.chdir("a")
+        os.rename("../a", "../b")
+        seen.append(os.getcwd().endswith("/b"))
         os.chdir(before)
     return repr(seen)
 

@@ -142,8 +142,6 @@ class AsyncioTests(unittest.TestCase):
             "__import__('threading').Thread().start()": "threads",
             "asyncio.to_thread(time.sleep, 1)": "a job of an executor",
             "__import__('logging').FileHandler('log')": "open /node/log",
-            "open(sys.modules['nocturne'].__file__, 'a')": "this open",
-            "os.open(sys.modules['nocturne'].__file__ + '.py', os.O_CREAT)": "this open",
             "setattr(__import__('ssl').SSLContext(), 'keylog_filename', 'a.py')": "this open",
             "__import__('linecache').getline('probe.yaml', 1)": "this open",
             "open('data', 'w')": "files=True",

@@ -103,6 +103,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "time.strftime('%Y')",
             "stamp('%Y')",
             "clocks[0]()",
+            "os.cpu_count()",
             "time.localtime(None)",
             "self.last = event.client",
             "seen.add(event.client)",

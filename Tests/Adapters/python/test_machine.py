@@ -14,21 +14,24 @@ from support import compiled_adapter, run
 
 SCENARIO = "{name: probe, system: probe, n: 1, duration: 1 s, date: 2027-01-04T10:00:00Z}"
 EARLY = """
-import getpass, os, time
+import getpass, os, socket, time
 SEEN = time.time(), os.cpu_count(), os.getuid(), os.path.expanduser("~"), getpass.getuser()
+HOST = socket.gethostname()
 """
 OVERDRAFT = """
 from nocturne import Fact, serve
 async def main(node):
-    print("\\x1b[1;31mthe balance\\x1b[0m is \\x1b[1m-5\\x1b[0m")
+    print("\\x1b[1;31mthe balance\\x1b[0m   is \\x1b[1m-5\\x1b[0m")
     await node.next()
 serve(main, "probe", fault_model="crash", facts=[Fact("balance", "cents")])
 """
 DIARY = """
+import os
 from datetime import datetime
 from nocturne.ledger import Application, serve
 class Diary(Application):
-    def fold(self, state, event): assert datetime.fromtimestamp(0).hour == 0
+    def fold(self, state, event):
+        assert (datetime.fromtimestamp(0).hour, os.path.expanduser("~")) == (0, "/node")
 serve(Diary, "probe")
 """
 ELSEWHERE = {
@@ -81,20 +84,24 @@ class MachineTests(unittest.TestCase):
         self.maxDiff = None
         self.assertEqual(self.log(python=python), self.log(*wrapper, python=python))
 
-    def answer(self, program, *words):
+    def answer(self, program, *words, code=0):
         (self.folder / "node.py").write_text(program)
         node = shlex.join([sys.executable, "node.py"])
         command = [os.environ["NOCTURNE"], *words, "s.yaml", "--node", node]
         result = run(command, cwd=self.folder, **ELSEWHERE)
-        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
-        return result.stdout
+        self.assertEqual(result.returncode, code, result.stdout + result.stderr)
+        return result.stdout + result.stderr
 
-    def test_a_pattern_reads_a_sign_and_ignores_colours(self):
+    def test_a_pattern_reads_a_sign_and_ignores_colours_and_padding(self):
         roles = "--set=roles={bank: {facts: {balance: 'the balance is {cents}'}}}"
         log = self.answer(OVERDRAFT, "replay", "--trace", "log", roles)
-        self.assertRegex(log, r"(?s)  the balance is -5\n.*> balance\(cents: -5\)")
+        self.assertRegex(log, r"(?s)  the balance +is -5\n.*> balance\(cents: -5\)")
 
-    def test_an_application_of_the_ledger_has_the_zone_of_the_machine(self):
+    def test_a_top_level_cannot_hand_a_real_file_to_the_nodes(self):
+        log = "import logging\nlogging.basicConfig(filename='server.log')"
+        self.assertIn("the file 'server.log'", self.answer(log + OVERDRAFT, "run", code=65))
+
+    def test_an_application_of_the_ledger_has_the_zone_and_the_home_of_the_machine(self):
         events = '{"time": 0, "client": "ada", "type": "write"}\n'
         scenario = {"name": "s", "system": "probe", "duration": "3 s", "events": events}
         (self.folder / "s.yaml").write_text(json.dumps(scenario))

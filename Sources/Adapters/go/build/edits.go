@@ -25,11 +25,11 @@ func inProgram(file, function, statement string) edit {
 
 func systemCall(function, lastValues string) edit {
 	return before("syscall/syscall_linux.go", function,
-		"if sim.IsProgram { return simCall(trap, a1, a2, a3, "+lastValues+") }")
+		"if sim.IsSealed { return simCall(trap, a1, a2, a3, "+lastValues+") }")
 }
 
 // rawCall begins RawSyscall6, through which the adapter makes its real calls.
-const rawCall = "if sim.IsProgram && trap&SimReal == 0 { return simCall(trap, a1, a2, a3, a4, a5, a6) }; " +
+const rawCall = "if sim.IsSealed && trap&SimReal == 0 { return simCall(trap, a1, a2, a3, a4, a5, a6) }; " +
 	"trap &^= SimReal;"
 
 // simulatedInstruction replaces SYSCALL in assembly.
@@ -147,17 +147,17 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 	before("os/proc.go", "Exit", "if sim.IsProgram { syscall.Syscall(syscall.SYS_EXIT_GROUP, uintptr(code), 0, 0) }; sim.Exit(code)"),
 	before("os/signal/signal_unix.go", "init",
 		"syscall.SimSignal = func(s syscall.Signal) bool { process(s); return handlers.ref[s] > 0 || Ignored(s) }"),
-	before("net/interface_linux.go", "interfaceTable", "if sim.IsProgram { return simInterfaces(ifindex), nil }"),
-	before("net/interface_linux.go", "interfaceAddrTable", "if sim.IsProgram { return simAddresses(ifi), nil }"),
+	before("net/interface_linux.go", "interfaceTable", "if sim.IsSealed { return simInterfaces(ifindex), nil }"),
+	before("net/interface_linux.go", "interfaceAddrTable", "if sim.IsSealed { return simAddresses(ifi), nil }"),
 	before("syscall/exec_unix.go", "forkExec",
-		"if sim.IsProgram { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOENT }"),
+		"if sim.IsSealed { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOENT }"),
 	// A program that is not found would not get that far.
 	before("os/exec/exec.go", "(c *Cmd) Start", "if sim.IsProgram { syscall.Syscall(syscall.SimFork, 0, 0, 0) }"),
 	{"syscall/asm_linux_amd64.s", everywhere + `(?s)(TEXT ·(?:rawSyscallNoError|gettimeofday)\(.*?)\bSYSCALL\b`, "${1}" + simulatedInstruction},
 	inProgram("vdso_linux.go", "vdsoauxv", "return"),
 	inProgram("os_linux.go", "getHugePageSize", "return 0"),
 	before("net/dnsclient_unix.go", "(r *Resolver) tryOneName",
-		`if sim.IsProgram && (r == nil || r.Dial == nil) { return dnsmessage.Parser{}, "", simUnknownHost(name) }`),
+		`if sim.IsSealed && (r == nil || r.Dial == nil) { return dnsmessage.Parser{}, "", simUnknownHost(name) }`),
 	inProgram("netpoll_epoll.go", "netpollinit", "return"),
 	inProgram("netpoll_epoll.go", "netpollBreak", "return"),
 	inProgram("netpoll_epoll.go", "netpollopen", "if simWatch(fd, pd) { return 0 }; return 1"),

@@ -20,6 +20,13 @@ from ._machine import HOME
 from ._surroundings import machine
 
 _LOCKS = {fcntl.LOCK_UN: [], fcntl.LOCK_SH: ["shared"], fcntl.LOCK_EX: ["exclusive"]}
+# The results of the commands that any descriptor has. These flags have no effect here.
+_DESCRIPTOR_FLAGS = {
+    fcntl.F_GETFD: fcntl.FD_CLOEXEC,
+    fcntl.F_SETFD: 0,
+    fcntl.F_GETFL: os.O_RDWR,
+    fcntl.F_SETFL: 0,
+}
 
 
 def _refusing_options(name: str, function: Callable[..., Any]) -> Callable[..., Any]:
@@ -48,15 +55,30 @@ def _flock(file: Any, operation: int) -> None:
         raise
 
 
+def _check_lock(fd: Any, kind: int) -> None:
+    """Raises EBADF unless the file is open for the use that the lock protects."""
+    if kind == fcntl.F_WRLCK:
+        _files()._on("write", fd, "")
+    elif kind == fcntl.F_RDLCK:
+        _files()._on("read", fd, 0)
+
+
+def _lockf(fd: Any, operation: int, *place: int) -> None:
+    kinds = {fcntl.LOCK_SH: fcntl.F_RDLCK, fcntl.LOCK_EX: fcntl.F_WRLCK}
+    kind = kinds.get(operation & ~fcntl.LOCK_NB, fcntl.F_UNLCK)
+    _fcntl(fd, fcntl.F_SETLK, struct.pack("h", kind))
+
+
 def _fcntl(fd: Any, command: int, argument: Any = 0) -> Any:
     """These locks belong to a process, and no other process has a node's files."""
+    if command in _DESCRIPTOR_FLAGS:
+        return _DESCRIPTOR_FLAGS[command]
     _files()._on("fstat", fd)
     if command in (fcntl.F_SETLK, fcntl.F_SETLKW):
+        _check_lock(fd, struct.unpack_from("h", argument)[0])
         return bytes(argument)
     if command == fcntl.F_GETLK:
         return struct.pack("h", fcntl.F_UNLCK) + bytes(argument)[2:]
-    if command in (fcntl.F_GETFD, fcntl.F_SETFD):
-        return fcntl.FD_CLOEXEC if command == fcntl.F_GETFD else 0
     lack(f"the command {command} of fcntl")
     raise _error(errno.EINVAL)
 
@@ -67,6 +89,17 @@ def _open(*values: Any, **options: Any) -> Any:
 
 def _exists(path: Path) -> bool:
     return _files()._is_folder(path) is not None
+
+
+def _access(path: Path, mode: int, effective_ids: bool = False) -> bool:
+    """The user may do anything, except to execute a file."""
+    return _files().is_folder(path) if mode & os.X_OK else _exists(path)
+
+
+def _sync(fd: Any) -> None:
+    if (fd if isinstance(fd, int) else fd.fileno()) in (0, 1, 2):
+        raise _error(errno.EINVAL)
+    _files().fsync(fd)
 
 
 def _absolute(path: Any) -> Any:
@@ -171,7 +204,10 @@ def _glob_path(folder: pathlib.Path, pattern: str) -> Iterator[pathlib.Path]:
 
 
 def _rename(src: Path, dst: Path) -> None:
-    _files().rename(src, dst)
+    files, old = _files(), _absolute(os.fsdecode(src))
+    files.rename(src, dst)
+    if f"{files._current}/".startswith(f"{old}/"):
+        files._current = _absolute(os.fsdecode(dst)) + files._current[len(old) :]
 
 
 def _remove(path: Path) -> None:
@@ -181,12 +217,12 @@ def _remove(path: Path) -> None:
 def _stat(path: Path | int) -> os.stat_result:
     """The standard streams are pipes."""
     if path in (0, 1, 2):
-        kind, found = stat.S_IFIFO, {"inode": 0, "links": 1, "size": 0}
+        kind, found = stat.S_IFIFO | 0o600, {"inode": 0, "links": 1, "size": 0}
     else:
         found = _files()._status(path)
-        kind = stat.S_IFDIR if found["folder"] else stat.S_IFREG
+        kind = stat.S_IFDIR | 0o755 if found["folder"] else stat.S_IFREG | 0o600
     owner, date = machine()["uid"], machine()["date"]
-    fields = (kind | 0o700, found["inode"], 0, found["links"], owner, owner, found["size"])
+    fields = (kind, found["inode"], 0, found["links"], owner, owner, found["size"])
     times = {f"st_{each}time_ns": date * 10**9 for each in "amc"}
     blocks = {"st_blksize": 4096, "st_blocks": (found["size"] + 511) // 512}
     return os.stat_result((*fields, date, date, date), {**times, **blocks})
@@ -208,7 +244,7 @@ def _unlink_path(path: Path, missing_ok: bool = False) -> None:
 _OS_FUNCTIONS: dict[str, Callable[..., Any]] = {
     **dict.fromkeys(["rename", "replace"], _rename),
     **dict.fromkeys(["remove", "unlink"], _remove),
-    **dict.fromkeys(["fsync", "fdatasync"], lambda fd: _files().fsync(fd)),
+    **dict.fromkeys(["fsync", "fdatasync"], _sync),
     **dict.fromkeys(["stat", "lstat", "fstat"], _stat),
     **dict.fromkeys(["read", "pread"], lambda *values: _files()._read(*values)),
     **dict.fromkeys(["write", "pwrite"], lambda *values: _files()._write(*values)),
@@ -220,7 +256,7 @@ _OS_FUNCTIONS: dict[str, Callable[..., Any]] = {
     "scandir": lambda path=".": _Listing(path),
     **dict.fromkeys(["chmod", "fchmod"], lambda path, mode: _require(path)),
     "utime": lambda path, times=None, ns=None: _require(path),
-    "access": lambda path, mode, effective_ids=False: _exists(path),
+    "access": _access,
     "readlink": _read_link,
     "listxattr": lambda path: [],
     "statvfs": _disk_status,

@@ -8,12 +8,13 @@ import io
 import operator
 import os
 import posixpath
+import sys
 from collections.abc import Callable
 from typing import IO, Any, Union
 
 from ._context import Context
 from ._machine import HOME
-from ._surroundings import _node, _refusal, _surroundings
+from ._surroundings import _generator, _node, _refusal, _surroundings
 
 Path = Union[str, "os.PathLike[str]"]
 # Takes a call and the number of the step's effects so far. Returns the answer.
@@ -39,6 +40,12 @@ _MODES = {
 }
 # Added to each descriptor, so that a real system call fails on it. Alone, it is `os.devnull`.
 _NULL = 1 << 20
+_RANDOM, _LOG = _NULL - 1, _NULL - 2
+_DEVICES = {
+    os.devnull: _NULL,
+    **dict.fromkeys(["/dev/random", "/dev/urandom"], _RANDOM),
+    **dict.fromkeys(["/dev/stdout", "/dev/stderr"], _LOG),
+}
 _NULL_RESULTS = {"read": "", "fstat": {"inode": 0, "folder": False, "size": 0, "links": 1}}
 _CHUNK = 1 << 20
 _is_collecting = False
@@ -86,7 +93,8 @@ def _name(path: Path) -> str:
     if name.encode(errors="replace").decode() != name:
         _refuse("path that is not UTF-8")
     if name.startswith(("/dev/", "/proc/", "/sys/")):
-        _refuse(name)
+        lack(name)
+        raise _error(errno.ENOENT, name)
     return name
 
 
@@ -234,15 +242,19 @@ class Files:
 
     def _on(self, call: str, file: int | IO[Any], *values: Any) -> Any:
         descriptor = file if isinstance(file, int) else file.fileno()
-        if descriptor == _NULL:
+        if (descriptor, call) == (_RANDOM, "read"):
+            return _generator().randbytes(values[0]).hex()
+        if (descriptor, call) == (_LOG, "write"):
+            sys.stderr.write(bytes.fromhex(values[0]).decode(errors="replace"))
+        if descriptor in _DEVICES.values():
             return _NULL_RESULTS.get(call, 0)
         if 0 <= descriptor < _NULL:
             _refuse(f"{call} on a descriptor of the machine")
         return self._call(call, _integer(descriptor - _NULL), *values)
 
     def _open(self, path: Path, flags: int) -> int:
-        if os.fsdecode(path) == os.devnull:
-            return _NULL
+        if device := _DEVICES.get(os.fsdecode(path)):
+            return device
         access = flags & ~sum(FLAGS.values()) & ~_HARMLESS_FLAGS
         if access not in ACCESS:
             _refuse(f"os.open with the flags {access:#o}")

@@ -9,6 +9,7 @@ import gc
 import io
 import mimetypes
 import mmap
+import os
 import select
 import shutil
 import socket
@@ -41,6 +42,8 @@ _CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
     socket: SOCKET_CALLS,
     select: {"poll": Poll, "select": select_at_once},
 }
+# The paths of the real descriptors that a node has opened.
+_package_files: dict[int, Any] = {}
 
 
 def isolate(system: ProgramSystem) -> str | None:
@@ -76,7 +79,12 @@ def _find_obstacle(system: ProgramSystem) -> str | None:
         return f"random numbers that {min(early_draws)} draws {way}"
     if threading.active_count() > 1:
         return "a thread"
-    kinds = {type(each) for each in gc.get_objects()}
+    objects = gc.get_objects()
+    for file in (each for each in objects if type(each) is io.FileIO and not each.closed):
+        # The adapter's own streams have numbers as their names.
+        if file.fileno() > 2 and not isinstance(file.name, int) and not is_in_package(file.name):
+            return f"the file {os.path.basename(file.name)!r}, which is opened {way}"
+    kinds = set(map(type, objects))
     for base, name in [(asyncio.AbstractEventLoop, "an event loop"), (socket.socket, "a socket")]:
         if any(base in kind.__mro__ for kind in kinds):
             return f"{name} that is made {way}"
@@ -88,7 +96,10 @@ def _stand_ins() -> Iterator[tuple[Any, Callable[..., Any]]]:
     for module, calls in _CALLS.items():
         for name, simulated in calls.items():
             if real := getattr(module, name, None):
-                yield real, _opening(real.__call__, simulated) if name == "open" else simulated
+                choosing = _ON_PACKAGE_FILES.get(name)
+                yield real, choosing(real.__call__, simulated) if choosing else simulated
+    if ssl := sys.modules.get("ssl"):
+        yield ssl.RAND_bytes, _REPLACED[os]["urandom"]
 
 
 def _keep_from_tls() -> None:
@@ -111,9 +122,24 @@ def _opening(real: Any, simulated: Any) -> Callable[..., Any]:
     """The audit refuses to write a file of a package."""
 
     def call(*values: Any, **options: Any) -> Any:
-        return (real if values and is_in_package(values[0]) else simulated)(*values, **options)
+        if not (values and is_in_package(values[0])):
+            return simulated(*values, **options)
+        file = real(*values, **options)
+        _package_files[file if isinstance(file, int) else file.fileno()] = values[0]
+        return file
 
     return call
+
+
+def _using(real: Any, simulated: Any) -> Callable[..., Any]:
+    return lambda fd, *values: (real if fd in _package_files else simulated)(fd, *values)
+
+
+_ON_PACKAGE_FILES: dict[str, Callable[[Any, Any], Callable[..., Any]]] = {
+    "open": _opening,
+    **dict.fromkeys(["read", "pread", "lseek", "close"], _using),
+    "fstat": lambda real, simulated: lambda fd: simulated(_package_files.get(fd, fd)),
+}
 
 
 def _replace_class(old: type, new: type) -> None:

@@ -22,6 +22,7 @@ from ._context import to_json
 from ._files import Files
 from ._loop import Loop
 from ._panics import is_users, panic_of
+from ._process import set_zone
 from ._program import WAKE, Main, Program
 from ._real_files import is_in_package, look_at
 from ._server import Server, _decode, _report
@@ -62,6 +63,7 @@ class Kernel(Surroundings):
 
     def run(self, main: Main) -> NoReturn:
         _context.current, _surroundings.is_program = self.node, True
+        set_zone()
         os._exit = lambda status: self.panic(SystemExit(status))
         try:
             try:
@@ -167,6 +169,12 @@ class Kernel(Surroundings):
         duration = 1 if self.readings <= _QUICK_READINGS else 100
         self.elapsed += duration
         self.busy += duration
+        if self.readings > _QUICK_READINGS and not self.loop.is_in_job:
+            # The node's later effects, and its crashes, then have their right times.
+            until, self.elapsed = self.node.monotonic + self.elapsed, 0
+            while self.node.monotonic < until:
+                self.wait(until)
+            self.readings = _QUICK_READINGS
         return self.elapsed
 
     def lack(self, what: str) -> None:

@@ -53,7 +53,9 @@ class _Selector(selectors.SelectSelector):
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
         kernel, ready = self.kernel, self.ready()
-        if ready or timeout == 0 or kernel.loop.collect_failed_tasks():
+        # An input may have come while the loop was reading the clock.
+        has_callbacks = timeout == 0 or vars(kernel.loop)["_ready"]
+        if ready or has_callbacks or kernel.loop.collect_failed_tasks():
             self.busy_turns += 1
             if self.busy_turns < _TURNS_PER_MILLISECOND:
                 return ready

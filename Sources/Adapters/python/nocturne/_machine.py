@@ -20,6 +20,7 @@ DEFAULT: dict[str, Any] = {
     "pid": 1_000,
     "host": "localhost",
 }
+USER_VARIABLES: dict[str, str | None] = {"HOME": HOME, "USER": "node", "LOGNAME": "node"}
 
 
 def set_variables(values: dict[str, str | None]) -> dict[str, str | None]:

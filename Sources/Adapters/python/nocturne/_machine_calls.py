@@ -6,6 +6,7 @@ import grp
 import os
 import pwd
 import resource
+import socket
 from collections.abc import Callable
 from types import ModuleType
 from typing import Any
@@ -78,6 +79,7 @@ MACHINE_CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
         "uname": _uname,
         "isatty": lambda fd: False,
     },
+    socket: {"gethostname": _field("host")},
     pwd: {"getpwall": _users, "getpwnam": _finding(_users, 0), "getpwuid": _finding(_users, 2)},
     grp: {"getgrall": _groups, "getgrnam": _finding(_groups, 0), "getgrgid": _finding(_groups, 2)},
     resource: {

@@ -83,6 +83,5 @@ SOCKET_CALLS: dict[str, Callable[..., Any]] = {
     "gethostbyname_ex": lambda host: (host, [], [numeric_host(host)]),
     "gethostbyaddr": _gethostbyaddr,
     "getnameinfo": _getnameinfo,
-    "gethostname": lambda: os.uname().nodename,
     "socketpair": lacking("a Unix socket", errno.EAFNOSUPPORT),
 }

@@ -9,9 +9,10 @@ import os
 import platform
 import posix
 import sys
+import syslog
+import threading
 import time
 import uuid
-from collections.abc import Callable
 from types import BuiltinFunctionType, ModuleType
 from typing import Any
 
@@ -19,12 +20,13 @@ from ._context import SECOND
 from ._file_calls import OS_FILE_CALLS, _absolute, _require
 from ._files import Path, _error, _files, lack, lacking
 from ._machine_calls import MACHINE_CALLS
+from ._sandbox import _real_uuid1
 from ._surroundings import _generator, _node, _refuse, _surroundings, machine
 
 # The functions of `os` that ask nothing of the machine, or that other modules replace.
 _UNCHANGED = {
-    *("abort", "fspath", "major", "makedev", "minor", "putenv", "register_at_fork", "strerror"),
-    *("unsetenv", "urandom", "waitstatus_to_exitcode"),
+    *("abort", "fspath", "major", "makedev", "minor", "register_at_fork", "strerror"),
+    *("urandom", "waitstatus_to_exitcode"),
 }
 _LOCALES = (None, "", "C", "POSIX", "C.UTF-8", "C.utf8")
 # The real functions. This module's names keep them.
@@ -67,6 +69,16 @@ def _processor_time() -> int:
     return int(own.busy)
 
 
+def set_zone() -> None:
+    if os.environ.get("TZ", "UTC") != machine()["zone"]:
+        lack(f"the time zone {os.environ['TZ']}")
+
+
+def _uuid1(node: int | None = None, clock_seq: int | None = None) -> Any:
+    """With an address, the original does not ask the C library."""
+    return _real_uuid1(node or uuid.getnode(), clock_seq)
+
+
 def _set_locale(category: int, name: str | None = None) -> Any:
     if name not in _LOCALES:
         lack(f"the locale {name}")
@@ -74,7 +86,7 @@ def _set_locale(category: int, name: str | None = None) -> Any:
     return _real_setlocale(category)
 
 
-PROCESS_CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
+PROCESS_CALLS: dict[ModuleType, dict[str, Any]] = {
     os: {
         **{
             name: lacking(f"the call os.{name}", errno.ENOSYS)
@@ -89,6 +101,8 @@ PROCESS_CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
         **dict.fromkeys(["kill", "killpg"], _kill),
         **dict.fromkeys(["get_terminal_size", "ttyname"], _no_terminal),
         **dict.fromkeys(["chown", "fchown", "lchown"], lambda path, *ids, **_: _require(path)),
+        # The C library and the real loader must not see a node's variables.
+        **dict.fromkeys(["putenv", "unsetenv"], lambda *values: None),
         "system": _run_shell,
         "chdir": _change_folder,
         "getcwdb": lambda: _absolute(b""),
@@ -100,16 +114,19 @@ PROCESS_CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
         "getrandom": lambda size, flags=0: _generator().randbytes(size),
         "times": lambda: os.times_result((time.process_time(), 0.0, 0.0, 0.0, time.monotonic())),
     },
+    threading: {"get_native_id": lambda: machine()["pid"]},
+    syslog: dict.fromkeys(["openlog", "syslog"], lambda *values, **_: lack("a Unix socket")),
     time: {
         **dict.fromkeys(["process_time", "thread_time"], lambda: _processor_time() / SECOND),
         **dict.fromkeys(["process_time_ns", "thread_time_ns"], lambda: _processor_time() * 1_000),
+        "tzset": set_zone,
     },
     locale: {
         "_setlocale": _set_locale,
         **dict.fromkeys(["getpreferredencoding", "getencoding"], lambda *values, **_: "UTF-8"),
     },
     # A locally administered address.
-    uuid: {"getnode": lambda: 0x02_00_0A_00_00_01 + _node().me},
+    uuid: {"getnode": lambda: 0x02_00_0A_00_00_01 + _node().me, "uuid1": _uuid1},
 }
 
 
@@ -123,6 +140,9 @@ def forget_real_machine() -> None:
     vars(platform).update(_uname_cache=None, _platform_cache={}, _os_release_cache=None)
     # The original starts the program `uname`, which answers "unknown" on Debian.
     vars(platform)["_Processor"].get = lambda: ""
+    # These modules would open real files in compiled code. Not every Python has them.
+    for name in ("_dbm", "_gdbm", "nis", "spwd"):
+        sys.modules.setdefault(name, None)  # type: ignore[arg-type]
     # The C library has its own copy of the variables. A role's never reach it, or the real loader.
     for name in os.environ.keys() - {"TZ"}:
         del os.environ[name]

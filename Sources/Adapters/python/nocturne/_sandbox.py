@@ -35,6 +35,7 @@ from ._file_calls import (
     _fcntl,
     _flock,
     _glob_path,
+    _lockf,
     _move_path,
     _open,
     _refusing_options,
@@ -158,7 +159,7 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
     fcntl: {
         "flock": _flock,
         "fcntl": _fcntl,
-        "lockf": lambda fd, *values: _fcntl(fd, fcntl.F_SETLK) or None,
+        "lockf": _lockf,
     },
     mmap: {"mmap": Mapping},
     io: {"open": _open},
@@ -169,6 +170,8 @@ _HARMLESS = {
     *("splitdrive", "commonpath", "commonprefix", "normcase"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "text_encoding"),
 }
+# Not the function itself, which `guard` would replace here too.
+_real_uuid1 = uuid.uuid1.__call__  # type: ignore[operator]
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
     *((time, name, each) for name, each in _REPLACED[time].items()),
     *((module, *each) for module, calls in MACHINE_CALLS.items() for each in calls.items()),

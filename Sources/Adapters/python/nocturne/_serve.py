@@ -163,7 +163,7 @@ def _host(system: System, hello: str) -> None:
 
 def _recording(read: Callable[[], bytes], path: str) -> Callable[[], bytes]:
     """Copies each input to a file at once, because the node may end the process."""
-    file = open(path, "wb", buffering=0)  # noqa: SIM115 (open until the process ends)
+    file = os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o666), "wb", 0)
 
     def read_and_copy() -> bytes:
         line = read()

@@ -24,6 +24,8 @@ _RealSocket = socket.socket
 # Far from the descriptors of the machine and of the files.
 _FIRST_DESCRIPTOR = 1 << 30
 # The options that have an effect, by level and number.
+# IP_PKTINFO, SO_TIMESTAMP and SO_TIMESTAMPNS ask for control messages.
+_CONTROL_OPTIONS = {(socket.IPPROTO_IP, 8), (SOL_SOCKET, 29), (SOL_SOCKET, 35)}
 _OPTIONS = {
     (SOL_SOCKET if name.startswith("SO_") else socket.IPPROTO_TCP, getattr(socket, name, -1)): name
     for name in [
@@ -43,6 +45,11 @@ reach_unix_socket = lacking("a Unix socket", errno.ENOENT)
 def _from_wire(text: str) -> tuple[str, int]:
     host, port = text.split(":")
     return host, int(port)
+
+
+def _missing_option(level: int, option: int) -> OSError:
+    lack(f"the socket option {option:d} of level {level:d}")
+    return _error(errno.ENOPROTOOPT)
 
 
 class Network:
@@ -73,6 +80,8 @@ class Network:
     def ask(self, *call: Any) -> Any:
         answer = self.exchange(self.take_calls(call))
         self.take(answer["news"])
+        if "lacks" in answer:
+            lack(answer["lacks"])
         if "error" in answer:
             raise _error(getattr(errno, answer["error"]))
         return answer["result"]
@@ -225,10 +234,12 @@ class Socket:
             except OSError as error:
                 return error.errno
         if (level, option) not in self._options:
-            _refuse(f"the default of the socket option {option}")
+            raise _missing_option(level, option)
         return self._options[level, option]
 
     def setsockopt(self, level: int, option: int, value: Any) -> None:
+        if level == socket.IPPROTO_UDP or (level, option) in _CONTROL_OPTIONS:
+            raise _missing_option(level, option)
         self._options[level, option] = value
         if name := _OPTIONS.get((level, option)):
             if name == "SO_LINGER":
@@ -278,8 +289,9 @@ class Socket:
 
     def recvmsg(self, count: int, room: int = 0, flags: int = 0) -> tuple[bytes, Any, int, Any]:
         """There are no control messages."""
-        if flags:
-            _refuse(f"the flags {flags:#x} to read a socket")
+        if flags & ~socket.MSG_DONTWAIT:
+            lack(f"the flags {flags:#x} to read a socket")
+            raise _error(errno.EOPNOTSUPP)
         if self._unread:
             data = bytes(self._unread[:count])
             del self._unread[:count]

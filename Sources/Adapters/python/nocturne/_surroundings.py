@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import ctypes
 import datetime
+import errno
 import functools
 import gc
 import os
@@ -22,7 +23,7 @@ from typing import Any, cast
 from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
 from ._holders import foreign_importer, is_called_by_program, replace_everywhere
-from ._machine import DEFAULT, set_variables
+from ._machine import DEFAULT, USER_VARIABLES, set_variables
 from ._real_files import is_code, is_in_package
 
 # A loop may wait for the clock. So a reading takes 1 µs, and after this many in a step, 1 ms.
@@ -159,8 +160,7 @@ def importing() -> Iterator[None]:
     random.seed(0)
     seeded = random.getstate()
     _imports.append(_Import())
-    user = DEFAULT["user"]
-    variables = set_variables({"HOME": DEFAULT["home"], "USER": user, "LOGNAME": user})
+    variables = set_variables(USER_VARIABLES)
     try:
         yield
     finally:
@@ -183,14 +183,16 @@ def _wall_clock() -> int:
     # Turning the log on must not change a run.
     is_for_log = is_program and not is_called_by_program(("logging.",))
     own = _surroundings()
-    return date + _node().now + (own.elapsed if is_for_log else own.count_reading())
+    elapsed = own.elapsed if is_for_log else own.count_reading()
+    return date + _node().now + elapsed
 
 
 def _monotonic_clock() -> int:
     if _imports:
         return MONOTONIC_ORIGIN + _imports[-1].count_reading()
     own = _surroundings()
-    own.latest = max(own.latest, _node().monotonic + own.count_reading())
+    elapsed = own.count_reading()
+    own.latest = max(own.latest, _node().monotonic + elapsed)
     return own.latest
 
 
@@ -262,8 +264,13 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
     is_reading = event == "open" and not (values[2] & _WRITING or {*"wax+"} & {*(values[1] or "")})
     if is_program:
         is_listing = event in ("os.listdir", "os.scandir")
-        is_loading = (is_listing or is_code(str(values[0]))) and not _is_in_library()
+        is_loading = (
+            is_listing or is_code(os.path.normpath(str(values[0])))
+        ) and not _is_in_library()
         is_allowed = (is_reading or is_listing) and (is_loading or is_in_package(values[0]))
+        if event == "open" and not is_reading and is_in_package(values[0]):
+            _surroundings().lack("the right to write in a package")
+            raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
     else:  # A traceback reads source files.
         is_allowed = is_reading and str(values[0]).endswith(".py") or not _is_in_library(_TOOLS)
     if not is_allowed:

@@ -18,6 +18,8 @@ from types import FrameType
 from typing import Any, NamedTuple
 
 from ._declarations import Mutant, Property
+from ._machine import USER_VARIABLES, set_variables
+from ._machine_calls import MACHINE_CALLS
 from ._panics import cause_of, panic_of
 from ._serve import _code_digest, _take_standard_streams
 from ._system import Fact
@@ -164,7 +166,8 @@ class _Call:
     """One call of the application. It notices what another replica would not repeat."""
 
     _CLOCKS = re.compile(r"(time|monotonic|perf_counter|process_time|clock_gettime)(_ns)?")
-    _OTHERS = re.compile(r"urandom|getrandom|getpid|date(time)?\.(now|utcnow|today)")
+    _OTHERS = re.compile(r"urandom|getrandom|date(time)?\.(now|utcnow|today)")
+    _MACHINE = frozenset(name for calls in MACHINE_CALLS.values() for name in calls)
 
     def __init__(self, mutant: str | None = None) -> None:
         self.mutant = mutant
@@ -182,6 +185,7 @@ class _Call:
             is_unseeded
             or (called.__module__ == "time" and (is_unseen or self._CLOCKS.fullmatch(name)))
             or self._OTHERS.fullmatch(name)
+            or name in self._MACHINE
             or called.__self__ is vars(random)["_inst"]
         ):
             return
@@ -304,6 +308,7 @@ def serve(application: type[Application], name: str) -> None:
         "mutants": [each._asdict() for each in instance.mutants],
     }
     _wrap_calendars()
+    set_variables(USER_VARIABLES)
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():

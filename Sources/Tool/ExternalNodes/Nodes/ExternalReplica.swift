@@ -78,12 +78,12 @@ struct ExternalReplica: Node {
       switch call {
       case .file(let json, let after): return try files.answer(json, after: after, &context)
       case .sockets(let json):
-        if let line = try next.system?.sockets.answer(json, lacks: &lacks) { return line }
+        if let line = try next.system?.sockets.answer(json) { return line }
         throw json.error("only a program has sockets")
       }
     } body: { reply, context throws(WireError) in
       hasExited = reply.exitCode != nil
-      if session.hello.isProgram { lacks += NodeMachine.lacks(in: reply.effects) }
+      if session.hello.isProgram { lacks = NodeMachine.lacks(in: reply.effects) }
       for lack in lacks.suffix(8) {
         context.log(TraceEntry.processPrefix + "its machine lacks \(lack)")
       }
@@ -196,8 +196,14 @@ struct ExternalReplica: Node {
     if reply.readsClock { _ = context.now }
     state = (reply.state ?? reply.undescribed).map(Payload.init)
     if var panic = reply.panic?.report {
+      let plain = LogWatcher.withoutColours(Array(panic.text.utf8))
+      panic.text = String(decoding: plain, as: UTF8.self)
       if let lastLack {
-        panic.text += "; before that, it had asked for \(lastLack), which its machine lacks"
+        // The answer has room for only the start of a long text.
+        let start = panic.text.prefix { !$0.isNewline }.prefix(120)
+        let rest = panic.text.dropFirst(start.count)
+        let remark = "; before that, it had asked for \(lastLack), which its machine lacks"
+        panic.text = start + (rest.isEmpty ? remark : "…\(remark). …\(rest)")
       }
       // The panic must not wait, and the node releases nothing any more.
       hasPanicked = true

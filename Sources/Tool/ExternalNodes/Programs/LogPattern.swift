@@ -16,6 +16,7 @@ struct LogPattern: Sendable {
   init?(_ text: String, for name: String, among facts: [Proposition]) {
     guard let fact = facts.first(where: { $0.name == name }) else { return nil }
     self.fact = fact
+    let text = String(decoding: Self.withoutPadding(Array(text.utf8)[...]), as: UTF8.self)
     let matches = text.matches(of: /\{(\w+)\}/)
     let ends = matches.map(\.range.lowerBound) + [text.endIndex]
     start = Array(text[..<ends[0]].utf8)
@@ -24,6 +25,11 @@ struct LogPattern: Sendable {
       guard let field = fact.fields.firstIndex(where: { $0.name == match.1 }) else { return nil }
       gaps.append((field, Array(text[match.range.upperBound..<end].utf8)))
     }
+  }
+
+  /// Makes one space of several, because loggers pad their columns.
+  static func withoutPadding(_ line: ArraySlice<UInt8>) -> [UInt8] {
+    zip(line, [0] + line).filter { $0 != 0x20 || $1 != 0x20 }.map(\.0)
   }
 
   /// Returns the effect that emits the fact, as an adapter would write it; nil without a match.
@@ -94,7 +100,8 @@ struct LogWatcher {
       lines.removeSubrange(max(gap - 1, 0)...gap)
     }
     return lines.flatMap { line in
-      patterns[Int(node.index)].compactMap { $0.effect(of: Array(line), at: node) }
+      let plain = LogPattern.withoutPadding(line)
+      return patterns[Int(node.index)].compactMap { $0.effect(of: plain, at: node) }
     }
   }
 

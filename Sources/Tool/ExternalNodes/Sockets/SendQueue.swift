@@ -46,14 +46,16 @@ struct SendQueue {
 
   /// Returns the lost segments, and the new ones that the other end has room for.
   mutating func takeSegments(at now: Ticks, _ random: inout RandomStream) -> [Packet] {
-    while !unsent.isEmpty, nextOffset < limit {
+    // After a timeout Linux's window has room only for the probe, so a new write does not help.
+    let isOpen = backoff == 0 || flying.isEmpty
+    while isOpen, !unsent.isEmpty, nextOffset < limit {
       var count = min(unsent.count, limit - nextOffset, Self.maxSegmentBytes)
       // A reader must not rely on the boundaries of writes.
       if random.randomBelow(8) == 0 { count = 1 + Int(random.randomBelow(UInt64(count))) }
       add(Packet(kind: .data, offset: nextOffset, bytes: Array(unsent.prefix(count))))
       unsent.removeFirst(count)
     }
-    if isShutDown, unsent.isEmpty, !hasSentClose {
+    if isOpen, isShutDown, unsent.isEmpty, !hasSentClose {
       hasSentClose = true
       add(Packet(kind: .close, offset: nextOffset))
     }

@@ -12,21 +12,20 @@ extension SocketTable {
   }
 
   /// Performs a list of calls, and returns the line that answers the last one.
-  mutating func answer(_ list: JSON, lacks: inout [String]) throws(WireError) -> [UInt8] {
+  mutating func answer(_ list: JSON) throws(WireError) -> [UInt8] {
     let calls = try list.list("\"sockets\"")
     try performUnanswered(calls.dropLast())
     let (call, socket) = try SocketCall.read(calls.last ?? list)
     var line: [UInt8] = []
+    let foreign = foreignAddress(in: call, on: socket)
     do throws(SocketError) {
-      if let address = foreignAddress(in: call, on: socket) {
-        lacks.append("a route to \(address)")
-        throw .unreachable
-      }
+      if foreign != nil { throw .unreachable }
       let result = try perform(call, on: socket)
       line.add("{\"result\":", result.map { Payload($0) } ?? .null)
     } catch {
       line.add("{\"error\":", name: error.rawValue)
     }
+    if let foreign { line.add(",\"lacks\":", name: "a route to \(foreign)") }
     line.add(news: takeNews(with: socket))
     line.add("}")
     return line

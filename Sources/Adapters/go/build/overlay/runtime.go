@@ -8,6 +8,8 @@ import "unsafe"
 type SimState struct {
 	// IsProgram is true in the process of one node. It has one thread, which nothing preempts.
 	IsProgram bool
+	// IsSealed is true if no system call may reach the host: in a node, and elsewhere until Main.
+	IsSealed bool
 	// Me is the index of that node.
 	Me uint64
 	// Host is the name of its machine.
@@ -82,10 +84,10 @@ func simVariable(prefix string) string {
 func simStart() {
 	Sim.SetSeed(1)
 	text := simVariable("NOCTURNE_NODE=")
-	if text == "" {
-		return
+	numbers := [7]uint64{5: 1000, 6: 1000}
+	if text != "" {
+		numbers = [7]uint64{}
 	}
-	var numbers [7]uint64
 	for at, field := 0, 0; at < len(text); at++ {
 		if text[at] == ' ' {
 			field++
@@ -93,11 +95,13 @@ func simStart() {
 			numbers[field] = numbers[field]*10 + uint64(text[at]-'0')
 		}
 	}
-	Sim.IsProgram, Sim.Me = true, numbers[1]
-	Sim.Host = simVariable("NOCTURNE_HOST=")
-	Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
-	Sim.SetSeed(numbers[0])
-	Sim.SetClocks(int64(numbers[4]), numbers[1], numbers[2], numbers[3])
+	Sim.IsSealed, Sim.IsProgram, Sim.Host = true, text != "", "localhost"
+	if Sim.IsProgram {
+		Sim.Me, Sim.Host = numbers[1], simVariable("NOCTURNE_HOST=")
+		Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
+		Sim.SetSeed(numbers[0])
+		Sim.SetClocks(int64(numbers[4]), numbers[1], numbers[2], numbers[3])
+	}
 	const getpid, umask, getuid, getgid, geteuid, getegid, getppid, getpgrp, gettid = 39, 95, 102, 104, 107, 108, 110, 111, 186
 	answers, process, user := &Sim.Answers, numbers[5], numbers[6]
 	answers[getpid], answers[getpgrp], answers[gettid], answers[getppid] = process, process, process, 1
@@ -158,7 +162,11 @@ func (s *SimState) Now(real func() (int64, int32, int64)) (int64, int32, int64) 
 		return real()
 	}
 	s.HasReadClock = true
-	if s.readings++; s.readings > simFreeReadings {
+	if s.readings++; s.readings > simFreeReadings && s.maySwitch() {
+		// The node's later effects, and its crashes, then have their right times.
+		timeSleep(simReading)
+		s.readings = simFreeReadings
+	} else if s.readings > simFreeReadings {
 		s.Wall += simReading
 		s.Monotonic += simReading
 		s.Elapsed += simReading
@@ -205,14 +213,20 @@ func simShuffle() {
 	}
 }
 
+// maySwitch reports whether the caller is a goroutine of a program that may wait here.
+func (s *SimState) maySwitch() bool {
+	// A timer sends to its channel from the scheduler's own stack.
+	m := getg().m
+	return s.Interrupt != nil && !s.isCollecting && m.locks == 0 && getg() == m.curg
+}
+
 // Yield sometimes lets another goroutine go first. Selects and the operations of channels, sync,
 // sync/atomic, net and os call it.
 func (s *SimState) Yield() {
-	m := getg().m
-	// A timer sends to its channel from the scheduler's own stack.
-	if s.Interrupt == nil || s.isCollecting || m.locks != 0 || getg() != m.curg {
+	if !s.maySwitch() {
 		return
 	}
+	m := getg().m
 	// The place is tested before the draw. The number of operations inside the standard library
 	// depends on addresses, so an unrelated change to the program would change its schedule.
 	timer := simNextTimer(m.p.ptr())

@@ -11,7 +11,7 @@ TEXT ·simFrame<ABIInternal>(SB), NOSPLIT|NOFRAME, $0
 // no Go, because its caller may have told the scheduler that it is in a system call.
 TEXT ·simInstruction(SB), NOSPLIT|NOFRAME, $0
 	LEAQ ·Sim(SB), CX
-	CMPB SimState_IsProgram(CX), $0
+	CMPB SimState_IsSealed(CX), $0
 	JNE  simulated
 	SYSCALL
 	RET
@@ -34,7 +34,17 @@ unknown:
 	MOVQ $-38, AX // ENOSYS
 	RET
 
+// It counts the reading as SimState.Now does.
 time:
+	MOVB $1, SimState_HasReadClock(CX)
+	INCQ SimState_readings(CX)
+	CMPQ SimState_readings(CX), $const_simFreeReadings
+	JLE  read
+	ADDQ $const_simReading, SimState_Wall(CX)
+	ADDQ $const_simReading, SimState_Monotonic(CX)
+	ADDQ $const_simReading, SimState_Elapsed(CX)
+
+read:
 	MOVQ SimState_Wall(CX), AX
 	MOVQ $1000, R11
 	XORL DX, DX
