@@ -60,6 +60,12 @@ public protocol ReplicatedApplication: Canonical {
   func digest(of state: S.State, _ context: inout Context<S>) -> Digest?
   /// Replaces the state by a verified snapshot.
   mutating func install(_ snapshot: Snapshot<S>, _ status: ReplicaStatus)
+  /// The last slot that the application will never need from the log again; by default, any.
+  ///
+  /// A stable checkpoint lets the cluster delete slots. So an application that keeps something of
+  /// them outside its ``state`` must store that first. The replica votes for no later checkpoint.
+  /// When this number grows, call ``PBFTReplica/voteForCheckpoints(after:_:)``.
+  var lastDisposableSlot: UInt64 { get }
 
   // MARK: Optional notifications
 
@@ -79,6 +85,7 @@ public protocol ReplicatedApplication: Canonical {
 }
 
 extension ReplicatedApplication {
+  public var lastDisposableSlot: UInt64 { .max }
   public func didRepropose(_ batch: Batch<S>, hashes: [Digest]) {}
   public func canExecute(_ batch: Batch<S>, _ context: inout Context<S>) -> Bool { true }
   public func didCommit(_ slot: UInt64, _ log: inout ExecutionLog<S>, _ context: inout Context<S>) {

@@ -65,6 +65,24 @@ struct FlatnetTests {
     }
   }
 
+  @Test("PBFT deletes no cut that the journals have not stored")
+  func cutsOutlastCompaction() throws {
+    let scenario = try Self.scenario(
+      """
+      n: 5
+      f: 1
+      parameters: {intents: 6, every: 20 ms, cut: 5 ms, window: 3, checkpoint: 1, retention: 1}
+      links: {default: {delay: 30 ms}}
+      stores: {log: {faults: [{kind: unavailable, from: 130 ms, until: 2 s}]}}
+      partitions: [{from: 0 s, until: 2 s, sides: [nodes 0..3, node 4]}]
+      crashes: [{node: all, at: 1900 ms, restart: 2 s}]
+      liveness: {core: all, after: 2 s, within: 5 s}
+      duration: 8 s
+      properties: [M4t]
+      """)
+    #expect(try run(scenario).properties.map(\.result.verdict) == [.holds])
+  }
+
   @Test("Only the target can read an intent's parameters")
   func confidentiality() throws {
     let crypto = CryptoProvider(mode: .ideal, seed: 1)

@@ -17,8 +17,10 @@ struct Proposer: Canonical {
 extension PBFTReplica where Application == Peer {
   /// Runs one step of the peer and of PBFT, and passes the results of each to the other.
   mutating func stepAsMember(_ input: Input<S>, _ context: inout Context<S>) {
+    let disposable = application.lastDisposableSlot
     application.step(input, &context)
     step(input, &context)
+    if case .stored = input { voteForCheckpoints(after: disposable, &context) }
     if case .timerFired(.peer(.cut)) = input {
       application.proposer.isCutTimerSet = false
       application.proposer.timeLimit = context.now + application.settings.futureTolerance
@@ -104,6 +106,11 @@ extension Peer: ReplicatedApplication {
   }
 
   var state: UInt64 { proposer.decidedCuts }
+
+  /// A snapshot has no cuts, and every node needs them all. Only the journals then have them.
+  var lastDisposableSlot: UInt64 {
+    settings.committee.retention == 0 ? .max : UInt64(cuts.count - journal.unstoredCutCount)
+  }
 
   func digest(of state: UInt64, _ context: inout Context<S>) -> Digest? {
     context.hash(state, .execution)

@@ -24,6 +24,8 @@ struct Journal: Canonical {
   private var writing = JournalRecord()
   private var ticket: WriteTicket?
 
+  var unstoredCutCount: Int { waiting.cuts.count + writing.cuts.count }
+
   mutating func flush(_ context: inout Context<Flatnet>) {
     guard ticket == nil, !hasFailed, !waiting.isEmpty else { return }
     swap(&writing, &waiting)

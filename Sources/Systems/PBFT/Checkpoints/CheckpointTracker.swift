@@ -47,10 +47,24 @@ struct CheckpointTracker: Canonical {
 
 // A quorum of matching CHECKPOINTs advances the window (Castro and Liskov, §4.3).
 extension PBFTReplica {
-  mutating func voteForCheckpoint(_ slot: UInt64, _ context: inout Context<S>) {
-    guard slot > window.lowMark, let vote = log.signCheckpointVote(for: slot, &context) else {
-      return
+  /// Sends the votes that have waited for ``ReplicatedApplication/lastDisposableSlot``.
+  ///
+  /// - Parameters:
+  ///   - slot: That number's earlier value.
+  ///   - context: Sends the votes.
+  public mutating func voteForCheckpoints(after slot: UInt64, _ context: inout Context<S>) {
+    let last = min(application.lastDisposableSlot, log.lastDurable)
+    guard slot < last else { return }
+    for next in slot + 1...last
+    where configuration.isCheckpointSlot(next) && !checkpoints.hasVote(of: id, for: next) {
+      voteForCheckpoint(next, &context)
     }
+  }
+
+  mutating func voteForCheckpoint(_ slot: UInt64, _ context: inout Context<S>) {
+    guard slot > window.lowMark, slot <= application.lastDisposableSlot,
+      let vote = log.signCheckpointVote(for: slot, &context)
+    else { return }
     checkpoints.recordVote(vote)
     broadcast(.checkpoint(vote), &context)
     stabiliseCheckpointOnQuorum(slot, &context)
