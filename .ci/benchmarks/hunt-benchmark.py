@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the CPU time in which `hunt` finds each fault of Tests/HuntBenchmark.
+"""Measures the failing runs per CPU second that `hunt` makes for each fault of Tests/HuntBenchmark.
 
 The README of that folder describes the tables. It needs Linux and Python 3.11.
 """
@@ -17,6 +17,8 @@ import time
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
+from statistics import geometric_mean
+from typing import NamedTuple
 
 import tomllib
 
@@ -26,7 +28,9 @@ SCRATCH = tempfile.TemporaryDirectory()
 RESULTS = Path(SCRATCH.name, "results")
 LONG_TAIL = "links.default.delay: {lognormal: {median: 25 ms, sigma: 1.5}}"
 # A hunt is killed if it needs more CPU seconds than this beyond its limit.
-GRACE = 10
+GRACE = 30
+# More failing runs would hardly sharpen a rate.
+ENOUGH_FAILURES = 8
 # The sets of faults on which the hunt is not tuned.
 UNSEEN = ["held-out", "reported"]
 # One of the harmless changes, for a node in Python: one more message, which nobody reads.
@@ -105,46 +109,52 @@ def process_tree(root):
     return {pid: sum(map(int, stats[pid][11:15])) / os.sysconf("SC_CLK_TCK") for pid in tree}
 
 
-def timed_hunt(words, folder, limit, waits_for_needs):
-    """Returns the CPU seconds until the first failing run is saved, and the hunt's report."""
+def timed_hunt(words, folder, limit):
+    """Interrupts a hunt after so many CPU seconds. Returns the seconds that it took, and its report."""
     shutil.rmtree(RESULTS, ignore_errors=True)
-    seconds, is_timing = 0, True
+    seconds = 0
     with tempfile.TemporaryFile() as output:
         process = subprocess.Popen(words, cwd=folder, stdout=output, stderr=subprocess.DEVNULL)
         while process.poll() is None:
             tree = process_tree(process.pid)
-            if is_timing:
+            if seconds <= limit:
                 seconds = max(seconds, sum(tree.values()))
-                if seconds > limit or any(RESULTS.glob("*/hunt/*.yaml")):
-                    is_timing = False
-                    if seconds > limit or not waits_for_needs:
-                        process.send_signal(signal.SIGINT)
-            elif sum(tree.values()) > limit + GRACE and seconds > limit:
+                if seconds > limit:
+                    process.send_signal(signal.SIGINT)
+            elif sum(tree.values()) > limit + GRACE:
                 for pid in tree:
                     with suppress(ProcessLookupError):
                         os.kill(pid, signal.SIGKILL)
                 process.wait()
-                return seconds, {"runs": "unknown", "violations": []}
-            time.sleep(min(0.5, 0.05 + seconds / 20))
+                raise ValueError("the hunt has not ended at the interrupt")
+            time.sleep(min(0.25, 0.05 + seconds / 20))
         output.seek(0)
         return seconds, read_report(output.read())
 
 
-def hunt(options, fault):
-    """Returns the CPU seconds, the runs, and the first violation or None."""
+class Tally(NamedTuple):
+    seconds: float
+    runs: int
+    failures: int
+    properties: list
+
+
+def hunt(options, name, fault, seed):
     words = command(options.program, "hunt", fault) + overrides(fault.get("set", ""))
-    words += ["--seed", options.seed, "--time", "100000 s", "--fail-fast", "1", "--budget", "1"]
+    enough = 1 if options.keep or options.correct else ENOUGH_FAILURES
+    words += ["--seed", seed, "--time", "100000 s", "--fail-fast", str(enough), "--budget", "1"]
     if options.baseline:
         words += ["--strategy", "seeds", *overrides(fault.get("baseline", LONG_TAIL))]
     elif options.strategy:
         words += ["--strategy", options.strategy]
     folder = changed_copy(fault, fault.get("changes", []))
-    seconds, report = timed_hunt(words, folder, options.seconds, waits_for_needs=options.keep)
-    # A false alarm counts even if it comes late.
-    if report["violations"] and (seconds <= options.seconds or options.correct):
-        first = min(report["violations"], key=lambda each: each["firstRun"])
-        return seconds, first["firstRun"], first
-    return min(seconds, options.seconds), report["runs"], None
+    seconds, report = timed_hunt(words, folder, options.seconds)
+    bugs = sorted(report["violations"], key=lambda each: each["firstRun"])
+    if bugs and options.keep:
+        options.keep.mkdir(exist_ok=True)
+        shutil.copy(bugs[0]["original"], options.keep / f"{name}.yaml")
+    failures = sum(each["failed"] for each in report["strategies"])
+    return Tally(seconds, report["runs"], failures, [each["property"] for each in bugs])
 
 
 def row(*cells):
@@ -152,24 +162,27 @@ def row(*cells):
 
 
 def hunt_all(options, faults):
-    row("system" if options.correct else "fault", "CPU s", "runs", "strategy", "property")
-    row("---", "---:", "---:", "---", "---")
-    found = errors = total = 0
+    subject = "system" if options.correct else "fault"
+    row(subject, "failing runs by seed", "runs", "CPU s", "failing runs per CPU s", "property")
+    row("---", *["---:"] * 4, "---")
+    rates, by_any, by_all = [], 0, 0
     for name, fault in faults.items():
         try:
-            seconds, runs, first = hunt(options, fault)
+            tallies = [hunt(options, name, fault, seed) for seed in options.seeds.split(",")]
         except ValueError as error:
-            errors += 1
-            row(name, "", "", "", "**error:** " + " ".join(str(error).split()))
+            row(name, "", "", "", "", "**error:** " + " ".join(str(error).split()))
             continue
-        found, total = found + bool(first), total + seconds
-        if first and options.keep:
-            options.keep.mkdir(exist_ok=True)
-            shutil.copy(first["original"], options.keep / f"{name}.yaml")
-        outcome = (first["strategy"], first["property"]) if first else ("", "**not found**")
-        row(name, f"{seconds:.1f}", runs, *outcome)
-    row("**total**", f"{total:.1f}", "", "", f"**{found} of {len(faults)} found**")
-    return not errors and not (options.correct and found)
+        seconds, runs, failures, properties = zip(*tallies)
+        # Half a failure keeps a missed fault in the geometric mean.
+        rates.append(max(sum(failures), 0.5) / sum(seconds))
+        by_any += any(failures)
+        by_all += all(failures)
+        rate = f"{rates[-1]:.3f}" if any(failures) else "**not found**"
+        broken = ", ".join(sorted(set().union(*properties)))
+        row(name, ", ".join(map(str, failures)), sum(runs), f"{sum(seconds):.1f}", rate, broken)
+    found = f"**{by_any} of {len(faults)} found, {by_all} by every seed**"
+    row("**geometric mean**", found, "", "", f"**{geometric_mean(rates or [1]):.3f}**", "")
+    return len(rates) == len(faults) and not (options.correct and by_any)
 
 
 def run_witness(program, fault, is_planted):
@@ -238,8 +251,8 @@ def parse_options():
     add("program", type=os.path.abspath)
     add("--set", choices=["tuning", *UNSEEN, "all"], default="tuning")
     add("--only", default="", metavar="PATTERN", help="a regular expression for SYSTEM.FAULT")
-    add("--seconds", type=float, default=60, help="the CPU time of each hunt (default: 60)")
-    add("--seed", default="1", help="the seed of each hunt")
+    add("--seconds", type=float, default=20, help="the CPU time of each hunt (default: 20)")
+    add("--seeds", default="1,2,3", help="one hunt for each of these (default: 1,2,3)")
     add("--extra", type=Path, action="append", default=[], metavar="TABLE", help="a further table")
     add("--correct", action="store_true", help="hunt the systems without their faults")
     add("--keep", type=Path, metavar="FOLDER", help="copy each saved failure there")
