@@ -37,8 +37,14 @@ func chargeClockLoops(ctx *Context) {
 
 func isStartedByNocturne() bool { return runtime.Sim.IsProgram || os.Getenv("NOCTURNE_WIRE") != "" }
 
-// unseal gives the real machine to a process that is not one node of a program.
-func unseal() { runtime.Sim.IsSealed = runtime.Sim.IsProgram }
+// unseal gives the real machine to the process of step functions.
+func unseal() { runtime.Sim.IsSealed = false }
+
+func openExecutable() *os.File {
+	path := []byte("/proc/self/exe\x00")
+	descriptor, _, _ := syscall.RawSyscall6(realCall|syscall.SYS_OPEN, uintptr(unsafe.Pointer(&path[0])), 0, 0, 0, 0, 0)
+	return os.NewFile(descriptor, "")
+}
 
 func hasReadTime() bool { return runtime.Sim.HasReadClock }
 
@@ -136,6 +142,11 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	const copyFileRange, openProcess, accessAt2 = 326, 434, 439
 	const anotherProgram = "another program"
 	k.noteUnanswered()
+	if c.Trap == syscall.SYS_STATFS && k.ctx.server.system.Files {
+		if _, err := k.files.access(below(k.files.folder, c.string(0)), 0); err != 0 {
+			return 0, err
+		}
+	}
 	if result, isDone := k.machine.perform(c); isDone {
 		return result, 0
 	}

@@ -3,6 +3,7 @@
 package nocturne
 
 import (
+	"fmt"
 	"net/netip"
 	"syscall"
 	"unsafe"
@@ -25,8 +26,15 @@ func joined(buffers *syscall.Iovec, count int) (all []byte) {
 	return all
 }
 
-// sendMessage is sendmsg(2). It ignores ancillary data, because a node has one address.
+// sendMessage is sendmsg(2). It ignores the ancillary data of IP, because a node has one address.
 func (n *network) sendMessage(s *socket, m *syscall.Msghdr) (int, syscall.Errno) {
+	controls, _ := syscall.ParseSocketControlMessage(append([]byte(nil), unsafe.Slice(m.Control, m.Controllen)...))
+	for _, each := range controls {
+		if each.Header.Level != syscall.IPPROTO_IP {
+			n.ctx.lack(fmt.Sprint("control messages of level ", each.Header.Level))
+			return 0, syscall.EINVAL
+		}
+	}
 	return n.write(s, joined(m.Iov, int(m.Iovlen)), unsafe.Pointer(m.Name))
 }
 

@@ -25,6 +25,7 @@ type network struct {
 // A socket has the latest news, less what the program has read and written since.
 type socket struct {
 	socketNews
+	isDatagram bool
 	// wantsPacketInfo is the option IP_PKTINFO.
 	wantsPacketInfo bool
 }
@@ -108,6 +109,7 @@ func (n *network) open(family, kind, protocol int) (int, syscall.Errno) {
 		return 0, syscall.EPROTONOSUPPORT
 	}
 	return n.add(func(number int) syscall.Errno {
+		n.sockets[number].isDatagram = kind == syscall.SOCK_DGRAM
 		n.post("open", number, name)
 		return 0
 	})
@@ -164,12 +166,7 @@ func (n *network) perform(s *socket, c call) (int, syscall.Errno) {
 	case syscall.SYS_GETPEERNAME:
 		return 0, n.askForAddress(c, "getpeername", s.number)
 	case syscall.SYS_GETSOCKOPT:
-		if c.int(1) != syscall.SOL_SOCKET || c.int(2) != syscall.SO_ERROR {
-			return n.lackOption(c)
-		}
-		_, err := n.ask("error", s.number)
-		*(*int32)(c.Pointers[3]) = int32(err)
-		return 0, 0
+		return n.getOption(s, c)
 	case syscall.SYS_SETSOCKOPT:
 		return n.setOption(s, c)
 	case syscall.SYS_SHUTDOWN:
@@ -193,6 +190,26 @@ func (n *network) askForAddress(c call, name string, values ...any) syscall.Errn
 func (n *network) lackOption(c call) (int, syscall.Errno) {
 	n.ctx.lack(fmt.Sprintf("the socket option %d of level %d", c.int(2), c.int(1)))
 	return 0, syscall.ENOPROTOOPT
+}
+
+// getOption has the error, and the kind of the socket, which golang.org/x/sys asks for each address.
+func (n *network) getOption(s *socket, c call) (int, syscall.Errno) {
+	kind, protocol := syscall.SOCK_STREAM, syscall.IPPROTO_TCP
+	if s.isDatagram {
+		kind, protocol = syscall.SOCK_DGRAM, syscall.IPPROTO_UDP
+	}
+	known := map[int]int{
+		syscall.SO_ERROR: 0, syscall.SO_DOMAIN: syscall.AF_INET, syscall.SO_TYPE: kind, syscall.SO_PROTOCOL: protocol,
+	}
+	value, isKnown := known[c.int(2)]
+	if c.int(1) != syscall.SOL_SOCKET || !isKnown {
+		return n.lackOption(c)
+	} else if c.int(2) == syscall.SO_ERROR {
+		_, err := n.ask("error", s.number)
+		value = int(err)
+	}
+	*(*int32)(c.Pointers[3]) = int32(value)
+	return 0, 0
 }
 
 func (n *network) setOption(s *socket, c call) (int, syscall.Errno) {

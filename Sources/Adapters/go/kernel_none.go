@@ -2,6 +2,8 @@
 
 package nocturne
 
+import "os"
+
 // A plain "go build" has the real runtime. It can host step functions, and refuses a program.
 
 const hasOverlay, realCall = false, 0
@@ -12,6 +14,12 @@ func isStartedByNocturne() bool               { return true }
 func unseal()                                 {}
 func watchProcess(*server)                    {}
 func hasReadTime() bool                       { return false }
+
+func openExecutable() *os.File {
+	path, _ := os.Executable()
+	file, _ := os.Open(path)
+	return file
+}
 
 type kernel struct{}
 

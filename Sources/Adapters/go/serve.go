@@ -15,10 +15,12 @@ import (
 // Main hosts the system's nodes until standard input ends. From then on, whatever the program
 // prints to os.Stdout goes to standard error, and so into Nocturne's traces.
 func Main(system System) {
-	unseal()
+	if system.Run == nil {
+		unseal()
+	}
 	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
 	if os.Getenv("NOCTURNE_IDENTIFY") != "" {
-		fmt.Println(codeDigest())
+		fmt.Fprintln(newPipe(os.Stdout), codeDigest())
 		return
 	}
 	if system.Run != nil && !isStartedByNocturne() {
@@ -180,9 +182,9 @@ func (s *server) appendState(b []byte, node Node) []byte {
 
 // codeDigest returns a hash of this program.
 func codeDigest() string {
-	path, _ := os.Executable()
-	program, _ := os.ReadFile(path)
-	return fmt.Sprintf("%x", sha256.Sum256(program))
+	hash := sha256.New()
+	io.Copy(hash, newPipe(openExecutable()))
+	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
 func (s *server) step(in *line) Node {

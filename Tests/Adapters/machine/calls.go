@@ -25,7 +25,7 @@ func folders() {
 	os.WriteFile("a/file", []byte("text"), 0o644)
 	for _, path := range []string{"a", "a/file", "none", "a/file/x"} {
 		show("access")(path, Access(path, 0), Access(path, 6), Access(path, 1))
-		show("attributes")(Chown(path, -1, -1), os.Chtimes(path, time.Now(), time.Now()))
+		show("attributes")(Chown(path, -1, -1), Statfs(path, new(Statfs_t)), os.Chtimes(path, time.Now(), time.Now()))
 	}
 	above, _ := os.Open("a")
 	for _, path := range []string{"none", "a/file", "a/b", "../b/.."} {
@@ -92,7 +92,12 @@ func batches() {
 		transfer(listener, SYS_RECVMMSG, make([]byte, 3), make([]byte, 3), make([]byte, 3))
 	}
 	raw, _ := listener.SyscallConn()
-	raw.Control(func(descriptor uintptr) { SetsockoptInt(int(descriptor), IPPROTO_IP, IP_PKTINFO, 1) })
+	raw.Control(func(descriptor uintptr) {
+		for _, option := range []int{SO_DOMAIN, SO_TYPE, SO_PROTOCOL, SO_ERROR} {
+			show("option")(GetsockoptInt(int(descriptor), SOL_SOCKET, option))
+		}
+		SetsockoptInt(int(descriptor), IPPROTO_IP, IP_PKTINFO, 1)
+	})
 	sender.Write([]byte("x"))
 	control := make([]byte, 64)
 	_, length, _, _, err := listener.ReadMsgUDP(make([]byte, 1), control)

@@ -17,11 +17,13 @@ import (
 )
 
 func callWithoutError(trap, argument uintptr) uintptr
+func readClock(result *syscall.Timeval) (err syscall.Errno)
 func rawCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, err syscall.Errno)
 
 func init() {
 	if _, isPlain := os.LookupEnv("PLAIN"); !isPlain {
 		fmt.Println("init:", os.WriteFile("real", nil, 0o644))
+		go os.WriteFile("real", nil, 0o644)
 	}
 }
 
@@ -106,9 +108,8 @@ func loop() {
 	}
 	show("half")()
 	for now := (syscall.Timeval{}); now.Usec < 150_000; {
-		syscall.Gettimeofday(&now)
+		readClock(&now)
 	}
-	time.Sleep(time.Millisecond)
 	show("loop")(time.Since(start).Truncate(time.Millisecond))
 }
 

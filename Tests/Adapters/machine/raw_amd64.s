@@ -1,6 +1,6 @@
 #include "textflag.h"
 
-// These two are the ways in which golang.org/x/sys reaches the kernel.
+// These are the ways in which golang.org/x/sys reaches the kernel.
 TEXT ·callWithoutError(SB), NOSPLIT, $0-24
 	MOVQ trap+0(FP), AX
 	MOVQ argument+8(FP), DI
@@ -10,3 +10,6 @@ TEXT ·callWithoutError(SB), NOSPLIT, $0-24
 
 TEXT ·rawCall(SB), NOSPLIT, $0-80
 	JMP syscall·RawSyscall6(SB)
+
+TEXT ·readClock(SB), NOSPLIT, $0-16
+	JMP syscall·gettimeofday(SB)

@@ -123,7 +123,7 @@ class MachineTests(unittest.TestCase):
 
     def test_time_passes_in_a_loop_that_reads_the_clock(self):
         log = self.simulated("loop")
-        self.assertRegex(log, r"(?s) 100\.000 ms [^=]*= half.* 151\.\d+ ms .*= loop 151ms")
+        self.assertRegex(log, r"(?s) 100\.000 ms [^=]*= half.* 150\.\d+ ms [^=]*= loop 150ms")
 
     def test_a_stream_backs_off(self):
         cut = {"from": "1 s", "until": "31 s", "sides": ["replica 0", "replica 1"]}

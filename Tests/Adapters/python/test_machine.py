@@ -21,7 +21,7 @@ HOST = socket.gethostname()
 OVERDRAFT = """
 from nocturne import Fact, serve
 async def main(node):
-    print("\\x1b[1;31mthe balance\\x1b[0m   is \\x1b[1m-5\\x1b[0m")
+    print("\\x1b[1;31mthe balance\\x1b[0m \\t is \\x1b[1m-5\\x1b[0m")
     await node.next()
 serve(main, "probe", fault_model="crash", facts=[Fact("balance", "cents")])
 """

@@ -153,8 +153,9 @@ var commonEdits = append(atomicFunctions("doc.go"), []edit{
 		"if sim.IsSealed { simCall(SimFork, 0, 0, 0, 0, 0, 0); return 0, ENOENT }"),
 	// A program that is not found would not get that far.
 	before("os/exec/exec.go", "(c *Cmd) Start", "if sim.IsProgram { syscall.Syscall(syscall.SimFork, 0, 0, 0) }"),
-	{"syscall/asm_linux_amd64.s", everywhere + `(?s)(TEXT ·(?:rawSyscallNoError|gettimeofday)\(.*?)\bSYSCALL\b`, "${1}" + simulatedInstruction},
-	inProgram("vdso_linux.go", "vdsoauxv", "return"),
+	{"syscall/asm_linux_amd64.s", everywhere + `(?s)(TEXT ·rawSyscallNoError\(.*?)\bSYSCALL\b`, "${1}" + simulatedInstruction},
+	{"syscall/asm_linux_amd64.s", `TEXT ·gettimeofday`, "TEXT ·realGettimeofday"},
+	{"syscall/syscall_linux_amd64.go", `func gettimeofday`, "func realGettimeofday"},
 	inProgram("os_linux.go", "getHugePageSize", "return 0"),
 	before("net/dnsclient_unix.go", "(r *Resolver) tryOneName",
 		`if sim.IsSealed && (r == nil || r.Dial == nil) { return dnsmessage.Parser{}, "", simUnknownHost(name) }`),

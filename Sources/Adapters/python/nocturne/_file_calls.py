@@ -15,12 +15,12 @@ from types import ModuleType
 from typing import Any
 
 from . import _context
-from ._files import Path, _error, _files, _refuse, lack
+from ._files import _NULL, FIRST_SOCKET, Path, _error, _files, _refuse, lack
 from ._machine import HOME
 from ._surroundings import machine
 
 _LOCKS = {fcntl.LOCK_UN: [], fcntl.LOCK_SH: ["shared"], fcntl.LOCK_EX: ["exclusive"]}
-# The results of the commands that any descriptor has. These flags have no effect here.
+# The results of the commands for a descriptor's flags. Only those of a file would have an effect.
 _DESCRIPTOR_FLAGS = {
     fcntl.F_GETFD: fcntl.FD_CLOEXEC,
     fcntl.F_SETFD: 0,
@@ -71,7 +71,8 @@ def _lockf(fd: Any, operation: int, *place: int) -> None:
 
 def _fcntl(fd: Any, command: int, argument: Any = 0) -> Any:
     """These locks belong to a process, and no other process has a node's files."""
-    if command in _DESCRIPTOR_FLAGS:
+    is_file = _NULL < (fd if isinstance(fd, int) else fd.fileno()) < FIRST_SOCKET
+    if command in _DESCRIPTOR_FLAGS and not (is_file and command in (fcntl.F_GETFL, fcntl.F_SETFL)):
         return _DESCRIPTOR_FLAGS[command]
     _files()._on("fstat", fd)
     if command in (fcntl.F_SETLK, fcntl.F_SETLKW):

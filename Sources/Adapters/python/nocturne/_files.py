@@ -40,6 +40,8 @@ _MODES = {
 }
 # Added to each descriptor, so that a real system call fails on it. Alone, it is `os.devnull`.
 _NULL = 1 << 20
+# Far from the descriptors of the machine and of the files.
+FIRST_SOCKET = 1 << 30
 _RANDOM, _LOG = _NULL - 1, _NULL - 2
 _DEVICES = {
     os.devnull: _NULL,

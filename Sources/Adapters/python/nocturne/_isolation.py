@@ -81,9 +81,9 @@ def _find_obstacle(system: ProgramSystem) -> str | None:
         return "a thread"
     objects = gc.get_objects()
     for file in (each for each in objects if type(each) is io.FileIO and not each.closed):
-        # The adapter's own streams have numbers as their names.
-        if file.fileno() > 2 and not isinstance(file.name, int) and not is_in_package(file.name):
-            return f"the file {os.path.basename(file.name)!r}, which is opened {way}"
+        is_plain = file.fileno() > 2 and os.path.isfile(file.fileno())
+        if is_plain and not is_in_package(file.name):
+            return f"the file {os.path.basename(str(file.name))!r}, which is opened {way}"
     kinds = set(map(type, objects))
     for base, name in [(asyncio.AbstractEventLoop, "an event loop"), (socket.socket, "a socket")]:
         if any(base in kind.__mro__ for kind in kinds):

@@ -12,6 +12,7 @@ import os
 import random
 import signal
 import sys
+import threading
 import traceback
 from collections.abc import Callable, Iterator
 from os import _exit
@@ -64,6 +65,7 @@ class Kernel(Surroundings):
     def run(self, main: Main) -> NoReturn:
         _context.current, _surroundings.is_program = self.node, True
         set_zone()
+        vars(threading.main_thread())["_native_id"] = os.getpid()
         os._exit = lambda status: self.panic(SystemExit(status))
         try:
             try:

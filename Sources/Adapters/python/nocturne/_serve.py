@@ -163,11 +163,11 @@ def _host(system: System, hello: str) -> None:
 
 def _recording(read: Callable[[], bytes], path: str) -> Callable[[], bytes]:
     """Copies each input to a file at once, because the node may end the process."""
-    file = os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o666), "wb", 0)
+    file = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o666)
 
     def read_and_copy() -> bytes:
         line = read()
-        file.write(line)
+        os.write(file, line)
         return line
 
     return read_and_copy

@@ -15,14 +15,12 @@ from socket import AF_INET, SOCK_DGRAM, SOCK_STREAM, SOL_SOCKET
 from typing import Any
 
 from ._context import to_json
-from ._files import _CHUNK, _error, lack, lacking
+from ._files import _CHUNK, FIRST_SOCKET, _error, lack, lacking
 from ._names import _PROTOCOLS, addresses, numeric_host
 from ._program import Program, address
 from ._surroundings import _refuse
 
 _RealSocket = socket.socket
-# Far from the descriptors of the machine and of the files.
-_FIRST_DESCRIPTOR = 1 << 30
 # The options that have an effect, by level and number.
 # IP_PKTINFO, SO_TIMESTAMP and SO_TIMESTAMPNS ask for control messages.
 _CONTROL_OPTIONS = {(socket.IPPROTO_IP, 8), (SOL_SOCKET, 29), (SOL_SOCKET, 35)}
@@ -59,7 +57,7 @@ class Network:
         self.node, self.exchange = node, exchange
         addresses.update({name.lower(): address(i, 0)[0] for i, name in enumerate(node.hosts)})
         self.sockets: weakref.WeakValueDictionary[int, Socket] = weakref.WeakValueDictionary()
-        self.descriptors = itertools.count(_FIRST_DESCRIPTOR)
+        self.descriptors = itertools.count(FIRST_SOCKET)
         # The calls that Nocturne has not got yet, and the bytes that they write.
         self.unanswered: list[tuple[Any, ...]] = []
         self.unsent = 0

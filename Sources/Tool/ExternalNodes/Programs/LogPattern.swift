@@ -27,9 +27,10 @@ struct LogPattern: Sendable {
     }
   }
 
-  /// Makes one space of several, because loggers pad their columns.
+  /// Makes one space of several spaces or tabs, because loggers pad their columns.
   static func withoutPadding(_ line: ArraySlice<UInt8>) -> [UInt8] {
-    zip(line, [0] + line).filter { $0 != 0x20 || $1 != 0x20 }.map(\.0)
+    let spaced = line.map { $0 == 0x09 ? 0x20 : $0 }
+    return zip(spaced, [0] + spaced).filter { $0 != 0x20 || $1 != 0x20 }.map(\.0)
   }
 
   /// Returns the effect that emits the fact, as an adapter would write it; nil without a match.

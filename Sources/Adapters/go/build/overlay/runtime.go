@@ -8,7 +8,7 @@ import "unsafe"
 type SimState struct {
 	// IsProgram is true in the process of one node. It has one thread, which nothing preempts.
 	IsProgram bool
-	// IsSealed is true if no system call may reach the host: in a node, and elsewhere until Main.
+	// IsSealed is true if no system call may reach the host: always, unless Main hosts step functions.
 	IsSealed bool
 	// Me is the index of that node.
 	Me uint64

@@ -17,8 +17,6 @@ TEXT ·simInstruction(SB), NOSPLIT|NOFRAME, $0
 	RET
 
 simulated:
-	CMPQ AX, $96 // gettimeofday
-	JEQ  time
 	CMPQ AX, $const_simAnswerCount
 	JAE  unknown
 	MOVQ SimState_Answers(CX)(AX*8), R11
@@ -32,27 +30,4 @@ unknown:
 	MOVQ AX, SimState_Unanswered(CX)
 	MOVQ DI, (SimState_Unanswered+8)(CX)
 	MOVQ $-38, AX // ENOSYS
-	RET
-
-// It counts the reading as SimState.Now does.
-time:
-	MOVB $1, SimState_HasReadClock(CX)
-	INCQ SimState_readings(CX)
-	CMPQ SimState_readings(CX), $const_simFreeReadings
-	JLE  read
-	ADDQ $const_simReading, SimState_Wall(CX)
-	ADDQ $const_simReading, SimState_Monotonic(CX)
-	ADDQ $const_simReading, SimState_Elapsed(CX)
-
-read:
-	MOVQ SimState_Wall(CX), AX
-	MOVQ $1000, R11
-	XORL DX, DX
-	DIVQ R11
-	MOVQ $1000000, R11
-	XORL DX, DX
-	DIVQ R11
-	MOVQ AX, 0(DI)
-	MOVQ DX, 8(DI)
-	XORL AX, AX
 	RET

@@ -44,6 +44,18 @@ func simCall(trap, a1, a2, a3, a4, a5, a6 uintptr) (uintptr, uintptr, Errno) {
 	return uintptr(result), 0, err
 }
 
+// The assembly of golang.org/x/sys calls it.
+//
+//go:linkname gettimeofday
+func gettimeofday(result *Timeval) Errno {
+	if sim.Wall == 0 {
+		return realGettimeofday(result)
+	}
+	seconds, nanoseconds, _ := sim.Now(nil)
+	*result = Timeval{Sec: seconds, Usec: int64(nanoseconds / 1000)}
+	return 0
+}
+
 // simPerform has the calls that packages need during their initialisation.
 //
 //go:noinline
