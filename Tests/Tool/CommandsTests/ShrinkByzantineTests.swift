@@ -121,8 +121,10 @@ struct ShrinkByzantineTests {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "disks.yaml")
     try AtomicFile.write(Self.disks(kind), to: file)
+    // The first fork has a view change, which no removal of steps can avoid.
     let subject = Subject(
-      words: [file, "--seed", "\(seed)"], property: "Agreement", steps: 48,
+      words: [file, "--seed", "\(seed)"], property: "Agreement",
+      steps: kind == Self.stores[0].0 ? 54 : 48,
       kept: ["kind: \(kind)", "crash: replica", "restart: replica"])
     let text = try shrunk(subject, in: folder.path)
     #expect(!text.contains("kind: delay"))
