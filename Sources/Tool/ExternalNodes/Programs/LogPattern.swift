@@ -106,7 +106,7 @@ struct LogWatcher {
     }
   }
 
-  /// Removes the sequences that set a colour or a style, such as `ESC [ 1 ; 3 1 m` (ECMA-48, 8.3.117).
+  /// Removes the sequences that set a colour or a style, such as `ESC [ 3 1 m` (ECMA-48, 8.3.117).
   static func withoutColours(_ log: [UInt8]) -> [UInt8] {
     guard log.contains(0x1B) else { return log }
     let pieces = log.split(separator: 0x1B, omittingEmptySubsequences: false)
