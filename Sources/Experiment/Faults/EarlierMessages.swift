@@ -56,6 +56,14 @@ struct EarlierMessages<S: System>: Canonical {
     return entries.count - 1
   }
 
+  /// Returns the index of a message, and keeps it for the next call.
+  @_semantics("optimize.sil.specialize.generic.never")
+  mutating func index(of message: S.Message) -> ValueIndex {
+    let position = add(message, isReceived: false)
+    if entries[position].index.fields.isEmpty { entries[position].index = ValueIndex(of: message) }
+    return entries[position].index
+  }
+
   /// Returns the encoding of another value for a field, from a random message.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func value(for field: MessageField, in bytes: [UInt8], _ random: inout RandomStream)
@@ -65,40 +73,53 @@ struct EarlierMessages<S: System>: Canonical {
     var mayIndex = entries.count < 8 || random.randomBelow(3) == 0
     var order = Array(entries.indices)
     random.shuffle(&order)
-    let kind = ObjectIdentifier(type(of: field.value))
-    let name = field.isNumber ? field.name : nil
+    let isNumber = field.isNumber
     for position in order {
-      if entries[position].index.values.isEmpty {
+      if entries[position].index.fields.isEmpty {
         guard mayIndex else { continue }
         mayIndex = false
         entries[position].index = ValueIndex(of: entries[position].message)
       }
-      let values = entries[position].index.values
-      let fitting = values.indices.filter {
-        values[$0].kind == kind && (name == nil || values[$0].name == name)
-      }
-      guard let other = random.pick(fitting).map({ values[$0].value.canonicalBytes }) else {
-        continue
-      }
-      if !other.elementsEqual(bytes[field.range]) { return other }
+      let other = entries[position].index.value(like: field, isNumber: isNumber, &random)
+      if let other, !other.elementsEqual(bytes[field.range]) { return other }
     }
     return nil
   }
 }
 
 /// The values inside a message. Of a list, it has only the first and the last item.
+///
+/// Reflection is slow, so a message gets one index for all attempts to change it.
 struct ValueIndex: Canonical {
-  private(set) var values: [(kind: ObjectIdentifier, name: String?, value: any Canonical)] = []
+  private(set) var bytes: [UInt8] = []
+  /// The first is the whole message.
+  private(set) var fields: [MessageField] = []
+  /// The names of the others, each once.
+  private var names: [String?] = []
 
   init() {}
 
-  init(of message: any Canonical) { add(message, named: nil) }
+  init(of message: any Canonical) {
+    bytes = message.canonicalBytes
+    fields = MessageField(message, count: bytes.count).descendants(in: bytes, onlyEnds: true)
+    for field in fields.dropFirst() where !names.contains(field.name) { names.append(field.name) }
+    names = names.distinct()
+  }
 
-  private mutating func add(_ value: any Canonical, named name: String?) {
-    values.append((ObjectIdentifier(type(of: value)), name, value))
-    for child in MessageField.children(of: value, onlyEndsOfList: true) {
-      add(child.value, named: child.name ?? name)
+  /// Returns a value that has the name with this number, counted in a circle.
+  func field(_ number: Int, _ random: inout RandomStream) -> MessageField {
+    if names.isEmpty { return fields[0] }
+    let name = names[number % names.count]
+    return fields[random.pick(fields.indices.dropFirst().filter { fields[$0].name == name }) ?? 0]
+  }
+
+  /// Returns the encoding of a value of the same type. A number must have the same name too.
+  func value(like field: MessageField, isNumber: Bool, _ random: inout RandomStream) -> [UInt8]? {
+    let fitting = fields.indices.filter {
+      fields[$0].kind == field.kind
+        && (!isNumber || field.name == nil || fields[$0].name == field.name)
     }
+    return random.pick(fitting).map { fields[$0].value.canonicalBytes }
   }
 
   // Written by hand, because an index follows from its message.

@@ -8,6 +8,8 @@ import NocturneMachine
 /// message is decoded again.
 struct MessageField {
   let value: any Canonical
+  /// The type of `value`. Comparing it is far cheaper than a cast.
+  let kind: ObjectIdentifier
   /// The name of the property, or the label of the associated value.
   let name: String?
   let range: Range<Int>
@@ -17,6 +19,7 @@ struct MessageField {
 
   private init(_ value: any Canonical, name: String?, range: Range<Int>) {
     self.value = value
+    kind = ObjectIdentifier(type(of: value))
     self.name = name
     self.range = range
   }
@@ -49,17 +52,19 @@ struct MessageField {
     return parts.reversed()
   }
 
-  /// Returns this field and every value inside it, at any depth.
-  func descendants(in bytes: [UInt8]) -> [MessageField] {
-    [self] + parts(in: bytes).flatMap { $0.descendants(in: bytes) }
-  }
-
-  /// Returns a value inside this one that has the name with this number; for nil, this one.
-  func field(_ number: Int?, in bytes: [UInt8], _ random: inout RandomStream) -> MessageField {
-    guard let number else { return self }
-    let all = descendants(in: bytes).dropFirst()
-    let names = all.map(\.name).distinct()
-    return random.pick(all.filter { $0.name == names[number % names.count] }) ?? self
+  /// Returns this field and the values inside it, at any depth.
+  ///
+  /// - Parameter onlyEnds: Whether to leave out the middle of each list.
+  func descendants(in bytes: [UInt8], onlyEnds: Bool = false) -> [MessageField] {
+    var found = [MessageField]()
+    func visit(_ field: MessageField) {
+      found.append(field)
+      var parts = field.parts(in: bytes)
+      if onlyEnds, parts.count > 2, field.isList { parts.removeSubrange(1..<parts.count - 1) }
+      for part in parts { visit(part) }
+    }
+    visit(self)
+    return found
   }
 
   private static let atoms =
@@ -73,9 +78,7 @@ struct MessageField {
     atoms.contains(ObjectIdentifier(type(of: value)))
   }
 
-  static func children(of value: any Canonical, onlyEndsOfList: Bool = false) -> [(
-    name: String?, value: any Canonical
-  )] {
+  private static func children(of value: any Canonical) -> [(name: String?, value: any Canonical)] {
     if isAtomic(value) { return [] }
     let mirror = Mirror(reflecting: value)
     let style = mirror.displayStyle
@@ -89,9 +92,6 @@ struct MessageField {
     // Labelled or several associated values of an enum are one tuple.
     for child in mirror.children where !add(child) {
       for part in Mirror(reflecting: child.value).children { _ = add(part) }
-    }
-    if onlyEndsOfList, style == .collection, found.count > 2 {
-      found.removeSubrange(1..<found.count - 1)
     }
     return found
   }

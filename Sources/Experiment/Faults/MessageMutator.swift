@@ -165,15 +165,16 @@ public struct MessageMutator<S: System>: Canonical {
   private mutating func changeField(of message: S.Message, _ random: inout RandomStream)
     -> Mutation?
   {
-    let bytes = message.canonicalBytes
-    let change =
-      if let own = message as? any SelfMutatingMessage {
-        own.mutated(field: field, using: earlier.all, &random)
-      } else {
-        mutate(
-          MessageField(message, count: bytes.count).field(field, in: bytes, &random), in: bytes,
-          &random)
-      }
+    let change: Change?
+    if let own = message as? any SelfMutatingMessage {
+      change = own.mutated(field: field, using: earlier.all, &random)
+    } else if let field {
+      let index = earlier.index(of: message)
+      change = mutate(index.field(field, &random), in: index.bytes, &random)
+    } else {
+      let bytes = message.canonicalBytes
+      change = mutate(MessageField(message, count: bytes.count), in: bytes, &random)
+    }
     guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { return nil }
     return (changed, "'\(change.field ?? "a value")' \(change.how)")
   }
@@ -196,14 +197,15 @@ public struct MessageMutator<S: System>: Canonical {
 
   /// Takes a message of the same type from an earlier round, and gives it the current round.
   @_semantics("optimize.sil.specialize.generic.never")
-  private func renewOldMessage(like message: S.Message, _ random: inout RandomStream) -> Mutation? {
+  private mutating func renewOldMessage(like message: S.Message, _ random: inout RandomStream)
+    -> Mutation?
+  {
     let olds = earlier.messages(before: message)
     guard let old = random.pick(olds) else { return nil }
-    let bytes = old.canonicalBytes
+    let index = earlier.index(of: old)
     // The round is the number that changes the message's `view`. Certificates keep theirs.
-    for field in MessageField(old, count: bytes.count).descendants(in: bytes)
-    where field.value as? UInt32 == old.view {
-      var changed = bytes
+    for field in index.fields where field.value as? UInt32 == old.view {
+      var changed = index.bytes
       changed.replaceSubrange(field.range, with: message.view.canonicalBytes)
       guard let renewed = try? S.Message(canonicalBytes: changed), renewed.view == message.view
       else { continue }
