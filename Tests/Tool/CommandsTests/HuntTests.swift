@@ -17,8 +17,8 @@ import Testing
 @Suite("Hunting")
 struct HuntTests {
   private let runner = ScenarioRunner(systems: Systems.all)
-  /// Run 21 finds the first fork.
-  private let runs: UInt64 = TestScale.count(300, quick: 36)
+  /// Enough for the first fork.
+  private let runs: UInt64 = TestScale.count(300, quick: 60)
 
   /// Hunts in the signed vote, without the Byzantine node that its scenario has.
   private func huntVote(_ name: String, _ change: (inout HuntOptions) -> Void = { _ in }) throws
@@ -151,14 +151,6 @@ struct HuntTests {
       "tendermint", set: ["mutant": "ordersByArrival", "clients.count": "3"],
       options: HuntOptions(runs: 1))
     #expect(report.violations.map(\.property) == ["SameOrder"])
-  }
-
-  @Test("Some runs use a smaller cluster, and the report says so")
-  func reduced() throws {
-    let folder = try TemporaryFolder()
-    let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
-    let report = try runner.huntReport(file, options: HuntOptions(runs: 12))
-    #expect(report.text.contains("checked only safety, with n=4"), "\(report.text)")
   }
 
   @Test("A hunt lists what it never reached, and one without a whole run is inconclusive")

@@ -107,6 +107,7 @@ extension HuntReport {
     coverage.merge(other.coverage)
     continuedRuns += other.continuedRuns
     reducedRuns += other.reducedRuns
+    smallRuns += other.smallRuns
     knownPanicRuns += other.knownPanicRuns
     unsavedFailures += other.unsavedFailures
     lostProcesses += other.lostProcesses

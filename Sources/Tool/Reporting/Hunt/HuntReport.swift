@@ -59,8 +59,10 @@ public struct HuntReport: HasRequirements, Canonical {
   package var continuedRuns: UInt64 = 0
   /// The runs that have demanded no progress.
   package var reducedRuns: UInt64 = 0
-  /// The fields that were smaller in those runs.
-  package var reductions: [String] = []
+  /// The runs with a shorter load, and without the scenario's own faults.
+  package var smallRuns: UInt64 = 0
+  /// Their number of replicas, if it is not that of the scenario.
+  package var replicasOfSmallRuns: Int?
   /// The runs whose files were audited.
   package var auditedRuns: UInt64 = 0
   /// The CPU time of the search, without shrinking; nil if the number of runs was given, so that
@@ -132,6 +134,7 @@ public struct HuntReport: HasRequirements, Canonical {
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
       "faultModel": faultScopes.first, "reducedRuns": reducedRuns, "auditedRuns": auditedRuns,
+      "smallRuns": smallRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,
       "progress": progress.map(\.json).unlessNil,

@@ -147,6 +147,7 @@ package struct HuntSummary {
       Block.rows(
         "not covered", gaps.isEmpty ? ["faults that no run has drawn"] : Array(gaps.prefix(6)))
       Block.indented(12) { Block.more(gaps.count - 6) }
+      shortRuns
       Block.list("limits", limits, separator: "; ")
       Block.row("progress", report.progress?.text ?? "")
       Block.row("held back", describeSpins(at: report.spinPlaces))
@@ -174,11 +175,21 @@ package struct HuntSummary {
     let counts = [
       (report.strategies.reduce(0) { $0 + $1.reachedLimit }, "ended at a limit"),
       (report.strategies.reduce(0) { $0 + $1.refused }, "had faults that the system refuses"),
-      (report.progress == nil ? 0 : report.reducedRuns, "checked only safety"),
       (report.taskPauseRuns, "paused a task, but only at some places"),
       (report.knownPanicRuns, "ended at a known panic"),
     ]
     return counts.filter { $0.0 > 0 }.map { "\($0, of: "run") \($1)" }
+  }
+
+  /// The two ways in which a hunt makes its runs cheaper.
+  private var shortRuns: Block {
+    let size = report.replicasOfSmallRuns.map { " \($0) replicas," } ?? ""
+    let counts = [
+      (report.smallRuns, "had a short load,\(size) and only the hunt's faults"),
+      (report.progress == nil ? 0 : report.reducedRuns, "ended early, so they could show no stall"),
+    ]
+    return .list(
+      "short runs", counts.filter { $0.0 > 0 }.map { "\(commas: $0) \($1)" }, separator: "; ")
   }
 
   private var replaced: Block {
@@ -227,12 +238,7 @@ package struct HuntSummary {
     let kinds = unreachedKinds
     Block.gap
     kinds.map { Block.paragraph("\($0.title): \(coverage.unreached($0).joined(separator: ", "))") }
-    if report.reducedRuns > 0 {
-      let changes =
-        report.reductions.isEmpty
-        ? "" : ", with " + report.reductions.joined(separator: ", ")
-      Block.paragraph("\(report.reducedRuns, of: "run") checked only safety\(changes).")
-    }
+    shortRuns
     if report.knownPanicRuns > 0 {
       Block.paragraph("\(report.knownPanicRuns, of: "run") ended at a known panic.")
     }

@@ -109,9 +109,39 @@ extension FaultGenerator {
     add(
       chance(70) ? "mutate" : "tamper", of: type, field: field, percent: pick([30, 100]),
       to: correct.suffix(1))
-    guard addedCount > count else { return }
-    // The scenario's own formulas may rely on the facts of all clients too.
+    if addedCount > count { distrustClients() }
+  }
+
+  /// The scenario's own formulas may rely on the facts of all clients too.
+  private mutating func distrustClients() {
     leaveOut(schema.tuning.propertiesOfCorrectClients + scenario.formulas.map(\.name))
+  }
+
+  /// Each behaviour of the system, at the first node of each role that can have it.
+  var singleAttacks: [Fault] {
+    scenario.groups.flatMap { group in
+      behaviours(of: group.singular).filter { group.role != .clients || !$0.groups.isEmpty }.map {
+        var behaviour = Fault.Behaviour($0, in: scenario)
+        for option in $0.options where option.defaultValue == nil {
+          behaviour.options.set(option.name, to: .nodes(allNodes))
+        }
+        return Fault(.byzantine([behaviour]), of: NodeSet(group.nodes.prefix(1)))
+      }
+    }.filter { admit($0).fault != nil }
+  }
+
+  mutating func addSingleAttack() {
+    guard let attack = singleAttacks.dropFirst(turn).first, add(attack) else { return }
+    if !attack.nodes.intersection(scenario.clientNodes).isEmpty { distrustClients() }
+  }
+
+  /// The behaviours of a role, without those that have their own strategies.
+  private func behaviours(of role: String) -> [SystemSchema.Behaviour] {
+    schema.behaviours.filter { behaviour in
+      behaviour.isAvailable && (behaviour.groups.isEmpty || behaviour.groups.contains(role))
+        && !["twins", "mutate", "tamper", "inject"].contains(behaviour.name)
+        && behaviour.options.allSatisfy { $0.defaultValue != nil || $0.kind == .nodes }
+    }
   }
 
   /// The groups that are neither replicas nor clients.
@@ -152,16 +182,12 @@ extension FaultGenerator {
     let role =
       scenario.groups.first { byzantine.contains(where: $0.nodes.contains) }?.singular ?? ""
     // With Twins, the partitions already withhold messages, so `silent` and `delayTo` add nothing.
-    let covered =
-      ["twins", "mutate", "tamper", "inject"] + (twins.isEmpty ? [] : ["silent", "delayTo"])
-    let known = schema.behaviours.filter { behaviour in
-      behaviour.isAvailable && (behaviour.groups.isEmpty || behaviour.groups.contains(role))
-        && !covered.contains(behaviour.name)
-        && behaviour.options.allSatisfy { $0.defaultValue != nil || $0.kind == .nodes }
+    let known = behaviours(of: role).filter {
+      twins.isEmpty || !["silent", "delayTo"].contains($0.name)
     }
     if byzantine.isEmpty || known.isEmpty { return }
     let chosen = (0...below(4)).map { _ in below(known.count) }
-    let behaviours = known.indices.filter(chosen.contains).map { index in
+    let drawn = known.indices.filter(chosen.contains).map { index in
       var behaviour = Fault.Behaviour(known[index], in: scenario)
       for option in known[index].options where option.defaultValue == nil || chance(50) {
         if option.kind == .nodes { behaviour.options.set(option.name, to: .nodes(someServers())) }
@@ -171,6 +197,6 @@ extension FaultGenerator {
       }
       return behaviour
     }
-    add(Fault(.byzantine(behaviours), of: NodeSet(byzantine)))
+    add(Fault(.byzantine(drawn), of: NodeSet(byzantine)))
   }
 }

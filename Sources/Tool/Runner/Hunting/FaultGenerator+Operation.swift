@@ -165,15 +165,18 @@ extension FaultGenerator {
   // MARK: Parameters
 
   /// Draws some of the system's counts anew, in half of the runs.
-  mutating func varyParameters(_ random: inout RandomStream) {
-    guard !schema.tuning.ranges.isEmpty, random.randomBelow(2) == 0 else { return }
+  ///
+  /// - Parameter prefersLow: Whether every run does, with the low values that a short load reaches.
+  mutating func varyParameters(prefersLow: Bool, _ random: inout RandomStream) {
+    guard !schema.tuning.ranges.isEmpty, prefersLow || random.randomBelow(2) == 0 else { return }
     // Parameters depend on each other, and only the system's validation knows how.
-    for _ in 0..<4 {
+    for _ in 0..<8 {
       let ranges = schema.tuning.ranges
       let isValid = attempt { varied in
         for (name, values) in ranges where random.randomBelow(4) > 0 {
-          let value = values.lowerBound + Int(random.randomBelow(UInt64(values.count)))
-          varied.parameters.set(name, to: .count(value))
+          var offset = random.randomBelow(UInt64(values.count))
+          if prefersLow { offset = min(offset, random.randomBelow(UInt64(values.count))) }
+          varied.parameters.set(name, to: .count(values.lowerBound + Int(offset)))
         }
       }
       if isValid { return }
@@ -203,7 +206,7 @@ extension FaultGenerator {
     if mayDelay {
       edited.keepOnlyOrderOfLinks()
       edited.defaultLink.delay = drawCalmDelay()
-      if chance(50) {
+      if chance(25) {
         // A long tail lets one message fall several phases behind.
         var tail = Reordering(chance: Probability(percent: pick([5, 25])), by: .milliseconds(4))
         tail.upTo = .milliseconds(64)
@@ -225,8 +228,13 @@ extension FaultGenerator {
     for name in unused.reversed() { attempt { $0.parameters.set(name, to: .duration(never)) } }
   }
 
+  /// Mostly an exponential one, in which a message can be overtaken by several phases.
   private mutating func drawCalmDelay() -> Delay {
-    Self.uniformDelay(from: .zero, to: Ticks.milliseconds(1) * logUniform(upTo: 16))
+    let scale = Ticks.milliseconds(1) * logUniform(upTo: 16)
+    guard chance(75), let sampler = try? Sampler.exponential(mean: scale.microseconds) else {
+      return Self.uniformDelay(from: .zero, to: scale)
+    }
+    return Delay("{exponential: {mean: \(durationText(scale))}}", sampler)
   }
 
   private static func uniformDelay(from low: Ticks, to high: Ticks) -> Delay {

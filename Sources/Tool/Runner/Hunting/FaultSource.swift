@@ -7,7 +7,7 @@ enum FaultSource: Sendable {
   case loss, duplicates, reordering, delays, slowLinks, heldMessages, wrongClocks
   case rounds, manyRounds, roundsOfTwins, blockedType, isolatedClients, weakQuorum
   case twins, behaviours, behavioursOfFewer, silence, mutations, forgeries
-  case byzantineClient, byzantineOthers
+  case byzantineClient, byzantineOthers, singleAttack
   case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
   case survivingWrites, crashAmongFileCalls
   case taskPauses, races, failovers
@@ -96,6 +96,7 @@ extension FaultGenerator {
     case .forgeries: addForgeries(to: attackers())
     case .byzantineClient: addByzantineClient()
     case .byzantineOthers: corruptFurtherRoles()
+    case .singleAttack: addSingleAttack()
     case .storeFault: addStoreFault()
     case .writeErrors: addWriteErrors(at: drawNodesForStoreFault())
     case .repeatedRestarts: addRepeatedRestarts(of: drawNodesForStoreFault())

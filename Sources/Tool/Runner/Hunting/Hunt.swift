@@ -15,6 +15,11 @@ struct Hunt {
   private let options: HuntOptions
   private let label: String
   private let shares: WorkShares
+  private let smallestCase: Int
+  private let singleAttackCount: UInt64
+
+  /// A run, with its case, and the arm that pays for it.
+  private typealias Planned = (caseIndex: Int, order: RunOrder, arm: Int?)
 
   /// The number of runs from one audit to the next. It is prime, so that every shard gets some.
   private static let auditPeriod: UInt64 = 61
@@ -41,15 +46,20 @@ struct Hunt {
         "the case '\(bare.name)' checks no property",
         hint: "add one under 'formulas:' or 'properties:'")
     }
-    let all = try input.cases.map { scenarioCase throws(RunFailure) in
+    var all = try input.cases.map { scenarioCase throws(RunFailure) in
       try HuntedCase(scenarioCase, of: input, strategies: options.strategies)
     }
-    cases = all.filter { !$0.strategies.isEmpty }
-    if cases.isEmpty {
+    let usable = all.indices.filter { !all[$0].strategies.isEmpty }
+    let sizes = usable.map { all[$0].scenarioCase.scenario.nodeCount }
+    guard let smallest = sizes.indices.min(by: { sizes[$0] < sizes[$1] }) else {
       throw refusal(
         "none of the strategies can be used: \(all[0].skipped.first?.value ?? "none is given")",
         hint: "leave out '--strategy'")
     }
+    all[usable[smallest]].makeSmallWorlds()
+    cases = usable.map { all[$0] }
+    smallestCase = smallest
+    singleAttackCount = UInt64(cases[smallest].singleAttackCount)
     let label = "\(CommandLineText.program) hunt \(input.reference), run "
     let trapped = Traps.knownLabels.filter { $0.hasPrefix(label) }
       .compactMap { UInt64($0.dropFirst(label.count).prefix(while: \.isNumber)) }.min()
@@ -86,37 +96,26 @@ struct Hunt {
     let options = options
     let label = label
     let first = state.next
-    let arms = shares.arms
-    var stream = RandomStream(seed: options.seed, name: "hunt.start", index: 0)
-    let offset = options.seed == 1 ? 0 : stream.randomBelow(SeedRange.limit)
     // The first batches are small, so that `failFast` does not wait for runs that will not count.
     let perJob = min(state.report.runs / UInt64(options.jobs) + 1, 16)
-    // A case as written has no turn, so the later turns depend on its result.
+    // A case as written may end the hunt.
     let count = min(
       first <= cases.count ? 1 : UInt64(options.jobs) * perJob,
       (last - first) / options.shard.count + 1, state.work.runsUntilUpdate)
     let numbers = (0..<count).map { first + $0 * options.shard.count }
-    let seeds = numbers.map { (offset + $0) % SeedRange.limit }
-    let draws = state.work.drawArms(for: seeds)
+    let planned = plan(numbers)
     let runs = parallelMap(count: Int(count), jobs: options.jobs, shouldStop: shouldStop) { index in
       let number = numbers[index]
-      let arm = arms[draws[index].arm]
-      let label = label + "\(numbers[index])"
-      // The first runs are the cases as written, so that no case is left out.
-      let written = number <= cases.count ? cases[Int(number - 1)].runAsWritten(label: label) : nil
-      let caseIndex = written == nil ? arm.caseIndex : Int(number - 1)
-      let turn = offset + (options.shard.number - 1) * Self.turnsBetweenShards + draws[index].turn
-      var run =
-        written
-        ?? cases[caseIndex].run(
-          arm.recipe, isReduced: arm.isReduced, seed: seeds[index], turn: turn, label: label)
+      let (caseIndex, order, arm) = planned[index]
+      let label = label + "\(number)"
+      var run = cases[caseIndex].run(order, label: label)
       if number % Self.auditPeriod == 1, let auditor = options.auditor,
         let failures = cases[caseIndex].simulator(label: label + ", audit").audit(run, by: auditor)
       {
         run.isAudited = true
         run.violations += failures
       }
-      return (caseIndex, run, written == nil ? draws[index].arm : nil)
+      return (caseIndex, run, arm)
     }
     for result in runs where state.next <= last {
       if let (index, run, arm) = result {
@@ -132,6 +131,41 @@ struct Hunt {
       state.next += options.shard.count
     }
     return true
+  }
+
+  /// Chooses the runs with these numbers. They are the next ones of this shard.
+  private func plan(_ numbers: [UInt64]) -> [Planned] {
+    var stream = RandomStream(seed: options.seed, name: "hunt.start", index: 0)
+    let offset = options.seed == 1 ? 0 : stream.randomBelow(SeedRange.limit)
+    let firstTurn = offset + (options.shard.number - 1) * Self.turnsBetweenShards
+    var counts = state.work
+    return numbers.map { number in
+      let seed = (offset + number) % SeedRange.limit
+      if let opening = openingRun(number, seed: seed) { return opening }
+      let (index, turn) = counts.drawArm(for: seed)
+      let arm = shares.arms[index]
+      var order = RunOrder(
+        recipe: arm.recipe, demandsProgress: arm.demandsProgress, seed: seed, turn: firstTurn + turn
+      )
+      if arm.isSmall { order.world = Int(seed % UInt64(cases[arm.caseIndex].worlds.count)) }
+      return (arm.caseIndex, order, index)
+    }
+  }
+
+  /// The first runs are the cases as written, so that no case is left out. After those, every
+  /// second run tries one behaviour by itself, until all have been tried.
+  private func openingRun(_ number: UInt64, seed: UInt64) -> Planned? {
+    if number <= cases.count {
+      let hunted = cases[Int(number - 1)]
+      let order = RunOrder(recipe: .asWritten, seed: hunted.scenarioCase.scenario.seeds.first)
+      return hunted.strategies.contains(.seeds) ? (Int(number - 1), order, nil) : nil
+    }
+    let (turn, rest) = (number - UInt64(cases.count) - 1).quotientAndRemainder(dividingBy: 2)
+    guard rest == 1, turn < singleAttackCount else { return nil }
+    let world = cases[smallestCase].worlds.indices.first
+    return (
+      smallestCase, RunOrder(recipe: .singleAttack, world: world, seed: seed, turn: turn), nil
+    )
   }
 
   private mutating func countResult(of run: HuntedRun, _ hunted: HuntedCase) {

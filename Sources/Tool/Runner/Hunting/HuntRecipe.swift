@@ -5,8 +5,10 @@ struct HuntRecipe: Sendable {
   typealias Choice = KeyValuePairs<FaultSource, Int>
 
   let strategy: HuntStrategy
-  /// Its shares of a hunt's work: for runs of the whole scenario, and for reduced runs.
-  let shares: (whole: UInt64, reduced: UInt64)
+  /// Its shares of a hunt's work: for runs that wait for progress, and for those that do not.
+  let shares: (progress: UInt64, safety: UInt64)
+  /// Multiplies both shares in a ``SmallWorld``.
+  var weightInSmallWorlds: UInt64 = 1
   /// The row is used only if one of these sources applies. Without any, it is always used.
   var needs: [FaultSource] = []
   var choices: [Choice] = []
@@ -22,12 +24,18 @@ struct HuntRecipe: Sendable {
     .survivingWrites: 15,
   ]
 
-  static let asWritten = Self(strategy: .seeds, shares: (1, 0), common: nil, endsFaults: false)
+  static let asWritten = Self(
+    strategy: .seeds, shares: (1, 0), weightInSmallWorlds: 0, common: nil, endsFaults: false)
+  /// It is in no table, because a hunt begins with one such run for each behaviour.
+  static let singleAttack = Self(
+    strategy: .swarm, shares: (0, 0), choices: [[.singleAttack: 100]], common: nil)
 
   static let table: [Self] = [
     asWritten,
     // A scenario with `draw:` holds its author's knowledge of the system.
-    Self(strategy: .seeds, shares: (15, 0), needs: [.ownDraws], common: nil, endsFaults: false),
+    Self(
+      strategy: .seeds, shares: (15, 0), weightInSmallWorlds: 0, needs: [.ownDraws], common: nil,
+      endsFaults: false),
     Self(
       strategy: .swarm, shares: (3, 1),
       choices: [
@@ -90,7 +98,10 @@ struct HuntRecipe: Sendable {
       strategy: .deaths, shares: (5, 0), needs: [.deaths],
       choices: [[.outages: 40], [.behavioursOfFewer: 30], [.deaths: 100], [.delays: 40]],
       common: [.operatorRequests: 0, .thinkingClients: 50]),
-    Self(strategy: .calm, shares: (2, 0), needs: [.calm], choices: [[.calm: 100]], common: nil),
+    // Its bugs need an exact order of a few messages, which only many short runs give.
+    Self(
+      strategy: .calm, shares: (2, 0), weightInSmallWorlds: 8, needs: [.calm],
+      choices: [[.calm: 100]], common: nil),
     Self(
       strategy: .mutations, shares: (4, 3), needs: [.nextField],
       choices: [[.nextField: 100], [.thinRounds: 30]], common: nil),

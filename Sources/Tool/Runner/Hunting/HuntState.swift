@@ -123,8 +123,11 @@ package struct HuntState: Canonical {
       report.coverage.add(
         .behaviour, schema.behaviours.filter(\.isAvailable).map(\.name), areReached: false)
     }
-    report.reductions =
-      (report.reductions + (hunted.reduced?.changes ?? [])).withoutDuplicates
+    if let replicas = hunted.worlds.first?.scenario.cluster.replicas,
+      replicas < scenario.cluster.replicas
+    {
+      report.replicasOfSmallRuns = replicas
+    }
   }
 
   mutating func countCoverage(of run: HuntedRun, _ hunted: HuntedCase, at index: Int) {
@@ -140,7 +143,8 @@ package struct HuntState: Canonical {
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
       report.taskPauseRuns += 1
     }
-    if run.isReduced { report.reducedRuns += 1 }
+    if !run.demandsProgress { report.reducedRuns += 1 }
+    if run.isSmall { report.smallRuns += 1 }
     if run.endsAtKnownPanic { report.knownPanicRuns += 1 }
     if run.isAudited { report.auditedRuns += 1 }
     for refusal in run.untried { report.skip(refusal.name, because: refusal.value) }
@@ -148,9 +152,11 @@ package struct HuntState: Canonical {
     undecided += run.undecided.filter { !undecided.contains($0) }
     report.coverage.add(.progress, run.undemanded, areReached: false)
     guard let record = run.record else { return }
-    if !run.isReduced, !run.endsAtKnownPanic, record.ending.limit == nil { hasEndedWholeRun = true }
+    if run.demandsProgress, !run.endsAtKnownPanic, record.ending.limit == nil {
+      hasEndedWholeRun = true
+    }
     // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
-    let own = record.listedFaults.filter { hunted.listedFaults.contains($0.name) }
+    let own = record.listedFaults.filter { !run.isSmall && hunted.listedFaults.contains($0.name) }
     ListedFault.merge(own, into: &listed[index].faults)
     if own.count >= hunted.listedFaults.count { listed[index].runs += 1 }
     doubt(record.standstill.map { Requirement("the run", uncheckedBecause: $0) })

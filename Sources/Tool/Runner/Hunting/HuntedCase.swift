@@ -3,6 +3,7 @@ import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
+import NocturneSimulation
 
 /// One case of a scenario, prepared so that any thread can make any run of a hunt.
 struct HuntedCase: Sendable {
@@ -35,7 +36,8 @@ struct HuntedCase: Sendable {
   private let addedProperties: [String]
   private let input: LoadedScenario
   let profile: RunProfile
-  private(set) var reduced: ReducedScenario?
+  /// Empty unless this is the hunt's smallest case.
+  private(set) var worlds: [SmallWorld] = []
 
   var strategies: [HuntStrategy] { recipes.map(\.strategy).withoutDuplicates }
 
@@ -106,11 +108,33 @@ struct HuntedCase: Sendable {
     chooseRecipes(of: wanted)
     skipped += untriedChanges + untriedSettings
     self.specs = self.specs.filter { !leftOut.contains($0) }
-    guard !scenarioCase.hasDraws, let whole = try? drawScenario(seed: request.seed) else { return }
-    let label = input.replayCommand(scenarioCase, seed: nil) + ReducedScenario.labelSuffix
-    reduced = ReducedScenario(whole, profile, schema) {
-      try? simulator(label: label).attempt($0, request)?.get()
+  }
+
+  mutating func makeSmallWorlds() {
+    guard trappedRun == nil, strategies != [.seeds] else { return }
+    // Each draw may turn on other features.
+    let divisors = SmallWorld.loadDivisors + (drawnFields.isEmpty ? [] : SmallWorld.loadDivisors)
+    let forms = zip(divisors, UInt64(1)...).compactMap { divisor, seed in
+      try? plain.samplingRandomFields(seed: seed).scenario
+        .smallForm(loadDivisor: divisor, profile, schema)
     }
+    let label = input.replayCommand(scenarioCase, seed: nil) + SmallWorld.labelSuffix
+    let simulator = simulator(label: label)
+    var request = RunProfile.request(seed: scenarioCase.scenario.seeds.first)
+    request.goal = .firstFailure
+    for (index, form) in forms.enumerated()
+    where form != plain.scenario && !forms.prefix(index).contains(form) {
+      guard let scenario = try? addingLemmas(to: form) else { continue }
+      let first = try? simulator.attempt(scenario, request)?.get()
+      if let world = SmallWorld(scenario, first, schema) { worlds.append(world) }
+    }
+  }
+
+  /// The number of the runs that try one behaviour by itself. They use the first small world.
+  var singleAttackCount: Int {
+    guard strategies.contains(HuntRecipe.singleAttack.strategy) else { return 0 }
+    let scenario = worlds.first?.scenario ?? scenarioCase.scenario
+    return makeGenerator(scenario, profile, seed: 0).singleAttacks.count
   }
 
   private mutating func chooseRecipes(of wanted: [HuntStrategy]) {
@@ -174,25 +198,22 @@ struct HuntedCase: Sendable {
     scenarioCase.scenario.limitsBandwidth && !drawnFields.contains("links")
   }
 
-  /// Makes one run. The arguments decide everything in it.
+  /// Makes one run. The order decides everything in it.
   ///
   /// - Parameter label: Identifies the run after a trap.
-  func run(
-    _ recipe: HuntRecipe, isReduced: Bool = false, seed: UInt64, turn: UInt64 = 0, label: String
-  ) -> Run {
-    let strategy = recipe.strategy
-    let reduced = isReduced ? reduced : nil
-    let profile = reduced?.profile ?? profile
+  func run(_ order: RunOrder, label: String) -> Run {
+    let strategy = order.recipe.strategy
+    let world = order.world.map { worlds[$0] }
+    let profile = world?.profile ?? profile
     let simulator = simulator(label: label)
     let written: Scenario
     var scenario: Scenario
     var untried: [FaultGenerator.Refusal] = []
     do {
-      written = if let reduced { reduced.scenario } else { try drawScenario(seed: seed) }
+      written = if let world { world.scenario } else { try drawScenario(seed: order.seed) }
       scenario = written
       if strategy != .seeds {
-        let generator = addFaults(
-          of: recipe, to: written, profile, isReduced: isReduced, seed: seed, turn: turn)
+        let generator = addFaults(of: order, to: written, profile)
         scenario = try generator.edited.validated()
         untried = generator.refusals
       }
@@ -204,18 +225,18 @@ struct HuntedCase: Sendable {
     }
     // A run that is busy without an attacker or added time may have a stuck node that polls.
     let isPlain = scenario.byzantineNodes.isEmpty && scenario.duration == written.duration
-    let mustEnd = isPlain && !isReduced && !due.isEmpty
+    let mustEnd = isPlain && order.demandsProgress && !due.isEmpty
     if strategy != .seeds {
       simulator.maxEventsInDuration =
-        eventLimit(isReduced: isReduced) * (mustEnd ? ProgressBound.defaultSettle : 1)
+        eventLimit(of: order, profile) * (mustEnd ? ProgressBound.defaultSettle : 1)
     }
     func simulate(_ scenario: Scenario) -> Run {
-      simulator.simulate(scenario, strategy, seed: seed)
+      simulator.simulate(scenario, strategy, seed: order.seed)
     }
     var run =
-      isReduced
-      ? simulate(onlySafety(scenario)) : runWithProgress(scenario, recipe, simulate: simulate)
-    if isReduced { run.violations.removeAll { $0.verdict == .presumablyViolated } }
+      order.demandsProgress
+      ? runWithProgress(scenario, order.recipe, simulate: simulate) : simulate(onlySafety(scenario))
+    if !order.demandsProgress { run.violations.removeAll { $0.verdict == .presumablyViolated } }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
       record.ending.limit != nil,
       record.events < simulator.maxEventsInDuration
@@ -223,17 +244,17 @@ struct HuntedCase: Sendable {
       run.undecided = due
     }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    run.isReduced = isReduced
+    run.demandsProgress = order.demandsProgress
+    run.isSmall = world != nil
     run.untried = untried
     run.work = simulator.work
     return run
   }
 
   /// A run that faults keep busy must not use up the hunt's time. A child's steps are slow.
-  private func eventLimit(isReduced: Bool) -> UInt64 {
-    let events = (isReduced ? reduced?.profile : nil)?.eventCount ?? profile.eventCount
-    let limit = max(schema.hello.isEmpty ? 50_000 : 10_000, events * 10)
-    return isReduced ? min(limit, max(1_500, profile.eventCount * 3)) : limit
+  private func eventLimit(of order: RunOrder, _ profile: RunProfile) -> UInt64 {
+    guard order.demandsProgress else { return max(1_500, profile.eventCount * 3) }
+    return max(schema.hello.isEmpty ? 50_000 : 10_000, profile.eventCount * 10)
   }
 
   /// Without progress to wait for, a run ends with its duration.
@@ -249,48 +270,50 @@ struct HuntedCase: Sendable {
     HuntSimulator(input, caseName: scenarioCase.name, leftOut: leftOut, label: label)
   }
 
-  /// Repeats the run of the profile, so that its verdicts count; nil if `seeds` is not wanted.
-  func runAsWritten(label: String) -> Run? {
-    guard strategies.contains(.seeds) else { return nil }
-    return run(.asWritten, seed: scenarioCase.scenario.seeds.first, label: label)
-  }
-
   /// Returns the scenario with the seed's draws.
   private func drawScenario(seed: UInt64) throws(InvalidScenario) -> Scenario {
-    var drawn: Scenario
+    let drawn: Scenario
     do { drawn = try plain.samplingRandomFields(seed: seed).scenario } catch {
       throw InvalidScenario(
         error.diagnostics.first?.message ?? "the drawn values do not fit together")
     }
-    if addedProperties.isEmpty { return drawn }
-    drawn.chosenProperties = drawn.properties + addedProperties
-    return try drawn.validated()
+    return try addingLemmas(to: drawn)
   }
 
-  private func makeGenerator(_ drawn: Scenario, _ profile: RunProfile, seed: UInt64)
+  private func addingLemmas(to scenario: Scenario) throws(InvalidScenario) -> Scenario {
+    if addedProperties.isEmpty { return scenario }
+    var edited = scenario
+    edited.chosenProperties = scenario.properties + addedProperties
+    return try edited.validated()
+  }
+
+  private func makeGenerator(
+    _ drawn: Scenario, _ profile: RunProfile, seed: UInt64, isSmall: Bool = false
+  )
     -> FaultGenerator
   {
     let random = RandomStream(seed: seed, name: "hunt", index: 0)
-    var generator = FaultGenerator(drawn, schema, profile, drawnFields: drawnFields, random: random)
+    var generator = FaultGenerator(
+      drawn, schema, profile, drawnFields: isSmall ? [] : drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
     generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
     return generator
   }
 
-  private func addFaults(
-    of recipe: HuntRecipe, to drawn: Scenario, _ profile: RunProfile, isReduced: Bool, seed: UInt64,
-    turn: UInt64
-  ) -> FaultGenerator {
-    var generator = makeGenerator(drawn, profile, seed: seed)
-    generator.demandsProgress = !isReduced
-    generator.turn = Int(turn)
-    generator.addFaults(of: recipe)
+  private func addFaults(of order: RunOrder, to drawn: Scenario, _ profile: RunProfile)
+    -> FaultGenerator
+  {
+    let isSmall = order.world != nil
+    var generator = makeGenerator(drawn, profile, seed: order.seed, isSmall: isSmall)
+    generator.demandsProgress = order.demandsProgress
+    generator.turn = Int(order.turn)
+    generator.addFaults(of: order.recipe)
     // A formula like `G F p` may hold only as long as requests come.
     if drawn.properties.contains(where: { demands[$0]?.isEndless == true }) {
       generator.edited.keepUnfinishedLoads(of: drawn)
     }
-    var stream = RandomStream(seed: seed, name: "hunt.parameters", index: 0)
-    if !keepsParameters { generator.varyParameters(&stream) }
+    var stream = RandomStream(seed: order.seed, name: "hunt.parameters", index: 0)
+    if isSmall || !keepsParameters { generator.varyParameters(prefersLow: isSmall, &stream) }
     return generator
   }
 

@@ -23,8 +23,9 @@ struct HuntedRun: Sendable {
   var undecided: [String] = []
   /// A failure that may show no bug, because the hunt has ended a permanent partition.
   var doubt: Requirement?
-  /// Whether the run has demanded no progress.
-  var isReduced = false
+  var demandsProgress = true
+  /// Whether it is a run of a ``SmallWorld``.
+  var isSmall = false
   var isAudited = false
   /// The scenario of `record`.
   var scenario: Scenario?
@@ -100,11 +101,11 @@ struct HuntedRun: Sendable {
 }
 
 extension RunRecord {
-  /// The cost of the run, in events. Making a forgery costs as much as a few of them.
+  private static let workOfForgery: UInt64 = 10
+
+  /// The cost of the run, in events. A forgery needs reflection, which is slow.
   var work: UInt64 {
-    totalEvents + 2
-      * self.faults.filter { ["mutate", "inject"].contains($0.kind) }.reduce(0) {
-        $0 + $1.requested
-      }
+    let forgeries = self.faults.filter { ["mutate", "tamper", "inject"].contains($0.kind) }
+    return totalEvents + Self.workOfForgery * forgeries.reduce(0) { $0 + $1.requested }
   }
 }

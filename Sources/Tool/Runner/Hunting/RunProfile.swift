@@ -9,9 +9,11 @@ struct RunProfile: Sendable {
   typealias Event = (kind: FaultTrigger.Event, count: UInt64)
 
   private(set) var eventCount: UInt64 = 0
-  /// The times of the first events, in microseconds. Never empty.
+  /// A sample of the times at which the system has done something, in microseconds. Never empty.
   private(set) var times: [UInt64] = [0]
-  /// The last of `times` at which a client's message arrived; nil without clients.
+  /// The time by which the system has made its first ``sampleSize`` steps that do something.
+  private(set) var endOfFirstWork = Ticks.zero
+  /// The last time at which a client's message arrived; nil without clients.
   private(set) var endOfLoad: Ticks?
   /// The time until the system works: until its first answer, or else its last type of message.
   private(set) var startup = Ticks.zero
@@ -27,32 +29,42 @@ struct RunProfile: Sendable {
   /// The rare facts, and the types of message that few servers send in a round.
   private(set) var leaderEvents: [Event] = []
 
-  private static let tracedEvents: UInt64 = 2_000
+  private static let sampleSize = 2_000
+  private static let maxEvents: UInt64 = 100_000
 
   /// The request for a run from which a profile can be made.
   static func request(seed: UInt64) -> RunRequest {
-    var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<tracedEvents)
-    request.maxEvents = 100_000
+    var request = RunRequest(seed: seed, crypto: .ideal, captured: 1..<maxEvents)
+    request.maxEvents = maxEvents
     request.goal = .none
     return request
   }
 
   init(_ outcome: RunOutcome?, _ scenario: Scenario, _ schema: SystemSchema) {
     let record = outcome?.record ?? RunRecord(seed: 0)
-    let trace = outcome?.captured ?? []
+    // A timer that only sends or writes shows in the next event. Any other is mere polling.
+    let work = (outcome?.captured ?? []).filter { $0.action != "timer" || !$0.facts.isEmpty }
+    let trace = work.prefix(Self.sampleSize)
     eventCount = record.events
     let end = (scenario.liveness?.after ?? scenario.duration).microseconds
-    times += trace.map(\.microseconds).filter { $0 < end }
+    let early = work.prefix { $0.microseconds < end }
+    let gap = early.count / Self.sampleSize + 1
+    times += stride(from: (early.count + gap - 1) % gap, to: early.count, by: gap).map {
+      early[$0].microseconds
+    }
+    endOfFirstWork = Ticks(early.prefix(Self.sampleSize).last?.microseconds ?? 0)
     let servers = Set(scenario.serverNodes.map(scenario.name))
     let clients = Set(
       scenario.groups.filter { $0.role == .clients }.flatMap(\.nodes).map(scenario.name))
-    endOfLoad = trace.last { $0.microseconds < end && clients.contains($0.from ?? "") }
-      .map { Ticks($0.microseconds) }
+    endOfLoad = early.last { clients.contains($0.from ?? "") }.map { Ticks($0.microseconds) }
     let exchanged = trace.filter {
       servers.contains($0.node) && servers.contains($0.from ?? "")
         && schema.messages.contains($0.label)
     }
-    let answer = trace.first { clients.contains($0.node) && servers.contains($0.from ?? "") }
+    // A server that is still starting sends packets to its clients too.
+    let answer =
+      early.first { $0.facts.contains { $0.hasPrefix("answered(") } }
+      ?? early.first { clients.contains($0.node) && servers.contains($0.from ?? "") }
     let firsts = schema.messages.compactMap { type in exchanged.first { $0.label == type } }
     startup = Ticks(answer?.microseconds ?? firsts.map(\.microseconds).max() ?? 0)
     clientTypes =
@@ -75,11 +87,9 @@ struct RunProfile: Sendable {
       let sent = record.messages.byType.first { $0.label == type }?.sent ?? 0
       return (.message(UInt8(index)), (sent + 1) / 2)
     }
-    // If the trace has only the first writes, the count of the most frequent fact may be closer.
-    let estimate = record.events < Self.tracedEvents ? 0 : record.factCounts.max() ?? 0
+    let written = work.filter { $0.action == "stored" }.map(\.label)
     writes = schema.stores.map { store in
-      let traced = trace.count { $0.action == "stored" && $0.label == store.name }
-      return (.write(store.name), max(UInt64(traced), estimate))
+      (.write(store.name), UInt64(written.count { $0 == store.name }))
     }
     events += writes
     findLeaderEvents(in: exchanged, serverCount: servers.count, schema)

@@ -8,8 +8,9 @@ struct WorkShares: Sendable {
   struct Arm: Sendable {
     let caseIndex: Int
     let recipe: HuntRecipe
-    /// Whether it uses the case's ``ReducedScenario``.
-    let isReduced: Bool
+    let demandsProgress: Bool
+    /// Whether it uses the case's small worlds.
+    let isSmall: Bool
     fileprivate let share: UInt64
     /// The work that its first run is expected to take.
     fileprivate let estimate: UInt64
@@ -26,20 +27,17 @@ struct WorkShares: Sendable {
     /// The weights change only after fixed numbers of runs, whatever the number of threads is.
     fileprivate(set) var runsUntilUpdate: UInt64 = 0
 
-    /// Returns the arm for each of the next runs, and the number of that arm's earlier runs.
-    func drawArms(for seeds: [UInt64]) -> [(arm: Int, turn: UInt64)] {
-      var runs = runs
-      return seeds.map { seed in
-        var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
-        var rest = random.randomBelow(weights.reduce(0, +))
-        var index = 0
-        while rest >= weights[index] {
-          rest = rest - weights[index]
-          index += 1
-        }
-        defer { runs[index] += 1 }
-        return (index, runs[index] - 1)
+    /// Returns the arm for a run, and the number of that arm's earlier runs. Call it on a copy.
+    mutating func drawArm(for seed: UInt64) -> (arm: Int, turn: UInt64) {
+      var random = RandomStream(seed: seed, name: "hunt.case", index: 0)
+      var rest = random.randomBelow(weights.reduce(0, +))
+      var index = 0
+      while rest >= weights[index] {
+        rest -= weights[index]
+        index += 1
       }
+      defer { runs[index] += 1 }
+      return (index, runs[index] - 1)
     }
   }
 
@@ -48,24 +46,36 @@ struct WorkShares: Sendable {
 
   private(set) var arms: [Arm] = []
 
+  /// Small worlds get half of the work, and the cases share the rest.
   init(_ cases: [HuntedCase]) {
     for (index, hunted) in cases.enumerated() {
-      // Reduced runs would only look for panics, which the others do too.
-      let hasSafety = hunted.checks.safety
-      let kinds = hunted.recipes.flatMap {
-        [
-          ($0, false, max($0.shares.whole, hasSafety ? 0 : 1)),
-          ($0, true, hasSafety ? $0.shares.reduced : 0),
-        ]
-      }
-      let total = kinds.reduce(0) { $0 + $1.2 }
-      for (recipe, isReduced, share) in kinds where share > 0 {
-        arms.append(
-          Arm(
-            caseIndex: index, recipe: recipe, isReduced: isReduced,
-            share: (share << 40) / total,
-            estimate: hunted.profile.eventCount + Self.workOfStart))
-      }
+      addArms(for: hunted, at: index, isSmall: false, weight: 1)
+      if hunted.worlds.isEmpty { continue }
+      addArms(for: hunted, at: index, isSmall: true, weight: UInt64(cases.count))
+    }
+  }
+
+  private mutating func addArms(
+    for hunted: HuntedCase, at index: Int, isSmall: Bool, weight: UInt64
+  ) {
+    // Without a property of safety, the shorter runs would only look for panics, as all others do.
+    let hasSafety = hunted.checks.safety
+    let kinds = hunted.recipes.flatMap { recipe in
+      let factor = isSmall ? recipe.weightInSmallWorlds : 1
+      let progress = max(recipe.shares.progress, hasSafety ? 0 : 1)
+      return [
+        (recipe, true, progress * factor),
+        (recipe, false, hasSafety ? recipe.shares.safety * factor : 0),
+      ]
+    }
+    let total = kinds.reduce(0) { $0 + $1.2 }
+    let counts = isSmall ? hunted.worlds.map(\.profile.eventCount) : [hunted.profile.eventCount]
+    for (recipe, demandsProgress, share) in kinds where share > 0 {
+      arms.append(
+        Arm(
+          caseIndex: index, recipe: recipe, demandsProgress: demandsProgress, isSmall: isSmall,
+          share: (share << 32) / total * weight,
+          estimate: counts.reduce(0, +) / UInt64(counts.count) + Self.workOfStart))
     }
   }
 

@@ -1,0 +1,88 @@
+import NocturneKit
+import NocturneOutcomes
+
+/// A short form of a case, without its own faults and with less load. Most bugs need only a few
+/// requests, so a hunt makes many cheap runs there.
+struct SmallWorld: Sendable {
+  let scenario: Scenario
+  let profile: RunProfile
+
+  /// The load of each world is that of its case, divided by one of these.
+  static let loadDivisors = [1, 2, 3]
+  /// Ends the label of a world's first run. A trap there only shows that it is too small.
+  static let labelSuffix = "  # small"
+
+  /// Returns nil if the run without faults fails, as when a formula waits for a later request.
+  init?(_ scenario: Scenario, _ first: RunOutcome?, _ schema: SystemSchema) {
+    guard let first, first.record.symptoms.isEmpty else { return nil }
+    self.scenario = scenario
+    profile = RunProfile(first, scenario, schema)
+  }
+}
+
+extension Scenario {
+  /// The number of commands that stands for a load without an end.
+  private static let commandsOfEndlessLoad = 12
+
+  /// Returns the scenario of a ``SmallWorld``; nil if its faults cannot be left out.
+  ///
+  /// - Parameter profile: That of the whole scenario.
+  func smallForm(loadDivisor: Int, _ profile: RunProfile, _ schema: SystemSchema) -> Scenario? {
+    var small = self
+    func attempt(_ edit: (inout Scenario) -> Void) {
+      var edited = small
+      edit(&edited)
+      if edited != small, let valid = try? edited.reloaded() { small = valid }
+    }
+    attempt { $0.removeOwnFaults() }
+    guard small.hasNoFaults else { return nil }
+    if mayLoseReplicas(schema) {
+      attempt { $0.cluster.replicas = sizeModel.sizeBound.minReplicas(faults: 1) }
+    }
+    attempt { $0.divideLoad(by: loadDivisor) }
+    let planned = small.activeClientGroups.map { small.plannedEndTime(of: $0.load) }
+    // The end of a closed loop shows only in a run.
+    let observed = profile.endOfLoad.map { Ticks($0.microseconds / UInt64(loadDivisor)) }
+    let end = planned.map { $0 ?? observed ?? duration }.max() ?? profile.endOfFirstWork
+    attempt { $0.shorten(to: max((end + profile.startup) * 2, .milliseconds(1))) }
+    return small
+  }
+
+  private mutating func removeOwnFaults() {
+    faults = []
+    chosenLeaders = []
+    operatorRules = []
+    liveness = nil
+    chosenGST = nil
+    delta = defaults.delta
+    removeLinkFaults()
+  }
+
+  /// A child's code, a formula or a parameter may be right for only one size of cluster.
+  private func mayLoseReplicas(_ schema: SystemSchema) -> Bool {
+    cluster.faults > 1 && schema.hello.isEmpty && formulas.isEmpty && chosenFaults == nil
+      && chosenQuorum == nil && faultModel == defaults.faultModel
+      && parameters.written.allSatisfy { name in
+        parameters.count(name) == nil || schema.tuning.ranges.contains { $0.0 == name }
+      }
+  }
+
+  /// A smaller open load also comes all at once.
+  private mutating func divideLoad(by divisor: Int) {
+    for (group, path) in zip(clientGroups, clientGroupPaths)
+    where group.count > 0 && group.load.eventTimes == nil {
+      let commands = max((group.load.commands ?? Self.commandsOfEndlessLoad) / divisor, 1)
+      self[keyPath: path].load.commands = commands
+      guard group.load.model == .open, divisor > 1, commands > 1 else { continue }
+      self[keyPath: path].load.pattern = .burst
+      self[keyPath: path].load.burst = commands
+    }
+  }
+
+  /// Progress is due no earlier than before.
+  private mutating func shorten(to time: Ticks) {
+    guard time < duration else { return }
+    settle = ((duration * settle).microseconds - 1) / time.microseconds + 1
+    duration = time
+  }
+}

@@ -1,0 +1,74 @@
+import NocturneCatalog
+import NocturneDeterminism
+import NocturneOutcomes
+import NocturneRegistration
+import NocturneReporting
+import NocturneScenarios
+import Testing
+
+@testable import NocturneCommands
+@testable import NocturneRunner
+
+@Suite("Where a hunt spends its runs")
+struct HuntAimTests {
+  private let runner = ScenarioRunner(systems: Systems.all)
+
+  @Test("Some runs use a smaller cluster, and the report says so")
+  func reduced() throws {
+    let folder = try TemporaryFolder()
+    let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
+    let report = try runner.huntReport(file, options: HuntOptions(runs: 12))
+    #expect(report.text.contains("had a short load, 4 replicas,"), "\(report.text)")
+  }
+
+  @Test("A small world has none of its case's faults, and progress is due there no earlier")
+  func smallWorlds() throws {
+    let selection = try ScenarioSelection("all-faults", "n4", nil, [:], nil, checksSpecs: false)
+    let input = try runner.load(selection, command: "hunt")
+    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.calm])
+    hunted.makeSmallWorlds()
+    let whole = input.cases[0].scenario
+    #expect(hunted.worlds.count == 6)
+    for small in hunted.worlds.map(\.scenario) {
+      #expect(small.hasNoFaults && small.liveness == nil)
+      #expect(small.duration * small.settle >= whole.duration * whole.settle)
+    }
+    #expect(hunted.worlds.count { $0.scenario.duration < .seconds(3) } >= 4)
+  }
+
+  @Test("A behaviour of a further role is tried by itself, early")
+  func singleAttack() throws {
+    let folder = try TemporaryFolder()
+    let text = """
+      name: a
+      system: compute-market
+      n: 4
+      parameters: {workers: 3, heartbeat: 400 ms}
+      clients: {count: 1, load: {rate: 2/s, commands: 3}}
+      links: {default: {delay: {uniform: [1 ms, 10 ms]}}}
+      crypto: ideal
+      duration: 5 s
+      mutant: skipsCertificate
+      properties: [R11]
+      """
+    var options = HuntOptions(runs: 120)
+    options.failFast = 1
+    let report = try runner.huntReport(try folder.file("a.yaml", text), options: options)
+    #expect(report.violations.map(\.property) == ["R11"])
+  }
+
+  @Test("Faults are aimed at the whole run, and not at timers that only poll")
+  func profile() throws {
+    let selection = try ScenarioSelection("hotstuff", nil, nil, [:], nil, checksSpecs: false)
+    let input = try runner.load(selection, command: "hunt")
+    let scenario = input.cases[0].scenario
+    var outcome = try input.run(input.cases[0], RunProfile.request(seed: 1))
+    outcome.captured = (1...9_000).map {
+      TraceEntry(
+        step: $0, microseconds: $0, action: $0 <= 3_000 ? "timer" : "deliver", node: "", label: "")
+    }
+    let times = RunProfile(outcome, scenario, input.system(of: scenario).schema).times
+    #expect(times.count { (1...3_000).contains($0) } == 0)
+    #expect(times.count { $0 > 6_000 } == times.count / 2 && times.last == 9_000)
+  }
+}
