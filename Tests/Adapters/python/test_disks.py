@@ -94,11 +94,11 @@ class DiskTests(test_verdicts.NodeTest):
         for call, name in [
             ("os.symlink('a', 'b')", "os.symlink"),
             ("os.mkdir('a', dir_fd=7)", "os.mkdir with dir_fd"),
-            ("open('/dev/urandom')", "/dev/urandom"),
+            ("open('/dev/tty')", "/dev/tty"),
             ("mmap.mmap(7, 8, mmap.MAP_PRIVATE)", "mmap that is private"),
         ]:
             self.library(f"def start(ctx): {call}")
-            self.assertIn("the sandbox has no " + name, self.command(1, "run"))
+            self.assertRegex(self.command(1, "run"), "the sandbox (has no|lacks) " + name)
 
     def test_correct_code_raises_no_alarm(self):
         for source in (REPLACE, LOG.replace("IS_WHOLE", "data == RECORD")):

@@ -183,9 +183,9 @@ package struct HuntSummary {
 
   /// The two ways in which a hunt makes its runs cheaper.
   private var shortRuns: Block {
-    let size = report.replicasOfSmallRuns.map { " \($0) replicas," } ?? ""
+    let size = report.replicasOfSmallRuns.map { " \($0) replicas and" } ?? ""
     let counts = [
-      (report.smallRuns, "had a short load,\(size) and only the hunt's faults"),
+      (report.smallRuns, "used a smaller scenario, with\(size) only the hunt's faults"),
       (report.progress == nil ? 0 : report.reducedRuns, "ended early, so they could show no stall"),
     ]
     return .list(

@@ -111,7 +111,11 @@ struct HuntedCase: Sendable {
   }
 
   mutating func makeSmallWorlds() {
-    guard trappedRun == nil, strategies != [.seeds] else { return }
+    // Faults end earlier in a small world, and a verdict may depend on that time.
+    let needsTime = scenarioCase.scenario.properties.contains {
+      demands[$0]?.needsLivenessPhase == true
+    }
+    guard trappedRun == nil, strategies != [.seeds], !needsTime else { return }
     // Each draw may turn on other features.
     let divisors = SmallWorld.loadDivisors + (drawnFields.isEmpty ? [] : SmallWorld.loadDivisors)
     let forms = zip(divisors, UInt64(1)...).compactMap { divisor, seed in

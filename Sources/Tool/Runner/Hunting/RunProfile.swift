@@ -42,8 +42,7 @@ struct RunProfile: Sendable {
 
   init(_ outcome: RunOutcome?, _ scenario: Scenario, _ schema: SystemSchema) {
     let record = outcome?.record ?? RunRecord(seed: 0)
-    // A timer that only sends or writes shows in the next event. Any other is mere polling.
-    let work = (outcome?.captured ?? []).filter { $0.action != "timer" || !$0.facts.isEmpty }
+    let work = Self.withoutPolling(outcome?.captured ?? [])
     let trace = work.prefix(Self.sampleSize)
     eventCount = record.events
     let end = (scenario.liveness?.after ?? scenario.duration).microseconds
@@ -93,6 +92,17 @@ struct RunProfile: Sendable {
     }
     events += writes
     findLeaderEvents(in: exchanged, serverCount: servers.count, schema)
+  }
+
+  /// Of the timers in a row at one node, it keeps only the first, second, fourth and so on.
+  private static func withoutPolling(_ trace: [TraceEntry]) -> [TraceEntry] {
+    var timersInRow: [String: Int] = [:]
+    return trace.filter { entry in
+      let isPoll = entry.action == "timer" && entry.facts.isEmpty
+      let count = isPoll ? timersInRow[entry.node, default: 0] + 1 : 0
+      timersInRow[entry.node] = count
+      return count.nonzeroBitCount <= 1
+    }
   }
 
   private mutating func findLeaderEvents(

@@ -48,13 +48,13 @@ extension Scenario {
     return small
   }
 
+  /// The time at which faults end is an assumption of the scenario, so it stays as GST.
   private mutating func removeOwnFaults() {
     faults = []
     chosenLeaders = []
     operatorRules = []
+    if let after = liveness?.after { chosenGST = min(gst, after) }
     liveness = nil
-    chosenGST = nil
-    delta = defaults.delta
     removeLinkFaults()
   }
 
@@ -84,5 +84,6 @@ extension Scenario {
     guard time < duration else { return }
     settle = ((duration * settle).microseconds - 1) / time.microseconds + 1
     duration = time
+    if gst != .never { chosenGST = min(gst, time - Ticks(1)) }
   }
 }
