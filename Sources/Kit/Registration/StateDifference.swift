@@ -45,15 +45,13 @@ struct StateDifference {
   }
 
   private mutating func compareUnequal(_ before: Any, _ after: Any, at path: String) {
-    let rests = (before as? any GrowingCollection)?.rests(beside: after)
-    let old = ValueView(of: rests?.old ?? before, depth: keys.count)
-    let new = ValueView(of: rests?.new ?? after, depth: keys.count)
+    let old = ValueView(of: before, depth: keys.count)
+    let new = ValueView(of: after, depth: keys.count)
     let isOtherCase = new.shape == .record && old.parts.first?.key != new.parts.first?.key
     if old.shape != new.shape || old.text != new.text || isOtherCase {
       record(path, before, after)
     } else if new.shape == .list {
-      compareLists(
-        old.parts.map(\.value), new.parts.map(\.value), from: rests?.start ?? 0, at: path)
+      compareLists(old.parts.map(\.value), new.parts.map(\.value), at: path)
     } else if new.shape != .scalar, !compareByKey(old, new, at: path) {
       record(path, before, after)
     }
@@ -97,9 +95,7 @@ struct StateDifference {
 
   /// Compares two lists by index, unless removals and insertions explain them in fewer changes.
   /// The path of a removed element has its old index.
-  ///
-  /// - Parameter start: The index of their first elements in the whole lists.
-  private mutating func compareLists(_ old: [Any], _ new: [Any], from start: Int, at path: String) {
+  private mutating func compareLists(_ old: [Any], _ new: [Any], at path: String) {
     let common = min(old.count, new.count)
     let unequal = (0..<common).filter { !Self.areEqual(old[$0], new[$0]) }
     var changed = unequal
@@ -120,14 +116,12 @@ struct StateDifference {
       }
     }
     for index in changed {
-      compare(old[index], new[index], key: String(start + index), at: "\(path)[\(start + index)]")
+      compare(old[index], new[index], key: String(index), at: "\(path)[\(index)]")
     }
     for (earlier, index) in removed.enumerated() {
-      record("\(path)[\(start + index)]", key: String(start + index - earlier), old[index], nil)
+      record("\(path)[\(index)]", key: String(index - earlier), old[index], nil)
     }
-    for index in inserted {
-      record("\(path)[\(start + index)]", key: String(start + index), nil, new[index])
-    }
+    for index in inserted { record("\(path)[\(index)]", key: String(index), nil, new[index]) }
   }
 
   /// False if the values differ or are not `Equatable`.
@@ -135,40 +129,5 @@ struct StateDifference {
     func equalsSecond<Value: Equatable>(_ value: Value) -> Bool { second as? Value == value }
     guard let first = first as? any Equatable else { return false }
     return equalsSecond(first)
-  }
-}
-
-/// A log or a table, which mostly changes near its end. Reflection on all of it, at each step,
-/// would make a trace quadratic.
-private protocol GrowingCollection {
-  /// Returns both values without the `start` elements with which they begin alike.
-  func rests(beside other: Any) -> (old: Any, new: Any, start: Int)?
-}
-
-extension Array: GrowingCollection where Element: Equatable {
-  fileprivate func rests(beside other: Any) -> (old: Any, new: Any, start: Int)? {
-    // Bytes are shown as one value.
-    guard Element.self != UInt8.self, let other = other as? Self else { return nil }
-    let start = commonCount(with: other)
-    return (Array(self[start...]), Array(other[start...]), start)
-  }
-
-  fileprivate func commonCount(with other: Self) -> Int {
-    var count = 0
-    while count < self.count, count < other.count, self[count] == other[count] { count += 1 }
-    return count
-  }
-}
-
-extension OrderedMap: GrowingCollection where Value: Equatable {
-  fileprivate func rests(beside other: Any) -> (old: Any, new: Any, start: Int)? {
-    guard let other = other as? Self else { return nil }
-    let start = elements.commonCount(with: other.elements)
-    func rest(of map: Self) -> Self {
-      var rest = Self()
-      for element in map.elements[start...] { rest[element.key] = element.value }
-      return rest
-    }
-    return (rest(of: self), rest(of: other), start)
   }
 }
