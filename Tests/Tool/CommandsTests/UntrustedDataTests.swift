@@ -222,7 +222,7 @@ final class UntrustedDataTests {
   func storedPaths() throws {
     _ = try folder.file("v.yaml", Self.vote)
     let path = try folder.file("outside/private.yaml", Self.vote + "about: hush")
-    call("hunt @/v.yaml --runs 4 --budget 2 --jobs 1 --shard 1/1 --out @/shards")
+    call("hunt @/v.yaml --runs 16 --budget 2 --jobs 1 --shard 1/1 --out @/shards")
     try forge(below: folder.path + "/shards") { record in
       guard case .hunt(var hunt) = record.content else { return }
       var bug = try #require(hunt.state.report.violations.first)
