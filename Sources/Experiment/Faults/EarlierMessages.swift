@@ -70,7 +70,7 @@ struct EarlierMessages<S: System>: Canonical {
     -> [UInt8]?
   {
     // Reflection is slow, so only some searches index a further message.
-    var mayIndex = entries.count < 8 || random.randomBelow(3) == 0
+    var mayIndex = entries.count < 8 || random.randomBelow(8) == 0
     var order = Array(entries.indices)
     random.shuffle(&order)
     let isNumber = field.isNumber
@@ -103,7 +103,7 @@ struct ValueIndex: Canonical {
     bytes = message.canonicalBytes
     fields = MessageField(message, count: bytes.count).descendants(in: bytes, onlyEnds: true)
     for field in fields.dropFirst() where !names.contains(field.name) { names.append(field.name) }
-    names = names.distinct()
+    names.sort { $0 ?? "" < $1 ?? "" }
   }
 
   /// Returns a value that has the name with this number, counted in a circle.

@@ -183,16 +183,19 @@ public struct MessageMutator<S: System>: Canonical {
   @_semantics("optimize.sil.specialize.generic.never")
   private func changeType(of message: S.Message, _ random: inout RandomStream) -> Mutation? {
     let bytes = message.canonicalBytes
-    let tags = S.Message.labels.indices
-    // The tag of a case comes first. That of a nested enumeration follows it.
-    let others = bytes.indices.prefix(2).flatMap { position in
-      tags.compactMap { tag in
+    var tags = Array(S.Message.labels.indices)
+    random.shuffle(&tags)
+    for tag in tags {
+      // The tag of a case comes first. That of a nested enumeration follows it.
+      for position in bytes.indices.prefix(2) {
         var changed = bytes
         changed[position] = UInt8(tag)
-        return try? S.Message(canonicalBytes: changed)
+        guard let other = try? S.Message(canonicalBytes: changed), other.label != message.label
+        else { continue }
+        return (other, "the type becomes \(other.labelText)")
       }
-    }.filter { $0.label != message.label }
-    return random.pick(others).map { ($0, "the type becomes \($0.labelText)") }
+    }
+    return nil
   }
 
   /// Takes a message of the same type from an earlier round, and gives it the current round.
@@ -232,7 +235,7 @@ public struct MessageMutator<S: System>: Canonical {
     let isWhole = field.range.count == bytes.count
     var changed = bytes
     if let part = random.pick(parts) {
-      if field.isList, random.randomBelow(2) == 0 {
+      if random.randomBelow(2) == 0, field.isList {
         let other = random.pick(parts) ?? part
         let how = Self.changeList(field, item: part, other: other, in: &changed, &random)
         return (changed, field.name, how)

@@ -60,8 +60,10 @@ extension Blueprint {
   /// after GST for the time before it.
   func checkUseOfHealed(in scenario: Scenario) -> [SystemSchema.ValidationError] {
     guard scenario.gst != .never, scenario.liveness == nil else { return [] }
-    return scenario.properties.compactMap { name in
-      guard let formula = searchedProperty(name, in: scenario)?.formula, formula.names("healed"),
+    return (formulas + compileFormulas(scenario.formulas)).compactMap { property in
+      let name = property.name
+      guard scenario.properties.contains(name), let formula = property.formula,
+        formula.names("healed"),
         formula.hasSafetyPart, !formula.hasTimeBound
       else { return nil }
       return SystemSchema.ValidationError(

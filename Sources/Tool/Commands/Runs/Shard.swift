@@ -78,7 +78,12 @@ struct CodeIdentity {
 
   /// Computed once for all scenarios, because the executable is large.
   private static let programDigest = Result { () throws(FileError) in
-    Hashing.blake2b(try FileSystem.content(of: Subprocess.ownExecutable(), limit: 1 << 31)).bytes
+    let file = try FileReader(Subprocess.ownExecutable())
+    var digest: [UInt8] = []
+    while case let piece = try file.read(1 << 16), !piece.isEmpty {
+      digest = Hashing.blake2b(digest + piece).bytes
+    }
+    return digest
   }
 
   /// Reads the children's code at once, because the user may edit it while they run.

@@ -25,11 +25,11 @@ extension FaultGenerator {
   /// - Parameter type: The type of message to change; nil for all.
   mutating func addMutations(to nodes: [NodeID], of type: UInt8? = nil) {
     // A node whose messages are all rejected is as good as silent, so it often sends both versions.
-    let flags = [("keep", 45), ("steady", 35), ("relay", 20)].filter { chance($1) }.map(\.0)
+    let flags = drawFlags(keep: .frequent, steady: .frequent, relay: .occasional)
     let percent = pick(
       type != nil ? [flags.isEmpty ? 30 : 100, 100] : flags.isEmpty ? [5, 15, 40] : [40, 100])
     add(
-      chance(75) ? "mutate" : "tamper", of: type, percent: percent, flags: flags,
+      chance(.dominant) ? "mutate" : "tamper", of: type, percent: percent, flags: flags,
       to: nodes)
   }
 
@@ -47,22 +47,24 @@ extension FaultGenerator {
     let type = types[turn / 2 % types.count]
     let field = 1 + turn / 2 / types.count % Self.fieldCycle
     if let type, mayUseClient, profile.clientTypes.contains(type),
-      !profile.messageTypes.contains(type) || chance(50)
+      !profile.messageTypes.contains(type) || chance(.even)
     {
       return addByzantineClient(changing: type, field: field)
     }
-    // Only an attack that never ends can stall a run.
-    let chances = [("keep", 75), ("steady", demandsProgress ? 80 : 20), ("relay", 35)]
-    let flags = chances.filter { chance($1) }.map(\.0)
+    let flags = drawFlags(keep: .dominant, steady: .even, relay: .frequent)
     add(
-      chance(75) ? "mutate" : "tamper", of: type, field: field, percent: 100, flags: flags,
+      chance(.dominant) ? "mutate" : "tamper", of: type, field: field, percent: 100, flags: flags,
       to: attackers())
     // Only a leader sends some types.
-    if edited.roundRuleCount == 0, chance(60) { drawLeaders() }
+    if edited.roundRuleCount == 0, chance(.likely) { drawLeaders() }
     // Correct nodes that miss each other's messages ask the attacker for them.
-    guard !byzantine.isEmpty, !profile.messageTypes.contains(where: { $0 == type }), chance(70)
+    guard !byzantine.isEmpty, !profile.messageTypes.contains(where: { $0 == type }), chance(.likely)
     else { return }
     cutLink(among: servers.filter { !byzantine.contains($0) })
+  }
+
+  private mutating func drawFlags(keep: Chance, steady: Chance, relay: Chance) -> [String] {
+    [("keep", keep), ("steady", steady), ("relay", relay)].filter { chance($1) }.map(\.0)
   }
 
   /// A multiple of most numbers of fields, because `mutate` counts those in a circle.
@@ -70,12 +72,13 @@ extension FaultGenerator {
 
   /// Lets the Byzantine replicas send forgeries out of turn, or in place of their messages.
   mutating func addForgeries(to byzantine: [NodeID]) {
-    if chance(40) { add("equivocate", to: byzantine) }
-    guard chance(80) else { return }
+    if chance(.frequent) { add("equivocate", to: byzantine) }
+    guard chance(.dominant) else { return }
     add(
-      "inject", of: chance(65) ? nil : messageType(), percent: pick([15, 40, 100]), to: byzantine)
+      "inject", of: chance(.likely) ? nil : messageType(), percent: pick([15, 40, 100]),
+      to: byzantine)
     // The node sends only in its own steps. A delay lets forgeries arrive while it is idle.
-    guard !byzantine.isEmpty, chance(20),
+    guard !byzantine.isEmpty, chance(.occasional),
       schema.behaviours.contains(where: { $0.name == "delayTo" })
     else { return }
     var late = behaviour("delayTo")
@@ -107,7 +110,7 @@ extension FaultGenerator {
     let count = addedCount
     let correct = scenario.clientNodes.subtracting(edited.byzantineNodes)
     add(
-      chance(70) ? "mutate" : "tamper", of: type, field: field, percent: pick([30, 100]),
+      chance(.likely) ? "mutate" : "tamper", of: type, field: field, percent: pick([30, 100]),
       to: correct.suffix(1))
     if addedCount > count { distrustClients() }
   }
@@ -153,13 +156,14 @@ extension FaultGenerator {
     for group in furtherRoles {
       for _ in 0...below(3) {
         let node = pick(Array(group.nodes))
-        if chance(75) { addBehaviours(to: [node]) } else { addMutations(to: [node]) }
+        if chance(.dominant) { addBehaviours(to: [node]) } else { addMutations(to: [node]) }
       }
     }
   }
 
   mutating func restartOtherRoles() {
-    for group in scenario.groups where group.count > 0 && group.role != .replicas && chance(60) {
+    for group in scenario.groups where group.count > 0 && group.role != .replicas && chance(.likely)
+    {
       addRestart(of: [pick(Array(group.nodes))], at: drawTime(), for: drawDuration())
     }
   }
@@ -189,7 +193,7 @@ extension FaultGenerator {
     let chosen = (0...below(4)).map { _ in below(known.count) }
     let drawn = known.indices.filter(chosen.contains).map { index in
       var behaviour = Fault.Behaviour(known[index], in: scenario)
-      for option in known[index].options where option.defaultValue == nil || chance(50) {
+      for option in known[index].options where option.defaultValue == nil || chance(.even) {
         if option.kind == .nodes { behaviour.options.set(option.name, to: .nodes(someServers())) }
         if option.kind == .duration {
           behaviour.options.set(option.name, to: .duration(drawDuration()))

@@ -6,36 +6,36 @@ extension FaultGenerator {
   mutating func addDeaths() {
     edited.healAllSurvivors()
     var time = drawTime()
-    for (index, allowed) in edited.allowances.enumerated() where index == 0 || chance(40) {
+    for (index, allowed) in edited.allowances.enumerated() where index == 0 || chance(.frequent) {
       let (byzantine, dead) = edited.faultyNodes(in: allowed)
       var alive = Array(
         allowed.group.nodes.subtracting(byzantine.union(dead).union(edited.revivedNodes)))
       random.shuffle(&alive)
       // The first leaders are missed most.
-      if chance(30) { alive.sort() }
+      if chance(.occasional) { alive.sort() }
       let most = max(allowed.dead, 1)
-      for node in alive.prefix(chance(25) ? most : 1 + below(most)) {
-        kill(node, at: chance(20) ? .zero : time)
+      for node in alive.prefix(chance(.occasional) ? most : 1 + below(most)) {
+        kill(node, at: chance(.occasional) ? .zero : time)
         // The next one often dies while the others recover from this death.
-        time = chance(50) ? time + drawDuration() : drawTime()
+        time = chance(.even) ? time + drawDuration() : drawTime()
       }
     }
   }
 
   private mutating func kill(_ node: NodeID, at time: Ticks) {
-    if !profile.events.isEmpty, chance(30) {
+    if !profile.events.isEmpty, chance(.occasional) {
       let event = drawEvent(among: profile.events)
       let nth = logUniform(upTo: event.count / UInt64(servers.count))
       add(Fault(.crash, of: [node], after: .init(event.kind, nth: nth...nth), for: .never))
       return
     }
-    guard add(Fault(.crash, of: [node], from: time)), chance(80) else { return }
+    guard add(Fault(.crash, of: [node], from: time)), chance(.dominant) else { return }
     // A crash can interrupt a broadcast, so its last messages reach only some nodes.
     var others = servers.filter { $0 != node }
     random.shuffle(&others)
     let missed = NodeSet(
-      others.prefix(chance(20) ? others.count : 1 + below(max(others.count - 1, 1))))
-    _ = [chance(40) ? .zero : time - drawDuration(), time].contains {
+      others.prefix(chance(.occasional) ? others.count : 1 + below(max(others.count - 1, 1))))
+    _ = [chance(.frequent) ? .zero : time - drawDuration(), time].contains {
       add(Fault(.partition(.init(from: [missed], .oneWay)), of: [node], from: $0))
     }
   }

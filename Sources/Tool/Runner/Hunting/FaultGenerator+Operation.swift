@@ -7,9 +7,9 @@ extension FaultGenerator {
   mutating func addOperatorRequests() {
     var time = Ticks.zero
     for index in 0...below(6) {
-      time = index > 0 && chance(40) ? time + drawDuration() : drawTime()
+      time = index > 0 && chance(.frequent) ? time + drawDuration() : drawTime()
       addOperatorRequest(
-        below(schema.operatorRequests.count), at: time, to: chance(70) ? nil : someServers())
+        below(schema.operatorRequests.count), at: time, to: chance(.likely) ? nil : someServers())
     }
   }
 
@@ -21,7 +21,8 @@ extension FaultGenerator {
     rule.receivers = receivers
     if schema.operatorRequests[kind].namesMember {
       // Only a spare can be added, so spares must not be rare among the members.
-      rule.member = pick(!scenario.spares.isEmpty && chance(40) ? Array(scenario.spares) : servers)
+      rule.member = pick(
+        !scenario.spares.isEmpty && chance(.frequent) ? Array(scenario.spares) : servers)
     }
     guard time < min(stabilisation, scenario.duration),
       !edited.operatorRules.contains(where: { ($0.kind, $0.time) == (rule.kind, time) })
@@ -51,7 +52,7 @@ extension FaultGenerator {
       return
     }
     // As in a rolling restart, the quorum then needs the servers that have just returned.
-    if chance(60) { silence(byzantine, from: end) }
+    if chance(.likely) { silence(byzantine, from: end) }
   }
 
   /// Begins the names of the rules that ``slowDownForGood()`` adds.
@@ -64,7 +65,7 @@ extension FaultGenerator {
     let factor = logUniform(upTo: 256)
     var rule = LinkRule(from: allNodes, to: allNodes)
     rule.jitter = Self.uniformDelay(
-      from: chance(50) ? .zero : median * (factor / 2), to: median * factor)
+      from: chance(.even) ? .zero : median * (factor / 2), to: median * factor)
     edited.linkRules.append(Named(Self.slowLinksName + "\(edited.linkRules.count)", rule))
     edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
   }
@@ -73,7 +74,7 @@ extension FaultGenerator {
     let limit = scenario.faultModel.clockError
     if limit == .zero { return }
     let earlier = edited.faults.filter { $0.field == "clocks" }
-    guard limit != .never, earlier.isEmpty, chance(50) else {
+    guard limit != .never, earlier.isEmpty, chance(.even) else {
       return addClockStep(upTo: limit, after: earlier)
     }
     // Every clock is wrong from the start, by as much as the fault model allows.
@@ -84,7 +85,7 @@ extension FaultGenerator {
 
   /// One clock is up to an hour wrong, for up to a second.
   private mutating func addClockStep(upTo limit: Ticks, after earlier: [Fault]) {
-    let node = chance(75) ? pick(servers) : NodeID(below(scenario.nodeCount))
+    let node = chance(.dominant) ? pick(servers) : NodeID(below(scenario.nodeCount))
     let error = Int64(min(Ticks.seconds(1) * logUniform(upTo: 2_048), limit).microseconds)
     let start = drawTime()
     let number = earlier.count
@@ -106,7 +107,7 @@ extension FaultGenerator {
     let some = someServers()
     let start = drawTime()
     let name = "held\(edited.linkRules.count)"
-    let (senders, receivers) = chance(50) ? (some, allNodes) : (allNodes, some)
+    let (senders, receivers) = chance(.even) ? (some, allNodes) : (allNodes, some)
     let end = start + drawDuration()
     add(Fault(.link(.hold, to: receivers), of: senders, from: start, until: end, named: name))
   }
@@ -130,14 +131,15 @@ extension FaultGenerator {
   /// For a while, some clients reach only some servers. Or one pauses until the faults end.
   mutating func isolateClients() {
     let clients = Array(scenario.clientNodes)
-    if !clients.isEmpty, chance(25),
+    if !clients.isEmpty, chance(.occasional),
       add(Fault(.pause(), of: [pick(clients)], from: drawTime(), until: edited.duration))
     {
       return
     }
-    let end = stabilisation != .never && chance(40) ? stabilisation : drawTime() + drawDuration()
-    for client in clients.prefix(4) where chance(70) {
-      let lost = chance(50) ? NodeSet(servers) : someServers()
+    let end =
+      stabilisation != .never && chance(.frequent) ? stabilisation : drawTime() + drawDuration()
+    for client in clients.prefix(4) where chance(.likely) {
+      let lost = chance(.even) ? NodeSet(servers) : someServers()
       add(Fault(.partition(.init(from: [lost])), of: [client], until: end))
     }
   }
@@ -199,14 +201,14 @@ extension FaultGenerator {
     edited.liveness = nil
     edited.chosenGST = nil
     edited.delta = scenario.defaults.delta
-    for index in edited.stores.indices where mayDelay && chance(50) {
+    for index in edited.stores.indices where mayDelay && chance(.even) {
       let delay = drawCalmDelay()
       attempt { $0.stores[index].value.delay = delay }
     }
     if mayDelay {
       edited.keepOnlyOrderOfLinks()
       edited.defaultLink.delay = drawCalmDelay()
-      if chance(25) {
+      if chance(.occasional) {
         // A long tail lets one message fall several phases behind.
         var tail = Reordering(chance: Probability(percent: pick([5, 25])), by: .milliseconds(4))
         tail.upTo = .milliseconds(64)
@@ -216,8 +218,8 @@ extension FaultGenerator {
     }
     var unused = schema.tuning.resendTimeouts + schema.tuning.primaryTimeouts
     // With a silent replica, the quorum needs every message of every other one.
-    if !schema.tuning.primaryTimeouts.isEmpty, !byzantine.isEmpty, chance(75) {
-      let isPrimary = chance(33)
+    if !schema.tuning.primaryTimeouts.isEmpty, !byzantine.isEmpty, chance(.dominant) {
+      let isPrimary = chance(.frequent)
       silence([isPrimary ? servers[0] : pick(Array(servers.dropFirst()))])
       if isPrimary { unused = schema.tuning.resendTimeouts }
       // A client may have asked the silent replica.
@@ -231,7 +233,7 @@ extension FaultGenerator {
   /// Mostly an exponential one, in which a message can be overtaken by several phases.
   private mutating func drawCalmDelay() -> Delay {
     let scale = Ticks.milliseconds(1) * logUniform(upTo: 16)
-    guard chance(75), let sampler = try? Sampler.exponential(mean: scale.microseconds) else {
+    guard chance(.dominant), let sampler = try? Sampler.exponential(mean: scale.microseconds) else {
       return Self.uniformDelay(from: .zero, to: scale)
     }
     return Delay("{exponential: {mean: \(durationText(scale))}}", sampler)

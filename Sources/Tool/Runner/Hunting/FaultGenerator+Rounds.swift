@@ -22,7 +22,7 @@ extension FaultGenerator {
     case 1: addMovingPartitions()
     case 4...: muteSenders()
     default:
-      var round = rounds.lowerBound + (chance(60) ? 0 : UInt64(below(rounds.count)))
+      var round = rounds.lowerBound + (chance(.likely) ? 0 : UInt64(below(rounds.count)))
       for _ in 0..<pick([1, 1, 2, 3]) {
         hideResult(of: round)
         round += pick([1, 1, 2])
@@ -35,12 +35,12 @@ extension FaultGenerator {
     let percent = pick([50, 100])
     let last = pick(Array(rounds))
     var node = pick(servers)
-    for round in rounds.lowerBound...last where round == last || chance(percent) {
+    for round in rounds.lowerBound...last where round == last || chance(percent: percent) {
       let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
-      if chance(60) { node = (chance(50) ? leader : nil) ?? pick(servers) }
-      let reachesNobody = chance(50)
-      let deaf = servers.filter { $0 != node && (reachesNobody || chance(50)) }
-      addRule(round, [[node], deaf], isOneWay: true, isEndless: round == last && chance(60))
+      if chance(.likely) { node = (chance(.even) ? leader : nil) ?? pick(servers) }
+      let reachesNobody = chance(.even)
+      let deaf = servers.filter { $0 != node && (reachesNobody || chance(.even)) }
+      addRule(round, [[node], deaf], isOneWay: true, isEndless: round == last && chance(.likely))
     }
   }
 
@@ -50,7 +50,7 @@ extension FaultGenerator {
     drawLeaders()
     for round in rounds.lowerBound..<rounds.lowerBound + count {
       let leader = edited.chosenLeaders.first { $0.rounds.contains(round) }?.node
-      let node = (chance(50) ? leader : nil) ?? pick(servers)
+      let node = (chance(.even) ? leader : nil) ?? pick(servers)
       let isLast = round + 1 == rounds.lowerBound + count
       var deaf = servers.filter { $0 != node }
       random.shuffle(&deaf)
@@ -81,21 +81,23 @@ extension FaultGenerator {
     var outside =
       twins.map { NodeID(scenario.nodeCount + Int($0.index)) } + correct.dropFirst(count)
     let phases = profile.messageTypes
-    let move = chance(50) ? phases.count - 1 : below(phases.count + 1)
+    let move = chance(.even) ? phases.count - 1 : below(phases.count + 1)
     for (phase, type) in phases.enumerated() {
       while phase == move, inside.count > twins.count + 1 { outside.append(inside.removeLast()) }
-      if chance(67) { addRule(round, [inside, outside], ([type], nil), isOneWay: true) }
+      if chance(.likely) { addRule(round, [inside, outside], ([type], nil), isOneWay: true) }
     }
     // The remaining types serve to catch up.
     let others = schema.messages.indices.map { UInt8($0) }.filter { !phases.contains($0) }
-    if chance(50) { addRule(round, [inside, outside], (others, nil), isOneWay: true) }
+    if chance(.even) { addRule(round, [inside, outside], (others, nil), isOneWay: true) }
   }
 
   /// Replaces the rules for rounds.
   mutating func drawLeaders() {
     guard schema.implements.contains(.leaders) else { return edited.setRounds([]) }
     let byzantinePercent = byzantine.isEmpty || edited.byzantine.isEmpty ? 0 : pick([30, 70, 100])
-    let leaders = rounds.map { ($0...$0, pick(chance(byzantinePercent) ? byzantine : servers)) }
+    let leaders = rounds.map {
+      ($0...$0, pick(chance(percent: byzantinePercent) ? byzantine : servers))
+    }
     edited.setRounds(leaders)
   }
 
@@ -107,10 +109,10 @@ extension FaultGenerator {
     let oneWayPercent = pick([0, 0, 50, 100])
     var sides = drawSides()
     for round in rounds {
-      for filter in chance(byTypePercent) ? drawFilters() : [(nil, nil)] where !chance(healPercent)
-      {
-        if !chance(keepPercent) { sides = drawSides() }
-        addRule(round, sides, filter, isOneWay: chance(oneWayPercent))
+      for filter in chance(percent: byTypePercent) ? drawFilters() : [(nil, nil)]
+      where !chance(percent: healPercent) {
+        if !chance(percent: keepPercent) { sides = drawSides() }
+        addRule(round, sides, filter, isOneWay: chance(percent: oneWayPercent))
       }
     }
   }
@@ -124,21 +126,21 @@ extension FaultGenerator {
     var sides = drawSides()
     for round in rounds {
       // A side without a quorum has nothing to finish, so nodes mostly leave the larger side.
-      if (sides[0].count < sides[1].count) == chance(80) { sides.reverse() }
+      if (sides[0].count < sides[1].count) == chance(.dominant) { sides.reverse() }
       let correct = sides[0].filter { $0.index < scenario.nodeCount && !twins.contains($0) }
-      guard !correct.isEmpty, !phases.isEmpty, chance(movePercent) else {
+      guard !correct.isEmpty, !phases.isEmpty, chance(percent: movePercent) else {
         addRule(round, sides)
         continue
       }
       let node = pick(correct)
-      let phase = chance(50) ? phases.count - 1 : below(phases.count)
+      let phase = chance(.even) ? phases.count - 1 : below(phases.count)
       let later = Array(phases[phase...])
       let earlier = schema.messages.indices.map { UInt8($0) }.filter { !later.contains($0) }
       addRule(round, sides, (earlier, nil))
       sides = [sides[0].filter { $0 != node }, sides[1] + [node]]
       // In the phase of the move, the node's messages may still reach its old side.
       let moving: Filter = ([later[0]], nil)
-      if chance(70) {
+      if chance(.likely) {
         addRule(round, [sides[0], sides[1].dropLast()], moving)
         addRule(round, [sides[0], [node]], moving, isOneWay: true)
       } else {
@@ -154,7 +156,7 @@ extension FaultGenerator {
     let some = someServers()
     let sides = [Array(some), servers.filter { !some.contains($0) }]
     addRule(
-      0, chance(50) ? sides : sides.reversed(), ([type], nil), isOneWay: true, isEndless: true)
+      0, chance(.even) ? sides : sides.reversed(), ([type], nil), isOneWay: true, isEndless: true)
   }
 
   /// Adds a partition, unless a side or the list of messages is empty.
@@ -173,7 +175,7 @@ extension FaultGenerator {
 
   /// Returns the filters that limit each of a round's partitions to one type of message.
   private mutating func drawFilters() -> [Filter] {
-    let isBySlot = profile.lastSlot > 2 && chance(50)
+    let isBySlot = profile.lastSlot > 2 && chance(.even)
     let known = profile.messageTypes
     let types = known.count > 4 ? (0..<4).compactMap { _ in messageType() } : known
     return (types + [messageType()].compactMap(\.self)).map { type in
@@ -190,7 +192,8 @@ extension FaultGenerator {
       let side = below(2)
       sides[side].append(node)
       guard twins.contains(node) else { continue }
-      sides[chance(90) ? 1 - side : side].append(NodeID(scenario.nodeCount + Int(node.index)))
+      sides[chance(.dominant) ? 1 - side : side].append(
+        NodeID(scenario.nodeCount + Int(node.index)))
     }
     return sides
   }

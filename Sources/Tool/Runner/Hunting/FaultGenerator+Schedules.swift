@@ -18,17 +18,17 @@ extension FaultGenerator {
       .filter { $0 > hop && $0 < scenario.duration * 4 }
     // A long timeout needs a long run, so the short ones come first.
     let short = declared.filter { $0 * 2 <= scenario.duration }
-    if !short.isEmpty, chance(60) { return pick(short) }
-    if !declared.isEmpty, chance(20) { return pick(declared) }
+    if !short.isEmpty, chance(.likely) { return pick(short) }
+    if !declared.isEmpty, chance(.occasional) { return pick(declared) }
     let span = max(profile.times.last ?? 0, hop.microseconds * 32)
     return hop * 2 * logUniform(upTo: span / hop.microseconds / 8)
   }
 
   /// Delays messages with a long tail, or for so long that timeouts come first.
   mutating func addDelays() {
-    guard defaultLink.reorder == nil || chance(75) else { return }
+    guard defaultLink.reorder == nil || chance(.dominant) else { return }
     var reorder = Reordering()
-    if chance(40) {
+    if chance(.frequent) {
       reorder.chance = Probability(percent: pick([25, 50, 100]))
       reorder.by = Ticks(hop.microseconds / 2)
       reorder.upTo = hop * pick([4, 16, 64])
@@ -38,17 +38,17 @@ extension FaultGenerator {
       reorder.by = Ticks(timeout.microseconds / pick([1, 1, 4]))
       reorder.upTo = timeout * pick([2, 4, 16])
     }
-    if chance(70) {
+    if chance(.likely) {
       reorder.keys = pick([[.sender], [.receiver], [.sender, .receiver], [.sender, .receiver]])
-      if chance(65) { reorder.keys.append(.type) }
-      if profile.rounds.upperBound + profile.lastSlot > 0, chance(60) {
+      if chance(.likely) { reorder.keys.append(.type) }
+      if profile.rounds.upperBound + profile.lastSlot > 0, chance(.likely) {
         reorder.keys += [.round, .slot]
-      } else if chance(80) {
+      } else if chance(.dominant) {
         reorder.period = Ticks(reorder.longest.microseconds / pick([1, 2, 8]))
       }
     }
     guard addToAllLinks(.reorder(reorder)) else { return }
-    if !edited.byzantine.isEmpty, edited.roundRuleCount == 0, chance(40) { drawLeaders() }
+    if !edited.byzantine.isEmpty, edited.roundRuleCount == 0, chance(.frequent) { drawLeaders() }
     if mayLengthen {
       edited.lengthen(by: min(reorder.longest * pick([2, 4, 8]), scenario.duration * 4))
     }
@@ -59,18 +59,18 @@ extension FaultGenerator {
   mutating func addQuickRestarts() {
     let all = scenario.serverNodes
     let downtime = Ticks(hop.microseconds / 20)
-    if chance(50) {
+    if chance(.even) {
       for _ in 0...below(3) {
         guard let type = messageType() else { return }
-        let first = chance(60) ? 1 : logUniform(upTo: 32)
+        let first = chance(.likely) ? 1 : logUniform(upTo: 32)
         let trigger = Fault.Trigger(.message(type), nth: first...first + logUniform(upTo: 16))
-        add(Fault(.crash, of: chance(70) ? all : someServers(), after: trigger, for: downtime))
+        add(Fault(.crash, of: chance(.likely) ? all : someServers(), after: trigger, for: downtime))
       }
       return
     }
     // The nodes that have just come through another fault are the most likely to lack something.
     let earlier = edited.faults.filter { $0.until != .never }.map { ($0.nodes, $0.until) }
-    let (nodes, after) = earlier.isEmpty || chance(25) ? (all, drawTime()) : pick(earlier)
+    let (nodes, after) = earlier.isEmpty || chance(.occasional) ? (all, drawTime()) : pick(earlier)
     addRestart(of: nodes.intersection(all), at: after + hop * logUniform(upTo: 16), for: downtime)
   }
 
@@ -98,15 +98,15 @@ extension FaultGenerator {
       nth += logUniform(upTo: event.count / 2)
       var trigger = Fault.Trigger(event.kind, nth: nth...nth)
       trigger.delay = pick([.zero, hop * logUniform(upTo: 4), drawDuration()])
-      let length = chance(50) ? timeout * pick([1, 2, 4]) : drawDuration()
-      for var effect in chance(60) ? preferred : drawOutages() {
+      let length = chance(.even) ? timeout * pick([1, 2, 4]) : drawDuration()
+      for var effect in chance(.likely) ? preferred : drawOutages() {
         // An old leader that its clients still reach may answer them alone.
-        if case .partition = effect, chance(80) {
-          effect = .partition(.init(from: [chance(70) ? scenario.serverNodes : someServers()]))
+        if case .partition = effect, chance(.dominant) {
+          effect = .partition(.init(from: [chance(.likely) ? scenario.serverNodes : someServers()]))
         }
         if add(Fault(effect, of: scenario.serverNodes, after: trigger, for: length)) { break }
       }
     }
-    if mayLengthen, chance(50) { edited.lengthen(by: min(timeout * 8, scenario.duration)) }
+    if mayLengthen, chance(.even) { edited.lengthen(by: min(timeout * 8, scenario.duration)) }
   }
 }

@@ -6,7 +6,8 @@ extension FaultGenerator {
   /// An error delays a request until its retry. More errors or a restart must be able to follow.
   mutating func addTimeForRetries() {
     guard mayLengthen else { return }
-    edited.lengthen(by: chance(60) ? drawTimeout() * 4 : scenario.duration * logUniform(upTo: 8))
+    edited.lengthen(
+      by: chance(.likely) ? drawTimeout() * 4 : scenario.duration * logUniform(upTo: 8))
   }
 
   mutating func addErrorsAndRestarts() {
@@ -18,15 +19,17 @@ extension FaultGenerator {
   /// Adds one fault beside those of another strategy: a store fails writes, tears one or is slow.
   mutating func addStoreFault() {
     let nodes = drawNodesForStoreFault()
-    if chance(67), let end = addWriteErrors(at: nodes) {
+    if chance(.likely), let end = addWriteErrors(at: nodes) {
       // Only a restart shows whether a failed write has persisted.
-      if chance(60) { addRestart(of: nodes, at: chance(50) ? end : end + drawDuration() * 3) }
+      if chance(.likely) {
+        addRestart(of: nodes, at: chance(.even) ? end : end + drawDuration() * 3)
+      }
       return
     }
     let store = pick(stores)
     let start = drawTime()
     let end = start + drawDuration()
-    if chance(50), addRestart(of: nodes, at: start) {
+    if chance(.even), addRestart(of: nodes, at: start) {
       add(Fault(.store(.torn, of: store), of: nodes, from: start, until: end))
     } else {
       add(Fault(.store(.delay, of: store, by: drawDuration()), of: nodes, from: start, until: end))
@@ -39,15 +42,15 @@ extension FaultGenerator {
   /// Only a long time outlasts a node's retries, which the profile does not show.
   @discardableResult
   mutating func addWriteErrors(at nodes: NodeSet) -> Ticks? {
-    let start = chance(40) ? .zero : drawTime()
+    let start = chance(.frequent) ? .zero : drawTime()
     let end = min(start + pick([drawDuration(), drawTimeout() * 4, endOfFaults]), endOfFaults)
     let writes = profile.writes.map(\.count).max() ?? 0
-    let oneIn = chance(25) ? 1 : 1 + logUniform(upTo: min(max(writes, 8), 63))
+    let oneIn = chance(.occasional) ? 1 : 1 + logUniform(upTo: min(max(writes, 8), 63))
     let kinds: [StoreFault.Kind] = pick([
       [.unavailable], [.falseFailure], [.unavailable, .falseFailure],
     ])
     let count = addedCount
-    for store in chance(50) ? stores : [pick(stores)] {
+    for store in chance(.even) ? stores : [pick(stores)] {
       // A node may retry at once. Time would stand still if all writes failed in no time.
       let needsDelay = oneIn == 1 && isInstant(Int(store.index))
       let delay = needsDelay && mayDelay ? Ticks((end - start).microseconds / 256) : .zero
@@ -63,18 +66,18 @@ extension FaultGenerator {
   /// The first crash leaves a write half done. A later one shows what the recovery has made of it.
   mutating func addRepeatedRestarts(of nodes: NodeSet) {
     let count = addedCount
-    for (events, percent) in [(profile.writes, 75), (profile.events, 40)] {
-      guard !events.isEmpty, chance(percent) else { continue }
+    for (events, odds) in [(profile.writes, Chance.dominant), (profile.events, .frequent)] {
+      guard !events.isEmpty, chance(odds) else { continue }
       let event = drawEvent(among: events)
       var trigger = Fault.Trigger(event.kind)
       let share = UInt64(min(nodes.count, servers.count))
       let first = drawOccurrence(among: max(event.count * share / UInt64(servers.count), 3))
-      trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
-      if chance(35) { aimBetweenWrites(&trigger) }
+      trigger.occurrences = first...(chance(.even) ? first : first + logUniform(upTo: event.count))
+      if chance(.frequent) { aimBetweenWrites(&trigger) }
       add(Fault(.crash, of: nodes, after: trigger, for: drawDowntime()))
     }
     // An early restart may keep the node from ever reaching the write that a trigger awaits.
-    if addedCount > count, chance(35) { return }
+    if addedCount > count, chance(.frequent) { return }
     // Soon after a restart, the node has not yet overwritten what it has recovered.
     var time = drawTime()
     let gap = drawDuration().microseconds
@@ -89,7 +92,7 @@ extension FaultGenerator {
   /// Lets each crash keep some of the pending writes. Otherwise it would lose them all.
   mutating func keepPendingWrites() {
     let nodes = edited.nodes(withFault: \.restarts)
-    let mayTear = chance(50)
+    let mayTear = chance(.even)
     for (store, settings) in zip(stores, edited.stores) {
       // It would rescue the writes that another fault is meant to lose.
       let others = edited.faults(ofStore: settings.name)
@@ -106,9 +109,9 @@ extension FaultGenerator {
     let event = FaultTrigger.Event.write(SystemSchema.fileStore)
     let nth = 1 + random.randomBelow(max(profile.writes.first { $0.kind == event }?.count ?? 0, 1))
     var trigger = Fault.Trigger(event, nth: nth...nth)
-    if chance(50) { aimBetweenWrites(&trigger) }
+    if chance(.even) { aimBetweenWrites(&trigger) }
     add(Fault(.crash, of: scenario.serverNodes, after: trigger, for: drawDuration()))
-    if chance(30) { addTriggers() }
+    if chance(.occasional) { addTriggers() }
   }
 
   /// Lets some of a step's writes finish before the crash. For that they must take time.
@@ -123,7 +126,7 @@ extension FaultGenerator {
     }
     let median = Ticks(edited.stores[index].value.delay.sampler.quantile(at: .max / 2))
     trigger.delay = median * UInt64(1 + below(pick([4, 16])))
-    if chance(50) { trigger.occurrences = 1...trigger.occurrences.upperBound }
+    if chance(.even) { trigger.occurrences = 1...trigger.occurrences.upperBound }
   }
 
   @discardableResult

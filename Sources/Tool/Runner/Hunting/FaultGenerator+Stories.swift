@@ -24,13 +24,11 @@ extension FaultGenerator {
 
   /// Two servers cannot reach each other, so each may lead. Returns the others, which hear both.
   @discardableResult
-  mutating func cutLink(
-    among servers: [NodeID], from start: Ticks = .zero, _ shape: Partition.Shape = .symmetric
-  ) -> NodeSet {
+  mutating func cutLink(among servers: [NodeID]) -> NodeSet {
     var nodes = servers
     random.shuffle(&nodes)
-    let other = Fault.Separation(from: [NodeSet(nodes.dropFirst().prefix(1))], shape)
-    add(Fault(.partition(other), of: NodeSet(nodes.prefix(1)), from: start, until: edited.duration))
+    let other = Fault.Separation(from: [NodeSet(nodes.dropFirst().prefix(1))])
+    add(Fault(.partition(other), of: NodeSet(nodes.prefix(1)), until: edited.duration))
     return NodeSet(nodes.dropFirst(2))
   }
 
@@ -63,7 +61,8 @@ extension FaultGenerator {
     trigger.delay = draw(percent: 0...120, of: startup)
     let length = draw(percent: 120...250, of: max(startup, drawTimeout()))
     end(at: startup + trigger.delay + length + hop * 12)
-    let effects = (chance(50) ? [.pause()] : []) + drawOutages(.init(from: [scenario.serverNodes]))
+    let effects =
+      (chance(.even) ? [.pause()] : []) + drawOutages(.init(from: [scenario.serverNodes]))
     _ = effects.contains { add(Fault($0, of: scenario.serverNodes, after: trigger, for: length)) }
   }
 
@@ -71,22 +70,11 @@ extension FaultGenerator {
   mutating func addThinRounds() {
     let count = 2 + UInt64(below(5))
     end(at: max(scenario.duration, drawTimeout() * (count + 4)))
-    if chance(twins.isEmpty ? 10 : 40) {
+    if chance(twins.isEmpty ? .rare : .frequent) {
       muteLeader(ofFirst: count)
     } else {
       muteOneSenderInEach(of: count)
     }
-  }
-
-  /// Makes every message about as slow as a timeout.
-  ///
-  /// That is like shorter timeouts, but it keeps their proportions, on which a lease may rely.
-  mutating func shortenTimeouts() {
-    let delay = draw(percent: 15...100, of: drawTimeout())
-    var slow = Reordering(chance: .always, by: delay)
-    slow.upTo = delay * 2
-    guard addToAllLinks(.reorder(slow)), mayLengthen else { return }
-    edited.lengthen(by: min(delay * 16, scenario.duration * 4))
   }
 
   /// Copies of messages arrive timeouts late, while one server after the other is away.
@@ -105,33 +93,14 @@ extension FaultGenerator {
     }
   }
 
-  /// Some disks hang while their nodes go on. The nodes then crash with those writes pending.
-  mutating func addDiskStall() {
-    let nodes = chance(30) ? scenario.serverNodes : someServers()
-    let start = drawStartOfStory()
-    let length = hop * 2 * logUniform(upTo: 8)
-    end(at: start + length * 3 + startup * 2)
-    for store in stores {
-      add(
-        Fault(
-          .store(.delay, of: store, by: length), of: nodes, from: start, until: start + length * 2))
-    }
-    addRestart(of: nodes, at: start + length - instant, for: pick([instant, length]))
-  }
-
   /// All servers crash at once. Some may return late, so that the others must do without them.
   mutating func addPowerLoss() {
-    let time = drawStartOfStory()
-    let late = chance(50) ? someServers() : []
+    // An early time keeps the run short.
+    let time = Ticks(pick(profile.times.filter { Ticks($0) <= startup * 3 }) + 1)
+    let late = chance(.even) ? someServers() : []
     let absence = late.isEmpty ? .zero : max(startup, drawTimeout()) * 2
     end(at: time + absence + startup * 2)
     addRestart(of: scenario.serverNodes.subtracting(late), at: time, for: instant)
     addRestart(of: late, at: time, for: absence)
-  }
-
-  /// The time of an early event, so that the run stays short.
-  private mutating func drawStartOfStory() -> Ticks {
-    let end = (startup * 3).microseconds
-    return Ticks(pick(profile.times.filter { $0 <= end }) + 1)
   }
 }

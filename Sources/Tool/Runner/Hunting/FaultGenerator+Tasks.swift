@@ -17,7 +17,7 @@ extension FaultGenerator {
       let span = index == 0 ? profile.endOfLoad ?? Ticks(profile.times.last ?? 0) : timeout * 4
       trigger.delay = Ticks(random.randomBelow(span.microseconds + 1))
       add(Fault(isolation, of: scenario.serverNodes, after: trigger, for: length))
-      if index == 0, !schema.operatorRequests.isEmpty, chance(50) {
+      if index == 0, !schema.operatorRequests.isEmpty, chance(.even) {
         repeatOperatorRequest(from: trigger.delay, every: timeout + hop)
       }
       end = end + trigger.delay + length
@@ -42,7 +42,9 @@ extension FaultGenerator {
   /// pauses begin with a partition of their node, and end a little after it.
   mutating func addTaskPauses() {
     for var pause in edited.faults {
-      guard let others = pause.separation?.others, !pause.isEndless, chance(70) else { continue }
+      guard let others = pause.separation?.others, !pause.isEndless, chance(.likely) else {
+        continue
+      }
       let sides = ([pause.nodes] + (pause.trigger == nil ? others : [])).map(
         scenario.serverNodes.intersection)
       pause.nodes = sides.filter { !$0.isEmpty }.min { $0.count < $1.count } ?? []
@@ -60,11 +62,11 @@ extension FaultGenerator {
   /// Pauses tasks of single nodes, sometimes during a recovery.
   mutating func addRaces() {
     for _ in 0...below(3) {
-      let tasks = chance(75) ? drawOperations() : drawTasks()
+      let tasks = chance(.dominant) ? drawOperations() : drawTasks()
       let node: NodeSet = [pick(servers)]
       let crash = drawTime()
       let downtime = drawDuration()
-      guard mayDelay, chance(25), addRestart(of: node, at: crash, for: downtime) else {
+      guard mayDelay, chance(.occasional), addRestart(of: node, at: crash, for: downtime) else {
         addPausesAtAnyTime(of: tasks)
         continue
       }
@@ -75,8 +77,8 @@ extension FaultGenerator {
   }
 
   private mutating func addPausesAtAnyTime(of tasks: [Int]) {
-    let start = chance(15) ? .zero : drawTime()
-    let end = chance(30) ? start + drawDuration() : drawEnd(from: start)
+    let start = chance(.rare) ? .zero : drawTime()
+    let end = chance(.occasional) ? start + drawDuration() : drawEnd(from: start)
     addPauses(of: tasks, at: [pick(servers)], from: start, until: end)
   }
 
@@ -85,7 +87,7 @@ extension FaultGenerator {
   private mutating func drawEnd(from start: Ticks) -> Ticks {
     let later = Set(profile.times).filter { $0 > start.microseconds }.sorted()
     // After other faults, a node may wait for times that the profile does not show.
-    if later.isEmpty || chance(15) {
+    if later.isEmpty || chance(.rare) {
       return start + Ticks(scenario.duration.microseconds / 4 / logUniform(upTo: 32) + 1)
     }
     let index = Int(logUniform(upTo: UInt64(later.count))) - below(2)
@@ -101,8 +103,8 @@ extension FaultGenerator {
   /// A few tasks at any places, or most of those that come to a `select` soon. Those have the odd
   /// numbers. They are the program's loops, and a loop that wakes late finds many cases ready.
   private mutating func drawTasks() -> [Int] {
-    if chance(35) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64, 256])) } }
-    return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(85) }
+    if chance(.frequent) { return (0...below(4)).map { _ in 1 + below(pick([8, 16, 64, 256])) } }
+    return (0..<pick([8, 12])).map { 2 * $0 + 1 }.filter { _ in chance(.dominant) }
   }
 
   /// A few tasks at operations other than a `select`. Those have the even numbers.

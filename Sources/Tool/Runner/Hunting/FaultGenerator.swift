@@ -57,9 +57,10 @@ struct FaultGenerator {
     var others = servers.prefix(voters).filter { !own.contains($0) && !dead.contains($0) }
     random.shuffle(&others)
     // The first leader is the most dangerous Byzantine node.
-    if chance(40) { others.sort() }
+    if chance(.frequent) { others.sort() }
+    let silence = Fault.Effect.byzantine([behaviour("silent")])
     for node in others {
-      let attack = Fault(.byzantine([behaviour("silent")]), of: NodeSet(byzantine + [node]))
+      let attack = Fault(silence, of: NodeSet(byzantine + [node]))
       if let refusal = admit(attack).refusal {
         attackerRefusal = refusal
         return
@@ -76,7 +77,7 @@ struct FaultGenerator {
 
   mutating func addFaults(of recipe: HuntRecipe) {
     // One fault can hide another, so half of the runs leave out the faults that the scenario draws.
-    if !drawnFields.isEmpty, chance(50) {
+    if !drawnFields.isEmpty, chance(.even) {
       let fields = drawnFields.filter { !["stores", "links", "clocks"].contains($0) }
       edited.faults.removeAll { fields.contains($0.field) }
     }
@@ -90,7 +91,8 @@ struct FaultGenerator {
       }
     }
     guard let chances = recipe.common else { return }
-    for (source, percent) in HuntRecipe.commonFaults where chance(chances[source] ?? percent) {
+    for (source, percent) in HuntRecipe.commonFaults
+    where chance(percent: chances[source] ?? percent) {
       _ = draw(from: source)
     }
   }
@@ -127,24 +129,26 @@ struct FaultGenerator {
       // Half of the triggers follow a message, to test that a node remembers what it has sent.
       let sent = messageType().map(FaultTrigger.Event.message)
       let event =
-        (chance(50) ? profile.events.first { $0.kind == sent } : nil)
+        (chance(.even) ? profile.events.first { $0.kind == sent } : nil)
         ?? drawEvent(among: profile.events)
       var trigger = Fault.Trigger(event.kind)
       var nodes = scenario.nodesExceptClients
       var length = drawDuration()
-      if chance(40) {
+      if chance(.frequent) {
         // A correct protocol hardly notices a short outage, so one can follow every occurrence.
         trigger.occurrences = 1...max(event.count, 16) * 2
         length = Ticks(length.microseconds / 100 + 1)
       } else {
         let first =
-          chance(50) ? 1 + random.randomBelow(max(event.count, 4)) : logUniform(upTo: event.count)
-        trigger.occurrences = first...(chance(50) ? first : first + logUniform(upTo: event.count))
-        if chance(30) { trigger.delay = drawDuration() }
-        if chance(30) { nodes = someServers() }
+          chance(.even)
+          ? 1 + random.randomBelow(max(event.count, 4)) : logUniform(upTo: event.count)
+        trigger.occurrences =
+          first...(chance(.even) ? first : first + logUniform(upTo: event.count))
+        if chance(.occasional) { trigger.delay = drawDuration() }
+        if chance(.occasional) { nodes = someServers() }
       }
-      let effects = (!isCrashModel && chance(55) ? [.crash] : []) + drawOutages()
-      if effects[0] == .crash, chance(50) { aimBetweenWrites(&trigger) }
+      let effects = (!isCrashModel && chance(.likely) ? [.crash] : []) + drawOutages()
+      if effects[0] == .crash, chance(.even) { aimBetweenWrites(&trigger) }
       _ = effects.contains { add(Fault($0, of: nodes, after: trigger, for: length)) }
     }
   }
@@ -176,21 +180,23 @@ struct FaultGenerator {
 
   mutating func below(_ count: Int) -> Int { Int(random.randomBelow(UInt64(count))) }
 
-  mutating func chance(_ percent: Int) -> Bool { below(100) < percent }
+  mutating func chance(percent: Int) -> Bool { below(100) < percent }
+
+  mutating func chance(_ named: Chance) -> Bool { chance(percent: named.rawValue) }
 
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
   /// Mostly a type that the profile has seen, and sometimes any type; nil if there is none.
   mutating func messageType() -> UInt8? {
     if schema.messages.isEmpty { return nil }
-    return profile.messageTypes.isEmpty || chance(25)
+    return profile.messageTypes.isEmpty || chance(.occasional)
       ? UInt8(below(schema.messages.count)) : pick(profile.messageTypes)
   }
 
   /// Mostly an event that the profile has seen. Faults may cause the others.
   mutating func drawEvent(among events: [RunProfile.Event]) -> RunProfile.Event {
     let seen = events.filter { $0.count > 0 }
-    return pick(seen.isEmpty || chance(20) ? events : seen)
+    return pick(seen.isEmpty || chance(.occasional) ? events : seen)
   }
 
   /// One server or several; never none.
@@ -210,13 +216,13 @@ struct FaultGenerator {
   mutating func drawTime() -> Ticks {
     let end = max((scenario.liveness?.after ?? scenario.duration).microseconds, 1)
     return Ticks(
-      chance(10) ? random.randomBelow(end) : min(pick(profile.times) + pick([0, 1]), end - 1))
+      chance(.rare) ? random.randomBelow(end) : min(pick(profile.times) + pick([0, 1]), end - 1))
   }
 
   /// A duration from a thousandth of the profile's length to about all of it.
   mutating func drawDuration() -> Ticks {
     let thousandth = max((profile.times.last ?? 0) / 1_000, 10)
-    let isLong = isCrashModel && chance(50)
+    let isLong = isCrashModel && chance(.even)
     return Ticks(thousandth * (isLong ? 1 + random.randomBelow(666) : logUniform(upTo: 1_000)))
   }
 

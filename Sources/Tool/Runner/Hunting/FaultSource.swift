@@ -11,8 +11,7 @@ enum FaultSource: Sendable {
   case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
   case survivingWrites, crashAmongFileCalls
   case taskPauses, races, failovers
-  case cutLink, forgetfulVoters, laggard, sleepingLeader, thinRounds, shortTimeouts
-  case diskStall, powerLoss, oldCopies, nextField
+  case forgetfulVoters, laggard, sleepingLeader, thinRounds, powerLoss, oldCopies, nextField
 }
 
 extension FaultGenerator {
@@ -38,7 +37,7 @@ extension FaultGenerator {
         (!schema.tuning.resendTimeouts.isEmpty, "the system does not name its resend timeouts")
       case .operatorRequests: (!schema.operatorRequests.isEmpty, "the system has no operator")
       case .triggers, .leaderFaults: (!profile.events.isEmpty, "the system has no events")
-      case .forgetfulVoters, .cutLink, .laggard:
+      case .forgetfulVoters, .laggard:
         (!profile.messageTypes.isEmpty, "the servers send each other nothing")
       case .manyRounds, .thinRounds: (profile.rounds.count > 1, "the scenario has only one round")
       case .roundsOfTwins: (!twins.isEmpty, "the run has no twins")
@@ -49,7 +48,7 @@ extension FaultGenerator {
         (hasMutate || byzantine.isEmpty, "the system's nodes do not conform to 'Forging'")
       case .byzantineClient: (hasMutate && !scenario.clientNodes.isEmpty, "no client can forge")
       case .byzantineOthers: (!furtherRoles.isEmpty, "the system has no further role")
-      case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts, .diskStall:
+      case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts:
         (!scenario.stores.isEmpty, "the system has no store and no files")
       case .crashAmongFileCalls: (hasFiles, "the system has no files")
       case .failovers where profile.leaderEvents.isEmpty,
@@ -92,7 +91,7 @@ extension FaultGenerator {
     // Dead and Byzantine replicas share one bound.
     case .behavioursOfFewer: addBehaviours(to: byzantine.dropLast())
     case .silence: silence(attackers())
-    case .mutations: addMutations(to: attackers(), of: chance(30) ? nil : messageType())
+    case .mutations: addMutations(to: attackers(), of: chance(.occasional) ? nil : messageType())
     case .forgeries: addForgeries(to: attackers())
     case .byzantineClient: addByzantineClient()
     case .byzantineOthers: corruptFurtherRoles()
@@ -107,14 +106,10 @@ extension FaultGenerator {
     case .taskPauses: addTaskPauses()
     case .races: addRaces()
     case .failovers: addFailovers()
-    case .cutLink:
-      cutLink(among: servers, from: chance(50) ? .zero : drawTime(), pick([.symmetric, .oneWay]))
     case .forgetfulVoters: addForgetfulVoters()
     case .laggard: addLaggard()
     case .sleepingLeader: addSleepingLeader()
     case .thinRounds: addThinRounds()
-    case .shortTimeouts: shortenTimeouts()
-    case .diskStall: addDiskStall()
     case .oldCopies: addOldCopies()
     case .powerLoss: addPowerLoss()
     case .nextField: mutateNextField()

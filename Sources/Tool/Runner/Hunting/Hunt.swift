@@ -144,9 +144,7 @@ struct Hunt {
       if let opening = openingRun(number, seed: seed) { return opening }
       let (index, turn) = counts.drawArm(for: seed)
       let arm = shares.arms[index]
-      var order = RunOrder(
-        recipe: arm.recipe, demandsProgress: arm.demandsProgress, seed: seed, turn: firstTurn + turn
-      )
+      var order = RunOrder(recipe: arm.recipe, seed: seed, turn: firstTurn + turn)
       if arm.isSmall { order.world = Int(seed % UInt64(cases[arm.caseIndex].worlds.count)) }
       return (arm.caseIndex, order, index)
     }

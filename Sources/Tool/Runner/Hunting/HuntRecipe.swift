@@ -5,9 +5,9 @@ struct HuntRecipe: Sendable {
   typealias Choice = KeyValuePairs<FaultSource, Int>
 
   let strategy: HuntStrategy
-  /// Its shares of a hunt's work: for runs that wait for progress, and for those that do not.
-  let shares: (progress: UInt64, safety: UInt64)
-  /// Multiplies both shares in a ``SmallWorld``.
+  /// Its part of a hunt's work, beside the shares of the other rows that can be used.
+  let share: UInt64
+  /// Multiplies the share in a ``SmallWorld``.
   var weightInSmallWorlds: UInt64 = 1
   /// The row is used only if one of these sources applies. Without any, it is always used.
   var needs: [FaultSource] = []
@@ -16,6 +16,8 @@ struct HuntRecipe: Sendable {
   var common: [FaultSource: Int]? = [:]
   /// Whether progress is due only after a liveness phase has ended the faults.
   var endsFaults = true
+  /// If false, a run may end as soon as its faults have, and checks only safety.
+  var demandsProgress = true
 
   /// The faults that follow those of a row, each with its own chance.
   static let commonFaults: Choice = [
@@ -25,58 +27,58 @@ struct HuntRecipe: Sendable {
   ]
 
   static let asWritten = Self(
-    strategy: .seeds, shares: (1, 0), weightInSmallWorlds: 0, common: nil, endsFaults: false)
+    strategy: .seeds, share: 1, weightInSmallWorlds: 0, common: nil, endsFaults: false)
   /// It is in no table, because a hunt begins with one such run for each behaviour.
   static let singleAttack = Self(
-    strategy: .swarm, shares: (0, 0), choices: [[.singleAttack: 100]], common: nil)
+    strategy: .swarm, share: 0, choices: [[.singleAttack: 100]], common: nil)
 
   static let table: [Self] = [
     asWritten,
     // A scenario with `draw:` holds its author's knowledge of the system.
     Self(
-      strategy: .seeds, shares: (15, 0), weightInSmallWorlds: 0, needs: [.ownDraws], common: nil,
+      strategy: .seeds, share: 15, weightInSmallWorlds: 0, needs: [.ownDraws], common: nil,
       endsFaults: false),
     Self(
-      strategy: .swarm, shares: (3, 1),
+      strategy: .swarm, share: 4,
       choices: [
         [.behaviours: 70], [.outages: 50], [.restartOfOthers: 25], [.byzantineOthers: 30],
         [.byzantineClient: 15],
       ], common: [.loss: 40, .duplicates: 40, .reordering: 40]),
     // Any other fault could hide a race inside one node.
-    Self(strategy: .swarm, shares: (4, 4), needs: [.races], choices: [[.races: 100]], common: nil),
+    Self(strategy: .swarm, share: 8, needs: [.races], choices: [[.races: 100]], common: nil),
     Self(
-      strategy: .delays, shares: (2, 4), needs: [.delays],
+      strategy: .delays, share: 5, needs: [.delays],
       choices: [[.manyRounds: 30, .delays: 70], [.blockedType: 15], [.outages: 15]]),
     Self(
-      strategy: .twins, shares: (2, 4), needs: [.twins],
+      strategy: .twins, share: 10, needs: [.twins],
       choices: [[.twins: 100], [.behaviours: 40], [.delays: 40, .rounds: 60]]),
     Self(
-      strategy: .mutations, shares: (2, 4), needs: [.mutations],
+      strategy: .mutations, share: 5, needs: [.mutations],
       choices: [
         [.twins: 50], [.mutations: 100], [.delays: 35, .rounds: 32, .roundsOfTwins: 33],
         [.byzantineClient: 20],
       ]),
     Self(
-      strategy: .forgeries, shares: (2, 2),
+      strategy: .forgeries, share: 6,
       needs: [.forgeries, .byzantineOthers, .byzantineClient],
       choices: [
         [.forgeries: 100], [.mutations: 25], [.delays: 40, .rounds: 36], [.restartOfOthers: 25],
         [.byzantineOthers: 100], [.byzantineClient: 15],
       ]),
     Self(
-      strategy: .leaders, shares: (2, 2), needs: [.leaderFaults],
+      strategy: .leaders, share: 3, needs: [.leaderFaults],
       choices: [[.leaderFaults: 100], [.blockedType: 20], [.delays: 30]], common: [.taskPauses: 75]),
     Self(
-      strategy: .leaders, shares: (9, 6), needs: [.failovers], choices: [[.failovers: 100]],
+      strategy: .leaders, share: 15, needs: [.failovers], choices: [[.failovers: 100]],
       common: [.taskPauses: 75]),
     Self(
-      strategy: .triggers, shares: (2, 2), needs: [.triggers],
+      strategy: .triggers, share: 4, needs: [.triggers],
       choices: [
         [.twins: 70, .behaviours: 15], [.rounds: 30, .delays: 25, .roundsOfTwins: 40],
         [.crashAmongFileCalls: 60, .triggers: 40],
       ], common: [.quickRestarts: 50]),
     Self(
-      strategy: .operation, shares: (3, 1),
+      strategy: .operation, share: 3,
       choices: [
         [.silence: 30],
         [
@@ -89,47 +91,45 @@ struct HuntRecipe: Sendable {
         ],
       ], common: [.quickRestarts: 50]),
     Self(
-      strategy: .operation, shares: (1, 0), needs: [.weakQuorum], choices: [[.weakQuorum: 100]],
+      strategy: .operation, share: 1, needs: [.weakQuorum], choices: [[.weakQuorum: 100]],
       common: nil, endsFaults: false),
     storage(needs: [.repeatedRestarts, .writeErrors]),
     // Files have far more ways to go wrong than a store, so they get a second share.
     storage(needs: [.crashAmongFileCalls]),
     Self(
-      strategy: .deaths, shares: (5, 0), needs: [.deaths],
+      strategy: .deaths, share: 6, needs: [.deaths],
       choices: [[.outages: 40], [.behavioursOfFewer: 30], [.deaths: 100], [.delays: 40]],
       common: [.operatorRequests: 0, .thinkingClients: 50]),
     // Its bugs need an exact order of a few messages, which only many short runs give.
     Self(
-      strategy: .calm, shares: (2, 0), weightInSmallWorlds: 8, needs: [.calm],
+      strategy: .calm, share: 1, weightInSmallWorlds: 10, needs: [.calm],
       choices: [[.calm: 100]], common: nil),
     Self(
-      strategy: .mutations, shares: (4, 3), needs: [.nextField],
+      strategy: .mutations, share: 6, needs: [.nextField],
       choices: [[.nextField: 100], [.thinRounds: 30]], common: nil),
-    story(.forgetfulVoters, shares: (0, 3), after: [.twins: 40, .behaviours: 30]),
-    story(.laggard, shares: (1, 1)),
-    story(.sleepingLeader, shares: (1, 3)),
-    story(.thinRounds, shares: (0, 6), after: [.twins: 40]),
-    story(.cutLink, shares: (1, 1)),
-    story(.shortTimeouts, shares: (0, 1)),
-    story(.oldCopies, shares: (0, 3)),
-    story(.diskStall, shares: (1, 1)),
-    story(.powerLoss, shares: (1, 1)),
+    story(.forgetfulVoters, share: 3, after: [.twins: 40, .behaviours: 30]),
+    story(.laggard, share: 2, demandsProgress: true),
+    story(.sleepingLeader, share: 3),
+    story(.thinRounds, share: 3, after: [.twins: 40]),
+    story(.oldCopies, share: 2),
+    story(.powerLoss, share: 1, demandsProgress: true),
   ]
 
   /// Most runs of a story have no other fault, because that would spoil it.
   private static func story(
-    _ source: FaultSource, shares: (UInt64, UInt64), after first: Choice = [.thinkingClients: 30]
+    _ source: FaultSource, share: UInt64, after first: Choice = [.thinkingClients: 30],
+    demandsProgress: Bool = false
   ) -> Self {
     Self(
-      strategy: .stories, shares: shares, needs: [source],
+      strategy: .stories, share: share, needs: [source],
       choices: [first, [source: 100], [.reordering: 15, .duplicates: 5, .loss: 5]],
-      common: nil)
+      common: nil, demandsProgress: demandsProgress)
   }
 
   /// A restart would rescue a node that an error has left stuck, so errors also come alone.
   private static func storage(needs: [FaultSource]) -> Self {
     Self(
-      strategy: .storage, shares: (2, 1), needs: needs,
+      strategy: .storage, share: 3, needs: needs,
       choices: [
         [.timeForRetries: 30], [.repeatedRestarts: 35, .writeErrors: 33, .errorsAndRestarts: 32],
       ],

@@ -88,7 +88,7 @@ final class HuntSimulator {
         explanation: reason + ". If it does, let the loop sleep or block.")
       run.violations.append(saving(doubt, of: scenario, request))
     }
-    work += run.record?.work ?? 0
+    work += run.record?.work(in: input.system(of: scenario).schema) ?? 0
     for property in run.record?.properties ?? [] {
       guard let symptom = Symptom(of: property.name, property.result) else { continue }
       var alone = scenarioThatShows(symptom, property.result, in: scenario, request)

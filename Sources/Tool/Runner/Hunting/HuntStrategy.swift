@@ -24,7 +24,7 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   case storage
   /// Nodes crash and never return, often in the middle of a broadcast or beside other faults.
   case deaths
-  /// One classic schedule, such as a leader that sleeps through a failover, or a cut link.
+  /// One classic schedule, such as a leader that sleeps through a failover, or a power loss.
   case stories
   /// Nothing is lost, delays are random, and nobody resends. Everything must complete all the same.
   case calm

@@ -117,7 +117,8 @@ struct HuntedCase: Sendable {
     }
     guard trappedRun == nil, strategies != [.seeds], !needsTime else { return }
     // Each draw may turn on other features.
-    let divisors = SmallWorld.loadDivisors + (drawnFields.isEmpty ? [] : SmallWorld.loadDivisors)
+    let loads = SmallWorld.loadDivisors(for: profile)
+    let divisors = drawnFields.isEmpty ? loads : loads + loads
     let forms = zip(divisors, UInt64(1)...).compactMap { divisor, seed in
       try? plain.samplingRandomFields(seed: seed).scenario
         .smallForm(loadDivisor: divisor, profile, schema)
@@ -207,6 +208,7 @@ struct HuntedCase: Sendable {
   /// - Parameter label: Identifies the run after a trap.
   func run(_ order: RunOrder, label: String) -> Run {
     let strategy = order.recipe.strategy
+    let demandsProgress = demandsProgress(order.recipe)
     let world = order.world.map { worlds[$0] }
     let profile = world?.profile ?? profile
     let simulator = simulator(label: label)
@@ -229,7 +231,7 @@ struct HuntedCase: Sendable {
     }
     // A run that is busy without an attacker or added time may have a stuck node that polls.
     let isPlain = scenario.byzantineNodes.isEmpty && scenario.duration == written.duration
-    let mustEnd = isPlain && order.demandsProgress && !due.isEmpty
+    let mustEnd = isPlain && demandsProgress && !due.isEmpty
     if strategy != .seeds {
       simulator.maxEventsInDuration =
         eventLimit(of: order, profile) * (mustEnd ? ProgressBound.defaultSettle : 1)
@@ -238,9 +240,9 @@ struct HuntedCase: Sendable {
       simulator.simulate(scenario, strategy, seed: order.seed)
     }
     var run =
-      order.demandsProgress
+      demandsProgress
       ? runWithProgress(scenario, order.recipe, simulate: simulate) : simulate(onlySafety(scenario))
-    if !order.demandsProgress { run.violations.removeAll { $0.verdict == .presumablyViolated } }
+    if !demandsProgress { run.violations.removeAll { $0.verdict == .presumablyViolated } }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
       record.ending.limit != nil,
       record.events < simulator.maxEventsInDuration
@@ -248,16 +250,21 @@ struct HuntedCase: Sendable {
       run.undecided = due
     }
     run.omitted = written.properties.filter { !scenario.properties.contains($0) }
-    run.demandsProgress = order.demandsProgress
+    run.demandsProgress = demandsProgress
     run.isSmall = world != nil
     run.untried = untried
     run.work = simulator.work
     return run
   }
 
+  /// Without a property of safety, a run that ends early would only look for panics.
+  private func demandsProgress(_ recipe: HuntRecipe) -> Bool {
+    recipe.demandsProgress || !checks.safety
+  }
+
   /// A run that faults keep busy must not use up the hunt's time. A child's steps are slow.
   private func eventLimit(of order: RunOrder, _ profile: RunProfile) -> UInt64 {
-    guard order.demandsProgress else { return max(1_500, profile.eventCount * 3) }
+    guard demandsProgress(order.recipe) else { return max(1_500, profile.eventCount * 3) }
     return max(schema.hello.isEmpty ? 50_000 : 10_000, profile.eventCount * 10)
   }
 
@@ -309,7 +316,7 @@ struct HuntedCase: Sendable {
   {
     let isSmall = order.world != nil
     var generator = makeGenerator(drawn, profile, seed: order.seed, isSmall: isSmall)
-    generator.demandsProgress = order.demandsProgress
+    generator.demandsProgress = demandsProgress(order.recipe)
     generator.turn = Int(order.turn)
     generator.addFaults(of: order.recipe)
     // A formula like `G F p` may hold only as long as requests come.

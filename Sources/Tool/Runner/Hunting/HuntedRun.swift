@@ -101,11 +101,12 @@ struct HuntedRun: Sendable {
 }
 
 extension RunRecord {
-  private static let workOfForgery: UInt64 = 10
-
-  /// The cost of the run, in events. A forgery needs reflection, which is slow.
-  var work: UInt64 {
+  /// The cost of the run, in events.
+  func work(in schema: SystemSchema) -> UInt64 {
+    // Measured: reflection on a large message costs as much as a dozen steps of a Swift node.
+    // Beside the slow steps of a child, a change to its JSON costs about one.
+    let workOfForgery: UInt64 = schema.hello.isEmpty ? 12 : 1
     let forgeries = self.faults.filter { ["mutate", "tamper", "inject"].contains($0.kind) }
-    return totalEvents + Self.workOfForgery * forgeries.reduce(0) { $0 + $1.requested }
+    return totalEvents + workOfForgery * forgeries.reduce(0) { $0 + $1.requested }
   }
 }

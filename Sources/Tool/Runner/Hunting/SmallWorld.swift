@@ -7,10 +7,15 @@ struct SmallWorld: Sendable {
   let scenario: Scenario
   let profile: RunProfile
 
-  /// The load of each world is that of its case, divided by one of these.
-  static let loadDivisors = [1, 2, 3]
+  /// In a case with fewer events, less load loses more bugs than the shorter runs gain.
+  private static let eventsOfLargeCase: UInt64 = 3_000
   /// Ends the label of a world's first run. A trap there only shows that it is too small.
   static let labelSuffix = "  # small"
+
+  /// The load of each world is that of its case, divided by one of these.
+  static func loadDivisors(for whole: RunProfile) -> [Int] {
+    whole.eventCount < eventsOfLargeCase ? [1] : [1, 2, 3]
+  }
 
   /// Returns nil if the run without faults fails, as when a formula waits for a later request.
   init?(_ scenario: Scenario, _ first: RunOutcome?, _ schema: SystemSchema) {

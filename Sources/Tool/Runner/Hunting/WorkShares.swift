@@ -8,7 +8,6 @@ struct WorkShares: Sendable {
   struct Arm: Sendable {
     let caseIndex: Int
     let recipe: HuntRecipe
-    let demandsProgress: Bool
     /// Whether it uses the case's small worlds.
     let isSmall: Bool
     fileprivate let share: UInt64
@@ -42,7 +41,7 @@ struct WorkShares: Sendable {
   }
 
   /// The cost of preparing a run, in events.
-  private static let workOfStart: UInt64 = 50
+  private static let workOfStart: UInt64 = 100
 
   private(set) var arms: [Arm] = []
 
@@ -58,22 +57,13 @@ struct WorkShares: Sendable {
   private mutating func addArms(
     for hunted: HuntedCase, at index: Int, isSmall: Bool, weight: UInt64
   ) {
-    // Without a property of safety, the shorter runs would only look for panics, as all others do.
-    let hasSafety = hunted.checks.safety
-    let kinds = hunted.recipes.flatMap { recipe in
-      let factor = isSmall ? recipe.weightInSmallWorlds : 1
-      let progress = max(recipe.shares.progress, hasSafety ? 0 : 1)
-      return [
-        (recipe, true, progress * factor),
-        (recipe, false, hasSafety ? recipe.shares.safety * factor : 0),
-      ]
-    }
-    let total = kinds.reduce(0) { $0 + $1.2 }
+    let shares = hunted.recipes.map { $0.share * (isSmall ? $0.weightInSmallWorlds : 1) }
+    let total = shares.reduce(0, +)
     let counts = isSmall ? hunted.worlds.map(\.profile.eventCount) : [hunted.profile.eventCount]
-    for (recipe, demandsProgress, share) in kinds where share > 0 {
+    for (recipe, share) in zip(hunted.recipes, shares) where share > 0 {
       arms.append(
         Arm(
-          caseIndex: index, recipe: recipe, demandsProgress: demandsProgress, isSmall: isSmall,
+          caseIndex: index, recipe: recipe, isSmall: isSmall,
           share: (share << 32) / total * weight,
           estimate: counts.reduce(0, +) / UInt64(counts.count) + Self.workOfStart))
     }

@@ -65,7 +65,7 @@ struct Rerunner {
         switch result {
         case .success(let outcome):
           if outcome.record.isSpoiledByInterrupt { return nil }
-          work += outcome.record.work
+          work += outcome.record.work(in: system.schema)
           if let value = read(outcome) { return value }
         case .failure(.schedule): break
         case .failure(.child), nil:
