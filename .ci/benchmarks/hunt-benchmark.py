@@ -29,6 +29,8 @@ RESULTS = Path(SCRATCH.name, "results")
 LONG_TAIL = "links.default.delay: {lognormal: {median: 25 ms, sigma: 1.5}}"
 # A hunt is killed if it needs more CPU seconds than this beyond its limit.
 GRACE = 30
+# The least time between two readings of the CPU time, in seconds.
+SHORTEST_POLL = 0.05
 # More failing runs would hardly sharpen a rate.
 ENOUGH_FAILURES = 8
 # The sets of faults on which the hunt is not tuned.
@@ -127,7 +129,7 @@ def timed_hunt(words, folder, limit):
                         os.kill(pid, signal.SIGKILL)
                 process.wait()
                 raise ValueError("the hunt has not ended at the interrupt")
-            time.sleep(min(0.25, 0.05 + seconds / 20))
+            time.sleep(min(0.25, SHORTEST_POLL + seconds / 20))
         output.seek(0)
         return seconds, read_report(output.read())
 
@@ -174,15 +176,17 @@ def hunt_all(options, faults):
             continue
         seconds, runs, failures, properties = zip(*tallies)
         # Half a failure keeps a missed fault in the geometric mean.
-        rates.append(max(sum(failures), 0.5) / sum(seconds))
+        rates.append(max(sum(failures), 0.5) / max(sum(seconds), SHORTEST_POLL))
         by_any += any(failures)
         by_all += all(failures)
         rate = f"{rates[-1]:.3f}" if any(failures) else "**not found**"
         broken = ", ".join(sorted(set().union(*properties)))
         row(name, ", ".join(map(str, failures)), sum(runs), f"{sum(seconds):.1f}", rate, broken)
+    if len(rates) < len(faults):
+        return False
     found = f"**{by_any} of {len(faults)} found, {by_all} by every seed**"
-    row("**geometric mean**", found, "", "", f"**{geometric_mean(rates or [1]):.3f}**", "")
-    return len(rates) == len(faults) and not (options.correct and by_any)
+    row("**geometric mean**", found, "", "", f"**{geometric_mean(rates):.3f}**", "")
+    return not (options.correct and by_any)
 
 
 def run_witness(program, fault, is_planted):

@@ -14,7 +14,7 @@ struct HuntAimTests {
   private let runner = ScenarioRunner(systems: Systems.all)
 
   @Test("Some runs use a smaller cluster, and the report says so")
-  func reduced() throws {
+  func fewerReplicas() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
     let report = try runner.huntReport(file, options: HuntOptions(runs: 12))
@@ -34,6 +34,51 @@ struct HuntAimTests {
       #expect(small.duration * small.settle >= whole.duration * whole.settle)
     }
     #expect(hunted.worlds.count { $0.scenario.duration < .seconds(3) } >= 4)
+  }
+
+  @Test(
+    "A formula that waits is not checked without the scenario's own faults",
+    arguments: [
+      """
+      byzantine: [{nodes: replica 3, behaviours: [silent]}]
+      formulas: {Own: "F voted(replica: 1)"}
+      """,
+      """
+      crashes: [{node: replica 1, at: 20 ms}]
+      draw: {crashes.0.at: {between: [10 ms, 30 ms]}}
+      formulas: {Own: "F crashed(node: 1)"}
+      """,
+    ])
+  func formulaThatReliesOnFaults(faults: String) throws {
+    let folder = try TemporaryFolder()
+    let text = """
+      name: a
+      system: tendermint
+      parameters: {timeout: 50 ms, timeoutStep: 10 ms, askAll: true}
+      clients: {load: {model: closed, commands: 1}}
+      assumes: {clients: {byzantine: 0, dead: 0}}
+      links: {default: {delay: {uniform: [1 ms, 10 ms]}}}
+      duration: 5 s
+      \(faults)
+      """
+    let report = try runner.huntReport(try folder.file("a.yaml", text), options: .init(runs: 60))
+    #expect(report.isMet && report.smallRuns > 0, "\(report.text)")
+    #expect(report.coverage.unreached(.omitted) == ["Own"])
+  }
+
+  @Test("A small run that its faults lengthen keeps the bound of its case")
+  func bound() throws {
+    let selection = try ScenarioSelection("all-faults", "n4", nil, [:], nil, checksSpecs: false)
+    let input = try runner.load(selection, command: "hunt")
+    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.calm])
+    hunted.makeSmallWorlds()
+    let whole = input.cases[0].scenario
+    let world = try #require(hunted.worlds.min { $0.scenario.duration < $1.scenario.duration })
+    var run = world.scenario
+    run.lengthen(by: .seconds(10))
+    world.adjustBound(of: &run)
+    let bound = (whole.duration + .seconds(10)) * whole.settle
+    #expect((bound..<bound + run.duration).contains(run.duration * run.settle))
   }
 
   @Test("A behaviour of a further role is tried by itself, early")

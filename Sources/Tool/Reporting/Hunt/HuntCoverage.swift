@@ -31,7 +31,7 @@ extension HuntReport {
         switch self {
         case .progress: "pending after some runs, but not demanded, because their faults cannot end"
         case .leftOut: "left out, because the scenario expects them to fail"
-        case .omitted: "not checked in some runs, which are calm or have a Byzantine client"
+        case .omitted: "not checked in every run"
         case .checked: "not checked by this scenario"
         case .case: "cases that never ran"
         case .property: "vacuous in every run"

@@ -106,7 +106,7 @@ extension HuntReport {
     for each in other.skipped { skip(each.name, because: each.reason) }
     coverage.merge(other.coverage)
     continuedRuns += other.continuedRuns
-    reducedRuns += other.reducedRuns
+    safetyRuns += other.safetyRuns
     smallRuns += other.smallRuns
     knownPanicRuns += other.knownPanicRuns
     unsavedFailures += other.unsavedFailures

@@ -58,8 +58,8 @@ public struct HuntReport: HasRequirements, Canonical {
   /// The runs that met a pending property only after their duration.
   package var continuedRuns: UInt64 = 0
   /// The runs that have demanded no progress.
-  package var reducedRuns: UInt64 = 0
-  /// The runs with a shorter load, and without the scenario's own faults.
+  package var safetyRuns: UInt64 = 0
+  /// The runs of a shorter scenario, without the scenario's own faults.
   package var smallRuns: UInt64 = 0
   /// Their number of replicas, if it is not that of the scenario.
   package var replicasOfSmallRuns: Int?
@@ -133,7 +133,7 @@ public struct HuntReport: HasRequirements, Canonical {
       "skipped": JSONObject(skipped) { ($0.name, $0.reason) },
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
-      "faultModel": faultScopes.first, "reducedRuns": reducedRuns, "auditedRuns": auditedRuns,
+      "faultModel": faultScopes.first, "safetyRuns": safetyRuns, "auditedRuns": auditedRuns,
       "smallRuns": smallRuns,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,

@@ -101,7 +101,11 @@ package struct HuntSummary {
   /// How the failure was found and shrunk.
   private func history(of violation: HuntReport.Violation) -> String {
     if violation.firstRun == 0 { return "Only a saved file shows it." }
-    let place = coverage.all(.case).count > 1 ? ", in the case \(violation.caseName)" : ""
+    let hasCases = coverage.all(.case).count > 1
+    let place =
+      violation.isInSmallWorld
+      ? ", in a smaller " + (hasCases ? "form of the case \(violation.caseName)" : "scenario")
+      : hasCases ? ", in the case \(violation.caseName)" : ""
     return "First in run \(commas: violation.firstRun) (strategy \(violation.strategy)\(place)); "
       + NumberFormat.pluralised(violation.runs, "run fails", "runs fail") + " like this."
       + violation.shrinking
@@ -186,7 +190,7 @@ package struct HuntSummary {
     let size = report.replicasOfSmallRuns.map { " \($0) replicas and" } ?? ""
     let counts = [
       (report.smallRuns, "used a smaller scenario, with\(size) only the hunt's faults"),
-      (report.progress == nil ? 0 : report.reducedRuns, "ended early, so they could show no stall"),
+      (report.progress == nil ? 0 : report.safetyRuns, "did not check progress"),
     ]
     return .list(
       "short runs", counts.filter { $0.0 > 0 }.map { "\(commas: $0) \($1)" }, separator: "; ")

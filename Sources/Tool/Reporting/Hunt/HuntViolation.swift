@@ -28,6 +28,8 @@ extension HuntReport {
     public package(set) var firstRun: UInt64 = 0
     public package(set) var strategy = ""
     public package(set) var caseName = ""
+    /// Whether that run had a smaller form of its case.
+    package var isInSmallWorld = false
     /// The property and a digest of the run, for the names of its files.
     package var name = ""
     /// The file of `--bugs` that has shown it, if any.
@@ -70,6 +72,7 @@ extension HuntReport {
       firstRun = other.firstRun
       strategy = other.strategy
       caseName = other.caseName
+      isInSmallWorld = other.isInSmallWorld
     }
 
     package mutating func record(_ shrunk: ShrinkReport) {

@@ -170,8 +170,8 @@ extension FaultGenerator {
 
   /// Leaves properties out of this run. The report names them.
   mutating func leaveOut(_ properties: [String]) {
-    let kept = scenario.properties.filter { !properties.contains($0) }
-    if kept != scenario.properties { edited.chosenProperties = kept }
+    let kept = edited.properties.filter { !properties.contains($0) }
+    if kept != edited.properties { edited.chosenProperties = kept }
   }
 
   /// A behaviour with its default options. Validation refuses it if the system lacks it.

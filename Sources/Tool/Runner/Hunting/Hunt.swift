@@ -179,6 +179,7 @@ struct Hunt {
     for var failure in run.violations.flatMap({ classify($0, of: run, hunted) }) {
       failure.firstRun = state.next
       failure.strategy = run.strategy.rawValue
+      failure.isInSmallWorld = run.isSmall
       failure.caseName = hunted.scenarioCase.name
       failure.meaning = hunted.meaning(of: failure.property)
       let bug = state.report.add(failure)

@@ -85,8 +85,7 @@ package struct HuntState: Canonical {
           : "\($0) was still pending when a run reached a limit; raise 'limits', or lower 'settle'")
     }
     let lacksProgress =
-      !hasEndedWholeRun && report.reducedRuns > 0
-      && cases.contains(where: \.checks.progress)
+      !hasEndedWholeRun && report.coverage.isMeasured && cases.contains(where: \.checks.progress)
     let progress = Requirement(
       "progress", uncheckedBecause: "no run that demands progress came to its end")
     // If the only case has not run, the report says that no run came to its end.
@@ -131,7 +130,7 @@ package struct HuntState: Canonical {
   }
 
   mutating func countCoverage(of run: HuntedRun, _ hunted: HuntedCase, at index: Int) {
-    if run.refusal == nil {
+    if run.refusal == nil, !run.isSmall {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
@@ -143,7 +142,7 @@ package struct HuntState: Canonical {
     if run.scenario?.taskPauses.count ?? 0 > hunted.scenarioCase.scenario.taskPauses.count {
       report.taskPauseRuns += 1
     }
-    if !run.demandsProgress { report.reducedRuns += 1 }
+    if !run.demandsProgress { report.safetyRuns += 1 }
     if run.isSmall { report.smallRuns += 1 }
     if run.endsAtKnownPanic { report.knownPanicRuns += 1 }
     if run.isAudited { report.auditedRuns += 1 }
@@ -164,7 +163,8 @@ package struct HuntState: Canonical {
     report.lacks = Measurements.merge(lacks: report.lacks, record.lacks)
     report.spinPlaces = (report.spinPlaces + record.spinPlaces).withoutDuplicates
     if record.progress?.needed ?? .zero > .zero { report.continuedRuns += 1 }
-    report.progress = ProgressBound.merging([report.progress, record.progress])
+    // The user has not chosen the duration of a small world.
+    if !run.isSmall { report.progress = ProgressBound.merging([report.progress, record.progress]) }
     report.coverage.isMeasured = true
     // Other parameters can make further properties apply.
     report.coverage.add(.checked, run.exercised, areReached: true)

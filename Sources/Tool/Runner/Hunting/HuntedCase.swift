@@ -119,19 +119,28 @@ struct HuntedCase: Sendable {
     // Each draw may turn on other features.
     let loads = SmallWorld.loadDivisors(for: profile)
     let divisors = drawnFields.isEmpty ? loads : loads + loads
-    let forms = zip(divisors, UInt64(1)...).compactMap { divisor, seed in
-      try? plain.samplingRandomFields(seed: seed).scenario
-        .smallForm(loadDivisor: divisor, profile, schema)
-    }
     let label = input.replayCommand(scenarioCase, seed: nil) + SmallWorld.labelSuffix
     let simulator = simulator(label: label)
     var request = RunProfile.request(seed: scenarioCase.scenario.seeds.first)
     request.goal = .firstFailure
-    for (index, form) in forms.enumerated()
-    where form != plain.scenario && !forms.prefix(index).contains(form) {
-      guard let scenario = try? addingLemmas(to: form) else { continue }
-      let first = try? simulator.attempt(scenario, request)?.get()
-      if let world = SmallWorld(scenario, first, schema) { worlds.append(world) }
+    var tried = [try? addingLemmas(to: plain.scenario)]
+    for (divisor, seed) in zip(divisors, UInt64(1)...) {
+      guard let whole = try? drawScenario(seed: seed),
+        let form = whole.smallForm(loadDivisor: divisor, profile, schema, waiting: waitingFormulas),
+        !tried.contains(form)
+      else { continue }
+      tried.append(form)
+      let first = try? simulator.attempt(form, request)?.get()
+      if let world = SmallWorld(form, of: whole, first, schema) { worlds.append(world) }
+    }
+  }
+
+  /// The scenario's own formulas that wait for something. That may come only with its own faults
+  /// and its whole load, as a recovery or the hundredth commit does.
+  private var waitingFormulas: [String] {
+    let scenario = scenarioCase.scenario
+    return scenario.formulas.map(\.name).filter(scenario.properties.contains).filter {
+      demands[$0]?.isLiveness == true || demands[$0]?.hasOwnDeadline == true
     }
   }
 
@@ -219,9 +228,11 @@ struct HuntedCase: Sendable {
       written = if let world { world.scenario } else { try drawScenario(seed: order.seed) }
       scenario = written
       if strategy != .seeds {
-        let generator = addFaults(of: order, to: written, profile)
+        var generator = addFaults(of: order, to: written, profile)
+        world?.adjustBound(of: &generator.edited)
         scenario = try generator.edited.validated()
-        untried = generator.refusals
+        // What a small world refuses, the case itself may allow.
+        if world == nil { untried = generator.refusals }
       }
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
@@ -249,7 +260,9 @@ struct HuntedCase: Sendable {
     {
       run.undecided = due
     }
-    run.omitted = written.properties.filter { !scenario.properties.contains($0) }
+    run.omitted = (written.properties + waitingFormulas).filter {
+      !scenario.properties.contains($0)
+    }
     run.demandsProgress = demandsProgress
     run.isSmall = world != nil
     run.untried = untried
@@ -307,6 +320,7 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(
       drawn, schema, profile, drawnFields: isSmall ? [] : drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
+    generator.waitingFormulas = waitingFormulas
     generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
     return generator
   }
@@ -324,7 +338,7 @@ struct HuntedCase: Sendable {
       generator.edited.keepUnfinishedLoads(of: drawn)
     }
     var stream = RandomStream(seed: order.seed, name: "hunt.parameters", index: 0)
-    if isSmall || !keepsParameters { generator.varyParameters(prefersLow: isSmall, &stream) }
+    if !keepsParameters { generator.varyParameters(prefersLow: isSmall, &stream) }
     return generator
   }
 

@@ -6,6 +6,8 @@ import NocturneOutcomes
 struct SmallWorld: Sendable {
   let scenario: Scenario
   let profile: RunProfile
+  /// The part of its case's duration that it lacks, and the `settle` of that case.
+  private let whole: (rest: Ticks, settle: UInt64)
 
   /// In a case with fewer events, less load loses more bugs than the shorter runs gain.
   private static let eventsOfLargeCase: UInt64 = 3_000
@@ -18,10 +20,16 @@ struct SmallWorld: Sendable {
   }
 
   /// Returns nil if the run without faults fails, as when a formula waits for a later request.
-  init?(_ scenario: Scenario, _ first: RunOutcome?, _ schema: SystemSchema) {
+  init?(_ scenario: Scenario, of whole: Scenario, _ first: RunOutcome?, _ schema: SystemSchema) {
     guard let first, first.record.symptoms.isEmpty else { return nil }
     self.scenario = scenario
+    self.whole = (whole.duration - scenario.duration, whole.settle)
     profile = RunProfile(first, scenario, schema)
+  }
+
+  /// Gives a run that its faults have lengthened the bound that it would have had in the case.
+  func adjustBound(of run: inout Scenario) {
+    run.setBound(to: (run.duration + whole.rest) * whole.settle)
   }
 }
 
@@ -32,7 +40,10 @@ extension Scenario {
   /// Returns the scenario of a ``SmallWorld``; nil if its faults cannot be left out.
   ///
   /// - Parameter profile: That of the whole scenario.
-  func smallForm(loadDivisor: Int, _ profile: RunProfile, _ schema: SystemSchema) -> Scenario? {
+  /// - Parameter waiting: The formulas that are left out together with any fault or request.
+  func smallForm(
+    loadDivisor: Int, _ profile: RunProfile, _ schema: SystemSchema, waiting: [String]
+  ) -> Scenario? {
     var small = self
     func attempt(_ edit: (inout Scenario) -> Void) {
       var edited = small
@@ -45,6 +56,10 @@ extension Scenario {
       attempt { $0.cluster.replicas = sizeModel.sizeBound.minReplicas(faults: 1) }
     }
     attempt { $0.divideLoad(by: loadDivisor) }
+    if small != self, !waiting.isEmpty {
+      small.chosenProperties = properties.filter { !waiting.contains($0) }
+      if small.properties.allSatisfy({ $0 == Panic.property }) { return nil }
+    }
     let planned = small.activeClientGroups.map { small.plannedEndTime(of: $0.load) }
     // The end of a closed loop shows only in a run.
     let observed = profile.endOfLoad.map { Ticks($0.microseconds / UInt64(loadDivisor)) }
@@ -84,11 +99,19 @@ extension Scenario {
     }
   }
 
-  /// Progress is due no earlier than before.
-  private mutating func shorten(to time: Ticks) {
+  /// Rounds the time up to two digits, because reports print it. Progress is due no earlier.
+  private mutating func shorten(to least: Ticks) {
+    var unit: UInt64 = 1
+    while least.microseconds / unit >= 100 { unit *= 10 }
+    let time = Ticks(unit) * ((least.microseconds - 1) / unit + 1)
     guard time < duration else { return }
-    settle = ((duration * settle).microseconds - 1) / time.microseconds + 1
+    let bound = duration * settle
     duration = time
+    setBound(to: bound)
     if gst != .never { chosenGST = min(gst, time - Ticks(1)) }
+  }
+
+  fileprivate mutating func setBound(to bound: Ticks) {
+    settle = (bound.microseconds - 1) / duration.microseconds + 1
   }
 }
