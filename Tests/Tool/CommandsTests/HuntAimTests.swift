@@ -44,7 +44,7 @@ struct HuntAimTests {
       formulas: {Own: "F voted(replica: 1)"}
       """,
       """
-      crashes: [{node: replica 1, at: 20 ms}]
+      crashes: [{node: replica 1, at: 20 ms, restart: 50 ms}]
       draw: {crashes.0.at: {between: [10 ms, 30 ms]}}
       formulas: {Own: "F crashed(node: 1)"}
       """,
@@ -64,6 +64,25 @@ struct HuntAimTests {
     let report = try runner.huntReport(try folder.file("a.yaml", text), options: .init(runs: 60))
     #expect(report.isMet && report.smallRuns > 0, "\(report.text)")
     #expect(report.coverage.unreached(.omitted) == ["Own"])
+  }
+
+  @Test("A formula that a small world meets without faults is checked there")
+  func formulaOfAnyRun() throws {
+    let text = """
+      name: a
+      system: tendermint
+      crashes: [{node: replica 1, at: 20 ms, restart: 50 ms}]
+      duration: 5 s
+      formulas: {Own: "F decided", Crash: "F crashed(node: 1)"}
+      """
+    let folder = try TemporaryFolder()
+    let file = try folder.file("a.yaml", text)
+    let selection = try ScenarioSelection(file, nil, nil, [:], nil, checksSpecs: false)
+    let input = try runner.load(selection, command: "hunt")
+    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.deaths])
+    hunted.makeSmallWorlds()
+    let world = try #require(hunted.worlds.first)
+    #expect(world.leftOut == ["Crash"] && world.scenario.properties.contains("Own"))
   }
 
   @Test("A small run that its faults lengthen keeps the bound of its case")

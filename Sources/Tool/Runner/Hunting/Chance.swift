@@ -1,6 +1,6 @@
 /// How often a ``FaultGenerator`` takes one branch of a draw, in percent.
 ///
-/// The benchmark cannot tell apart two chances that are closer than these steps.
+/// The benchmark cannot distinguish two chances that are closer than these steps.
 enum Chance: Int {
   /// A case that no run must be denied for ever.
   case rare = 12

@@ -122,16 +122,18 @@ struct HuntedCase: Sendable {
     let label = input.replayCommand(scenarioCase, seed: nil) + SmallWorld.labelSuffix
     let simulator = simulator(label: label)
     var request = RunProfile.request(seed: scenarioCase.scenario.seeds.first)
-    request.goal = .firstFailure
+    request.goal = .allVerdicts
     var tried = [try? addingLemmas(to: plain.scenario)]
     for (divisor, seed) in zip(divisors, UInt64(1)...) {
       guard let whole = try? drawScenario(seed: seed),
-        let form = whole.smallForm(loadDivisor: divisor, profile, schema, waiting: waitingFormulas),
+        let form = whole.smallForm(loadDivisor: divisor, profile, schema),
         !tried.contains(form)
       else { continue }
       tried.append(form)
-      let first = try? simulator.attempt(form, request)?.get()
-      if let world = SmallWorld(form, of: whole, first, schema) { worlds.append(world) }
+      guard let first = try? simulator.attempt(form, request)?.get(),
+        let world = SmallWorld(form, of: whole, waiting: waitingFormulas, first: first, schema)
+      else { continue }
+      worlds.append(world)
     }
   }
 
@@ -260,7 +262,7 @@ struct HuntedCase: Sendable {
     {
       run.undecided = due
     }
-    run.omitted = (written.properties + waitingFormulas).filter {
+    run.omitted = (written.properties + (world?.leftOut ?? [])).filter {
       !scenario.properties.contains($0)
     }
     run.demandsProgress = demandsProgress
@@ -320,7 +322,7 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(
       drawn, schema, profile, drawnFields: isSmall ? [] : drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
-    generator.waitingFormulas = waitingFormulas
+    generator.formulasOfOwnFaults = worlds.first?.leftOut ?? waitingFormulas
     generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
     return generator
   }

@@ -6,6 +6,8 @@ import NocturneOutcomes
 struct SmallWorld: Sendable {
   let scenario: Scenario
   let profile: RunProfile
+  /// The formulas that it does not check, because they may rely on the case's faults or load.
+  let leftOut: [String]
   /// The part of its case's duration that it lacks, and the `settle` of that case.
   private let whole: (rest: Ticks, settle: UInt64)
 
@@ -19,11 +21,28 @@ struct SmallWorld: Sendable {
     whole.eventCount < eventsOfLargeCase ? [1] : [1, 2, 3]
   }
 
-  /// Returns nil if the run without faults fails, as when a formula waits for a later request.
-  init?(_ scenario: Scenario, of whole: Scenario, _ first: RunOutcome?, _ schema: SystemSchema) {
-    guard let first, first.record.symptoms.isEmpty else { return nil }
+  /// Returns nil if the run without faults fails, or if nothing would be left to check.
+  ///
+  /// - Parameter waiting: The formulas that stay only if that run meets them.
+  init?(
+    _ form: Scenario, of whole: Scenario, waiting: [String], first: RunOutcome,
+    _ schema: SystemSchema
+  ) {
+    // With a faulty node in the case, a formula may rely on the others being correct.
+    let hasLastingFault =
+      !whole.byzantineNodes.union(whole.nodesThatMayStop).isEmpty || whole.staysPartitioned
+    let leftOut = waiting.filter {
+      hasLastingFault || ![.holds, .presumablyHolds].contains(first.record.result(of: $0)?.verdict)
+    }
+    let kept = form.properties.filter { !leftOut.contains($0) }
+    guard first.record.symptoms.allSatisfy({ leftOut.contains($0.property) }),
+      leftOut.isEmpty || kept.contains(where: { $0 != Panic.property })
+    else { return nil }
+    var scenario = form
+    if !leftOut.isEmpty { scenario.chosenProperties = kept }
     self.scenario = scenario
-    self.whole = (whole.duration - scenario.duration, whole.settle)
+    self.leftOut = leftOut
+    self.whole = (whole.duration - form.duration, whole.settle)
     profile = RunProfile(first, scenario, schema)
   }
 
@@ -40,10 +59,7 @@ extension Scenario {
   /// Returns the scenario of a ``SmallWorld``; nil if its faults cannot be left out.
   ///
   /// - Parameter profile: That of the whole scenario.
-  /// - Parameter waiting: The formulas that are left out together with any fault or request.
-  func smallForm(
-    loadDivisor: Int, _ profile: RunProfile, _ schema: SystemSchema, waiting: [String]
-  ) -> Scenario? {
+  func smallForm(loadDivisor: Int, _ profile: RunProfile, _ schema: SystemSchema) -> Scenario? {
     var small = self
     func attempt(_ edit: (inout Scenario) -> Void) {
       var edited = small
@@ -56,10 +72,6 @@ extension Scenario {
       attempt { $0.cluster.replicas = sizeModel.sizeBound.minReplicas(faults: 1) }
     }
     attempt { $0.divideLoad(by: loadDivisor) }
-    if small != self, !waiting.isEmpty {
-      small.chosenProperties = properties.filter { !waiting.contains($0) }
-      if small.properties.allSatisfy({ $0 == Panic.property }) { return nil }
-    }
     let planned = small.activeClientGroups.map { small.plannedEndTime(of: $0.load) }
     // The end of a closed loop shows only in a run.
     let observed = profile.endOfLoad.map { Ticks($0.microseconds / UInt64(loadDivisor)) }
