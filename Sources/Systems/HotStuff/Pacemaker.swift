@@ -20,7 +20,8 @@ struct Pacemaker: Canonical {
 
 // The paper's Algorithm 5 leaves view synchronisation open. Here a replica broadcasts its NEWVIEW.
 // A replica that is behind joins a later view when f + 1 replicas ask for it. One that is
-// ahead has longer timeouts, so the others catch up. Once its timeout stops growing, it waits.
+// ahead has longer timeouts, so the others catch up. Once its timeout stops growing, it waits for
+// a quorum, and only then do its timers count. Otherwise it could stay ahead for ever.
 extension Replica {
   /// Moves to a later view. A vote, a certificate and a timeout each end a view.
   mutating func enter(_ view: UInt32, _ context: inout Context<HotStuff>) {
@@ -48,8 +49,14 @@ extension Replica {
       || pacemaker.replicas(wishingFor: termStart) >= validators.quorum
   }
 
+  /// With a last view, all replicas meet there, so none has to wait.
+  private var mustWait: Bool {
+    timeout >= settings.timeout.limit && settings.lastView == Settings.maxView && !hasQuorumInTerm
+      && !mutant(.runsAhead)
+  }
+
   private mutating func startTimers(_ context: inout Context<HotStuff>) {
-    pacemaker.awaitsQuorum = false
+    pacemaker.awaitsQuorum = mustWait
     context.setTimer(.replica(.timeout), after: timeout)
     // Votes and NEWVIEWs can be lost, so the leader waits only for three quarters of the view.
     if mayPropose(context.me) {
@@ -60,11 +67,7 @@ extension Replica {
   mutating func timeOut(_ context: inout Context<HotStuff>) {
     if mutant(.neverTimesOut) { return }
     context.observe(.timedOut(view: pacemaker.view))
-    // With a last view, all replicas meet there.
-    let mustWait =
-      timeout >= settings.timeout.limit && settings.lastView == Settings.maxView && !hasQuorumInTerm
-    guard mustWait, !mutant(.runsAhead) else { return leave(pacemaker.view, &context) }
-    pacemaker.awaitsQuorum = true
+    guard mustWait else { return leave(pacemaker.view, &context) }
     context.broadcast(.newView(leaving: termStart - 1, highest), to: validators.all)
     context.setTimer(.replica(.timeout), after: settings.timeout.initial)
   }

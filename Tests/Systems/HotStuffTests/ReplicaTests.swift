@@ -143,4 +143,18 @@ final class ReplicaTests {
     #expect(step(.received(message, from: NodeID(2))) == [message])
     #expect(replica.pacemaker.view == 301)
   }
+
+  @Test("With the longest timeout, a term's time begins when a quorum has reached it")
+  func staysNotAhead() {
+    replica.pacemaker.view = 1_000
+    for node in 0..<3 { replica.pacemaker.wishes[NodeID(node)] = 901 }
+    _ = step(.timerFired(.replica(.timeout)))
+    let restartsTimer = (0..<4).map { sender in
+      let wish = Message.newView(leaving: 1_000, Certificate(.genesis))
+      return replica.effects(
+        of: .received(wish, from: NodeID(sender)), as: NodeID(1), with: crypto, key: keys[1]
+      ).contains { if case .setTimer(.replica(.timeout), _) = $0 { true } else { false } }
+    }
+    #expect(replica.pacemaker.view == 1_001 && restartsTimer == [false, false, true, false])
+  }
 }
