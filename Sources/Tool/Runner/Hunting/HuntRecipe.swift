@@ -111,17 +111,18 @@ struct HuntRecipe: Sendable {
     story(.laggard, share: 2, demandsProgress: true),
     story(.sleepingLeader, share: 3),
     story(.thinRounds, share: 3, after: [.twins: 40]),
-    story(.oldCopies, share: 2),
+    // A copy must be several timeouts old, and a small world does not last so long.
+    story(.oldCopies, share: 4, weightInSmallWorlds: 0),
     story(.powerLoss, share: 1, demandsProgress: true),
   ]
 
   /// Most runs of a story have no other fault, because that would spoil it.
   private static func story(
-    _ source: FaultSource, share: UInt64, after first: Choice = [.thinkingClients: 30],
-    demandsProgress: Bool = false
+    _ source: FaultSource, share: UInt64, weightInSmallWorlds: UInt64 = 1,
+    after first: Choice = [.thinkingClients: 30], demandsProgress: Bool = false
   ) -> Self {
     Self(
-      strategy: .stories, share: share, needs: [source],
+      strategy: .stories, share: share, weightInSmallWorlds: weightInSmallWorlds, needs: [source],
       choices: [first, [source: 100], [.reordering: 15, .duplicates: 5, .loss: 5]],
       common: nil, demandsProgress: demandsProgress)
   }
