@@ -72,6 +72,8 @@ extension Replica {
     guard command.id > stream.executed,
       command.id > received || command.id == received && !stream.isQueued
     else { return }
+    // The older request loses its payload, so nobody could vote for a block that has it.
+    if stream.isQueued { pool.queue.removeAll { $0.stream == command.stream } }
     stream.received = command.id
     stream.isQueued = true
     stream.payload = payload

@@ -49,8 +49,10 @@ struct Replica: Node {
 
   func mutant(_ bug: Mutant) -> Bool { settings.mutant == bug }
 
+  /// A scenario chooses only the leaders of the first height. A Byzantine node that led every
+  /// height could leave out a request for ever.
   func proposer(_ height: UInt64, _ round: UInt32) -> NodeID {
-    settings.leaders[round]
+    (height == 1 ? settings.leaders[round] : nil)
       ?? NodeID(Int((height &+ UInt64(round) &- 2) % UInt64(validators.count)))
   }
 

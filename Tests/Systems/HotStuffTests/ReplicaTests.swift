@@ -157,4 +157,13 @@ final class ReplicaTests {
     }
     #expect(replica.pacemaker.view == 1_001 && restartsTimer == [false, false, true, false])
   }
+
+  @Test("A lane's next request takes the place of one that is still queued")
+  func replacesRequest() {
+    for id in [1, 2] as [UInt64] {
+      let request = Message.request(Command(id: id, lane: 0), payload: [], nil)
+      _ = step(.received(request, from: NodeID(4)))
+    }
+    #expect(replica.pool.queue == [Command(id: 2, lane: 0)])
+  }
 }
