@@ -13,6 +13,14 @@ import Testing
 struct HuntAimTests {
   private let runner = ScenarioRunner(systems: Systems.all)
 
+  private func caseWithWorlds(_ scenario: String, named name: String? = nil) throws -> HuntedCase {
+    let selection = try ScenarioSelection(scenario, name, nil, [:], nil, checksSpecs: false)
+    let input = try runner.load(selection, command: "hunt")
+    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.swarm])
+    hunted.makeSmallWorlds()
+    return hunted
+  }
+
   @Test("Some runs use a smaller cluster, and the report says so")
   func fewerReplicas() throws {
     let folder = try TemporaryFolder()
@@ -23,11 +31,8 @@ struct HuntAimTests {
 
   @Test("A small world has none of its case's faults, and progress is due there no earlier")
   func smallWorlds() throws {
-    let selection = try ScenarioSelection("all-faults", "n4", nil, [:], nil, checksSpecs: false)
-    let input = try runner.load(selection, command: "hunt")
-    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.calm])
-    hunted.makeSmallWorlds()
-    let whole = input.cases[0].scenario
+    let hunted = try caseWithWorlds("all-faults", named: "n4")
+    let whole = hunted.scenarioCase.scenario
     #expect(hunted.worlds.count == 6)
     for small in hunted.worlds.map(\.scenario) {
       #expect(small.hasNoFaults && small.liveness == nil)
@@ -77,21 +82,14 @@ struct HuntAimTests {
       """
     let folder = try TemporaryFolder()
     let file = try folder.file("a.yaml", text)
-    let selection = try ScenarioSelection(file, nil, nil, [:], nil, checksSpecs: false)
-    let input = try runner.load(selection, command: "hunt")
-    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.deaths])
-    hunted.makeSmallWorlds()
-    let world = try #require(hunted.worlds.first)
+    let world = try #require(caseWithWorlds(file).worlds.first)
     #expect(world.leftOut == ["Crash"] && world.scenario.properties.contains("Own"))
   }
 
   @Test("A small run that its faults lengthen keeps the bound of its case")
   func bound() throws {
-    let selection = try ScenarioSelection("all-faults", "n4", nil, [:], nil, checksSpecs: false)
-    let input = try runner.load(selection, command: "hunt")
-    var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.calm])
-    hunted.makeSmallWorlds()
-    let whole = input.cases[0].scenario
+    let hunted = try caseWithWorlds("all-faults", named: "n4")
+    let whole = hunted.scenarioCase.scenario
     let world = try #require(hunted.worlds.min { $0.scenario.duration < $1.scenario.duration })
     var run = world.scenario
     run.lengthen(by: .seconds(10))
