@@ -14,7 +14,7 @@ PLACES = {
     # The Go examples need the adapter and the script beside them.
     **{
         f"Sources/Adapters/{name}": f"examples/{name}"
-        for name in ["etcd-raft", "etcd", "nats", "hashicorp-raft", "go", "debian-go.sh"]
+        for name in ["etcd-raft", "etcd", "nats", "bft", "hashicorp-raft", "go", "debian-go.sh"]
     },
     ".github": "project",
     ".ci": "project/ci",

@@ -41,7 +41,8 @@ extension FuzzTarget {
     let file = ScenarioFile.load(SourceText(name: "fuzz", text: text), systems: systems.schemas)
     guard let scenario = file.cases.first?.scenario else { return }
     let session = Session(
-      Conversation(playing: tape[...]), scenario, isSearch: false, describes: true)
+      Conversation(playing: tape[...]), scenario, isSearch: false, describes: true,
+      declared: system)
     var request = RunRequest(seed: 1, crypto: .ideal, captured: 1..<300)
     request.keptEvents = Array(1..<300)
     _ = try? system.run(scenario, request, in: session)

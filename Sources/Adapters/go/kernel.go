@@ -58,7 +58,14 @@ type kernel struct {
 	tasks   tasks
 	// wake is the monotonic time for which wakeTimer is set, or 0.
 	wake int64
+	// isWoken is true in a step of wakeTimer. That fires again no sooner than earliestWake.
+	isWoken      bool
+	earliestWake int64
 }
+
+// pollingPeriod is the least time from a wake without effects to the next one. Linux gives an idle
+// Go program about the same, because the runtime's epoll_wait counts in milliseconds.
+const pollingPeriod = time.Millisecond
 
 func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
@@ -84,6 +91,7 @@ func (k *kernel) take(in *line) bool {
 	switch {
 	case in.In == "timer" && in.Name == wakeTimer.Name:
 		k.wake = 0
+		k.isWoken = true
 	case in.In == "resume":
 	case in.In == "sigterm":
 		go syscall.Kill(0, syscall.SIGTERM)
@@ -107,6 +115,13 @@ func (k *kernel) runUntilIdle() {
 	next := runtime.Sim.RunUntilIdle()
 	k.noteUnanswered()
 	k.network.endStep()
+	if k.isWoken && k.ctx.server.effectCount == 0 && !runtime.Sim.IsInClockLoop() {
+		k.earliestWake = runtime.Sim.Monotonic + int64(pollingPeriod)
+	}
+	k.isWoken = false
+	if next != 0 && next < k.earliestWake {
+		next = k.earliestWake
+	}
 	if next == 0 && k.wake != 0 {
 		k.ctx.CancelTimer(wakeTimer)
 	} else if next != k.wake {

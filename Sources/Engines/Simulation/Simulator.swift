@@ -289,10 +289,11 @@ public final class Simulator {
     for node in faults.clocks.flatMap(\.nodes) {
       precondition(Int(node.index) < nodeCount, "the clock of node \(node) of \(nodeCount) nodes")
     }
-    for node in faults.crashes.map(\.node) + faults.pauses.map(\.node) {
+    let separated = faults.partitions.flatMap(\.sides).flatMap { $0 }
+    for node in faults.crashes.map(\.node) + faults.pauses.map(\.node) + separated {
       precondition(Int(node.index) < hosts, "a fault of node \(node) of \(hosts)")
     }
-    for node in faults.partitions.flatMap(\.sides).flatMap({ $0 }) + plan.loads.map(\.node) {
+    for node in plan.loads.map(\.node) {
       precondition(Int(node.index) < nodeCount, "node \(node) of \(nodeCount) nodes")
     }
     for node in plan.livenessPhase?.nodes ?? NodeSet() {

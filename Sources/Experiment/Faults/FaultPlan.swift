@@ -29,6 +29,19 @@ public struct FaultPlan: Equatable, Sendable {
     coalitions.reduce(NodeSet(twins.map(\.node)).union(nodesWithByzantineStores)) { $0.union($1) }
   }
 
+  /// Puts each second copy that no side names on the side of its first copy.
+  package func placingTwins(on sides: [NodeSet], nodeCount: Int) -> [NodeSet] {
+    var sides = sides
+    for (position, twin) in twins.prefix(NodeSet.capacity - nodeCount).enumerated() {
+      let copy = NodeID(nodeCount + position)
+      guard sides.allSatisfy({ !$0.contains(copy) }),
+        let side = sides.firstIndex(where: { $0.contains(twin.node) })
+      else { continue }
+      sides[side].insert(copy)
+    }
+    return sides
+  }
+
   package func downLimit(of node: NodeID) -> DownLimit? {
     downLimits.first { $0.nodes.contains(node) }
   }
@@ -71,6 +84,8 @@ package struct Partition: Equatable, Sendable {
 
   package var shape: Shape
   /// The groups that cannot reach each other. A node in none of them is not affected.
+  ///
+  /// The second copies of Twins nodes have their own IDs, as in a ``RoundPartition``.
   package var sides: [NodeSet]
   package var from: Ticks
   /// The time at which the partition heals; `Ticks.never` if it is permanent.

@@ -13,6 +13,8 @@ public struct ReplayBuffer<S: System>: Canonical {
   package init(last limit: Int) { self.limit = UInt32(clamping: limit) }
 
   mutating func storeForReplay(_ message: S.Message) {
+    // TCP discards an old segment, so its program would never see the attack.
+    if S.isForKernel(message) { return }
     if remembered.count >= Int(limit) { remembered.removeFirst(remembered.count - Int(limit) + 1) }
     if limit > 0 { remembered.append(message) }
   }

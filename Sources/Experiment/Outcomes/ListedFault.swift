@@ -22,6 +22,8 @@ package struct ListedFault: Canonical {
 
   /// The kind of an entry that is no fault, but must occur like one.
   package static let awaitedFact = "fact"
+  /// The kind of a role with `byzantine: true`.
+  package static let alteredBuild = "altered"
 
   /// A drawn fault must be injected only if this many runs have drawn it.
   private static let minDraws: UInt64 = 10
@@ -29,9 +31,14 @@ package struct ListedFault: Canonical {
   /// Returns nil unless the fault was asked for in all of `total` runs or in many, and never came.
   package func gap(after total: UInt64) -> Requirement? {
     if isInjected || runs < min(total, Self.minDraws) { return nil }
-    let (subject, verb) =
-      kind == Self.awaitedFact ? (path, "emitted") : ("faults.\(kind)", "injected")
-    return Requirement(subject, uncheckedBecause: "\(name) was never \(verb)", path: path)
+    let lack =
+      switch kind {
+      case Self.awaitedFact: "was never emitted"
+      case Self.alteredBuild, "twin": "never took part"
+      default: "was never injected"
+      }
+    let subject = kind == Self.awaitedFact ? path : "faults.\(kind)"
+    return Requirement(subject, uncheckedBecause: "\(name) \(lack)", path: path)
   }
 
   /// Gives it the number that it has in the file, after a draw has removed items of its list.

@@ -24,6 +24,8 @@ package struct Measurements: Canonical {
   package var spinPlaces: [String] = []
   /// The things that programs have asked for, and that their machines lack.
   package var lacks: [String] = []
+  /// A node with an altered build, and the panic that has ended its attack.
+  package var excusedPanic: String?
   /// Nil unless a property demands progress, and a run was not at rest after its duration.
   package var progress: ProgressBound?
   /// A description of the loop in zero time that has ended a run.
@@ -107,6 +109,7 @@ package struct Measurements: Canonical {
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
     lacks = Self.merge(lacks: lacks, other.lacks)
     progress = ProgressBound.merging([progress, other.progress])
+    excusedPanic = [excusedPanic, other.excusedPanic].compactMap(\.self).min()
     standstill = [standstill, other.standstill].compactMap(\.self).min()
     skippedSteps = [skippedSteps, other.skippedSteps].compactMap(\.self).min()
     messages.sent &+= other.messages.sent

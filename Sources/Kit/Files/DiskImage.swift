@@ -1,19 +1,26 @@
 import NocturneDeterminism
 
 /// The files that a node has before its first start. They are all synced.
-package struct DiskImage {
+package struct DiskImage: Sendable {
   package private(set) var changes: [FileChange] = []
   private var tree = FileTree()
 
   package init() {}
 
-  /// Adds a new file, and the folders above it.
+  /// Adds a file, or replaces its bytes. It also adds the folders in the path; with a slash at
+  /// the end, only those.
   package mutating func add(_ bytes: [UInt8], at path: String) throws(FileFailure) {
     for slash in path.indices.dropFirst() where path[slash] == "/" {
       let place = try tree.find(String(path[..<slash]))
       if place.inode == nil { _ = try create(at: place, isFolder: true) }
     }
-    let file = try create(at: tree.find(path), isFolder: false)
+    let place = try tree.find(path)
+    if place.endsInSlash, bytes.isEmpty { return }
+    if let old = place.inode, !old.isFolder {
+      changes.append(FileChange(kind: .resize(old, length: 0)))
+    }
+    let file =
+      try place.inode?.isFolder == false ? place.existing() : create(at: place, isFolder: false)
     changes += [.write(file, offset: 0, bytes: bytes), .sync(file)].map(FileChange.init(kind:))
   }
 

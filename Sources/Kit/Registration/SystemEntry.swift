@@ -163,6 +163,15 @@ public struct SystemEntry: Sendable {
     return entry
   }
 
+  /// Makes scenarios refuse these behaviours, and hunts leave them out.
+  package mutating func withdraw(_ behaviours: [String], because reason: String) {
+    for index in schema.behaviours.indices where behaviours.contains(schema.behaviours[index].name)
+    {
+      schema.behaviours[index].isAvailable = false
+      schema.behaviours[index].unavailableReason = reason
+    }
+  }
+
   /// Returns a copy that gives `run` an option to write these files.
   package func withExport(_ export: RunExport) -> SystemEntry {
     var entry = self

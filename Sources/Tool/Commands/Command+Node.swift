@@ -5,8 +5,8 @@ import NocturneOutcomes
 import NocturneRunner
 
 extension Command {
-  /// Moves a leading `--node` and its `--role`s after the subcommand, or drops them if that has no
-  /// such option. So a launcher script can always put them first.
+  /// Moves a leading `--node` with its `--role`s and `--disks` after the subcommand, or drops them
+  /// if that has no such option. So a launcher script can always put them first.
   static func movingLeadingNodeOption(_ words: [String]) -> [String] {
     let end = leadingNodeWords(of: words)
     var rest = Array(words[end...])
@@ -18,7 +18,9 @@ extension Command {
 
   private static func leadingNodeWords(of words: [String]) -> Int {
     var end = 0
-    while end + 1 < words.count, words[end] == "--" + (end == 0 ? Option.node : .role).name {
+    while end + 1 < words.count,
+      (end == 0 ? [Option.node] : [.role, .disks]).contains(where: { words[end] == "--" + $0.name })
+    {
       end += 2
     }
     return end
@@ -26,11 +28,17 @@ extension Command {
 
   /// Call it before any scenario is looked up, because a child has its own scenarios.
   static func recordNodeOptions(of arguments: ParsedArguments) {
+    let typed = Array(CommandLine.arguments.dropFirst())
+    let ofLauncher =
+      CommandLineText.program == "nocturne" ? [] : Array(typed[..<leadingNodeWords(of: typed)])
+    let given = [Option.node, .role, .disks].flatMap { option in
+      arguments.stringValues(option).map { ["--" + option.name, $0] }
+    }
+    // The user may add a role to those of the launcher.
+    let added = given.filter { !ofLauncher.contains($0) }
+    let timeout = arguments.uint64Value(.nodeTimeout).map { ["--node-timeout", "\($0)ms"] } ?? []
     CommandLineText.setNodeOptions(
-      arguments.words(of: .node) + arguments.words(of: .role)
-        + (arguments.uint64Value(.nodeTimeout).map { ["--node-timeout", "\($0)ms"] } ?? []),
-      launcherWords: CommandLineText.program == "nocturne"
-        ? 0 : leadingNodeWords(of: Array(CommandLine.arguments.dropFirst())))
+      given.isEmpty ? [] : ofLauncher + added.joined() + timeout, launcherWords: ofLauncher.count)
   }
 
   /// Performs a command with the child's system in place of the program's own.
@@ -45,7 +53,9 @@ extension Command {
     var hosted: Program
     do throws(ChildFailure) {
       let started = try StartedChild(command)
-      if started.isApplication {
+      if arguments.has(.disks), !started.isProgram {
+        throw ChildFailure(.invalid, "'--disks' needs programs with roles, and not step functions")
+      } else if started.isApplication {
         let child = try ApplicationProgram(started, ledger: program.ledger)
         external = child
         hosted = Program(systems: [child.system], audit: program.audit)
@@ -109,6 +119,13 @@ extension NodeCommand {
           hint: "write, for example, --role etcd=./etcd")
       }
       roles.append((parts[0], own))
+    }
+    guard let folder = arguments.stringValue(.disks) else { return }
+    do { disks = try NodeDisks(reading: folder) } catch {
+      let failure = RunFailure.optionError(
+        .disks, arguments, OptionDiagnostic.badValue, "'\(error.path)': \(error.reason)",
+        hint: "name a folder that has one folder for each node, such as 'node0' and 'node1'")
+      throw .diagnostics(failure.diagnostics)
     }
   }
 }

@@ -47,7 +47,8 @@ package final class ExternalProgram: NodeHost {
     startMicroseconds = started.microseconds
     started.hello.makeCurrent()
     do {
-      declared = try ExternalSystem(Hello.current, roleCommands: command.roles.map(\.name))
+      declared = try ExternalSystem(
+        Hello.current, roleCommands: command.roles.map(\.name), disks: command.disks)
     } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
@@ -162,7 +163,7 @@ package final class ExternalProgram: NodeHost {
       request.until != nil || request.keepsValues || request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
-      fieldConstraints: declared.fieldConstraints,
+      declared: declared,
       checksSpec: !request.specs.isEmpty)
     // One full timeout has shown the hang. Without this, each further run would wait as long.
     let hangs = request.cutsKnownHangsShort ? state.withLock(\.hangs) : []
@@ -266,7 +267,7 @@ package final class ExternalProgram: NodeHost {
     request.onEvent = { event in last.withLock { if !$0.isFinal { $0.event = event } } }
     let session = Session(
       Conversation(playing: tape), scenario, isSearch: false, seed: original.seed,
-      fieldConstraints: declared.fieldConstraints
+      declared: declared
     ) { _ in
       last.withLock { $0.isFinal = true }
     }
@@ -292,7 +293,7 @@ package final class ExternalProgram: NodeHost {
     let checksSpec = request.properties.contains { $0.hasPrefix(SpecResult.propertyPrefix) }
     let session = Session(
       conversation, scenario, isSearch: true, adversary: check.byzantine.nodes,
-      fieldConstraints: declared.fieldConstraints, checksSpec: checksSpec)
+      declared: declared, checksSpec: checksSpec)
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
     request.options.limits.otherBytes = { session.memoryBytes }
@@ -389,7 +390,7 @@ package final class ExternalProgram: NodeHost {
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: 0) } catch { throw .child(error) }
     let session = Session(
-      conversation, scenario, isSearch: true, fieldConstraints: declared.fieldConstraints,
+      conversation, scenario, isSearch: true, declared: declared,
       onFailure: onWalkFailure)
     return try declared.entry(session).walk(scenario, check, properties)
   }

@@ -11,6 +11,7 @@ package struct StartedChild {
   let microseconds: UInt64
 
   package var isApplication: Bool { hello.isApplication }
+  package var isProgram: Bool { hello.isProgram }
 
   package init(_ command: NodeCommand) throws(ChildFailure) {
     let start = ProcessClock.elapsedMicroseconds

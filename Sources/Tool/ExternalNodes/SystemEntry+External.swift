@@ -4,13 +4,17 @@ import NocturneOutcomes
 /// The parts of the child's system that all runs share.
 struct ExternalSystem: Sendable {
   let schema: SystemSchema
+  let disks: NodeDisks
   /// The properties of the hello.
   private let properties: [Property<External.Fact>]
   private let panicFormula = PanicMonitor.formula
   private let spec: SpecBinding?
 
   /// - Precondition: The hello is the current one.
-  init(_ hello: Hello, roleCommands: [String] = []) throws(WireError) {
+  init(_ hello: Hello, roleCommands: [String] = [], disks: NodeDisks = NodeDisks())
+    throws(WireError)
+  {
+    self.disks = disks
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.usesLivenessPhase).map(\.name)
@@ -18,7 +22,7 @@ struct ExternalSystem: Sendable {
     try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
     try hello.declared.spec?.checkConstants(schema.parameters)
-    if hello.isProgram { schema.addRoles(hello, commands: roleCommands) }
+    if hello.isProgram { schema.addRoles(hello, commands: roleCommands, disks) }
     self.schema = schema
   }
 
@@ -37,11 +41,13 @@ struct ExternalSystem: Sendable {
       behaviours: [.equivocate] + BehaviourDefinition.common
     ) { scenario, _ in
       Cluster(
-        scenario, session ?? Session(Conversation(playing: []), scenario, isSearch: false),
+        scenario,
+        session ?? Session(Conversation(playing: []), scenario, isSearch: false, declared: self),
         isByzantine: schema.faultModel.isByzantine)
     }
     var entry = SystemEntry(schema, blueprint.withProjection(ExternalProjection.self))
     if hello.hasFiles { entry = entry.withExport(.files) }
+    if hello.isProgram { entry.withdraw(hello.unusableBehaviours, because: SystemSchema.opacity) }
     return spec.map(entry.withSpec) ?? entry
   }
 
@@ -119,11 +125,14 @@ extension SystemSchema {
     }
   }
 
-  fileprivate mutating func addRoles(_ hello: Hello, commands: [String]) {
+  fileprivate mutating func addRoles(_ hello: Hello, commands: [String], _ disks: NodeDisks) {
     implements.append(.roles)
+    hasOnlyPackets = hello.messages == Packet.labels
+    // As a default, it gets into every saved file.
+    if let stamp = disks.stamp { defaults.append(Named("disks", stamp.yaml)) }
     check = { [check] scenario in
       do throws(NodeRole.Mistake) {
-        try NodeRole.validate(scenario, hello, commands: commands)
+        try NodeRole.validate(scenario, hello, commands: commands, disks)
         return check(scenario)
       } catch {
         return [error.error]
@@ -144,6 +153,13 @@ extension SystemSchema {
     guard let deadline = declared.deadline else { return }
     implements.append(.deadline)
     progressBound = { _ in deadline }
+  }
+}
+
+extension Hello {
+  /// A program signs no forgeries, and only its declared messages can be changed or sent again.
+  fileprivate var unusableBehaviours: [String] {
+    ["equivocate", "inject"] + (messages == Packet.labels ? ["mutate", "tamper", "replay"] : [])
   }
 }
 

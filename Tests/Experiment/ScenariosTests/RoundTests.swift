@@ -27,6 +27,12 @@ struct RoundTests {
     #expect((0...3).map { scenario.leaders[$0]?.index } == [nil, 3, 3, nil])
   }
 
+  @Test("A node without behaviours is Byzantine")
+  func withoutBehaviours() throws {
+    let scenario = try DrawTests.drawn(head.replacing("silent", with: ""), by: 1).scenario
+    #expect(scenario.faultPlan.byzantine == [NodeID(2)])
+  }
+
   @Test("Enumeration takes every combination once, and warns if the seeds are too few")
   func enumeration() throws {
     // Four leaders, and 16 ways to put four nodes beside the first or apart from it.
@@ -41,6 +47,8 @@ struct RoundTests {
     "Mistakes are refused",
     arguments: [
       ("rounds: [{round: 1, sides: [[twin 2], [replica 0]]}]", "unknown-node"),
+      ("partitions: [{sides: [[twin 2], [replica 0]]}]", "unknown-node"),
+      ("disks: {name: keys, digest: 12ab}", "no-effect"),
       ("rounds: [{round: 1}]", "missing-field"),
       ("rounds: [{round: 1, leader: client 0}]", "unknown-node"),
       ("rounds: [{round: 3..1, leader: replica 0}]", "bad-value"),

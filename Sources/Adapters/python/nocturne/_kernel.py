@@ -32,6 +32,7 @@ from ._surroundings import Surroundings, _monotonic_clock, _refuse
 
 # A loop may wait for the clock. A reading takes 1 µs, and after this many without a wait, 100 µs.
 _QUICK_READINGS = 10_000
+_POLLING_PERIOD = 1_000
 
 
 class Kernel(Surroundings):
@@ -58,6 +59,7 @@ class Kernel(Surroundings):
         node._loop, node._inputs, node._pending = self.loop, asyncio.Queue(), {}
         # The monotonic time for which the timer is set.
         self.wake: int | None = None
+        self.earliest_wake = 0
         self.is_writing = self.is_exiting = False
         # The time that all readings of the clock have taken, and the text of the latest `lacks`.
         self.busy, self.lacked = 0, ""
@@ -123,6 +125,13 @@ class Kernel(Surroundings):
             self.reply("do", self.take_effects())
             node._input, node._effects, node._writes = self.read(), [], 0
             self.take(node._input)
+
+    def wait_for_timer(self, until: int) -> None:
+        """Waits for the loop's next timer. As with epoll, polling gets one wake a millisecond."""
+        self.network.end_step()
+        if self.node._input["in"] == "timer" and not self.node._effects:
+            self.earliest_wake = self.node.monotonic + _POLLING_PERIOD
+        self.wait(max(until, self.earliest_wake))
 
     def take_effects(self) -> str:
         self.network.end_step()

@@ -61,7 +61,10 @@ class _Selector(selectors.SelectSelector):
                 return ready
             timeout = MILLISECOND / SECOND
         self.busy_turns = 0
-        kernel.wait(None if timeout is None else kernel.latest + round(timeout * SECOND))
+        if timeout is None:
+            kernel.wait()
+        else:
+            kernel.wait_for_timer(kernel.latest + round(timeout * SECOND))
         return self.ready()
 
     def ready(self) -> list[tuple[selectors.SelectorKey, int]]:

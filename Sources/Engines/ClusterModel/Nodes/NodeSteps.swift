@@ -23,12 +23,12 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       "a step monitor needs an unreduced search of its own")
     self.steps = steps
     values = NodeValues(setting, steps)
-    let correct = steps.locals.rules.correctNodes
     let hasCrashes = setting.bounds.crashes > 0 || setting.hasPrefix
     monitors = MonitorStates(
-      setting.properties, correct: correct, keepsLetters: setting.isFair, hasCrashes: hasCrashes)
+      setting.properties, rules: steps.locals.rules, keepsLetters: setting.isFair,
+      hasCrashes: hasCrashes)
     goals = MonitorStates(
-      setting.prefixGoals, correct: correct, keepsLetters: false, hasCrashes: true)
+      setting.prefixGoals, rules: steps.locals.rules, keepsLetters: false, hasCrashes: true)
     stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
     runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
     runner.maxFailedWrites = steps.locals.rules.bounds.storeFaults

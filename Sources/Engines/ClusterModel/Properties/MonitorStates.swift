@@ -56,7 +56,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   private(set) var summaries: [MonitorSummary] = []
 
   /// - Precondition: There are at most 64 properties, and a search can check each.
-  init(_ properties: [Property<Fact>], correct: NodeSet, keepsLetters: Bool, hasCrashes: Bool) {
+  init(_ properties: [Property<Fact>], rules: ClusterRules, keepsLetters: Bool, hasCrashes: Bool) {
     self.keepsLetters = keepsLetters
     exercised = properties.map { _ in false }
     positions =
@@ -65,7 +65,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     var first = State(formulas: FormulaProperty.makeMonitor(properties.compactMap(\.formula)))
     first.others = properties.filter { $0.formula == nil }.compactMap { $0.makeSearchMonitor?() }
     first.formulas?.prepareForSearch(keepsAllFacts: keepsLetters, hasCrashes: hasCrashes)
-    first.formulas?.runDidStart(correct: correct)
+    first.formulas?.startRun(under: rules)
     // ID 0 is reserved for the empty batch and for the initial state.
     _ = batches.intern(bytes: []) { FactBatch(facts: [], node: 0) }
     _ = intern(first)
@@ -182,5 +182,14 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     guard saved.count == exercised.count else { return false }
     exercised = saved
     return true
+  }
+}
+
+extension FormulaSetMonitoring {
+  /// Formulas do not know the second copy of a Twins node.
+  mutating func startRun(under rules: ClusterRules) {
+    let originals = NodeSet(0..<rules.routes.originalCount)
+    runWillStart(byzantine: rules.byzantineNodes.intersection(originals))
+    runDidStart(correct: rules.correctNodes)
   }
 }

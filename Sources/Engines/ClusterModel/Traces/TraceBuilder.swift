@@ -63,7 +63,7 @@ private struct TraceBuilder<N: Node>: StepTableUser {
     formula = property?.formula
     namer = values.setting.tracedProjection.map { FactNamer($0, correct: nodes.rules.correctNodes) }
     monitor = formula.flatMap { FormulaProperty.makeMonitor([$0]) }
-    monitor?.runDidStart(correct: nodes.rules.correctNodes)
+    monitor?.startRun(under: nodes.rules)
     if monitor == nil { other = property.map { ($0.makeMonitor(), nil) } }
   }
 

@@ -46,8 +46,8 @@ extension Simulator {
         schedulePause(plan.faults.pauses.count - 1)
       case .isolate:
         let others = (trigger.peers ?? NodeSet(members.indices)).subtracting([node])
-        plan.faults.partitions.append(
-          Partition(.symmetric, sides: [[node], others], from: start, until: end))
+        let sides = plan.faults.placingTwins(on: [[node], others], nodeCount: members.count)
+        plan.faults.partitions.append(Partition(.symmetric, sides: sides, from: start, until: end))
         schedulePartition(plan.faults.partitions.count - 1)
       }
     }

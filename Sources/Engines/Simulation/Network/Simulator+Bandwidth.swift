@@ -111,10 +111,7 @@ extension Simulator {
   }
 
   private func isPartitioned(_ transfer: MessageTransfer) -> Bool {
-    let from = hosts[transfer.sender].identity
-    let to = hosts[transfer.receiver].identity
-    return !hasReliableLinks && network.partitions.contains { $0.blocks(from: from, to: to) }
-      && !deliveryDeadline(from: from, to: to).isAfterGST
+    partitionDropsMessages(from: transfer.sender, to: transfer.receiver)
   }
 
   private func dropInterruptedTransfer(_ transfer: MessageTransfer, _ sequence: UInt64) {

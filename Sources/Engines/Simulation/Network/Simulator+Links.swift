@@ -44,9 +44,12 @@ extension Simulator {
     let receiver = hosts[target].identity
     let link = unsafe network.link(from: Int(identity.index), to: receiver)
     let (limit, isAfterGST) = deliveryDeadline(from: identity, to: receiver)
-    guard unsafe isAfterGST || hasReliableLinks || link.pointee.partitionCount == 0 else {
+    // The links of a second copy are those of the first, and count only its partitions.
+    if unsafe link.pointee.partitionCount > 0 || max(host, target) >= members.count,
+      partitionDropsMessages(from: host, to: target)
+    {
       recordDrop(.partition, number, to: target)
-      return recordPartitionHadEffect(from: identity, to: receiver)
+      return recordPartitionHadEffect(from: NodeID(host), to: NodeID(target))
     }
     let isBlocked =
       !plan.faults.rounds.isEmpty && !isAfterGST
@@ -88,6 +91,18 @@ extension Simulator {
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
     addToJournal([first, second].compactMap { $0 }, group, of: number, to: target)
   }
+
+  /// Whether a partition drops what is sent now. A reliable link holds it instead, unless an end
+  /// has a twin: a message in flight does not show which copy has sent it.
+  func partitionDropsMessages(from host: Int, to target: Int) -> Bool {
+    let sender = hosts[host].identity
+    let receiver = hosts[target].identity
+    return network.partitions.contains { $0.blocks(from: NodeID(host), to: NodeID(target)) }
+      && (!hasReliableLinks || hasTwin(sender) || hasTwin(receiver))
+      && !deliveryDeadline(from: sender, to: receiver).isAfterGST
+  }
+
+  func hasTwin(_ node: NodeID) -> Bool { plan.faults.twins.contains { $0.node == node } }
 
   /// A queued delivery: its sequence number and, if corrupted, the index of the flipped bit.
   private struct SentMessageCopy {

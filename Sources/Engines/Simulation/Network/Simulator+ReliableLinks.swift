@@ -22,6 +22,7 @@ extension Simulator {
     guard hasReliableLinks || !held.deadNodes.isEmpty else { return false }
     let sender = NodeID(Int(entry.from))
     let receiver = hosts[Int(entry.to)].identity
+    if hasTwin(sender) || hasTwin(receiver) { return false }
     // GST promises nothing about the last messages of a dead node.
     let isAfterGST = deliveryDeadline(from: sender, to: receiver).isAfterGST
     guard !isScripted, isAfterGST ? held.deadNodes.contains(sender) : hasReliableLinks else {

@@ -55,9 +55,11 @@ struct PropertyMonitors<Fact: Sendable> {
     self.formulas = FormulaProperty.makeMonitor(formulas)
   }
 
-  /// Passes the set of correct nodes to every monitor, at the start of the run.
-  mutating func beginRun(correct: NodeSet) {
+  /// Passes the correct and the Byzantine nodes to every monitor, at the start of the run.
+  mutating func beginRun(nodeCount: Int, byzantine: NodeSet) {
+    let correct = NodeSet(0..<nodeCount).subtracting(byzantine)
     for index in monitors.indices { monitors[index].runDidStart(correct: correct) }
+    formulas?.runWillStart(byzantine: byzantine)
     formulas?.runDidStart(correct: correct)
     hasCorrectNode = !correct.isEmpty
     collectViolations()

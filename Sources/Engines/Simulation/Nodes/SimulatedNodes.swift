@@ -60,7 +60,7 @@ final class SimulatedNodes<N: Node> {
       cryptographer: cryptographer, costs: plan.costs,
       choices: .randomPerNode(seed: plan.seed, nodes: members.count))
     context.collectsMetrics = true
-    monitors.beginRun(correct: NodeSet(members.indices).subtracting(faults.byzantine))
+    monitors.beginRun(nodeCount: members.count, byzantine: faults.byzantine)
     for sender in faults.byzantine {
       for other in faults.colluders(of: sender) where other != sender {
         if let key = keys[Int(other.index)] { context.grantKey(key, of: other, to: sender) }

@@ -25,7 +25,7 @@ extension Fault {
     Field("behaviours", \.behaviours, .list(of: Behaviour.type), .required)
       .about(
         "Names, or mappings with `kind` and the behaviour's options. They compose: each",
-        "rewrites the output of the one before.")
+        "rewrites the output of the one before. With none, only the nodes' facts are ignored.")
     Field("from", \.from, .duration).about("The start time, on the node's clock.")
     Field("until", \.until, .durationOrNever).about("The end time, on the node's clock.")
   } check: { group, section in
@@ -122,8 +122,8 @@ extension Fault.Behaviour {
       let names = known.filter(\.isAvailable).map(\.name).joined(separator: ", ")
       return context.refuse(
         .notYetExecutable, name.location,
-        "the behaviour '\(word)' of '\(context.system.name)' cannot be executed yet"
-          + (behaviour.unavailableReason.map { ": \($0)" } ?? ""),
+        "the behaviour '\(word)' of '\(context.system.name)' cannot be executed"
+          + (behaviour.unavailableReason.map { ": \($0)" } ?? " yet"),
         hint: "available: \(names.isEmpty ? "none" : names)")
     }
     return behaviour

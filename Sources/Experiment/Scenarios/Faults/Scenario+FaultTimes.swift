@@ -45,7 +45,7 @@ extension Scenario {
     if kind == "partition" || kind == "hold" { until = min(until, gst) }
     if until >= duration { until = .never }
     guard from < min(until, duration) else { return nil }
-    let names = sides.map { groups.compactNodeNames(of: $0).joined(separator: ", ") }
+    let names = sides.map { groups.withTwins.compactNodeNames(of: $0).joined(separator: ", ") }
     return FaultWindow(kind, names.joined(separator: " | "), from: from, until: until)
   }
 

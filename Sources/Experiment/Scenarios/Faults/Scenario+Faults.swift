@@ -44,11 +44,13 @@ extension Scenario {
   public var faultPlan: FaultPlan {
     var plan = FaultPlan()
     plan.downLimits = allowances.compactMap(\.down)
+    plan.twins = faults.flatMap(\.twins)
+    plan.coalitions = alteredNodes.map { [$0] }
     for fault in faults {
       switch fault.effect {
       case _ where fault.trigger != nil: plan.triggers.append(FaultTrigger(fault))
       case .partition where fault.rounds != nil:
-        plan.rounds.append(RoundRule(fault).partition(twins: names.twins, nodeCount: nodeCount))
+        plan.rounds.append(RoundRule(fault).partition(sides: engineSides(of: fault, in: plan)))
       case .crash:
         plan.crashes += fault.nodes.map {
           Crash($0, at: fault.from, restart: fault.until, every: fault.period)
@@ -56,13 +58,11 @@ extension Scenario {
       case .pause(let task):
         plan.pauses += fault.nodes.map { Pause($0, at: fault.from, until: fault.until, task: task) }
       case .partition(let separation):
+        let sides = engineSides(of: fault, in: plan)
         plan.partitions.append(
-          Partition(separation.shape, sides: fault.sides, from: fault.from, until: fault.until))
+          Partition(separation.shape, sides: sides, from: fault.from, until: fault.until))
       case .byzantine(let behaviours):
-        plan.twins += fault.twins
-        if behaviours.contains(where: { $0.kind != "twins" }) {
-          plan.coalitions.append(fault.nodes)
-        }
+        if behaviours.map(\.kind) != ["twins"] { plan.coalitions.append(fault.nodes) }
       case .store: plan.stores.append(StoreFault(fault, in: faultModel))
       case .clock: plan.clocks.append(ClockFault(fault))
       case .link: break

@@ -52,8 +52,10 @@ struct PartitionRule: Equatable, Sendable {
       .about(
         "For `flapping`: the length of a cycle, half closed and half open; or `closed` and",
         "`open` separately.")
-    Field("sides", \.sides, .list(of: .nodes, maxCount: 256), .required)
-      .about("The groups of nodes that cannot reach each other; other nodes are not affected.")
+    Field("sides", \.sides, .list(of: .side, maxCount: 256), .required)
+      .about(
+        "The groups of nodes that cannot reach each other; other nodes are not affected. `twin 0`",
+        "is the second copy of `replica 0`; if it is not named, it is on the side of the first.")
   } check: { rule, section in
     section.checkInterval(\.from, \.until)
     if let items = section.locations(ofItems: \.sides, count: rule.sides.count) {
@@ -101,7 +103,7 @@ extension ParseContext {
       if side.isEmpty { report(.outOfRange, item, "this side has no nodes") }
       let twice = seen.intersection(side)
       if !twice.isEmpty {
-        let names = groups.compactNodeNames(of: twice).joined(separator: ", ")
+        let names = groups.withTwins.compactNodeNames(of: twice).joined(separator: ", ")
         report(
           .overlappingSides, item, "\(names) already on another side",
           hint: "a node is on one side of a partition at most")

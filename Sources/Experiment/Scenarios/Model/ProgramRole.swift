@@ -6,6 +6,8 @@ import NocturneDiagnostics
 package struct ProgramRole: Hashable, Sendable {
   package var count = 1
   package var isClient = false
+  /// Whether its program is an altered build.
+  package var isByzantine = false
   package var arguments: [String] = []
   package var environment: [Named<String>] = []
   package var files: [Named<String>] = []
@@ -27,6 +29,10 @@ package struct ProgramRole: Hashable, Sendable {
     Field("count", \.count, .integerInRange(1...100)).about("How many nodes have this role.")
     Field("client", \.isClient, .boolean)
       .about("Whether its nodes are the clients. Those of the other roles are the replicas.")
+    Field("byzantine", \.isByzantine, .boolean)
+      .about(
+        "Whether its program is an altered build. Its nodes are Byzantine, and go on with the",
+        "host names and the settings of the servers before them.")
     Field("args", \.arguments, .list(of: text, maxCount: 1_000)).about("The program's arguments.")
     Field("environment", \.environment, .dictionary(from: "names of variables", to: text))
       .about("Its environment variables.")
@@ -49,6 +55,8 @@ package struct ProgramRole: Hashable, Sendable {
       .about("The program starts again so long after an exit that is no failure.")
     Field("exitCodes", \.exitCodes, .list(of: .integerInRange(0...255)))
       .about("An exit with one of these codes is no failure.")
+  } check: { role, section in
+    if role.isClient { section.reject([\.isByzantine], "in a client") }
   }
 
   /// Returns the roles of a tree, before the scenario is read. Errors are reported later.
@@ -65,6 +73,13 @@ extension [Named<ProgramRole>] {
 }
 
 extension Scenario {
+  /// The replicas of the roles with `byzantine: true`.
+  package var alteredNodes: NodeSet {
+    let servers = roles.map(\.value).filter { !$0.isClient }
+    let flags = servers.flatMap { repeatElement($0.isByzantine, count: $0.count) }
+    return NodeSet(flags.prefix(cluster.replicas).indices.filter { flags[$0] }.map(NodeID.init))
+  }
+
   /// Lets `n` and `clients.count` default to the counts of the roles.
   static func countNodesOfRoles(in tree: inout YAMLNode, _ context: ParseContext) {
     let roles = ProgramRole.peek(in: tree, context)
@@ -81,11 +96,13 @@ extension Scenario {
 
 extension ScenarioValidator {
   func checkRoles() {
-    if scenario.roles.isEmpty || context.hasErrors || context.system.isUnknown { return }
+    let isUsed = !scenario.roles.isEmpty || scenario.disks != nil
+    if !isUsed || context.hasErrors || context.system.isUnknown { return }
     guard context.system.implements.contains(.roles) else {
-      return section.reject([\.roles], "in \(context.system.title), whose nodes are no programs")
+      let reason = "in \(context.system.title), whose nodes are no programs"
+      return section.reject([\.roles, \.disks], reason)
     }
-    for group in scenario.groups {
+    for group in scenario.groups where !scenario.roles.isEmpty {
       let count = scenario.roles.nodeCount(ofClients: group.role != .replicas)
       if count == group.count || count == 0 && group.role == .clients { continue }
       section.report(

@@ -24,15 +24,9 @@ struct RoundRule: Equatable, Sendable {
   var slots: ClosedRange<UInt64>?
   var messages: [UInt8] = []
 
-  /// Gives each second copy the ID that it has in the engine, and a side if it is not named.
-  func partition(twins: [NodeID], nodeCount: Int) -> RoundPartition {
-    var partition = RoundPartition(
-      rounds: rounds.asViews, sides: sides.map { NodeSet($0.filter { $0.index < nodeCount }) })
-    for (position, node) in twins.prefix(NodeSet.capacity - nodeCount).enumerated() {
-      let named = sides.firstIndex { $0.contains { Int($0.index) == nodeCount + Int(node.index) } }
-      guard let side = named ?? sides.firstIndex(where: { $0.contains(node) }) else { continue }
-      partition.sides[side].insert(NodeID(nodeCount + position))
-    }
+  /// - Parameter sides: Its sides, with the IDs that the engine gives to second copies.
+  func partition(sides: [NodeSet]) -> RoundPartition {
+    var partition = RoundPartition(rounds: rounds.asViews, sides: sides)
     partition.isOneWay = direction == .oneWay
     partition.messages = messages
     partition.slots = slots ?? partition.slots
@@ -56,7 +50,7 @@ struct RoundRule: Equatable, Sendable {
       .about("The rounds. The round of a message is its view.")
     Field("leader", \.leader, .node, ifNil: "the protocol's")
       .about("The leader of these rounds. Both copies of a Twins node lead.")
-    Field("sides", \.sides, .list(of: side, maxCount: 256))
+    Field("sides", \.sides, .list(of: .side, maxCount: 256))
       .about(
         "The groups of nodes that get no message of these rounds from each other. `twin 0`",
         "is the second copy of `replica 0`; if it is not named, it is on the side of the first.")
@@ -80,7 +74,7 @@ struct RoundRule: Equatable, Sendable {
           hint: "write '{round: 1, sides: [replicas 0..1, replicas 2..3]}'")
       }
     } else if let items = section.locations(ofItems: \.sides, count: sides.count) {
-      context.withTwinNames { context.checkSides(sides, at: section.location(of: \.sides), items) }
+      context.checkSides(sides, at: section.location(of: \.sides), items)
     }
     section.reject([\.leader], unless: .leaders)
     if let leader, let replicas = context.groups.first(where: { $0.role == .replicas }),
@@ -90,73 +84,6 @@ struct RoundRule: Equatable, Sendable {
         .unknownNode, at: \.leader, "\(context.groups.name(of: leader)) cannot lead",
         hint: "choose one of the \(replicas.plural)")
     }
-  }
-
-  /// Accepts nodes, and `twin K` for the second copy of node K of the first group.
-  private static let side = FieldType<NodeSet>(
-    shape: FieldType<NodeSet>.nodes.shape,
-    read: { node, context in
-      let nodes = context.withTwinNames { FieldType<NodeSet>.nodes.read(node, context) }
-      return nodes.flatMap { context.checkTwins(in: $0, at: node.location) ? $0 : nil }
-    },
-    write: { nodes, context in
-      context.withTwinNames { FieldType<NodeSet>.nodes.write(nodes, context) }
-    },
-    validate: { _ = $1.checkTwins(in: $0, at: ParseContext.noLocation) })
-
-  /// Accepts one node, or `twin K`. A second copy gets the ID that it has in the engine.
-  static let nodeOrTwin = FieldType<NodeID>(
-    shape: FieldType<NodeID>.node.shape,
-    read: { node, context in
-      let twins = context.names.twins
-      let count = context.nodeCount
-      guard node.text?.hasPrefix("twin ") == true, !twins.isEmpty else {
-        return FieldType<NodeID>.node.read(node, context)
-      }
-      let original = side.read(node, context).flatMap { context.originals(ofTwinsIn: $0).first }
-      return original.flatMap(twins.firstIndex).map { NodeID(count + $0) }
-    },
-    write: { node, context in
-      let twins = context.names.twins.dropFirst(max(0, Int(node.index) - context.nodeCount))
-      guard node.index >= context.nodeCount, let twin = twins.first else {
-        return .scalar(context.groups.name(of: node))
-      }
-      return .scalar("twin \(twin.index)")
-    })
-}
-
-extension ParseContext {
-  fileprivate var nodeCount: Int { groups.reduce(0) { $0 + $1.count } }
-
-  /// Returns the nodes of which `nodes` names the second copies.
-  fileprivate func originals(ofTwinsIn nodes: NodeSet) -> [NodeID] {
-    let count = nodeCount
-    return nodes.filter { $0.index >= count }.map { NodeID(Int($0.index) - count) }
-  }
-
-  /// Returns whether all second copies among `nodes` exist. Reports an error if not.
-  fileprivate func checkTwins(in nodes: NodeSet, at location: SourceRange) -> Bool {
-    guard let missing = originals(ofTwinsIn: nodes).first(where: { !names.twins.contains($0) })
-    else { return true }
-    let name = groups.name(of: missing)
-    report(
-      .unknownNode, location, "\(name) has no twin",
-      hint: "write 'byzantine: [{nodes: \(name), behaviours: [twins]}]'")
-    return false
-  }
-
-  fileprivate func withTwinNames<Value>(_ body: () -> Value) -> Value {
-    let groups = groups
-    let first = nodeCount
-    defer { names.groups = groups }
-    let count = min(groups.first?.count ?? 0, NodeSet.capacity - first)
-    if count > 0 {
-      names.groups.append(
-        NodeGroup(
-          singular: "twin", plural: "twins", role: .fixed(count), first: NodeID(first), count: count
-        ))
-    }
-    return body()
   }
 }
 

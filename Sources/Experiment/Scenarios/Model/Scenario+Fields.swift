@@ -69,6 +69,9 @@ extension Scenario {
       .about("The system's own parameters."),
     Field("roles", \.roles, ProgramRole.all, .described("none"))
       .about("The programs of the nodes, with their arguments and files."),
+    Field("disks", \.disks, DiskStamp.type, ifNil: "any folder")
+      .about(
+        "The folder that `--disks` must name. Nocturne writes it into each run that it saves."),
     Field("date", \.date, CalendarTime.type)
       .about("The date and time at the start of a run, for nodes that read the system's clock."),
     Field("clients", \.clients, ClientGroup.type)

@@ -28,6 +28,7 @@ public struct Scenario: Equatable, Sendable {
   /// The system's own parameters, in the order of its schema.
   public package(set) var parameters = Parameters()
   package var roles: [Named<ProgramRole>] = []
+  package var disks: DiskStamp?
   /// The date at which the wall clocks of programs begin.
   package var date = CalendarTime.standard
   package var clients = ClientGroup()
@@ -145,8 +146,8 @@ extension Scenario {
     return nodes
   }
 
-  /// All nodes listed under `byzantine:`.
-  public var byzantineNodes: NodeSet { nodes { $0.field == "byzantine" } }
+  /// All nodes listed under `byzantine:`, and those of Byzantine roles.
+  public var byzantineNodes: NodeSet { nodes { $0.field == "byzantine" }.union(alteredNodes) }
 
   /// Returns the profile of a directed link, by applying all matching rules in order.
   public func linkProfile(from sender: NodeID, to receiver: NodeID) -> LinkProfile {

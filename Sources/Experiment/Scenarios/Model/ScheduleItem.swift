@@ -89,7 +89,7 @@ extension ScheduleItem {
   }
 
   private static let actions: [Field<Self>] = [
-    Field("start", \.start, RoundRule.nodeOrTwin, ifNil: "no start")
+    Field("start", \.start, .nodeOrTwin, ifNil: "no start")
       .about("Gives `choices` to a node's first start. It stands before all other steps."),
     Field("deliver", \.deliver, delivery, ifNil: "no delivery")
       .about("Delivers a message that is in flight."),
@@ -98,8 +98,8 @@ extension ScheduleItem {
       .about("Completes a store's oldest pending write."),
     Field("client", \.client, request, ifNil: "no client")
       .about("Lets a client send its next command."),
-    Field("crash", \.crash, RoundRule.nodeOrTwin, ifNil: "no crash").about("Crashes a node."),
-    Field("restart", \.restart, RoundRule.nodeOrTwin, ifNil: "no restart").about(
+    Field("crash", \.crash, .nodeOrTwin, ifNil: "no crash").about("Crashes a node."),
+    Field("restart", \.restart, .nodeOrTwin, ifNil: "no restart").about(
       "Restarts a node."),
     Field("reset", \.reset, .nodes, ifNil: "no reset")
       .about("Resets the connection between these two servers, in a system with connections."),

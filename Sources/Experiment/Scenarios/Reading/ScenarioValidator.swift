@@ -154,9 +154,11 @@ struct ScenarioValidator {
     }
     let byzantineCount = scenario.byzantineNodes.union(stores).intersection(replicas.nodes).count
     guard byzantineCount > limit else { return }
+    let field: PartialKeyPath<Scenario> =
+      !scenario.byzantine.isEmpty
+      ? \.[field: "byzantine"] : scenario.alteredNodes.isEmpty ? \.storeEntries : \.roles
     section.report(
-      .tooManyByzantineNodes,
-      at: scenario.byzantineNodes.isEmpty ? \.storeEntries : \.[field: "byzantine"],
+      .tooManyByzantineNodes, at: field,
       "\(byzantineCount) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
         + reason,
       hint: "set 'unsafe: true' to allow this")

@@ -72,9 +72,8 @@ package struct FactNamer: Sendable {
 extension FactSchema {
   /// Numbers facts in one byte: first the emitted labels, then the names that only formulas have.
   package func names(after labels: [String]) -> [String] {
-    // The last proposition is `crashed`, which no step emits.
-    Array(
-      (labels + propositions.dropLast().map(\.name).filter { !labels.contains($0) }).prefix(256))
+    let own = propositions.prefix(ownCount).map(\.name)
+    return Array((labels + own.filter { !labels.contains($0) }).prefix(256))
   }
 }
 

@@ -106,13 +106,23 @@ public struct FactSchema: Sendable {
   public let parameters: [String]
   /// The index of the engines' proposition `crashed`; nil if the system has its own of that name.
   let crashed: Int?
+  /// The same for `byzantine`.
+  let byzantine: Int?
+  /// The number of the system's own propositions. Those of the engines follow them.
+  let ownCount: Int
 
-  /// Creates a schema with these propositions, followed by `crashed(node)`.
+  /// Creates a schema with these propositions, followed by `crashed(node)` and `byzantine(node)`.
   public init(_ propositions: [Proposition], parameters: [String] = []) {
-    let down = Proposition(
-      "crashed", [.init("node", .number)], "The node is down.", lifetime: .durable)
-    crashed = propositions.contains { $0.name == down.name } ? nil : propositions.count
-    self.propositions = propositions + (crashed == nil ? [] : [down])
+    var all = propositions
+    func add(_ name: String, _ about: String, _ lifetime: Proposition.Lifetime) -> Int? {
+      if all.contains(where: { $0.name == name }) { return nil }
+      all.append(Proposition(name, [.init("node", .number)], about, lifetime: lifetime))
+      return all.count - 1
+    }
+    crashed = add("crashed", "The node is down.", .durable)
+    byzantine = add("byzantine", "The node is Byzantine in this run.", .latched)
+    ownCount = propositions.count
+    self.propositions = all
     self.parameters = parameters
   }
 

@@ -47,6 +47,11 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
     for text in properties.flatMap(\.strings) { _ = base.internName(text) }
   }
 
+  package mutating func runWillStart(byzantine: NodeSet) {
+    guard let proposition = base.schema.byzantine else { return }
+    for node in byzantine { base.insert(proposition, FactValues(UInt64(node.index))) }
+  }
+
   package mutating func runDidStart(correct: NodeSet) {
     projection.runDidStart(correct: correct, &base)
     for monitor in monitors.indices {
@@ -195,6 +200,8 @@ package protocol FormulaSetMonitoring<Fact>: Sendable {
   associatedtype Fact
 
   /// Called before the first fact, with the set of correct nodes.
+  /// Makes `byzantine` true of these nodes. Call it before ``runDidStart(correct:)``.
+  mutating func runWillStart(byzantine: NodeSet)
   mutating func runDidStart(correct: NodeSet)
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
   /// Called after the last facts of a node that crashes, and before the first of its restart.

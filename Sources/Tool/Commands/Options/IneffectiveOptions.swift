@@ -13,7 +13,7 @@ enum IneffectiveOptions {
       line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
     }
     let common: [Rule] = [
-      (!line.has(.node), [.role, .nodeTimeout], "it belongs to '--node'"),
+      (!line.has(.node), [.role, .disks, .nodeTimeout], "it belongs to '--node'"),
       (line.has(.files), [.json, .trace, .only], "'--files' only writes the files of all nodes"),
       (
         line.has(.node) && line.stringValue(.crypto) != "ideal", [.crypto],
@@ -95,7 +95,7 @@ enum IneffectiveOptions {
   private static func exclusiveModeRule(
     _ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String
   ) -> Rule {
-    let names = (takes + [mode, .node, .role, .nodeTimeout]).map(\.name)
+    let names = (takes + [mode, .node, .role, .disks, .nodeTimeout]).map(\.name)
     return (
       line.has(mode), (OptionTable.all + line.exports).filter { !names.contains($0.name) }, why
     )

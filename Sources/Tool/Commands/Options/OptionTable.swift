@@ -14,7 +14,7 @@ package enum OptionTable {
     .set,
     .crypto,
     .spec,
-    .node, .role, .nodeTimeout, .verify, .each, .explain,
+    .node, .role, .disks, .nodeTimeout, .verify, .each, .explain,
     .until, .only, .files, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
@@ -71,6 +71,10 @@ extension Option {
   package static let role = repeatableOption(
     "role", "NAME=COMMAND", .text, nodeCommands,
     "With --node: the program of this role of the scenario (default: that of --node)")
+  package static let disks = valueOption(
+    "disks", "DIR", .path, nodeCommands,
+    "With --node: the nodes' first files, in one folder for each host name, as '--files' writes them"
+  )
   package static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
     "With --node: how long the program may take for one reply (default: 10 s)")

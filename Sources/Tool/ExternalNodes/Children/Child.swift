@@ -7,6 +7,7 @@ package struct NodeCommand: Sendable {
   var words: [String]
   /// The commands of `--role`. The other roles run this command.
   package var roles: [(name: String, command: NodeCommand)] = []
+  package var disks = NodeDisks()
   let timeoutMilliseconds: UInt64
 
   /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.

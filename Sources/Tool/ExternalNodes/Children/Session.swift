@@ -61,6 +61,7 @@ final class Session: @unchecked Sendable {
   private var aborted = false
   private var tasks = PausedTasks()
   private var busyNode: NodeID?
+  private var attackers: Attackers?
   private let failed = Atomic(false)
 
   var hasFailed: Bool { failed.load(ordering: .relaxed) }
@@ -85,10 +86,9 @@ final class Session: @unchecked Sendable {
   var hasAborted: Bool { withConversation { aborted } }
 
   /// - Parameter describes: Whether a run asks for the nodes' states, to print them.
-  /// - Parameter fieldConstraints: Those of the hello's properties.
   init(
     _ conversation: Conversation, _ scenario: Scenario, isSearch: Bool, adversary: NodeSet = [],
-    seed: UInt64? = nil, describes: Bool = false, fieldConstraints: [FieldConstraint] = [],
+    seed: UInt64? = nil, describes: Bool = false, declared: ExternalSystem,
     checksSpec: Bool = false, onFailure: @escaping @Sendable (ChildFailure) -> Void = { _ in }
   ) {
     self.conversation = conversation
@@ -105,15 +105,15 @@ final class Session: @unchecked Sendable {
     tree = InputTree(conversation)
     reader = EffectReader(
       hello: hello, replicaCount: scenario.cluster.replicas, clients: scenario.clientNodes,
-      fieldConstraints: fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
+      fieldConstraints: declared.fieldConstraints + scenario.formulas.flatMap(\.fieldConstraints))
     volume = hello.hasFiles ? Volume(scenario.faultModel, store: hello.fileStore) : nil
     crashKinds = CrashKinds(scenario.faultModel)
     date = scenario.date
-    let declared = hello.declared
-    neighbours = declared.settings.contains(.topology) ? scenario.neighbours() : []
-    abstracts = checksSpec && declared.spec?.stateVariables.isEmpty == false
+    neighbours = hello.declared.settings.contains(.topology) ? scenario.neighbours() : []
+    abstracts = checksSpec && hello.declared.spec?.stateVariables.isEmpty == false
     // Validation has seen any mistake.
-    roles = (try? NodeRole.all(in: scenario, hello)) ?? []
+    roles = (try? NodeRole.all(in: scenario, hello, declared.disks)) ?? []
+    attackers = Attackers(scenario, hello)
     logWatcher = LogWatcher(roles)
     configuration = WireInput.Start.configuration(of: scenario, hello, hosts: roles.map(\.host))
   }
@@ -131,12 +131,20 @@ final class Session: @unchecked Sendable {
     withConversation { lacks = Measurements.merge(lacks: lacks, new) }
   }
 
+  /// Returns nil unless the run watches its ``Attackers``.
+  func startCopy(of node: NodeID) -> Attackers.Copy? { withConversation { attackers?.start(node) } }
+
+  func note(_ effects: some Sequence<Effect<External>>, of copy: Attackers.Copy) {
+    withConversation { attackers?.note(effects, of: copy) }
+  }
+
   func countSignal() { withConversation { signals += 1 } }
 
   /// Adds what only the programs show, so that a run without it does not count as checked.
   func complete(_ measured: inout Measurements, of scenario: Scenario) {
     pausedTasks.complete(&measured, of: scenario)
     measured.lacks = withConversation { lacks }
+    withConversation { attackers }?.complete(&measured, of: scenario)
     scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
   }
 
@@ -224,7 +232,9 @@ final class Session: @unchecked Sendable {
       }
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
-      if isSearch ? byzantine.contains(node) : !isExplored, let report = reply.panic?.report {
+      if isSearch ? byzantine.contains(node) : !isExplored, let report = reply.panic?.report,
+        attackers?.excuse(report, of: node) != true
+      {
         notePanic(report, of: node)
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }

@@ -206,7 +206,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
   )? {
     let others = earlier.compactMap { $0 as? Self }
     let alike = others.filter { $0.label == label }
-    guard isOwn || isReply,
+    guard isOwn && !External.isForKernel(self) || isReply,
       let change = body.mutated(
         field: field, integers: Hello.current.declared.integers, using: others.map(\.body),
         alike: alike.map(\.body), &random)

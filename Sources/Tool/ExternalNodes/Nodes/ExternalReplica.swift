@@ -21,6 +21,7 @@ struct ExternalReplica: Node {
   private var lastLack: String?
   /// Whether the program has got SIGTERM.
   private var isStopping = false
+  private var copy: Attackers.Copy?
   let node: NodeID
 
   init(_ session: Session, node: NodeID) {
@@ -35,6 +36,7 @@ struct ExternalReplica: Node {
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
     step(input, &context, chooses: true)
     if !hasPanicked { system?.sockets.flush(&context) }
+    if let copy { session.note(context.effects, of: copy) }
   }
 
   /// Chooses the kind of a program's crash. Its peers notice that at once, and its files later.
@@ -57,6 +59,7 @@ struct ExternalReplica: Node {
       let kernel = isRunning ? nil : system
       self = Self(session, node: node)
       system = kernel
+      copy = session.startCopy(of: node)
     }
     if hasPanicked || barrier.beginStep(input, retryTimer: .retryWrite, &context) { return }
     guard var fields = prepare(input, &context)?.fields(session.hello) else {

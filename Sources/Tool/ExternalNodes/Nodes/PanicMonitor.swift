@@ -28,9 +28,10 @@ struct PanicMonitor: Monitor {
 extension Scenario {
   /// Whether a Byzantine node sends messages that its honest code knows nothing of.
   var makesUpMessages: Bool {
-    byzantine.flatMap(\.behaviours).contains {
-      ["mutate", "tamper", "inject", "equivocate", "twins"].contains($0.kind)
-    }
+    !alteredNodes.isEmpty
+      || byzantine.flatMap(\.behaviours).contains {
+        ["mutate", "tamper", "inject", "equivocate", "twins"].contains($0.kind)
+      }
   }
 }
 

@@ -28,13 +28,22 @@ struct NodeRole: Sendable {
   }
 
   /// Returns the role of each node that runs a program, in the order of the nodes.
-  static func all(in scenario: Scenario, _ hello: Hello) throws(Mistake) -> [NodeRole] {
+  static func all(in scenario: Scenario, _ hello: Hello, _ disks: NodeDisks) throws(Mistake)
+    -> [NodeRole]
+  {
     var all: [NodeRole] = []
+    var counts = OrderedMap<String, Int>()
     for role in scenario.roles.filter({ !$0.value.isClient })
       + scenario.roles.filter(\.value.isClient)
     {
-      for index in 0..<role.value.count {
-        let next = try NodeRole(role, index: index, node: NodeID(all.count), hello)
+      let model = scenario.roles.model(of: role)
+      let whole = Named(role.name, role.value.completed(from: model?.value))
+      let prefix = model?.name ?? role.name
+      for _ in 0..<role.value.count {
+        let index = counts[prefix] ?? 0
+        counts[prefix] = index + 1
+        let next = try NodeRole(
+          whole, host: "\(prefix)\(index)", index: index, node: NodeID(all.count), hello, disks)
         if all.contains(where: { $0.host.lowercased() == next.host.lowercased() }) {
           throw Mistake(
             "roles.\(role.name)", "two nodes have the host name '\(next.host)'",
@@ -46,10 +55,11 @@ struct NodeRole: Sendable {
     return all
   }
 
-  private init(_ role: Named<ProgramRole>, index: Int, node: NodeID, _ hello: Hello) throws(Mistake)
-  {
+  private init(
+    _ role: Named<ProgramRole>, host: String, index: Int, node: NodeID, _ hello: Hello,
+    _ disks: NodeDisks
+  ) throws(Mistake) {
     let path = "roles.\(role.name)"
-    let host = "\(role.name)\(index)"
     name = role.name
     self.host = host
     settings = role.value
@@ -70,7 +80,7 @@ struct NodeRole: Sendable {
         path + ".environment", "the names 'NOCTURNE_…' are reserved", hint: "take another name")
     }
     json = JSON(object: [("args", JSON(list: arguments.map { JSON($0) }))])
-    var image = DiskImage()
+    var image = disks.images[host] ?? DiskImage()
     for file in settings.files {
       do { try image.add(Array(filled(file.value).utf8), at: filled(file.name)) } catch {
         throw Mistake(
@@ -88,8 +98,10 @@ struct NodeRole: Sendable {
     }
   }
 
-  /// Checks a scenario's roles against the system, and against the names in `--role`.
-  static func validate(_ scenario: Scenario, _ hello: Hello, commands: [String]) throws(Mistake) {
+  /// Checks a scenario's roles against the system, and against `--role` and `--disks`.
+  static func validate(
+    _ scenario: Scenario, _ hello: Hello, commands: [String], _ disks: NodeDisks
+  ) throws(Mistake) {
     let names = scenario.roles.map(\.name)
     if let name = commands.first(where: { !names.contains($0) }) {
       throw Mistake(
@@ -100,7 +112,18 @@ struct NodeRole: Sendable {
     if names.isEmpty, scenario.operatorRequests.contains(where: hello.isStop) {
       throw Mistake("operator", "only the program of a role gets a signal", hint: "add 'roles:'")
     }
-    for role in try all(in: scenario, hello) {
+    // It would run the client's program, and the run would pass without an attack.
+    for role in scenario.roles where !commands.contains(role.name) {
+      guard let model = scenario.roles.model(of: role), commands.contains(model.name) else {
+        continue
+      }
+      throw Mistake(
+        "roles.\(role.name)", "the Byzantine role '\(role.name)' has no program",
+        hint: "name its altered build, as in '--role \(role.name)=./altered'")
+    }
+    let roles = try all(in: scenario, hello, disks)
+    try disks.validate(scenario, hello, hosts: roles.map(\.host))
+    for role in roles {
       let path = "roles.\(role.name)"
       let settings = role.settings
       if !settings.files.isEmpty, !hello.hasFiles {
@@ -123,6 +146,38 @@ struct NodeRole: Sendable {
           hint: "write 'clients.load: {model: closed}', or give it a 'start' in place of 'after'")
       }
     }
+  }
+}
+
+extension [Named<ProgramRole>] {
+  /// The correct servers among which a Byzantine role takes its place: those before it, or else
+  /// the first ones. It is nil for any other role.
+  fileprivate func model(of role: Element) -> Element? {
+    guard role.value.isByzantine else { return nil }
+    func isCorrectServer(_ other: Element) -> Bool {
+      !other.value.isClient && !other.value.isByzantine
+    }
+    return prefix { $0.name != role.name }.last(where: isCorrectServer)
+      ?? first(where: isCorrectServer)
+  }
+}
+
+extension ProgramRole {
+  /// Takes from another role what this one does not write. It needs no facts, which are ignored.
+  fileprivate func completed(from model: Self?) -> Self {
+    guard let model else { return self }
+    func merged(_ path: KeyPath<Self, [Named<String>]>) -> [Named<String>] {
+      let own = self[keyPath: path]
+      return model[keyPath: path].filter { !own.map(\.name).contains($0.name) } + own
+    }
+    var role = self
+    role.arguments = arguments.isEmpty ? model.arguments : arguments
+    role.environment = merged(\.environment)
+    role.files = merged(\.files)
+    role.awaitedFact = awaitedFact ?? model.awaitedFact
+    role.restartDelay = restartDelay ?? model.restartDelay
+    role.exitCodes = exitCodes.isEmpty ? model.exitCodes : exitCodes
+    return role
   }
 }
 

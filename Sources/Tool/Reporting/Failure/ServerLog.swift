@@ -5,7 +5,7 @@ import NocturneTemporalLogic
 /// A run as an operator sees it: faults, client operations and log lines on one time line.
 package struct ServerLog {
   private struct Line {
-    enum Kind: String { case fault, fact, output }
+    enum Kind: String { case fault, forgery, fact, output }
 
     let event: TraceEntry
     let kind: Kind
@@ -15,6 +15,8 @@ package struct ServerLog {
   /// The action of an event of which only its lines are left.
   private static let folded = "log"
   private static let routineActions = ["deliver", "timer", "stored", "client", "start", folded]
+  /// An altered build forges so much that it would crowd out the other faults.
+  private static let maxForgeries = 4
 
   private var lines: [Line]
 
@@ -32,8 +34,11 @@ package struct ServerLog {
   {
     var past = CausalPast([], violation, older: 0)
     let all = events.filter { $0.step <= violation.step && !lines(of: $0).isEmpty }
-    let faults = all.filter { lines(of: $0).contains { $0.kind == .fault } }
-    let kept = Set((faults.suffix(12) + all.suffix(8)).map(\.step) + past.violating)
+    func last(_ count: Int, with kind: Line.Kind) -> [TraceEntry] {
+      all.filter { lines(of: $0).contains { $0.kind == kind } }.suffix(count)
+    }
+    let shown = last(12, with: .fault) + last(maxForgeries, with: .forgery) + all.suffix(8)
+    let kept = Set(shown.map(\.step) + past.violating)
     past.steps = all.filter { isLong || kept.contains($0.step) }.map { event in
       var event = isLong ? event : event.keepingLosses(3)
       if routineActions.contains(event.action) { event.action = folded }
@@ -54,6 +59,8 @@ package struct ServerLog {
         lines.append((kind, String(text.trimmingPrefix(TraceEntry.processPrefix))))
       } else if ["lost: ", "paused: ", "resumed: "].contains(where: text.hasPrefix) {
         lines.append((.fault, text))
+      } else if text.hasPrefix("forges a message: ") {
+        lines.append((.forgery, text))
       } else if !text.hasPrefix("files: ") {
         lines.append((.output, text.replacing("\t", with: "  ")))
       } else if text.contains(": EIO") {
@@ -66,7 +73,9 @@ package struct ServerLog {
 
   /// The last faults, the facts of the violation, and the last lines.
   func summary(violating: [UInt64]) -> ServerLog {
-    let faults = lines.indices.filter { lines[$0].kind == .fault }.suffix(15)
+    let faults =
+      Array(lines.indices.filter { lines[$0].kind == .fault }.suffix(15))
+      + lines.indices.filter { lines[$0].kind == .forgery }.suffix(Self.maxForgeries)
     let isPanic = lines.last?.event.traceback.isEmpty == false
     let last = lines.map { isPanic && $0.event.step == lines.last?.event.step ? $0.text : "" }
     let end = Self.startOfPanic(in: last) ?? lines.indices.suffix(6)
@@ -89,7 +98,7 @@ package struct ServerLog {
     lines.map { line in
       let step = "#\(line.event.step)"
       let time = NumberFormat.milliseconds(line.event.microseconds)
-      let mark = line.kind == .fault ? "!" : line.kind == .fact ? ">" : " "
+      let mark = line.kind == .output ? " " : line.kind == .fact ? ">" : "!"
       let gaps = [7 - step.count, 14 - time.count, 10 - line.event.node.count].map {
         Text.spaces(max($0, 1))
       }
@@ -128,7 +137,7 @@ package struct ServerLog {
     #log table { font: 13px/1.4 ui-monospace, monospace; width: 100%; margin-top: 1em }
     #log td { border: 0; padding: 1px 6px; text-align: left; vertical-align: top; white-space: pre }
     #log td:last-child { width: 100%; white-space: pre-wrap; overflow-wrap: anywhere }
-    #log .fault { background: #f803 }
+    #log .fault, #log .forgery { background: #f803 }
     #log .fact { background: #08f2 }
     #log .violating { background: #f004; font-weight: bold }
     """

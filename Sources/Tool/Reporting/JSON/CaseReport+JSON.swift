@@ -29,6 +29,7 @@ extension CaseReport: JSONRecord {
       "spinPlaces": measured.spinPlaces.unlessEmpty, "lacks": measured.lacks.unlessEmpty,
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
       "skippedSteps": measured.skippedSteps.unlessNil,
+      "excusedPanic": measured.excusedPanic.unlessNil,
       "progress": measured.progress.map(\.json).unlessNil,
     ]
   }

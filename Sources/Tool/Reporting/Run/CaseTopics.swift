@@ -19,7 +19,10 @@ struct CaseTopics {
     Block.section("Properties: " + item.verdictCountsText, isOpen: !item.notable.isEmpty) {
       if let text = item.measured.ignoredFactsText { Block.paragraph("Note: \(text).") }
       if ![item].progressText.isEmpty { Block.paragraph("Progress: \([item].progressText).") }
-      describeLacks(item.measured.lacks).map { Block.paragraph("Not covered is \($0).") }
+      (describeLacks(item.measured.lacks)
+        + [item.measured.excusedPanic].compactMap { $0.map(describeExcusedPanic) }).map {
+          Block.paragraph("Not covered is \($0).")
+        }
       if !item.measured.spinPlaces.isEmpty {
         Block.paragraph("Note: \(describeSpins(at: item.measured.spinPlaces)).")
       }

@@ -218,7 +218,8 @@ package struct RunSummary: Sendable {
     Block.rows(
       "not covered",
       ["other seeds, and faults that the scenario does not list"]
-        + describeLacks(cases.flatMap(\.measured.lacks)))
+        + describeLacks(cases.flatMap(\.measured.lacks))
+        + cases.compactMap(\.measured.excusedPanic).prefix(1).map(describeExcusedPanic))
     if described.allSatisfy({ $0.mainFailure == nil }) {
       Block.list("vacuous", names(with: .vacuous), lines: 1)
       Block.row("progress", cases.progressText)

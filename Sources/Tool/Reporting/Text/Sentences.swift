@@ -367,3 +367,7 @@ func describeLacks(_ lacks: [String]) -> [String] {
   let list = Text.list(lacks.withoutDuplicates, within: 140)
   return lacks.isEmpty ? [] : ["what the nodes' machines lack: " + list]
 }
+
+func describeExcusedPanic(_ panic: String) -> String {
+  "the attack after the panic of " + Text.truncated(panic, to: 140)
+}

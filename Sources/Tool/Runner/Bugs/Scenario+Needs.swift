@@ -3,7 +3,10 @@ import NocturneKit
 extension Scenario {
   /// The kinds of fault that it has. Only progress distinguishes a lost message from a late one.
   func kindsOfFault(forProgress: Bool) -> [SavedBug.Need] {
-    SavedBug.Need.allCases.filter { removing($0, forProgress: forProgress) != nil }
+    SavedBug.Need.allCases.filter {
+      // No edit of the scenario makes an altered build correct.
+      $0 == .byzantine && !alteredNodes.isEmpty || removing($0, forProgress: forProgress) != nil
+    }
   }
 
   /// Returns the scenario without one kind of fault, not validated; nil if it has no such fault.
@@ -22,7 +25,7 @@ extension Scenario {
       && edited.linkRules == linkRules
     if isSame { return nil }
     if kind == .death { edited.removeDeaths() }
-    if kind == .byzantine { edited.removeTwinsFromRounds() }
+    if kind == .byzantine { edited.removeTwinsFromSides() }
     return edited
   }
 }
@@ -48,10 +51,10 @@ extension SavedBug.Need {
 }
 
 extension Scenario {
-  fileprivate mutating func removeTwinsFromRounds() {
+  fileprivate mutating func removeTwinsFromSides() {
     let nodes = NodeSet(0..<nodeCount)
     faults = faults.compactMap { fault in
-      guard fault.rounds != nil else { return fault }
+      guard fault.separation != nil, fault.trigger == nil else { return fault }
       let sides = fault.sides.map(nodes.intersection).filter { !$0.isEmpty }
       guard sides.count > 1 else { return nil }
       return fault.with {

@@ -79,7 +79,7 @@ extension FaultGenerator {
     let count = max(scenario.cluster.quorum - twins.count, 1)
     var inside = twins + correct.prefix(count)
     var outside =
-      twins.map { NodeID(scenario.nodeCount + Int($0.index)) } + correct.dropFirst(count)
+      twins.map(scenario.twin) + correct.dropFirst(count)
     let phases = profile.messageTypes
     let move = chance(.even) ? phases.count - 1 : below(phases.count + 1)
     for (phase, type) in phases.enumerated() {
@@ -192,8 +192,7 @@ extension FaultGenerator {
       let side = below(2)
       sides[side].append(node)
       guard twins.contains(node) else { continue }
-      sides[chance(.dominant) ? 1 - side : side].append(
-        NodeID(scenario.nodeCount + Int(node.index)))
+      sides[chance(.dominant) ? 1 - side : side].append(scenario.twin(of: node))
     }
     return sides
   }

@@ -12,7 +12,7 @@ extension FaultGenerator {
   }
 
   /// Lets the run last until this time. A run that checks only safety also ends then.
-  private mutating func end(at time: Ticks) {
+  mutating func end(at time: Ticks) {
     guard mayLengthen else { return }
     if time > edited.duration { return edited.lengthen(by: time - edited.duration) }
     var shorter = edited

@@ -6,12 +6,12 @@ enum FaultSource: Sendable {
   case outages, longOutage, triggers, leaderFaults, quickRestarts, restartOfOthers, deaths
   case loss, duplicates, reordering, delays, slowLinks, heldMessages, wrongClocks
   case rounds, manyRounds, roundsOfTwins, blockedType, isolatedClients, weakQuorum
-  case twins, behaviours, behavioursOfFewer, silence, mutations, forgeries
+  case twins, splits, behaviours, behavioursOfFewer, silence, mutations, forgeries
   case byzantineClient, byzantineOthers, singleAttack
   case storeFault, writeErrors, repeatedRestarts, errorsAndRestarts, timeForRetries
   case survivingWrites, crashAmongFileCalls
   case taskPauses, races, failovers
-  case forgetfulVoters, laggard, sleepingLeader, thinRounds, powerLoss, oldCopies, nextField
+  case forgetfulVoters, laggard, sleepingLeader, thinRounds, powerLoss, oldCopies, swap, nextField
 }
 
 extension FaultGenerator {
@@ -28,10 +28,17 @@ extension FaultGenerator {
 
   /// The thing that the system lacks for a source. The fault model is left to ``admit(_:)``.
   private func obstacle(to source: FaultSource) -> String? {
-    let hasMutate = schema.behaviours.contains { $0.name == "mutate" }
+    let hasMutate = schema.behaviours.contains { $0.name == "mutate" && $0.isAvailable }
     let hasFiles = scenario.stores.contains { $0.name == SystemSchema.fileStore }
     let (isPossible, reason) =
       switch source {
+      case .splits, .swap:
+        (schema.hasOnlyPackets && scenario.faultModel.isByzantine, "it is no Byzantine program")
+      case .rounds where schema.hasOnlyPackets, .roundsOfTwins where schema.hasOnlyPackets:
+        (false, SystemSchema.opacity)
+      case .mutations where schema.hasOnlyPackets, .nextField where schema.hasOnlyPackets,
+        .forgeries where schema.implements.contains(.roles):
+        (byzantine.isEmpty, SystemSchema.opacity)
       case .ownDraws: (!drawnFields.isEmpty, "the scenario draws nothing")
       case .calm:
         (!schema.tuning.resendTimeouts.isEmpty, "the system does not name its resend timeouts")
@@ -47,7 +54,9 @@ extension FaultGenerator {
       case .mutations, .nextField:
         (hasMutate || byzantine.isEmpty, "the system's nodes do not conform to 'Forging'")
       case .byzantineClient: (hasMutate && !scenario.clientNodes.isEmpty, "no client can forge")
-      case .byzantineOthers: (!furtherRoles.isEmpty, "the system has no further role")
+      case .byzantineOthers:
+        // The only further role of programs is that of their clients.
+        (!furtherRoles.isEmpty && scenario.roles.isEmpty, "the system has no further role")
       case .storeFault, .writeErrors, .repeatedRestarts, .errorsAndRestarts:
         (!scenario.stores.isEmpty, "the system has no store and no files")
       case .crashAmongFileCalls: (hasFiles, "the system has no files")
@@ -87,6 +96,7 @@ extension FaultGenerator {
     case .isolatedClients: isolateClients()
     case .weakQuorum: limitClientsToWeakQuorum()
     case .twins: addTwins()
+    case .splits: addSplits()
     case .behaviours: addBehaviours(to: attackers())
     // Dead and Byzantine replicas share one bound.
     case .behavioursOfFewer: addBehaviours(to: byzantine.dropLast())
@@ -111,6 +121,7 @@ extension FaultGenerator {
     case .sleepingLeader: addSleepingLeader()
     case .thinRounds: addThinRounds()
     case .oldCopies: addOldCopies()
+    case .swap: addSwap()
     case .powerLoss: addPowerLoss()
     case .nextField: mutateNextField()
     }

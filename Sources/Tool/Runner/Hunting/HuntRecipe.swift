@@ -52,6 +52,10 @@ struct HuntRecipe: Sendable {
     Self(
       strategy: .twins, share: 10, needs: [.twins],
       choices: [[.twins: 100], [.behaviours: 40], [.delays: 40, .rounds: 60]]),
+    // Packets have no round, so programs get their sides by time.
+    Self(
+      strategy: .twins, share: 20, needs: [.splits], choices: [[.splits: 100]], common: nil,
+      demandsProgress: false),
     Self(
       strategy: .mutations, share: 5, needs: [.mutations],
       choices: [
@@ -114,6 +118,7 @@ struct HuntRecipe: Sendable {
     // A copy must be several timeouts old, and a small world does not last so long.
     story(.oldCopies, share: 4, weightInSmallWorlds: 0),
     story(.powerLoss, share: 1, demandsProgress: true),
+    story(.swap, share: 20, after: [:]),
   ]
 
   /// Most runs of a story have no other fault, because that would spoil it.

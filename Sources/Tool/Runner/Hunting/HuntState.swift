@@ -119,8 +119,10 @@ package struct HuntState: Canonical {
     report.coverage.add(.message, hunted.schema.messages, areReached: false)
     report.coverage.add(.fault, hunted.allowedFaults.map(\.name), areReached: false)
     if scenario.faultModel.isByzantine {
-      report.coverage.add(
-        .behaviour, schema.behaviours.filter(\.isAvailable).map(\.name), areReached: false)
+      let behaviours = schema.behaviours.filter {
+        $0.isAvailable || $0.unavailableReason == SystemSchema.opacity
+      }
+      report.coverage.add(.behaviour, behaviours.map(\.name), areReached: false)
     }
     if let replicas = hunted.worlds.first?.scenario.cluster.replicas,
       replicas < scenario.cluster.replicas
@@ -134,7 +136,9 @@ package struct HuntState: Canonical {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
     }
     report.coverage.add(.omitted, run.omitted, areReached: false)
-    if let panic = run.byzantinePanic { report.coverage.add(.attack, [panic], areReached: false) }
+    if let panic = run.byzantinePanic ?? run.record?.measured.excusedPanic {
+      report.coverage.add(.attack, [panic], areReached: false)
+    }
     for gap in [run.gapAfterByzantinePanic, run.gapAfterPause, run.doubt] { doubt(gap) }
     if run.gapAfterPause != nil {
       report.coverage.add(.property, [Panic.property], areReached: true)

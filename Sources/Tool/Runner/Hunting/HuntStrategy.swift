@@ -8,7 +8,8 @@ public enum HuntStrategy: String, CaseIterable, Sendable {
   case swarm
   /// Messages get long-tailed delays or priorities, and timeouts overtake them.
   case delays
-  /// Byzantine nodes run as two copies. Each round has its own leader and partition.
+  /// Byzantine nodes run as two copies. Each round has its own leader and partition; programs
+  /// are split by time.
   case twins
   /// Byzantine nodes make small changes to their messages. Some rounds are partitioned.
   case mutations

@@ -174,6 +174,9 @@ func (s *SimState) Now(real func() (int64, int32, int64)) (int64, int32, int64) 
 	return s.Wall / 1e9, int32(s.Wall % 1e9), s.Monotonic
 }
 
+// IsInClockLoop reports whether a goroutine has slept in this step because it kept reading the clock.
+func (s *SimState) IsInClockLoop() bool { return s.readings > simFreeReadings }
+
 // Goroutine returns the number of its caller.
 func (s *SimState) Goroutine() uint64 { return uint64(getg().goid) }
 

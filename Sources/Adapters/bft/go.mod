@@ -1,0 +1,3 @@
+module example.com/bft
+
+go 1.19

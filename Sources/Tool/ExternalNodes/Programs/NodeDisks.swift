@@ -1,0 +1,70 @@
+import NocturneHost
+import NocturneKit
+
+/// The folder of `--disks`. Each folder in it has a node's host name, and stands for its `/`.
+package struct NodeDisks: Sendable {
+  /// Every start of a node copies its files. The limits also end a cycle of links.
+  private static let maxBytes = 256 << 20
+  private static let maxEntries = 10_000
+
+  /// By host name.
+  private(set) var images = OrderedMap<String, DiskImage>()
+  /// Nil without the option.
+  private(set) var stamp: DiskStamp?
+
+  init() {}
+
+  /// Reads the folder. It ignores the files beside the nodes' folders, and hidden folders there.
+  package init(reading path: String) throws(FileError) {
+    let hosts = try FileSystem.entryNames(in: path).filter {
+      !$0.hasPrefix(".") && FileSystem.kind(of: "\(path)/\($0)") == .folder
+    }
+    if hosts.isEmpty { throw FileError("use", path, reason: "it has no folder for a node") }
+    var pending = hosts.map { (host: $0, file: "/") }[...]
+    var bytesLeft = Self.maxBytes
+    var digests: [Digest] = []
+    while let (host, file) = pending.popFirst() {
+      let real = "\(path)/\(host)\(file)"
+      var bytes: [UInt8] = []
+      if file.hasSuffix("/") {
+        pending += try FileSystem.entryNames(in: real).map {
+          (host, file + $0 + (FileSystem.kind(of: real + $0) == .folder ? "/" : ""))
+        }
+      } else {
+        bytes = try FileSystem.content(of: real, limit: Self.maxBytes)
+      }
+      bytesLeft -= bytes.count
+      guard bytesLeft >= 0, digests.count / 2 + pending.count < Self.maxEntries else {
+        throw FileError("use", path, reason: "it has over 256 MiB, or over 10,000 files")
+      }
+      do { try images[host, default: DiskImage()].add(bytes, at: file) } catch {
+        throw FileError("use", real, reason: "a node's machine has a folder of this name")
+      }
+      digests += [Array((host + file).utf8), bytes].map { Hashing.blake2b($0) }
+    }
+    let name = (FileSystem.realPath(of: path) ?? path).split(separator: "/").last ?? "/"
+    let digest = Hashing.blake2b(digests.flatMap(\.bytes)).hex.prefix(16)
+    stamp = DiskStamp(name: String(name), digest: String(digest))
+  }
+
+  /// Checks that the folder is the one that the scenario needs, and has only disks of its nodes.
+  func validate(_ scenario: Scenario, _ hello: Hello, hosts: [String]) throws(NodeRole.Mistake) {
+    if let needed = scenario.disks, needed.digest != stamp?.digest {
+      let given = stamp.map { ", and '\($0.name)' has other files than it had" } ?? ""
+      throw .init(
+        "disks", "this run was saved with the folder '\(needed.name)'\(given)",
+        hint: "give that folder to '--disks'; '--set disks=off' makes a new run without it")
+    }
+    if stamp != nil, !hello.hasFiles {
+      throw .init(
+        "system", "'--disks' needs a system with files",
+        hint: "declare them in the program of '--node'")
+    }
+    guard let name = images.keys.first(where: { !hosts.contains($0) }) else { return }
+    throw .init(
+      "roles", "'--disks' has the folder '\(name)', but no node has this host name",
+      hint: hosts.isEmpty
+        ? "add 'roles:'"
+        : "rename the role or the folder; " + DidYouMean.formatKnownNames(hosts, kind: "hosts"))
+  }
+}
