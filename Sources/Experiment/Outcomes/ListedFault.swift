@@ -34,7 +34,8 @@ package struct ListedFault: Canonical {
     let lack =
       switch kind {
       case Self.awaitedFact: "was never emitted"
-      case Self.alteredBuild, "twin": "never took part"
+      case Self.alteredBuild: "never attacked"
+      case "twin": "never took part"
       default: "was never injected"
       }
     let subject = kind == Self.awaitedFact ? path : "faults.\(kind)"

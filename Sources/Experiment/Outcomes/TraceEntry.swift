@@ -120,6 +120,9 @@ package struct TraceEntry: Canonical {
   /// The start of a log line by which Nocturne reports the start or the end of a program.
   package static let processPrefix = "process: "
 
+  /// The start of the log line by which an altered build reports a changed message.
+  package static let forgeryPrefix = "forges a message: "
+
   /// A sentence on the files that a restart has found damaged, from the lines that `Volume` logs.
   package var powerLossText: String? {
     let losses = log.drop { $0 != "files: power loss" }.dropFirst().prefix { $0.hasPrefix("lost:") }

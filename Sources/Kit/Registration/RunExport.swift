@@ -1,6 +1,6 @@
 import NocturneCryptography
 
-/// A correct node at the end of a run.
+/// A node at the end of a run.
 package struct FinishedNode {
   /// The node's state, of the system's node type.
   package let state: Any
@@ -25,15 +25,18 @@ package struct RunExport: Sendable {
   package let name: String
   /// The help of the option: one sentence without a full stop.
   package let about: String
-  /// Makes the files from the correct nodes. The provider can sign with their keys.
+  /// If false, it gets only the correct nodes.
+  package let includesByzantine: Bool
+  /// Makes the files from the nodes. The provider can sign with their keys.
   package let make: @Sendable ([FinishedNode], CryptoProvider) -> Content
 
   package init(
-    _ name: String, about: String,
+    _ name: String, about: String, includesByzantine: Bool = false,
     make: @escaping @Sendable ([FinishedNode], CryptoProvider) -> Content
   ) {
     self.name = name
     self.about = about
+    self.includesByzantine = includesByzantine
     self.make = make
   }
 }

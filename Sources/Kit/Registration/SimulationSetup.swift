@@ -68,7 +68,8 @@ struct SimulationSetup<N: Node> {
       }
     }
     if let export = request.export {
-      let nodes = NodeSet(0..<cluster.members.count).subtracting(plan.faults.byzantine).map {
+      let ignored = export.includesByzantine ? [] : plan.faults.byzantine
+      let nodes = NodeSet(0..<cluster.members.count).subtracting(ignored).map {
         FinishedNode(
           state: unwrap(simulator.state(of: $0)), records: simulator.durableRecords(of: $0),
           key: cluster.members[Int($0.index)].key)

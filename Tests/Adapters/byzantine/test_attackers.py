@@ -135,6 +135,13 @@ class PartitionTests(test_verdicts.NodeTest):
             text = self.text(1, command, "n.yaml", "--set", setting % 2)
             self.assertIn("verdict: Exact violated", text)
 
+    def test_a_name_is_no_node(self):
+        node = '    def on_start(self, ctx): ctx.emit("chose", "node1")\n'
+        self.write(
+            node, 'n: 1\nformulas: {P: "forall v: G (byzantine(node: v) -> !chose(value: v))"}'
+        )
+        self.assertIn("uses it as a number", self.text(65, "run", "n.yaml"))
+
 
 class ProgramTests(test_verdicts.NodeTest):
     def setUp(self):
@@ -153,6 +160,9 @@ class ProgramTests(test_verdicts.NodeTest):
             text = self.text(0, *words, "--set=roles.app.environment.JOINS=8")
             self.assertIn("twin 1 of 1 had an effect", text)
 
+    def test_a_hunt_whose_twins_miss_their_set_up_is_inconclusive(self):
+        self.unchecked("no twin ever took part", "hunt", "n.yaml", "--strategy=twins", "--runs=6")
+
     def test_an_altered_build_takes_the_next_place(self):
         log = self.log(*ALTERED, "--set=roles.attacker.environment={B: own}")
         self.assertRegex(log, r"replica 3 +runs node3 \['3'\] a own")
@@ -166,7 +176,7 @@ class ProgramTests(test_verdicts.NodeTest):
         text = self.text(0, "run", "n.yaml", *ALTERED, own % "late")
         self.assertIn("the attack after the panic of replica 3: AssertionError", text)
         self.unchecked(
-            "build of replica 3 never took part", "run", "n.yaml", *ALTERED, own % "early"
+            "build of replica 3 never attacked", "run", "n.yaml", *ALTERED, own % "early"
         )
         correct = (ALTERED[0], own % "late")
         self.assertIn("One violated", self.text(1, "run", "n.yaml", *correct))
@@ -202,7 +212,7 @@ class ProgramTests(test_verdicts.NodeTest):
 
     def make_disks(self):
         dice = random.Random(1)
-        for host in ("node0", "node3", "app0"):
+        for host in ("node0", "node1", "node2", "node3"):
             for path in ("key", "node/data/ä b", "etc/empty"):
                 file = self.folder / "disks" / host / path
                 file.parent.mkdir(parents=True, exist_ok=True)
@@ -211,9 +221,9 @@ class ProgramTests(test_verdicts.NodeTest):
 
     def test_disks_are_the_inverse_of_files(self):
         self.make_disks()
-        self.text(0, "replay", "n.yaml", "--disks=disks", "--files=once")
+        self.text(0, "replay", "n.yaml", "--disks=disks", "--files=once", *ALTERED)
         self.assertLessEqual(self.tree("disks").items(), self.tree("once").items())
-        self.assertNotIn("node1/key", self.tree("once"))
+        self.assertNotIn("app0/key", self.tree("once"))
         self.text(0, "replay", "n.yaml", "--disks=once", "--files=twice")
         self.assertEqual(self.tree("twice"), self.tree("once"))
         own = "--set=roles.node.files={/key: short}"
@@ -227,6 +237,7 @@ class ProgramTests(test_verdicts.NodeTest):
             0, "shrink", "n.yaml", "--seed=1", "--disks=disks", fails, "--out=s.yaml", "--budget=3"
         )
         (self.folder / "disks").rename(self.folder / "moved")
+        (self.folder / "moved/node0/tmp").mkdir()
         self.text(0, "run", "s.yaml", "--disks=moved")
         self.assertIn("saved with the folder 'disks'", self.text(65, "run", "s.yaml"))
         (self.folder / "moved/node0/etc/empty").write_text("x")
@@ -235,6 +246,8 @@ class ProgramTests(test_verdicts.NodeTest):
 
     def test_a_wrong_folder_is_refused(self):
         self.make_disks()
+        five = "--set=roles.node.count=5"
+        self.assertIn("no folder 'node4'", self.text(65, "run", "n.yaml", "--disks=disks", five))
         (self.folder / "disks/node4").mkdir()
         self.assertIn("'node4', but no node", self.text(65, "run", "n.yaml", "--disks=disks"))
         (self.folder / "disks/node4/loop").symlink_to("..")

@@ -1,5 +1,6 @@
 """The example of a Byzantine server. It needs NOCTURNE, and Go on the PATH."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -26,23 +27,28 @@ class ExampleTests(unittest.TestCase):
         cls.folder = Path(tempfile.mkdtemp())
         cls.addClassCleanup(shutil.rmtree, cls.folder)
         shutil.copytree(ROOT / "Sources/Adapters/bft", cls.folder, dirs_exist_ok=True)
-        sends = shutil.copytree(cls.folder / "server", cls.folder / "attacker") / "network.go"
-        text = sends.read_text().replace('"net"', '"net"; "nocturne/forge"')
-        answer = "encodeFields(nil, messages...)"
-        sends.write_text(text.replace(answer, f"forge.Protobuf({answer}, 20)"))
+        builds = {"server": "node", "client": "app"}
+        for name, percent in [("altered", 20), ("idle", 0)]:
+            sends = (
+                shutil.copytree(cls.folder / "server", cls.folder / f"{name}-source") / "network.go"
+            )
+            text = sends.read_text().replace('"net"', '"net"; "nocturne/forge"')
+            answer = "encodeFields(nil, messages...)"
+            sends.write_text(text.replace(answer, f"forge.Protobuf({answer}, {percent})"))
+            builds[sends.parent.name] = name
         commands = [
             [os.environ["NOCTURNE"], "build", "./" + source, "--out", out]
-            for source, out in [("server", "node"), ("client", "app"), ("attacker", "altered")]
+            for source, out in builds.items()
         ]
         commands += [["go", "run", "./server", "init", "-n", n, "-seed", "1", n] for n in "45"]
         for command in commands:
             subprocess.run(command, cwd=cls.folder, check=True)
 
-    def nocturne(self, code, *words):
-        command = [os.environ["NOCTURNE"], *words, "--node=./app", "--role=node=./node"]
+    def nocturne(self, code, *words, node="node"):
+        command = [os.environ["NOCTURNE"], *words, "--node=./app", f"--role=node=./{node}"]
         done = run(command + ([] if FIVE[0] in words else ["--disks=4"]), cwd=self.folder)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        return done.stdout
+        return done.stdout + done.stderr
 
     def test_one_twin_is_safe_and_two_fork(self):
         words = ("run", "bft", "--seeds=1..2", "--set=properties=[Agreement]")
@@ -66,6 +72,32 @@ class ExampleTests(unittest.TestCase):
         self.nocturne(0, *words)
         text = self.nocturne(1, *words, "--set=planted=length")
         self.assertRegex(text, r"(?s)! forges a message: field 5\.5 .*cannot convert slice")
+
+    def test_a_forger_must_forge_and_be_byzantine(self):
+        self.assertIn(
+            "never attacked",
+            self.nocturne(2, "run", "bft", *ATTACKER[:2], "--role=attacker=./idle"),
+        )
+        correct = (
+            "run",
+            "bft",
+            "--set=roles={node: {count: 4, args: [run, /]}, app: {client: true}}",
+        )
+        self.assertIn("a correct node has forged", self.nocturne(65, *correct, node="altered"))
+
+    def test_a_fast_ticker_takes_one_step_a_millisecond(self):
+        text = self.nocturne(0, "run", "bft", "--each", "--json", "--set=duration=3 s")
+        self.assertIn(json.loads(text)["cases"][0]["each"][0]["events"], range(12_000, 16_000))
+
+    @slow
+    def test_a_plain_hunt_finds_each_bug(self):
+        for bug, words, violated in [
+            ("majority", FIVE, "Agreement"),
+            ("unsaved", (), "NoDoubleVote"),
+            ("length", ATTACKER, "NoPanic"),
+        ]:
+            text = self.nocturne(1, *HUNT, *words, "--runs=200", f"--set=planted={bug}")
+            self.assertIn(f"verdict: {violated} violated", text)
 
     @slow
     def test_the_correct_server_passes_a_hunt(self):

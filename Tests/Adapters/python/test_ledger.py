@@ -94,6 +94,14 @@ class LedgerTests(test_end_to_end.ProgramTest):
         self.write(BANK.replace("< 0", "< 1"))
         self.assertIn("FAIL A15", self.nocturne(1, "audit", "out"))
 
+    def test_formulas_see_crashed_and_byzantine_nodes(self):
+        for fact, fault in [
+            ("crashed", "crashes: [{node: replica 1, at: 1 s, restart: 2 s}]"),
+            ("byzantine", "byzantine: [{nodes: replica 1, behaviours: []}]"),
+        ]:
+            self.write("pass", fields=f'{fault}\nformulas: {{P: "G !{fact}(node: 1)"}}\n')
+            self.assertIn("verdict: P violated", self.nocturne(1, "run", "a.yaml"))
+
     def test_nondeterminism_is_reported(self):
         for fold in (
             "state['k'] = time.time() > 0",

@@ -98,7 +98,7 @@ struct ParametricMonitorTests {
     }
     while true {
       // The last proposition is `crashed`, which no node emits.
-      let number = Int(random.randomBelow(UInt64(schema.propositions.count - 1)))
+      let number = Int(random.randomBelow(UInt64(schema.own.count)))
       let declaration = schema.propositions[number]
       guard isUsed[number] else { continue }
       let values = declaration.fields.map { _ in random.randomBelow(3) }

@@ -36,8 +36,13 @@ func run(node *nocturne.Program) {
 	for number := 0; number < transactions; number++ {
 		transaction := fmt.Sprintf("%c%d", 'a'+node.Me-node.N, number)
 		node.Emit("submitted", transaction)
-		for !isCommitted(transaction, node.Hosts()[node.Choose(node.N)]) {
-			time.Sleep(50 * time.Millisecond)
+		// Among f + 1 validators, one is correct.
+		for confirmed := map[string]bool{}; len(confirmed) <= node.F; {
+			if host := node.Hosts()[node.Choose(node.N)]; isCommitted(transaction, host) {
+				confirmed[host] = true
+			} else {
+				time.Sleep(50 * time.Millisecond)
+			}
 		}
 	}
 }

@@ -41,7 +41,7 @@ func makeTestnet(folder string, count int, random io.Reader) error {
 	err := os.Mkdir(folder, 0o700)
 	for index := 0; index < count && err == nil; index++ {
 		home := fmt.Sprint(folder, "/node", index)
-		if err = os.MkdirAll(home+"/data", 0o700); err == nil {
+		if err = os.Mkdir(home, 0o700); err == nil {
 			err = os.WriteFile(home+"/key", seeds[index], 0o600)
 		}
 		if err == nil {

@@ -3,7 +3,8 @@
 //	server init -n 5 testnet   makes a folder with the keys of each validator
 //	server run testnet/node0   runs one validator
 //
-// The variable BUG plants one of three bugs: majority, unsaved or length.
+// The variable BUG plants one of three bugs: majority, unsaved or length. Even without one, it is
+// only an example: it keeps all messages, so a Byzantine validator could flood it.
 package main
 
 import (
@@ -42,7 +43,7 @@ func run(home string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	v := newValidator(keys, store{home + "/data"})
+	v := newValidator(keys, store{home})
 	go listen(keys, peerPort, v.serveGossip)
 	go listen(nil, clientPort, v.serveClient)
 	for peer := range keys.validators {

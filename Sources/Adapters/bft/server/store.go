@@ -14,7 +14,7 @@ type store struct{ folder string }
 
 // load returns nil if the height has no file.
 func (s store) load(height uint64) [][]byte {
-	bytes, err := os.ReadFile(fmt.Sprint(s.folder, "/", height))
+	bytes, err := os.ReadFile(fmt.Sprint(s.folder, "/height", height))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		log.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func (s store) load(height uint64) [][]byte {
 // save returns when the messages are durable. It writes all of them again after an error, because
 // a second fsync would not bring back what the first has lost.
 func (s store) save(height uint64, messages [][]byte) {
-	for s.replace(fmt.Sprint(s.folder, "/", height), encodeFields(nil, messages...)) != nil {
+	for s.replace(fmt.Sprint(s.folder, "/height", height), encodeFields(nil, messages...)) != nil {
 		time.Sleep(10 * time.Millisecond)
 	}
 }

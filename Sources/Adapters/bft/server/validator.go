@@ -127,7 +127,7 @@ func (v *validator) vote(h *height) {
 	} else if leader == me {
 		v.sign(proposal, waiting.block)
 	}
-	if p := h.signed(proposal, round, leader); p.kind != 0 && h.allows(me, p.block) {
+	if p := h.signed(proposal, round, leader); p.kind != 0 && !v.committed[p.block] && h.allows(me, p.block) {
 		v.sign(prevote, p.block)
 	}
 	if prepared.kind != 0 && prepared.round == round {

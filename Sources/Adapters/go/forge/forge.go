@@ -1,5 +1,5 @@
-// Package forge turns a server into a Byzantine one. Add one line where it sends a protocol buffer,
-// before the encryption:
+// Package forge turns a server into a Byzantine one. Add one line where it has encoded a protocol
+// buffer, and has not yet framed or encrypted it:
 //
 //	bytes = forge.Protobuf(bytes, 20)
 //
@@ -12,6 +12,9 @@ import (
 	"fmt"
 	"math"
 )
+
+// After this line, Nocturne does not let a run pass in which the program has forged nothing.
+func init() { println("can forge messages") }
 
 // Protobuf returns the message, or in so many percent of the calls a copy with one changed field.
 //

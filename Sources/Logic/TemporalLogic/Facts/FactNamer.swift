@@ -72,8 +72,7 @@ package struct FactNamer: Sendable {
 extension FactSchema {
   /// Numbers facts in one byte: first the emitted labels, then the names that only formulas have.
   package func names(after labels: [String]) -> [String] {
-    let own = propositions.prefix(ownCount).map(\.name)
-    return Array((labels + own.filter { !labels.contains($0) }).prefix(256))
+    Array((labels + own.map(\.name).filter { !labels.contains($0) }).prefix(256))
   }
 }
 

@@ -109,7 +109,10 @@ public struct FactSchema: Sendable {
   /// The same for `byzantine`.
   let byzantine: Int?
   /// The number of the system's own propositions. Those of the engines follow them.
-  let ownCount: Int
+  private let ownCount: Int
+
+  /// The propositions without those of the engines.
+  package var own: ArraySlice<Proposition> { propositions.prefix(ownCount) }
 
   /// Creates a schema with these propositions, followed by `crashed(node)` and `byzantine(node)`.
   public init(_ propositions: [Proposition], parameters: [String] = []) {

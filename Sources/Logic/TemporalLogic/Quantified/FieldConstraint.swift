@@ -31,6 +31,9 @@ extension PropertyParser {
     for case .variable(let index, let plus) in patterns.flatMap(\.arguments) where plus != 0 {
       numeric.append(index)
     }
+    for pattern in patterns where [schema.crashed, schema.byzantine].contains(pattern.proposition) {
+      numeric += pattern.arguments.compactMap(\.variableIndex)
+    }
     let hint = "compare a string only with another string, by = or !="
     for (left, relation, right) in comparisons {
       let kinds = [left, right].map(kind)

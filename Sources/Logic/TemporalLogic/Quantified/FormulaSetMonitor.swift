@@ -199,9 +199,9 @@ package struct FormulaSetMonitor<Projection: FactProjection>: FormulaSetMonitori
 package protocol FormulaSetMonitoring<Fact>: Sendable {
   associatedtype Fact
 
-  /// Called before the first fact, with the set of correct nodes.
   /// Makes `byzantine` true of these nodes. Call it before ``runDidStart(correct:)``.
   mutating func runWillStart(byzantine: NodeSet)
+  /// Called before the first fact, with the set of correct nodes.
   mutating func runDidStart(correct: NodeSet)
   mutating func observe(_ fact: Fact, _ change: FactChange, at moment: RunPosition)
   /// Called after the last facts of a node that crashes, and before the first of its restart.

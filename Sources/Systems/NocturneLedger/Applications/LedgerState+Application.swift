@@ -41,7 +41,7 @@ struct ApplicationSetup: Sendable {
       return rows()
     }
     var effect = state.effect(of: event, in: code)
-    let first = LedgerProjection.schema.propositions.count - 1
+    let first = LedgerProjection.schema.own.count
     for fact in effect.facts {
       let index = code.facts.firstIndex { $0.name == fact.name } ?? 0
       guard let refusal = fieldConstraints.refusal(of: fact.values, in: first + index) else {

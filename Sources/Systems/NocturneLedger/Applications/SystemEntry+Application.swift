@@ -83,14 +83,13 @@ private struct ApplicationProjection<Application: LedgerApplication>: FactProjec
   private var ledger = LedgerProjection()
 
   static var schema: FactSchema {
-    // The last proposition is `crashed`, which every schema adds by itself.
     FactSchema(
-      LedgerProjection.schema.propositions.dropLast() + Application.facts,
+      LedgerProjection.schema.own + Application.facts,
       parameters: LedgerProjection.schema.parameters)
   }
 
   static var eventPropositions: Range<Int> {
-    let first = LedgerProjection.schema.propositions.count - 1
+    let first = LedgerProjection.schema.own.count
     return first..<first + Application.facts.count
   }
 

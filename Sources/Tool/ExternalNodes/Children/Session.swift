@@ -250,7 +250,13 @@ final class Session: @unchecked Sendable {
     if let code = reply.exitCode {
       log += "\n\(TraceEntry.processPrefix)exited with code \(code)\n".utf8
     }
-    for line in log.split(separator: 0x0A) { context.log(String(decoding: line, as: UTF8.self)) }
+    for line in log.split(separator: 0x0A).map({ String(decoding: $0, as: UTF8.self) }) {
+      context.log(line)
+      attackers?.note(logged: line, by: context.me)
+      if line.hasPrefix(TraceEntry.forgeryPrefix), !byzantine.contains(context.me) {
+        return conversation.fail(Attackers.forgeryOfCorrectNode)
+      }
+    }
     var line = reply.line
     do throws(WireError) {
       try body(reply, &context)

@@ -60,7 +60,7 @@ struct ExternalFiles {
 
 extension RunExport {
   /// One folder for each node, which stands for its `/`.
-  static let files = RunExport("files", about: "") { nodes, _ in
+  static let files = RunExport("files", about: "", includesByzantine: true) { nodes, _ in
     var all: [(path: String, bytes: [UInt8])] = []
     for node in nodes {
       guard let program = (node.state as? ExternalNode)?.program else { continue }

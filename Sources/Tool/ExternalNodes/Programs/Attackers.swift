@@ -1,14 +1,20 @@
 import NocturneKit
 import NocturneOutcomes
 
-/// Notices a twin or an altered build that never takes part, such as one that has missed a
-/// client's set-up. Its run would pass without an attack.
+/// Notices a twin or an altered build that does nothing, such as one that has missed a client's
+/// set-up. Its run would pass without an attack.
 struct Attackers {
   /// A node, or the second copy of one.
   struct Copy: Hashable {
     let node: NodeID
     let isSecond: Bool
   }
+
+  /// The package `forge` logs this when its program starts.
+  private static let forgerMark = "can forge messages"
+  static let forgeryOfCorrectNode = ChildFailure(
+    .invalid, "a correct node has forged a message",
+    details: ["hint: give the altered build to a role with 'byzantine: true'"])
 
   private let twins: [NodeID]
   private let altered: NodeSet
@@ -18,6 +24,8 @@ struct Attackers {
   private var senders: Set<Copy> = []
   /// The labels of the facts that each copy has emitted.
   private var facts: [Copy: Set<UInt8>] = [:]
+  /// The nodes that can forge messages, and those that have.
+  private var forgers: (able: NodeSet, active: NodeSet) = ([], [])
   /// The first panic of an altered build.
   private var panic: (node: NodeID, text: String)?
 
@@ -47,6 +55,12 @@ struct Attackers {
       // The sockets of an idle program still accept and acknowledge.
       if Packet(outgoing.message)?.bytes.isEmpty != true { senders.insert(copy) }
     }
+  }
+
+  mutating func note(logged line: String, by node: NodeID) {
+    guard altered.contains(node), !forgers.active.contains(node) else { return }
+    if line == Self.forgerMark { forgers.able.insert(node) }
+    if line.contains(TraceEntry.forgeryPrefix) { forgers.active.insert(node) }
   }
 
   /// Returns whether the node runs an altered build, whose panics show no bug.
@@ -87,6 +101,7 @@ struct Attackers {
     count(twins, as: FaultKind.twin.name, "the twin", in: "byzantine", tookPart)
     count(Array(altered), as: ListedFault.alteredBuild, "the altered build", in: "roles") { node in
       senders.contains { $0.node == node }
+        && (forgers.active.contains(node) || !forgers.able.contains(node))
     }
     measured.excusedPanic = panic.map {
       "\(scenario.name(of: $0.node)): \(PanicReport.line($0.text))"

@@ -40,6 +40,8 @@ package struct NodeDisks: Sendable {
       do { try images[host, default: DiskImage()].add(bytes, at: file) } catch {
         throw FileError("use", real, reason: "a node's machine has a folder of this name")
       }
+      // Every machine has these folders, and git drops them if they are empty.
+      if ["/", "/node/", "/tmp/"].contains(file) { continue }
       digests += [Array((host + file).utf8), bytes].map { Hashing.blake2b($0) }
     }
     let name = (FileSystem.realPath(of: path) ?? path).split(separator: "/").last ?? "/"
@@ -48,9 +50,9 @@ package struct NodeDisks: Sendable {
   }
 
   /// Checks that the folder is the one that the scenario needs, and has only disks of its nodes.
-  func validate(_ scenario: Scenario, _ hello: Hello, hosts: [String]) throws(NodeRole.Mistake) {
+  func validate(_ scenario: Scenario, _ hello: Hello, roles: [NodeRole]) throws(NodeRole.Mistake) {
     if let needed = scenario.disks, needed.digest != stamp?.digest {
-      let given = stamp.map { ", and '\($0.name)' has other files than it had" } ?? ""
+      let given = stamp.map { ", and '\($0.name)' has other files or folders" } ?? ""
       throw .init(
         "disks", "this run was saved with the folder '\(needed.name)'\(given)",
         hint: "give that folder to '--disks'; '--set disks=off' makes a new run without it")
@@ -60,11 +62,23 @@ package struct NodeDisks: Sendable {
         "system", "'--disks' needs a system with files",
         hint: "declare them in the program of '--node'")
     }
-    guard let name = images.keys.first(where: { !hosts.contains($0) }) else { return }
+    let hosts = roles.map(\.host)
+    guard let name = images.keys.first(where: { !hosts.contains($0) }) else {
+      return try requireFolders(of: roles)
+    }
     throw .init(
       "roles", "'--disks' has the folder '\(name)', but no node has this host name",
       hint: hosts.isEmpty
         ? "add 'roles:'"
         : "rename the role or the folder; " + DidYouMean.formatKnownNames(hosts, kind: "hosts"))
+  }
+
+  private func requireFolders(of roles: [NodeRole]) throws(NodeRole.Mistake) {
+    let named = roles.filter { images[$0.host] != nil }.map(\.hostPrefix)
+    for role in roles where images[role.host] == nil && named.contains(role.hostPrefix) {
+      throw .init(
+        "roles.\(role.name)", "'--disks' has no folder '\(role.host)', unlike for its peers",
+        hint: "make the folder for this number of nodes; an empty one gives a node no files")
+    }
   }
 }

@@ -9,6 +9,8 @@ struct NodeRole: Sendable {
   private static let maxArgumentBytes = 60_000
 
   let name: String
+  /// The host name without its number.
+  let hostPrefix: String
   let host: String
   let settings: ProgramRole
   /// The field `role` of the input `start`.
@@ -43,7 +45,7 @@ struct NodeRole: Sendable {
         let index = counts[prefix] ?? 0
         counts[prefix] = index + 1
         let next = try NodeRole(
-          whole, host: "\(prefix)\(index)", index: index, node: NodeID(all.count), hello, disks)
+          whole, hostPrefix: prefix, index: index, node: NodeID(all.count), hello, disks)
         if all.contains(where: { $0.host.lowercased() == next.host.lowercased() }) {
           throw Mistake(
             "roles.\(role.name)", "two nodes have the host name '\(next.host)'",
@@ -56,11 +58,13 @@ struct NodeRole: Sendable {
   }
 
   private init(
-    _ role: Named<ProgramRole>, host: String, index: Int, node: NodeID, _ hello: Hello,
+    _ role: Named<ProgramRole>, hostPrefix: String, index: Int, node: NodeID, _ hello: Hello,
     _ disks: NodeDisks
   ) throws(Mistake) {
     let path = "roles.\(role.name)"
+    let host = "\(hostPrefix)\(index)"
     name = role.name
+    self.hostPrefix = hostPrefix
     self.host = host
     settings = role.value
     func filled(_ text: String) -> String {
@@ -122,7 +126,7 @@ struct NodeRole: Sendable {
         hint: "name its altered build, as in '--role \(role.name)=./altered'")
     }
     let roles = try all(in: scenario, hello, disks)
-    try disks.validate(scenario, hello, hosts: roles.map(\.host))
+    try disks.validate(scenario, hello, roles: roles)
     for role in roles {
       let path = "roles.\(role.name)"
       let settings = role.settings

@@ -59,7 +59,7 @@ package struct ServerLog {
         lines.append((kind, String(text.trimmingPrefix(TraceEntry.processPrefix))))
       } else if ["lost: ", "paused: ", "resumed: "].contains(where: text.hasPrefix) {
         lines.append((.fault, text))
-      } else if text.hasPrefix("forges a message: ") {
+      } else if text.contains(TraceEntry.forgeryPrefix) {
         lines.append((.forgery, text))
       } else if !text.hasPrefix("files: ") {
         lines.append((.output, text.replacing("\t", with: "  ")))

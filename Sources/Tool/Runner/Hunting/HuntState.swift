@@ -91,7 +91,18 @@ package struct HuntState: Canonical {
     // If the only case has not run, the report says that no run came to its end.
     let idle = report.coverage.all(.case).count > 1 ? report.coverage.unreached(.case) : []
     let unrun = idle.map { Requirement("case \($0)", uncheckedBecause: "case \($0) never ran") }
-    return (doubts + open + unrun + all + (lacksProgress ? [progress] : [])).withoutDuplicates
+    return (doubts + open + unrun + all + idleTwins(in: cases) + (lacksProgress ? [progress] : []))
+      .withoutDuplicates
+  }
+
+  /// Says so if servers exchange packets, and none of several twins has taken part in that.
+  private func idleTwins(in cases: [HuntedCase]) -> [Requirement] {
+    let runs = report.strategies.first { $0.name == HuntStrategy.twins.rawValue }?.runs ?? 0
+    guard runs >= 5, report.coverage.unreached(.fault).contains(FaultKind.twin.name),
+      cases.contains(where: { $0.schema.hasOnlyPackets && !$0.profile.messageTypes.isEmpty })
+    else { return [] }
+    let reason = "no twin ever took part; give both copies their set-up"
+    return [Requirement("faults.twin", uncheckedBecause: reason)]
   }
 
   /// Lists the strategies, and everything that the runs should reach.

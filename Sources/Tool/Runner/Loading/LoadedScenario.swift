@@ -104,7 +104,8 @@ package struct LoadedScenario: Sendable {
       file.diagnostics + notes
       + (source.checksSpecs ? SourceTree.diagnoseStaleSpecs(severity: .warning) : [])
     let schema = systems[named: file.cases[0].scenario.system]?.schema
-    digest = Hashing.blake2b(Array(file.canonicalText.utf8) + (schema?.hello ?? []))
+    let text = file.canonicalText + (file.cases.first?.scenario.disks?.digest ?? "")
+    digest = Hashing.blake2b(Array(text.utf8) + (schema?.hello ?? []))
     cases = file.cases
     caseNames = file.caseNames
     let chosen = source.crypto.flatMap(CryptoMode.init)

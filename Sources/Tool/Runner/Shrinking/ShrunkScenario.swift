@@ -57,7 +57,7 @@ struct ShrunkScenario {
     let scenario = run.scenario
     let plan = scenario.faultPlan
     let injectedKinds = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
-    var active = NodeSet(plan.twins.map(\.node))
+    var active = NodeSet(plan.twins.map(\.node)).union(scenario.alteredNodes)
     for coalition in scenario.byzantine
     where coalition.behaviours.contains(where: { injectedKinds.contains($0.kind) }) {
       active = active.union(coalition.nodes)

@@ -115,12 +115,17 @@ extension LoadedScenario {
       guard let path = gap.path?.split(separator: ".").map(String.init),
         let place = cases.first(where: { $0.name == caseName })?.location(of: path)
       else { return nil }
+      let remedy =
+        switch gap.subject {
+        case "faults.twin":
+          "give both copies their set-up, and a way to a correct replica"
+        case "faults." + ListedFault.alteredBuild:
+          "check its log, and that 'forge.Protobuf' gets a protocol buffer without its frame"
+        default: "check its nodes and times, and that the system, 'liveness' and 'assumes' allow it"
+        }
       return Diagnostic(
         in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect, severity: .warning,
-        message: gap.reason,
-        hint:
-          "check its nodes and times, and that the system, 'liveness' and 'assumes' allow it; or set 'requireCoverage: false'"
-      )
+        message: gap.reason, hint: remedy + "; or set 'requireCoverage: false'")
     }
   }
 
