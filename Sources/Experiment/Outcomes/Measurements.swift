@@ -109,19 +109,10 @@ package struct Measurements: Canonical {
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()
     lacks = Self.merge(lacks: lacks, other.lacks)
     progress = ProgressBound.merging([progress, other.progress])
-    excusedPanic = [excusedPanic, other.excusedPanic].compactMap(\.self).min()
-    standstill = [standstill, other.standstill].compactMap(\.self).min()
-    skippedSteps = [skippedSteps, other.skippedSteps].compactMap(\.self).min()
-    messages.sent &+= other.messages.sent
-    messages.delivered &+= other.messages.delivered
-    messages.drops = zip(messages.drops, other.messages.drops).map(&+)
-    messages.duplicated &+= other.messages.duplicated
-    messages.bytes &+= other.messages.bytes
-    messages.byType.merge(other.messages.byType, by: \.label) {
-      $0.sent &+= $1.sent
-      $0.delivered &+= $1.delivered
-      $0.bytes &+= $1.bytes
+    for path in [\Self.excusedPanic, \.standstill, \.skippedSteps] {
+      self[keyPath: path] = [self[keyPath: path], other[keyPath: path]].compactMap(\.self).min()
     }
+    messages.merge(other.messages)
     crypto += other.crypto
     longestQueue = max(longestQueue, other.longestQueue)
     memory.merge(other.memory)
@@ -223,5 +214,20 @@ extension Measurements {
     if others.isEmpty { return lacks }
     let all = others.reduce(lacks) { $0.contains($1) ? $0 : $0 + [$1] }
     return Array(all.sorted().prefix(50))
+  }
+}
+
+extension MessageStatistics {
+  fileprivate mutating func merge(_ other: Self) {
+    sent &+= other.sent
+    delivered &+= other.delivered
+    drops = zip(drops, other.drops).map(&+)
+    duplicated &+= other.duplicated
+    bytes &+= other.bytes
+    byType.merge(other.byType, by: \.label) {
+      $0.sent &+= $1.sent
+      $0.delivered &+= $1.delivered
+      $0.bytes &+= $1.bytes
+    }
   }
 }

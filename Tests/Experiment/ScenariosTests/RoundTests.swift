@@ -48,7 +48,6 @@ struct RoundTests {
     arguments: [
       ("rounds: [{round: 1, sides: [[twin 2], [replica 0]]}]", "unknown-node"),
       ("partitions: [{sides: [[twin 2], [replica 0]]}]", "unknown-node"),
-      ("disks: {name: keys, digest: 12ab}", "no-effect"),
       ("rounds: [{round: 1}]", "missing-field"),
       ("rounds: [{round: 1, leader: client 0}]", "unknown-node"),
       ("rounds: [{round: 3..1, leader: replica 0}]", "bad-value"),

@@ -31,7 +31,7 @@ public struct SystemSchema: Sendable {
   public var timers: [String] = []
   /// Whether the links between servers are connections.
   public var hasConnections = false
-  /// Whether the nodes are programs that use only sockets, so that no message has a round or fields.
+  /// Whether the nodes are programs that use only sockets. A packet has no round and no fields.
   package var hasOnlyPackets = false
   /// The reason why some attacks do not apply to programs.
   package static let opacity = "Nocturne cannot look into a program's streams"

@@ -232,10 +232,8 @@ final class Session: @unchecked Sendable {
       }
       // A run does not answer for the steps that its adversary only tries. A search sees the
       // panic of a correct node as a fact, if the step is within its bounds.
-      if isSearch ? byzantine.contains(node) : !isExplored, let report = reply.panic?.report,
-        attackers?.excuse(report, of: node) != true
-      {
-        notePanic(report, of: node)
+      if isSearch ? byzantine.contains(node) : !isExplored, let report = reply.panic?.report {
+        if attackers?.excuse(report, of: node) != true { notePanic(report, of: node) }
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
       accept(reply, &context, body)
