@@ -244,6 +244,12 @@ class ProgramTests(test_verdicts.NodeTest):
         self.assertIn("other files", self.text(65, "run", "s.yaml", "--disks=moved"))
         self.text(0, "run", "s.yaml", "--disks=moved", "--set=disks=off")
 
+    def test_a_result_notices_another_folder(self):
+        self.make_disks()
+        self.text(0, "run", "n.yaml", "--disks=disks", "--out=r")
+        self.text(0, "replay", "r/n/main/default/1", "--disks=disks")
+        self.assertIn("other '--disks'", self.text(65, "replay", "r/n/main/default/1"))
+
     def test_a_wrong_folder_is_refused(self):
         self.make_disks()
         five = "--set=roles.node.count=5"

@@ -37,7 +37,11 @@ extension LoadedScenario {
     let path = Path.join(folder, ResultFolder.recordFile)
     try self.init(
       stored: plan.source, path: path, seeds: plan.outline.seeds, systems, command: command)
-    guard RunPlan(self) == plan else { throw .damagedResultError(folder) }
+    if RunPlan(self) == plan { return }
+    guard host != nil else { throw .damagedResultError(folder) }
+    throw .storedResultError(
+      folder, "the result was made with another program or version, or with other '--disks'",
+      hint: "give the same '--node', '--role' and '--disks' as the command that made it")
   }
 }
 
