@@ -1,8 +1,8 @@
 name: noc-partition-heal
 about: >-
-  Four replicas are partitioned for ten seconds. Three against one: the three are a quorum and continue, after a view
-  change if the one is the primary. Two against two: neither side decides. All commands complete once the partition
-  heals and the pending view change finishes. Only the published design forks.
+  Four replicas are partitioned for ten seconds. Two against two: neither side decides, and all commands complete once
+  the partition heals and the pending view change finishes. Three against one: the three are a quorum and continue,
+  after a view change if the one is the primary. Only the published design forks.
 system: nocturne
 n: 4
 f: 1
@@ -23,6 +23,10 @@ duration: 120 s
 seeds: 1..5
 
 cases:
+  # The VIEWCHANGEs are resent at most 8 s after the partition heals.
+  - name: two-against-two
+    expect:
+      {visible.min: at most 500 ms, visible.max: at least 9 s, final.max: at most 18.5 s}
   - name: three-against-one
     set: {partitions.0.sides: [[replicas 0..2], [replica 3]]}
     expect: {visible.max: at most 500 ms, final.max: at most 500 ms}
@@ -30,10 +34,6 @@ cases:
   - name: primary-against-three
     set: {partitions.0.sides: [[replica 0], [replicas 1..3]]}
     expect: {visible.max: at most 1.3 s, final.max: at most 1.3 s}
-  # The VIEWCHANGEs are resent at most 8 s after the partition heals.
-  - name: two-against-two
-    expect:
-      {visible.min: at most 500 ms, visible.max: at least 9 s, final.max: at most 18.5 s}
   # A minute without a quorum degrades all replicas. After the heal at 65 s they return within
   # T_w + T_rec + T_hold + 2 ticks = 27 s.
   - name: modes

@@ -182,6 +182,11 @@ package struct ClusterSystem: CompiledModel {
     }
   }
 
+  /// Whether the adversary could send a message in any state so far.
+  package var hasAdversaryMessages: Bool {
+    shared { $0.environments.conditions.values.contains { !$0.forgeries.isEmpty } }
+  }
+
   /// The coverage of the step monitor in the search so far; nil if there is no step monitor.
   package var specResult: SpecResult? { shared { $0.typed.stepMonitor?.result } }
 

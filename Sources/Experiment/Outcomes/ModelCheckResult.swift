@@ -30,6 +30,10 @@ public struct ModelCheckResult: Sendable {
   package var faultScope = FaultScope()
   /// The names of the Byzantine nodes.
   public var byzantine: [String] = []
+  /// Those of them that could send nothing.
+  public var silent: [String] = []
+  /// For a TLA+ module, the paths of the user's files, and `built-in` if any was a shipped one.
+  package var texts: [String] = []
   /// The limits that have withheld a step.
   package private(set) var withheld: [Limit] = []
   /// The state-space reductions in use: `sets`, `por` or `symmetry`.

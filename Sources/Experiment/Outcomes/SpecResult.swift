@@ -32,6 +32,8 @@ public struct SpecResult: Canonical {
 
   /// The name of the module.
   public var name: String
+  /// The paths of the user's own files, and `built-in` if any module was a shipped one.
+  public var texts: [String] = []
   /// The number of runs or searches that were checked.
   public var runs: UInt64 = 0
   /// The number of node steps and crashes that the mapping translated.
@@ -95,6 +97,7 @@ public struct SpecResult: Canonical {
     firstMismatch = [firstMismatch, other.firstMismatch].compactMap(\.self).min {
       $0.seed ?? 0 < $1.seed ?? 0
     }
+    texts = (texts + other.texts.filter { !texts.contains($0) }).sorted()
     omissions = (omissions + other.omissions.filter { !omissions.contains($0) }).sorted()
     refusals = (refusals + other.refusals.filter { !refusals.contains($0) }).sorted()
   }

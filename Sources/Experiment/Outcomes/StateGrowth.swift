@@ -25,6 +25,25 @@ package struct StateGrowth: Sendable {
     }
   }
 
+  /// The numbers of things that a search has found.
+  package struct Size: Sendable {
+    package let states: Int
+    /// The number of groups of a set search; 0 for any other. The states of one group have the same
+    /// sent messages, and the same facts if those are steps.
+    package let groups: Int
+    /// The local states of all nodes of a set search.
+    package let vertices: Int
+    /// Whether a set search will take over, for which combinations of local states cost little.
+    package var isPreliminary = false
+
+    package init(states: Int, groups: Int = 0, vertices: Int = 0) {
+      self.states = states
+      self.groups = groups
+      self.vertices = vertices
+    }
+  }
+
+  package let size: Size
   /// The name of the node that has the most local states.
   package let node: String
   package let localStates: Int
@@ -32,9 +51,19 @@ package struct StateGrowth: Sendable {
   package var fields: [Part] = []
   package var messages: [Part] = []
   package var causes: [Cause] = []
+  /// The type of which one correct node has sent the most different messages, and their number.
+  package var variants: Part?
+  /// The properties for whose sake a set search makes each fact a step.
+  package var orderedProperties: [String] = []
+  /// Whether the search builds the graph of all runs.
+  package var needsLiveness = false
 
-  package init(node: String, localStates: Int) {
+  package init(node: String, localStates: Int, size: Size) {
+    self.size = size
     self.node = node
     self.localStates = localStates
   }
 }
+
+/// Follows one search. It gets a function that measures the growth so far.
+package typealias GrowthWatcher = @Sendable (_ measure: () -> StateGrowth?) -> Void

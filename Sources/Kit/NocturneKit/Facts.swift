@@ -111,6 +111,7 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
   }
 
   public static var keepsNames: Bool { true }
+  public static var isStateless: Bool { true }
 
   private let lifetime = schema.propositions.map(\.lifetime)
 
@@ -131,6 +132,10 @@ public struct DirectProjection<Fact: Facts>: FactProjection {
     } else {
       base.insert(number, valuesOf: fact)
     }
+  }
+
+  public func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool {
+    base.isUsedByFormula(Int(fact.label))
   }
 
   public func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

@@ -1,6 +1,5 @@
 import NocturneScenarios
 import NocturneTemporalLogic
-import NocturneDiagnostics
 import NocturneFaults
 import NocturneModelChecking
 import NocturneOutcomes
@@ -10,8 +9,6 @@ package enum ModelCheckError: Error, Sendable {
   /// A scenario field that the model checker does not support, by its path, such as `check.clock`.
   case unsupported(_ field: String, _ reason: String, hint: String? = nil)
   case engine(ExplorationError)
-  /// An error in a TLA+ module, its constants or its evaluation.
-  case spec([Diagnostic])
   /// The child process that hosts the nodes has failed.
   case child(ChildFailure)
 }

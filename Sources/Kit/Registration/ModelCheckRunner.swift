@@ -20,6 +20,19 @@ struct ModelCheckRunner {
     _ searches: ModelSearchFunctions, _ request: ModelCheckRequest,
     temporal: [TemporalProperty] = []
   ) {
+    var request = request
+    if let cluster = searches.model as? ClusterSystem {
+      if let watcher = request.makeGrowthWatcher?() { cluster.watchGrowth(with: watcher) }
+      if request.setDelivery == nil {
+        let onProgress = request.options.limits.onProgress
+        let isPreliminary = request.isPreliminary
+        cluster.searchDidReach(states: 0, isPreliminary: isPreliminary)
+        request.options.limits.onProgress = { states in
+          cluster.searchDidReach(states: states, isPreliminary: isPreliminary)
+          onProgress(states)
+        }
+      }
+    }
     self.searches = searches
     self.request = request
     replacements = temporal
@@ -91,7 +104,13 @@ struct ModelCheckRunner {
     guard let cluster, let delivery = request.setDelivery else {
       return try searches.explore(invariants, request)
     }
-    return try cluster.exploreSets(delivery, request.options)
+    var result = Result<Exploration, ExplorationError>.failure(.failed)
+    request.onOneThread {
+      result = Result { () throws(ExplorationError) in
+        try cluster.exploreSets(delivery, request.options)
+      }
+    }
+    return try result.get()
   }
 
   private var isRandomSearch: Bool { request.search == .random }

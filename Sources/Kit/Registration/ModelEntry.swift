@@ -3,9 +3,8 @@ import NocturneDiagnostics
 import NocturneModelChecking
 import NocturneOutcomes
 import NocturneScenarios
-import NocturneTLAPlus
 
-/// A compiled model or a TLA+ module, registered for `nocturne check`.
+/// A compiled model, registered for `nocturne check`.
 public struct ModelEntry: RegistryEntry {
   public let name: String
   /// A one-sentence description, without a full stop.
@@ -56,29 +55,6 @@ public struct ModelEntry: RegistryEntry {
       } catch { throw .engine(error) }
     }
   }
-
-  /// Registers a module of `specs/`. Its configurations give the variants, bounds and properties.
-  ///
-  /// - Precondition: `specs/` has the module, its wrapper and a configuration.
-  package init(_ name: String, module: String, about: String) {
-    let model = ModuleModel(module)
-    self.name = name
-    self.about = "\(about) (\(module).tla)"
-    network = nil
-    engine = .tla
-    bounds = model.bounds
-    variants = model.variants
-    properties = model.properties
-    reductions = variants.contains { $0.reductions != [] } ? ["symmetry"] : []
-    walk = { variant, bounds throws(ModelCheckError) in
-      do throws(SpecError) { return try model.walk(variant, bounds) } catch {
-        throw ModelCheckError(error)
-      }
-    }
-    run = { request throws(ModelCheckError) in
-      try model.check(request, as: name)
-    }
-  }
 }
 
 extension ModelEntry {
@@ -98,15 +74,6 @@ extension ModelEntry {
     /// compile, and saves some nanoseconds a step.
     @inlinable
     public static var specialised: Self { Self { ModelSearchFunctions($0) } }
-  }
-}
-
-extension ModelCheckError {
-  /// A false `ASSUME` is a verdict for `spec check`, but here it means that a bound is invalid.
-  init(_ error: SpecError) {
-    var diagnostics = error.diagnostics
-    if let last = diagnostics.indices.last { diagnostics[last].severity = .error }
-    self = .spec(diagnostics)
   }
 }
 
@@ -131,12 +98,8 @@ package struct ModelVariant: Hashable, Sendable {
   package let name: String
   /// A one-sentence description, without a full stop.
   package let about: String
-  /// The variant's other ``properties`` are expected to hold.
+  /// The model's other properties are expected to hold.
   package let violates: [String]
-  /// The properties that are checked by default, and have an expected verdict; nil for all.
-  package internal(set) var properties: [String]?
-  /// The supported reductions, which are also the default; nil for those of the model, on request.
-  package internal(set) var reductions: [String]?
 
   package init(_ name: String, about: String, violates: [String] = []) {
     self.name = name
@@ -177,6 +140,12 @@ public struct ModelCheckRequest: Sendable {
   public var resumes = false
   /// Whether a safety violation in a scenario answers the request, so that no long search follows.
   public var skipsLivenessAfterViolation = false
+  /// Called at the start of each search of nodes. One check can have several.
+  package var makeGrowthWatcher: (@Sendable () -> GrowthWatcher)?
+  /// Whether the set search takes over if this search grows large.
+  var isPreliminary = false
+  /// Calls its argument, which makes a search that starts no thread.
+  package var onOneThread: @Sendable (() -> Void) -> Void = { $0() }
   /// Limits, reductions and workers.
   public var options = SearchOptions()
 

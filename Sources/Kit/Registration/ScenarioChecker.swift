@@ -248,6 +248,9 @@ extension ClusterSystem {
       result.specs = [spec]
     }
     result.byzantine = scenario.faultPlan.byzantine.union(check.byzantine.nodes).map(scenario.name)
+    let isAdversarySilent = !check.byzantine.isActive || result.isComplete && !hasAdversaryMessages
+    result.silent = scenario.silentNodes.subtracting(check.byzantine.nodes)
+      .union(isAdversarySilent ? check.byzantine.nodes : []).map(scenario.name)
     for index in result.properties.indices
     where result.byzantine.count == scenario.nodeCount && result.properties[index].verdict == .holds
     {
@@ -302,5 +305,20 @@ extension ClusterSystem {
       }
     }
     return CheckOutcome(record: result, scripts: scripts)
+  }
+}
+
+extension Scenario {
+  /// The Byzantine nodes that send nothing to anybody, for the whole run.
+  fileprivate var silentNodes: NodeSet {
+    var silent = NodeSet()
+    var others = NodeSet()
+    for fault in byzantine {
+      let isSilent =
+        fault.behaviours.map(\.kind) == ["silent"] && fault.behaviours[0].options.written.isEmpty
+        && fault.from == .zero && fault.until == .never
+      if isSilent { silent = silent.union(fault.nodes) } else { others = others.union(fault.nodes) }
+    }
+    return silent.subtracting(others)
   }
 }

@@ -40,6 +40,7 @@ extension SearchChoice {
         var single = request
         if search == .small {
           single.options.limits.states = min(request.options.limits.states, Self.smallSearch)
+          single.isPreliminary = allowsLargeSearch
         }
         if case .sets(let delivery) = search { single.setDelivery = delivery }
         let (outcome, obstacle) = try run(single)
@@ -93,4 +94,8 @@ extension SetObstacle {
       "the set search gave up: a formula depends on the step at which a pulse ends"
     }
   }
+}
+
+extension Array where Element: Equatable {
+  var withoutRepeats: Self { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }

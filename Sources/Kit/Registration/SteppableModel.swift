@@ -1,5 +1,4 @@
 import NocturneClusterModel
-import NocturneDiagnostics
 import NocturneFaults
 import NocturneModelChecking
 import NocturneSimulation
@@ -7,9 +6,6 @@ import NocturneSimulation
 /// Step-by-step access to a model's states, for `check --explore` and `check --graph`.
 package protocol SteppableModel: AnyObject {
   var initial: [[UInt32]] { get }
-
-  /// The first error in evaluating a state or its steps. Steps may be missing after one.
-  var errors: [Diagnostic] { get }
 
   /// The enabled steps of a state, in the model's order.
   func enabledSteps(inState row: [UInt32]) -> [EnabledModelStep]
@@ -40,7 +36,6 @@ package struct EnabledModelStep: Hashable, Sendable {
 final class ModelStepper: SteppableModel {
   private var model: AnyModel
   private let cluster: ClusterSystem?
-  let errors: [Diagnostic] = []
 
   init(_ model: some CompiledModel) {
     self.model = AnyModel(model)

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneDiagnostics
 import NocturneFaults
 import NocturneMachine
 import NocturneScenarios
@@ -186,6 +187,16 @@ public struct SystemEntry: Sendable {
     var entry = self
     entry.specs.append(binding)
     entry.schema.specProperties.append(binding.property)
+    return entry
+  }
+
+  /// Returns a copy that takes the modules of `specs/` from `find`, in all its variants.
+  package func replacingShippedModules(using find: @escaping @Sendable (String) -> SourceText?)
+    -> SystemEntry
+  {
+    var entry = self
+    entry.specs = specs.map { $0.replacingShippedModules(using: find) }
+    entry.otherVariants = otherVariants.map { $0.replacingShippedModules(using: find) }
     return entry
   }
 

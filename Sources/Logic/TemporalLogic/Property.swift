@@ -64,7 +64,9 @@ public struct Property<Fact: Sendable>: Sendable {
     tla = text.tla
     published = text.published
     implementation = .formula(
-      FormulaProperty(text: text, schema: Projection.schema) { FormulaSetMonitor<Projection>($0) })
+      FormulaProperty(text: text, schema: Projection.schema, isStateless: Projection.isStateless) {
+        FormulaSetMonitor<Projection>($0)
+      })
   }
 }
 
@@ -72,6 +74,8 @@ public struct Property<Fact: Sendable>: Sendable {
 package struct FormulaProperty<Fact: Sendable>: Sendable {
   let text: ParsedProperty
   let schema: FactSchema
+  /// See ``FactProjection/isStateless``.
+  package let isStateless: Bool
   let monitorFactory: @Sendable ([ParsedProperty]) -> any FormulaSetMonitoring<Fact>
 
   /// The formula as it was written, on one line.

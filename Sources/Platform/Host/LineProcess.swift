@@ -109,6 +109,7 @@ package final class LineProcess {
   ///
   /// The two take turns, and to wake an idle processor costs several times as much as an exchange.
   package func sharingProcessor<Value>(_ body: () -> Value) -> Value {
+    if isSharingProcessor { return body() }
     isSharingProcessor = true
     bindToProcessor()
     defer {

@@ -41,13 +41,19 @@ extension Command {
       given.isEmpty ? [] : ofLauncher + added.joined() + timeout, launcherWords: ofLauncher.count)
   }
 
-  /// Performs a command with the child's system in place of the program's own.
+  /// Performs a command with the child's system. A scenario may use the program's own beside it.
   static func runWithChild(
     _ arguments: ParsedArguments, _ console: any Console, _ program: Program, isOwnCommandLine: Bool
   ) -> ExitCode {
     let command: NodeCommand
     do { command = try NodeCommand(arguments, isOwnCommandLine: isOwnCommandLine) } catch {
       return error.printError(arguments, console)
+    }
+    func systems(beside own: SystemEntry) -> Registry<SystemEntry> {
+      let others = arguments.command.runsScenarios ? program.systems : []
+      return others.indices.filter { others.names[$0] != own.name }.reduce([own]) { all, index in
+        all.adding(others.names[index], others[index])
+      }
     }
     let external: any NodeHost
     var hosted: Program
@@ -58,7 +64,7 @@ extension Command {
       } else if started.isApplication {
         let child = try ApplicationProgram(started, ledger: program.ledger)
         external = child
-        hosted = Program(systems: [child.system], audit: program.audit)
+        hosted = Program(systems: systems(beside: child.system), audit: program.audit)
         hosted.application = child.application
         hosted.applicationHost = child
       } else if [.audit, .ledger].contains(arguments.command) {
@@ -68,7 +74,7 @@ extension Command {
           RunFailure.childFailed($0).printError(arguments, console).exit()
         }
         external = child
-        hosted = Program(systems: [child.system])
+        hosted = Program(systems: systems(beside: child.system))
       }
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)

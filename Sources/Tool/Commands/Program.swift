@@ -1,18 +1,19 @@
 import NocturneExternalNodes
+import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneRunner
 
 /// The systems, models and benchmarks that an executable is built with.
 package struct Program: Sendable {
-  let systems: Registry<SystemEntry>
+  private(set) var systems: Registry<SystemEntry>
   let models: Registry<ModelEntry>
   /// The action of `bench`; nil if the program has no such command.
   let bench: Subcommand.Action?
   /// The commands that read a ledger's files; nil if the program lacks them.
   let audit: AuditCommands?
   /// Nil if the program has no ledger for the application of `--node`.
-  let ledger: ApplicationProgram.Ledger?
+  private(set) var ledger: ApplicationProgram.Ledger?
   /// The application that an audit executes.
   package var application: (any LedgerApplication.Type)?
   /// The child that runs the application, if there is one.
@@ -28,6 +29,23 @@ package struct Program: Sendable {
     self.models = models
     self.bench = bench
     self.audit = audit
+  }
+
+  /// Returns the program whose systems check their steps against the user's copies of `specs/`.
+  func usingEditedModules() throws(FileError) -> Program {
+    let copies = SpecCopies()
+    let edited = try copies.editedModules()
+    if edited.isEmpty { return self }
+    // An edit may import a further module of the user's.
+    let find: @Sendable (String) -> SourceText? = { name in
+      edited.first { Path.name(of: $0.name) == name + ".tla" } ?? (try? copies.file(name + ".tla"))
+    }
+    var program = self
+    program.systems = Registry(systems.map { $0.replacingShippedModules(using: find) })
+    if let ledger {
+      program.ledger = { try ledger($0).replacingShippedModules(using: find) }
+    }
+    return program
   }
 
   /// All options, in the order of the help. This makes the entry of every system, which takes time.

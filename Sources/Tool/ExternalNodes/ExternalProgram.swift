@@ -282,9 +282,7 @@ package final class ExternalProgram: NodeHost {
   {
     try Self.refusePrograms()
     var request = request
-    if !request.properties.contains(Panic.property) {
-      request.properties.append(Panic.property)
-    }
+    if !request.properties.contains(Panic.property) { request.properties.append(Panic.property) }
     let conversation: Conversation
     do { conversation = try startConversation(maxTapeBytes: Self.searchTapeBytes) } catch {
       throw failed(error)
@@ -297,6 +295,7 @@ package final class ExternalProgram: NodeHost {
     let shouldStop = request.options.limits.shouldStop
     request.options.limits.shouldStop = { session.hasFailed || shouldStop() }
     request.options.limits.otherBytes = { session.memoryBytes }
+    request.onOneThread = session.sharingProcessor
     if request.options.checkpoints == nil { conversation.shouldStop = shouldStop }
     let result = Result { () throws(ModelCheckError) in
       try declared.entry(session).explore(scenario, check, request)
@@ -358,9 +357,10 @@ package final class ExternalProgram: NodeHost {
     _ session: Session, _ conversation: Conversation, _ request: ModelCheckRequest,
     _ shouldStop: () -> Bool
   ) throws(ChildFailure) -> String {
-    let effort = max(
-      min(conversation.exchangeCount, 100_000 + conversation.exchangeCount / 10),
-      request.search == .random ? 0 : Self.minMergeExchanges)
+    let exchanges = conversation.exchangeCount
+    let least =
+      request.search == .random ? min(exchanges, Self.minMergeExchanges) : Self.minMergeExchanges
+    let effort = max(min(exchanges / 4, 100_000 + exchanges / 10), least)
     let hasSearchFailed = session.hasFailed
     var deadline: UInt64?
     func lacksTime(for microseconds: UInt64) -> Bool {

@@ -91,7 +91,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
 
   private static let staleSpecsExplanation = Explanation(
     "The program is older than the files under specs/",
-    "The modules and claims are compiled into the program. It does not see later edits.",
+    "'claims' and 'spec xref' use the files that are compiled into the program.",
     example: "nocturne spec xref")
 
   private static let trappedExplanation = Explanation(

@@ -1,5 +1,7 @@
 """The set search, on tiny systems whose answers are known."""
 
+import re
+
 import test_saving
 from support import slow
 
@@ -85,8 +87,47 @@ class SetSearchTests(test_saving.SmallSystemTest):
     def test_a_search_that_does_not_end_says_why(self):
         for limit in (["--states", "500"], ["--memory", "4 MiB"], ["--time", "2 s"]):
             text = self.sets(2, FORGED % (99, 24), FORGER % ("", ""), *limit)
-            for part in ("Lower 'check.byzantine.closure'", "values", "a forged VOTE"):
+            for part in ("narrow 'check.byzantine.closure'", "values", "a forged VOTE"):
                 self.assertIn(part, text)
+
+    def test_a_large_search_names_the_type_that_has_many_variants(self):
+        node = """
+    def on_start(self, ctx):
+        self.votes = set()
+        ctx.send(ctx.others, "VOTE")
+    @message("VOTE")
+    def on_vote(self, ctx, sender, body):
+        if sender in self.votes or len(self.votes) == 3: return
+        self.votes.add(sender)
+        if len(self.votes) == 3: ctx.send(ctx.others, "PROOF", sorted(self.votes))
+    @message("PROOF")
+    def on_proof(self, ctx, sender, signers): self.is_done = True
+"""
+        self.assertIn("undelivered: [PROOF]", self.sets(2, node, "n: 6", "--states", "3000"))
+        self.sets(0, node, "n: 6\ncheck: {undelivered: [PROOF]}")
+
+    def test_only_a_fact_whose_order_matters_is_a_step(self):
+        node = VOTES % "sorted({*self.votes, sender}); ctx.emit('asked', sender)"
+
+        def states(formula):
+            text = self.check(0, node, "n: 4", formula, "--reduce", "sets")
+            return int(re.search(r"states (\d+) distinct", text)[1])
+
+        self.assertEqual(states("G !bad"), 1)
+        self.assertEqual(states("forall j: G (asked(j) -> G !bad)"), 1)
+        self.assertGreater(states("forall j: G (asked(j) -> !blink)"), 1)
+
+    def test_a_node_that_can_send_nothing_is_called_silent(self):
+        node = FORGED % (9, 1)
+        self.assertIn("against Byzantine", self.check(0, node, FORGER % ("", ""), "G !bad"))
+        for fields in (
+            FORGER % (", closure: {perTypeViewSlot: 0}", ""),
+            FORGER % ("", ", undelivered: [VOTE]"),
+            "byzantine: [{nodes: replica 0, behaviours: [silent]}]",
+        ):
+            self.assertIn(
+                "against silent replica 0", self.check(0, FORGED % (9, 1), fields, "G !bad")
+            )
 
     def test_each_narrowing_is_named(self):
         node = FORGED % (2, 2)

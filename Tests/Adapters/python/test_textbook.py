@@ -19,14 +19,32 @@ PROGRESS = {"Totality", "Termination", "Answers"}
 
 class TextbookTests(test_end_to_end.ProgramTest):
     def on_example(self, code, command, name, *words):
-        node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name}.py")])
+        node = shlex.join([sys.executable, str(EXAMPLES / f"textbook/{name.split('-')[0]}.py")])
         scenario = EXAMPLES / f"textbook/{name}.yaml"
         return self.expect(code, PROGRAM, "--node", node, command, scenario, *words)
 
-    def test_paxos_is_proved_within_bounds_that_catch_its_bug(self):
-        self.assertIn("verdict: Agreement holds", self.on_example(0, "check", "paxos"))
-        text = self.on_example(1, "check", "paxos", "--set", "mutant=forgetsAccepted")
-        self.assertIn("verdict: Agreement violated", text)
+    def proves(self, name, mutant, broken):
+        """The bounds of a proof must be wide enough to catch a bug."""
+        self.assertIn(f"verdict: {broken} holds", self.on_example(0, "check", name))
+        text = self.on_example(1, "check", name, "--set", f"mutant={mutant}")
+        self.assertIn(f"verdict: {broken} violated", text)
+
+    def test_paxos_is_proved_with_a_restart(self):
+        self.proves("paxos-restart", "forgetsAccepted", "Agreement")
+
+    @slow
+    def test_paxos_and_minimmit_are_proved_without_a_prefix(self):
+        self.proves("paxos", "proposesOwn", "Agreement")
+        self.proves("minimmit", "finalizesEarly", "NotNullified")
+
+    @slow
+    def test_a_byzantine_leader_of_six_is_too_large_for_its_local_states(self):
+        words = ("--set", "check.byzantine.nodes=replica 0", "--time", "12 s")
+        text = self.on_example(2, "check", "minimmit", *words)
+        self.assertRegex(
+            text, r"working: this is a large search. The local states grow: .* mostly in 'signers"
+        )
+        self.assertIn("The search is too large. The local states grow", text)
 
     def test_no_alarm(self):
         for name in BUGS:

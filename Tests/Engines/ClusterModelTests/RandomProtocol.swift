@@ -117,11 +117,16 @@ struct RandomFact: Labelled {
 struct RandomProjection: FactProjection {
   static let schema = FactSchema(
     RandomFact.labels.map { Proposition($0, [.init("node", .number)], "A node emits \($0).") })
+  static let isStateless = true
 
   mutating func project(
     _ fact: RandomFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
   ) {
     base.insert(Int(fact.label), FactValues(UInt64(fact.node)))
+  }
+
+  func isRelevant(_ fact: RandomFact, _ base: FactBase) -> Bool {
+    base.isUsedByFormula(Int(fact.label))
   }
 
   func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

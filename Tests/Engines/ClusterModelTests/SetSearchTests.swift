@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneDiagnostics
 import NocturneFaults
 import NocturneModelChecking
 import NocturneTemporalLogic
@@ -6,6 +7,43 @@ import NocturneTestScale
 import Testing
 
 @testable import NocturneClusterModel
+
+/// The formulas of one comparison.
+private enum Formulas: CaseIterable {
+  /// One depends on the order of the facts, so each fact is a step.
+  case ordered
+  /// An invariant that reads every fact and never fails, so that no set of facts may be missing.
+  case tautology
+  case invariants
+
+  func draw(_ random: inout RandomStream) -> [Property<RandomFact>] {
+    let texts =
+      switch self {
+      case .ordered: ["!a W (b & !c)", Self.invariant(&random)]
+      case .tautology: ["G (count m: a(m) + count m: b(m) + count m: c(m) >= 0)"]
+      case .invariants: (0...random.randomBelow(4)).map { _ in Self.invariant(&random) }
+      }
+    let file = texts.enumerated().map { "property P\($0) = \($1)\n" }.joined()
+    return PropertyFile<RandomProjection>(SourceText(name: "drawn", text: file)).all
+  }
+
+  /// Some of them fail only while a fact is missing, and hold again later.
+  private static func invariant(_ random: inout RandomStream) -> String {
+    var names = RandomFact.labels
+    random.shuffle(&names)
+    let p = names[0]
+    let q = names[1]
+    let r = names[2]
+    let shapes = [
+      "G !(\(p) & \(q))", "G (\(p) -> \(q))", "G (\(p) & \(q) -> \(r))", "G (\(p) -> G !\(q))",
+      "G (\(p)(0) & \(q)(1) -> (\(p)(1) | \(r)))", "G (count n: \(p)(n) <= 1)",
+      "G (count n: \(p)(n) <= count n: \(q)(n) + 1)", "G (\(p)(1) -> O \(q)(0))",
+      "forall n: G (\(p)(n) -> G !\(q)(n))", "forall n: G (\(p)(n) & \(r) -> \(q)(n))",
+      "forall n, m in 0..1: G (\(p)(n) & \(q)(m) -> n = m)",
+    ]
+    return shapes[Int(random.randomBelow(UInt64(shapes.count)))]
+  }
+}
 
 /// Compares the set search with the plain one on random protocols.
 private struct Comparison {
@@ -31,8 +69,12 @@ private struct Comparison {
   private var beyondBounds = 0
   private var forged = 0
   private var gaveUp = 0
+  /// The verdicts that were compared with the facts in the local states.
+  private var latchedVerdicts = 0
 
-  static func run(count: Int, from first: UInt64, after chosen: [UInt64] = []) throws {
+  /// Returns the number of verdicts with the facts in the local states.
+  @discardableResult
+  static func run(count: Int, from first: UInt64, after chosen: [UInt64] = []) throws -> Int {
     var all = Self()
     for seed in chosen { try all.compare(seed) }
     for seed in first... {
@@ -42,6 +84,11 @@ private struct Comparison {
     #expect(all.gaveUp <= count / 50, "\(all)")
     #expect(all.violated > count / 10 && all.violated < count * 9 / 10, "\(all)")
     #expect(all.smaller > count / 2 && all.forged > count / 10 && all.beyondBounds > 0, "\(all)")
+    return all.latchedVerdicts
+  }
+
+  private func formulas(_ seed: UInt64) -> Formulas {
+    Formulas.allCases[Int(min(seed % 4, 2))]
   }
 
   private func makeSetting(_ seed: UInt64) -> ClusterSetting<RandomNode> {
@@ -61,6 +108,9 @@ private struct Comparison {
     case 7: setting.bounds.adversary.sendsEarly = false
     default: break
     }
+    setting.properties = formulas(seed).draw(&random)
+    let isLatched = setting.properties.allSatisfy { $0.formula?.isLatchedInvariant == true }
+    #expect(isLatched == (formulas(seed) != .ordered), "seed \(seed)")
     return setting
   }
 
@@ -90,7 +140,10 @@ private struct Comparison {
     // `check` would go back to the plain search.
     if sets.system.setObstacle == .endlessStates { return gaveUp += 1 }
     #expect(sets.exploration.isComplete, "seed \(seed)")
-    #expect(sets.factSets == plain.factSets, "seed \(seed)")
+    // After a violation, only the plain search remembers in which order the facts came.
+    let hasSameMonitors = formulas(seed) != .invariants
+    if hasSameMonitors { #expect(sets.factSets == plain.factSets, "seed \(seed)") }
+    if formulas(seed) != .ordered { latchedVerdicts += sets.verdicts.count }
     #expect(sets.verdicts == plain.verdicts, "seed \(seed)")
     // A message that waits at a node that is down is withheld only in the set search.
     #expect(
@@ -103,7 +156,7 @@ private struct Comparison {
     // With any duplication there are more runs. Only those within the bounds may refute.
     let repeated = try search(seed, .repeated)
     if case .runBeyondBounds = repeated.system.setObstacle { beyondBounds += 1 }
-    if repeated.exploration.isComplete {
+    if repeated.exploration.isComplete, hasSameMonitors {
       #expect(repeated.factSets.isSuperset(of: plain.factSets), "seed \(seed)")
     }
     for (one, other) in zip(repeated.exploration.properties, plain.exploration.properties) {
@@ -116,14 +169,14 @@ private struct Comparison {
 struct SetSearchTests {
   @Test("It reaches the facts and the verdicts of the plain search")
   func few() throws {
-    // Seed 95 is the first whose set search finds a run beyond the bounds.
+    // Seed 200 is the first whose set search finds a run beyond the bounds.
     try Comparison.run(
-      count: TestScale.count(150, quick: 16), from: 1, after: TestScale.input([], quick: [95]))
+      count: TestScale.count(150, quick: 16), from: 1, after: [200])
   }
 }
 
 @Suite("The set search, on many protocols", .slow)
 struct SetSearchTestsSlow {
   @Test("2,000 random protocols")
-  func many() throws { try Comparison.run(count: 2_000, from: 1_000) }
+  func many() throws { #expect(try Comparison.run(count: 2_000, from: 1_000) >= 1_000) }
 }

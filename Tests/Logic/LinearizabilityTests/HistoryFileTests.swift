@@ -105,13 +105,28 @@ import Testing
     "1 ok :read 7", "1 ok read 7", "1 OK READ 7", "1 :okk :read 7", "1 ;ok :read 7", "1 :ok :red 7",
     "x :ok :read 7", "-1 :ok :read 7", ":ok :read 7", "1:ok:read 7", "1 ko :raed 7", "1 :ok :read",
     "1 :o", "1", "INFO jepsen.util - ", "INFO jepsen.ut", "INFO jepsen.util - x :ko :raed 7",
-    "INFO jepsen.util - ; :ok :read 7", "INFO jepsen.core {:process 1, :type :ok, :f :read}",
+    "INFO jepsen.util - ; :ok :read 7",
     "12:00:01 1 :ok :read 7", "1 ok :read :nemesis", ":nemesis :info :start nil1 :ok :read 7",
     "1 :ok :read 7 INFO jepsen.util - 2 :invoke :read nil", "1 :info :read nil 2 :invoke :read nil",
     "  {:f :read, :process 1, :type :ok, :value 7}", #"{"process":1,"ty"#,
   ])
   func aDamagedLineOfALogIsAnError(line: String) {
     #expect(read("INFO jepsen.util - 1 :invoke :read nil\n" + line).error?.line == 2)
+  }
+
+  @Test(arguments: [
+    "INFO [jepsen test runner] jepsen.core: Running test:\n{:remote\n {1 :a,\n  2 :ok :read}}",
+    "INFO jepsen.core {:process 1, :type :ok, :f :read}",
+    "2026-08-01 10:00:00,100{GMT}\tWARN\t[worker 0] jepsen.core: crashed\n"
+      + "\tat jepsen.util$timeout.invoke(util.clj:1)\n\tat store.read.invoke(store.clj:2)",
+    "INFO store.client - 1 :ok :read 7",
+    "INFO jepsen.print: 2 :invoke :read nil\nINFO jepsen.print: 2 :info :read nil Timeout\n"
+      + " at store.read.invoke(store.clj:2)",
+  ])
+  func onlyTwoLoggersPrintOperations(message: String) {
+    let log = "INFO jepsen.print: 1 :invoke :read nil\n\(message)\nINFO jepsen.print: 1 :ok :read "
+    #expect(read(log + "nil").check()?.verdict == .holds)
+    #expect(read(log + "7").check()?.verdict == .violated)
   }
 
   @Test func skippedLinesAreCounted() {

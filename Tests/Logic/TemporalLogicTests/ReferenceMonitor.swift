@@ -29,13 +29,22 @@ struct ReferenceMonitor {
     limits.append(limit)
   }
 
-  /// All bindings: from the explicit ranges, or from facts that bind every variable.
+  /// All bindings: each value of each range, with the emitted values of the other variables.
   private var bindings: [[UInt64]] {
-    if text.hasFixedBindings {
-      return text.domains.reduce([[]]) { all, domain in
-        all.flatMap { one in domain.map { one + [$0] } }
+    (text.hasFixedBindings ? [[]] : emittedValues).flatMap { (emitted: [UInt64]) in
+      var rest = emitted[...]
+      var all: [[UInt64]] = [[]]
+      for domain in text.domains {
+        let values: [UInt64] = if let domain { Array(domain) } else { [rest.removeFirst()] }
+        all = all.flatMap { one in values.map { one + [$0] } }
       }
+      return all
     }
+  }
+
+  /// The values of the variables without a range, from facts that bind them all.
+  private var emittedValues: [[UInt64]] {
+    let open = text.domains.indices.filter { text.domains[$0] == nil }
     var found: [[UInt64]] = []
     for state in states {
       for atom in text.atoms {
@@ -43,8 +52,8 @@ struct ReferenceMonitor {
           for fact in state where fact.proposition == pattern.proposition {
             var values = [UInt64?](repeating: nil, count: text.variables.count)
             let fits = zip(pattern.arguments, fact.values).allSatisfy { unify($0, $1, &values) }
-            let full = values.prefix(text.quantifiedCount).compactMap(\.self)
-            if fits, full.count == text.quantifiedCount, !found.contains(full) {
+            let full = open.compactMap { values[$0] }
+            if fits, full.count == open.count, !found.contains(full) {
               found.append(full)
             }
           }

@@ -17,11 +17,8 @@ struct ModelListTests {
       walks: RandomWalks(seed: .standard, walks: 200, steps: 60))
   }
 
-  /// ``ShippedSpecTests`` covers the TLA+ modules.
-  private static let compiled = Models.all.filter { $0.engine != .tla }
-
   @Test(
-    "Each variant violates exactly the properties that it declares", arguments: compiled.map(\.name)
+    "Each variant violates exactly the properties that it declares", arguments: Models.all.names
   )
   func expectations(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })
@@ -42,7 +39,7 @@ struct ModelListTests {
 
   @Test("Each property is violated by some variant, or is a reachability check")
   func mutationCoverage() {
-    for entry in Self.compiled {
+    for entry in Models.all {
       let broken = entry.variants.flatMap(\.violates)
       for property in entry.properties where property.kind != .sometimes {
         let canStick = broken.contains("NoDeadlock") || property.name != "NoDeadlock"

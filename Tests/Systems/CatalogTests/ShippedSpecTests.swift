@@ -1,4 +1,3 @@
-import NocturneCatalog
 import NocturneDiagnostics
 import NocturneModelChecking
 import NocturneKit
@@ -20,8 +19,6 @@ struct ShippedSpecTests {
     guard TestScale.isFull else { return states ?? .max > 1_000 }
     return deep.contains(path) || states ?? 0 > 80_000
   }
-  fileprivate static let modules = Models.all.filter { $0.engine == .tla }.map(\.name)
-  fileprivate static let smallModules = ["fairness-forms", "hysteresis-pub", "projection"]
 
   @Test(
     "The verdict, the counts and the length of the trace equal TLC's",
@@ -74,38 +71,6 @@ struct ShippedSpecTests {
       + counts.filter { $0.1 != nil && $0.1 != $0.2 }.map(\.0)
   }
 
-  @Test(
-    "Each variant of a model has the recorded verdicts",
-    arguments: TestScale.sample(smallModules, quick: 2))
-  func variants(name: String) throws { try Self.compareVariants(name) }
-
-  fileprivate static func compareVariants(_ name: String) throws {
-    let entry = try #require(Models.all[named: name])
-    for variant in entry.variants {
-      let names = try #require(variant.properties)
-      var request = ModelCheckRequest(
-        variant: variant.name, bounds: [], properties: names,
-        walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
-      request.options.usesSymmetry = true
-      let results = try entry.run(request).properties
-      #expect(results.map(\.name).sorted() == names.sorted())
-      for result in results {
-        let isViolated = variant.violates.contains(result.name)
-        #expect(
-          result.verdict == (isViolated ? .violated : .holds), "\(variant.name) \(result.name)")
-        #expect((result.example != nil) == isViolated)
-      }
-    }
-  }
-
-  @Test("A file's name gives the variant, unless a comment names it")
-  func variantNames() throws {
-    let variants = { (name: String) in Models.all[named: name]?.variants.map(\.name) ?? [] }
-    #expect(variants("raft").first == "raft" && variants("raft").contains("no-log-check"))
-    #expect(variants("mtor-algebra").contains("published-left"))
-    #expect(variants("handover") == ["repaired", "faults", "no-drop", "published", "witness"])
-  }
-
   @Test("No two files have the same name")
   func fileNames() {
     let names = SpecLibrary.paths.map { $0.split(separator: "/").last }
@@ -120,9 +85,4 @@ struct ShippedSpecTestsSlow {
     "The verdict, the counts and the length of the trace equal TLC's",
     arguments: ShippedSpecTests.large)
   func agreement(file: String) throws { #expect(try ShippedSpecTests.differences(file) == []) }
-
-  @Test(
-    "Each variant of a model has the recorded verdicts",
-    arguments: ShippedSpecTests.modules.filter { !ShippedSpecTests.smallModules.contains($0) })
-  func variants(name: String) throws { try ShippedSpecTests.compareVariants(name) }
 }

@@ -9,33 +9,31 @@ import Testing
 @Suite("Checks of the shipped TLA+ modules")
 struct CheckModuleTests {
   private func check(_ line: String) -> Answer {
-    nocturne(["check"] + line.split(separator: " ").map(String.init))
+    nocturne(["spec", "check"] + line.split(separator: " ").map(String.init))
   }
 
-  @Test("The default variant has TLC's counts")
-  func counts() {
-    let answer = check("projection --json")
-    #expect(answer.exit == .met && answer.output.contains(#""engine":"tla""#))
-    #expect(answer.output.contains(#""distinct":737,"#))
+  @Test("A module's name selects all its configurations, and --config one")
+  func cases() {
+    let all = check("VoteOnce --json")
+    #expect(all.exit == .met && all.output.matches(of: /"config":/).count == 2)
+    let one = check("projection --config repaired --json")
+    #expect(one.exit == .met && one.output.contains(#""distinct":737,"#))
+    #expect(check("VoteOnce --no-expect").exit == .unmet)
   }
 
-  @Test("A bound sets a constant, and the expectation stays")
-  func bounds() {
-    let line = "projection --variant published --property ExactlyOnce"
-    #expect(check(line).exit == .met && check(line + " --no-expect").exit == .unmet)
-    // The published projector applies an event twice only after a crash.
-    for name in ["MaxCrashes", "crashes"] {
-      let answer = check(line + " --bounds \(name)=0")
-      #expect(answer.exit == .unmet && answer.output.contains("verdict: ExactlyOnce holds"))
+  @Test("Each module with configurations has a name")
+  func modules() {
+    let folders = SpecLibrary.paths.filter { $0.hasSuffix(".cfg") }.map {
+      Path.name(of: Path.parent(of: $0))
     }
-    #expect(check("projection --bounds Variant=1").exit == .usage)
+    #expect(Set(folders) == Set(SpecLibrary.checkedModules))
   }
 
   @Test("A checkout whose specs differ from the compiled ones is noticed")
   func staleSpecs() throws {
     let folder = try TemporaryFolder()
     func staleFiles() -> [String] {
-      SourceTree.diagnoseStaleSpecs(at: folder.path, severity: .error).map(\.file)
+      SourceTree.diagnoseStaleSpecs(at: folder.path).map(\.file)
     }
     func write(_ text: String, to path: String) throws {
       _ = try FileSystem.makeFolders(Path.parent(of: Path.join(folder.path, path)))
@@ -51,12 +49,6 @@ struct CheckModuleTests {
       try write("edited", to: path)
       #expect(staleFiles() == [path])
     }
-  }
-
-  @Test("A property of another variant has no expectation")
-  func otherProperty() {
-    let answer = check("projection --property NeverRestartedAndDone --json")
-    #expect(answer.exit == .unmet && answer.output.contains(#""violated","expected":null"#))
   }
 
   @Test("No model hides a scenario of the same name")

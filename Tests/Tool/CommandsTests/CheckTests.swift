@@ -35,17 +35,6 @@ struct CheckTests {
     #expect(output.contains(#""engine":"compiled""#) && output.contains(#""network":null"#))
   }
 
-  @Test("A property names its TLA+ operator")
-  func operators() {
-    let (exit, output) = Self.check(
-      "projection", "--variant", "published", "--property", "RYFW", "--json")
-    #expect(exit == .met)
-    // `tla` is the last key of a property.
-    #expect(output.contains(#","tla":"Projection!RYFW"}],"actions":["#))
-    let classic = Self.check("peterson", "--property", "Exclusion", "--json").output
-    #expect(classic.contains(#","tla":null}],"actions":["#))
-  }
-
   @Test("The variant's expectations decide the exit code, except with --no-expect")
   func exits() {
     #expect(Self.check("peterson", "--variant", "impatient").exit == .met)

@@ -8,6 +8,16 @@ import Testing
 
 @Suite("Cross-references")
 struct CrossReferenceTests {
+  @Test("A claim, a property or a module selects its rows", .needsFullScale)
+  func selection() {
+    for word in ["NOC-034", "S2f", "RtaFailover"] {
+      let answer = nocturne(["spec", "xref", word])
+      let rows = answer.output.split(separator: "\n").dropFirst().dropLast(3)
+      #expect(answer.exit == .met && !rows.isEmpty && rows.allSatisfy { $0.contains(word) })
+    }
+    #expect(nocturne(["spec", "xref", "S2g"]).exit == .badInput)
+  }
+
   /// For each change, `.ci/run` checks this with `spec xref`.
   @Test("No reference in the repository dangles", .needsFullScale)
   func repository() throws {

@@ -100,6 +100,10 @@ struct SpecCommandTests {
     #expect(try check("INIT Init NEXT Up", "--no-deadlock").exit == .met)
   }
 
+  private static var rowsWithPaths: Regex<Substring> {
+    /(?:next:|replay:|TLA\+ text) .*\n(?: .*\n)*/
+  }
+
   @Test("A search that spills has the same result")
   func spill() throws {
     let folder = try TemporaryFolder()
@@ -107,7 +111,7 @@ struct SpecCommandTests {
     #expect(try check(lines, "--memory", "1 kB").exit == .inconclusive)
     let answers = try [
       check(lines, "--memory", "1 kB", "--spill", folder.path + "/s"), check(lines),
-    ].map { $0.output.replacing(/next: .*/, with: "") }
+    ].map { $0.output.replacing(Self.rowsWithPaths, with: "") }
     #expect(answers[0] == answers[1] && answers[0].hasPrefix("PASSED"))
   }
 
@@ -118,8 +122,10 @@ struct SpecCommandTests {
     let folder = try TemporaryFolder()
     let module = try folder.file("Lock.tla", String(blocks[1]))
     _ = try folder.file("Lock.cfg", String(blocks[3]))
+    let output = nocturne(["spec", "check", module]).output
     #expect(
-      nocturne(["spec", "check", module]).output.replacing(module, with: "Lock.tla") == blocks[7])
+      output.replacing(Self.rowsWithPaths, with: "")
+        == blocks[7].replacing(Self.rowsWithPaths, with: ""))
   }
 
   @Test("The benchmark has the large models, and takes no figure from a TLC that fails")

@@ -194,6 +194,12 @@ class Describer:
         a node that depends on such an order is nondeterministic anyway.
         """
         values = list(members)
+        # A search describes a node after each step, and most sets hold the numbers of nodes.
+        for value in values:
+            if type(value) is not int or not 0 <= value < 2**53:
+                break
+        else:
+            return values
         if all(map(_has_stable_hash, values)):
             return self.items(values, path)
         by_text, known = {}, len(self.seen)
@@ -285,7 +291,8 @@ class Describer:
                 if type(field) is not str or not field.isidentifier() or field in description:
                     error = CannotDescribe(path, f"{field!r} is not the name of one attribute")
                     self.error, field = self.error or error, repr(field)
-                description[field] = self.value(each, (path, ".{}", field))
+                is_plain = each is None or type(each) is bool
+                description[field] = each if is_plain else self.value(each, (path, ".{}", field))
             return description
 
         options = vars(kind).get("__dataclass_params__")

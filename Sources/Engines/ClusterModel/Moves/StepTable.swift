@@ -106,6 +106,7 @@ final class StepTable {
     let timed = Int(tick) + 1
     if let known = ranges[0][key] { return known }
     if timed < ranges.count, let known = ranges[timed][key] { return known }
+    meter.onWork?()
     var found: [StepResult] = []
     let firstNew = locals.snapshots.count
     if !meter.isStopped {

@@ -138,7 +138,11 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
       guard case .message(let sender, let message) = self[input] else { return nil }
       return Envelope(message, from: rules.routes.nodeID(Int(sender)))
     }
-    let list = forge(known, environment.time.tick, meter.mustStop)
+    let list = forge(known, environment.time.tick) {
+      // The honest code of a Byzantine node can have as many states as any other.
+      meter.onWork?()
+      return meter.mustStop()
+    }
     meter.record.reached.formUnion(list.limits)
     meter.record.hasForgeries = meter.record.hasForgeries || list.hasForgedAnything
     let ids = list.forgeries.map { envelope, isCounted in

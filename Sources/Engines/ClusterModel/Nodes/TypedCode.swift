@@ -93,6 +93,14 @@ protocol AnyMonitorStates: AnyObject {
   var hasLastingPulse: Bool { get }
   var canonicalBytes: Int { get }
   var batchCount: Int { get }
+  /// Whether the system's facts allow invariants that ignore their order.
+  var isStateless: Bool { get }
+  /// The names of the properties that are no invariants over latched facts.
+  var orderedProperties: [String] { get }
+  /// Numbers the facts of a batch. Those that no formula can distinguish get the same number.
+  func factIDs(in batch: UInt32) -> [UInt32]
+  /// Interns a step that emits the facts with these numbers.
+  func batch(ofFacts ids: [UInt32]) -> UInt32
   func instances(of property: Int) -> [[UInt64]]
   func encode(into writer: inout CanonicalWriter)
   func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool

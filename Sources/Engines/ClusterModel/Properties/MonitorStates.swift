@@ -53,11 +53,15 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   private(set) var hasLastingPulse = false
   private var batches = Interner<FactBatch>()
   private var states = Interner<State>()
+  /// The facts that ``LatchedFacts`` uses, by what they add to the first state.
+  private var distinctFacts = Interner<EmittedFact<Fact>>()
+  private let properties: [Property<Fact>]
   private(set) var summaries: [MonitorSummary] = []
 
   /// - Precondition: There are at most 64 properties, and a search can check each.
   init(_ properties: [Property<Fact>], rules: ClusterRules, keepsLetters: Bool, hasCrashes: Bool) {
     self.keepsLetters = keepsLetters
+    self.properties = properties
     exercised = properties.map { _ in false }
     positions =
       properties.indices.filter { properties[$0].formula != nil }
@@ -74,6 +78,26 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   var keys: [Fingerprint128] { states.keys }
   var canonicalBytes: Int { states.canonicalBytes }
   var batchCount: Int { batches.count }
+
+  var isStateless: Bool { properties.allSatisfy { $0.formula?.isStateless != false } }
+
+  var orderedProperties: [String] {
+    properties.filter { $0.formula?.isLatchedInvariant != true }.map(\.name)
+  }
+
+  func factIDs(in batch: UInt32) -> [UInt32] {
+    batches[batch].facts.map { each in
+      var formulas = states[0].formulas
+      formulas?.observe(each.fact, each.change, at: RunPosition(step: 0, microseconds: 0, node: 0))
+      var writer = CanonicalWriter(capacity: 256)
+      _ = formulas?.encodeState(into: &writer)
+      return distinctFacts.intern(bytes: writer.bytes) { each }
+    }
+  }
+
+  func batch(ofFacts ids: [UInt32]) -> UInt32 {
+    intern(ids.map { distinctFacts[$0] }, at: 0, change: nil)
+  }
 
   /// Interns the facts of a step. Returns 0 if no property observes any of them.
   func intern(_ facts: [EmittedFact<Fact>], at nodeIndex: Int, change: NodeChange?) -> UInt32 {

@@ -62,8 +62,10 @@ extension ClusterSystem {
     }
     var system = self
     var paths = [StatePath?]()
-    for (name, run) in zip(factProperties, runs) {
-      let path = try run.flatMap { run throws(ExplorationError) in try system.replay(run) }
+    for (index, (name, run)) in zip(factProperties, runs).enumerated() {
+      let path = try run.flatMap { run throws(ExplorationError) in
+        try system.replay(run, untilViolationOf: index)
+      }
       paths.append(path)
       guard run != nil, path == nil, !record.isStopped, setObstacle == nil else { continue }
       if delivery == .exact { throw .notRepeatable }
@@ -78,10 +80,16 @@ extension ClusterSystem {
   }
 
   /// Repeats a run with the moves of the plain search; nil if the bounds do not allow it.
-  private mutating func replay(_ run: SetPath) throws(ExplorationError) -> StatePath? {
+  private mutating func replay(_ run: SetPath, untilViolationOf property: Int)
+    throws(ExplorationError) -> StatePath?
+  {
     var row = initialRuns[run.start].row
     var ordinals = [Int?]()
-    for (index, wanted) in run.moves.enumerated() {
+    func isViolated() -> Bool {
+      let monitor = Int(row[monitorWord])
+      return shared { $0.typed.monitors.summaries[monitor].violations >> property & 1 == 1 }
+    }
+    for (index, wanted) in run.moves.enumerated() where !isViolated() {
       let enabled = enabledMoves(from: row.span).ids.map { cache.moves[$0] }
       func find(_ kind: ActionTable.Kind) -> Int? {
         enabled.firstIndex {
@@ -101,6 +109,7 @@ extension ClusterSystem {
       ordinals.append(ordinal)
       row = successor(of: row, by: enabled[ordinal])
     }
+    guard isViolated() else { return nil }
     return try StatePath(replaying: ordinals, from: run.start, on: &self)
   }
 }

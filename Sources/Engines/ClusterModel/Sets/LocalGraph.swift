@@ -9,6 +9,8 @@ final class LocalGraph: StepTableUser {
     let local: UInt32
     /// The list of the channels of the messages that the node has used up.
     let consumed: UInt32
+    /// The set of the node's facts so far, if the search has ``LatchedFacts``.
+    var facts: UInt32 = 0
     /// The length of the path on which the vertex was found, and the last move of that path.
     var depth: UInt32 = 0
     var parent: UInt32 = 0
@@ -25,6 +27,8 @@ final class LocalGraph: StepTableUser {
   private static let maxDepth = 400
 
   let traffic: Traffic
+  /// Nil if each fact that a property reads is an output.
+  let facts: LatchedFacts?
   var steps: StepTable { traffic.steps }
   private(set) var vertices: [Vertex] = []
   /// The edges of each vertex, for the offers that were tried so far.
@@ -33,20 +37,25 @@ final class LocalGraph: StepTableUser {
   private let table: MoveTable
   private let channelLists = IDSets()
   private var ids = LookupTable<UInt64, UInt32>()
+  /// Numbers the pairs of a vertex's `consumed` and `facts`.
+  private var pairIDs = LookupTable<UInt64, UInt32>()
   private var edgeCount = 0
 
   init(_ table: MoveTable, _ traffic: Traffic) {
     self.table = table
     self.traffic = traffic
+    let monitors = table.typed.monitors
+    facts = monitors.orderedProperties.isEmpty ? LatchedFacts(monitors) : nil
   }
 
   var memoryBytes: Int {
     vertices.count * (140 + traffic.offers.count / 8) + edgeCount * 18 + ids.bytes
-      + channelLists.memoryBytes
+      + channelLists.memoryBytes + pairIDs.bytes + (facts?.memoryBytes ?? 0)
   }
 
   func intern(_ vertex: Vertex) -> UInt32 {
-    let id = ids.getOrInsert(pair(vertex.local, vertex.consumed), UInt32(vertices.count))
+    let rest = pairIDs.getOrInsert(pair(vertex.consumed, vertex.facts), UInt32(pairIDs.count))
+    let id = ids.getOrInsert(pair(vertex.local, rest), UInt32(vertices.count))
     guard id == vertices.count else { return id }
     vertices.append(vertex)
     edges.append([])
@@ -95,9 +104,14 @@ final class LocalGraph: StepTableUser {
       let channels = channelLists[consumed] + [traffic.channel(of: move.input)]
       consumed = channelLists.intern(channels.sorted())
     }
-    let target = Vertex(
+    var target = Vertex(
       local: move.local, consumed: consumed, depth: source.depth + 1, parent: id, offer: offer)
-    return Edge(offer: offer, output: traffic.output(of: move), target: intern(target))
+    var visible = move
+    if let facts {
+      target.facts = facts.adding(move.factBatch, to: source.facts)
+      visible.factBatch = 0
+    }
+    return Edge(offer: offer, output: traffic.output(of: visible), target: intern(target))
   }
 
   private func moves(from id: UInt32, on offerID: UInt32) -> [Move] {

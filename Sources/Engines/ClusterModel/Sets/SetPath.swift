@@ -10,10 +10,14 @@ struct SetPath {
   private let closures: Closures
   private var graph: LocalGraph { closures.graph }
 
-  init(to last: UInt32, in search: SetSearch) {
+  init(to violation: SetSearch.Violation, in search: SetSearch) {
     closures = search.closures
-    var state = search.states[Int(last)]
+    var state = search.states[Int(violation.state)]
     goals = state.closures.map { _ in nil }
+    if let facts = violation.facts, let latched = graph.facts {
+      let members = state.closures.map { search.closures[$0].members }
+      goals = latched.vertices(with: facts, among: members, in: closures)
+    }
     while true {
       switch state.origin {
       case .union(let one, let other):

@@ -1,11 +1,13 @@
 import NocturneDeterminism
 import NocturneFaults
 import NocturneModelChecking
+import NocturneOutcomes
 
 /// A search for safety in which a state has, for each node, the set of its possible local states.
 ///
 /// A silent move changes only its own node, and takes nothing away from the others. So every
-/// combination of the sets' members is reachable, and only a new output is a step.
+/// combination of the sets' members is reachable, and only a new output is a step. A fact is an
+/// output too, unless the search has ``LatchedFacts``.
 ///
 /// - Source: Guerraoui and Yabandeh, *Model checking a networked system without the network* (NSDI
 ///   2011), keep one set for each node in the whole search. Here each sequence of outputs has its
@@ -50,6 +52,12 @@ final class SetSearch: StepTableUser {
     var isQueued = true
   }
 
+  struct Violation {
+    let state: UInt32
+    /// The combination of ``LatchedFacts`` that violates the property; nil if any does.
+    let facts: UInt32?
+  }
+
   let tables: SearchTables
   let closures: Closures
   var steps: StepTable { tables.steps }
@@ -58,7 +66,7 @@ final class SetSearch: StepTableUser {
   /// For each initial state, each node's set with its one vertex.
   private(set) var initialSeeds: [[UInt32]] = []
   /// The first state that violates each property.
-  private(set) var violations = OrderedMap<Int, UInt32>()
+  private(set) var violations = OrderedMap<Int, Violation>()
   private(set) var counts: ExplorationCounts
   private(set) var limit: SearchLimits.Reason?
   private let options: SearchOptions
@@ -68,6 +76,9 @@ final class SetSearch: StepTableUser {
   private var laterMonitors = LookupTable<UInt64, UInt32>()
   private var laterEnvironments = LookupTable<UInt64, UInt32>()
   private var forgedOffers = LookupTable<UInt64, UInt32>()
+  /// The families of ``LatchedFacts`` that were tested, and their sets, each with a monitor state.
+  private var testedFamilies = LookupTable<UInt64, Bool>()
+  private var testedFacts = LookupTable<UInt64, Bool>()
   private var polls = 0
 
   init(_ tables: SearchTables, _ delivery: SetDelivery, _ options: SearchOptions) {
@@ -115,13 +126,14 @@ final class SetSearch: StepTableUser {
       queue[rank] = nil
       for id in ids where states[Int(id)].isQueued && !mustStop() { expand(id) }
     }
-    measureMemory()
+    measure()
   }
 
   private func mustStop() -> Bool {
     polls += 1
     if polls & 0x3F == 0, limit == nil {
-      measureMemory()
+      measure()
+      meter.onWork?()
       options.limits.onProgress(counts.distinct)
       limit = options.limits.firstExceededLimit(
         states: max(counts.distinct, closures.graph.vertices.count),
@@ -130,12 +142,14 @@ final class SetSearch: StepTableUser {
     return isCut
   }
 
-  private func measureMemory() {
+  private func measure() {
+    meter.size = StateGrowth.Size(
+      states: counts.distinct, groups: groups.count, vertices: closures.graph.vertices.count)
     let rowBytes = 48 + 4 * rules.nodeIndices.count
     counts.tableBytes =
       closures.memoryBytes + closures.graph.memoryBytes + traffic.memoryBytes + groupIDs.bytes
       + groups.count * (rowBytes + 120) + states.count * (rowBytes + 64) + laterMonitors.bytes
-      + laterEnvironments.bytes
+      + laterEnvironments.bytes + testedFamilies.bytes + testedFacts.bytes
   }
 
   // MARK: Steps
@@ -143,6 +157,7 @@ final class SetSearch: StepTableUser {
   private func expand(_ id: UInt32) {
     states[Int(id)].isQueued = false
     let state = states[Int(id)]
+    if let facts = closures.graph.facts { testCombinations(of: facts, in: id) }
     let budgets = groups[Int(state.group)].observed.budgets
     var exits: [(node: Int, exit: Closures.Exit)] = []
     for (node, closure) in state.closures.enumerated() {
@@ -205,6 +220,31 @@ final class SetSearch: StepTableUser {
     counts.actions[Int(move.action)].distinct += isNew ? 1 : 0
   }
 
+  // MARK: Violations
+
+  private func testCombinations(of facts: LatchedFacts, in id: UInt32) {
+    let state = states[Int(id)]
+    let monitor = groups[Int(state.group)].observed.monitor
+    let family = facts.combinations(
+      of: state.closures.map { closures[$0].members }, in: closures, mustStop: mustStop)
+    guard testedFamilies.insert(pair(monitor, family), true) == nil else { return }
+    for set in facts.smallestFirst(family)
+    where testedFacts.insert(pair(monitor, set), true) == nil && !mustStop() {
+      let batch = tables.typed.monitors.batch(ofFacts: facts.sets[set])
+      note(Violation(state: id, facts: set), ofMonitor: tables.typed.observeFacts(batch, monitor))
+    }
+  }
+
+  /// Records the properties that a monitor state is the first to violate.
+  private func note(_ violation: Violation, ofMonitor id: UInt32) {
+    let monitor = tables.typed.monitors.summaries[Int(id)]
+    if monitor.hasPulse { meter.obstacle = .lastingPulse }
+    for property in 0..<64 - monitor.violations.leadingZeroBitCount
+    where monitor.violations >> property & 1 == 1 && violations[property] == nil {
+      violations[property] = violation
+    }
+  }
+
   // MARK: States
 
   private func group(of observed: Observed, rank: Int, environment: () -> UInt32) -> Int {
@@ -241,12 +281,8 @@ final class SetSearch: StepTableUser {
     }) {
       return false
     }
-    let monitor = tables.typed.monitors.summaries[Int(groups[group].observed.monitor)]
-    if monitor.hasPulse { meter.obstacle = .lastingPulse }
-    for property in 0..<64 - monitor.violations.leadingZeroBitCount
-    where monitor.violations >> property & 1 == 1 && violations[property] == nil {
-      violations[property] = UInt32(states.count)
-    }
+    note(
+      Violation(state: UInt32(states.count), facts: nil), ofMonitor: groups[group].observed.monitor)
     let closed = seeds.indices.map { close(seeds[$0], of: $0, in: groups[group]) }
     insert(State(group: UInt32(group), closures: closed, origin: origin, depth: depth))
     counts.depth = max(counts.depth, Int(depth))
@@ -266,19 +302,21 @@ final class SetSearch: StepTableUser {
     states.append(state)
     for known in groups[group].states {
       let old = states[Int(known)].closures
-      let differing = old.indices.filter { old[$0] != state.closures[$0] }
-      let members = differing.map {
-        (closures[old[$0]].members, closures[state.closures[$0]].members)
+      let differing = old.indices.lazy.filter { old[$0] != state.closures[$0] }
+      func members(_ node: Int) -> (old: UInt32, new: UInt32) {
+        (closures[old[node]].members, closures[state.closures[node]].members)
       }
-      if members.allSatisfy(closures.sets.isSubset) {
+      if differing.allSatisfy({ closures.sets.isSubset(members($0).old, of: members($0).new) }) {
         states[Int(known)].isQueued = false
         groups[group].states.removeAll { $0 == known }
         counts.distinct -= 1
-      } else if differing.count == 1, states[Int(known)].isQueued, !isCut {
+      } else if states[Int(known)].isQueued, differing.count == 1, let node = differing.first,
+        !isCut
+      {
         var joined = state
         joined.origin = .union(known, id)
-        joined.closures[differing[0]] = close(
-          closures.sets.union(members[0].0, members[0].1), of: differing[0], in: groups[group])
+        joined.closures[node] = close(
+          closures.sets.union(members(node).old, members(node).new), of: node, in: groups[group])
         return insert(joined)
       }
     }

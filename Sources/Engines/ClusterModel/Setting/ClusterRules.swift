@@ -1,6 +1,7 @@
 import NocturneDeterminism
 import NocturneFaults
 import NocturneMachine
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 /// The part of a ``ClusterSetting`` that does not depend on the node type.
@@ -99,6 +100,9 @@ final class SearchMeter {
   /// The number of events whose results are missing, because the time has run out.
   var interruptions = 0
   var obstacle: SetObstacle?
+  var size = StateGrowth.Size(states: 0)
+  /// Called often during a search, with the tables locked and consistent.
+  var onWork: (() -> Void)?
   private let shouldStop: @Sendable () -> Bool
   private var pollsAfterStop: Int
 

@@ -39,6 +39,22 @@ extension ClusterSystem {
   /// Describes what has multiplied the states so far; nil before any node has started.
   @inline(never)
   package func measureGrowth() -> StateGrowth? { shared { $0.measureGrowth() } }
+
+  /// Calls `watcher` often during a search. It may measure the growth, which takes some time.
+  package func watchGrowth(with watcher: @escaping GrowthWatcher) {
+    shared { tables in
+      tables.meter.onWork = { [unowned tables] in watcher(tables.measureGrowth) }
+    }
+  }
+
+  /// Notes the progress of a search without sets. The set search does that by itself.
+  package func searchDidReach(states: Int, isPreliminary: Bool) {
+    shared { tables in
+      tables.meter.size = StateGrowth.Size(states: states)
+      tables.meter.size.isPreliminary = isPreliminary
+      tables.meter.onWork?()
+    }
+  }
 }
 
 extension SearchTables {
@@ -52,7 +68,13 @@ extension SearchTables {
     guard let node = byNode.indices.max(by: { byNode[$0].count < byNode[$1].count }),
       case let ids = byNode[node], !ids.isEmpty
     else { return nil }
-    var growth = StateGrowth(node: rules.actionTable.nodeNames[node], localStates: ids.count)
+    var growth = StateGrowth(
+      node: rules.actionTable.nodeNames[node], localStates: ids.count, size: meter.size)
+    growth.needsLiveness = rules.isFair
+    if steps.setDelivery != nil, typed.monitors.isStateless {
+      growth.orderedProperties = typed.monitors.orderedProperties
+    }
+    growth.variants = mostVariants
     let count = min(ids.count, Self.sampleSize)
     let sample = (0..<count).map {
       typed.values.parts(of: UInt32(ids[$0 * ids.count / count]))[...]
@@ -70,7 +92,21 @@ extension SearchTables {
     return growth
   }
 
-  /// Descends into a value as long as all samples have the same fields.
+  /// The type of which one correct node has sent the most different messages.
+  private var mostVariants: StateGrowth.Part? {
+    var counts = OrderedMap<UInt32, Int>()
+    for input in inputs.summaries
+    where input.isMessage && !rules.isAdversary(input.sender)
+      && rules.limit(onMessage: input) == nil
+    {
+      counts[UInt32(input.sender) << 8 | UInt32(input.label), default: 0] += 1
+    }
+    return counts.elements.max { $0.value < $1.value }.map {
+      .init(rules.messageLabels[Int($0.key & 0xFF)], values: $0.value)
+    }
+  }
+
+  /// Descends into a value as long as all samples have the same fields. A list counts as a whole.
   private func varyingFields(of samples: [ArraySlice<ValuePart>], path: [String]) -> [StateGrowth
     .Part]
   {
@@ -82,12 +118,16 @@ extension SearchTables {
       return zip(starts, starts.dropFirst() + [parts.endIndex]).map { parts[$0..<$1] }
     }
     let names = fields.map { $0.compactMap(\.first?.key) }
-    guard !names[0].isEmpty, names.allSatisfy({ $0 == names[0] }) else {
+    guard !names[0].isEmpty, names.allSatisfy({ $0 == names[0] }),
+      path.isEmpty || !names[0].contains("1")
+    else {
       let name = path.filter { !$0.isEmpty }.suffix(3).joined(separator: ".")
       return name.isEmpty ? [] : [.init(name, values: distinct.count)]
     }
     return names[0].enumerated().flatMap { index, name in
-      varyingFields(of: fields.map { $0[index] }, path: path + [name])
+      // The only field at the top is the node's role, which the user's code may not even have.
+      let isRole = path.isEmpty && names[0].count == 1
+      return varyingFields(of: fields.map { $0[index] }, path: path + [isRole ? "" : name])
     }
   }
 }

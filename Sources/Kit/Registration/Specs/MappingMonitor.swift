@@ -34,6 +34,7 @@ struct MappingMonitor<N: Node, Inner: Node>: StepMonitor where N.S == Inner.S {
       mismatch = SpecMismatch(error)
     }
     mismatch?.action = "the run begins"
+    result.texts = binding.compiler.texts
     initialResult = result
   }
 

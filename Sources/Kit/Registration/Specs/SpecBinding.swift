@@ -9,7 +9,7 @@ import NocturneTLAPlus
 public struct SpecBinding: Sendable {
   /// The name in reports. A mismatch violates the property `Spec:<name>`.
   public let name: String
-  let compiler: SpecCompiler
+  private(set) var compiler: SpecCompiler
   /// A `MappingFactory` for the system's node type.
   private let factory: any Sendable
 
@@ -81,6 +81,17 @@ public struct SpecBinding: Sendable {
     self.name = name ?? String(file.prefix { $0 != "." })
     compiler = SpecCompiler(module, find: find)
     self.factory = factory
+  }
+
+  /// Returns a copy that takes its modules from `find`, if its root is a module of `specs/`.
+  func replacingShippedModules(using find: @escaping @Sendable (String) -> SourceText?) -> Self {
+    guard SpecLibrary.paths.contains(compiler.root.name),
+      let file = compiler.root.name.split(separator: "/").last,
+      let root = find(String(file.dropLast(".tla".count)))
+    else { return self }
+    var binding = self
+    binding.compiler = SpecCompiler(root, find: find)
+    return binding
   }
 
   func factory<N>(for _: N.Type) -> MappingFactory<N> {

@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneDiagnostics
+import NocturneShippedSpecs
 import Synchronization
 import NocturneTLAPlus
 
@@ -36,9 +37,10 @@ final class SpecCompiler: Sendable {
   /// The maximum number of idle checkers.
   private static let maxIdle = 64
 
-  private let root: SourceText
+  let root: SourceText
   private let find: @Sendable (String) -> SourceText?
   private let parsed = Mutex<Result<ModuleSet, SpecError>?>(nil)
+  private let knownTexts = Mutex<[String]>([])
   /// The idle checkers, oldest first.
   private let idle = Mutex<[Compiled]>([])
 
@@ -62,10 +64,17 @@ final class SpecCompiler: Sendable {
     return Lease(Compiled(key: key, StepChecker(specification)), from: self)
   }
 
+  /// See ``SpecResult/texts``.
+  var texts: [String] { knownTexts.withLock { $0 } }
+
   private func modules() throws(SpecError) -> ModuleSet {
     try parsed.withLock { parsed in
       let result =
         parsed ?? Result { () throws(SpecError) in try ModuleSet(root: root, find: find) }
+      if parsed == nil {
+        let given = (try? result.get())?.givenTexts ?? [root]
+        knownTexts.withLock { $0 = SpecLibrary.origins(of: given) }
+      }
       parsed = result
       return result
     }.get()

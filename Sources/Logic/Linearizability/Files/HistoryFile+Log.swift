@@ -3,9 +3,13 @@ import NocturneDiagnostics
 extension HistoryFile {
   private typealias Line = ArraySlice<UInt8>
 
-  /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after the name of Jepsen's logger.
+  private static let operationLoggers = ["jepsen.util", "jepsen.print"]
+  private static let levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"]
+
+  /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after a logger that prints
+  /// operations. Skips the messages of other loggers, which can have many lines.
   mutating func readLog() throws(HistoryError) {
-    var openBraces = 0
+    var isInMessage = false
     var previous = Line()
     for whole in reader.bytes[reader.start...].split(separator: UInt8(ascii: "\n")) {
       defer { previous = whole }
@@ -15,31 +19,34 @@ extension HistoryFile {
       let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
       let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
       if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }
-      if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":") {
-        openBraces = 0
+      if hasLogger || Self.beginsEntry(whole) { isInMessage = !hasLogger }
+      // Jepsen's analysis quotes operations, but never at the start of a line.
+      if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":"),
+        !isInMessage || message.startIndex == whole.startIndex
+      {
         try readOperation(time: Self.time(in: whole[..<message.startIndex]))
+        // The reason for a failure can be a stack trace.
+        isInMessage = hasLogger && [":fail", ":info"].contains(words[1])
         continue
       }
-      // Jepsen prints the test and its analysis as indented maps, which quote operations.
-      let text = Self.text(whole)
-      let beginsReport = text.contains("jepsen.core") && !text.contains(":process")
-      let isInReport =
-        beginsReport && text.contains("{:")
-        || !hasLogger && whole.first == UInt8(ascii: " ")
-          && (openBraces > 0 || Self.text(previous).contains("Running test"))
-      let opened = whole.count { $0 == UInt8(ascii: "{") } - whole.count { $0 == UInt8(ascii: "}") }
-      openBraces = isInReport ? openBraces + opened : 0
       let isNemesis = [":nemesis", "nemesis"].contains(words.first) && !Self.hasOperation(message)
       let isCutOff = whole.endIndex == reader.bytes.count && previous.dropLast().starts(with: whole)
       // To skip a damaged operation could hide a violation.
-      guard isInReport || isNemesis || !isCutOff && !Self.resemblesOperation(message, hasLogger)
+      guard isNemesis || !isCutOff && (isInMessage || !Self.resemblesOperation(message, hasLogger))
       else {
         throw HistoryError(
           range: message.indices, message: "this operation cannot be read",
           hint: "write 'PROCESS :TYPE :FUNCTION VALUE', or ';' before a line that is no operation")
       }
+      isInMessage = isInMessage || hasLogger
       skippedLines += 1
     }
+  }
+
+  /// Whether the line begins with a level such as `INFO`, perhaps after the time.
+  private static func beginsEntry(_ line: Line) -> Bool {
+    line.split(maxSplits: 3) { $0 <= 32 }.prefix(3).map(text).prefix { !$0.hasPrefix(":") }
+      .contains(where: levels.contains)
   }
 
   private mutating func readOperation(time: Datum?) throws(HistoryError) {
@@ -63,8 +70,10 @@ extension HistoryFile {
     var message = line
     for index in line.indices {
       if line[index] <= 32, line[index...].dropFirst().first == UInt8(ascii: ":") { break }
+      // A stack trace has names such as `jepsen.util$timeout`, which are no loggers.
       guard line[index] == UInt8(ascii: "j"),
-        ["jepsen.util", "jepsen.print"].contains(where: { line[index...].starts(with: $0.utf8) })
+        operationLoggers.contains(
+          text(line[index...].prefix { $0 > 32 && $0 != UInt8(ascii: ":") }))
       else { continue }
       if line.first == UInt8(ascii: ";") || line.starts(with: "# ".utf8) { break }
       message = line[index...].drop { $0 > 32 }.drop { $0 <= 32 }

@@ -4,6 +4,8 @@ import NocturneDiagnostics
 package struct ModuleSet: Sendable {
   /// The files. The root module is first.
   package private(set) var sources: [SourceText] = []
+  /// The root, and the texts that `find` has returned.
+  package private(set) var givenTexts: [SourceText] = []
   /// The top-level module of each file. The root is first. A ``StandardModule`` has no file.
   private(set) var modules: [Module] = []
   /// The identifiers and strings of all files, in the order in which TLC first meets them.
@@ -34,7 +36,13 @@ package struct ModuleSet: Sendable {
   ///   - find: Returns the file of a module; nil if there is none.
   package init(root: SourceText, find: (String) -> SourceText?) throws(SpecError) {
     var loader = ModuleLoader()
-    try loader.load(root, find: find)
+    var given = [root]
+    try loader.load(root) { name in
+      let text = find(name)
+      if let text { given.append(text) }
+      return text
+    }
+    givenTexts = given
     sources = loader.files.map(\.parser.source)
     modules = loader.files.map(\.module)
     words = loader.words

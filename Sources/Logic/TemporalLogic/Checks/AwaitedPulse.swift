@@ -102,7 +102,7 @@ struct AwaitedPulse {
     /// The facts of an atom that further facts cannot make false. Empty for other formulas.
     private func requiredFacts(_ formula: FormulaID) -> [Proposition] {
       guard let atom = property.store.atomIndex(formula).map({ property.atoms[$0] }),
-        atom.isMonotone
+        atom.isMonotone()
       else { return [] }
       return atom.allPatterns.map { schema.propositions[$0.proposition] }
     }

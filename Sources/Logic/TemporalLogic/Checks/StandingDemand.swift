@@ -46,7 +46,7 @@ private struct StandingDemand {
     for (name, atom) in zip(property.store.atoms, property.atoms) {
       guard let bit = table.atoms.firstIndex(of: name) else { continue }
       let facts = atom.allPatterns.map { schema.propositions[$0.proposition] }
-      if !atom.isMonotone {
+      if !atom.isMonotone() {
         isMonotone = false
       } else if facts.allSatisfy({ $0.lifetime == .latched || $0.name == "crashed" }) {
         latched |= 1 << bit

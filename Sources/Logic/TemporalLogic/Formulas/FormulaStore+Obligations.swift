@@ -40,7 +40,9 @@ extension FormulaProperty {
       if stored == nil { stored = splitIntoObligations() }
       return stored ?? []
     }
-    return parts.map { Self(text: $0, schema: schema, monitorFactory: monitorFactory) }
+    return parts.map {
+      Self(text: $0, schema: schema, isStateless: isStateless, monitorFactory: monitorFactory)
+    }
   }
 
   /// The most obligations that follow from each other, such as 2 for `F (p & F q)`.
@@ -95,7 +97,7 @@ extension ParsedProperty {
     Self(
       name: name, summary: summary, tla: tla, published: published, variables: variables,
       quantifiedCount: quantifiedCount, formula: formula, store: store, atoms: atoms,
-      domains: domains,
+      domains: domains, openVariables: openVariables,
       bound: bound, range: range, body: body, text: text, strings: strings,
       fieldConstraints: fieldConstraints, usesParameter: usesParameter)
   }

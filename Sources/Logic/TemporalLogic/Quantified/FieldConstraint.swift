@@ -27,7 +27,7 @@ extension PropertyParser {
   /// Checks that the property compares strings only with strings, and only for equality.
   func checkStrings(of name: String, at range: Range<Int>) throws(ParseError) -> [FieldConstraint] {
     let patterns = atoms.flatMap(\.allPatterns)
-    var numeric = orderedVariables + domains.indices
+    var numeric = orderedVariables + domains.indices.filter { domains[$0] != nil }
     for case .variable(let index, let plus) in patterns.flatMap(\.arguments) where plus != 0 {
       numeric.append(index)
     }

@@ -52,15 +52,15 @@ extension FormulaSetMonitor {
   }
 
   package func bindings(of property: Int) -> [FactValues] {
-    let monitor = monitors[property]
-    return monitor.currentBindings(base).map(monitor.valuesOfForallVariables)
+    let plan = monitors[property].plan
+    return plan.currentBindings(base).map(plan.valuesOfForallVariables)
   }
 
   package func letter(of property: Int, for binding: FactValues) -> UInt64 {
     let monitor = monitors[property]
     let occurs = !monitor.plan.property.hasFixedBindings && bindings(of: property).contains(binding)
     let values = monitor.plan.atoms.map {
-      base.holds($0, monitor.makeBindings(binding), monitor.sequences)
+      base.holds($0, monitor.plan.makeBindings(binding), monitor.sequences)
     }
     return (values + [occurs]).reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) }
   }

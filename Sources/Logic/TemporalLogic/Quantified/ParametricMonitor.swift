@@ -43,38 +43,7 @@ struct ParametricMonitor: Sendable {
   /// Creates all instances before the first fact, if the bindings are known in advance.
   mutating func instantiateForAllBindings(_ base: FactBase, at moment: RunPosition) {
     guard plan.property.hasFixedBindings else { return }
-    for bindings in currentBindings(base) { advanceInstance(for: bindings, base, moment) }
-  }
-
-  /// All bindings within the variables' ranges. Without ranges, those that current facts name.
-  func currentBindings(_ base: FactBase) -> [VariableBindings] {
-    guard plan.property.hasFixedBindings else {
-      var all: [VariableBindings] = []
-      for pattern in plan.generators {
-        let table = base.projections[pattern.projectionID].table
-        table.forEachRow { row in
-          var found = VariableBindings()
-          if unify(pattern, with: table.valuesOfRow(row), &found) { all.append(found) }
-        }
-      }
-      return all
-    }
-    var all = [VariableBindings()]
-    for (variable, domain) in plan.property.domains.enumerated() {
-      all = all.flatMap { bindings in
-        domain.map { value in
-          var bindings = bindings
-          bindings.bindVariable(variable, value)
-          return bindings
-        }
-      }
-    }
-    return all
-  }
-
-  /// Whether each variable is within its `in a..b` range.
-  private func areVariablesInRange(_ bindings: VariableBindings) -> Bool {
-    plan.property.domains.enumerated().allSatisfy { $1.contains(bindings[$0]) }
+    for bindings in plan.currentBindings(base) { advanceInstance(for: bindings, base, moment) }
   }
 
   /// Adds a new tuple to its `increasing` constraint. Must be called before atoms are evaluated.
@@ -96,15 +65,19 @@ struct ParametricMonitor: Sendable {
     _ moment: RunPosition
   ) {
     var bindings = VariableBindings()
-    guard unify(rule.pattern, with: change.tuple, &bindings) else { return }
+    guard plan.unify(rule.pattern, with: change.tuple, &bindings) else { return }
     if change.kind == .released {
-      if rule.bindsAllVariables { removeInstance(bindings) }
+      guard rule.bindsAllVariables else { return }
+      guard plan.isMixed else { return removeInstance(bindings) }
+      for whole in plan.completions(of: bindings, replacesRanged: false) { removeInstance(whole) }
       return
     }
     if rule.bindsAllVariables {
-      guard areVariablesInRange(bindings) else { return }
-      if plan.premise == nil, plan.sequences.isEmpty { isExercised = true }
-      return advanceInstance(for: bindings, base, moment)
+      let isInRange = plan.isInRange(bindings)
+      if isInRange, plan.premise == nil, plan.sequences.isEmpty { isExercised = true }
+      if plan.isMixed { return advanceInstances(completing: bindings, base, moment) }
+      if isInRange { advanceInstance(for: bindings, base, moment) }
+      return
     }
     advanceInstances(matching: bindings, base, moment)
     for (pattern, index) in rule.generators {
@@ -116,10 +89,14 @@ struct ParametricMonitor: Sendable {
       var row = base.projections[pattern.projectionID].table.firstMatchingRow(index, key)
       while row >= 0 {
         var found = bindings
-        if unify(
+        if plan.unify(
           pattern, with: base.projections[pattern.projectionID].table.valuesOfRow(row), &found)
         {
-          advanceInstance(for: found, base, moment)
+          if plan.isMixed {
+            advanceInstances(completing: found, base, moment)
+          } else {
+            advanceInstance(for: found, base, moment)
+          }
         }
         row = base.projections[pattern.projectionID].table.nextMatchingRow(index, key, after: row)
       }
@@ -136,20 +113,6 @@ struct ParametricMonitor: Sendable {
     isBetweenSteps = false
   }
 
-  /// Matches a tuple against a pattern, and binds only the `forall` variables.
-  private func unify(
-    _ pattern: WildcardFreePattern, with tuple: FactValues, _ bindings: inout VariableBindings
-  ) -> Bool {
-    for offset in pattern.arguments.indices {
-      let argument = pattern.arguments[offset]
-      if case .variable(let variable, _) = argument, variable >= plan.property.quantifiedCount {
-        continue
-      }
-      if !bindings.unify(argument, with: tuple[offset]) { return false }
-    }
-    return true
-  }
-
   /// Re-evaluates the formula for every stored binding that extends a partial binding.
   private mutating func advanceInstances(
     matching some: VariableBindings, _ base: FactBase, _ moment: RunPosition
@@ -159,7 +122,7 @@ struct ParametricMonitor: Sendable {
       let isLike = (0..<plan.property.quantifiedCount).allSatisfy {
         !some.isBound($0) || some[$0] == instance.values[$0]
       }
-      if isLike { advanceInstance(for: makeBindings(instance.values), base, moment) }
+      if isLike { advanceInstance(for: plan.makeBindings(instance.values), base, moment) }
     }
   }
 
@@ -167,35 +130,33 @@ struct ParametricMonitor: Sendable {
   mutating func reevaluateAllBindings(_ base: FactBase, _ moment: RunPosition) {
     advanceInstances(matching: VariableBindings(), base, moment)
     if plan.property.hasFixedBindings { return }
-    for bindings in currentBindings(base) { advanceInstance(for: bindings, base, moment) }
+    for bindings in plan.currentBindings(base) { advanceInstance(for: bindings, base, moment) }
   }
 
   /// Removes the instance of a binding that no later fact will mention.
   private mutating func removeInstance(_ bindings: VariableBindings) {
-    let values = valuesOfForallVariables(bindings)
+    let values = plan.valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     if offset >= 0 { instances.remove(offset) }
   }
 
-  func makeBindings(_ values: FactValues) -> VariableBindings {
-    var bindings = VariableBindings()
-    for offset in 0..<plan.property.quantifiedCount {
-      bindings.bindVariable(offset, values[offset])
+  /// Re-evaluates a binding of the open variables, with each value of those that have a range.
+  private mutating func advanceInstances(
+    completing bindings: VariableBindings, _ base: FactBase, _ moment: RunPosition
+  ) {
+    // As in `forall k, r in 0..3: F done(k, r)`, a binding that no fact names can be pending too.
+    let needsAll = history != nil || plan.table.verdict(plan.idleState) == .presumablyFalse
+    if needsAll, plan.premise == nil { isExercised = true }
+    for whole in plan.completions(of: bindings, replacesRanged: needsAll) {
+      advanceInstance(for: whole, base, moment)
     }
-    return bindings
-  }
-
-  func valuesOfForallVariables(_ bindings: VariableBindings) -> FactValues {
-    var values = FactValues(count: plan.property.quantifiedCount)
-    for offset in 0..<plan.property.quantifiedCount { values[offset] = bindings[offset] }
-    return values
   }
 
   private mutating func advanceInstance(
     for bindings: VariableBindings, _ base: FactBase, _ moment: RunPosition
   ) {
     if violation != nil { return }
-    let values = valuesOfForallVariables(bindings)
+    let values = plan.valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? plan.idleState : instances.instances[Int(offset)].state
     var letter: UInt64 = 0
@@ -242,7 +203,7 @@ struct ParametricMonitor: Sendable {
     _ bindings: VariableBindings, _ letter: UInt64, _ goal: [Bool], _ base: FactBase,
     _ moment: RunPosition
   ) {
-    let values = valuesOfForallVariables(bindings)
+    let values = plan.valuesOfForallVariables(bindings)
     let offset = instances.indexOfInstance(values)
     let before = offset < 0 ? 0 : instances.instances[Int(offset)].state
     let after: UInt16 = plan.premise?[Int(letter)] == true ? 1 : before == 0 ? 0 : 2
@@ -280,7 +241,7 @@ struct ParametricMonitor: Sendable {
     else { return }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
     let pending = formatter.describePendingEventuality(
-      makeBindings(oldest.values), since: since)
+      plan.makeBindings(oldest.values), since: since)
     let age = Ticks(moment.microseconds) - Ticks(since.microseconds)
     violation = Violation(
       at: moment, "\(pending), for \(age); the bound is \(Ticks(limit))", against: since.step)
@@ -334,7 +295,7 @@ struct ParametricMonitor: Sendable {
       result = MonitorResult(
         .presumablyViolated,
         obligation: formatter.describePendingEventuality(
-          makeBindings(oldest.values), since: since))
+          plan.makeBindings(oldest.values), since: since))
       result.pendingSince = since.microseconds
     }
     return result
@@ -348,7 +309,7 @@ struct ParametricMonitor: Sendable {
       return last.verdict == .presumablyViolated ? MonitorResult(.presumablyHolds) : last
     }
     let formatter = ViolationFormatter(plan: plan, base: base, sequences: sequences)
-    let bindings = makeBindings(failing)
+    let bindings = plan.makeBindings(failing)
     let index = instances.indexOfInstance(failing)
     let since = index < 0 ? nil : instances.instances[Int(index)].openSince
     var result = MonitorResult(.presumablyViolated)

@@ -119,7 +119,9 @@ enum StatePredicate: Equatable, Sendable {
   }
 
   /// Whether further facts cannot make it false. Decided by its syntax.
-  var isMonotone: Bool {
+  ///
+  /// - Parameter aggregates: The functions that count as rising with the facts.
+  func isMonotone(aggregates: [AggregateFunction] = [.count, .max]) -> Bool {
     switch self {
     case .pattern: return true
     case .increasing: return false
@@ -128,7 +130,8 @@ enum StatePredicate: Equatable, Sendable {
         switch literal {
         case .pattern: true
         case .absent: false
-        case .comparison(let left, let op, let right): Self.comparison(left, op, right).isMonotone
+        case .comparison(let left, let op, let right):
+          Self.comparison(left, op, right).isMonotone(aggregates: aggregates)
         }
       }
     case .comparison(let left, let op, let right):
@@ -136,8 +139,8 @@ enum StatePredicate: Equatable, Sendable {
       return [(left, sign), (right, -sign)].allSatisfy { side, sign in
         side.parts.allSatisfy { term in
           guard case .aggregate(let function, let query) = term.part else { return true }
-          return [.count, .max].contains(function) && term.factor.signum() == sign
-            && Self.exists(query).isMonotone
+          return aggregates.contains(function) && term.factor.signum() == sign
+            && Self.exists(query).isMonotone(aggregates: aggregates)
         }
       }
     }
@@ -180,8 +183,10 @@ struct ParsedProperty: Sendable {
   let store: FormulaStore
   /// The state predicate behind each atom of `store`.
   let atoms: [StatePredicate]
-  /// The `in a..b` range of each `forall` variable; empty if they range over emitted values.
-  let domains: [ClosedRange<UInt64>]
+  /// The `in a..b` range of each `forall` variable; nil if it ranges over the emitted values.
+  let domains: [ClosedRange<UInt64>?]
+  /// The `forall` variables without a range.
+  let openVariables: [Int]
   let bound: TimeBound?
   /// The formula's byte range in `text`. `body` excludes the `forall` prefix.
   let range: Range<Int>
@@ -201,7 +206,10 @@ struct ParsedProperty: Sendable {
   var table: MonitorTable? { compiled?.table }
 
   /// Whether the bindings are known in advance: every `forall` variable has an explicit range.
-  var hasFixedBindings: Bool { quantifiedCount == domains.count }
+  var hasFixedBindings: Bool { openVariables.isEmpty }
+
+  /// Whether some `forall` variables have a range, and others have none.
+  var isMixed: Bool { !openVariables.isEmpty && openVariables.count < quantifiedCount }
 
   /// The formula's source text on one line, without the `forall` prefix.
   var bodyText: String { text.singleLineText(in: body) }

@@ -11,6 +11,10 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether each fact prints as its proposition does. If not, which is the default, traces show
   /// the propositions in place of the facts.
   static var keepsNames: Bool { get }
+  /// Whether each fact changes the same tuples, whatever came before it. False by default.
+  ///
+  /// The order of latched facts then cannot matter to an invariant, which makes `check` faster.
+  static var isStateless: Bool { get }
   /// The propositions of events that a node may handle in batches; none by default. For a formula
   /// that uses only these, each fact is a step of its own, so batching cannot change its verdict.
   static var eventPropositions: Range<Int> { get }
@@ -43,6 +47,8 @@ public protocol FactProjection<Fact>: Sendable {
 
 extension FactProjection {
   public static var keepsNames: Bool { false }
+
+  public static var isStateless: Bool { false }
 
   public static var eventPropositions: Range<Int> { 0..<0 }
 

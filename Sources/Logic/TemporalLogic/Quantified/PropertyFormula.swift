@@ -10,6 +10,13 @@ package struct PropertyFormula: Sendable {
   /// The values of facts that the formula cannot check.
   package var fieldConstraints: [FieldConstraint] { text.fieldConstraints }
 
+  /// Whether the formula has a time bound.
+  package var hasTimeBound: Bool { text.bound != nil }
+
+  /// Analyses the formula for one binding, without its time bound, and with independent atoms.
+  /// Nil if its automata would be too large.
+  package var analysis: FormulaAnalysis? { FormulaAnalysis(text.formula, in: text.store) }
+
   /// Parses and compiles a formula such as `forall m: G (submitted(m) -> F final(m))`.
   ///
   /// - Returns: The formula and any warnings, or nil and the errors.

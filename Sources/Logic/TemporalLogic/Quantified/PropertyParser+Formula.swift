@@ -40,7 +40,12 @@ extension PropertyParser {
       throw makeError(token.range, "a property may have one bound in time", "make two properties")
     }
     cursor += 1
-    try expect(.sign("<="), "'<='")
+    guard accept(.sign("<=")) else {
+      var error = unexpectedTokenError("'<='")
+      error.diagnostic.hint =
+        "on a run, a bound is a time, as in F[<=500ms]; only 'ltl' counts steps"
+      throw error
+    }
     let span: TimeBoundDuration
     let start = token.range
     switch token.kind {

@@ -9,7 +9,7 @@ extension PropertyParser {
       if name == "forall" {
         throw makeError(
           range, "'forall' stands only at the start of a formula",
-          "list all variables there, as in 'forall a, b:'")
+          "list all variables there, as in 'forall k, r in 0..3:'")
       }
       let names = schema.propositions.map(\.name) + definitions.map(\.name)
       throw makeError(
@@ -130,7 +130,7 @@ extension PropertyParser {
   mutating func parseQuery() throws(ParseError) -> Query {
     let outside = scope.count
     let first = variables.count
-    try parseVariableList()
+    let ranges = try parseVariableList(distinctFrom: first)
     // Take the range now: nested queries append their own variables.
     let own = first..<variables.count
     let isBracketed = accept(.open)
@@ -154,6 +154,14 @@ extension PropertyParser {
           token.range, "no proposition binds '\(variables[variable].name)'",
           "use it as an argument of a proposition")
       }
+    }
+    for case (let variable, let range?) in zip(own, ranges.map { $0?.values }) {
+      let value = LinearExpression(parts: [(1, .variable(variable))])
+      orderedVariables.append(variable)
+      literals += [
+        .comparison(value, .atLeast, LinearExpression(constant: Int64(range.lowerBound))),
+        .comparison(value, .atMost, LinearExpression(constant: Int64(range.upperBound))),
+      ]
     }
     return Query(variables: Array(own), literals: literals)
   }

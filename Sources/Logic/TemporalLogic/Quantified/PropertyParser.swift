@@ -21,6 +21,9 @@ struct PropertyParser {
     let end: Int
   }
 
+  /// The `0..3` of a variable, and its bytes in the text.
+  typealias VariableRange = (values: ClosedRange<UInt64>, place: Range<Int>)
+
   /// The maximum nesting depth of `define` expansions.
   static let maxExpansionDepth = 16
   /// The maximum number of `define` expansions in one property.
@@ -43,14 +46,15 @@ struct PropertyParser {
   var variables: [(name: String, kind: ValueKind?)] = []
   /// The visible variables, or the arguments of the definition being expanded.
   var scope: [(name: String, meaning: PatternArgument)] = []
-  var domains: [ClosedRange<UInt64>] = []
+  /// The range of each `forall` variable, if it has one.
+  var domains: [ClosedRange<UInt64>?] = []
   var bound: TimeBound?
   var depth = 0
   var expansions = 0
   var ambiguous: Diagnostic?
   var strings: [String] = []
   var comparisons: [(LinearExpression, ComparisonOperator, LinearExpression)] = []
-  /// The variables of `min`, `max`, `sum` and `increasing`.
+  /// The variables of `min`, `max`, `sum` and `increasing`, and those of a query with a range.
   var orderedVariables: [Int] = []
 
   private init(_ text: SourceText, _ schema: FactSchema) {
@@ -223,7 +227,7 @@ struct PropertyParser {
     comparisons = []
     orderedVariables = []
     let start = token.range.lowerBound
-    if accept(.name("forall")) { try parseVariableList(takesDomains: true) }
+    while accept(.name("forall")) { try parseForallVariables() }
     let quantified = variables.count
     let inner = token.range.lowerBound
     let formula = try parseInfixExpression(depth: 0)
@@ -235,7 +239,8 @@ struct PropertyParser {
     return ParsedProperty(
       name: name, summary: summary, tla: tla, published: published,
       variables: variables.map { ($0.name, $0.kind ?? .number) }, quantifiedCount: quantified,
-      formula: formula, store: store, atoms: atoms, domains: domains, bound: bound,
+      formula: formula, store: store, atoms: atoms, domains: domains,
+      openVariables: domains.indices.filter { domains[$0] == nil }, bound: bound,
       range: start..<end, body: inner..<end, text: text, strings: strings,
       fieldConstraints: try checkStrings(of: name, at: start..<end),
       usesParameter: comparisons.flatMap { $0.0.parts + $0.2.parts }.contains {
@@ -246,10 +251,25 @@ struct PropertyParser {
   /// The limit on the product of the sizes of all `in a..b` ranges.
   private static let maxBindings = 4_096
 
-  /// Parses `x, y:` or `x in 0..3, y in 1..2:`, and brings the variables into scope.
-  mutating func parseVariableList(takesDomains: Bool = false) throws(ParseError) {
-    let first = variables.count
-    while true {
+  private mutating func parseForallVariables() throws(ParseError) {
+    for range in try parseVariableList(distinctFrom: 0) {
+      domains.append(range?.values)
+      let count = domains.compactMap(\.self).reduce(1) {
+        $0 * (min($1.upperBound - $1.lowerBound, UInt64(Self.maxBindings)) + 1)
+      }
+      if let range, count > Self.maxBindings {
+        throw makeError(
+          range.place, "there are more than \(Self.maxBindings) bindings", "give smaller ranges")
+      }
+    }
+  }
+
+  /// Parses `x, y in 0..3:`, and brings the variables into scope. Returns their ranges.
+  ///
+  /// - Parameter first: The first variable whose name must not be used again.
+  mutating func parseVariableList(distinctFrom first: Int) throws(ParseError) -> [VariableRange?] {
+    var ranges: [VariableRange?] = []
+    repeat {
       let range = token.range
       let name = try parseName("the name of a variable")
       if schema.parameters.contains(name) {
@@ -259,16 +279,10 @@ struct PropertyParser {
         throw makeError(range, "'\(name)' is a variable already", "choose another name")
       }
       try declareVariable(name, at: range)
-      if takesDomains, accept(.name("in")) { try parseVariableRange() }
-      if accept(.sign(",")) { continue }
-      try expect(.sign(":"), "',' or ':'")
-      if !domains.isEmpty, takesDomains, domains.count < variables.count - first {
-        throw makeError(
-          range, "either all variables have their values given or none",
-          "write 'in 0..3' after each, or leave the values to the emitted facts")
-      }
-      return
-    }
+      ranges.append(accept(.name("in")) ? try parseVariableRange() : nil)
+    } while accept(.sign(","))
+    try expect(.sign(":"), "',' or ':'")
+    return ranges
   }
 
   mutating func declareVariable(_ name: String, at range: Range<Int>) throws(ParseError) {
@@ -280,7 +294,7 @@ struct PropertyParser {
   }
 
   /// Parses `0..3` after `in`.
-  private mutating func parseVariableRange() throws(ParseError) {
+  private mutating func parseVariableRange() throws(ParseError) -> VariableRange {
     let start = token.range.lowerBound
     let low = try parseNumber()
     try expect(.sign(".."), "'..'")
@@ -289,18 +303,8 @@ struct PropertyParser {
     guard low <= high else {
       throw makeError(range, "there is no number from \(low) to \(high)")
     }
-    domains.append(low...high)
     variables[variables.count - 1].kind = .number
-    var count: UInt64 = 1
-    for domain in domains where count <= Self.maxBindings {
-      let (size, isHuge) = (domain.upperBound - domain.lowerBound).addingReportingOverflow(1)
-      count = isHuge ? .max : count.multipliedReportingOverflow(by: size).partialValue
-      if isHuge || size > Self.maxBindings { count = .max }
-    }
-    if count > Self.maxBindings {
-      throw makeError(
-        range, "there are more than \(Self.maxBindings) bindings", "give smaller ranges")
-    }
+    return (low...high, range)
   }
 
   mutating func parseNumber() throws(ParseError) -> UInt64 {

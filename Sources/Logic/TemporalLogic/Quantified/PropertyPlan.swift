@@ -54,7 +54,7 @@ enum CompiledPredicate: Sendable {
 /// Describes which bindings to re-evaluate when a table changes.
 struct ReevaluationRule: Sendable {
   let pattern: WildcardFreePattern
-  /// Whether the pattern binds every quantified variable.
+  /// Whether the pattern binds every quantified variable; in a mixed formula, each without a range.
   let bindsAllVariables: Bool
   /// The lookups that find values for the `forall` variables that `pattern` does not mention. Empty
   /// unless the change can affect bindings that have no monitor instance yet.
@@ -71,7 +71,9 @@ struct PropertyPlan: Sendable {
   let atoms: [CompiledPredicate]
   /// The fact tables that the property reads, and what to re-evaluate when each changes.
   let reevaluationRules: [ReevaluationRule]
-  /// The patterns that bind every quantified variable.
+  /// See ``ParsedProperty/isMixed``.
+  let isMixed: Bool
+  /// The patterns that bind every quantified variable, as in ``ReevaluationRule``.
   let generators: [WildcardFreePattern]
   /// The monitor state for variable values that no fact has mentioned yet.
   let idleState: UInt16

@@ -41,7 +41,7 @@ struct PropertyPlanner {
 
   /// The formula's monitor, if the formula is of a kind that can be monitored.
   private func checkedTable() throws(ParseError) -> MonitorTable {
-    if text.hasFixedBindings, text.quantifiedCount > FactValues.maxCount {
+    if text.quantifiedCount > FactValues.maxCount {
       throw makeError(.formulaTooLarge, "'forall' has more than \(FactValues.maxCount) variables")
     }
     guard let compiled = text.compiled else {
@@ -92,7 +92,11 @@ struct PropertyPlanner {
           .unboundFormula, "the formula constrains values that were never emitted",
           "begin with G, and let a proposition that names all variables be the premise")
       }
-      if holdsOnceEmitted(table, numbers, quiet) {
+      // A fact about one value of a range leaves the formula open for the others.
+      let namesRange = full.flatMap(\.variables).contains {
+        $0 < text.quantifiedCount && text.domains[$0] != nil
+      }
+      if !namesRange, holdsOnceEmitted(table, numbers, quiet) {
         throw makeError(
           .unboundFormula, "the formula holds for every value that is emitted, so it cannot fail",
           "give the values that must occur, as in 'forall r in 0..3'")
@@ -113,7 +117,8 @@ struct PropertyPlanner {
     let isBoundedAlways = text.bound?.op == .always
     return PropertyPlan(
       property: text, table: table, atoms: atoms, reevaluationRules: reevaluationRules,
-      generators: full, idleState: idleState, premise: premise, isProhibition: isProhibition,
+      isMixed: text.isMixed, generators: full, idleState: idleState, premise: premise,
+      isProhibition: isProhibition,
       shortCircuit: isBoundedAlways ? nil : ShortCircuitTable(table, premise: premise),
       sequences: sequences, span: text.bound?.span,
       boundedAlways: isBoundedAlways ? text.store.goalTruthTable(of: text.formula, table) : nil,
@@ -121,12 +126,15 @@ struct PropertyPlanner {
   }
 
   private var unboundVariablesHint: String {
-    let names = text.variables[..<text.quantifiedCount].map(\.name).joined(separator: ", ")
-    return "one proposition must use \(names); bind other variables with 'count' or 'exists'"
+    let names = text.openVariables.map { text.variables[$0].name }.joined(separator: ", ")
+    return "one proposition must use \(names); give the others a range, as in 'r in 0..3', "
+      + "or bind them with 'count' or 'exists'"
   }
 
+  /// In a mixed formula, only the variables without a range count.
   private func bindsAllVariables(_ pattern: WildcardFreePattern) -> Bool {
-    (0..<text.quantifiedCount).allSatisfy(pattern.variables.contains)
+    (text.isMixed ? text.openVariables : Array(0..<text.quantifiedCount))
+      .allSatisfy(pattern.variables.contains)
   }
 
   // MARK: Atoms

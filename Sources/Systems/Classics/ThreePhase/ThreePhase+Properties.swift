@@ -64,6 +64,8 @@ package struct ThreePhaseProjection: FactProjection {
       "A replica has decided a slot for a payload."),
   ])
 
+  package static let isStateless = true
+
   package init() {}
 
   package mutating func project(
@@ -74,6 +76,10 @@ package struct ThreePhaseProjection: FactProjection {
     case .decided(let replica, let slot, let payload):
       base.insert(1, FactValues(UInt64(replica.index), slot, payload))
     }
+  }
+
+  package func isRelevant(_ fact: ThreePhaseFact, _ base: FactBase) -> Bool {
+    base.isUsedByFormula(Int(fact.label))
   }
 
   package func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

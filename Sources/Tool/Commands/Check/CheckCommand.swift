@@ -5,6 +5,7 @@ import NocturneHost
 import NocturneRegistration
 import NocturneReporting
 import NocturneRunner
+import Synchronization
 import NocturneScenarios
 
 /// Runs the searches of `nocturne check`, writes their results, and prints the report.
@@ -82,12 +83,18 @@ struct CheckCommand {
   ) {
     let progress = ProgressBar(on: console, total: 0, unit: "states")
     defer { progress.finish() }
-    let label = job.unfinishedDocument.record.caseName.map { "  case \($0)" } ?? ""
+    let name = job.unfinishedDocument.record.caseName
+    let label = name.map { "  case \($0)" } ?? ""
+    let lastCause = Mutex<StateGrowth.Kind?>(nil)
     progress.setSuffix(label)
     return try job.search {
       progress.setProgress(UInt64($0))
     } onSpill: { bytes in
       progress.setSuffix(label + (bytes == 0 ? "" : "  \(commas: bytes) bytes on disk"))
+    } onGrowth: { growth in
+      guard lastCause.withLock({ exchange(&$0, with: growth.kind) }) != growth.kind else { return }
+      progress.note(
+        "working: \(name.map { "case \($0)" } ?? "this") is a large search. " + growth.diagnosis)
     }
   }
 
@@ -184,9 +191,7 @@ struct CheckCommand {
     let walk = try job.startWalk()
     var explorer = InteractiveExplorer(
       walk: walk, exporter: scenarioWriter(for: job), command: command, console: console)
-    let exit = explorer.run()
-    guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
-    return exit
+    return explorer.run()
   }
 
   private func writeGraph(of job: CheckJob, to path: String) throws(RunFailure) -> ExitCode {
@@ -194,7 +199,6 @@ struct CheckCommand {
     let walk = try job.startWalk()
     var graph = StateGraphWriter(walk, limit: job.options.maxStates ?? 1_000)
     let text = graph.renderDOT(name: arguments.operands[0])
-    guard walk.errors.isEmpty else { throw .diagnostics(walk.errors) }
     do { try ChecksummedFile.write(text, to: path, comment: "//") } catch { throw .file(error) }
     console.writeLine(
       "written: \(path), \(graph.stateCount) states"

@@ -40,7 +40,7 @@ struct InteractiveExplorer {
     }
     printState()
     var exit = ExitCode.met
-    while walk.errors.isEmpty, let line = console.readLine(prompt: "> ") {
+    while let line = console.readLine(prompt: "> ") {
       let words = line.split(separator: " ").map(String.init)
       guard let word = words.first else { continue }
       switch word {

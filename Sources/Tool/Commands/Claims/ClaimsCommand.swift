@@ -26,7 +26,7 @@ extension Invocation {
         ClaimDiagnostic.unknownClaim, at: index + 1, "there is no claim or flaw '\(ids[index])'",
         hint: (similar.map { "did you mean '\($0)'? " } ?? "") + "'nocturne claims' lists them")
     }
-    let errors = list.diagnostics + unknown + SourceTree.diagnoseStaleSpecs(severity: .error)
+    let errors = list.diagnostics + unknown + SourceTree.diagnoseStaleSpecs()
     guard errors.isEmpty else { throw .diagnostics(errors) }
     var command = ClaimsCommand(
       list: list,

@@ -8,14 +8,26 @@ extension Invocation {
   /// Performs `spec xref`.
   func crossReference() throws(RunFailure) -> ExitCode {
     let list = ClaimList(ClaimList.shippedFiles)
-    let errors = list.diagnostics + SourceTree.diagnoseStaleSpecs(severity: .error)
+    let errors = list.diagnostics + SourceTree.diagnoseStaleSpecs()
     guard errors.isEmpty else { throw .diagnostics(errors) }
     // Without a checkout there are the claims and the modules, but no other files that cite them.
     var files: [SourceText] = []
-    if let root = SourceTree.current {
+    let word = arguments.operands.dropFirst().first
+    if word == nil, let root = SourceTree.current {
       do { files = try CrossReference.texts(in: root) } catch { throw .file(error) }
     }
-    let references = CrossReference(list, citedIn: files, program)
+    var references = CrossReference(list, citedIn: files, program)
+    if let word {
+      let names = references.rows.flatMap(\.names)
+      let known = (list.claims.map(\.id) + SpecLibrary.checkedModules + names).withoutDuplicates
+      guard let name = known.contains(word) ? word : SpecLibrary.checkedModule(spelled: word) else {
+        throw line.inputError(
+          ClaimDiagnostic.unknownClaim, at: 2, "there is no claim, property or module '\(word)'",
+          hint: DidYouMean.closestSpelling(to: word, among: known).map { "did you mean '\($0)'?" }
+            ?? "'nocturne spec xref' lists them all")
+      }
+      references.rows.removeAll { !$0.names.contains(name) }
+    }
     let exit = references.dangling.isEmpty ? ExitCode.met : .unmet
     if arguments.has(.json) {
       console.writeLine(references.json(exit))
@@ -63,8 +75,11 @@ extension CrossReference {
     let notes = [
       "Verdicts are those of TLC that the configurations record; 'claims --run' obtains new ones.",
       "Steps are the actions that assign a variable which the operator reads.",
-      "\(rows.count) rows, \(fileCount) files searched, \(dangling.count) dangling references",
+      "\(rows.count) \(rows.count == 1 ? "row" : "rows"), "
+        + (fileCount > 0 ? "\(fileCount) files searched, " : "")
+        + "\(dangling.count) dangling references",
     ]
+    if rows.isEmpty { return "No row has it: no evidence or property refers to it.\n" }
     return [Block.lines(table.renderLines(indent: 0)), .gap, .lines(notes)].text
   }
 
@@ -84,5 +99,11 @@ extension CrossReference {
 }
 
 extension CrossReference.Row {
+  /// The words that select the row: its claim, its property, and its operator with the module.
+  fileprivate var names: [String] {
+    let parts = tla?.split(separator: "!").map(String.init) ?? []
+    return [claim, property, tla].compactMap(\.self) + parts
+  }
+
   fileprivate var step: String? { steps.isEmpty ? nil : steps.joined(separator: ", ") }
 }

@@ -18,7 +18,7 @@ struct CrossReference {
     var recorded: [Claim.Design: String] = [:]
   }
 
-  private(set) var rows: [Row] = []
+  var rows: [Row] = []
   private(set) var dangling: [Diagnostic] = []
   private let program: Program
   private var scenarios: [ClaimExperiment: Result<Contents, RunFailure>] = [:]

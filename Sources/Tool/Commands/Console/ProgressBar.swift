@@ -38,7 +38,6 @@ package final class ProgressBar: Sendable {
     self.parts = parts
     self.clock = clock
     self.start = clock()
-
   }
 
   package func advance(by pieces: UInt64 = 1) { updateAndRedraw { $0 + pieces } }
@@ -66,6 +65,13 @@ package final class ProgressBar: Sendable {
       state.isShown = true
       console.replaceLastLine(figures(state.done, elapsed: now - start) + state.more)
     }
+  }
+
+  /// Writes a line that stays, wherever progress is shown.
+  package func note(_ text: String) {
+    guard console.isTerminal || console.logsProgress else { return }
+    finish()
+    console.writeErrorLine(text)
   }
 
   /// Erases the progress line.

@@ -28,7 +28,11 @@ extension Command {
       "signed-vote --case broken --save fork.yaml": "save a shortest counterexample",
       "my.yaml --bounds crash=1,restart=1": "allow a crash and a restart",
     ],
-    .spec: ["check Paxos.tla --config Small.cfg": "check a module, as TLC does"],
+    .spec: [
+      "check Paxos.tla --config Small.cfg": "check a module, as TLC does",
+      "check PhoenixStore": "check a shipped module, or your copy of it",
+      "xref NOC-034": "the properties and scenarios of one claim",
+    ],
     .ltl: [
       "check 'G (sent -> F final)'": "look for mistakes in a formula",
       "equivalent 'G F p' '!F G !p'": "compare two formulas",

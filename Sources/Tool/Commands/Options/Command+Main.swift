@@ -47,6 +47,12 @@ extension Command {
       let unfinished = UnfinishedCommand(arguments)
       unfinished?.begin()
       defer { unfinished?.end() }
+      var program = program
+      if arguments.command.runsScenarios {
+        do { program = try program.usingEditedModules() } catch {
+          return RunFailure.file(error).printError(arguments, console)
+        }
+      }
       if arguments.has(.node) {
         return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
       }
@@ -61,6 +67,11 @@ extension Command {
       }
       return .usage
     }
+  }
+
+  /// Whether the command runs or explores nodes, if only to draw a diagram.
+  var runsScenarios: Bool {
+    Option.case.commands.contains(self) || [.report, .merge].contains(self)
   }
 
   static func perform(_ arguments: ParsedArguments, _ console: any Console, _ program: Program)

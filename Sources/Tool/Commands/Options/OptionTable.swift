@@ -228,7 +228,8 @@ extension Option {
   // MARK: TLA+
 
   package static let config = valueOption(
-    "config", "FILE.cfg", .path, [.spec], "The model, in TLC's format (default: MODULE.cfg)")
+    "config", "FILE.cfg", .path, [.spec],
+    "The model, in TLC's format (default: MODULE.cfg); for a shipped module, also a case's name")
   package static let library = repeatableOption(
     "library", "DIR", .path, [.spec], "A further folder in which to look for imported modules")
   package static let simulate = flag(

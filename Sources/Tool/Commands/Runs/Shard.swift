@@ -72,9 +72,9 @@ extension Shard.Part {
   }
 }
 
-/// This program, and the code that its children run.
+/// This program, the code that its children run, and the user's edits of shipped modules.
 struct CodeIdentity {
-  private let nodes: [UInt8]
+  private var nodes: [UInt8]
 
   /// Computed once for all scenarios, because the executable is large.
   private static let programDigest = Result { () throws(FileError) in
@@ -89,6 +89,7 @@ struct CodeIdentity {
   /// Reads the children's code at once, because the user may edit it while they run.
   init(_ input: LoadedScenario) throws(RunFailure) {
     do { nodes = try input.host?.identifyCode() ?? [] } catch { throw .childFailed(error) }
+    do { nodes += try SpecCopies().editedModules().flatMap(\.bytes) } catch { throw .file(error) }
   }
 
   func digest() throws(RunFailure) -> String {

@@ -13,34 +13,34 @@ extension Subcommand {
       'check MODULE.tla' checks the assumptions, invariants and properties that MODULE.cfg names, \
       and ends at the first violation. It reads TLC's configuration format, and counts states as \
       TLC does. 'check FILE.cfg' finds the module by the file's name: M_a.cfg belongs to M_a.tla, \
-      or else to M.tla. If the configuration has a line such as '\\* expect: verdict=violated \
+      or else to M.tla. 'check NAME' checks a shipped module in each of its configurations. Your \
+      copy of a shipped file, in this folder or below its specs/, replaces that file. If the configuration has a line such as '\\* expect: verdict=violated \
       violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
       --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
       a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
       --simulate checks safety on random walks of --depth states (default: 100); without a \
       violation its exit code is 2. \
       'parse MODULE.tla' checks only the syntax and the names, also of the imported modules. \
-      'xref' joins the papers' claims with properties, operators, actions and scenarios. It exits \
-      with 1 if a reference dangles.
+      'xref' joins the papers' claims with properties, operators, actions and scenarios. Name a \
+      claim, a property or a module to see only its rows. It exits with 1 if a reference dangles.
       """,
     operands: Operands(
-      "check|parse MODULE.tla | xref", count: 1...2, kind: .verb(["check", "parse", "xref"]))
+      "check|parse MODULE.tla|NAME | xref [WORD]", count: 1...2,
+      kind: .verb(["check", "parse", "xref"]))
   ) { call throws(RunFailure) in try call.runSpecCommand() }
 }
 
 extension Invocation {
   fileprivate func runSpecCommand() throws(RunFailure) -> ExitCode {
     let verb = arguments.operands[0]
-    let count = arguments.operands.count
-    guard count == (verb == "xref" ? 1 : 2) else {
+    if verb == "xref" { return try crossReference() }
+    guard arguments.operands.count == 2 else {
       throw line.usageError(
-        count == 1 ? UsageDiagnostic.missingOperand : .extraOperand, at: 2,
-        "'spec \(verb)' takes \(count == 1 ? "a module" : "no further word")",
+        UsageDiagnostic.missingOperand, at: 2, "'spec \(verb)' takes a module",
         hint: "usage: nocturne spec \(Subcommand.specification.operands.usage)")
     }
-    if verb == "xref" { return try crossReference() }
-    let files = try SpecFiles(arguments)
-    return try verb == "parse" ? parse(files) : check(files)
+    let files = try SpecFiles.all(arguments)
+    return try verb == "parse" ? parse(files[0]) : check(files)
   }
 
   private func parse(_ files: SpecFiles) throws(RunFailure) -> ExitCode {
@@ -57,9 +57,44 @@ extension Invocation {
     return .met
   }
 
-  private func check(_ files: SpecFiles) throws(RunFailure) -> ExitCode {
+  private func check(_ all: [SpecFiles]) throws(RunFailure) -> ExitCode {
+    var reports: [SpecCheckReport] = []
+    for files in all {
+      reports.append(try check(files))
+      // An error in a module would be the same in each configuration.
+      guard let last = reports.last, last.isRefused else { continue }
+      reports = [last]
+      break
+    }
+    let exit = reports.reduce(ExitCode.met) {
+      $0.combined(with: $1.isRefused ? .badInput : ExitCode($1.outcome))
+    }
+    let shown = reports.mostNotable
+    if arguments.has(.json) {
+      console.writeLine(reports.json(exit: Int(exit.rawValue)))
+    } else if exit != .badInput {
+      console.write(reports.text(isBrief: !arguments.has(.verbose)))
+      let name = shown?.caseName ?? arguments.stringValue(.config)
+      shown?.searchReport.flatMap(FailurePage.init)?.save(
+        subject: shown?.subject ?? "", details: name.map { [Path.name(of: $0)] } ?? [], arguments,
+        console)
+    }
+    console.writeError((shown?.diagnostics ?? []).rendered)
+    return exit
+  }
+
+  private func check(_ files: SpecFiles) throws(RunFailure) -> SpecCheckReport {
     let text = try files.requireConfiguration()
-    var report = SpecCheckReport(modulePath: files.module.name, configurationPath: text.name)
+    let options = [Option.library, .noDeadlock, .simulate, .walks, .depth, .seed, .states]
+    func command(_ configuration: [String]) -> String {
+      CommandLineText.shellLine(
+        ["spec"] + arguments.operands + configuration + options.flatMap(arguments.words))
+    }
+    var report = SpecCheckReport(
+      modulePath: files.module.name, configurationPath: text.name,
+      subject: files.caseName == nil ? Path.name(of: text.name) : arguments.operands[1],
+      caseName: files.caseName,
+      command: command(files.caseName.map { ["--config", $0] } ?? arguments.words(of: .config)))
     let start = ProcessClock.cpuMicroseconds
     var specification: Specification?
     do throws(SpecError) {
@@ -67,6 +102,7 @@ extension Invocation {
       let modules = try files.loadModules()
       var configuration = try Configuration(parsing: text)
       report.diagnostics = modules.warnings
+      report.texts = SpecLibrary.origins(of: modules.givenTexts + [text])
       if arguments.has(.noDeadlock) { configuration.checksDeadlock = false }
       specification = try Specification(modules, configuration)
     } catch {
@@ -76,30 +112,14 @@ extension Invocation {
     report.isInterrupted = Interrupt.isRequested
     report.cpuUs = ProcessClock.cpuMicroseconds - start
     report.peakBytes = ProcessClock.peakBytes
-    let exit = report.isRefused ? .badInput : ExitCode(report.outcome)
-    if arguments.has(.json) {
-      console.writeLine(report.json(exit: Int(exit.rawValue)))
-    } else if exit != .badInput {
-      let options = [
-        Option.config, .library, .noDeadlock, .simulate, .walks, .depth, .seed, .states,
-      ]
-      let words = ["spec"] + arguments.operands + options.flatMap(arguments.words)
-      let command = CommandLineText.shellLine(words)
-      console.write(report.text(command: command, isBrief: !arguments.has(.verbose)))
-      report.searchReport(command: command).flatMap(FailurePage.init)?
-        .save(
-          subject: Path.name(of: text.name),
-          details: arguments.stringValue(.config).map { [Path.name(of: $0)] } ?? [], arguments,
-          console)
-    }
-    console.writeError(report.diagnostics.rendered)
-    return exit
+    return report
   }
 
   private func search(_ model: Specification, _ report: inout SpecCheckReport) throws(RunFailure) {
     Interrupt.installHandlers()
     let progress = ProgressBar(on: console, total: 0, unit: "states")
     defer { progress.finish() }
+    progress.setSuffix(report.caseName.map { "  case \($0)" } ?? "")
     var given = CheckOptions(arguments)
     if arguments.has(.simulate) {
       given.search = .random

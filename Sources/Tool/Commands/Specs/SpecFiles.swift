@@ -4,53 +4,113 @@ import NocturneRunner
 import NocturneShippedSpecs
 import NocturneTLAPlus
 
-/// The module and the configuration that a `spec` command line names.
+/// A module and a configuration that a `spec` command line names.
 struct SpecFiles {
   let module: SourceText
   /// Nil unless the command line names one.
   let configuration: SourceText?
-  /// The folders in which imports are looked for, in order.
+  /// The configuration's short name, if the module was given by its name.
+  private(set) var caseName: String?
+  /// The folders in which imports are looked for first, in order.
   private let folders: [String]
+  private let copies: SpecCopies
 
-  init(_ arguments: ParsedArguments) throws(RunFailure) {
-    let operand = arguments.operands[1]
-    let isConfiguration = operand.hasSuffix(".cfg")
-    let configurationPath = isConfiguration ? operand : arguments.stringValue(.config)
-    configuration = try configurationPath.map { path throws(RunFailure) in
-      try Self.read(path, .configuration, hint: "check the path")
-    }
-    module = try Self.read(
-      isConfiguration ? Self.modulePath(of: operand) : operand, .module,
-      hint: "give the path of the module's .tla file, and the configuration with --config")
+  /// Returns the files of one search, or of each configuration of a shipped module.
+  static func all(_ arguments: ParsedArguments) throws(RunFailure) -> [SpecFiles] {
     let libraries = arguments.stringValues(.library)
     if let missing = libraries.first(where: { FileSystem.kind(of: $0) != .folder }) {
-      throw Self.error(missing, .module, "there is no such folder", hint: "correct --library")
+      throw error(missing, .module, "there is no such folder", hint: "correct --library")
     }
-    folders = [Path.parent(of: module.name)] + libraries
+    let copies = SpecCopies()
+    let operand = arguments.operands[1]
+    if FileSystem.kind(of: operand) != .file, let name = SpecLibrary.checkedModule(spelled: operand)
+    {
+      return try cases(of: name, arguments, copies)
+    }
+    let isConfiguration = operand.hasSuffix(".cfg")
+    let configurationPath = isConfiguration ? operand : arguments.stringValue(.config)
+    let configuration = try configurationPath.map { path throws(RunFailure) in
+      try read(path, .configuration, copies, hint: "check the path")
+    }
+    let module = try read(
+      isConfiguration ? modulePath(of: operand) : operand, .module, copies,
+      hint: operand.contains(".")
+        ? "give the path of the module's .tla file, and the configuration with --config"
+        : "give the path of a .tla file, or a shipped module. "
+          + DidYouMean.hint(for: operand, among: SpecLibrary.checkedModules, kind: "modules"))
+    let beside = FileSystem.kind(of: module.name) == nil ? [] : [Path.parent(of: module.name)]
+    return [
+      Self(
+        module: module, configuration: configuration, folders: beside + libraries, copies: copies)
+    ]
+  }
+
+  private static func cases(of name: String, _ arguments: ParsedArguments, _ copies: SpecCopies)
+    throws(RunFailure) -> [SpecFiles]
+  {
+    let root: SourceText?
+    var configurations: [SourceText]
+    do {
+      root = try copies.file("MC\(name).tla")
+      configurations = try copies.configurations(of: name)
+    } catch { throw .file(error) }
+    guard let root else { preconditionFailure("specs/ has no MC\(name).tla") }
+    func shortName(_ text: SourceText) -> String {
+      String(Path.name(of: text.name).trimmingPrefix("MC\(name)_").dropLast(".cfg".count))
+    }
+    let chosen = arguments.stringValue(.config)
+    if let chosen {
+      let known = configurations.map(shortName)
+      configurations.removeAll { shortName($0) != chosen }
+      if configurations.isEmpty {
+        let hint = DidYouMean.hint(for: chosen, among: known, kind: "configurations")
+        configurations = [try read(chosen, .configuration, copies, hint: hint)]
+      }
+    } else {
+      // These only record that TLC cannot check a formula.
+      configurations.removeAll { (try? SpecExpectation(in: $0))?.verdict == .refused }
+    }
+    return configurations.map {
+      Self(
+        module: root, configuration: $0, caseName: chosen ?? shortName($0),
+        folders: arguments.stringValues(.library), copies: copies)
+    }
   }
 
   /// The configuration that was named, or else the one with the module's name.
   func requireConfiguration() throws(RunFailure) -> SourceText {
     if let configuration { return configuration }
-    let names = (try? FileSystem.entryNames(in: folders[0].isEmpty ? "." : folders[0])) ?? []
+    let folder = Path.parent(of: module.name)
+    let names = (try? FileSystem.entryNames(in: folder.isEmpty ? "." : folder)) ?? []
     let others = names.filter { $0.hasSuffix(".cfg") }
-    return try Self.read(
-      module.name.dropLast(module.name.hasSuffix(".tla") ? 4 : 0) + ".cfg", .configuration,
-      hint: others.isEmpty
-        ? "write one with the lines 'SPECIFICATION Spec' and 'INVARIANT Name'"
-        : "choose one with --config. " + DidYouMean.formatKnownNames(others, kind: "files"))
+    let stem = module.name.dropLast(module.name.hasSuffix(".tla") ? 4 : 0)
+    let name = String(Path.name(of: String(stem)).trimmingPrefix("MC"))
+    let hint =
+      if SpecLibrary.checkedModules.contains(name) {
+        "'nocturne spec check \(name)' checks the module with its shipped configurations"
+      } else if others.isEmpty {
+        "write one with the lines 'SPECIFICATION Spec' and 'INVARIANT Name'"
+      } else {
+        "choose one with --config. " + DidYouMean.formatKnownNames(others, kind: "files")
+      }
+    return try Self.read(stem + ".cfg", .configuration, copies, hint: hint)
   }
 
   func loadModules() throws(SpecError) -> ModuleSet {
     var failure: FileError?
+    let hasShippedName = SpecLibrary.file(Path.name(of: module.name)) != nil
+    // This place is for layouts with one folder for each module, as in `specs/`.
+    let sibling = caseName == nil && FileSystem.kind(of: module.name) != nil ? folders.first : nil
     do {
       return try ModuleSet(root: module) { name in
-        // The last place is for layouts with one folder for each module, as in `specs/`.
-        let places = folders + [Path.join(folders[0], "../" + name)]
+        let places = folders + (sibling.map { [Path.join($0, "../" + name)] } ?? [])
         let paths = places.map { Path.join($0, name + ".tla") }
-        if FileSystem.kind(of: module.name) == nil { return SpecLibrary.module(name) }
-        guard let path = paths.first(where: { FileSystem.kind(of: $0) != nil }) else { return nil }
-        do throws(FileError) { return try InputFile(path, as: .module).text } catch {
+        do throws(FileError) {
+          if let path = paths.first(where: { FileSystem.kind(of: $0) != nil }) {
+            return try InputFile(path, as: .module).text
+          }
+          return hasShippedName ? try copies.file(name + ".tla") : nil
+        } catch {
           failure = error
         }
         return nil
@@ -71,16 +131,19 @@ struct SpecFiles {
     }
   }
 
-  private static func read(_ path: String, _ code: SpecDiagnostic, hint: String) throws(RunFailure)
-    -> SourceText
-  {
-    guard FileSystem.kind(of: path) != nil else {
+  private static func read(
+    _ path: String, _ code: SpecDiagnostic, _ copies: SpecCopies, hint: String
+  ) throws(RunFailure) -> SourceText {
+    do throws(FileError) {
+      if FileSystem.kind(of: path) != nil {
+        return try InputFile(path, as: code == .module ? .module : .configuration).text
+      }
       // The files of `specs/` are compiled in, so their paths work in any folder.
-      if SpecLibrary.paths.contains(path), let shipped = SpecLibrary.file(path) { return shipped }
-      throw error(path, code, "there is no such file", hint: hint)
-    }
-    let kind: InputFile.Kind = code == .module ? .module : .configuration
-    do { return try InputFile(path, as: kind).text } catch { throw .file(error) }
+      if SpecLibrary.paths.contains(path), let text = try copies.file(Path.name(of: path)) {
+        return text
+      }
+    } catch { throw .file(error) }
+    throw error(path, code, "there is no such file", hint: hint)
   }
 
   private static func error(_ path: String, _ code: SpecDiagnostic, _ message: String, hint: String)

@@ -8,7 +8,7 @@ extension ModelEntry {
   /// The model's entry in `list`.
   @Blocks var blocks: [Block] {
     Block.paragraph("\(name): \(about)")
-    Block.indented { (engine == .tla ? moduleDetails : details).map { Block.paragraph($0) } }
+    Block.indented { details.map { Block.paragraph($0) } }
   }
 
   private var details: [String] {
@@ -18,16 +18,6 @@ extension ModelEntry {
     lines += variants.map { "variant \($0.name): \($0.about)\($0.violationNote)" }
     lines += properties.map { "\($0.name): \($0.about)" }
     return lines + (reductions.isEmpty ? [] : ["reductions: " + reductions.joined(separator: ", ")])
-  }
-
-  /// A short form, because the module itself explains its variants, constants and properties.
-  private var moduleDetails: [String] {
-    let rows = [
-      ("bounds", bounds.map { "\($0.name)=\($0.defaultValue)" }),
-      ("variants", variants.map { $0.name + $0.violationNote }),
-      ("properties", properties.map(\.name)),
-    ]
-    return rows.filter { !$1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
   }
 
   /// The model's entry in `list --json`.

@@ -30,6 +30,7 @@ extension Invocation {
       if isSectionShown(.systems) { systemList }
       if isSectionShown(.models), !models.isEmpty {
         Block.item("Models, for 'nocturne check NAME':") { models.flatMap(\.blocks) }
+        moduleList
       }
       if isSectionShown(.mutants), systems.contains(where: { !$0.schema.mutants.isEmpty }) {
         mutantList
@@ -83,9 +84,16 @@ extension Invocation {
       Block.item("Models, for 'nocturne check NAME':") {
         Block.paragraph(models.names.joined(separator: ", "), hanging: 0)
       }
+      moduleList
     }
     Block.gap
     Block.line("More: --scenarios, --systems, --models, --mutants, --parameters SYSTEM")
+  }
+
+  private var moduleList: Block {
+    .item("TLA+ modules, for 'nocturne spec check NAME':") {
+      Block.paragraph(SpecLibrary.checkedModules.joined(separator: ", "), hanging: 0)
+    }
   }
 
   private var scenarioList: Block {

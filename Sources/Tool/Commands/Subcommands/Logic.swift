@@ -8,7 +8,7 @@ extension Subcommand {
     summary: "Check, evaluate and compare temporal formulas",
     details: """
       'check F' says whether a formula is satisfiable, valid and stutter-invariant, gives its class, and warns of common \
-      mistakes. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
+      mistakes; it also reads the formulas of scenarios. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
       'equivalent A B' compares two formulas, and shows a word on which they differ. 'batch FILE.csv' runs one --task on \
       every row of a table. In a word, '.' joins letters, '+' joins the propositions of a letter, and '-' is the empty \
       letter. A name that is no identifier stands in double quotes. The exit code is 0 for yes, 1 for no, and 2 if a \
@@ -36,8 +36,15 @@ extension Invocation {
     var diagnostics: [Diagnostic] = []
     let dialect = arguments.stringValue(.dialect).flatMap(Dialect.init) ?? .nocturne
     let texts = arguments.operands.dropFirst().map { SourceText(name: "formula", text: $0) }
-    for text in texts {
+    for (index, text) in texts.enumerated() {
       let (formula, found) = FormulaParser.read(text, dialect: dialect, into: &store)
+      if formula == nil, dialect == .nocturne, let schema = FactSchema(inferredFrom: text) {
+        if verb == "check" { return try checkScenarioFormula(text, schema) }
+        throw line.inputError(
+          LogicDiagnostic.badFormula, at: index + 2,
+          "'ltl \(verb)' takes plain propositions, and this is a formula of a scenario",
+          hint: "'ltl check' reads it. " + Self.deciders)
+      }
       diagnostics += found
       if let formula { formulas.append(formula) }
     }
@@ -48,12 +55,34 @@ extension Invocation {
       case "equivalent": .compare(formulas[0], formulas[1], in: store)
       default: .evaluate(formulas[0], on: try parseWord(store.atoms), in: store)
       }
-    diagnostics += answer.diagnostics
+    return show(answer, diagnostics + answer.diagnostics)
+  }
+
+  private static let deciders =
+    "To test it on a system, list it under 'formulas:' in a scenario, and use 'nocturne run'"
+
+  private func checkScenarioFormula(_ text: SourceText, _ schema: FactSchema) throws(RunFailure)
+    -> ExitCode
+  {
+    let (formula, diagnostics) = PropertyFormula.read(name: "formula", text, schema)
+    guard let formula else { throw .diagnostics(diagnostics) }
+    let answer = formula.analysis.map { LTLAnswer.checked($0, diagnostics) } ?? .tooLarge
+    let reading =
+      "each fact or comparison is an independent proposition"
+      + (formula.hasTimeBound ? ", and the time bound is left out" : "")
+    let next = Self.deciders + (formula.hasTimeBound ? "." : " or 'nocturne check'.")
+    return show(answer, diagnostics, notes: ["read as: " + reading, next])
+  }
+
+  private func show(_ answer: LTLAnswer, _ diagnostics: [Diagnostic], notes: [String] = [])
+    -> ExitCode
+  {
     if arguments.has(.json) {
       console.writeLine(
-        answer.json.output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
+        (answer.json + ["notes": notes.only(if: !notes.isEmpty)])
+          .output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
     } else {
-      for line in answer.lines { console.writeLine(line) }
+      for line in answer.lines + notes { console.writeLine(line) }
       console.writeError(diagnostics.rendered)
     }
     return answer.exit

@@ -342,6 +342,9 @@ final class Session: @unchecked Sendable {
     }
   }
 
+  /// Runs a search that starts no thread, and binds it to the child's processor only once.
+  func sharingProcessor(_ body: () -> Void) { conversation.sharingProcessor(body) }
+
   private func withConversation<Value>(_ body: () -> Value) -> Value {
     var value: Value?
     lock.withLock { _ in

@@ -230,6 +230,7 @@ extension External.Record {
 /// Lets formulas name the child's facts, panics, and the clients' requests.
 struct ExternalProjection: FactProjection {
   static let keepsNames = true
+  static let isStateless = true
 
   static var schema: FactSchema {
     let hello = Hello.current
@@ -269,6 +270,10 @@ struct ExternalProjection: FactProjection {
     } else {
       base.insert(Int(fact.label), values)
     }
+  }
+
+  func isRelevant(_ fact: External.Fact, _ base: FactBase) -> Bool {
+    if case .failed = fact { false } else { base.isUsedByFormula(Int(fact.label)) }
   }
 
   func encodeState(into writer: inout CanonicalWriter) -> Bool { true }

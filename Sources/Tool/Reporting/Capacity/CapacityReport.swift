@@ -89,16 +89,20 @@ extension CaseCapacity: JSONRecord {
   package var json: JSONObject {
     let range: JSONObject = ["from": seeds.first, "to": seeds.last, "count": seeds.count]
     let isMet = requirement.result == .met
+    let ofClients = unthrottled == nil ? clientLimit?.bottleneck.resource : Bottleneck.throttle
+    let limit = highestTolerable == nil ? ofClients : bottleneck?.resource
     return [
       "case": name, "seeds": range, "met": isMet, "perSecondMilli": best?.perSecondMilli,
-      "limitedBy": bottleneck?.resource, "replay": replay, "loads": probes,
+      "limitedBy": limit, "replay": replay, "loads": probes,
       "intervalPerSecondMilli": interval.map {
         [$0.lowerBound, $0.upperBound].map { UInt64(min($0 * 1_000, 9e15)) }
       },
     ]
   }
 
-  fileprivate var replay: String? { failure?.report.replay ?? (best ?? excess)?.command }
+  fileprivate var replay: String? {
+    failure?.report.replay ?? (best ?? (highestTolerable == nil ? nearestMiss : excess))?.command
+  }
   private var reports: [CaseReport] { probes.map(\.report) }
   private var prefix: String { name == "default" ? "" : name + ": " }
 
@@ -129,12 +133,24 @@ extension CaseCapacity: JSONRecord {
       }
       if best.report.load.errors > 0 { Block.row("requests", best.report.requestsText) }
       Block.row("events", eventsText(of: best.report))
-    } else if let excess {
-      Block.paragraph("\(prefix)NO LOAD meets \(boundsText): even \(excess.clause).", .unmet)
-      if excess.status == .slow, excess.report.load.errors > 0 {
-        Block.row("requests", excess.report.requestsText)
+    } else if let nearest = nearestMiss, let lowest = probes.first, let highest = probes.last {
+      Block.paragraph(
+        "\(prefix)NO LOAD meets \(boundsText), of \(probes.count) from \(lowest.loadText) to "
+          + "\(highest.loadText)/s. The nearest miss is \(nearest.clause).", .unmet)
+      Block.row("limited by", clientLimitText)
+      if nearest.status == .slow, nearest.report.load.errors > 0 {
+        Block.row("requests", nearest.report.requestsText)
       }
     }
+  }
+
+  /// Empty unless Nocturne's clients are the reason why no load meets the bounds.
+  private var clientLimitText: String {
+    if let unthrottled {
+      return "the clients' own congestion control; with parameters.congestionControl=false, "
+        + "\(unthrottled.loadText)/s meet the bound"
+    }
+    return clientLimit.map { "\($0.report.describe($1)), at \($0.loadText)/s" } ?? ""
   }
 
   private var intervalText: String {

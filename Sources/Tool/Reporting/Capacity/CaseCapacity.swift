@@ -34,6 +34,8 @@ package struct LoadProbe {
   /// The 95 % interval of the worst latency's excess over its bound, as a share of that bound. Nil
   /// with a single seed.
   package var margin: ClosedRange<Double>?
+  /// The highest latency as a share of its bound.
+  package var worstShare = Double.infinity
 
   package init(rate: UInt64, status: Status, report: CaseReport, command: String, held: Ticks) {
     self.rate = rate
@@ -58,6 +60,8 @@ package struct CaseCapacity {
   package var probes: [LoadProbe] = []
   /// Whether ``excess`` meets the bounds without the clients' congestion control; nil if not tried.
   package var isThrottled: Bool?
+  /// If no load meets the bounds, the highest that does without that congestion control.
+  package var unthrottled: LoadProbe?
   /// The number of each client's lines in `events:`.
   package var eventCounts: [Int] = []
 
@@ -78,6 +82,27 @@ package struct CaseCapacity {
   /// The load that shows what limits the case. At the very edge, chance would decide that.
   package var excess: LoadProbe? {
     excessive.first { $0.rate * 100 >= (highestTolerable?.rate ?? 0) * 104 } ?? excessive.first
+  }
+
+  /// The load that comes closest to the bounds. One that is only too slow comes before any other.
+  package var nearestMiss: LoadProbe? {
+    func distance(_ probe: LoadProbe) -> (Int, Double) {
+      (probe.status == .slow ? 0 : 1, probe.worstShare)
+    }
+    return probes.min { distance($0) < distance($1) }
+  }
+
+  /// If no load meets the bounds, the first from the nearest miss on that the clients hold back.
+  var clientLimit: (probe: LoadProbe, bottleneck: Bottleneck)? {
+    let candidates = probes.drop { $0.rate < nearestMiss?.rate ?? 0 }.prefix(3)
+    for probe in candidates {
+      var measured = probe.report.measured
+      // Only a search without congestion control shows that it is the cause.
+      measured.busy.removeAll { $0.name == Bottleneck.throttle }
+      guard let found = measured.bottleneck(isTooSlow: true) else { continue }
+      return measured.clientResources.contains(found.resource) ? (probe, found) : nil
+    }
+    return nil
   }
 
   var bottleneck: Bottleneck? {

@@ -16,9 +16,10 @@ package struct CheckSummary: Sendable {
   /// `pages` is the path of each case's `report.html`, if it was written.
   /// - Precondition: There is at least one case.
   package init(_ cases: [ModelCheckReport], pages: [String?]? = nil) {
-    let order = Array(cases.indices).failedFirst { !cases[$0].violations.isEmpty }.sorted {
-      cases[$0].record.outcome > cases[$1].record.outcome
-    }
+    let order = Array(cases.indices).failedFirst { !cases[$0].violations.isEmpty }
+      .failedFirst { !cases[$0].record.properties.contains(where: \.isRefuted) }
+      .failedFirst { !cases[$0].violations.contains(where: \.isRefuted) }
+      .sorted { cases[$0].record.outcome > cases[$1].record.outcome }
     self.cases = order.map { cases[$0] }
     page = pages?[order[0]]
   }
@@ -134,12 +135,14 @@ package struct CheckSummary: Sendable {
     let result: [Table.Column<ModelCheckReport>] =
       described.isEmpty
       ? [] : [.left("result") { $0.record.isMet ? "passed" : $0.record.outcome.word }]
-    let columns: [Table.Column<ModelCheckReport>] =
-      [.left("case") { $0.record.caseName }] + result + [
-        .left("against") {
-          $0.adversaries.isEmpty ? "no fault" : Text.list($0.adversaries, within: 36)
-        }
-      ]
+    // A module's faults are among its actions.
+    let subject: Table.Column<ModelCheckReport> =
+      cases[0].record.engine == .tla
+      ? .count("states", \.record.counts.distinct)
+      : .left("against") {
+        $0.adversaries.isEmpty ? "no fault" : Text.list($0.adversaries, within: 36)
+      }
+    let columns = [.left("case") { $0.record.caseName }] + result + [subject]
     let used = Table(shown, columns).renderLines(indent: 4).map(\.count).max() ?? 0
     Table(
       shown,
@@ -155,6 +158,7 @@ package struct CheckSummary: Sendable {
     let bounds = Self.boundsText(of: records)
     Block.row("bounds", bounds.isEmpty ? "the model's own constants" : bounds)
     SpecResult.totals(of: records.map(\.specs)).briefRows
+    Block.texts(cases.flatMap(\.record.texts))
     described.map(\.record.faultScope).causeOfStall
     let open = records.flatMap(\.properties).filter(\.isUndecided).map(\.name).withoutDuplicates
     Block.list("not checked", open, lines: 1)
@@ -195,7 +199,7 @@ package struct CheckSummary: Sendable {
     }
     let text = largest.joined(separator: ", ")
     let scripted = records.count { $0.prefix != nil }
-    guard records.count > 1 else {
+    guard records.count > 1, !text.isEmpty else {
       return text
         + (records[0].prefix.map {
           "; only runs that begin with the prefix of \($0.steps, of: "scripted step")"
@@ -260,9 +264,10 @@ extension ModelCheckReport {
     let faults = record.bounds.filter { $0.value > 0 }.compactMap { name, count in
       record.fault(of: name).map { NumberFormat.pluralised(count, $0, $1) }
     }
-    return
-      (record.byzantine.isEmpty ? [] : ["Byzantine " + record.byzantine.joined(separator: ", ")])
-      + faults
+    let active = record.byzantine.filter { !record.silent.contains($0) }
+    return [("Byzantine ", active), ("silent ", record.silent)].filter { !$1.isEmpty }.map {
+      $0 + $1.joined(separator: ", ")
+    } + faults
   }
 
   fileprivate var deliveryText: String? {

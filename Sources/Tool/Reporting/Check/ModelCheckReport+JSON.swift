@@ -26,6 +26,7 @@ extension ModelCheckReport {
       "model": record.model, "variant": record.variant, "engine": record.engine.rawValue,
       "search": record.search, "workers": record.workers, "network": record.network,
       "bounds": JSONObject(record.bounds) { ($0.name, $0.value) }, "byzantine": record.byzantine,
+      "silent": record.silent.only(if: !record.silent.isEmpty),
       "orders": record.orders.map { min($0, 1 << 53 - 1) }.unlessNil, "withheld": record.withheld,
       "reductions": record.reductions, "prefix": prefix.unlessNil,
       "coversAnyDelivery": record.coversAnyDelivery, "searchNotes": record.searchNotes,
@@ -87,6 +88,8 @@ extension StateGrowth {
       ["event": $0.event, "field": $0.field, "percent": $0.percent]
     }
     return [
+      "kind": kind.rawValue, "diagnosis": diagnosis, "states": size.states, "groups": size.groups,
+      "vertices": size.vertices, "variants": variants?.json,
       "node": node, "localStates": localStates, "fields": fields.map(\.json),
       "messages": messages.map(\.json), "causes": events,
     ]

@@ -68,7 +68,12 @@ package struct ModelCheckReport: Sendable {
         wholeCommand
       )
     }
-    return figures + notableProperties.map { ($0.verdictSentence, replayCommand(for: $0.name)) }
+    let verdicts: [Headline] = notableProperties.map {
+      ($0.verdictSentence, replayCommand(for: $0.name))
+    }
+    // A wrong count is often only the result of a wrong verdict.
+    let refuted = notableProperties.count(where: \.isRefuted)
+    return verdicts.prefix(refuted) + figures + verdicts.dropFirst(refuted)
   }
 
   /// The report's opening sentences if nothing is violated and no expectation is unmet.
@@ -98,10 +103,9 @@ package struct ModelCheckReport: Sendable {
     if [.cluster, .orders].contains(record.engine), record.search == "bfs",
       ![nil, "interrupt"].contains(record.limit)
     {
-      let field =
-        record.growth?.causes.first.map { "'\($0.field)'" }
-        ?? (record.engine == .orders ? "the number of events" : "the bounds")
-      hints.insert("The search is too large. Lower \(field), or raise the limit.", at: 0)
+      let field = record.engine == .orders ? "the number of events" : "the bounds"
+      let advice = record.growth?.diagnosis ?? "Lower \(field), or raise the limit."
+      hints.insert("The search is too large. " + advice, at: 0)
     } else if hints.isEmpty, record.isComplete, fields.contains("check.timers"),
       !fields.contains("check.heals"),
       let first = open.first(where: { $0.premise?.hasPrefix("a limit has cut") == true })
@@ -161,6 +165,7 @@ package struct ModelCheckReport: Sendable {
     }
     Block.row("bounds", bounds.joined(separator: ", "))
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
+    Block.texts(record.texts)
     [record.faultScope].rows
     Block.rows("limits", record.withheld.map { "\($0.field): \($0.withheld)" })
     let delivery =
@@ -217,18 +222,6 @@ package struct ModelCheckReport: Sendable {
       text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
     }
     return text
-  }
-}
-
-extension StateGrowth {
-  fileprivate var lines: [String] {
-    func list(_ title: String, _ items: [String]) -> [String] {
-      items.isEmpty ? [] : [title + ": " + items.prefix(4).joined(separator: ", ")]
-    }
-    return ["\(node) has the most local states: \(commas: localStates)"]
-      + list("its fields that vary most", fields.map { "\($0.name) (≥ \($0.values) values)" })
-      + list("the share that follows each event", causes.map { "\($0.event) (\($0.percent) %)" })
-      + list("different messages", messages.map { "\(commas: $0.values) \($0.name)" })
   }
 }
 

@@ -8,6 +8,14 @@ import NocturneTemporalLogic
 package struct SpecCheckReport: HasRequirements, Sendable {
   let modulePath: String
   let configurationPath: String
+  /// The name of the configuration's file, or of the shipped module.
+  package let subject: String
+  /// The short name of a shipped module's configuration.
+  package let caseName: String?
+  /// The command that repeats the check.
+  let command: String
+  /// See ``ModelCheckResult/texts``.
+  package var texts: [String] = []
   package var expectation: SpecExpectation?
   /// Nil if the specification was refused.
   package var result: SpecCheck?
@@ -17,7 +25,13 @@ package struct SpecCheckReport: HasRequirements, Sendable {
   package var cpuUs: UInt64 = 0
   package var peakBytes: UInt64 = 0
 
-  package init(modulePath: String, configurationPath: String) {
+  package init(
+    modulePath: String, configurationPath: String, subject: String, caseName: String?,
+    command: String
+  ) {
+    self.subject = subject
+    self.caseName = caseName
+    self.command = command
     self.modulePath = modulePath
     self.configurationPath = configurationPath
   }
@@ -35,7 +49,9 @@ package struct SpecCheckReport: HasRequirements, Sendable {
   private var record: ModelCheckResult? {
     guard let result else { return nil }
     var record = result.record
-    record.model = String(configurationPath.split(separator: "/").last ?? "")
+    record.model = subject
+    record.caseName = caseName
+    record.texts = texts
     if isInterrupted, record.limit == "time" { record.limit = "interrupt" }
     if verdict == "vacuous", expectation?.distinct == nil {
       let reason = "there is no initial state within the constraints"
@@ -52,6 +68,8 @@ package struct SpecCheckReport: HasRequirements, Sendable {
       let name = expectation.verdict == .deadlock ? "NoDeadlock" : expectation.violated
       record.properties[record.properties.firstIndex { $0.name == name } ?? 0].expected = .violated
     }
+    // The counts of a search that an unexpected violation has ended say nothing.
+    if result.kind != nil, record.properties[0].isRefuted { return record }
     let figures = [
       ("traceStates", expectation.traceStates, traceStates.count),
       ("distinct", expectation.distinct, record.counts.distinct),
@@ -86,33 +104,19 @@ package struct SpecCheckReport: HasRequirements, Sendable {
     return errors.allSatisfy { $0.code == SpecDiagnostic.unsupported.rawValue }
   }
 
-  /// The text that `check` prints for a result, and the output of `Print`.
-  ///
-  /// - Parameters:
-  ///   - command: The command that repeats the check.
-  ///   - isBrief: Whether to show only changes, and only the last steps of a long trace.
-  package func text(command: String, isBrief: Bool) -> String {
-    guard let report = searchReport(command: command) else {
-      return "\(configurationPath): it cannot be checked, as expected\n"
-    }
-    let printed = (result?.printed ?? []).map { $0.printable(.leftMargin) + "\n" }.joined()
-    return (isBrief ? CheckSummary([report]).text : report.text) + printed
-  }
-
   /// The result as `check` reports it; nil if the specification was refused.
-  package func searchReport(command: String) -> ModelCheckReport? {
+  package var searchReport: ModelCheckReport? {
     var report = record.map { ModelCheckReport($0, command: command) }
     report?.canChooseProperty = false
     return report
   }
 
-  /// The output of `--json`.
-  package func json(exit: Int) -> String {
+  fileprivate var json: JSONObject {
     let counts = result?.record.counts ?? .init()
     let backTo = result?.trace?.tlcForm.backTo
     let kind = result == nil ? (isUnsupported ? "unsupported" : "parse") : result?.kind?.rawValue
     let isStuttering = result?.kind == .temporal && backTo == nil
-    let json: JSONObject = [
+    return [
       "module": modulePath, "config": configurationPath, "verdict": verdict,
       "violated": result?.violated, "kind": kind, "distinct": counts.distinct,
       "generated": counts.generated, "depth": counts.depth, "initial": counts.initial,
@@ -120,8 +124,41 @@ package struct SpecCheckReport: HasRequirements, Sendable {
       "trace": traceStates.jsonObjects { ["action": $0.action, "values": $0.state.byName] },
       "expected": expectation?.verdict.rawValue, "met": isMet, "actions": counts.actions,
       "cpuUs": cpuUs, "peakBytes": peakBytes, "limit": record?.limit,
-      "printed": result?.printed ?? [String](), "notChecked": unchecked,
+      "printed": result?.printed ?? [String](), "notChecked": unchecked, "texts": texts,
+      "case": caseName.unlessNil,
     ]
-    return json.output(of: "spec", exit: exit, diagnostics: diagnostics)
+  }
+}
+
+/// One configuration, or all those of a shipped module.
+extension [SpecCheckReport] {
+  /// The report whose counterexample and notes the answer shows; nil if several have all passed.
+  package var mostNotable: SpecCheckReport? {
+    if count == 1 { return first }
+    return first { $0.searchReport?.violations.contains(where: \.isRefuted) == true }
+      ?? first { !$0.isMet }
+  }
+
+  /// The text that `check` prints for a result, and the output of `Print`.
+  ///
+  /// - Parameter isBrief: Whether to show only changes, and only the last steps of a long trace.
+  package func text(isBrief: Bool) -> String {
+    let reports = compactMap(\.searchReport)
+    if reports.isEmpty {
+      return "\(self[0].configurationPath): it cannot be checked, as expected\n"
+    }
+    let printed = flatMap { $0.result?.printed ?? [] }.map { $0.printable(.leftMargin) + "\n" }
+    let summary = isBrief || reports.count > 1 ? [CheckSummary(reports).text] : []
+    return (summary + (isBrief ? [] : reports.map(\.text))).joined(separator: "\n")
+      + printed.joined()
+  }
+
+  /// The output of `--json`. Several configurations are written as the array `cases`.
+  package func json(exit: Int) -> String {
+    let all: JSONObject = [
+      "module": self[0].modulePath, "met": allSatisfy(\.isMet), "cases": map(\.json),
+    ]
+    return (count == 1 ? self[0].json : all)
+      .output(of: "spec", exit: exit, diagnostics: mostNotable?.diagnostics ?? [])
   }
 }

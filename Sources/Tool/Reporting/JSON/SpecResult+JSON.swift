@@ -23,7 +23,7 @@ extension SpecResult: JSONRecord {
   package var json: JSONObject {
     let details: JSONObject = [
       "runs": runs, "nodeSteps": nodeSteps, "states": states, "actions": actions,
-      "omissions": omissions, "refusals": refusals,
+      "omissions": omissions, "refusals": refusals, "texts": texts.sorted(),
     ]
     return ["name": name] + [self].totalsJSON + details
   }

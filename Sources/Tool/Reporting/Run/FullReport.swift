@@ -112,10 +112,10 @@ package struct FullReport {
 
   // MARK: The parts about all cases
 
-  /// The plots over time of the first cases. Failed cases come first, then violations.
+  /// The plots over time of the first cases. Failed cases come first, and expected failures last.
   @Blocks private var timelines: [Block] {
     let served = cases.map(\.item).filter { $0.load.completed > 0 }
-      .failedFirst { $0.mainViolation == nil }.failedFirst(isMet: \.isMet)
+      .failedFirst { $0.mainViolation != nil }.failedFirst(isMet: \.isMet)
     for item in served.prefix(Self.maxPlottedCases) {
       Block.paragraph(item.name + (item.isMet ? "" : ": not as expected"), .strong)
       Block.columns {
@@ -129,7 +129,8 @@ package struct FullReport {
   private func opening(listsCases: Bool) -> Block {
     Block.chapter("answer", "") {
       Block.title(report.subject)
-      answer
+      // Above the plots of a passing report, an expected failure would hide what they show.
+      answer(withHeadlines: listsCases || !report.isMet)
       Block.gap
       Block.paragraph(report.about, hanging: 0)
       Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
@@ -145,7 +146,7 @@ package struct FullReport {
     if !report.scaling.isEmpty { Block.chapter("scaling", "Scaling") { report.scaling.blocks } }
   }
 
-  @Blocks private var answer: [Block] {
+  @Blocks private func answer(withHeadlines: Bool) -> [Block] {
     let headlines = report.headlines(withAllFailures: true)
     if report.isMet {
       Block.paragraph("\(report.word). All expectations are met: \(expectations).", .strong)
@@ -158,9 +159,11 @@ package struct FullReport {
     }
     if headlines.isEmpty, report.isMet { Block.paragraph(report.noViolationText, .met) }
     // With several cases, each case repeats its own headlines.
-    headlines.blocks(
-      atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength,
-      first: report.isMet ? .met : .unmet)
+    if withHeadlines {
+      headlines.blocks(
+        atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength,
+        first: report.isMet ? .met : .unmet)
+    }
     Block.page {
       Block.paragraph(report.performanceSummary)
       report.cases.defaultsRow

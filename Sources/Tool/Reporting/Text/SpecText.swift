@@ -50,7 +50,7 @@ extension SpecResult {
 
 extension [SpecResult] {
   /// One row of coverage for each module.
-  var coverageRows: [Block] { Block.rows("spec", map(\.coverageText)) }
+  var coverageRows: [Block] { Block.rows("spec", map(\.coverageText)) + [.texts(flatMap(\.texts))] }
 
   /// The same rows for one screen.
   var briefRows: [Block] {
@@ -58,7 +58,7 @@ extension [SpecResult] {
       Block.list(
         $0 == 0 ? "spec" : "", $1.coverageText.split(separator: "; ").map(String.init),
         separator: "; ", lines: count > 1 ? 1 : 3)
-    }
+    } + [.texts(flatMap(\.texts))]
   }
 
   /// The coverage, and every mismatch in full.
@@ -70,5 +70,16 @@ extension [SpecResult] {
       (spec.firstMismatch?.seed ?? 0, spec.firstMismatch?.step ?? 0)
     }
     return filter { $0.firstMismatch != nil }.min { position($0) < position($1) }
+  }
+}
+
+extension Block {
+  /// Says which text of the TLA+ modules was used, given ``SpecResult/texts``.
+  static func texts(_ origins: [String]) -> Block {
+    let own = origins.filter { $0 != "built-in" }.withoutDuplicates.sorted()
+    let rest =
+      origins.contains("built-in") ? [own.isEmpty ? "built-in" : "the rest is built-in"] : []
+    let parts = (own.isEmpty ? [] : ["your " + own.joined(separator: ", ")]) + rest
+    return .row("TLA+ text", parts.joined(separator: "; "))
   }
 }

@@ -88,13 +88,22 @@ package struct CapacitySearch {
         if free.status == .failed { result.probes.append(free) }
         result.isThrottled = free.status == .met
       }
+      if result.highestTolerable == nil, subject.hasThrottle,
+        result.probes.contains(where: {
+          $0.report.measured.saturation(of: Bottleneck.throttle) != nil
+        })
+      {
+        let free = try search(subject, from: start, seeds, isThrottled: false)
+        result.probes += free.probes.filter { $0.status == .failed }
+        result.unthrottled = free.best
+      }
       return result
     }
   }
 
-  private func search(_ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange)
-    throws(RunFailure) -> CaseCapacity
-  {
+  private func search(
+    _ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange, isThrottled: Bool = true
+  ) throws(RunFailure) -> CaseCapacity {
     var result = CaseCapacity(name: subject.name, seeds: seeds)
     result.eventCounts = subject.eventCounts
     let range =
@@ -102,7 +111,8 @@ package struct CapacitySearch {
     var next: UInt64? = Self.rounded(min(max(start, range.lowerBound), range.upperBound))
     while let rate = next, !result.probes.contains(where: { $0.rate == rate }) {
       let position = result.probes.count { $0.rate < rate }
-      result.probes.insert(try probe(subject, at: rate, seeds), at: position)
+      result.probes.insert(
+        try probe(subject, at: rate, seeds, isThrottled: isThrottled), at: position)
       if result.failure != nil || Interrupt.isRequested { break }
       next = Self.nextRate(after: result, in: range).map(Self.rounded)
     }
@@ -121,7 +131,7 @@ package struct CapacitySearch {
         return lowest.rate / 2
       }
       // A system that waits for full batches gets faster with more load.
-      return highest.status == .slow ? higher : nil
+      return (highest.status == .slow ? higher : nil) ?? rateBetweenMisses(in: result)
     }
     guard let high = result.excessive.first?.rate else { return higher }
     if high * 100 > low * 102 { return (low + high) / 2 }
@@ -131,6 +141,17 @@ package struct CapacitySearch {
     }
     if let untried { return low * (untried.lowerBound + untried.upperBound) / 200 }
     return highest.isSurelyTooHigh ? nil : higher
+  }
+
+  /// Looks between loads that have all missed, because the good ones can be a narrow band. It
+  /// bisects to within 3 % around the nearest miss, and then tries once in each wide gap.
+  private static func rateBetweenMisses(in result: CaseCapacity) -> UInt64? {
+    let nearest = result.nearestMiss?.rate
+    let gaps = zip(result.probes, result.probes.dropFirst()).map { (low: $0.rate, high: $1.rate) }
+    let gap =
+      gaps.last { [$0.low, $0.high].contains(nearest) && $0.high * 100 > $0.low * 103 }
+      ?? gaps.last { $0.high * 10 > $0.low * 16 }
+    return gap.map { ($0.low + $0.high) / 2 }
   }
 
   /// Rounds to three significant digits.
@@ -201,6 +222,7 @@ package struct CapacitySearch {
       rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
       command: CommandLineText.shellLine(loaded.source.runArguments(seeds)),
       held: only.scenario.fullLoadTime)
+    probe.worstShare = report.worstShare
     probe.margin = report.margin(groups: groups.map(\.latencies))
     return probe
   }

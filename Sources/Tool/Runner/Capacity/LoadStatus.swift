@@ -72,9 +72,20 @@ extension CaseReport {
     return low...high
   }
 
-  /// With few samples, their own percentile shows the search where to go.
+  /// Returns ``LoadProbe/worstShare``.
+  var worstShare: Double {
+    latencyBounds.map { bound in
+      estimate(of: bound).map { Double($0) / Double(max(bound.limit.expected, 1)) } ?? .infinity
+    }.max() ?? .infinity
+  }
+
   private func isMissed(_ bound: MetricCheckResult) -> Bool {
+    estimate(of: bound).map(bound.limit.isMet) == false
+  }
+
+  /// With few samples, their own percentile shows the search where to go.
+  private func estimate(of bound: MetricCheckResult) -> UInt64? {
     let (samples, percentile) = samples(of: bound)
-    return (bound.value ?? percentile.flatMap(samples.value)).map(bound.limit.isMet) == false
+    return bound.value ?? percentile.flatMap(samples.value)
   }
 }

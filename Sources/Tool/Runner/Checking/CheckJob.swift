@@ -4,9 +4,14 @@ import NocturneHost
 import NocturneModelChecking
 import NocturneOutcomes
 import NocturneReporting
+import Synchronization
 
 /// The search of one model or one case of a scenario.
 package struct CheckJob {
+  /// The microseconds after which a search is long. A small plain search may precede the set
+  /// search, so that twice this time can pass.
+  private static let longSearch: UInt64 = 4_000_000
+
   package let subject: any CheckTarget
   package let options: CheckOptions
 
@@ -31,12 +36,15 @@ package struct CheckJob {
   ///
   /// - Parameter onStates: Called periodically with the number of states found.
   /// - Parameter onSpill: Called with the number of bytes on disk.
+  /// - Parameter onGrowth: Called once for each search of nodes that takes long.
   package func search(
     onStates: @escaping @Sendable (Int) -> Void = { _ in },
-    onSpill: @escaping @Sendable (Int) -> Void = { _ in }
+    onSpill: @escaping @Sendable (Int) -> Void = { _ in },
+    onGrowth: (@Sendable (StateGrowth) -> Void)? = nil
   ) throws(RunFailure) -> (document: ModelCheckReport, counterexamples: [ScriptedCounterexample]) {
     var request = makeRequest()
     request.options.limits.onProgress = onStates
+    if let onGrowth { request.makeGrowthWatcher = { Self.makeWatcher(calling: onGrowth) } }
     let lock = try options.checkpoint?.lockAndAttach(to: &request, subject: name)
     defer { lock?.unlock() }
     let scratch = try spillFolder?.openStore(for: request)
@@ -55,6 +63,17 @@ package struct CheckJob {
       ProcessClock.cpuMicroseconds + ProcessClock.childrenMicroseconds - start, 1)
     document.peakBytes = ProcessClock.peakBytes
     return (document, outcome.scripts)
+  }
+
+  private static func makeWatcher(calling onGrowth: @escaping @Sendable (StateGrowth) -> Void)
+    -> GrowthWatcher
+  {
+    let due = Atomic(ProcessClock.elapsedMicroseconds + longSearch)
+    return { measure in
+      guard ProcessClock.elapsedMicroseconds >= due.load(ordering: .relaxed) else { return }
+      due.store(.max, ordering: .relaxed)
+      if let growth = measure() { onGrowth(growth) }
+    }
   }
 
   /// Calls `body`, or throws if it trapped in an earlier worker process.
@@ -130,7 +149,6 @@ package struct CheckJob {
     }
     return switch error {
     case .unsupported(let field, let reason, let hint): refusal(of: field, reason, hint: hint)
-    case .spec(let diagnostics): .diagnostics(diagnostics)
     case .child(let failure): .childFailed(failure)
     case .engine(.checkpoint(let error)):
       options.checkpoint?.runFailure(for: error, subject: name)

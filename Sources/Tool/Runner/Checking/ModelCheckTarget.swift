@@ -7,34 +7,24 @@ import NocturneOutcomes
 struct ModelCheckTarget: CheckTarget {
   private let model: ModelEntry
   private let variant: ModelVariant
-  private let bounds: [Int?]
+  private let bounds: [Int]
   let properties: [String]
   let reductions: [CheckSettings.Reduction]
-  var warnings: [Diagnostic] {
-    model.engine == .tla ? SourceTree.diagnoseStaleSpecs(severity: .warning) : []
-  }
+  let warnings: [Diagnostic] = []
 
   init(_ model: ModelEntry, _ options: CheckOptions) throws(RunFailure) {
     self.model = model
     variant = try model.chooseVariant(options)
     bounds = try model.chooseBounds(options)
-    properties = try model.chooseProperties(of: variant, options)
-    reductions = try model.chooseReductions(of: variant, options)
-    if model.engine == .tla, let refused = options.checkpoint?.optionName {
-      throw .checkCommandError(
-        [model.name, "--" + refused], CheckDiagnostic.engineFailure,
-        "'--\(refused)' does not apply to a TLA+ module",
-        hint: "the search of a module cannot be saved; '--bounds' makes it smaller")
-    }
+    properties = try model.chooseProperties(options)
+    reductions = try model.chooseReductions(options)
   }
 
   var arguments: [String] { arguments(with: bounds) }
 
   /// The arguments of a search, with its first bound raised by one; nil if none can grow.
   func arguments(beyond record: ModelCheckResult) -> [String]? {
-    // A module's other constants, such as a quorum, must fit each other.
-    for (index, bound) in model.bounds.enumerated()
-    where model.engine != .tla || bound.name.hasPrefix("Max") {
+    for (index, bound) in model.bounds.enumerated() {
       guard let value = record.bounds.first(where: { $0.name == bound.name })?.value,
         value < bound.range.upperBound
       else { continue }
@@ -45,10 +35,8 @@ struct ModelCheckTarget: CheckTarget {
     return nil
   }
 
-  private func arguments(with bounds: [Int?]) -> [String] {
-    let values = zip(model.bounds, bounds).compactMap { bound, value in
-      value.map { "\(bound.name)=\($0)" }
-    }.joined(separator: ",")
+  private func arguments(with bounds: [Int]) -> [String] {
+    let values = zip(model.bounds, bounds).map { "\($0.name)=\($1)" }.joined(separator: ",")
     return [model.name, "--variant", variant.name] + (values.isEmpty ? [] : ["--bounds", values])
   }
 
@@ -70,12 +58,10 @@ struct ModelCheckTarget: CheckTarget {
     record.model = model.name
     record.variant = variant.name
     record.settings = ["variant \(variant.name)"]
-    if model.engine == .tla { record.engine = .tla }
   }
 
   func addExpectations(to record: inout ModelCheckResult) {
-    for (index, property) in record.properties.enumerated()
-    where variant.properties?.contains(property.name) ?? true {
+    for (index, property) in record.properties.enumerated() {
       record.properties[index].expected =
         variant.violates.contains(property.name) ? .violated : .holds
     }
@@ -92,11 +78,8 @@ extension ModelEntry {
       hint: DidYouMean.hint(for: chosen, among: variants.map(\.name), kind: "variants"))
   }
 
-  fileprivate func chooseProperties(of variant: ModelVariant, _ options: CheckOptions)
-    throws(RunFailure) -> [String]
-  {
+  fileprivate func chooseProperties(_ options: CheckOptions) throws(RunFailure) -> [String] {
     let all = properties.map(\.name)
-    let defaults = variant.properties ?? all
     // A model whose runs may end is checked for deadlocks only on request. Partial-order reduction
     // of a cluster merges steps, and so cannot detect them.
     let mergesSteps = engine == .cluster && options.reductions?.contains(.por) == true
@@ -109,16 +92,13 @@ extension ModelEntry {
         hint: DidYouMean.hint(for: unknown, among: known, kind: "properties"))
     }
     if !options.properties.isEmpty { return options.properties }
-    return options.ignoresExpectations
-      ? known.filter { defaults.contains($0) || $0 == deadlock } : defaults
+    return options.ignoresExpectations ? known : all
   }
 
-  fileprivate func chooseReductions(of variant: ModelVariant, _ options: CheckOptions)
+  fileprivate func chooseReductions(_ options: CheckOptions)
     throws(RunFailure) -> [CheckSettings.Reduction]
   {
-    let reductions = variant.reductions ?? reductions
-    let chosen =
-      options.reductions ?? (variant.reductions ?? []).compactMap(CheckSettings.Reduction.init)
+    let chosen = options.reductions ?? []
     if let unsupported = chosen.first(where: { !reductions.contains($0.rawValue) }) {
       throw .checkCommandError(
         [name, "--reduce", chosen.argument], CheckDiagnostic.unsupportedReduction,
@@ -128,13 +108,10 @@ extension ModelEntry {
     return engine == .cluster ? chosen.strongest : chosen
   }
 
-  /// Returns the values of all bounds, in the model's order. A module's defaults stay nil, because
-  /// they differ between its configurations.
-  fileprivate func chooseBounds(_ options: CheckOptions) throws(RunFailure) -> [Int?] {
+  /// Returns the values of all bounds, in the model's order.
+  fileprivate func chooseBounds(_ options: CheckOptions) throws(RunFailure) -> [Int] {
     func invalidBoundError(_ message: String, nearest: String? = nil) -> RunFailure {
-      let known = bounds.map {
-        $0.name + (engine == .tla ? "" : " from \($0.range.lowerBound) to \($0.range.upperBound)")
-      }
+      let known = bounds.map { "\($0.name) from \($0.range.lowerBound) to \($0.range.upperBound)" }
       let allowed = known.isEmpty ? "it has none" : "bounds: \(known.joined(separator: ", "))"
       return .checkCommandError(
         [name, "--bounds", options.boundsArgument], CheckDiagnostic.badBound, message,
@@ -142,10 +119,7 @@ extension ModelEntry {
     }
     var values = [Int?](repeating: nil, count: bounds.count)
     for setting in options.bounds {
-      // `updates` is short for the constant `MaxUpdates`.
-      let spellings = [setting.key, "max" + setting.key]
-      let short = bounds.firstIndex { spellings.contains($0.name.lowercased()) }
-      guard let index = bounds.firstIndex(where: { $0.name == setting.key }) ?? short else {
+      guard let index = bounds.firstIndex(where: { $0.name == setting.key }) else {
         throw invalidBoundError(
           "'\(name)' has no bound '\(setting.key)'",
           nearest: DidYouMean.closestSpelling(to: setting.key, among: bounds.map(\.name)))
@@ -156,6 +130,6 @@ extension ModelEntry {
       if values[index] != nil { throw invalidBoundError("'\(setting.key)' is given twice") }
       values[index] = value
     }
-    return engine == .tla ? values : zip(values, bounds).map { $0 ?? $1.defaultValue }
+    return zip(values, bounds).map { $0 ?? $1.defaultValue }
   }
 }

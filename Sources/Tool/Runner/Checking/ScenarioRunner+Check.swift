@@ -50,6 +50,11 @@ extension ScenarioRunner {
     }
     guard ScenarioLocator.resolvePath(name) != nil || !ScenarioLocator.paths(named: name).isEmpty
     else {
+      if let module = SpecLibrary.checkedModule(spelled: name) {
+        throw .checkInputError(
+          [name], CheckDiagnostic.unknownSubject, "'\(module)' is a TLA+ module",
+          hint: "check it with 'nocturne spec check \(module)'")
+      }
       let known = models.names + ScenarioLocator.names
       throw .checkInputError(
         [name], CheckDiagnostic.unknownSubject, "there is no model and no scenario '\(name)'",

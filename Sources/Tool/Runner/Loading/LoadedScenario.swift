@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneReporting
 import NocturneDiagnostics
 import NocturneHost
 import NocturneOutcomes
@@ -61,6 +62,17 @@ package struct LoadedScenario: Sendable {
         RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
         hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
     }
+    // A pass would seem to be about the user's program. A saved failure names its system itself.
+    if !CommandLineText.nodeOptions.isEmpty, let own = systems.first, host == nil,
+      source.caseName == nil,
+      !["replay", "shrink"].contains(command), cases[0].scenario.bug == nil,
+      cases[0].scenario.schedule == nil
+    {
+      throw line.inputError(
+        ScenarioDiagnostic.unknownSystem, at: 1,
+        "'\(word)' uses the shipped system '\(cases[0].scenario.system)', and not your program",
+        hint: "write 'system: \(own.name)', or leave out '--node'")
+    }
     // A model check has its own Byzantine nodes, so it validates later.
     if command != "check" { try validateSpecs(command: command) }
   }
@@ -100,12 +112,12 @@ package struct LoadedScenario: Sendable {
     self.path = path
     let seeds = seeds ?? file.cases[0].scenario.seeds
     self.seeds = seeds
-    warnings =
-      file.diagnostics + notes
-      + (source.checksSpecs ? SourceTree.diagnoseStaleSpecs(severity: .warning) : [])
-    let schema = systems[named: file.cases[0].scenario.system]?.schema
+    warnings = file.diagnostics + notes
+    let schemas = file.cases.map(\.scenario.system).withoutDuplicates.compactMap {
+      systems[named: $0]?.schema
+    }
     let text = file.canonicalText + (file.cases.first?.scenario.disks?.digest ?? "")
-    digest = Hashing.blake2b(Array(text.utf8) + (schema?.hello ?? []))
+    digest = Hashing.blake2b(Array(text.utf8) + schemas.flatMap(\.hello))
     cases = file.cases
     caseNames = file.caseNames
     let chosen = source.crypto.flatMap(CryptoMode.init)
@@ -113,7 +125,7 @@ package struct LoadedScenario: Sendable {
       (["hunt", "capacity"].contains(command) || command == "run" && seeds.count > 1)
       && chosen == nil
       && !file.cases.contains(where: \.scenario.hasChosenCrypto)
-      && schema?.usesCryptography != false
+      && schemas.contains(where: \.usesCryptography)
     crypto = isIdealByDefault ? .ideal : chosen
     self.systems = systems
   }

@@ -19,7 +19,7 @@ package enum ScenarioLocator {
   /// Set by a program that has the shipped systems. A user's own program lacks them.
   package static let offersShipped = Atomic(false)
 
-  /// The paths of the scenarios that are compiled in. A child has none of their systems.
+  /// The paths of the scenarios that are compiled in. None of them uses a child's system.
   private static var shipped: [String] {
     let isOffered = offersShipped.load(ordering: .relaxed)
     guard isOffered, CommandLineText.nodeOptions.isEmpty else { return [] }

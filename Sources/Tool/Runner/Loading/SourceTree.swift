@@ -25,9 +25,7 @@ package enum SourceTree {
   }
 
   /// Reports if `specs/` in the tree at `root` is not the one that was compiled into this program.
-  package static func diagnoseStaleSpecs(
-    at root: String = ".", severity: Severity
-  ) -> [Diagnostic] {
+  package static func diagnoseStaleSpecs(at root: String = ".") -> [Diagnostic] {
     guard exists(at: root) else { return [] }
     func files(under path: String) -> [String] {
       guard let names = try? FileSystem.entryNames(in: Path.join(root, path)) else { return [path] }
@@ -38,16 +36,13 @@ package enum SourceTree {
     }
     let stale = (SpecLibrary.paths + present).first { path in
       let own = (try? FileSystem.content(of: Path.join(root, path))) ?? []
-      let built = SpecLibrary.file(path)?.bytes ?? []
-      // The build adds a missing last newline.
-      return own != built && own + [0x0A] != built
+      return !SpecLibrary.isShipped(SourceText(name: path, bytes: own))
     }
     guard let stale else { return [] }
     let diagnostic = Diagnostic(
       file: stale, position: SourcePosition(line: 1, column: 1), code: RunDiagnostic.staleSpecs,
-      severity: severity,
       message: "this program was built before the file was changed, added or deleted",
-      hint: "it uses its own copy of specs/, so build it again")
+      hint: "the claims are about its own copy of specs/, so build it again")
     return [diagnostic]
   }
 }

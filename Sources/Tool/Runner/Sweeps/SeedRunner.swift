@@ -103,8 +103,8 @@ extension LoadedScenario {
     throw .trap(trap)
   }
 
-  /// The host of the nodes, if they live in a child process.
-  package var host: (any NodeHost)? { system(of: cases[0].scenario).host }
+  /// The host of the nodes, if those of any case live in a child process.
+  package var host: (any NodeHost)? { cases.lazy.compactMap { system(of: $0.scenario).host }.first }
 
   /// Ends the idle children of `--node`. Says so if any has ended with an error.
   package func endChildren() -> [Requirement] { host?.endChildren() ?? [] }

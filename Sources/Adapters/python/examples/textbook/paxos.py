@@ -44,7 +44,7 @@ class Replica(Node):
         if len(self.promises) >= (ctx.n if ctx.mutant("waitsForAll") else ctx.quorum):
             # The value of the highest ballot may be chosen already, so it must be kept.
             ballot, value = max(self.promises.values(), key=lambda accepted: accepted[0])
-            self.value = value if ballot > 0 else ctx.me
+            self.value = value if ballot > 0 and not ctx.mutant("proposesOwn") else ctx.me
             ctx.broadcast("ACCEPT", {"ballot": self.ballot, "value": self.value})
 
     @message("ACCEPTED")
@@ -94,5 +94,9 @@ if __name__ == "__main__":
                 "forall r: G (started(node: r) -> F (decided(node: r) | crashed(node: r)))",
             ),
         ],
-        mutants=[Mutant("forgetsAccepted", "Agreement"), Mutant("waitsForAll", "Termination")],
+        mutants=[
+            Mutant("forgetsAccepted", "Agreement"),
+            Mutant("proposesOwn", "Agreement"),
+            Mutant("waitsForAll", "Termination"),
+        ],
     )

@@ -1,0 +1,112 @@
+"""A user's files and programs beside the shipped ones. These tests need a folder of their own."""
+
+import json
+import shlex
+import sys
+
+from support import ROOT, slow
+from test_end_to_end import PROGRAM, ProgramTest
+
+VOTE_ONCE = (ROOT / "specs/examples/VoteOnce/VoteOnce.tla").read_text()
+GUARD = "voted[r] = {}"
+STEPS = ("run", "signed-vote", "--case", "correct", "--spec", "--seed", "1")
+
+
+class CopiedSpecTests(ProgramTest):
+    def copy(self, path, guard):
+        (self.folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / path).write_text(VOTE_ONCE.replace(GUARD, guard))
+
+    def test_an_unchanged_copy_is_the_built_in_text(self):
+        self.copy("specs/VoteOnce.tla", GUARD)
+        for words in (STEPS, ("spec", "check", "VoteOnce")):
+            self.assertIn("TLA+ text built-in", self.expect(0, PROGRAM, *words))
+
+    def test_a_weaker_copy_violates_its_invariant(self):
+        self.copy("specs/any/folder/VoteOnce.tla", "TRUE")
+        for operand in ("VoteOnce", "specs/examples/VoteOnce/MCVoteOnce_repaired.cfg"):
+            text = self.expect(1, PROGRAM, "spec", "check", operand)
+            self.assertIn("Agreement is violated", text)
+            self.assertIn("your specs/any/folder/VoteOnce.tla", text)
+            self.assertNotIn("is expected", text)
+
+    def test_a_stronger_copy_refuses_a_step_in_each_command(self):
+        self.copy("VoteOnce.tla", GUARD + r" /\ r # 2")
+        selection = STEPS[1:5]
+        for words in (STEPS, ("check", *selection), ("hunt", *selection, "--runs", "1")):
+            self.assertIn("r # 2", self.expect(1, PROGRAM, *words))
+
+    def test_an_error_in_a_copy_is_no_pass(self):
+        self.copy("VoteOnce.tla", "Unknown")
+        for words in (STEPS, ("spec", "check", "VoteOnce")):
+            self.assertIn("VoteOnce.tla:31:8: error", self.expect(65, PROGRAM, *words))
+
+    def test_a_further_configuration_is_a_case(self):
+        text = (ROOT / "specs/examples/VoteOnce/MCVoteOnce_repaired.cfg").read_text()
+        mine = text.split("\n", 1)[1].replace("Quorum = 3", "Quorum = 1")
+        (self.folder / "MCVoteOnce_mine.cfg").write_text(mine)
+        self.assertIn(
+            "In case mine, Agreement", self.expect(1, PROGRAM, "spec", "check", "VoteOnce")
+        )
+
+
+BATCHER = """
+from nocturne import *
+
+class Batcher(Node):
+    def on_start(self, ctx): self.batch = []
+    def on_request(self, ctx, client, request, operation):
+        self.batch.append([client, request])
+        if len(self.batch) == 1: ctx.set_timer("flush", 200 * MILLISECOND)
+        if len(self.batch) == 20: ctx.cancel_timer("flush"); self.flush(ctx)
+    @timer("flush")
+    def flush(self, ctx, key=0):
+        ctx.work("flush")
+        for client, request in self.batch: ctx.reply(client, request, None)
+        self.batch = []
+
+serve(Batcher, "batcher", fault_model="crash", clients="register", costs=[Cost("flush", 40 * MILLISECOND)])
+"""
+SCENARIO = """
+name: both
+system: batcher
+n: 4
+links: {default: {delay: 1 ms}}
+duration: 2 s
+"""
+
+
+class OwnSystemTests(ProgramTest):
+    def nocturne(self, code, fields, command, *words):
+        (self.folder / "n.py").write_text(BATCHER)
+        (self.folder / "s.yaml").write_text(SCENARIO + fields)
+        node = shlex.join([sys.executable, "n.py"])
+        return self.expect(code, PROGRAM, command, "s.yaml", "--node", node, *words)
+
+    def test_one_page_compares_it_with_hotstuff(self):
+        fields = """
+clients: {load: {rate: 10/s, commands: 5}}
+cases: [{name: HotStuff, set: {system: hotstuff}}, {name: Mine, set: {clients.mix: {read: 1}}}]
+"""
+        self.nocturne(0, fields, "run", "--report", "--seeds", "1..2")
+        page = (self.folder / "results/both/report.html").read_text()
+        self.assertRegex(page, r"lowest load: HotStuff [\d.]+ ms, Mine [\d.]+ ms")
+        self.nocturne(0, fields, "replay", "--case", "HotStuff", "--seed", "1")
+
+    def test_a_scenario_that_never_uses_the_program_is_refused(self):
+        for command in ("run", "hunt", "check"):
+            text = self.nocturne(65, "", command, "--set", "system=signed-vote")
+            self.assertIn("not your program", text)
+
+    @slow
+    def test_capacity_looks_between_its_loads_and_names_its_client(self):
+        fields = """
+clients: {lanes: 200, mix: {read: 1}, load: {pattern: poisson, rate: 150/s}}
+properties: [NoPanic]
+expect: {reply.p90: at most 95 ms}
+parameters: {congestionControl: false}
+"""
+        found = self.nocturne(0, fields, "capacity", "--set", "n=1", "--seeds", "1..2", "--json")
+        self.assertTrue(350_000 < json.loads(found)["cases"][0]["perSecondMilli"] < 500_000)
+        text = self.nocturne(1, fields, "capacity", "--set", "n=1", "--set", "clients.lanes=4")
+        self.assertRegex(text, "NO LOAD .* limited by its clients: all lanes")
