@@ -33,6 +33,11 @@ package struct CheckOutcome: Sendable {
   func merged(with other: Self, inOrder names: [String]) -> Self {
     var joined = record
     joined.isComplete = record.isComplete && other.record.isComplete
+    // The answer describes the search that did not end.
+    if record.limit == nil, other.record.limit != nil, (scripts + other.scripts).isEmpty {
+      joined.counts = other.record.counts
+      joined.reductions = other.record.reductions
+    }
     joined.limit = record.limit ?? other.record.limit
     joined.growth = record.growth ?? other.record.growth
     joined.coversAnyDelivery = record.coversAnyDelivery && other.record.coversAnyDelivery

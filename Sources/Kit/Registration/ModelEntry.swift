@@ -23,7 +23,7 @@ public struct ModelEntry: RegistryEntry {
   package let run: @Sendable (ModelCheckRequest) throws(ModelCheckError) -> ModelCheckResult
   /// Starts an interactive walk, given a variant's name and ``ModelCheckRequest/bounds``.
   package let walk:
-    @Sendable (_ variant: String, _ bounds: [Int?]) throws(ModelCheckError) -> any SteppableModel
+    @Sendable (_ variant: String, _ bounds: [Int]) throws(ModelCheckError) -> any SteppableModel
 
   /// Registers a model.
   ///
@@ -44,11 +44,10 @@ public struct ModelEntry: RegistryEntry {
     properties = sample.properties + (sample.mayTerminate ? [] : [.noDeadlock])
     reductions = (sample.compound == nil ? [] : ["por"]) + (sample.hasSymmetry ? ["symmetry"] : [])
     self.engine = sample is ClusterSystem ? .cluster : .compiled
-    let values = { @Sendable (given: [Int?]) in zip(given, bounds).map { $0 ?? $1.defaultValue } }
-    walk = { ModelStepper(make($0, values($1))) }
+    walk = { ModelStepper(make($0, $1)) }
     run = { request throws(ModelCheckError) in
-      let model = make(request.variant, values(request.bounds))
-      let named = zip(bounds, values(request.bounds)).map { ($0.0.name, $0.1) }
+      let model = make(request.variant, request.bounds)
+      let named = zip(bounds, request.bounds).map { ($0.0.name, $0.1) }
       var run = ModelCheckRunner(engine.searches(model), request)
       do throws(ExplorationError) {
         return try run.checkProperties(name, network: network, named)
@@ -127,8 +126,8 @@ public struct ModelCheckRequest: Sendable {
   /// Set if one single search is a set search.
   var setDelivery: SetDelivery?
   public var variant: String
-  /// The values of `ModelEntry.bounds`, in order; nil for a default.
-  public var bounds: [Int?]
+  /// The values of `ModelEntry.bounds`, in order.
+  public var bounds: [Int]
   /// The names of the properties to check.
   public var properties: [String]
   public var search = Search.bfs
@@ -150,7 +149,7 @@ public struct ModelCheckRequest: Sendable {
   public var options = SearchOptions()
 
   /// Requests a full search that continues after a violation.
-  package init(variant: String, bounds: [Int?], properties: [String], walks: RandomWalks) {
+  package init(variant: String, bounds: [Int], properties: [String], walks: RandomWalks) {
     self.variant = variant
     self.bounds = bounds
     self.properties = properties

@@ -31,7 +31,7 @@ class CopiedSpecTests(ProgramTest):
             self.assertNotIn("is expected", text)
 
     def test_a_stronger_copy_refuses_a_step_in_each_command(self):
-        self.copy("VoteOnce.tla", GUARD + r" /\ r # 2")
+        self.copy("VoteOnce/VoteOnce.tla", GUARD + r" /\ r # 2")
         selection = STEPS[1:5]
         for words in (STEPS, ("check", *selection), ("hunt", *selection, "--runs", "1")):
             self.assertIn("r # 2", self.expect(1, PROGRAM, *words))
@@ -97,6 +97,10 @@ cases: [{name: HotStuff, set: {system: hotstuff}}, {name: Mine, set: {clients.mi
         for command in ("run", "hunt", "check"):
             text = self.nocturne(65, "", command, "--set", "system=signed-vote")
             self.assertIn("not your program", text)
+        shipped = (
+            "cases: [{name: a, set: {system: hotstuff}}, {name: b, set: {system: tendermint}}]"
+        )
+        self.assertIn("not your program", self.nocturne(65, shipped, "run", "--case", "a"))
 
     @slow
     def test_capacity_looks_between_its_loads_and_names_its_client(self):
@@ -109,4 +113,4 @@ parameters: {congestionControl: false}
         found = self.nocturne(0, fields, "capacity", "--set", "n=1", "--seeds", "1..2", "--json")
         self.assertTrue(350_000 < json.loads(found)["cases"][0]["perSecondMilli"] < 500_000)
         text = self.nocturne(1, fields, "capacity", "--set", "n=1", "--set", "clients.lanes=4")
-        self.assertRegex(text, "NO LOAD .* limited by its clients: all lanes")
+        self.assertRegex(text, "NO LOAD .* limited by Nocturne's clients, by their lanes")

@@ -129,6 +129,12 @@ import Testing
     #expect(read(log + "7").check()?.verdict == .violated)
   }
 
+  @Test func noMessageHidesAnOperation() {
+    let start = "INFO jepsen.util - 1 :invoke :read nil\nINFO jepsen.core - waiting\n"
+    #expect(read(start + "  1 :ok :read 7").check()?.verdict == .violated)
+    #expect(read(start + "util - 1 :ok :read 7").error?.line == 3)
+  }
+
   @Test func skippedLinesAreCounted() {
     let log = """
       # A comment, which is not counted: 0 :ok :read 7

@@ -92,6 +92,9 @@ struct ParametricMonitorTests {
     "forall x, y in 0..1: F p(x, y)",
     "forall x, y in 1..2: G (q(x) -> (x != y | go))",
     "forall x: G (q(x) -> count y in 1..2: p(x, y) <= 0)",
+    "G (count x in 0..2: !q(x) >= 2)",
+    "forall x: G (q(x) -> F !(exists y in 0..1: !p(x, y)))",
+    "forall x: G (q(x) -> count y in 0..2: (!v(x, y) & y != x) >= 2)",
     "G !(exists x in 1..1: (q(x) & r(x)))",
   ]
 
@@ -172,7 +175,7 @@ struct ParametricMonitorTests {
       ("forall x in 0..99, y in 0..99: G p(x, y)", "bad-property", 25),
       ("forall x in 0..9007199254740991, y in 0..9007199254740991: G p(x, y)", "bad-property", 13),
       ("forall x in 0: G q(x)", "bad-formula", 14),
-      ("G (exists y in 0..2: !q(y))", "bad-property", 27),
+      ("G (exists y in 0..99999: !q(y))", "bad-property", 16),
       ("forall x: G (q(x) -> F[<=1ms] F[<=2ms] u(x))", "bad-property", 32),
       ("forall x: G (q(x) -> F[<=soon] u(x))", "bad-property", 26),
       ("forall x: G ((q(x) -> F[<=1ms] u(x)) & (u(x) -> F q(x)))", "bad-property", 1),

@@ -99,7 +99,7 @@ struct ReferenceMonitor {
   private func holds(_ atom: StatePredicate, _ values: [UInt64?], _ step: Int) -> Bool {
     switch atom {
     case .pattern(let pattern): return !answers([.pattern(pattern)], values, step).isEmpty
-    case .exists(let query): return !answers(query.literals, values, step).isEmpty
+    case .exists(let query): return !answers(to: query, values, step).isEmpty
     case .comparison(let left, let relation, let right):
       return relation.holds(value(left, values, step), value(right, values, step))
     case .increasing(let first, let second, let pattern):
@@ -112,6 +112,20 @@ struct ReferenceMonitor {
   }
 
   /// All assignments that satisfy the literals, by trying each fact for each pattern.
+  private func answers(to query: Query, _ values: [UInt64?], _ step: Int) -> [[UInt64?]] {
+    var starts = [values]
+    for enumeration in query.enumerations {
+      starts = starts.flatMap { start in
+        enumeration.values.map { value in
+          var next = start
+          next[enumeration.variable] = value
+          return next
+        }
+      }
+    }
+    return starts.flatMap { answers(query.literals, $0, step) }
+  }
+
   private func answers(
     _ literals: [Query.Literal], _ values: [UInt64?], _ step: Int
   ) -> [[UInt64?]] {
@@ -149,7 +163,7 @@ struct ReferenceMonitor {
         case .variable(let variable): Int128(values[variable] ?? 0)
         case .parameter: Int128(limits[step])
         case .aggregate(let aggregate, let query):
-          aggregated(aggregate, query.variables[0], answers(query.literals, values, step))
+          aggregated(aggregate, query.variables[0], answers(to: query, values, step))
         }
       return sum + Int128(part.factor) * value
     }

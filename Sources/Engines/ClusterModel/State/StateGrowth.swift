@@ -121,7 +121,8 @@ extension SearchTables {
     guard !names[0].isEmpty, names.allSatisfy({ $0 == names[0] }),
       path.isEmpty || !names[0].contains("1")
     else {
-      let name = path.filter { !$0.isEmpty }.suffix(3).joined(separator: ".")
+      // An adapter's own keys begin with `$`.
+      let name = path.filter { !$0.isEmpty && !$0.hasPrefix("$") }.suffix(3).joined(separator: ".")
       return name.isEmpty ? [] : [.init(name, values: distinct.count)]
     }
     return names[0].enumerated().flatMap { index, name in

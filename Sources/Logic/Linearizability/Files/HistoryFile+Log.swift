@@ -19,11 +19,12 @@ extension HistoryFile {
       let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
       let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
       if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }
-      if hasLogger || Self.beginsEntry(whole) { isInMessage = !hasLogger }
-      // Jepsen's analysis quotes operations, but never at the start of a line.
-      if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":"),
-        !isInMessage || message.startIndex == whole.startIndex
-      {
+      if hasLogger || Self.beginsEntry(whole) {
+        isInMessage = !hasLogger
+      } else if Self.hasOperation(message) {
+        isInMessage = false
+      }
+      if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":"), !isInMessage {
         try readOperation(time: Self.time(in: whole[..<message.startIndex]))
         // The reason for a failure can be a stack trace.
         isInMessage = hasLogger && [":fail", ":info"].contains(words[1])

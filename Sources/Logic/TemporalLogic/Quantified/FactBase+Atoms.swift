@@ -58,7 +58,8 @@ extension FactBase {
 
   /// Whether garbage collection may have removed a row that matches the query.
   private func mayMatchPrunedRows(_ query: QueryPlan, _ bindings: VariableBindings) -> Bool {
-    var isFirst = true
+    // After an enumeration, even the first lookup has no single key.
+    var isFirst = if case .each? = query.steps.first { false } else { true }
     for case .find(let lookup) in query.steps {
       let number = lookup.pattern.projectionID
       if isFirst,
@@ -163,6 +164,12 @@ extension FactBase {
     case .compare(let left, let relation, let right):
       guard relation.holds(evaluate(left, bindings), evaluate(right, bindings)) else { return true }
       return forEachMatch(query, step + 1, bindings, take)
+    case .each(let enumeration):
+      var bindings = bindings
+      return enumeration.values.allSatisfy { value in
+        bindings.bindVariable(enumeration.variable, value)
+        return forEachMatch(query, step + 1, bindings, take)
+      }
     case .absent(let lookup):
       let isThere =
         lookup.open.isEmpty

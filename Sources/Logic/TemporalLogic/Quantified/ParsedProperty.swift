@@ -67,8 +67,15 @@ struct Query: Equatable, Sendable {
     case comparison(LinearExpression, ComparisonOperator, LinearExpression)
   }
 
-  let variables: [Int]
-  let literals: [Literal]
+  /// A variable that no pattern binds, and that takes each value of its range.
+  struct Enumeration: Equatable, Sendable {
+    let variable: Int
+    let values: ClosedRange<UInt64>
+  }
+
+  var variables: [Int]
+  var literals: [Literal]
+  var enumerations: [Enumeration] = []
 }
 
 /// A state predicate, which the temporal formula treats as an atomic proposition.
@@ -148,8 +155,20 @@ enum StatePredicate: Equatable, Sendable {
 
   var isFalseWithoutFacts: Bool {
     switch self {
-    case .pattern, .exists: true
+    case .pattern, .exists: !hasEnumeration
     case .comparison, .increasing: false
+    }
+  }
+
+  /// Whether a query of its own can have matches without any fact.
+  var hasEnumeration: Bool {
+    switch self {
+    case .pattern, .increasing: false
+    case .exists(let query): !query.enumerations.isEmpty
+    case .comparison(let left, _, let right):
+      (left.parts + right.parts).contains {
+        if case .aggregate(_, let query) = $0.part { !query.enumerations.isEmpty } else { false }
+      }
     }
   }
 }

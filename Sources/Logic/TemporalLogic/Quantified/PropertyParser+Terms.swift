@@ -144,26 +144,38 @@ extension PropertyParser {
     }
     if isBracketed { try expect(.close, "'&' or ')'") }
     scope.removeLast(scope.count - outside)
-    for variable in own {
-      let isFound = literals.contains { literal in
-        guard case .pattern(let pattern) = literal else { return false }
-        return pattern.arguments.contains(.variable(variable, plus: 0))
-      }
-      if !isFound {
-        throw makeError(
-          token.range, "no proposition binds '\(variables[variable].name)'",
-          "use it as an argument of a proposition")
-      }
+    var query = Query(variables: Array(own), literals: literals)
+    for (variable, range) in zip(own, ranges) { try bind(variable, to: range, in: &query) }
+    return query
+  }
+
+  /// Lets a query's variable take its values from a pattern, from its range, or from both.
+  private mutating func bind(_ variable: Int, to range: VariableRange?, in query: inout Query)
+    throws(ParseError)
+  {
+    let isFound = query.literals.contains { literal in
+      guard case .pattern(let pattern) = literal else { return false }
+      return pattern.arguments.contains(.variable(variable, plus: 0))
     }
-    for case (let variable, let range?) in zip(own, ranges.map { $0?.values }) {
+    guard let (values, place) = range else {
+      if isFound { return }
+      throw makeError(
+        token.range, "no proposition binds '\(variables[variable].name)'",
+        "use it as an argument of a proposition without '!', or give it a range, as in 'r in 0..3'")
+    }
+    orderedVariables.append(variable)
+    if isFound {
       let value = LinearExpression(parts: [(1, .variable(variable))])
-      orderedVariables.append(variable)
-      literals += [
-        .comparison(value, .atLeast, LinearExpression(constant: Int64(range.lowerBound))),
-        .comparison(value, .atMost, LinearExpression(constant: Int64(range.upperBound))),
+      return query.literals += [
+        .comparison(value, .atLeast, LinearExpression(constant: Int64(values.lowerBound))),
+        .comparison(value, .atMost, LinearExpression(constant: Int64(values.upperBound))),
       ]
     }
-    return Query(variables: Array(own), literals: literals)
+    query.enumerations.append(.init(variable: variable, values: values))
+    enumeratedValues *= min(values.upperBound - values.lowerBound, Self.maxEnumeratedValues) + 1
+    guard enumeratedValues <= Self.maxEnumeratedValues else {
+      throw makeError(place, "the ranges have too many values together", "give smaller ranges")
+    }
   }
 
   private mutating func parseQueryConjunct() throws(ParseError) -> Query.Literal {
@@ -240,7 +252,9 @@ extension PropertyParser {
       literals[index] = .pattern(
         FactPattern(proposition: pattern.proposition, arguments: arguments))
     }
-    return Query(variables: query.variables + (first..<variables.count), literals: literals)
+    return Query(
+      variables: query.variables + (first..<variables.count), literals: literals,
+      enumerations: query.enumerations)
   }
 
   /// Consumes a `+` or a `-`, and returns 1 or -1.

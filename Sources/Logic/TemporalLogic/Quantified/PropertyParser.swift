@@ -33,6 +33,8 @@ struct PropertyParser {
   static let maxLiterals = 64
   /// The limit on variables per property, which is the capacity of `VariableBindings`.
   static let maxVariables = 12
+  /// The limit on the product of the sizes of the ranges that queries enumerate.
+  static let maxEnumeratedValues: UInt64 = 1 << 16
 
   let text: SourceText
   let schema: FactSchema
@@ -56,6 +58,7 @@ struct PropertyParser {
   var comparisons: [(LinearExpression, ComparisonOperator, LinearExpression)] = []
   /// The variables of `min`, `max`, `sum` and `increasing`, and those of a query with a range.
   var orderedVariables: [Int] = []
+  var enumeratedValues: UInt64 = 1
 
   private init(_ text: SourceText, _ schema: FactSchema) {
     self.text = text
@@ -226,6 +229,7 @@ struct PropertyParser {
     strings = []
     comparisons = []
     orderedVariables = []
+    enumeratedValues = 1
     let start = token.range.lowerBound
     while accept(.name("forall")) { try parseForallVariables() }
     let quantified = variables.count

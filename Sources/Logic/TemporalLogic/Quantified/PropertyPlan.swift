@@ -16,6 +16,7 @@ struct QueryPlan: Sendable {
   enum Step: Sendable {
     case find(IndexLookup)
     case absent(IndexLookup)
+    case each(Query.Enumeration)
     case compare(CompiledExpression, ComparisonOperator, CompiledExpression)
   }
 

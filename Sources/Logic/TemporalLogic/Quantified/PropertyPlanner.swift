@@ -177,7 +177,8 @@ struct PropertyPlanner {
 
   private mutating func compileQuery(_ query: Query) -> QueryPlan {
     var known = Array(0..<text.quantifiedCount)
-    var steps: [QueryPlan.Step] = []
+    known += query.enumerations.map(\.variable)
+    var steps = query.enumerations.map(QueryPlan.Step.each)
     var waiting = query.literals
     // Join patterns in source order. Apply each filter as soon as its variables are bound.
     while !waiting.isEmpty {
@@ -240,6 +241,7 @@ struct PropertyPlanner {
   private func atomValueBeforeAnyFact(_ number: Int, _ offset: Int) -> Bool? {
     let isFull =
       !watched[offset].isEmpty && watched[offset].allSatisfy { bindsAllVariables($0.pattern) }
+      && !text.atoms[number].hasEnumeration
     switch text.atoms[number] {
     case .pattern, .exists: return isFull ? false : nil
     case .increasing: return true

@@ -28,6 +28,10 @@ extension Invocation {
     }
     let errors = list.diagnostics + unknown + SourceTree.diagnoseStaleSpecs()
     guard errors.isEmpty else { throw .diagnostics(errors) }
+    for copy in (try? SpecCopies().editedModules()) ?? [] where arguments.has(.run) {
+      console.writeErrorLine(
+        "warning: the claims are about the built-in text, not your \(copy.name)")
+    }
     var command = ClaimsCommand(
       list: list,
       claims: list.claims.filter {

@@ -19,14 +19,15 @@ extension Invocation {
     var references = CrossReference(list, citedIn: files, program)
     if let word {
       let names = references.rows.flatMap(\.names)
-      let known = (list.claims.map(\.id) + SpecLibrary.checkedModules + names).withoutDuplicates
+      let known = (list.ids + SpecLibrary.checkedModules + names).withoutDuplicates
       guard let name = known.contains(word) ? word : SpecLibrary.checkedModule(spelled: word) else {
         throw line.inputError(
           ClaimDiagnostic.unknownClaim, at: 2, "there is no claim, property or module '\(word)'",
           hint: DidYouMean.closestSpelling(to: word, among: known).map { "did you mean '\($0)'?" }
             ?? "'nocturne spec xref' lists them all")
       }
-      references.rows.removeAll { !$0.names.contains(name) }
+      let selected = [name] + list.claims.filter { $0.flaws.contains(name) }.map(\.id)
+      references.rows.removeAll { !$0.names.contains(where: selected.contains) }
     }
     let exit = references.dangling.isEmpty ? ExitCode.met : .unmet
     if arguments.has(.json) {

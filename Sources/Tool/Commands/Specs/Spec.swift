@@ -14,7 +14,7 @@ extension Subcommand {
       and ends at the first violation. It reads TLC's configuration format, and counts states as \
       TLC does. 'check FILE.cfg' finds the module by the file's name: M_a.cfg belongs to M_a.tla, \
       or else to M.tla. 'check NAME' checks a shipped module in each of its configurations. Your \
-      copy of a shipped file, in this folder or below its specs/, replaces that file. If the configuration has a line such as '\\* expect: verdict=violated \
+      copy of a shipped file, in this folder, in NAME/ or below specs/, replaces that file. If the configuration has a line such as '\\* expect: verdict=violated \
       violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
       --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
       a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
@@ -58,14 +58,13 @@ extension Invocation {
   }
 
   private func check(_ all: [SpecFiles]) throws(RunFailure) -> ExitCode {
-    var reports: [SpecCheckReport] = []
-    for files in all {
-      reports.append(try check(files))
-      // An error in a module would be the same in each configuration.
-      guard let last = reports.last, last.isRefused else { continue }
-      reports = [last]
-      break
-    }
+    // An error in any file comes before the first search. A search keeps its values, so each
+    // specification is loaded again, and freed after its search.
+    let loaded = try all.dropFirst().map { files throws(RunFailure) in try load(files) }
+    let refused = loaded.first { $0.specification == nil && $0.report.isRefused }?.report
+    var reports = refused.map { [$0] } ?? []
+    for files in all where refused == nil { reports.append(try search(load(files))) }
+    if let refused = reports.first(where: \.isRefused) { reports = [refused] }
     let exit = reports.reduce(ExitCode.met) {
       $0.combined(with: $1.isRefused ? .badInput : ExitCode($1.outcome))
     }
@@ -79,11 +78,14 @@ extension Invocation {
         subject: shown?.subject ?? "", details: name.map { [Path.name(of: $0)] } ?? [], arguments,
         console)
     }
-    console.writeError((shown?.diagnostics ?? []).rendered)
+    console.writeError(reports.diagnostics.rendered)
     return exit
   }
 
-  private func check(_ files: SpecFiles) throws(RunFailure) -> SpecCheckReport {
+  /// The specification is nil if it was refused.
+  private typealias LoadedSpec = (report: SpecCheckReport, specification: Specification?)
+
+  private func load(_ files: SpecFiles) throws(RunFailure) -> LoadedSpec {
     let text = try files.requireConfiguration()
     let options = [Option.library, .noDeadlock, .simulate, .walks, .depth, .seed, .states]
     func command(_ configuration: [String]) -> String {
@@ -108,9 +110,16 @@ extension Invocation {
     } catch {
       report.diagnostics += error.diagnostics
     }
-    if let specification { try search(specification, &report) }
-    report.isInterrupted = Interrupt.isRequested
     report.cpuUs = ProcessClock.cpuMicroseconds - start
+    return (report, specification)
+  }
+
+  private func search(_ loaded: LoadedSpec) throws(RunFailure) -> SpecCheckReport {
+    var report = loaded.report
+    let start = ProcessClock.cpuMicroseconds
+    if let specification = loaded.specification { try search(specification, &report) }
+    report.isInterrupted = Interrupt.isRequested
+    report.cpuUs += ProcessClock.cpuMicroseconds - start
     report.peakBytes = ProcessClock.peakBytes
     return report
   }

@@ -69,6 +69,9 @@ struct SpecFiles {
     } else {
       // These only record that TLC cannot check a formula.
       configurations.removeAll { (try? SpecExpectation(in: $0))?.verdict == .refused }
+      // An edit is most likely about the repaired design, so its failure is shown first.
+      let isRepaired = { (text: SourceText) in shortName(text).hasPrefix("repaired") }
+      configurations = configurations.filter(isRepaired) + configurations.filter { !isRepaired($0) }
     }
     return configurations.map {
       Self(
@@ -106,10 +109,12 @@ struct SpecFiles {
         let places = folders + (sibling.map { [Path.join($0, "../" + name)] } ?? [])
         let paths = places.map { Path.join($0, name + ".tla") }
         do throws(FileError) {
-          if let path = paths.first(where: { FileSystem.kind(of: $0) != nil }) {
-            return try InputFile(path, as: .module).text
+          let path = paths.first { FileSystem.kind(of: $0) != nil }
+          let text = try path.map { path throws(FileError) in try InputFile(path, as: .module).text
           }
-          return hasShippedName ? try copies.file(name + ".tla") : nil
+          guard hasShippedName, text.map(SpecLibrary.isShipped) != false else { return text }
+          let copy = try copies.file(name + ".tla")
+          return copy.map(SpecLibrary.isShipped) == false ? copy : text ?? copy
         } catch {
           failure = error
         }

@@ -8,7 +8,7 @@ extension Subcommand {
     summary: "Check, evaluate and compare temporal formulas",
     details: """
       'check F' says whether a formula is satisfiable, valid and stutter-invariant, gives its class, and warns of common \
-      mistakes; it also reads the formulas of scenarios. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
+      mistakes; it also reads a formula with quantifiers. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
       'equivalent A B' compares two formulas, and shows a word on which they differ. 'batch FILE.csv' runs one --task on \
       every row of a table. In a word, '.' joins letters, '+' joins the propositions of a letter, and '-' is the empty \
       letter. A name that is no identifier stands in double quotes. The exit code is 0 for yes, 1 for no, and 2 if a \
@@ -31,6 +31,13 @@ extension Invocation {
         "'ltl \(verb)' takes \(wanted == 3 ? "two formulas" : "one word")")
     }
     if verb == "batch" { return try LTLBatchCommand(arguments).printAnswerForEachRow(console) }
+    // A file's name would be read as one proposition.
+    if let index = arguments.operands.firstIndex(where: { $0.hasSuffix(ScenarioLocator.suffix) }) {
+      throw line.inputError(
+        LogicDiagnostic.badFormula, at: index + 1,
+        "'ltl' takes a formula, and not a scenario's file",
+        hint: "'nocturne run' and 'nocturne check' decide the formulas of a scenario")
+    }
     var store = FormulaStore()
     var formulas: [FormulaID] = []
     var diagnostics: [Diagnostic] = []
@@ -43,7 +50,7 @@ extension Invocation {
         throw line.inputError(
           LogicDiagnostic.badFormula, at: index + 2,
           "'ltl \(verb)' takes plain propositions, and this is a formula of a scenario",
-          hint: "'ltl check' reads it. " + Self.deciders)
+          hint: "write a name for each fact, such as 'sent'. " + Self.deciders)
       }
       diagnostics += found
       if let formula { formulas.append(formula) }
@@ -68,10 +75,11 @@ extension Invocation {
     guard let formula else { throw .diagnostics(diagnostics) }
     let answer = formula.analysis.map { LTLAnswer.checked($0, diagnostics) } ?? .tooLarge
     let reading =
-      "each fact or comparison is an independent proposition"
-      + (formula.hasTimeBound ? ", and the time bound is left out" : "")
+      "one binding, with each fact or comparison as an independent proposition"
+      + (formula.hasTimeBound ? ", and no time bound" : "")
+    let doubt = "With its values, the formula may still be unsatisfiable, or valid."
     let next = Self.deciders + (formula.hasTimeBound ? "." : " or 'nocturne check'.")
-    return show(answer, diagnostics, notes: ["read as: " + reading, next])
+    return show(answer, diagnostics, notes: ["read as: " + reading, doubt, next])
   }
 
   private func show(_ answer: LTLAnswer, _ diagnostics: [Diagnostic], notes: [String] = [])

@@ -239,7 +239,10 @@ struct InputTree {
         guard let index = next.take() else { break }
         guard !shouldStop(), matchesSearch(index, at: instance, after: taken) else { return number }
         taken.append(index)
-        let options = states[steps[index].key]?.steps ?? []
+        var options = states[steps[index].key]?.steps ?? []
+        // Most steps change nothing, and would keep the walk from getting anywhere.
+        let changing = options.filter { steps[$0].key != steps[index].key }
+        if !changing.isEmpty, random.randomBelow(4) > 0 { options = changing }
         if !options.isEmpty { next = options[Int(random.randomBelow(UInt64(options.count)))] }
       }
       conversation.drop(instance)

@@ -89,11 +89,10 @@ extension CaseCapacity: JSONRecord {
   package var json: JSONObject {
     let range: JSONObject = ["from": seeds.first, "to": seeds.last, "count": seeds.count]
     let isMet = requirement.result == .met
-    let ofClients = unthrottled == nil ? clientLimit?.bottleneck.resource : Bottleneck.throttle
-    let limit = highestTolerable == nil ? ofClients : bottleneck?.resource
     return [
       "case": name, "seeds": range, "met": isMet, "perSecondMilli": best?.perSecondMilli,
-      "limitedBy": limit, "replay": replay, "loads": probes,
+      "limitedBy": withFreeClients?.limit ?? bottleneck?.resource, "replay": replay,
+      "loads": probes,
       "intervalPerSecondMilli": interval.map {
         [$0.lowerBound, $0.upperBound].map { UInt64(min($0 * 1_000, 9e15)) }
       },
@@ -146,11 +145,10 @@ extension CaseCapacity: JSONRecord {
 
   /// Empty unless Nocturne's clients are the reason why no load meets the bounds.
   private var clientLimitText: String {
-    if let unthrottled {
-      return "the clients' own congestion control; with parameters.congestionControl=false, "
-        + "\(unthrottled.loadText)/s meet the bound"
-    }
-    return clientLimit.map { "\($0.report.describe($1)), at \($0.loadText)/s" } ?? ""
+    guard let (limit, settings, probe) = withFreeClients else { return "" }
+    return
+      "Nocturne's clients, by their \(limit == Bottleneck.throttle ? "congestion control" : limit): "
+      + "with \(settings.joined(separator: " and ")), \(probe.loadText)/s meet the bound"
   }
 
   private var intervalText: String {

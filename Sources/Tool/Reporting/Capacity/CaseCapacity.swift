@@ -60,8 +60,10 @@ package struct CaseCapacity {
   package var probes: [LoadProbe] = []
   /// Whether ``excess`` meets the bounds without the clients' congestion control; nil if not tried.
   package var isThrottled: Bool?
-  /// If no load meets the bounds, the highest that does without that congestion control.
-  package var unthrottled: LoadProbe?
+  /// If no load meets the bounds: the clients' limit, the overrides that lift it, and a load that
+  /// then meets them.
+  package var withFreeClients: (limit: String, settings: [String], probe: LoadProbe)?
+  package var isInterrupted = false
   /// The number of each client's lines in `events:`.
   package var eventCounts: [Int] = []
 
@@ -92,19 +94,6 @@ package struct CaseCapacity {
     return probes.min { distance($0) < distance($1) }
   }
 
-  /// If no load meets the bounds, the first from the nearest miss on that the clients hold back.
-  var clientLimit: (probe: LoadProbe, bottleneck: Bottleneck)? {
-    let candidates = probes.drop { $0.rate < nearestMiss?.rate ?? 0 }.prefix(3)
-    for probe in candidates {
-      var measured = probe.report.measured
-      // Only a search without congestion control shows that it is the cause.
-      measured.busy.removeAll { $0.name == Bottleneck.throttle }
-      guard let found = measured.bottleneck(isTooSlow: true) else { continue }
-      return measured.clientResources.contains(found.resource) ? (probe, found) : nil
-    }
-    return nil
-  }
-
   var bottleneck: Bottleneck? {
     guard best != nil, var measured = excess?.report.measured else { return nil }
     if isThrottled == true { return measured.saturation(of: Bottleneck.throttle) }
@@ -116,6 +105,9 @@ package struct CaseCapacity {
   var requirement: Requirement {
     let subject = "the capacity of case \(name)"
     if failure != nil { return Requirement(subject, isMet: false) }
+    if isInterrupted, best == nil {
+      return Requirement(subject, uncheckedBecause: "it was interrupted")
+    }
     for case let probe? in [highestTolerable, excessive.first]
     where [.fewSamples, .unchecked, .stopped].contains(probe.status) {
       return Requirement(subject, uncheckedBecause: probe.clause)

@@ -139,6 +139,12 @@ extension [SpecCheckReport] {
       ?? first { !$0.isMet }
   }
 
+  /// The warnings of all configurations, and the notes on the most notable one.
+  package var diagnostics: [Diagnostic] {
+    (flatMap(\.diagnostics).filter { count > 1 && $0.severity == .warning }
+      + (mostNotable?.diagnostics ?? [])).withoutDuplicates
+  }
+
   /// The text that `check` prints for a result, and the output of `Print`.
   ///
   /// - Parameter isBrief: Whether to show only changes, and only the last steps of a long trace.
@@ -159,6 +165,6 @@ extension [SpecCheckReport] {
       "module": self[0].modulePath, "met": allSatisfy(\.isMet), "cases": map(\.json),
     ]
     return (count == 1 ? self[0].json : all)
-      .output(of: "spec", exit: exit, diagnostics: mostNotable?.diagnostics ?? [])
+      .output(of: "spec", exit: exit, diagnostics: diagnostics)
   }
 }

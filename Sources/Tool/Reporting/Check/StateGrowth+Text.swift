@@ -16,7 +16,11 @@ extension StateGrowth {
   private static let manyVariants = 8
 
   package var kind: Kind {
-    if variants?.values ?? 0 >= Self.manyVariants, !needsLiveness { return .variants }
+    // Variants multiply the groups. They are not the cause if something else has outgrown those.
+    let hasManyGroups = size.groups == 0 || max(size.states * 20, size.vertices) < size.groups * 100
+    if variants?.values ?? 0 >= Self.manyVariants, hasManyGroups, !needsLiveness {
+      return .variants
+    }
     // A local state costs a step of the node for each message, and so far more than a state.
     if size.groups == 0 {
       return size.isPreliminary || localStates * 20 > size.states ? .localStates : .combinations
@@ -34,7 +38,8 @@ extension StateGrowth {
     case .variants:
       let type = variants?.name ?? ""
       return "The variants of \(type) grow: one node can send \(commas: variants?.values ?? 0). "
-        + "If safety does not depend on them, try 'undelivered: [\(type)]' under 'check:'."
+        + (boundToNarrow
+          ?? "If nodes only pass them on, as certificates, try 'undelivered: [\(type)]' under 'check:'.")
     case .localStates:
       return "The local states grow: \(node) has \(commas: localStates)\(differing). "
         + advice(field)
@@ -43,22 +48,28 @@ extension StateGrowth {
         "Each fact is a step, because \($0) is no invariant over latched facts. "
           + "Try to check only invariants, with --property."
       }
-      return "The states in a group grow: \(commas: size.states) share "
-        + "\(size.groups, of: "set") of sent messages\(differing). " + (remedy ?? advice(field))
+      return "The states in a group grow: \(commas: size.states) states have "
+        + "\(size.groups, of: "set") of sent messages"
+        + (field.map { ", and differ mostly in \($0). " } ?? ". ") + (remedy ?? advice(field))
     case .combinations:
       let remedy =
-        needsLiveness ? "Liveness needs them all. Try safety alone, with --property." : nil
+        needsLiveness
+        ? "Liveness needs them all. Try fewer faults, or leave liveness to 'hunt'." : nil
       return "The combinations of local states\(differing)\(field == nil ? "" : ",") grow. "
         + (remedy ?? advice(field))
     }
   }
 
   /// A bound helps only if nearly all local states need its event.
+  private var boundToNarrow: String? {
+    guard let cause = causes.first, cause.percent >= 80 else { return nil }
+    let example = cause.field.hasSuffix(".closure") ? ", as with 'early: false'" : ""
+    return "Most local states follow \(cause.event), so try to narrow '\(cause.field)'\(example)."
+  }
+
   private func advice(_ field: String?) -> String {
-    if let cause = causes.first, cause.percent >= 80 {
-      return "Most follow \(cause.event), so try to narrow '\(cause.field)'."
-    }
-    return field.map { "Try to keep less in \($0), or to clear it sooner." } ?? "Try fewer nodes."
+    boundToNarrow ?? field.map { "Try to keep less in \($0), or to clear it sooner." }
+      ?? "Try fewer nodes."
   }
 
   var lines: [String] {

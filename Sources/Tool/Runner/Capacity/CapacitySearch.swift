@@ -84,36 +84,52 @@ package struct CapacitySearch {
       if result.best != nil, let excess = result.excess, subject.hasThrottle,
         excess.report.measured.saturation(of: Bottleneck.throttle) != nil
       {
-        let free = try probe(subject, at: excess.rate, seeds, isThrottled: false)
+        let free = try probe(subject.freeingClients(lanes: false), at: excess.rate, seeds)
         if free.status == .failed { result.probes.append(free) }
         result.isThrottled = free.status == .met
       }
-      if result.highestTolerable == nil, subject.hasThrottle,
-        result.probes.contains(where: {
-          $0.report.measured.saturation(of: Bottleneck.throttle) != nil
-        })
-      {
-        let free = try search(subject, from: start, seeds, isThrottled: false)
-        result.probes += free.probes.filter { $0.status == .failed }
-        result.unthrottled = free.best
-      }
+      if result.highestTolerable == nil { try testClients(of: subject, &result) }
       return result
     }
   }
 
+  /// If no load meets the bounds, finds out whether one would with clients that hold nothing back.
+  private func testClients(of subject: VariableLoad, _ result: inout CaseCapacity)
+    throws(RunFailure)
+  {
+    let limit = ["lanes", Bottleneck.throttle].first { resource in
+      result.probes.contains { $0.report.measured.saturation(of: resource) != nil }
+    }
+    guard let limit, let highest = result.probes.last?.rate else { return }
+    let free = subject.freeingClients(lanes: limit == "lanes")
+    // A system may refuse so many lanes.
+    guard (try? free.load(rate: highest, seeds: result.seeds, longerBy: .zero)) != nil else {
+      return
+    }
+    let other = try search(free, from: highest, result.seeds, forAnyLoadUpTo: highest * 16)
+    result.probes += other.probes.filter { $0.status == .failed }
+    result.withFreeClients = other.highestTolerable.map {
+      (limit, free.clientSettings.map(\.argument), $0)
+    }
+  }
+
+  /// - Parameter ceiling: If set, the search ends at the first tolerable load.
   private func search(
-    _ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange, isThrottled: Bool = true
+    _ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange,
+    forAnyLoadUpTo ceiling: UInt64? = nil
   ) throws(RunFailure) -> CaseCapacity {
     var result = CaseCapacity(name: subject.name, seeds: seeds)
     result.eventCounts = subject.eventCounts
+    let lowest = subject.rate(for: Self.requests.lowerBound)
     let range =
-      subject.rate(for: Self.requests.lowerBound)...subject.rate(for: Self.requests.upperBound)
+      lowest...max(min(subject.rate(for: Self.requests.upperBound), ceiling ?? .max), lowest)
     var next: UInt64? = Self.rounded(min(max(start, range.lowerBound), range.upperBound))
     while let rate = next, !result.probes.contains(where: { $0.rate == rate }) {
       let position = result.probes.count { $0.rate < rate }
-      result.probes.insert(
-        try probe(subject, at: rate, seeds, isThrottled: isThrottled), at: position)
-      if result.failure != nil || Interrupt.isRequested { break }
+      result.probes.insert(try probe(subject, at: rate, seeds), at: position)
+      result.isInterrupted = Interrupt.isRequested
+      if result.failure != nil || result.isInterrupted { break }
+      if ceiling != nil, result.highestTolerable != nil { break }
       next = Self.nextRate(after: result, in: range).map(Self.rounded)
     }
     return result
@@ -162,13 +178,12 @@ package struct CapacitySearch {
   }
 
   /// Tries a load. If it passes but may be building a backlog, longer runs decide.
-  private func probe(
-    _ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange, isThrottled: Bool = true
-  ) throws(RunFailure) -> LoadProbe {
+  private func probe(_ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange)
+    throws(RunFailure) -> LoadProbe
+  {
     defer { onProbe() }
     func hold(for extra: Ticks) throws(RunFailure) -> LoadProbe {
-      let loaded = try subject.load(
-        rate: rate, seeds: seeds, isThrottled: isThrottled, longerBy: extra)
+      let loaded = try subject.load(rate: rate, seeds: seeds, longerBy: extra)
       return try measure(loaded, at: rate, seeds)
     }
     let short = try hold(for: .zero)

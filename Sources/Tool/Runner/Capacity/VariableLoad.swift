@@ -15,6 +15,8 @@ struct VariableLoad {
   private let rateAxes: [String]
   /// By how much every run is longer than the scenario's.
   var addedTime = Ticks.zero
+  /// The overrides that take limits from the clients.
+  private(set) var clientSettings: [Setting] = []
 
   /// Returns the cases of a scenario. Those that differ only in their rate count as one.
   static func all(in input: LoadedScenario) throws(RunFailure) -> [Self] {
@@ -148,13 +150,25 @@ struct VariableLoad {
     return settings + (needsRest ? [longer] : [])
   }
 
+  /// Returns the case with clients that have no congestion control, and perhaps more lanes.
+  func freeingClients(lanes: Bool) -> Self {
+    var free = self
+    if hasThrottle {
+      free.clientSettings = [.init(key: "parameters.congestionControl", value: "false")]
+    }
+    for group in groups where lanes {
+      let count = min(max(Int(group.lanes) * 16, 256), 4_096)
+      free.clientSettings.append(Setting(key: "\(group.path).lanes", value: "\(count)"))
+    }
+    return free
+  }
+
   /// Loads only this case, at a rate.
-  func load(rate: UInt64, seeds: SeedRange, isThrottled: Bool, longerBy extra: Ticks)
+  func load(rate: UInt64, seeds: SeedRange, longerBy extra: Ticks)
     throws(RunFailure) -> LoadedScenario
   {
     var source = input.source
-    var own = settings(rate: rate, extra: addedTime + extra)
-    if !isThrottled { own.append(Setting(key: "parameters.congestionControl", value: "false")) }
+    let own = settings(rate: rate, extra: addedTime + extra) + clientSettings
     source.settings = source.settings.filter { old in !own.contains { $0.key == old.key } } + own
     source.caseName = input.hasSingleCase ? nil : original.name
     if input.isIdealByDefault { source.crypto = CryptoMode.ideal.rawValue }

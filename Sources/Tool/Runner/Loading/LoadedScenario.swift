@@ -62,19 +62,26 @@ package struct LoadedScenario: Sendable {
         RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
         hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
     }
-    // A pass would seem to be about the user's program. A saved failure names its system itself.
-    if !CommandLineText.nodeOptions.isEmpty, let own = systems.first, host == nil,
-      source.caseName == nil,
-      !["replay", "shrink"].contains(command), cases[0].scenario.bug == nil,
-      cases[0].scenario.schedule == nil
+    if !CommandLineText.nodeOptions.isEmpty, !["replay", "shrink"].contains(command), !isAboutChild
     {
       throw line.inputError(
         ScenarioDiagnostic.unknownSystem, at: 1,
         "'\(word)' uses the shipped system '\(cases[0].scenario.system)', and not your program",
-        hint: "write 'system: \(own.name)', or leave out '--node'")
+        hint: "write 'system: \(systems.names[0])', or leave out '--node'")
     }
     // A model check has its own Byzantine nodes, so it validates later.
     if command != "check" { try validateSpecs(command: command) }
+  }
+
+  /// Whether any case of the file uses the program of `--node`. If not, a pass would only seem to
+  /// be about that program. A saved failure may be from a shipped case of such a file.
+  private var isAboutChild: Bool {
+    if host != nil || cases[0].scenario.bug != nil || cases[0].scenario.schedule != nil {
+      return true
+    }
+    var whole = source
+    whole.caseName = nil
+    return (try? LoadedScenario(stored: whole, path: path, seeds: seeds, systems))?.host != nil
   }
 
   /// Loads a stored scenario. No file is opened: `path` appears only in diagnostics.

@@ -3,7 +3,8 @@ import NocturneKit
 
 /// The user's copies of the files of `specs/`.
 ///
-/// A file in the current folder, or below its `specs/`, replaces the shipped file of the same name.
+/// A file replaces the shipped file of the same name, if it is in the current folder, in a copy of
+/// the module's folder there, or below `specs/`.
 package struct SpecCopies: Sendable {
   /// Limits the search, because links can form a cycle.
   private static let maxDepth = 4
@@ -22,7 +23,9 @@ package struct SpecCopies: Sendable {
         return FileSystem.kind(of: path) == .file ? [path] : []
       }
     }
-    paths = files(in: "", depth: 0) + files(in: "specs", depth: Self.maxDepth)
+    paths =
+      ([""] + SpecLibrary.checkedModules).flatMap { files(in: $0, depth: 0) }
+      + files(in: "specs", depth: Self.maxDepth)
   }
 
   /// Returns the first copy with this name that differs from the shipped file, or else that file.
