@@ -11,7 +11,7 @@ extension CheckSettings {
     if byzantine.isActive, !record.hasForgeries, !record.isStopped {
       reached.append(ReachedLimit(.forge, "the system has listed no message to forge"))
     }
-    return reached.map(\.kind).withoutRepeats.map { kind in
+    return reached.map(\.kind).withoutDuplicates.map { kind in
       let subjects = reached.filter { $0.kind == kind }.map(\.subject).filter { !$0.isEmpty }
         .sorted()
       let (path, withheld, line) = describe(kind, subjects, record)

@@ -71,7 +71,7 @@ extension CheckOutcome {
     if obstacles.isEmpty { return self }
     let obstacles = obstacles.filter { !refuted.map(SetObstacle.runBeyondBounds).contains($0) }
     var noted = record
-    noted.searchNotes = obstacles.map(\.note).withoutRepeats
+    noted.searchNotes = obstacles.map(\.note).withoutDuplicates
     for case .runBeyondBounds(let name) in obstacles { noted.failureWithDuplicates = name }
     return Self(record: noted, scripts: scripts)
   }
@@ -94,8 +94,4 @@ extension SetObstacle {
       "the set search gave up: a formula depends on the step at which a pulse ends"
     }
   }
-}
-
-extension Array where Element: Equatable {
-  var withoutRepeats: Self { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
 }

@@ -131,5 +131,5 @@ extension Simulator {
 
 extension Cluster {
   /// The distinct store names of all nodes, in order of first appearance.
-  var stores: [String] { members.flatMap { $0.stores }.withoutRepeats }
+  var stores: [String] { members.flatMap { $0.stores }.withoutDuplicates }
 }

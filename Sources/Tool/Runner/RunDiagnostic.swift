@@ -16,6 +16,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
   case notDeterministic = "not-deterministic"
   case noMapping = "no-mapping"
   case staleSpecs = "stale-specs"
+  case unusedCopy = "unused-copy"
   case trapped
 
   package var explanation: Explanation {
@@ -72,6 +73,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
         example:
           "schedule:\n  steps:\n    - deliver: {type: PREPARE, from: replica 1, to: replica 0}")
     case .staleSpecs: Self.staleSpecsExplanation
+    case .unusedCopy: Self.unusedCopyExplanation
     case .trapped: Self.trappedExplanation
     case .notDeterministic: Self.notDeterministicExplanation
     case .noMapping: Self.noMappingExplanation
@@ -93,6 +95,11 @@ package enum RunDiagnostic: String, DiagnosticCode {
     "The program is older than the files under specs/",
     "'claims' and 'spec xref' use the files that are compiled into the program.",
     example: "nocturne spec xref")
+
+  private static let unusedCopyExplanation = Explanation(
+    "An edited copy of a shipped module would not be used",
+    "Only one copy replaces a shipped module: the one in the current folder.",
+    example: "nocturne run signed-vote --spec")
 
   private static let trappedExplanation = Explanation(
     "The search trapped",

@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import shutil
 import sys
 
 from support import ROOT, slow
@@ -33,8 +34,46 @@ class CopiedSpecTests(ProgramTest):
     def test_a_stronger_copy_refuses_a_step_in_each_command(self):
         self.copy("VoteOnce/VoteOnce.tla", GUARD + r" /\ r # 2")
         selection = STEPS[1:5]
-        for words in (STEPS, ("check", *selection), ("hunt", *selection, "--runs", "1")):
-            self.assertIn("r # 2", self.expect(1, PROGRAM, *words))
+        for code, *words in (
+            (1, *STEPS),
+            (1, "check", *selection),
+            (1, "hunt", *selection, "--runs", "1"),
+            (0, "shrink", *STEPS[1:], "--out", "shrunk.yaml"),
+        ):
+            text = self.expect(code, PROGRAM, *words)
+            self.assertIn("r # 2", text)
+            self.assertIn("TLA+ text your VoteOnce/VoteOnce.tla", text)
+
+    def test_a_copy_beside_the_named_configuration_is_used(self):
+        self.copy("mine/VoteOnce.tla", "TRUE")
+        shutil.copy(ROOT / "specs/examples/VoteOnce/MCVoteOnce_repaired.cfg", self.folder / "mine")
+        words = ("spec", "check", "VoteOnce", "--config", "mine/MCVoteOnce_repaired.cfg")
+        self.assertIn("Agreement is violated", self.expect(1, PROGRAM, *words))
+
+    def test_a_copied_group_of_modules_is_found(self):
+        self.copy("examples/VoteOnce/VoteOnce.tla", "TRUE")
+        self.assertIn("Agreement is violated", self.expect(1, PROGRAM, "spec", "check", "VoteOnce"))
+
+    def test_one_edited_copy_does_not_hide_another(self):
+        self.copy("VoteOnce.tla", GUARD + " (* the same *)")
+        self.copy("VoteOnce/VoteOnce.tla", "FALSE")
+        for words in (STEPS, ("spec", "check", "VoteOnce")):
+            self.assertIn("keep only one", self.expect(65, PROGRAM, *words))
+        self.expect(0, PROGRAM, *(word for word in STEPS if word != "--spec"))
+
+    def test_a_copy_beside_the_scenario_is_refused(self):
+        self.copy("mine/VoteOnce.tla", "FALSE")
+        shutil.copy(next(ROOT.glob("scenarios/*/signed-vote.yaml")), self.folder / "mine")
+        for command in ("run", "check", "hunt"):
+            text = self.expect(65, PROGRAM, command, "mine/signed-vote.yaml", "--spec")
+            self.assertIn("move the copy", text)
+
+    def test_a_library_holds_copies_like_the_current_folder(self):
+        self.copy("mine/VoteOnce/VoteOnce.tla", "TRUE")
+        self.expect(1, PROGRAM, "spec", "check", "VoteOnce", "--library", "mine")
+
+    def test_random_walks_need_not_find_the_shortest_run(self):
+        self.expect(2, PROGRAM, "spec", "check", "VoteOnce", "--simulate", "--walks", "5")
 
     def test_an_error_in_a_copy_is_no_pass(self):
         self.copy("VoteOnce.tla", "Unknown")
@@ -85,7 +124,7 @@ class OwnSystemTests(ProgramTest):
 
     def test_one_page_compares_it_with_hotstuff(self):
         fields = """
-clients: {load: {rate: 10/s, commands: 5}}
+clients: {lanes: 10, load: {rate: 20/s, commands: 20}}
 cases: [{name: HotStuff, set: {system: hotstuff}}, {name: Mine, set: {clients.mix: {read: 1}}}]
 """
         self.nocturne(0, fields, "run", "--report", "--seeds", "1..2")

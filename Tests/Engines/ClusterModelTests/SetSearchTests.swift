@@ -165,6 +165,18 @@ private struct Comparison {
   }
 }
 
+/// Has only what a user must write, and `isStateless`.
+private struct UnencodedProjection: FactProjection {
+  static let schema = RandomProjection.schema
+  static let isStateless = true
+
+  mutating func project(
+    _ fact: RandomFact, _ change: FactChange, at moment: RunPosition, _ base: inout FactBase
+  ) {
+    base.insert(Int(fact.label), FactValues(UInt64(fact.node)))
+  }
+}
+
 @Suite("The set search")
 struct SetSearchTests {
   @Test("It reaches the facts and the verdicts of the plain search")
@@ -172,6 +184,25 @@ struct SetSearchTests {
     // Seed 200 is the first whose set search finds a run beyond the bounds.
     try Comparison.run(
       count: TestScale.count(150, quick: 16), from: 1, after: [200])
+  }
+
+  @Test("A stateless projection need not encode its state")
+  func projectionWithoutEncoding() throws {
+    let text = SourceText(name: "apart", text: "property Apart = G !(a & b)")
+    let verdicts = try [
+      PropertyFile<RandomProjection>(text).all, PropertyFile<UnencodedProjection>(text).all,
+    ].map { properties in
+      try (1...8).map { (seed: UInt64) in
+        var setting = RandomProtocol.setting(seed: seed)
+        setting.properties = properties
+        var options = SearchOptions()
+        options.checksDeadlock = false
+        options.limits.states = 3_000
+        return try ClusterSystem(setting).exploreSets(.repeated, options).properties[0].verdict
+      }
+    }
+    #expect(verdicts[0].contains(.violated))
+    #expect(verdicts[0] == verdicts[1])
   }
 }
 

@@ -133,6 +133,10 @@ import Testing
     let start = "INFO jepsen.util - 1 :invoke :read nil\nINFO jepsen.core - waiting\n"
     #expect(read(start + "  1 :ok :read 7").check()?.verdict == .violated)
     #expect(read(start + "util - 1 :ok :read 7").error?.line == 3)
+    let joined = "INFO jepsen.db - stopping :n1 INFO jepsen.util - 1 :ok :read 7"
+    #expect(read(start + joined).error?.line == 3)
+    let named = "INFO jepsen worker :reader - jepsen.print :reader :ok :read 7"
+    #expect(read(start + named).error?.line == 3)
   }
 
   @Test func skippedLinesAreCounted() {

@@ -90,7 +90,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
       var formulas = states[0].formulas
       formulas?.observe(each.fact, each.change, at: RunPosition(step: 0, microseconds: 0, node: 0))
       var writer = CanonicalWriter(capacity: 256)
-      _ = formulas?.encodeState(into: &writer)
+      if formulas?.encodeState(into: &writer) != true { writer.encode(each) }
       return distinctFacts.intern(bytes: writer.bytes) { each }
     }
   }

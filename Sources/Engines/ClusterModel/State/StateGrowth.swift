@@ -101,7 +101,8 @@ extension SearchTables {
     {
       counts[UInt32(input.sender) << 8 | UInt32(input.label), default: 0] += 1
     }
-    return counts.elements.max { $0.value < $1.value }.map {
+    // Of equal types, the one that is declared later tends to forward the other.
+    return counts.elements.max { ($0.value, $0.key & 0xFF) < ($1.value, $1.key & 0xFF) }.map {
       .init(rules.messageLabels[Int($0.key & 0xFF)], values: $0.value)
     }
   }

@@ -83,6 +83,9 @@ public struct SpecBinding: Sendable {
     self.factory = factory
   }
 
+  /// The files of the module and its imports.
+  package var files: [SourceText] { compiler.files }
+
   /// Returns a copy that takes its modules from `find`, if its root is a module of `specs/`.
   func replacingShippedModules(using find: @escaping @Sendable (String) -> SourceText?) -> Self {
     guard SpecLibrary.paths.contains(compiler.root.name),

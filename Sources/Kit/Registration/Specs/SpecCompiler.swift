@@ -40,7 +40,7 @@ final class SpecCompiler: Sendable {
   let root: SourceText
   private let find: @Sendable (String) -> SourceText?
   private let parsed = Mutex<Result<ModuleSet, SpecError>?>(nil)
-  private let knownTexts = Mutex<[String]>([])
+  private let knownOrigins = Mutex<[String]?>(nil)
   /// The idle checkers, oldest first.
   private let idle = Mutex<[Compiled]>([])
 
@@ -64,17 +64,22 @@ final class SpecCompiler: Sendable {
     return Lease(Compiled(key: key, StepChecker(specification)), from: self)
   }
 
+  /// The files of the module and its imports.
+  var files: [SourceText] { (try? modules())?.givenTexts ?? [root] }
+
   /// See ``SpecResult/texts``.
-  var texts: [String] { knownTexts.withLock { $0 } }
+  var texts: [String] {
+    knownOrigins.withLock { known in
+      let origins = known ?? SpecLibrary.origins(of: files)
+      known = origins
+      return origins
+    }
+  }
 
   private func modules() throws(SpecError) -> ModuleSet {
     try parsed.withLock { parsed in
       let result =
         parsed ?? Result { () throws(SpecError) in try ModuleSet(root: root, find: find) }
-      if parsed == nil {
-        let given = (try? result.get())?.givenTexts ?? [root]
-        knownTexts.withLock { $0 = SpecLibrary.origins(of: given) }
-      }
       parsed = result
       return result
     }.get()

@@ -19,8 +19,10 @@ extension HistoryFile {
       let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
       let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
       if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }
-      if hasLogger || Self.beginsEntry(whole) {
-        isInMessage = !hasLogger
+      if hasLogger || Self.isJoinedWithOperation(whole) {
+        isInMessage = false
+      } else if Self.beginsEntry(whole) {
+        isInMessage = true
       } else if Self.hasOperation(message) {
         isInMessage = false
       }
@@ -48,6 +50,11 @@ extension HistoryFile {
   private static func beginsEntry(_ line: Line) -> Bool {
     line.split(maxSplits: 3) { $0 <= 32 }.prefix(3).map(text).prefix { !$0.hasPrefix(":") }
       .contains(where: levels.contains)
+  }
+
+  /// Whether a logger's operation follows other text, as when a newline is lost.
+  private static func isJoinedWithOperation(_ line: Line) -> Bool {
+    operationLoggers.contains { text(line).contains($0) } && hasOperation(line)
   }
 
   private mutating func readOperation(time: Datum?) throws(HistoryError) {

@@ -1,5 +1,6 @@
 import NocturneDiagnostics
 import NocturneHost
+import NocturneOutcomes
 import NocturneReporting
 import NocturneRunner
 import NocturneShippedSpecs

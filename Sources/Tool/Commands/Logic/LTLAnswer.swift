@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneOutcomes
 import NocturneReporting
 import NocturneTemporalLogic
 

@@ -21,12 +21,13 @@ struct SpecFiles {
     if let missing = libraries.first(where: { FileSystem.kind(of: $0) != .folder }) {
       throw error(missing, .module, "there is no such folder", hint: "correct --library")
     }
-    let copies = SpecCopies()
     let operand = arguments.operands[1]
     if FileSystem.kind(of: operand) != .file, let name = SpecLibrary.checkedModule(spelled: operand)
     {
-      return try cases(of: name, arguments, copies)
+      let folders = arguments.stringValues(.config).map(Path.parent) + libraries
+      return try cases(of: name, arguments, SpecCopies(alsoIn: folders))
     }
+    let copies = SpecCopies()
     let isConfiguration = operand.hasSuffix(".cfg")
     let configurationPath = isConfiguration ? operand : arguments.stringValue(.config)
     let configuration = try configurationPath.map { path throws(RunFailure) in

@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneOutcomes
 import NocturneReporting
 import NocturneRunner
 

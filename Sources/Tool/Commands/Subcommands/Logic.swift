@@ -79,18 +79,20 @@ extension Invocation {
       + (formula.hasTimeBound ? ", and no time bound" : "")
     let doubt = "With its values, the formula may still be unsatisfiable, or valid."
     let next = Self.deciders + (formula.hasTimeBound ? "." : " or 'nocturne check'.")
-    return show(answer, diagnostics, notes: ["read as: " + reading, doubt, next])
+    return show(answer, diagnostics, reading: "read as: " + reading, notes: [doubt, next])
   }
 
-  private func show(_ answer: LTLAnswer, _ diagnostics: [Diagnostic], notes: [String] = [])
-    -> ExitCode
-  {
+  /// - Parameter reading: Stands first, because the answer is true only of that reading.
+  private func show(
+    _ answer: LTLAnswer, _ diagnostics: [Diagnostic], reading: String? = nil, notes: [String] = []
+  ) -> ExitCode {
+    let lead = reading.map { [$0] } ?? []
     if arguments.has(.json) {
       console.writeLine(
-        (answer.json + ["notes": notes.only(if: !notes.isEmpty)])
+        (answer.json + ["notes": (lead + notes).unlessEmpty])
           .output(of: "ltl", exit: answer.exit.rawValue, diagnostics: diagnostics))
     } else {
-      for line in answer.lines + notes { console.writeLine(line) }
+      for line in lead + answer.lines + notes { console.writeLine(line) }
       console.writeError(diagnostics.rendered)
     }
     return answer.exit

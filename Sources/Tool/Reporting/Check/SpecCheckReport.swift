@@ -68,8 +68,10 @@ package struct SpecCheckReport: HasRequirements, Sendable {
       let name = expectation.verdict == .deadlock ? "NoDeadlock" : expectation.violated
       record.properties[record.properties.firstIndex { $0.name == name } ?? 0].expected = .violated
     }
-    // The counts of a search that an unexpected violation has ended say nothing.
-    if result.kind != nil, record.properties[0].isRefuted { return record }
+    // The counts mean nothing for random walks, or after an unexpected violation.
+    if record.search == "random" || result.kind != nil && record.properties[0].isRefuted {
+      return record
+    }
     let figures = [
       ("traceStates", expectation.traceStates, traceStates.count),
       ("distinct", expectation.distinct, record.counts.distinct),

@@ -8,14 +8,21 @@ extension StateGrowth {
     case localStates = "local-states"
     /// The states in a group of a set search.
     case groups
+    /// The number of groups, although no message has many variants.
+    case sentMessages = "sent-messages"
     /// The combinations of local states and messages, in a search without sets.
     case combinations
   }
 
   /// A vote or a proposal has a few variants. A forwarded certificate has one for each quorum.
   private static let manyVariants = 8
+  /// So many are enough to blame, once the groups have outgrown all else.
+  private static let severalVariants = 3
 
   package var kind: Kind {
+    if orderedProperties.isEmpty, size.groups > max(size.vertices, size.states / 2) {
+      return variants?.values ?? 0 >= Self.severalVariants ? .variants : .sentMessages
+    }
     // Variants multiply the groups. They are not the cause if something else has outgrown those.
     let hasManyGroups = size.groups == 0 || max(size.states * 20, size.vertices) < size.groups * 100
     if variants?.values ?? 0 >= Self.manyVariants, hasManyGroups, !needsLiveness {
@@ -44,13 +51,15 @@ extension StateGrowth {
       return "The local states grow: \(node) has \(commas: localStates)\(differing). "
         + advice(field)
     case .groups:
-      let remedy = orderedProperties.first.map {
-        "Each fact is a step, because \($0) is no invariant over latched facts. "
-          + "Try to check only invariants, with --property."
+      if let ordered = orderedProperties.first {
+        return "The states in a group grow: each fact is a step, because \(ordered) is no "
+          + "invariant over latched facts. Try to check only invariants, with --property."
       }
       return "The states in a group grow: \(commas: size.states) states have "
         + "\(size.groups, of: "set") of sent messages"
-        + (field.map { ", and differ mostly in \($0). " } ?? ". ") + (remedy ?? advice(field))
+        + (field.map { ", and differ mostly in \($0). " } ?? ". ") + advice(field)
+    case .sentMessages:
+      return "The sets of sent messages grow: there are \(commas: size.groups). " + advice(nil)
     case .combinations:
       let remedy =
         needsLiveness

@@ -1,3 +1,5 @@
+import NocturneOutcomes
+
 /// A suite of tests in JUnit's XML.
 ///
 /// CI follows a test from night to night by its name and its suite's. So neither has a seed or a

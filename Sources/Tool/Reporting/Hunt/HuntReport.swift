@@ -41,6 +41,8 @@ public struct HuntReport: HasRequirements, Canonical {
   package var bugFiles: [BugFile] = []
   /// The fault model of each case.
   package var faultScopes: [FaultScope] = []
+  /// See `SpecResult.texts`.
+  package var specTexts: [String] = []
   package var strategies: [Strategy] = []
   /// The strategies that cannot be used for the scenario, and the faults that it refuses.
   package private(set) var skipped: [Skipped] = []
@@ -134,7 +136,7 @@ public struct HuntReport: HasRequirements, Canonical {
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
       "faultModel": faultScopes.first, "safetyRuns": safetyRuns, "auditedRuns": auditedRuns,
-      "smallRuns": smallRuns,
+      "smallRuns": smallRuns, "texts": specTexts.unlessEmpty,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,
       "progress": progress.map(\.json).unlessNil,

@@ -161,6 +161,7 @@ package struct HuntSummary {
     Block.list("not checked", uncheckedReasons, separator: "; ")
     Block.row("ignored", report.ignoredFacts ?? "")
     replaced
+    Block.texts(report.specTexts)
     report.faultScopes.rows(assumingIn: 2)
   }
 
@@ -204,6 +205,7 @@ package struct HuntSummary {
 
   @Blocks private var fullScope: [Block] {
     Block.row("checked", checked.joined(separator: ", "))
+    Block.texts(report.specTexts)
     report.faultScopes.rows
     Block.row("progress", violations.isEmpty ? report.progress?.text ?? "" : "")
     replaced

@@ -61,6 +61,8 @@ package struct ShrinkReport: Sendable {
   /// The violation in the shrunk run, in words.
   package var explanation = ""
   package var faultScope = FaultScope()
+  /// See `SpecResult.texts`.
+  package var specTexts: [String] = []
   /// The reason why the shrunk file does not repeat the failure. That is a fault of Nocturne.
   package var replayFailure: String?
 
@@ -93,7 +95,7 @@ package struct ShrinkReport: Sendable {
       "scenario": scenario, "case": caseName, "seed": seed, "property": property,
       "scripted": isScripted, "before": before, "after": after, "candidates": candidates,
       "complete": ending == .finished, "out": out, "text": text.only(if: out == nil),
-      "faultModel": faultScope,
+      "faultModel": faultScope, "texts": specTexts.unlessEmpty,
     ]
     return json.output(of: "shrink", exit: exit, diagnostics: diagnostics)
   }
@@ -126,6 +128,7 @@ package struct ShrinkReport: Sendable {
     } else if !isScripted, events == nil, ending == .finished {
       Block.paragraph("No schedule shows the failure, so the run is still a timed scenario.")
     }
+    Block.texts(specTexts)
     [faultScope].rows(assumingIn: 2)
   }
 }

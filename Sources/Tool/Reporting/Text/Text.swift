@@ -99,8 +99,3 @@ extension UInt8 {
     ["a"..."z", "A"..."Z", "0"..."9"].contains { $0.contains(Unicode.Scalar(self)) }
   }
 }
-
-extension Array where Element: Equatable {
-  /// The first occurrence of each element, in order.
-  package var withoutDuplicates: Self { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
-}

@@ -1,3 +1,5 @@
+import NocturneOutcomes
+
 /// Joins the entries of a whiteboard into sentences that fit a number of lines.
 struct Layout {
   typealias Sentence = Whiteboard.Sentence

@@ -1,3 +1,5 @@
+import NocturneOutcomes
+
 /// Finds the messages on which a node has acted, without knowing how its protocol counts them.
 struct VoteCounter {
   struct Vote {

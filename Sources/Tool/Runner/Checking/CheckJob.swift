@@ -36,7 +36,7 @@ package struct CheckJob {
   ///
   /// - Parameter onStates: Called periodically with the number of states found.
   /// - Parameter onSpill: Called with the number of bytes on disk.
-  /// - Parameter onGrowth: Called once for each search of nodes that takes long.
+  /// - Parameter onGrowth: Called for a long search of nodes, at growing intervals.
   package func search(
     onStates: @escaping @Sendable (Int) -> Void = { _ in },
     onSpill: @escaping @Sendable (Int) -> Void = { _ in },
@@ -68,10 +68,12 @@ package struct CheckJob {
   private static func makeWatcher(calling onGrowth: @escaping @Sendable (StateGrowth) -> Void)
     -> GrowthWatcher
   {
-    let due = Atomic(ProcessClock.elapsedMicroseconds + longSearch)
+    let start = ProcessClock.elapsedMicroseconds
+    let dueAge = Atomic(longSearch)
     return { measure in
-      guard ProcessClock.elapsedMicroseconds >= due.load(ordering: .relaxed) else { return }
-      due.store(.max, ordering: .relaxed)
+      let age = ProcessClock.elapsedMicroseconds - start
+      guard age >= dueAge.load(ordering: .relaxed) else { return }
+      dueAge.store(2 * age, ordering: .relaxed)
       if let growth = measure() { onGrowth(growth) }
     }
   }

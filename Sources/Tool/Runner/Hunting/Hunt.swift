@@ -71,6 +71,7 @@ struct Hunt {
     report.faultScopes = cases.map(\.scenarioCase.scenario.faultScope)
     report.settings =
       (input.source.caseName.map { ["case " + $0] } ?? []) + input.settings.map(\.argument)
+    report.specTexts = input.specTexts
     report.bugFolder = options.bugs?.path
     state = HuntState(
       report, next: options.shard.number, work: shares.start, caseCount: cases.count)

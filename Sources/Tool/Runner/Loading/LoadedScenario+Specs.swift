@@ -1,3 +1,4 @@
+import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 
@@ -13,6 +14,42 @@ extension SystemEntry {
 extension LoadedScenario {
   /// The number of seeds whose random draws a mapping may refuse before the whole case is refused.
   private static let maxRefusedSeeds = 20
+
+  /// The texts of the modules against which the cases are checked, as in `SpecResult.texts`.
+  var specTexts: [String] { SpecLibrary.origins(of: specFiles).withoutDuplicates }
+
+  private var specFiles: [SourceText] {
+    cases.flatMap { system(of: $0.scenario).checkedSpecs(for: $0.scenario) }.flatMap(\.files)
+  }
+
+  /// Throws if the user has edited a copy of a checked module, and another text would be used.
+  ///
+  /// A copy beside the scenario cannot count, because a saved failure is in another folder.
+  func refuseUnusedCopies() throws(RunFailure) {
+    let used = specFiles
+    if used.isEmpty { return }
+    let copies: [SourceText]
+    do { copies = try SpecCopies(alsoIn: [Path.parent(of: path)]).editedModules() } catch {
+      throw .file(error)
+    }
+    for copy in copies {
+      let name = Path.name(of: copy.name)
+      guard let text = used.first(where: { Path.name(of: $0.name) == name }),
+        text.bytes != copy.bytes
+      else { continue }
+      let isBuiltIn = SpecLibrary.isShipped(text)
+      // A user's system may bring its own module of that name.
+      guard isBuiltIn || copies.contains(where: { $0.bytes == text.bytes }) else { continue }
+      throw .diagnostics([
+        Diagnostic(
+          file: copy.name, position: SourcePosition(line: 1, column: 1),
+          code: RunDiagnostic.unusedCopy,
+          message: "the steps would be checked against "
+            + "\(isBuiltIn ? "the built-in text" : "'\(text.name)'"), and not this copy",
+          hint: isBuiltIn ? "move the copy into the current folder" : "keep only one of them")
+      ])
+    }
+  }
 
   /// Throws if a case is to be checked against modules, but none covers it or one has an error.
   func validateSpecs(command: String) throws(RunFailure) {

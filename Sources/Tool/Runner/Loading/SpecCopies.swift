@@ -1,10 +1,11 @@
 import NocturneHost
 import NocturneKit
+import NocturneOutcomes
 
 /// The user's copies of the files of `specs/`.
 ///
-/// A file replaces the shipped file of the same name, if it is in the current folder, in a copy of
-/// the module's folder there, or below `specs/`.
+/// A file replaces the shipped file of the same name. The user may have copied that file into the
+/// current folder, or any folder that holds it.
 package struct SpecCopies: Sendable {
   /// Limits the search, because links can form a cycle.
   private static let maxDepth = 4
@@ -12,7 +13,8 @@ package struct SpecCopies: Sendable {
   /// The paths of all modules and configurations in those places.
   private let paths: [String]
 
-  package init() {
+  /// - Parameter others: Folders that count like the current one.
+  package init(alsoIn others: [String] = []) {
     func files(in folder: String, depth: Int) -> [String] {
       let names = (try? FileSystem.entryNames(in: folder.isEmpty ? "." : folder)) ?? []
       return names.flatMap { name in
@@ -23,18 +25,28 @@ package struct SpecCopies: Sendable {
         return FileSystem.kind(of: path) == .file ? [path] : []
       }
     }
-    paths =
-      ([""] + SpecLibrary.checkedModules).flatMap { files(in: $0, depth: 0) }
-      + files(in: "specs", depth: Self.maxDepth)
+    let copiedFolders = SpecLibrary.paths.filter { $0.hasSuffix(".tla") }.flatMap { path in
+      let folder = Path.parent(of: path)
+      let name = Path.name(of: folder)
+      return [name, Path.join(Path.name(of: Path.parent(of: folder)), name)]
+    }
+    let folders = ([""] + copiedFolders).withoutDuplicates
+    paths = ([""] + others).withoutDuplicates.flatMap { root in
+      folders.flatMap { files(in: Path.join(root, $0), depth: 0) }
+        + files(in: Path.join(root, "specs"), depth: Self.maxDepth)
+    }
   }
 
-  /// Returns the first copy with this name that differs from the shipped file, or else that file.
+  /// Returns the copy with this name that differs from the shipped file, or else that file.
+  ///
+  /// - Throws: If two copies have different edits, because one would go unchecked.
   package func file(_ name: String) throws(FileError) -> SourceText? {
-    for path in paths where Path.name(of: path) == name {
-      let text = try InputFile(path, as: name.hasSuffix(".cfg") ? .configuration : .module).text
-      if !SpecLibrary.isShipped(text) { return text }
+    let edited = try editedFiles { $0 == name }
+    if let other = edited.first(where: { $0.bytes != edited[0].bytes }) {
+      let reason = "'\(edited[0].name)' has the same name and another text; keep only one of them"
+      throw FileError("use", other.name, reason: reason)
     }
-    return SpecLibrary.file(name)
+    return edited.first ?? SpecLibrary.file(name)
   }
 
   /// The configurations of a shipped module, with those that the user has added, sorted by name.
@@ -47,8 +59,12 @@ package struct SpecCopies: Sendable {
 
   /// The copies of shipped modules that the user has changed.
   package func editedModules() throws(FileError) -> [SourceText] {
-    let names = paths.map(Path.name).filter { $0.hasSuffix(".tla") && SpecLibrary.file($0) != nil }
-    return try names.map { name throws(FileError) in try file(name) }.compactMap(\.self)
-      .filter { !SpecLibrary.isShipped($0) }
+    try editedFiles { $0.hasSuffix(".tla") && SpecLibrary.file($0) != nil }
+  }
+
+  private func editedFiles(named isWanted: (String) -> Bool) throws(FileError) -> [SourceText] {
+    try paths.filter { isWanted(Path.name(of: $0)) }.map { path throws(FileError) in
+      try InputFile(path, as: path.hasSuffix(".cfg") ? .configuration : .module).text
+    }.filter { !SpecLibrary.isShipped($0) }
   }
 }

@@ -86,6 +86,7 @@ extension ScenarioRunner {
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events,
       isStrict: shrinker.runner.leavesOutTimers)
+    summary.specTexts = input.specTexts
     summary.faultScope = shrinker.best.scenario.faultScope
     do {
       try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: first.symptom)

@@ -1,3 +1,4 @@
+import NocturneOutcomes
 import NocturneReporting
 import NocturneKit
 
