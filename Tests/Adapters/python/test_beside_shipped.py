@@ -57,7 +57,7 @@ class CopiedSpecTests(ProgramTest):
     def test_one_edited_copy_does_not_hide_another(self):
         self.copy("VoteOnce.tla", GUARD + " (* the same *)")
         self.copy("VoteOnce/VoteOnce.tla", "FALSE")
-        for words in (STEPS, ("spec", "check", "VoteOnce")):
+        for words in (STEPS, ("check", *STEPS[1:5]), ("spec", "check", "VoteOnce")):
             self.assertIn("keep only one", self.expect(65, PROGRAM, *words))
         self.expect(0, PROGRAM, *(word for word in STEPS if word != "--spec"))
 
@@ -65,7 +65,7 @@ class CopiedSpecTests(ProgramTest):
         self.copy("mine/VoteOnce.tla", "FALSE")
         shutil.copy(next(ROOT.glob("scenarios/*/signed-vote.yaml")), self.folder / "mine")
         for command in ("run", "check", "hunt"):
-            text = self.expect(65, PROGRAM, command, "mine/signed-vote.yaml", "--spec")
+            text = self.expect(65, PROGRAM, command, "mine/signed-vote.yaml", *STEPS[2:5])
             self.assertIn("move the copy", text)
 
     def test_a_library_holds_copies_like_the_current_folder(self):

@@ -97,7 +97,9 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     leadingSpecs = entry.checkedSpecs(for: scenario, expectations: []).map(\.property)
     let isSaved = options.checkpoint != nil || options.spillFolder != nil
     let expectations = options.ignoresExpectations || isSaved ? [] : check.expectations
-    if entry.checksSpecs || !entry.checkedSpecs(for: scenario, expectations: expectations).isEmpty {
+    let checked = entry.checkedSpecs(for: scenario, expectations: expectations)
+    try input.refuseUnusedCopies(of: checked)
+    if entry.checksSpecs || !checked.isEmpty {
       specs = try input.prepareSpecs(
         of: entry, scenario, input.cases[0].name, command: "check", expectations: expectations,
         adversary: check.byzantine.nodes)

@@ -16,17 +16,19 @@ extension LoadedScenario {
   private static let maxRefusedSeeds = 20
 
   /// The texts of the modules against which the cases are checked, as in `SpecResult.texts`.
-  var specTexts: [String] { SpecLibrary.origins(of: specFiles).withoutDuplicates }
+  var specTexts: [String] {
+    SpecLibrary.origins(of: checkedSpecs.flatMap(\.files)).withoutDuplicates
+  }
 
-  private var specFiles: [SourceText] {
-    cases.flatMap { system(of: $0.scenario).checkedSpecs(for: $0.scenario) }.flatMap(\.files)
+  private var checkedSpecs: [SpecBinding] {
+    cases.flatMap { system(of: $0.scenario).checkedSpecs(for: $0.scenario) }
   }
 
   /// Throws if the user has edited a copy of a checked module, and another text would be used.
   ///
   /// A copy beside the scenario cannot count, because a saved failure is in another folder.
-  func refuseUnusedCopies() throws(RunFailure) {
-    let used = specFiles
+  func refuseUnusedCopies(of specs: [SpecBinding]) throws(RunFailure) {
+    let used = specs.flatMap(\.files)
     if used.isEmpty { return }
     let copies: [SourceText]
     do { copies = try SpecCopies(alsoIn: [Path.parent(of: path)]).editedModules() } catch {
@@ -39,7 +41,8 @@ extension LoadedScenario {
       else { continue }
       let isBuiltIn = SpecLibrary.isShipped(text)
       // A user's system may bring its own module of that name.
-      guard isBuiltIn || copies.contains(where: { $0.bytes == text.bytes }) else { continue }
+      let isCopy = copies.contains { $0.name == text.name && $0.bytes == text.bytes }
+      guard isBuiltIn || isCopy else { continue }
       throw .diagnostics([
         Diagnostic(
           file: copy.name, position: SourcePosition(line: 1, column: 1),
@@ -53,6 +56,7 @@ extension LoadedScenario {
 
   /// Throws if a case is to be checked against modules, but none covers it or one has an error.
   func validateSpecs(command: String) throws(RunFailure) {
+    try refuseUnusedCopies(of: checkedSpecs)
     for scenarioCase in cases {
       let system = system(of: scenarioCase.scenario)
       // A module that has only an expectation may refuse the case. It is then unchecked.

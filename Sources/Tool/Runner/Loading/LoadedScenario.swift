@@ -69,7 +69,6 @@ package struct LoadedScenario: Sendable {
         "'\(word)' uses the shipped system '\(cases[0].scenario.system)', and not your program",
         hint: "write 'system: \(systems.names[0])', or leave out '--node'")
     }
-    try refuseUnusedCopies()
     // A model check has its own Byzantine nodes, so it validates later.
     if command != "check" { try validateSpecs(command: command) }
   }
