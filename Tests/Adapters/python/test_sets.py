@@ -118,16 +118,15 @@ class SetSearchTests(test_saving.SmallSystemTest):
         self.assertGreater(states("forall j: G (asked(j) -> !blink)"), 1)
 
     def test_a_node_that_can_send_nothing_is_called_silent(self):
-        node = FORGED % (9, 1)
+        # The behaviour `silent` needs a message to hold back.
+        node = (FORGED % (9, 1)).replace("set()", 'set(); ctx.send(1, "VOTE", 0)')
         self.assertIn("against Byzantine", self.check(0, node, FORGER % ("", ""), "G !bad"))
         for fields in (
             FORGER % (", closure: {perTypeViewSlot: 0}", ""),
             FORGER % ("", ", undelivered: [VOTE]"),
             "byzantine: [{nodes: replica 0, behaviours: [silent]}]",
         ):
-            self.assertIn(
-                "against silent replica 0", self.check(0, FORGED % (9, 1), fields, "G !bad")
-            )
+            self.assertIn("against silent replica 0", self.check(0, node, fields, "G !bad"))
 
     def test_each_narrowing_is_named(self):
         node = FORGED % (2, 2)
