@@ -92,7 +92,7 @@ struct ParametricMonitorTests {
     "forall x, y in 0..1: F p(x, y)",
     "forall x, y in 1..2: G (q(x) -> (x != y | go))",
     "forall x: G (q(x) -> count y in 1..2: p(x, y) <= 0)",
-    "G (count x in 0..2: !q(x) >= 2)",
+    "G (count x in 0..3: !q(x) >= 2)",
     "forall x: G (q(x) -> F !(exists y in 0..1: !p(x, y)))",
     "forall x: G (q(x) -> count y in 0..2: (!v(x, y) & y != x) >= 2)",
     "G !(exists x in 1..1: (q(x) & r(x)))",

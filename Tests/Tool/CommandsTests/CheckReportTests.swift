@@ -65,13 +65,13 @@ struct CheckReportTests {
     "The answer fits on one screen",
     arguments: TestScale.sample(
       [
-        ("noc-quorum-fork", ExitCode.unmet), ("noc-pipeline --case one-view", .met),
-        ("philosophers --bounds seats=7", .met),
-        ("noc-pipeline --case lost-message --set check.heals=false", .inconclusive),
-        ("projection --variant published", .met),
+        ("check noc-quorum-fork", ExitCode.unmet), ("check noc-pipeline --case one-view", .met),
+        ("check philosophers --bounds seats=7", .met),
+        ("check noc-pipeline --case lost-message --set check.heals=false", .inconclusive),
+        ("spec check Projection", .met),
       ], quick: 1))
   func oneScreen(line: String, exit: ExitCode) {
-    let answer = nocturne(["check"] + line.split(separator: " ").map(String.init))
+    let answer = nocturne(line.split(separator: " ").map(String.init))
     #expect(answer.exit == exit, "\(answer)")
     #expect((10...40).contains(answer.output.count { $0 == "\n" }), "\(answer)")
   }
