@@ -65,5 +65,7 @@ package struct StateGrowth: Sendable {
   }
 }
 
-/// Follows one search. It gets a function that measures the growth so far.
-package typealias GrowthWatcher = @Sendable (_ measure: () -> StateGrowth?) -> Void
+/// Follows one search. It gets a function that measures the growth so far. The fields are most of
+/// that work, so the function can leave them out.
+package typealias GrowthWatcher =
+  @Sendable (_ measure: (_ withFields: Bool) -> StateGrowth?) -> Void

@@ -38,7 +38,7 @@ struct SnapshotOrigins {
 extension ClusterSystem {
   /// Describes what has multiplied the states so far; nil before any node has started.
   @inline(never)
-  package func measureGrowth() -> StateGrowth? { shared { $0.measureGrowth() } }
+  package func measureGrowth() -> StateGrowth? { shared { $0.measureGrowth(withFields: true) } }
 
   /// Calls `watcher` often during a search. It may measure the growth, which takes some time.
   package func watchGrowth(with watcher: @escaping GrowthWatcher) {
@@ -60,7 +60,7 @@ extension ClusterSystem {
 extension SearchTables {
   private static let sampleSize = 200
 
-  fileprivate func measureGrowth() -> StateGrowth? {
+  fileprivate func measureGrowth(withFields: Bool) -> StateGrowth? {
     var byNode = rules.nodeIndices.map { _ in [Int]() }
     for (id, snapshot) in locals.snapshots.enumerated() where snapshot.isUp {
       byNode[snapshot.nodeIndex].append(id)
@@ -75,11 +75,13 @@ extension SearchTables {
       growth.orderedProperties = typed.monitors.orderedProperties
     }
     growth.variants = mostVariants
-    let count = min(ids.count, Self.sampleSize)
-    let sample = (0..<count).map {
-      typed.values.parts(of: UInt32(ids[$0 * ids.count / count]))[...]
+    if withFields {
+      let count = min(ids.count, Self.sampleSize)
+      let sample = (0..<count).map {
+        typed.values.parts(of: UInt32(ids[$0 * ids.count / count]))[...]
+      }
+      growth.fields = varyingFields(of: sample, path: []).sorted { $0.values > $1.values }
     }
-    growth.fields = varyingFields(of: sample, path: []).sorted { $0.values > $1.values }
     growth.messages = rules.messageLabels.enumerated().map { label, name in
       .init(name, values: inputs.summaries.count { $0.isMessage && $0.label == label })
     }.filter { $0.values > 0 }.sorted { $0.values > $1.values }

@@ -5,7 +5,6 @@ import NocturneHost
 import NocturneRegistration
 import NocturneReporting
 import NocturneRunner
-import Synchronization
 import NocturneScenarios
 
 /// Runs the searches of `nocturne check`, writes their results, and prints the report.
@@ -85,14 +84,12 @@ struct CheckCommand {
     defer { progress.finish() }
     let name = job.unfinishedDocument.record.caseName
     let label = name.map { "  case \($0)" } ?? ""
-    let lastCause = Mutex<StateGrowth.Kind?>(nil)
     progress.setSuffix(label)
     return try job.search {
       progress.setProgress(UInt64($0))
     } onSpill: { bytes in
       progress.setSuffix(label + (bytes == 0 ? "" : "  \(commas: bytes) bytes on disk"))
     } onGrowth: { growth in
-      guard lastCause.withLock({ exchange(&$0, with: growth.kind) }) != growth.kind else { return }
       progress.note(
         "working: \(name.map { "case \($0)" } ?? "this") is a large search. " + growth.diagnosis)
     }

@@ -36,7 +36,7 @@ package struct CheckJob {
   ///
   /// - Parameter onStates: Called periodically with the number of states found.
   /// - Parameter onSpill: Called with the number of bytes on disk.
-  /// - Parameter onGrowth: Called for a long search of nodes, at growing intervals.
+  /// - Parameter onGrowth: Called for a long search of nodes, and again if the cause changes.
   package func search(
     onStates: @escaping @Sendable (Int) -> Void = { _ in },
     onSpill: @escaping @Sendable (Int) -> Void = { _ in },
@@ -44,7 +44,7 @@ package struct CheckJob {
   ) throws(RunFailure) -> (document: ModelCheckReport, counterexamples: [ScriptedCounterexample]) {
     var request = makeRequest()
     request.options.limits.onProgress = onStates
-    if let onGrowth { request.makeGrowthWatcher = { Self.makeWatcher(calling: onGrowth) } }
+    if let onGrowth { request.makeGrowthWatcher = Self.watchers(calling: onGrowth) }
     let lock = try options.checkpoint?.lockAndAttach(to: &request, subject: name)
     defer { lock?.unlock() }
     let scratch = try spillFolder?.openStore(for: request)
@@ -65,16 +65,24 @@ package struct CheckJob {
     return (document, outcome.scripts)
   }
 
-  private static func makeWatcher(calling onGrowth: @escaping @Sendable (StateGrowth) -> Void)
-    -> GrowthWatcher
+  /// Makes a watcher for each search of a job. Together they do not repeat a cause.
+  private static func watchers(calling onGrowth: @escaping @Sendable (StateGrowth) -> Void)
+    -> @Sendable () -> GrowthWatcher
   {
-    let start = ProcessClock.elapsedMicroseconds
-    let dueAge = Atomic(longSearch)
-    return { measure in
-      let age = ProcessClock.elapsedMicroseconds - start
-      guard age >= dueAge.load(ordering: .relaxed) else { return }
-      dueAge.store(2 * age, ordering: .relaxed)
-      if let growth = measure() { onGrowth(growth) }
+    let lastCause = Mutex<StateGrowth.Kind?>(nil)
+    return {
+      let start = ProcessClock.elapsedMicroseconds
+      let dueAge = Atomic(longSearch)
+      return { measure in
+        let age = ProcessClock.elapsedMicroseconds - start
+        guard age >= dueAge.load(ordering: .relaxed) else { return }
+        dueAge.store(2 * age, ordering: .relaxed)
+        guard let cause = measure(false)?.kind,
+          lastCause.withLock({ exchange(&$0, with: cause) }) != cause,
+          let growth = measure(true)
+        else { return }
+        onGrowth(growth)
+      }
     }
   }
 
