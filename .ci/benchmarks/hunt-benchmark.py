@@ -163,11 +163,21 @@ def row(*cells):
     print("|", " | ".join(map(str, cells)), "|", flush=True)
 
 
+def summary(finds, seconds):
+    """Gives each count with its cost. `finds` says for each fault which seeds have found it."""
+    by_seed = [str(sum(seed)) for seed in zip(*finds)]
+    return (
+        f"Found of {len(finds)}: {', '.join(by_seed)} by each seed alone, in {seconds:g} CPU s; "
+        f"{sum(map(all, finds))} by every seed; "
+        f"{sum(map(any, finds))} by at least one, in {len(by_seed) * seconds:g} CPU s together."
+    )
+
+
 def hunt_all(options, faults):
     subject = "system" if options.correct else "fault"
     row(subject, "failing runs by seed", "runs", "CPU s", "failing runs per CPU s", "property")
     row("---", *["---:"] * 4, "---")
-    rates, by_any, by_all = [], 0, 0
+    rates, finds = [], []
     for name, fault in faults.items():
         try:
             tallies = [hunt(options, name, fault, seed) for seed in options.seeds.split(",")]
@@ -177,16 +187,15 @@ def hunt_all(options, faults):
         seconds, runs, failures, properties = zip(*tallies)
         # Half a failure keeps a missed fault in the geometric mean.
         rates.append(max(sum(failures), 0.5) / max(sum(seconds), SHORTEST_POLL))
-        by_any += any(failures)
-        by_all += all(failures)
+        finds.append([count > 0 for count in failures])
         rate = f"{rates[-1]:.3f}" if any(failures) else "**not found**"
         broken = ", ".join(sorted(set().union(*properties)))
         row(name, ", ".join(map(str, failures)), sum(runs), f"{sum(seconds):.1f}", rate, broken)
     if len(rates) < len(faults):
         return False
-    found = f"**{by_any} of {len(faults)} found, {by_all} by every seed**"
-    row("**geometric mean**", found, "", "", f"**{geometric_mean(rates):.3f}**", "")
-    return not (options.correct and by_any)
+    row("**geometric mean**", "", "", "", f"**{geometric_mean(rates):.3f}**", "")
+    print("\n" + summary(finds, options.seconds))
+    return not (options.correct and any(map(any, finds)))
 
 
 def run_witness(program, fault, is_planted):

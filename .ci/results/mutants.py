@@ -7,7 +7,8 @@ unless --page is given. --starts is the number of hunts for each mutant.
 
 import argparse, collections, re, statistics, sys, tempfile
 
-from mutant_runs import COMMAND, each, listing, mutants, nocturne, options, table, write
+from hunt_page import Row, Search, System, page, totals
+from mutant_runs import COMMAND, each, listing, mutants, nocturne, options, write
 from mutant_proofs import pipeline, reductions
 
 # Hunting
@@ -42,13 +43,15 @@ AFTER_A_FORK = [
 ]
 # Mutants that only make a system slow need a scenario with a deadline. It has no faults either.
 OTHER_SCENARIOS = {
-    ("tendermint", "sendsWholeHistory"): ["tendermint-slow-links", "--strategy", "operation"],
+    ("tendermint", "sendsWholeHistory"): ["tendermint-slow-links"],
     ("tendermint", "ordersByArrival"): ["tendermint", "--set", "clients.count=3"],
-    ("flatnet", "pullsFromAll"): ["mtr-slow-links", "--strategy", "operation"],
+    ("flatnet", "pullsFromAll"): ["mtr-slow-links"],
     ("compute-market", "queuesWithoutLimit"): ["rta-one-router"],
     ("compute-market", "trustsClock"): ["rta-one-router"],
     **{("nocturne", name): ["noc-fork-faults"] for name in AFTER_A_FORK},
 }
+# The CPU seconds of a second hunt for a missed mutant.
+LONGER_HUNT = 60
 
 
 def one_hunt(system, seconds, *words, sets=(), scenario=None):
@@ -72,73 +75,35 @@ def one_hunt(system, seconds, *words, sets=(), scenario=None):
     return answer.cpu, answer.json["violations"] if answer.json else []
 
 
-def hunt(size=60):
+def hunt(size=10):
     def median(mutant, seconds, *words):
         """The middle one of the starts. A majority of misses decides it."""
         starts, middle = [], options.starts // 2
         scenario = OTHER_SCENARIOS.get((mutant["system"], mutant["name"]))
-        if scenario and words:
-            scenario = scenario[:1]
         for seed in range(1, options.starts + 1):
-            if sum(not found for _, found in starts) <= middle:
+            if sum(not start.has_found for start in starts) <= middle:
                 sets = [f"mutant={mutant['name']}", "canary=[]"]
-                starts.append(
-                    one_hunt(
-                        mutant["system"],
-                        seconds,
-                        "--seed",
-                        seed,
-                        *words,
-                        sets=sets,
-                        scenario=scenario,
-                    )
+                cpu, found = one_hunt(
+                    mutant["system"], seconds, "--seed", seed, *words, sets=sets, scenario=scenario
                 )
-        cpu, found = sorted(starts, key=lambda start: start[0])[middle]
-        return f"{cpu:.2f}" if found else f"> {seconds}", found
+                strategy = found[0]["strategy"] if found else ""
+                violated = ", ".join(violation["property"] for violation in found[:3])
+                starts.append(Search(seconds, cpu, strategy, violated))
+        return sorted(starts)[middle]
 
     def row(mutant):
-        short = max(size // 6, 2)
-        time, found = median(mutant, size)
-        return [
-            mutant["name"],
-            time,
-            median(mutant, short, "--strategy", "seeds")[0],
-            found[0]["strategy"] if found else "",
-            ", ".join(violation["property"] for violation in found[:3]),
-        ]
+        hunted, seeds = (median(mutant, size, *words) for words in ([], ["--strategy", "seeds"]))
+        longer = None if hunted.has_found or options.short else median(mutant, LONGER_HUNT)
+        return Row(mutant["name"], hunted, seeds, longer)
 
-    rows = {system: each(row, mutants(system)) for system in SCENARIOS if mutants(system)}
-    totals = [
-        [
-            system,
-            f"`{' '.join(SCENARIOS[system][:3])}`",
-            len(own),
-            *(sum(row[column][0].isdigit() for row in own) for column in (1, 2)),
-        ]
-        for system, own in rows.items()
+    systems = [
+        System(system, " ".join(words[:3]), each(row, mutants(system)))
+        for system, words in SCENARIOS.items()
+        if mutants(system)
     ]
-    starts = (
-        ", from one start" if options.starts == 1 else f": the median of {options.starts} starts"
-    )
-    write(
-        "hunt",
-        f"""# Hunting the mutants
-
-Made by `{COMMAND}`. Each figure is the CPU seconds until the first bug and its needs are known, without shrinking{starts}.
-The command for one start is `nocturne hunt SCENARIO --set mutant=NAME --seed START --fail-fast 1`; plain seeds add `--strategy seeds`.
-`> 10` means that nothing was found within a limit of 10 s. The scenarios of HotStuff and Tendermint have no faults of their
-own. The ledger's mutants that act only after a fork are hunted in `noc-fork-faults`. Four mutants only make a system slow, so they
-need a scenario with a deadline: `sendsWholeHistory` and `pullsFromAll` are hunted in `tendermint-slow-links` and `mtr-slow-links` with
-`--strategy operation`, and the market's `queuesWithoutLimit` and `trustsClock` in `rta-one-router`. These three have no faults either.
-"""
-        + table(["system", "scenario", "mutants", "found by `hunt`", "by plain seeds"], totals)
-        + "".join(
-            f"\n## {system}\n"
-            + table(["mutant", "`hunt`", "plain seeds", "strategy", "violated"], own)
-            for system, own in rows.items()
-        ),
-    )
-    return True, "; ".join(f"{system} {found} of {count}" for system, _, count, found, _ in totals)
+    write("hunt", page(systems, COMMAND, options.starts))
+    counts = ((system.name, *totals(system.rows)) for system in systems)
+    return True, "; ".join(f"{name} {found} of {count}" for name, count, found, _ in counts)
 
 
 def hunt_correct(size=600):
