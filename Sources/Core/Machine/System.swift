@@ -142,7 +142,9 @@ public enum Metric: Equatable, Sendable {
   /// A request was refused, with the reason.
   case refused(String)
   /// A client has got an error as an answer. It may try the request again.
-  case errorAnswer
+  case errorAnswer(request: UInt64)
+  /// The node's program has ended, and only a restart of the node starts it again.
+  case programEnded
   /// A named resource, such as `window`, became saturated (true) or available again (false).
   case saturated(String, Bool)
   /// The node has entered a named mode, such as `SYNC_WS`. Reports draw modes as bands over time.

@@ -99,7 +99,11 @@ extension Simulator {
   /// The verdicts of all properties and modules, if the run ends now.
   func verdicts(at time: UInt64, _ ending: RunRecord.EndReason) -> [PropertyRunResult] {
     let end = RunPosition(step: recorder.events, microseconds: time, node: 0)
-    return nodes.verdicts(end: end, ending, names: (0..<hostCount).map { name(ofHost: $0) })
+    var all = nodes.verdicts(end: end, ending, names: (0..<hostCount).map { name(ofHost: $0) })
+    if let waits = requestWaits, !ending.reachedLimit {
+      all[waits.index].result = waits.result(in: self)
+    }
+    return all
   }
 
   /// Names a loop in zero time; nil unless the run has ended in one.
@@ -125,6 +129,7 @@ extension Simulator {
     }
     record.totalEvents = recorder.events
     record.stoppedNodes = stoppedNodes
+    record.hasAnswer = meter.load.hasAnswer
     assertInvariants(isAtRest: record.ending == .quiet)
     return record
   }

@@ -93,6 +93,10 @@ public final class Simulator {
   var stoppedNodes = NodeSet()
   /// The planned faults that have begun. The liveness phase and the fault model can prevent some.
   package internal(set) var begunFaults: [FaultStart] = []
+  /// Nil unless the run checks that requests get answers.
+  var requestWaits: RequestWaits?
+  /// The last time at which the partitions of rounds apply, if no GST ends them.
+  let endOfRounds: Ticks
   var isInLivenessPhase = false
   /// The start of the liveness phase; nil if there is none, or a schedule has yet to start it.
   var livenessPhaseStart: Ticks?
@@ -142,6 +146,8 @@ public final class Simulator {
       SimulatedNodes(cluster, driver, cryptographer, plan, properties, stepMonitors), of: N.S.self,
       members: members, labels: (N.S.Message.labels, N.S.Fact.labels),
       Connections(among: plan.connectedNodes, ConnectionLabels(of: N.S.self)), cryptographer, plan)
+    requestWaits = properties.firstIndex { $0.name == RequestWaits.property && $0.formula == nil }
+      .map(RequestWaits.init)
     operatorTimers = plan.operatorRequests.map {
       (Fingerprint.hash64(N.S.timer(for: $0)?.canonicalBytes ?? []), false)
     }
@@ -164,6 +170,7 @@ public final class Simulator {
     self.plan = plan
     livenessPhaseStart = plan.schedule?.startsLivenessPhase == true ? nil : plan.livenessPhase?.at
     hostCount = count
+    endOfRounds = plan.synchrony == nil && plan.livenessPhase == nil ? plan.duration : .never
     injectsMessages = plan.schedule?.injectsMessages == true
     self.connections = connections
     hasConnections = connections != nil

@@ -28,6 +28,8 @@ package struct CaseAggregator: Sendable {
   package var leadsWithMismatch = false
   /// Returns ``PropertySummary/meaning`` for a name.
   package var meaning: @Sendable (String) -> String? = { _ in nil }
+  /// Returns whether the property with this name demands progress.
+  package var demandsProgress: @Sendable (String) -> Bool = { _ in true }
   package var totals = CaseTotals()
 
   package init(
@@ -107,7 +109,15 @@ package struct CaseAggregator: Sendable {
       }
       return figure
     }
-    report.gaps = expectations.gaps(in: totals.measured, runs: report.runs)
+    // The verdict of a property says already that it is vacuous.
+    report.gaps = totals.account.gaps(against: expectations.demands).filter { gap in
+      !report.properties.contains { $0.name == gap.subject }
+    }
+    report.checksOnlySafety =
+      report.figures.isEmpty && expectations.paper.isEmpty
+      && report.properties.contains { $0.verdict == .holds }
+      && !report.properties.contains { $0.verdict == .presumablyHolds }
+      && !totals.account.exercised.contains(where: demandsProgress)
     report.paper = expectations.paper.map { .init(figure: $0, check: $0.check(in: report)) }
     if seeds.count == 1 { report.drawn = seeds[0].drawn }
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {

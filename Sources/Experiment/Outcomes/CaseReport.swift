@@ -54,11 +54,16 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   public var agreesWithRealSignatures: Bool?
   /// The faults and other requests that no seed has checked, apart from properties and figures.
   package var gaps: [Requirement] = []
+  /// Whether no run has checked a property of progress, and no figure has a bound.
+  package var checksOnlySafety = false
   /// Whether reports open on an expected mismatch with a module, and not on the damage it does.
   public var leadsWithMismatch = false
   /// Whether passing seeds cannot be trusted: runs are missing, a planted bug was not detected, or
   /// the determinism check failed.
   public var isUnconfirmed = false
+
+  /// The subject of the requirements on the case as a whole.
+  package static let subject = "the case"
 
   package init(name: String, parameters: [(name: String, value: String)]) {
     self.name = name
@@ -110,9 +115,9 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
       // The seeds that a failed child has prevented might have met the expectations.
       all = [Requirement("the other seeds", uncheckedBecause: "your program failed")]
     }
-    if hasDefinitelyFailed { all.append(Requirement("the case", isMet: false)) }
+    if hasDefinitelyFailed { all.append(Requirement(Self.subject, isMet: false)) }
     if isUnconfirmed {
-      all.append(Requirement("the case", uncheckedBecause: "not all its runs were made"))
+      all.append(Requirement(Self.subject, uncheckedBecause: "not all its runs were made"))
     }
     return all + gaps
   }

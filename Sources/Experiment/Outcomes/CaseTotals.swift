@@ -8,6 +8,7 @@ package struct CaseTotals: Canonical {
   /// Whether the first seed has the same verdicts with real signatures; nil if not tested.
   package var agreesWithRealSignatures: Bool?
   var measured = Measurements()
+  package var account = CaseAccount()
   var tallies: [VerdictAccumulator] = []
   var specs: [SpecResult] = []
   var seeds: [SeedSummary] = []
@@ -29,11 +30,8 @@ package struct CaseTotals: Canonical {
 
   mutating func addRun(_ record: RunRecord, meetsExpectations: Bool) {
     seeds.append(SeedSummary(record, isMet: meetsExpectations))
-    var ofRun = record.measured
-    for index in ofRun.listedFaults.indices where !record.drawn.isEmpty {
-      ofRun.listedFaults[index].restoreNumber(after: record.drawn)
-    }
-    measured.merge(ofRun)
+    measured.merge(record.measured)
+    account.merge(CaseAccount(record))
     specs.merge(record.specs, by: \.name) { $0.merge($1) }
     tallies.merge(record.properties.map { VerdictAccumulator($0, seed: record.seed) }, by: \.name) {
       $0.merge($1)
@@ -52,6 +50,7 @@ package struct CaseTotals: Canonical {
     traps += other.traps
     agreesWithRealSignatures = agreesWithRealSignatures ?? other.agreesWithRealSignatures
     measured.merge(other.measured)
+    account.merge(other.account)
     specs.merge(other.specs, by: \.name) { $0.merge($1) }
     tallies.merge(other.tallies, by: \.name) { $0.merge($1) }
     seeds += other.seeds

@@ -9,7 +9,7 @@ package struct ListedFault: Canonical {
   package let kind: String
   /// Its field in the scenario, such as `crashes.0`.
   package private(set) var path: String
-  private var isInjected: Bool
+  package private(set) var isInjected: Bool
   /// The number of runs that list it. With `draw:`, not all do.
   private var runs: UInt64 = 1
 
@@ -24,6 +24,24 @@ package struct ListedFault: Canonical {
   package static let awaitedFact = "fact"
   /// The kind of a role with `byzantine: true`.
   package static let alteredBuild = "altered"
+
+  /// The kind of a rule of `links:` that has times.
+  package static let timedRule = "hold"
+  /// The kind of an item of `operator:`.
+  package static let request = "operator"
+
+  /// Whether it stands for the start of a role, or for the attack of one.
+  var isRole: Bool { [Self.awaitedFact, Self.alteredBuild].contains(kind) }
+
+  /// Its kind, if it was injected and the statistics of a run do not show that.
+  var uncountedKind: String? {
+    isInjected && [Self.timedRule, Self.request].contains(kind) ? kind : nil
+  }
+
+  /// Whether it is the same entry of a file. Further entries can change its name.
+  package func isSameEntry(as other: Self) -> Bool {
+    path == other.path && (path.contains(".") || name == other.name)
+  }
 
   /// A drawn fault must be injected only if this many runs have drawn it.
   private static let minDraws: UInt64 = 10

@@ -14,10 +14,6 @@ package struct Measurements: Canonical {
   package var load = RequestCounts()
   /// The fault counts by kind. Kinds that were never requested have no entry.
   package var faults: [FaultStatistics] = []
-  /// The faults that the scenario lists, except for those that come at random.
-  package var listedFaults: [ListedFault] = []
-  /// The events of a file that their clients should repeat, and that had not even one outcome.
-  package var unreachedEvents: UInt64 = 0
   /// The nodes whose facts were not checked, only because they have a faulty store.
   package var ignoredNodes: [String] = []
   /// The places at which a task seemed to spin, and had to wait for a paused one. Sorted.
@@ -102,8 +98,6 @@ package struct Measurements: Canonical {
       $0.injected &+= $1.injected
       $0.effective &+= $1.effective
     }
-    unreachedEvents &+= other.unreachedEvents
-    ListedFault.merge(other.listedFaults, into: &listedFaults)
     ignoredNodes = (ignoredNodes + other.ignoredNodes.filter { !ignoredNodes.contains($0) })
       .sorted()
     spinPlaces = (spinPlaces + other.spinPlaces.filter { !spinPlaces.contains($0) }).sorted()

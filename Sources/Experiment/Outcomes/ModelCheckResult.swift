@@ -71,6 +71,8 @@ public struct ModelCheckResult: Sendable {
   public var unexplored: [String] = []
   /// The expectations that the search has skipped, and other doubts that belong to no property.
   package var gaps: [Requirement] = []
+  /// The Byzantine behaviours that the scenario lists; none after a violation.
+  package var listedFaults: [ListedFault] = []
   /// The coverage of each module against which the steps were checked.
   public var specs: [SpecResult] = []
   /// The expectations on state counts and counterexample lengths, with the actual values.

@@ -35,6 +35,13 @@ package struct Requirement: Canonical {
     self.path = path
   }
 
+  /// The same requirement in a report of several cases.
+  package func inCase(_ name: String) -> Self {
+    var named = self
+    if !reason.isEmpty { named.reason += " in case \(name)" }
+    return named
+  }
+
   /// Compares a property's verdict with its expectation. `reason` explains an inconclusive verdict.
   package init(
     _ subject: String, _ found: MonitorResult, expected: VerdictExpectation, reason: String

@@ -28,6 +28,12 @@ package struct RunRecord: HasMeasurements {
   package var totalEvents: UInt64 = 0
   /// The nodes that have crashed or paused for good. Only a run shows whom a trigger hits.
   package var stoppedNodes = NodeSet()
+  /// The faults that the scenario lists, except for those that come at random.
+  package var listedFaults: [ListedFault] = []
+  /// The events of a file that their clients should repeat, and that had not even one outcome.
+  package var unreachedEvents: UInt64 = 0
+  /// Whether a request has got an answer or an error, if only after the duration.
+  package var hasAnswer = false
 
   package init(seed: UInt64) { self.seed = seed }
 
@@ -125,6 +131,9 @@ package struct RequestCounts: Canonical {
   package var errors: UInt64 = 0
 
   package init() {}
+
+  /// Whether any request has got an answer. An error is one.
+  package var hasAnswer: Bool { completed > 0 || rejected > 0 || errors > 0 }
 
   package static func += (left: inout Self, right: Self) {
     left.offered &+= right.offered

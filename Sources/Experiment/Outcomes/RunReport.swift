@@ -70,12 +70,7 @@ public struct RunReport: HasRequirements, Canonical {
       all.append(Requirement("the seeds", uncheckedBecause: "the run did not finish"))
     }
     for item in cases {
-      for var requirement in item.requirements {
-        if cases.count > 1, !requirement.reason.isEmpty {
-          requirement.reason += " in case \(item.name)"
-        }
-        all.append(requirement)
-      }
+      all += item.requirements.map { cases.count > 1 ? $0.inCase(item.name) : $0 }
     }
     all += scaling.map(\.requirement) + gaps
     all += canaries.map { Requirement("canary \($0.overrides)", isMet: $0.isCaught) }

@@ -88,6 +88,7 @@ extension SystemSchema {
   public mutating func addClients<W: Workload>(_ workload: W.Type) {
     groups.append(.init("client", "clients", count: .clients))
     requestKinds = W.requestKinds
+    hasGenericClients = true
     implements += [.lanes, .closedLoad, .think] + (W.usesPayload ? [.payload] : [])
     parameters += [
       .init(

@@ -38,7 +38,7 @@ public struct Blueprint<N: Node>: Sendable {
 
   /// Builds the nodes, with keys from the given `CryptoProvider`.
   public let cluster: @Sendable (Scenario, CryptoProvider) -> Cluster<N>
-  public let properties: [Property<N.S.Fact>]
+  public internal(set) var properties: [Property<N.S.Fact>]
   /// The timer that signals a client's next request under an open load; nil without open loads.
   public let requestTimer: N.S.Timer?
   /// The properties in the form that the model checker uses.

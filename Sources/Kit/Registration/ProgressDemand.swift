@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneScenarios
+import NocturneSimulation
 import NocturneTemporalLogic
 
 /// The progress that a property demands, as its parsed formula says.
@@ -18,6 +19,9 @@ package struct ProgressDemand: Equatable, Sendable {
   package var namesCrashed = false
   /// Whether it names `abandoned`, which can excuse a dead client.
   package var namesAbandoned = false
+
+  /// Whether it demands anything.
+  package var isProgress: Bool { isLiveness || hasOwnDeadline || awaitsHealing }
 
   /// The demand of an invariant.
   package static let none = Self()
@@ -56,6 +60,24 @@ extension MonitorResult {
 }
 
 extension Blueprint {
+  /// Gives a system with Nocturne's clients the property that a hunt checks for them by default.
+  func addingProgressOfClients(to schema: inout SystemSchema) -> Self {
+    let name = RequestWaits.property
+    guard schema.hasGenericClients, !properties.contains(where: { $0.name == name }) else {
+      return self
+    }
+    var blueprint = self
+    blueprint.properties.append(RequestWaits.declaration())
+    schema.tuning.lemmas.append(name)
+    return blueprint
+  }
+
+  func demand(of property: String, in scenario: Scenario) -> ProgressDemand {
+    let formula = searchedProperty(property, in: scenario)?.formula
+    return formula == nil && property == RequestWaits.property
+      ? ProgressDemand(isLiveness: true) : ProgressDemand(formula)
+  }
+
   /// Only a liveness phase makes `healed` true. With `gst` alone, an invariant would take the time
   /// after GST for the time before it.
   func checkUseOfHealed(in scenario: Scenario) -> [SystemSchema.ValidationError] {

@@ -256,12 +256,9 @@ extension ClusterSystem {
     {
       result.properties[index].verdict = .vacuous
     }
-    if result.isComplete, scenario.requiresCoverage,
-      result.properties.allSatisfy({ $0.example == nil })
-    {
+    if result.properties.allSatisfy({ $0.example == nil }) {
       let injected = record.injected.numbers.map { behaviours[$0] }
-      let listed = scenario.listedBehaviours { name, _ in injected.contains(name) }
-      result.gaps += listed.compactMap { $0.gap(after: 1) }
+      result.listedFaults = scenario.listedBehaviours { name, _ in injected.contains(name) }
     }
     result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
     result.addLimits(check.describeLimits(in: record))

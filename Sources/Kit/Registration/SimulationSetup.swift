@@ -118,11 +118,11 @@ extension Simulator {
     -> RunOutcome
   {
     var record = try runToCompletion()
-    record.measured.listedFaults = scenario.listedFaults(
+    record.listedFaults = scenario.listedFaults(
       in: record.measured, rules: injectedRules, begun: begunFaults,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
-    record.measured.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))
+    record.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))
     return RunOutcome(
       record: record, captured: captured, journal: journal, performedSteps: performedSteps,
       stores: stores, lastNewFacts: factNamer?.lastNewFacts ?? OrderedMap())

@@ -63,6 +63,7 @@ public struct SystemEntry: Sendable {
   @_semantics("optimize.sil.specialize.generic.never")
   public init<N: Node>(_ schema: SystemSchema, _ blueprint: Blueprint<N>) {
     var schema = schema
+    let blueprint = blueprint.addingProgressOfClients(to: &schema)
     schema.messages = N.S.Message.labels
     schema.messageType = { bytes in (try? N.S.Message(canonicalBytes: bytes))?.labelText }
     schema.emittedFacts = N.S.Fact.labels
@@ -112,7 +113,7 @@ public struct SystemEntry: Sendable {
           blueprint, scenario, check.withoutSymmetry, .init(checked: checked))
       )
     }
-    demand = { ProgressDemand(blueprint.searchedProperty($1, in: $0)?.formula) }
+    demand = { blueprint.demand(of: $1, in: $0) }
     describe = blueprint.describe
   }
 

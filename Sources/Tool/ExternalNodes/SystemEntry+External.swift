@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneSimulation
 
 /// The parts of the child's system that all runs share.
 struct ExternalSystem: Sendable {
@@ -17,7 +18,7 @@ struct ExternalSystem: Sendable {
     self.disks = disks
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
-    let demanding = properties.filter(\.usesLivenessPhase).map(\.name)
+    let demanding = properties.filter(\.usesLivenessPhase).map(\.name) + [RequestWaits.property]
     var schema = SystemSchema(hello, usingLivenessPhase: demanding)
     try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
@@ -57,7 +58,7 @@ struct ExternalSystem: Sendable {
   {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
-    session.complete(&outcome.record.measured, of: scenario)
+    session.complete(&outcome.record, of: scenario)
     if let reason = session.pausedTasks.hiddenLoop ?? session.logDoubt, session.firstPanic == nil {
       outcome.record.leavePanicUndecided(reason)
     }

@@ -29,13 +29,14 @@ struct HuntAimTests {
     #expect(report.text.contains("used a smaller scenario, with 4 replicas"), "\(report.text)")
   }
 
-  @Test("A small world has none of its case's faults, and progress is due there no earlier")
+  @Test("A small world has none of its case's passing faults, and progress is due there no earlier")
   func smallWorlds() throws {
     let hunted = try caseWithWorlds("all-faults", named: "n4")
     let whole = hunted.scenarioCase.scenario
     #expect(hunted.worlds.count == 6)
     for small in hunted.worlds.map(\.scenario) {
-      #expect(small.hasNoFaults && small.liveness == nil)
+      #expect(small.faults.allSatisfy { $0.isEndless || $0.field == "byzantine" })
+      #expect(small.liveness == nil)
       #expect(small.duration * small.settle >= whole.duration * whole.settle)
     }
     #expect(hunted.worlds.count { $0.scenario.duration < .seconds(3) } >= 4)

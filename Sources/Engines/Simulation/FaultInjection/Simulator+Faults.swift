@@ -151,6 +151,7 @@ extension Simulator {
     if hosts[host].incarnation > 1 {
       hosts[host].sequenceAtStart = lastSequenceNumber
     }
+    requestWaits?.endedPrograms.remove(NodeID(host))
     nodes.nodeWillStart(hosts[host].identity, self)
     meter.countMissedRequests(host: host, now: now)
     meter.nodes[host].modes.interrupt(by: .unreported, at: now)

@@ -46,7 +46,7 @@ extension Metric {
   /// Whether reports include the metric if a Byzantine node measures it.
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
-    case .count, .gauge, .latency, .operation, .milestone, .errorAnswer: false
+    case .count, .gauge, .latency, .operation, .milestone, .errorAnswer, .programEnded: false
     case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided, .taskPaused: true
     }
   }
@@ -61,7 +61,7 @@ extension PerformanceMeter {
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, due: UInt64, now: UInt64)
   {
     switch metric {
-    case .milestone, .taskPaused: break  // They are recorded with the step's effects.
+    case .milestone, .taskPaused, .programEnded: break  // They are recorded with the step's effects.
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)

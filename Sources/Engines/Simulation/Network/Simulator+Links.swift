@@ -52,7 +52,7 @@ extension Simulator {
       return recordPartitionHadEffect(from: NodeID(host), to: NodeID(target))
     }
     let isBlocked =
-      !plan.faults.rounds.isEmpty && !isAfterGST
+      !plan.faults.rounds.isEmpty && !isAfterGST && Ticks(now) <= endOfRounds
       && isBlockedInItsRound(number, from: host, to: target)
     if isBlocked, !(hasReliableLinks && hosts[host].isCorrect && hosts[target].isCorrect) {
       resetAfterLoss(from: host, to: target)
@@ -77,7 +77,7 @@ extension Simulator {
     let group = lastSequenceNumber + 1
     let first = unsafe scheduleDelivery(
       number, from: host, to: target, over: link, profile, late: delay, by: limit)
-    if isBlocked, let first { held.untilGST.insert(first.sequence, true) }
+    if isBlocked, let first { holdUntilRoundsEnd(first.sequence) }
     if usesConnection, let first {
       connections?[from: host, to: target].append(first.sequence, nil)
     }

@@ -11,8 +11,8 @@ struct HeldMessages {
   var entries: [EventQueue.Entry] = []
   /// The FIFO links on which a message waits, by sender and receiver with 16 bits each.
   var blockedLinks = LookupTable<UInt64, Bool>()
-  /// The messages that a round's partition holds until GST, by sequence number.
-  var untilGST = LookupTable<UInt64, Bool>()
+  /// The messages that a round's partition holds until it ends, by sequence number.
+  var inRounds = LookupTable<UInt64, Bool>()
 }
 
 extension Simulator {
@@ -33,12 +33,19 @@ extension Simulator {
     let isOrdered = unsafe network.profiles[Int(link.profile)].isOrdered
     guard
       link.partitionCount > 0 || held.blockedLinks[UInt64(link.ends)] != nil
-        || held.untilGST[Self.sequenceNumber(of: entry.order)] != nil
+        || held.inRounds[Self.sequenceNumber(of: entry.order)] != nil && Ticks(now) <= endOfRounds
     else { return false }
     recordPartitionHadEffect(from: sender, to: receiver)
     held.entries.append(entry)
     if isOrdered { held.blockedLinks.insert(UInt64(link.ends), true) }
     return true
+  }
+
+  func holdUntilRoundsEnd(_ sequence: UInt64) {
+    if held.inRounds.count == 0, endOfRounds != .never {
+      scheduleFault(.reconnect, 0, at: endOfRounds + Ticks(1))
+    }
+    held.inRounds.insert(sequence, true)
   }
 
   /// Lets all held messages arrive now. Those whose links are still blocked will be held again.

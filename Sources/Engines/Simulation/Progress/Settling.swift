@@ -99,7 +99,7 @@ struct Settling {
   }
 
   private mutating func isMet(_ index: Int) -> Bool {
-    guard let since = simulator.nodes.oldestWait(of: waits[index].property, at: simulator.position),
+    guard let since = simulator.oldestWait(of: waits[index].property),
       since.whole <= bound.duration.microseconds
     else { return true }
     guard since.stage > waits[index].stageStart else { return false }
@@ -156,6 +156,13 @@ struct Settling {
 extension Simulator {
   fileprivate var position: RunPosition {
     RunPosition(step: recorder.events, microseconds: now, node: 0)
+  }
+
+  fileprivate func oldestWait(of property: Int) -> (whole: UInt64, stage: UInt64)? {
+    guard let waits = requestWaits, waits.index == property else {
+      return nodes.oldestWait(of: property, at: position)
+    }
+    return waits.oldestStart(in: self).map { ($0, $0) }
   }
 
   fileprivate func stopMeasuring() {

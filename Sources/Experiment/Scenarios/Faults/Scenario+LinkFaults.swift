@@ -75,7 +75,7 @@ extension Scenario {
 }
 
 extension LinkRule {
-  fileprivate var isEmpty: Bool { self == Self(from: from, to: to, since: since, until: until) }
+  var isEmpty: Bool { self == Self(from: from, to: to, since: since, until: until) }
 
   fileprivate mutating func add(_ effect: Fault.LinkEffect) {
     switch effect {

@@ -17,12 +17,16 @@ package struct SavedBug: Hashable, Sendable {
     case delay = "a delay"
     /// Stands for both in a violation of safety, which cannot distinguish them.
     case lossOrDelay = "a lost or late message"
+
+    var isDelay: Bool { self == .delay || self == .lossOrDelay }
   }
 
   private var property = ""
   private var verdict = Verdict.violated
   private var panic = ""
   package var needs: [Need] = []
+  /// The paths of the faults on which the property relies.
+  package var keptFaults: [String] = []
   /// The number of seeds that are tried after the file's own.
   package var furtherSeeds = 100
   /// Whether the user has accepted the bug, so that it does not fail a build.
@@ -50,6 +54,8 @@ package struct SavedBug: Hashable, Sendable {
       .about("The type and the innermost frames of its panic.")
     Field("needs", \.needs, .list(of: .enumKeyword("kind of fault")))
       .about("The kinds of fault that it needs.")
+    Field("keeps", \.keptFaults, .list(of: .textWithMaxLength(200)))
+      .about("The faults on which the property relies. No milder run leaves them out.")
     Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
       .about("How many seeds are tried after the file's own.")
     // The last line of a saved file. Because it is required, a file that is cut off is refused.

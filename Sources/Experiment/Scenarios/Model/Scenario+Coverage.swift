@@ -3,27 +3,11 @@ import NocturneFaults
 import NocturneOutcomes
 import NocturneTemporalLogic
 
-// The things that a scenario asks for, besides its expectations.
+// The faults that a scenario lists, and whether a run has injected them.
 extension Scenario {
   /// The items of `pauses` and `triggers` that pause one task.
   package var taskPauses: [(path: String, nodes: NodeSet, task: Int)] {
     faults.compactMap { fault in fault.task.map { (path(of: fault), fault.nodes, $0) } }
-  }
-
-  /// The properties that some run must exercise: those that the file defines or lists.
-  package var namedProperties: [String] {
-    guard requiresCoverage else { return [] }
-    return chosenProperties != nil ? properties : formulas.map(\.name)
-  }
-
-  /// Says so if every server is Byzantine or always down, because no property then sees a fact.
-  ///
-  /// - Parameter adversary: The Byzantine nodes that only a model check has.
-  package func lackOfCorrectServers(adversary: NodeSet = NodeSet()) -> [Requirement] {
-    let dead = nodes { $0.stopsForGood && $0.times?.from == .zero }.subtracting(revivedNodes)
-    let faulty = dead.union(faultPlan.byzantine).union(adversary)
-    guard requiresCoverage, serverNodes.subtracting(faulty).isEmpty else { return [] }
-    return [Requirement("properties", uncheckedBecause: "no node is correct, apart from clients")]
   }
 
   /// Returns the faults that the file lists, with whether a run has injected each.
@@ -65,7 +49,8 @@ extension Scenario {
     }
     faults += rules.requests.enumerated().map {
       ListedFault(
-        "item \($0 + 1) of 'operator'", kind: "operator", path: "operator.\($0)", isInjected: $1)
+        "item \($0 + 1) of 'operator'", kind: ListedFault.request, path: "operator.\($0)",
+        isInjected: $1)
     }
     for (fault, hasHit) in zip(self[field: "rounds"], rules.rounds) {
       addItem(Int(fault.name) ?? 0, of: "rounds", .partition, hasHit)
@@ -101,7 +86,7 @@ extension Scenario {
         rule.since >= min(gst, liveness?.after ?? .never) && rule.delay == nil
         && rule.from.union(rule.to).intersection(byzantineNodes).isEmpty
       return ListedFault(
-        "the rule '\(named.name)' of 'links'", kind: FaultKind.hold.name,
+        "the rule '\(named.name)' of 'links'", kind: ListedFault.timedRule,
         path: "links.\(named.name)",
         isInjected: rule.since.microseconds <= run.virtualUs && !isTooLate
           && (hasHeld || !rule.holds))

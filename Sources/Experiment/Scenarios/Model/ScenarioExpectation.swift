@@ -15,6 +15,11 @@ package struct ScenarioExpectation: Hashable, Sendable {
   package internal(set) var subject: String
   package internal(set) var content: VerdictOrBound
 
+  /// The verdicts that it allows; nil if it is about a figure.
+  package var verdicts: [Verdict]? {
+    if case .verdict(let verdicts, _) = content { verdicts } else { nil }
+  }
+
   package init(subject: String, content: VerdictOrBound) {
     self.subject = subject
     self.content = content

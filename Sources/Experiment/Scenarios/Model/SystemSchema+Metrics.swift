@@ -59,6 +59,7 @@ extension SystemSchema {
   /// The fault counts of each Byzantine behaviour. Those of Twins are in `commonFigures`.
   private var behaviourFigures: [MetricDefinition] {
     behaviours.filter { $0.isAvailable && $0.name != "twins" }.map(\.name).flatMap(faultFigures)
+      + (implements.contains(.roles) ? faultFigures(of: ListedFault.alteredBuild) : [])
   }
 
   /// The metrics that a model check reports.

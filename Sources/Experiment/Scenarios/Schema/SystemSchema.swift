@@ -52,6 +52,8 @@ public struct SystemSchema: Sendable {
   public var properties: [String] = []
   /// The properties that are checked even if a scenario's `properties:` leaves them out.
   public var requiredProperties: [String] = []
+  /// Whether the clients are Nocturne's, which repeat each request until it has an answer.
+  package var hasGenericClients = false
   /// False if the nodes sign for themselves, so that `crypto:` has no effect.
   public var usesCryptography = true
   /// The hello of the child process that declares this system. The scenario's digest covers it.

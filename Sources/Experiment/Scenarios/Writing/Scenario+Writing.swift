@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneFaults
+import NocturneOutcomes
 import NocturneTemporalLogic
 
 extension Scenario {
@@ -83,6 +84,13 @@ extension Scenario {
     canaries = []
     variables = []
     bug = nil
+  }
+
+  /// Writes under `expect:` that no request needs to complete.
+  package mutating func allowLackOfAnswers() {
+    let expectation = ScenarioExpectation(
+      subject: "completed", content: .figure(.count, .atLeast(0)))
+    expected = Verbatim([expectation], .mapping([("completed", .scalar("at least 0"))]))
   }
 
   package mutating func removeFormula(_ name: String) {

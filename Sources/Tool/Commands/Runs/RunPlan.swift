@@ -70,7 +70,7 @@ struct ResultRecord: Canonical {
   }
 
   /// The file's magic string. Increase the version when an encoded type changes.
-  private static let magic = Array("nocturne record 12\n".utf8)
+  private static let magic = Array("nocturne record 13\n".utf8)
 
   var content: Content
   var plan: RunPlan

@@ -6,11 +6,10 @@ import NocturneRunner
 
 /// Runs one scenario for the `run` command, and writes its plan and result folders.
 struct ScenarioRun {
-  let input: LoadedScenario
+  var input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
   let plan: RunPlan
-  let sweep: ScenarioSweep
   /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseTotals]?
   /// The folders of the options that systems add.
@@ -31,6 +30,9 @@ struct ScenarioRun {
     self.arguments = arguments
     self.console = console
     plan = RunPlan(input)
+  }
+
+  var sweep: ScenarioSweep {
     var options = RunOptions(
       jobs: arguments.intValue(.jobs), failFast: arguments.uint64Value(.failFast))
     options.keepsEverySeed = arguments.has(.each)
@@ -38,7 +40,7 @@ struct ScenarioRun {
       arguments.has(.explain) || arguments.stringValue(.trace) == "svg"
     var sweep = ScenarioSweep(input, options)
     sweep.explainsInFull = arguments.has(.verbose)
-    self.sweep = sweep
+    return sweep
   }
 
   private var folder: String { arguments.resultsFolder }

@@ -32,10 +32,13 @@ private struct ReplayCommand {
     arguments = call.arguments
     console = call.console
     record = try RecordedRun.loadIfResultFolder(arguments, call.program.systems)
-    input =
+    var input =
       if let record { record.input } else {
         try LoadedScenario(arguments.operands[0], arguments, call.program.systems)
       }
+    // A run of all cases prints this command for each, with the same options.
+    if arguments.has(.node), input.host == nil { input.sharesProgram = input.hasCaseWithProgram }
+    self.input = input
     console.writeError(input.warnings.rendered)
   }
 
@@ -65,7 +68,7 @@ private struct ReplayCommand {
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
     report.scaling = []
-    report.gaps = input.endChildren()
+    report.gaps = input.endChildren(after: [item])
     // With `--until` the run is incomplete, so it fails only on a definite violation.
     var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings
@@ -108,7 +111,8 @@ private struct ReplayCommand {
     -> CaseReport
   {
     var aggregator = CaseAggregator(
-      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true)
+      scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true,
+      demands: input.demands(on: 1, of: scenarioCase.scenario))
     aggregator.addRun(run)
     var item = aggregator.makeReport { seed in
       record.map { CommandLineText.shellLine(["replay", $0.folder, "--seed", "\(seed)"]) }

@@ -134,8 +134,10 @@ struct RunCommand {
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
     let page = printOrCollectReport(report, of: run.input)
-    for warning in report.cases.flatMap({ run.input.warnings(about: $0.gaps, in: $0.name) })
-    where !diagnostics.contains(warning) {
+    let warnings = report.cases.flatMap {
+      run.input.warnings(about: $0.gaps + report.gaps, in: $0.name)
+    }
+    for warning in warnings where !diagnostics.contains(warning) {
       console.writeError([warning].rendered)
       diagnostics.append(warning)
     }
@@ -211,8 +213,11 @@ struct RunCommand {
   private func huntCommand(after report: RunReport, _ input: LoadedScenario) -> String? {
     let sound = zip(input.cases, report.cases).filter {
       $0.scenario.schedule == nil && $1.mainFailure == nil
+    }.map(\.0)
+    let hosted = sound.first { input.system(of: $0.scenario).host != nil }
+    guard report.isMet, arguments.command == .run, let first = hosted ?? sound.first else {
+      return nil
     }
-    guard report.isMet, arguments.command == .run, let first = sound.first?.0 else { return nil }
     return arguments.sameScenario(
       for: .hunt, reference: input.reference,
       sound.count < input.cases.count ? ["--case", first.name] : [])
@@ -220,7 +225,9 @@ struct RunCommand {
 
   /// Executes the queued runs, and prints the JSON document under `--json`.
   mutating func runQueuedScenarios() -> ExitCode {
-    for run in runs {
+    let usesProgram = runs.contains { $0.input.host != nil }
+    for var run in runs {
+      run.input.sharesProgram = usesProgram
       if Interrupt.isRequested {
         console.writeErrorLine("interrupted: '\(run.input.reference)' was not run")
         exit = exit.combined(with: .inconclusive)

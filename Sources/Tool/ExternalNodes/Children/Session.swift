@@ -141,7 +141,7 @@ final class Session: @unchecked Sendable {
   func countSignal() { withConversation { signals += 1 } }
 
   /// Adds what only the programs show, so that a run without it does not count as checked.
-  func complete(_ measured: inout Measurements, of scenario: Scenario) {
+  func complete(_ measured: inout RunRecord, of scenario: Scenario) {
     pausedTasks.complete(&measured, of: scenario)
     measured.lacks = withConversation { lacks }
     withConversation { attackers }?.complete(&measured, of: scenario)

@@ -11,10 +11,10 @@ enum ExternalNode: Forging {
   typealias S = External
 
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
-    if case .received(let message, _) = input, message.isReply, replica == nil,
-      message.body.json.parts.count > 2
+    if case .received(let message, _) = input, message.isReply,
+      let request = client?.workload.request(ofError: message)
     {
-      context.measure(.errorAnswer)
+      context.measure(.errorAnswer(request: request))
     }
     switch consume self {
     case .replica(var replica):
@@ -33,12 +33,14 @@ enum ExternalNode: Forging {
     }
   }
 
-  var factsWhenStopped: [External.Fact] {
+  var factsWhenStopped: [External.Fact] { client?.factsWhenStopped ?? [] }
+
+  private var client: Client<ExternalWorkload>? {
     switch self {
-    case .replica: []
-    case .client(let client): client.factsWhenStopped
-    case .attemptingClient(let node): node.client.factsWhenStopped
-    case .clientProgram(let node): node.load.client.factsWhenStopped
+    case .replica: nil
+    case .client(let client): client
+    case .attemptingClient(let node): node.client
+    case .clientProgram(let node): node.load.client
     }
   }
 

@@ -116,6 +116,8 @@ struct ExternalReplica: Node {
     volume?.closeAll()
     if let delay = role?.settings.restartDelay {
       context.setTimer(session.hello.launchTimer, after: delay)
+    } else {
+      context.measure(.programEnded)
     }
   }
 

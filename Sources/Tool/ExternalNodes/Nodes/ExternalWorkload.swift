@@ -59,14 +59,25 @@ struct ExternalWorkload: Workload {
     -> ClientReply<Payload>?
   {
     let parts = message.body.json.parts
-    guard message.isReply, parts.count == 2, let number = parts[0].number, number > 0 else {
+    guard message.isReply, parts.count == 2, let request = parts[0].number.flatMap(id) else {
       return nil
     }
-    let (count, client) = (number - 1).quotientAndRemainder(dividingBy: clientCount)
-    guard count + 1 < 1 << 40 else { return nil }
     return ClientReply(
-      request: client << 40 | (count + 1), replica: sender, result: Payload(parts[1]),
-      slot: message.slot)
+      request: request, replica: sender, result: Payload(parts[1]), slot: message.slot)
+  }
+
+  /// The ID of the request that a reply answers with an error; nil if it has a result.
+  func request(ofError reply: S.Message) -> UInt64? {
+    let parts = reply.body.json.parts
+    guard parts.count > 2 else { return nil }
+    return parts[0].number.flatMap { id(of: $0 % AttemptingClient.stride) }
+  }
+
+  /// The inverse of ``number(of:)``.
+  private func id(of number: UInt64) -> UInt64? {
+    guard number > 0 else { return nil }
+    let (count, client) = (number - 1).quotientAndRemainder(dividingBy: clientCount)
+    return count + 1 < 1 << 40 ? client << 40 | (count + 1) : nil
   }
 
   mutating func didAccept(_ result: Payload, for request: UInt64, _ context: inout Context<S>) {

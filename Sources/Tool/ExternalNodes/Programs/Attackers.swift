@@ -81,7 +81,7 @@ struct Attackers {
     return copies.allSatisfy(senders.contains) && missing.isEmpty
   }
 
-  func complete(_ measured: inout Measurements, of scenario: Scenario) {
+  func complete(_ measured: inout RunRecord, of scenario: Scenario) {
     func count(
       _ nodes: [NodeID], as kind: String, _ noun: String, in field: String,
       _ isActive: (NodeID) -> Bool

@@ -187,7 +187,7 @@ extension ProgramRole {
 
 extension Scenario {
   /// Adds the signals that a run has delivered, and the facts for which its roles have waited.
-  func addRoles(to measured: inout Measurements, signals: UInt64, hasSeen: (String) -> Bool) {
+  func addRoles(to measured: inout RunRecord, signals: UInt64, hasSeen: (String) -> Bool) {
     for role in roles {
       guard let fact = role.value.awaitedFact else { continue }
       measured.listedFaults.append(

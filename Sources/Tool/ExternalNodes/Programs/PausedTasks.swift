@@ -42,7 +42,7 @@ struct PausedTasks {
 
   /// Adds the spins. Marks the listed pauses that have stopped no task, so that they do not count
   /// as checked.
-  func complete(_ measured: inout Measurements, of scenario: Scenario) {
+  func complete(_ measured: inout RunRecord, of scenario: Scenario) {
     measured.spinPlaces = spinPlaces.sorted()
     for pause in scenario.taskPauses
     where !tasks.contains(where: { pause.nodes.contains($0.node) && $0.task == pause.task }) {

@@ -81,6 +81,8 @@ package struct CheckSummary: Sendable {
 
   @Blocks private var failures: [Block] {
     headlines.briefBlocks(atMost: Self.maxSentences)
+    MissedExpectations(cases.map { ($0.record.caseName ?? "", $0.record.requirements) })
+      .row(besides: headlines.prefix(Self.maxSentences))
     let named = described.flatMap { $0.notableProperties.prefix(cases.count == 1 ? .max : 1) }
     named.prefix(Self.maxSentences).map(\.name).withoutDuplicates.compactMap { name in
       named.first { $0.name == name }?.meaning.brief

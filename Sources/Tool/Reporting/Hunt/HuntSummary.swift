@@ -63,12 +63,13 @@ package struct HuntSummary {
     let known = report.violations.count - violations.count
     let unsaved =
       "; a hunt saves no more, so it leaves out \(report.unsavedFailures, of: "failure")"
+    let scope = report.checksOnlySafety ? "; " + Text.onlySafety : ""
     return switch report.outcome {
     case .unmet:
       "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")
         + (report.unsavedFailures > 0 ? unsaved : "")
-    case .met where known > 0: "only \(known, of: "known bug") found in \(work)"
-    case .met: "no violation found in \(work); this is not a proof"
+    case .met where known > 0: "only \(known, of: "known bug") found in \(work)" + scope
+    case .met: "no violation found in \(work)\(scope); this is not a proof"
     case .inconclusive: "after \(work), \(report.unchecked.first?.reason ?? "")"
     }
   }
@@ -85,6 +86,9 @@ package struct HuntSummary {
       Block.lines(violation.explanation.laterLines + stack[shown ?? stack.indices])
     }
     Block.paragraph(violation.needsSentence)
+    if violation.keepsOwnFaults {
+      Block.paragraph(HuntReport.Violation.keptFaultsSentence(for: violation.property))
+    }
     if isWhole { Block.paragraph(history(of: violation)) }
     Block.paragraph(violation.cause ?? "")
     if let reason = violation.replayFailure {
@@ -188,9 +192,9 @@ package struct HuntSummary {
 
   /// The two ways in which a hunt makes its runs cheaper.
   private var shortRuns: Block {
-    let size = report.replicasOfSmallRuns.map { " \($0) replicas and" } ?? ""
+    let size = report.replicasOfSmallRuns.map { ", with \($0) replicas" } ?? ""
     let counts = [
-      (report.smallRuns, "used a smaller scenario, with\(size) only the hunt's faults"),
+      (report.smallRuns, "used a smaller scenario" + size),
       (report.progress == nil ? 0 : report.safetyRuns, "did not check progress"),
     ]
     return .list(

@@ -20,6 +20,8 @@ extension HuntReport {
     public package(set) var cause: String?
     /// The kinds of fault without which the run passes.
     public package(set) var needs: [String] = []
+    /// Whether those include the scenario's own faults, because the property relies on them.
+    package var keepsOwnFaults = false
     /// The reason why the file does not repeat the failure in a new process.
     package var replayFailure: String?
     /// The number of runs that violate the property.
@@ -54,6 +56,10 @@ extension HuntReport {
     public var signature: String? { symptom.signature }
     package var bug: Bug { Bug(symptom, needs: needs) }
     package var title: String { symptom.title }
+
+    package static func keptFaultsSentence(for property: String) -> String {
+      "The scenario's own faults stay, because \(property) fails or is vacuous without any."
+    }
 
     /// Makes it the failure of a saved file, which needs no other file.
     package mutating func belong(to saved: BugFile, replay: String) {

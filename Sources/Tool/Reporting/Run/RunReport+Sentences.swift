@@ -6,8 +6,11 @@ extension RunReport {
   /// The first sentence of a report without violations. It says so if the runs showed nothing.
   var noViolationText: String {
     let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
-    return !verdicts.isEmpty && verdicts.allSatisfy { $0 == .vacuous }
-      ? "Every property is vacuous, so this shows nothing about them." : "No property is violated."
+    if !verdicts.isEmpty, verdicts.allSatisfy({ $0 == .vacuous }) {
+      return "Every property is vacuous, so this shows nothing about them."
+    }
+    let isOnlySafety = scaling.isEmpty && cases.allSatisfy(\.checksOnlySafety)
+    return "No property is violated\(isOnlySafety ? "; " + Text.onlySafety : "")."
   }
 
   /// The first word of the answer. A scenario that also has a case without a failure has passed.
@@ -58,6 +61,10 @@ extension RunReport {
           ("In case \(item.name), \($0.sentence.asClause)", $0.replay)
         }
       }
+  }
+
+  var missedExpectations: MissedExpectations {
+    MissedExpectations(cases.map { ($0.name, $0.requirements) })
   }
 
   /// The first scaling law, or else the systems side by side, or else the first case's figures.

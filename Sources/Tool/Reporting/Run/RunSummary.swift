@@ -66,6 +66,7 @@ package struct RunSummary: Sendable {
 
   @Blocks private var failures: [Block] {
     report.headlines.briefBlocks(atMost: maxHeadlines)
+    report.missedExpectations.row(besides: report.headlines.prefix(maxHeadlines))
     meanings
     if let item = report.cases.first(where: { $0.loadWarning != nil && $0.mainViolation == nil }),
       let text = item.loadWarning
@@ -264,6 +265,7 @@ extension RunReport {
       for spec in item.specs where spec.isRefused {
         Block.line("not checked: \(spec.property): \(spec.refusals.joined(separator: "; "))")
       }
+      for figure in item.figureChecks where !figure.isMet { Block.line("missed: \(figure.name)") }
       if let steps = item.measured.skippedSteps { Block.line("skipped: \(steps)") }
       Block.lines(["digest: \(item.digest)", "replay: \(item.replay)"])
     }

@@ -41,6 +41,9 @@ enum Text {
     return text((0...items.count).last { $0 <= 1 || text($0).count <= columns } ?? 0)
   }
 
+  /// Qualifies a pass in which nothing has demanded progress.
+  static let onlySafety = "only safety was checked"
+
   /// Truncates `text` to `columns`, ending with an ellipsis.
   static func truncated(_ text: String, to columns: Int) -> String {
     text.count <= columns ? text : text.prefix(max(columns - 1, 0)) + "…"

@@ -8,13 +8,15 @@ struct BugClassifier {
   private(set) var failure: HuntReport.Violation
   private var pass: FaultPass
   private let simulator: HuntSimulator
+  private let record: RunRecord
 
   /// Returns nil for a failure that has no run to change, such as a trap.
   ///
-  /// - Parameter keepsPartition: Whether a permanent partition must stay, because a property may
-  ///   rely on it.
+  /// - Parameters:
+  ///   - kept: The faults on which the property relies.
+  ///   - keepsPartition: Whether a permanent partition must stay, because a property may rely on it.
   init?(
-    _ failure: HuntReport.Violation, of run: HuntedRun, keepsPartition: Bool,
+    _ failure: HuntReport.Violation, of run: HuntedRun, kept: [FaultItem], keepsPartition: Bool,
     _ simulator: HuntSimulator
   ) {
     guard let record = run.record, let saved = run.savedScenarios[failure.property] else {
@@ -22,6 +24,9 @@ struct BugClassifier {
     }
     self.failure = failure
     self.simulator = simulator
+    self.record = record
+    simulator.keptFaults = kept
+    simulator.lacksAnswers = run.lacksAnswers
     let rerunner = simulator.rerunner(for: saved, purpose: "needs of \(failure.property)")
     // A child's steps are slow.
     let maxWork: UInt64 = rerunner.system.schema.hello.isEmpty ? 30_000 : 10_000
@@ -29,6 +34,8 @@ struct BugClassifier {
     request.maxEventsInDuration = max(maxWork, 2 * record.events)
     pass = FaultPass(failure.symptom, in: saved, request, rerunner)
     pass.maxWork = maxWork
+    pass.kept = kept
+    if !kept.isEmpty { self.failure = simulator.saving(failure, of: saved, request) }
     if keepsPartition, saved.hasEndlessPartition {
       pass.isAllowed = \.scenario.hasEndlessPartition
     }
@@ -53,7 +60,10 @@ struct BugClassifier {
     if isOne(of: bugs) { return }
     pass.removeKinds(furtherSeeds: Int(min(max(runs, 10), 40)))
     takeMildest()
-    if !bugs.contains(where: { $0.explains(failure.bug) }) { chooseFurtherSeeds() }
+    if bugs.contains(where: { $0.explains(failure.bug) }) { return }
+    pass.removeIdleTriggers(after: record)
+    takeMildest()
+    chooseFurtherSeeds()
   }
 
   private mutating func takeMildest() {

@@ -115,7 +115,7 @@ package struct BugFolder: Sendable {
       file.hasFailed = retest.failing != nil
       state.report.bugFiles.append(file)
       state.report.childFailure = retest.failing?.run.childFailure
-      state.doubt(retest.gap)
+      for gap in retest.gaps { state.doubt(gap) }
       var found = retest.ownBug.map { [($0.seed, $0.failure)] } ?? []
       if let (seed, run) = retest.failing { found += run.violations.map { (seed, $0) } }
       for (seed, var failure) in found {

@@ -15,7 +15,8 @@ struct BugRetest {
   private(set) var isOwnSeedExcused = false
   /// The number of seeds that were tried after the file's own.
   private(set) var furtherSeeds = 0
-  private var isExercised = false
+  private var account = CaseAccount()
+  private var isAudited = false
   private var isOwnRunCutShort = false
   /// The events of the whole run of the file's own seed.
   private var ownEvents: UInt64 = 0
@@ -44,7 +45,6 @@ struct BugRetest {
     let system = input.cases[0].scenario.system
     known = all.filter { $0.input.cases[0].scenario.system == system }.map(\.bug)
     ownBug = all.first { $0.input.source.text == input.source.text }
-    isExercised = ownBug != nil
     var input = input
     input.known = known.map(\.symptom).withoutDuplicates
     self.input = input
@@ -64,16 +64,26 @@ struct BugRetest {
   }
 
   /// Says why the file does not pass, although no seed has shown a bug.
-  var gap: Requirement? {
-    let reason: String? =
-      if let failures = failing?.run.violations {
-        failures.allSatisfy { $0.verdict == .inconclusive } ? failures.first?.explanation : nil
-      } else if isOwnRunCutShort {
-        "a limit has ended the run of \(input.path)"
-      } else {
-        isExercised ? nil : "no seed of \(input.path) exercises \(bug.symptom.property)"
-      }
-    return reason.map { Requirement(bug.symptom.property, uncheckedBecause: $0) }
+  var gaps: [Requirement] {
+    let property = bug.symptom.property
+    func doubt(_ reason: String?) -> [Requirement] {
+      reason.map { [Requirement(property, uncheckedBecause: $0)] } ?? []
+    }
+    if let failures = failing?.run.violations {
+      return failures.allSatisfy { $0.verdict == .inconclusive }
+        ? doubt(failures.first?.explanation) : []
+    }
+    if isOwnRunCutShort { return doubt("a limit has ended the run of \(input.path)") }
+    if ownBug != nil { return [] }
+    var demands = scenario.demands(ofTestFor: bug)
+    if property != HuntReport.trapProperty, !isAudited { demands.properties = [property] }
+    return account.gaps(against: demands).map { gap in
+      var gap = gap
+      gap.reason =
+        gap.subject == property
+        ? "no seed of \(input.path) exercises \(property)" : gap.reason + " in \(input.path)"
+      return gap
+    }
   }
 
   /// Returns the run with only its violations that are no known bug; nil if it has none.
@@ -88,9 +98,7 @@ struct BugRetest {
       run = simulator.simulate(scenario, .swarm, seed: request.seed)
     }
     let property = bug.symptom.property
-    if run.exercised.contains(property) || property == HuntReport.trapProperty {
-      isExercised = true
-    }
+    if let record = run.evidence { account.merge(CaseAccount(record)) }
     if isOwnSeed {
       ownEvents = run.record?.events ?? 0
       isOwnRunCutShort = run.record?.ending.limit != nil || !run.undecided.isEmpty
@@ -98,7 +106,7 @@ struct BugRetest {
         let failures = simulator.audit(run, by: auditor)
       {
         run.violations += failures
-        isExercised = true
+        isAudited = true
       }
     }
     run.violations = run.violations.compactMap { unlessKnown($0, of: run, seed: request.seed) }
@@ -113,7 +121,8 @@ struct BugRetest {
   {
     let isOwn = failure.symptom == ownBug?.bug.symptom
     if var classifier = BugClassifier(
-      failure, of: run, keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
+      failure, of: run, kept: failure.symptom == bug.symptom ? scenario.keptFaults : [],
+      keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
     {
       let isKnown = classifier.isOne(of: known)
       if let broken = classifier.brokenRun { return broken.violations.first }
@@ -149,11 +158,11 @@ extension LoadedScenario {
     input.known = retest.symptomsBeforeFailure
     input.showsOnlyKnownBugs =
       retest.failing == nil && (retest.ownBug != nil || retest.isOwnSeedExcused)
-    input.doubt = retest.gap
+    input.doubts = retest.gaps
     // The run that is shown may lack the failure, such as that of an audit, or expect it.
     if let failure = retest.failing?.run.violations.first {
-      input.doubt = Requirement(
-        path, uncheckedBecause: "seed \(seed) fails: \(failure.explanation)")
+      let reason = "seed \(seed) fails: \(failure.explanation)"
+      input.doubts = [Requirement(path, uncheckedBecause: reason)]
     }
     return input
   }

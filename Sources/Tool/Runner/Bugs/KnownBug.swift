@@ -39,7 +39,8 @@ package struct KnownBug: Sendable {
         return nil
       }
       var classifier = BugClassifier(
-        failure, of: run, keepsPartition: true, input.simulator(for: "known bug, seed \(seed)"))
+        failure, of: run, kept: scenario.keptFaults, keepsPartition: true,
+        input.simulator(for: "known bug, seed \(seed)"))
       return classifier?.isOne(of: [bug]) == false ? nil : (seed, failure)
     }
     guard let (seed, failure) = found else { return nil }

@@ -210,6 +210,7 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
       let reason = "it checks no property; add one under 'formulas:'"
       record.gaps.append(Requirement("a property", uncheckedBecause: reason))
     }
+    if record.properties.allSatisfy({ $0.example == nil }) { record.gaps += input.unusedProgram }
     if let assumed { return assumed.addScope(of: scenario, check, to: &record) }
     record.faultScope = scenario.faultScope(of: check)
     if record.coversAnyDelivery {
@@ -233,7 +234,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         "The budgets leave more nodes dead than the model allows. Raise 'restart', or lower 'crash'."
     }
     record.specs += skippedSpecs
-    record.gaps += scenario.lackOfCorrectServers(adversary: check.byzantine.nodes)
+    var demands = scenario.demandsOnSearch(check)
+    // A property that is named and vacuous says so itself.
+    if record.properties.contains(where: \.isNamed) { demands.requiresAnyProperty = false }
+    record.gaps += (record.isComplete ? CaseAccount(record) : CaseAccount()).gaps(against: demands)
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.

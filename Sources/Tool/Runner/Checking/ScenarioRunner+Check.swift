@@ -71,7 +71,9 @@ extension ScenarioRunner {
         hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", "))
     }
     let loaded = try input.cases.map { scenarioCase throws(RunFailure) in
-      try input.loadForCheck(scenarioCase, options, systems)
+      var one = try input.loadForCheck(scenarioCase, options, systems)
+      one.sharesProgram = input.host != nil
+      return one
     }
     let cases = loaded.map { $0.cases[0] }
     let known = options.properties.filter(cases.flatMap(\.scenario.properties).contains)

@@ -56,8 +56,6 @@ extension FaultGenerator {
   }
 
   /// Begins the names of the rules that ``slowDownForGood()`` adds.
-  static let slowLinksName = "asynchrony"
-
   /// Under asynchrony no delay is too long, even after the faults. The run grows with the delays.
   mutating func slowDownForGood() {
     guard scenario.faultModel.timing == .asynchronous, mayLengthen else { return }
@@ -66,7 +64,8 @@ extension FaultGenerator {
     var rule = LinkRule(from: allNodes, to: allNodes)
     rule.jitter = Self.uniformDelay(
       from: chance(.even) ? .zero : median * (factor / 2), to: median * factor)
-    edited.linkRules.append(Named(Self.slowLinksName + "\(edited.linkRules.count)", rule))
+    let name = Named<LinkRule>.slowForGoodPrefix + "\(edited.linkRules.count)"
+    edited.linkRules.append(Named(name, rule))
     edited.lengthen(by: Ticks((profile.times.last ?? 0) / 4) * factor)
   }
 

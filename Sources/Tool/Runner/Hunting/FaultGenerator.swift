@@ -19,8 +19,6 @@ struct FaultGenerator {
   var demandsProgress = true
   /// The properties with a time bound of their own.
   var timeBound: [String] = []
-  /// The formulas that may wait for the effect of one of the scenario's own faults.
-  var formulasOfOwnFaults: [String] = []
   /// False if a property may depend on the time at which the liveness phase begins.
   var mayMovePhase = true
   /// Grows by one with each run of a recipe, so that a source can go through a list.
@@ -82,7 +80,8 @@ struct FaultGenerator {
     if !drawnFields.isEmpty, chance(.even) {
       let fields = drawnFields.filter { !["stores", "links", "clocks"].contains($0) }
       edited.faults.removeAll { fields.contains($0.field) }
-      if edited.faults != scenario.faults { leaveOut(formulasOfOwnFaults) }
+      // The scenario's formulas may rely on its faults.
+      if edited.faults != scenario.faults { leaveOut(scenario.formulas.map(\.name)) }
     }
     // The added faults must end at every living replica, unless the scenario chooses a core.
     if scenario.liveness?.chosenCore == nil { edited.healAllSurvivors() }

@@ -17,6 +17,8 @@ struct Hunt {
   private let shares: WorkShares
   private let smallestCase: Int
   private let singleAttackCount: UInt64
+  /// By case and property, for those that have failed.
+  private var reliances: [[String]: FaultReliance?] = [:]
 
   /// A run, with its case, and the arm that pays for it.
   private typealias Planned = (caseIndex: Int, order: RunOrder, arm: Int?)
@@ -190,6 +192,16 @@ struct Hunt {
     if !isAccepted { state.failedRuns += 1 }
   }
 
+  private mutating func reliance(
+    of property: String, in hunted: HuntedCase, _ simulator: HuntSimulator
+  ) -> FaultReliance? {
+    let key = [hunted.scenarioCase.name, property]
+    if let known = reliances[key] { return known }
+    let found = hunted.reliance(of: property, simulator)
+    reliances[key] = .some(found)
+    return found
+  }
+
   /// Returns the failure with its needs, and the trap that a milder run may have met.
   private mutating func classify(
     _ failure: HuntReport.Violation, of run: HuntedRun, _ hunted: HuntedCase
@@ -197,9 +209,15 @@ struct Hunt {
     let bugs = state.report.violations.map(\.bug)
     let isFurther = !bugs.contains { $0.explains(failure.bug) }
     let simulator = hunted.simulator(label: label + "\(state.next)")
+    let reliance = reliance(of: failure.property, in: hunted, simulator)
+    let own = reliance?.faults(among: run.ownFaults) ?? []
+    let kept = own.filter { run.scenario?.has([$0]) == true }
+    // The strategy has taken away a fault without which the property cannot hold.
+    if kept != own, reliance?.failsWithoutFaults == true { return [] }
     guard
       var classifier = BugClassifier(
-        failure, of: run, keepsPartition: hunted.scenarioCase.scenario.staysPartitioned, simulator),
+        failure, of: run, kept: kept, keepsPartition: hunted.scenarioCase.scenario.staysPartitioned,
+        simulator),
       !isFurther || state.report.hasRoom
     else { return [failure] }
     if isFurther { onBug(failure) }

@@ -10,6 +10,10 @@ final class HuntSimulator {
   var maxEventsInDuration = UInt64.max
   /// Raises the number of further seeds in the saved files.
   var furtherSeeds = 0
+  /// The faults that the saved files list under `keeps`.
+  var keptFaults: [FaultItem] = []
+  /// Whether the saved files of violations need no answer to pass.
+  var lacksAnswers = false
   private let input: LoadedScenario
   private let caseName: String
   /// The properties whose verdicts do not count.
@@ -89,6 +93,7 @@ final class HuntSimulator {
       run.violations.append(saving(doubt, of: scenario, request))
     }
     work += run.record?.work(in: input.system(of: scenario).schema) ?? 0
+    lacksAnswers = run.lacksAnswers
     for property in run.record?.properties ?? [] {
       guard let symptom = Symptom(of: property.name, property.result) else { continue }
       var alone = scenarioThatShows(symptom, property.result, in: scenario, request)
@@ -106,7 +111,18 @@ final class HuntSimulator {
         $0.result.verdict == .inconclusive && $0.result != .lacksLivenessPhase
       }.map(\.name)
     }
+    if hasOwnStall(run, in: scenario) { run.excuseUnansweredRequests() }
     return run
+  }
+
+  /// Whether a property of the user's has failed for a lack of progress. Unanswered requests are
+  /// then a part of that bug.
+  private func hasOwnStall(_ run: HuntedRun, in scenario: Scenario) -> Bool {
+    run.violations.count > 1
+      && run.violations.contains {
+        $0.property != RequestWaits.property
+          && input.system(of: scenario).demandsProgress(by: $0.property, in: scenario)
+      }
   }
 
   /// A saved file checks these too, because a fix may break them. Whether progress is due depends
@@ -203,6 +219,11 @@ final class HuntSimulator {
     saved.asksForCoverage = false
     var bug = SavedBug(failure.symptom, needs: failure.needs.compactMap(SavedBug.Need.init))
     bug.furtherSeeds = max(bug.furtherSeeds, furtherSeeds)
+    bug.keptFaults = keptFaults.map(saved.path)
+    failure.keepsOwnFaults = !keptFaults.isEmpty
+    if lacksAnswers, failure.verdict == .violated, failure.signature == nil {
+      saved.allowLackOfAnswers()
+    }
     saved.bug = bug
     let digest = Hashing.blake2b(Array(saved.yaml.utf8)).hex.prefix(8)
     saved.name = "\(saved.name.prefix(48))-\(digest)"

@@ -7,13 +7,6 @@ import NocturneSimulation
 /// All that a hunt has learnt so far. It can be saved, resumed, and merged with other shards.
 @Canonical
 package struct HuntState: Canonical {
-  /// The faults that a case lists, and its runs that had them all.
-  @Canonical
-  struct OwnFaults: Canonical {
-    var runs: UInt64 = 0
-    var faults: [ListedFault] = []
-  }
-
   package var report: HuntReport
   /// The number of the next run.
   var next: UInt64
@@ -23,19 +16,17 @@ package struct HuntState: Canonical {
   /// The runs that have shown a bug which is not known.
   var failedRuns: UInt64 = 0
   /// By case.
-  private var listed: [OwnFaults]
+  private var accounts: [CaseAccount]
   /// For each subject, the first reason why a run has left it unchecked.
   private var doubts: [Requirement] = []
   /// The properties that were still pending when the scenario's `limits` ended a run.
   private var undecided: [String] = []
-  /// Whether a run that demands progress has come to its end.
-  private var hasEndedWholeRun = false
 
   init(_ report: HuntReport, next: UInt64, work: WorkShares.Counts, caseCount: Int) {
     self.report = report
     self.next = next
     self.work = work
-    listed = Array(repeating: OwnFaults(), count: caseCount)
+    accounts = Array(repeating: CaseAccount(), count: caseCount)
   }
 
   package mutating func doubt(_ gap: Requirement?) {
@@ -45,36 +36,31 @@ package struct HuntState: Canonical {
   /// Adds the runs of another shard of the same hunt.
   package mutating func merge(_ other: Self) {
     report.merge(other.report)
-    for (index, own) in zip(listed.indices, other.listed) {
-      listed[index].runs += own.runs
-      ListedFault.merge(own.faults, into: &listed[index].faults)
-    }
+    for (index, account) in zip(accounts.indices, other.accounts) { accounts[index].merge(account) }
     for gap in other.doubts { doubt(gap) }
     undecided = (undecided + other.undecided).withoutDuplicates
-    hasEndedWholeRun = hasEndedWholeRun || other.hasEndedWholeRun
+  }
+
+  /// Writes into the report what the accounts of the cases show, and what they lack.
+  mutating func closeAccounts(of cases: [HuntedCase]) {
+    for (hunted, account) in zip(cases, accounts) where account.runs > 0 {
+      report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
+      report.coverage.add(.property, account.exercised, areReached: true)
+    }
+    report.checksOnlySafety = !zip(cases, accounts).contains { hunted, account in
+      account.exercised.contains { hunted.demand(of: $0).isProgress }
+    }
+    report.gaps = gaps(in: cases)
   }
 
   /// The things that the scenario asks for, and that no run has checked.
-  func gaps(in cases: [HuntedCase]) -> [Requirement] {
-    let vacuous = report.coverage.unreached(.property)
-    let all = zip(cases, listed).flatMap { hunted, own -> [Requirement] in
-      let scenario = hunted.scenarioCase.scenario
-      func isExcused(_ subject: String) -> Bool {
-        scenario.expectations.contains {
-          $0.verdicts?.contains(.vacuous) != false && ($0.subject + ".").hasPrefix(subject + ".")
-        }
-      }
-      // `--spec` takes every module of a system, and a scenario need not reach them all.
-      let idleSpecs = hunted.specs.allSatisfy(vacuous.contains) ? hunted.specs : []
-      let unused = (scenario.namedProperties + idleSpecs).filter {
-        vacuous.contains($0) && !isExcused($0)
-      }
-      let hidden = vacuous.filter { report.knownPanicRuns > 0 && !isExcused($0) }.map {
-        Requirement($0, uncheckedBecause: "no run without a known panic has checked \($0)")
-      }
-      return scenario.lackOfCorrectServers() + hidden
-        + unused.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
-        + own.faults.compactMap { $0.gap(after: own.runs) }.filter { !isExcused($0.subject) }
+  private func gaps(in cases: [HuntedCase]) -> [Requirement] {
+    let hasCases = report.coverage.all(.case).count > 1
+    let explained = doubts.map(\.subject) + undecided
+    let all = zip(cases, accounts).flatMap { hunted, account in
+      hunted.gaps(in: account, afterKnownPanics: report.knownPanicRuns > 0)
+        .filter { !explained.contains($0.subject) }
+        .map { hasCases ? $0.inCase(hunted.scenarioCase.name) : $0 }
     }
     let open = undecided.map {
       Requirement(
@@ -84,15 +70,13 @@ package struct HuntState: Canonical {
           ? "\($0) was still pending at the interrupt"
           : "\($0) was still pending when a run reached a limit; raise 'limits', or lower 'settle'")
     }
-    let lacksProgress =
-      !hasEndedWholeRun && report.coverage.isMeasured && cases.contains(where: \.checks.progress)
-    let progress = Requirement(
-      "progress", uncheckedBecause: "no run that demands progress came to its end")
-    // If the only case has not run, the report says that no run came to its end.
-    let idle = report.coverage.all(.case).count > 1 ? report.coverage.unreached(.case) : []
-    let unrun = idle.map { Requirement("case \($0)", uncheckedBecause: "case \($0) never ran") }
-    return (doubts + open + unrun + all + idleTwins(in: cases) + (lacksProgress ? [progress] : []))
-      .withoutDuplicates
+    // Without any run, the report says that none came to its end.
+    let idle = hasCases || report.coverage.isMeasured ? report.coverage.unreached(.case) : []
+    let unrun = idle.map {
+      let reason = hasCases ? "case \($0) never ran" : "the scenario never ran"
+      return Requirement("case \($0)", uncheckedBecause: reason + " with its own load and faults")
+    }
+    return (doubts + open + unrun + all + idleTwins(in: cases)).withoutDuplicates
   }
 
   /// Says so if servers exchange packets, and none of several twins has taken part in that.
@@ -143,9 +127,7 @@ package struct HuntState: Canonical {
   }
 
   mutating func countCoverage(of run: HuntedRun, _ hunted: HuntedCase, at index: Int) {
-    if run.refusal == nil, !run.isSmall {
-      report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
-    }
+    if let own = hunted.account(of: run) { accounts[index].merge(own) }
     report.coverage.add(.omitted, run.omitted, areReached: false)
     if let panic = run.byzantinePanic ?? run.record?.measured.excusedPanic {
       report.coverage.add(.attack, [panic], areReached: false)
@@ -166,13 +148,6 @@ package struct HuntState: Canonical {
     undecided += run.undecided.filter { !undecided.contains($0) }
     report.coverage.add(.progress, run.undemanded, areReached: false)
     guard let record = run.record else { return }
-    if run.demandsProgress, !run.endsAtKnownPanic, record.ending.limit == nil {
-      hasEndedWholeRun = true
-    }
-    // If the hunt has added a behaviour of the same kind, the scenario's own has another name.
-    let own = record.listedFaults.filter { !run.isSmall && hunted.listedFaults.contains($0.name) }
-    ListedFault.merge(own, into: &listed[index].faults)
-    if own.count >= hunted.listedFaults.count { listed[index].runs += 1 }
     doubt(record.standstill.map { Requirement("the run", uncheckedBecause: $0) })
     report.ignoredFacts = report.ignoredFacts ?? record.measured.ignoredFactsText
     report.lacks = Measurements.merge(lacks: report.lacks, record.lacks)
@@ -182,8 +157,7 @@ package struct HuntState: Canonical {
     if !run.isSmall { report.progress = ProgressBound.merging([report.progress, record.progress]) }
     report.coverage.isMeasured = true
     // Other parameters can make further properties apply.
-    report.coverage.add(.checked, run.exercised, areReached: true)
-    report.coverage.add(.property, run.exercised, areReached: true)
+    report.coverage.add(.checked, record.properties.map(\.name), areReached: true)
     let facts = zip(hunted.schema.emittedFacts, record.factCounts).filter { $1 > 0 }
     for names in facts.map({ hunted.schema.formulaNames(of: $0.0) }) {
       report.coverage.add(.fact, names, areReached: true)

@@ -1,6 +1,7 @@
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
+import NocturneSimulation
 
 // The simulator decides progress. A hunt only chooses whether a run has a liveness phase.
 extension HuntedCase {
@@ -10,19 +11,15 @@ extension HuntedCase {
   ) -> Run {
     let checked = scenario.properties.compactMap { demands[$0] }
     let needsPhase = checked.contains { $0.awaitsHealing || recipe.endsFaults && $0.isLiveness }
-    guard scenario.liveness == nil, needsPhase else { return simulate(scenario) }
-    // The system's own deadline does not allow for the delays and timeouts of a calm run.
-    let liftsDeadline = recipe.strategy == .calm && schema.implements.contains(.deadline)
-    var healed = try? scenario.addingLivenessPhase(
-      deadline: liftsDeadline ? scenario.timeBeyondBound : nil)
-    if checked.contains(where: \.needsLivenessPhase), healed?.liveness?.after == scenario.duration {
-      // A formula about `healed` would otherwise see that fact for only one instant.
-      healed = healed?.lasting(until: scenario.duration + scenarioCase.scenario.duration - Ticks(1))
-    }
+    guard scenario.liveness == nil, needsPhase || demandsAnswers else { return simulate(scenario) }
     if !recipe.endsFaults {
-      // Progress is due without any help. Only a formula that names `healed` needs the phase.
-      let plain = simulate(scenario)
-      guard let healed, !plain.hasNewSymptom, plain.undecided.isEmpty else { return plain }
+      // The scenario's progress is due without any help. Only a formula that names `healed` needs
+      // the phase. So do unanswered requests, because the scenario's faults may never end.
+      var plain = simulate(scenario)
+      let hasOpenRequests = demandsAnswers && plain.excuseUnansweredRequests()
+      guard needsPhase || hasOpenRequests, !plain.hasNewSymptom, plain.undecided.isEmpty,
+        let healed = addingPhase(to: scenario, recipe)
+      else { return plain }
       var run = doubtingEndOfPartition(simulate(healed))
       // Only its needs show whether a failure with a known symptom is that bug.
       for failure in plain.violations where run.savedScenarios[failure.property] == nil {
@@ -31,7 +28,9 @@ extension HuntedCase {
       }
       return run
     }
-    if let healed { return doubtingEndOfPartition(simulate(healed)) }
+    if let healed = addingPhase(to: scenario, recipe) {
+      return doubtingEndOfPartition(simulate(healed))
+    }
     var short = scenario
     short.settle = 1
     var run = simulate(short)
@@ -40,6 +39,19 @@ extension HuntedCase {
     run.undecided = []
     run.record?.measured.progress = nil
     return run
+  }
+
+  /// Returns nil if no liveness phase is possible.
+  private func addingPhase(to scenario: Scenario, _ recipe: HuntRecipe) -> Scenario? {
+    // The system's own deadline does not allow for the delays and timeouts of a calm run.
+    let liftsDeadline = recipe.strategy == .calm && schema.implements.contains(.deadline)
+    let healed = try? scenario.addingLivenessPhase(
+      deadline: liftsDeadline ? scenario.timeBeyondBound : nil)
+    guard scenario.properties.contains(where: { demands[$0]?.needsLivenessPhase == true }),
+      healed?.liveness?.after == scenario.duration
+    else { return healed }
+    // A formula about `healed` would otherwise see that fact for only one instant.
+    return healed?.lasting(until: scenario.duration + scenarioCase.scenario.duration - Ticks(1))
   }
 
   /// An added liveness phase ends every partition, but a property may rely on a permanent one.

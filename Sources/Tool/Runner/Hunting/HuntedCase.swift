@@ -26,8 +26,8 @@ struct HuntedCase: Sendable {
   let checks: (progress: Bool, safety: Bool)
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
-  /// The names of the faults that the scenario lists, before the hunt adds its own.
-  let listedFaults: [String]
+  /// The faults that the scenario lists, before the hunt adds its own.
+  let listedFaults: [ListedFault]
   /// The case without the fields that do not affect a run.
   private let plain: ScenarioCase
   /// The top-level fields of which the case draws some part.
@@ -40,6 +40,9 @@ struct HuntedCase: Sendable {
   private(set) var worlds: [SmallWorld] = []
 
   var strategies: [HuntStrategy] { recipes.map(\.strategy).withoutDuplicates }
+
+  /// Whether the hunt adds its own demand that requests get answers.
+  var demandsAnswers: Bool { addedProperties.contains(RequestWaits.property) }
 
   /// The faults that the model allows, and that a short hunt may never draw.
   var allowedFaults: [FaultKind] {
@@ -67,7 +70,8 @@ struct HuntedCase: Sendable {
     drawnFields = Set(scenario.draw.map { String($0.name.prefix { $0 != "." }) }).sorted()
     let system = input.system(of: scenario).variant(for: scenario)
     schema = system.schema
-    let names = (scenario.properties + schema.tuning.lemmas).withoutDuplicates
+    let ownLemmas = schema.tuning.lemmas.filter { $0 != RequestWaits.property }
+    let names = (scenario.properties + ownLemmas).withoutDuplicates
     let all = (names + schema.properties).withoutDuplicates.map {
       ($0, system.demand(scenario, $0))
     }
@@ -96,7 +100,7 @@ struct HuntedCase: Sendable {
     let request = RunProfile.request(seed: scenario.seeds.first)
     let first = try input.runUnlessItTraps(scenarioCase, request)
     profile = RunProfile(first, scenario, schema)
-    listedFaults = scenario.requiresCoverage ? first?.record.listedFaults.map(\.name) ?? [] : []
+    listedFaults = first?.record.listedFaults ?? []
     if first == nil {
       let trap = (try? plain.samplingRandomFields(seed: request.seed)).map {
         simulator(label: "").saving(.trap, of: $0.scenario, request)
@@ -137,8 +141,8 @@ struct HuntedCase: Sendable {
     }
   }
 
-  /// The scenario's own formulas that wait for something. That may come only with its own faults
-  /// and its whole load, as a recovery or the hundredth commit does.
+  /// The scenario's own formulas that wait for something. That may come only with its whole load,
+  /// as the hundredth commit does.
   private var waitingFormulas: [String] {
     let scenario = scenarioCase.scenario
     return scenario.formulas.map(\.name).filter(scenario.properties.contains).filter {
@@ -267,6 +271,11 @@ struct HuntedCase: Sendable {
     }
     run.demandsProgress = demandsProgress
     run.isSmall = world != nil
+    run.ownFaults = written.faultItems
+    if written.liveness == nil, run.scenario?.liveness != nil, let load = run.record?.load {
+      // The later answers have come without the scenario's faults.
+      run.record?.hasAnswer = load.hasAnswer
+    }
     run.untried = untried
     run.work = simulator.work
     return run
@@ -310,6 +319,7 @@ struct HuntedCase: Sendable {
     if addedProperties.isEmpty { return scenario }
     var edited = scenario
     edited.chosenProperties = scenario.properties + addedProperties
+    if demandsAnswers, !checks.progress { edited.allowRetriesWithAllServers() }
     return try edited.validated()
   }
 
@@ -322,7 +332,6 @@ struct HuntedCase: Sendable {
     var generator = FaultGenerator(
       drawn, schema, profile, drawnFields: isSmall ? [] : drawnFields, random: random)
     generator.timeBound = drawn.properties.filter { demands[$0]?.hasOwnDeadline == true }
-    generator.formulasOfOwnFaults = worlds.first?.leftOut ?? waitingFormulas
     generator.mayMovePhase = !drawn.properties.contains { demands[$0]?.needsLivenessPhase == true }
     return generator
   }
@@ -344,6 +353,15 @@ struct HuntedCase: Sendable {
     return generator
   }
 
+  /// Returns nil unless a property relies on the case's own faults.
+  func reliance(of property: String, _ simulator: HuntSimulator) -> FaultReliance? {
+    let seed = scenarioCase.scenario.seeds.first
+    guard let scenario = try? drawScenario(seed: seed) else { return nil }
+    return FaultReliance(
+      of: property, in: scenario, simulator.request(for: scenario, seed: seed),
+      simulator.rerunner(for: scenario, purpose: property))
+  }
+
   func meaning(of property: String) -> String { input.meaning(of: property, in: scenarioCase) }
 }
 
@@ -357,16 +375,4 @@ extension LoadedScenario {
       return nil
     }
   }
-}
-
-extension Scenario {
-  /// Whether `expect:` allows this verdict for a property.
-  func allows(_ verdict: Verdict, for property: String) -> Bool {
-    expectations.contains { $0.subject == property && $0.verdicts?.contains(verdict) == true }
-  }
-}
-
-extension ScenarioExpectation {
-  /// The verdicts that it allows; nil if it is about a figure.
-  var verdicts: [Verdict]? { if case .verdict(let verdicts, _) = content { verdicts } else { nil } }
 }

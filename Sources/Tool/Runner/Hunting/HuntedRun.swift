@@ -1,6 +1,7 @@
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
+import NocturneSimulation
 
 /// The result of one run of a hunt.
 struct HuntedRun: Sendable {
@@ -26,6 +27,8 @@ struct HuntedRun: Sendable {
   var demandsProgress = true
   /// Whether it is a run of a ``SmallWorld``.
   var isSmall = false
+  /// The faults of its case or small world, before the hunt has added any.
+  var ownFaults: [FaultItem] = []
   var isAudited = false
   /// The scenario of `record`.
   var scenario: Scenario?
@@ -40,11 +43,41 @@ struct HuntedRun: Sendable {
 
   var hasNewSymptom: Bool { violations.contains { !known.contains($0.symptom) } }
 
-  /// The properties that the run has put to the test.
-  var exercised: [String] {
-    guard let record, !endsAtKnownPanic else { return [] }
-    return record.properties.filter { ![.vacuous, .inconclusive].contains($0.result.verdict) }
-      .map(\.name)
+  /// Whether the hunt has taken away none of ``ownFaults``.
+  var hasOwnFaults: Bool { scenario?.has(ownFaults) == true }
+
+  /// The record for the account of its case; nil unless it has that case's own load and faults.
+  ///
+  /// A failure may be a known bug, which excuses no lack of evidence. So it counts only as a check.
+  var evidence: RunRecord? {
+    guard var record, !isSmall, hasOwnFaults else { return nil }
+    if endsAtKnownPanic { record.properties = [] }
+    for symptom in record.symptoms {
+      let index = record.properties.firstIndex { $0.name == symptom.property }
+      if let index { record.properties[index].result = MonitorResult(.holds) }
+    }
+    return record
+  }
+
+  /// Whether its faults have kept every request from an answer.
+  var lacksAnswers: Bool {
+    guard let record, scenario?.awaitsAnswers == true else { return false }
+    return !record.hasAnswer && ![.violation, .nodeFailure].contains(record.ending)
+  }
+
+  /// Takes back the demand for answers. Returns whether the run has missed it.
+  @discardableResult
+  mutating func excuseUnansweredRequests() -> Bool {
+    let name = RequestWaits.property
+    guard violations.contains(where: { $0.property == name }) || undecided.contains(name) else {
+      return false
+    }
+    violations.removeAll { $0.property == name }
+    undecided.removeAll { $0 == name }
+    savedScenarios[name] = nil
+    record?.properties.removeAll { $0.name == name }
+    if violations.isEmpty { record?.measured.progress = nil }
+    return true
   }
 
   func result(of property: String) -> MonitorResult? { record?.result(of: property) }

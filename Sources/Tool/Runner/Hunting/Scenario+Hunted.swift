@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneOutcomes
 
 // The edits by which a hunt gives a run its liveness phase, and more time.
 extension Scenario {
@@ -52,6 +53,18 @@ extension Scenario {
     faults.contains {
       $0.times?.until == .never && [.symmetric, .oneWay].contains($0.separation?.shape)
     }
+  }
+
+  /// Raises the default bound on progress until a client can try each server after the duration.
+  mutating func allowRetriesWithAllServers() {
+    guard settle == ProgressBound.defaultSettle, let wait = parameters.duration("retryLimit") else {
+      return
+    }
+    setBound(to: max(duration * settle, duration + wait * UInt64(serverNodes.count + 1)))
+  }
+
+  mutating func setBound(to bound: Ticks) {
+    settle = (bound.microseconds - 1) / duration.microseconds + 1
   }
 
   /// A time that a run without faults does not reach, even if the hunt doubles its duration.

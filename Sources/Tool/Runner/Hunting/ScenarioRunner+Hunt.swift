@@ -146,7 +146,7 @@ extension ScenarioRunner {
       confirm(&state.report.violations[index], of: input)
     }
     for gap in input.endChildren() where !Interrupt.isRequested { state.doubt(gap) }
-    state.report.gaps = state.gaps(in: hunt.cases)
+    state.closeAccounts(of: hunt.cases)
     state.report.isInterrupted = Interrupt.isRequested
     return state
   }

@@ -1,8 +1,8 @@
 import NocturneKit
 import NocturneOutcomes
 
-/// A short form of a case, without its own faults and with less load. Most bugs need only a few
-/// requests, so a hunt makes many cheap runs there.
+/// A short form of a case, with less load. Of the case's faults, it has only the Byzantine and the
+/// dead nodes. Most bugs need only a few requests, so a hunt makes many cheap runs there.
 struct SmallWorld: Sendable {
   let scenario: Scenario
   let profile: RunProfile
@@ -21,19 +21,22 @@ struct SmallWorld: Sendable {
     whole.eventCount < eventsOfLargeCase ? [1] : [1, 2, 3]
   }
 
-  /// Returns nil if the run without faults fails, or if nothing would be left to check.
+  /// Returns nil if its first run fails, or if nothing would be left to check.
   ///
   /// - Parameter waiting: The formulas that stay only if that run meets them.
   init?(
     _ form: Scenario, of whole: Scenario, waiting: [String], first: RunOutcome,
     _ schema: SystemSchema
   ) {
-    // With a faulty node in the case, a formula may rely on the others being correct.
-    let hasLastingFault =
-      !whole.byzantineNodes.union(whole.nodesThatMayStop).isEmpty || whole.staysPartitioned
-    let leftOut = waiting.filter {
-      hasLastingFault || ![.holds, .presumablyHolds].contains(first.record.result(of: $0)?.verdict)
-    }
+    // Any formula of the scenario may rely on a fault that it is sure to get.
+    let lacksFault =
+      !form.has(whole.faultItems.filter { !$0.isRandom }) || !whole.chosenLeaders.isEmpty
+    let leftOut =
+      lacksFault
+      ? whole.formulas.map(\.name).filter(whole.properties.contains)
+      : waiting.filter {
+        ![.holds, .presumablyHolds].contains(first.record.result(of: $0)?.verdict)
+      }
     let kept = form.properties.filter { !leftOut.contains($0) }
     guard first.record.symptoms.allSatisfy({ leftOut.contains($0.property) }),
       leftOut.isEmpty || kept.contains(where: { $0 != Panic.property })
@@ -66,8 +69,10 @@ extension Scenario {
       edit(&edited)
       if edited != small, let valid = try? edited.reloaded() { small = valid }
     }
-    attempt { $0.removeOwnFaults() }
-    guard small.hasNoFaults else { return nil }
+    attempt { $0.removePassingFaults() }
+    guard small.faults.count == faultsOfFaultyNodes.count, small.chosenLeaders.isEmpty else {
+      return nil
+    }
     if mayLoseReplicas(schema) {
       attempt { $0.cluster.replicas = sizeModel.sizeBound.minReplicas(faults: 1) }
     }
@@ -76,15 +81,34 @@ extension Scenario {
     // The end of a closed loop shows only in a run.
     let observed = profile.endOfLoad.map { Ticks($0.microseconds / UInt64(loadDivisor)) }
     let end = planned.map { $0 ?? observed ?? duration }.max() ?? profile.endOfFirstWork
-    attempt { $0.shorten(to: max((end + profile.startup) * 2, .milliseconds(1))) }
+    let lastFault = small.faults.map(\.from).max() ?? .zero
+    attempt { $0.shorten(to: max((end + profile.startup) * 2, lastFault * 2, .milliseconds(1))) }
     return small
   }
 
+  /// The faults that make a node Byzantine or dead. They use up the fault model's bound, so a
+  /// property may rely on the other nodes being correct.
+  private var faultsOfFaultyNodes: [Fault] {
+    let dead = nodesThatMayStop.subtracting(revivedNodes)
+    let damaged = faultPlan.nodesWithByzantineStores
+    return faults.compactMap { fault in
+      switch fault.effect {
+      case .byzantine: return fault
+      case .store: return fault.nodes.subtracting(damaged).isEmpty ? fault : nil
+      case .crash, .pause:
+        let nodes = fault.nodes.intersection(dead)
+        return fault.stopsForGood && !nodes.isEmpty ? fault.with { $0.nodes = nodes } : nil
+      case .partition: return fault.belongsToDeath(of: dead) ? fault : nil
+      case .clock, .link: return nil
+      }
+    }
+  }
+
   /// The time at which faults end is an assumption of the scenario, so it stays as GST.
-  private mutating func removeOwnFaults() {
-    faults = []
+  private mutating func removePassingFaults() {
+    faults = faultsOfFaultyNodes
+    removeFaultItems { if case .fault = $0 { false } else { true } }
     chosenLeaders = []
-    operatorRules = []
     if let after = liveness?.after { chosenGST = min(gst, after) }
     liveness = nil
     removeLinkFaults()
@@ -121,9 +145,5 @@ extension Scenario {
     duration = time
     setBound(to: bound)
     if gst != .never { chosenGST = min(gst, time - Ticks(1)) }
-  }
-
-  fileprivate mutating func setBound(to bound: Ticks) {
-    settle = (bound.microseconds - 1) / duration.microseconds + 1
   }
 }

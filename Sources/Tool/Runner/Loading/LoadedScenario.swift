@@ -18,8 +18,10 @@ package struct LoadedScenario: Sendable {
   var known: [Symptom] = []
   /// Whether its seed fails only by known bugs, and so does every further seed.
   var showsOnlyKnownBugs = false
-  /// The reason why it must not pass, even if its seed does.
-  var doubt: Requirement?
+  /// The reasons why it must not pass, even if its seed does.
+  var doubts: [Requirement] = []
+  /// Whether another scenario of the command uses the program of `--node`.
+  package var sharesProgram = false
   package let path: String
   /// The chosen cases, at least one, in the order of the file.
   package let cases: [ScenarioCase]
@@ -62,7 +64,9 @@ package struct LoadedScenario: Sendable {
         RunDiagnostic.unknownCase, at: 1, "'\(word)' has no case '\(name)'",
         hint: DidYouMean.hint(for: name, among: caseNames, kind: "cases"))
     }
-    if !CommandLineText.nodeOptions.isEmpty, !["replay", "shrink"].contains(command), !isAboutChild
+    // A saved failure may be from a shipped case of a file that uses the program.
+    if !unusedProgram.isEmpty, !["replay", "shrink"].contains(command),
+      cases[0].scenario.bug == nil, cases[0].scenario.schedule == nil, !hasCaseWithProgram
     {
       throw line.inputError(
         ScenarioDiagnostic.unknownSystem, at: 1,
@@ -73,12 +77,16 @@ package struct LoadedScenario: Sendable {
     if command != "check" { try validateSpecs(command: command) }
   }
 
-  /// Whether any case of the file uses the program of `--node`. If not, a pass would only seem to
-  /// be about that program. A saved failure may be from a shipped case of such a file.
-  private var isAboutChild: Bool {
-    if host != nil || cases[0].scenario.bug != nil || cases[0].scenario.schedule != nil {
-      return true
-    }
+  /// Says so if no case of the command uses the program of `--node`. A pass would only seem to be
+  /// about that program.
+  var unusedProgram: [Requirement] {
+    guard !CommandLineText.nodeOptions.isEmpty, host == nil, !sharesProgram else { return [] }
+    let reason = "it uses the shipped system '\(cases[0].scenario.system)', and not your program"
+    return [Requirement("--node", uncheckedBecause: reason)]
+  }
+
+  /// Whether any case of the file uses the program of `--node`, selected or not.
+  package var hasCaseWithProgram: Bool {
     var whole = source
     whole.caseName = nil
     return (try? LoadedScenario(stored: whole, path: path, seeds: seeds, systems))?.host != nil

@@ -13,6 +13,8 @@ struct FaultPass {
   private(set) var request: RunRequest
   /// Whether a milder run may replace the failure.
   var isAllowed: (FailingRun) -> Bool = { _ in true }
+  /// The faults that must stay, because the property relies on them.
+  var kept: [FaultItem] = []
   /// The most events that the runs without one kind of fault may take.
   var maxWork = UInt64.max
   private let symptom: Symptom
@@ -35,7 +37,7 @@ struct FaultPass {
   mutating func remove(_ kind: SavedBug.Need) -> Bool {
     if tried.contains(kind) { return false }
     tried.append(kind)
-    return keep(scenario.removing(kind, forProgress: isStall), offsets: 0...0)
+    return keep(scenario.removing(kind, forProgress: isStall, kept: kept), offsets: 0...0)
   }
 
   /// Tries each kind of fault with the failure's own seed, and then with further ones.
@@ -43,7 +45,7 @@ struct FaultPass {
     for kind in needs { remove(kind) }
     // A race may vanish by chance, but a stall rarely does.
     for kind in needs where !isStall {
-      _ = keep(scenario.removing(kind, forProgress: isStall), offsets: 1...furtherSeeds)
+      _ = keep(scenario.removing(kind, forProgress: isStall, kept: kept), offsets: 1...furtherSeeds)
     }
   }
 
@@ -56,11 +58,25 @@ struct FaultPass {
     }
   }
 
+  /// Takes out the triggers that have not fired in the failure, so that its test can demand the rest.
+  ///
+  /// - Parameter first: The record of the failure before this pass.
+  mutating func removeIdleTriggers(after first: RunRecord) {
+    let idle = (mildest?.outcome.record ?? first).listedFaults.filter { !$0.isInjected }.map(\.path)
+    let removed = scenario.faults.filter { $0.trigger != nil }.map(FaultItem.fault).filter {
+      idle.contains(scenario.path(of: $0)) && !kept.contains($0)
+    }
+    if removed.isEmpty { return }
+    var milder = scenario
+    milder.removeFaultItems(where: removed.contains)
+    _ = keep(milder, offsets: 0...0)
+  }
+
   /// Goes on with the milder scenario, if one of these seeds fails in it.
   private mutating func keep(_ edited: Scenario?, offsets: ClosedRange<Int>) -> Bool {
     rerunner.maxWork = rerunner.work + min(maxWork, .max - rerunner.work)
     defer { rerunner.maxWork = .max }
-    guard rerunner.canContinue, let milder = try? edited?.validated(),
+    guard rerunner.canContinue, let milder = try? edited?.validated(), milder.has(kept),
       let run = rerunner.find(
         symptom, in: milder, request, seeds: request.seed.seeds(at: offsets), where: isAllowed)
     else { return false }

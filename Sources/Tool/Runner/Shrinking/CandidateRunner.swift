@@ -76,7 +76,13 @@ struct CandidateRunner {
     let run = rerunner.search(scenario, request, seeds: [seed]) { outcome in
       outcome.record.symptoms.first.flatMap { FailingRun(scenario, outcome, showing: $0) }
     }
-    guard let run, run.verdict == verdict, run.violation.step < maxViolationStep else { return nil }
+    guard var run, run.verdict == verdict, run.violation.step < maxViolationStep else { return nil }
+    // A hunt has noted which of its file's faults are those of the scenario.
+    run.keptFaults =
+      scenarioCase.scenario.bug != nil
+      ? scenarioCase.scenario.keptFaults
+      : FaultReliance(of: property, in: scenario, .init(seed: seed, crypto: .ideal), rerunner)?
+        .faults(among: scenario.faultItems) ?? []
     return run.withOwnSchedule
   }
 
@@ -132,6 +138,7 @@ struct CandidateRunner {
   mutating func removingFaults(from run: FailingRun, furtherSeeds: Int) -> FailingRun {
     let request = makeRequest(run.scenario, nil, seed: run.seed)
     var pass = FaultPass(symptom, in: run.scenario, request, rerunner)
+    pass.kept = original.keptFaults
     pass.isAllowed = { [self] milder in
       addsNoFailure(milder) && keepsAssumptions(milder.scenario, nil)
         && milder.outcome.record.progress?.end ?? .never >= stallBound
@@ -152,7 +159,8 @@ struct CandidateRunner {
   }
 
   private func keepsAssumptions(_ scenario: Scenario, _ steps: [Schedule.Step]?) -> Bool {
-    scenario.brokenAssumptions(with: steps).isSubset(of: brokenAssumptions)
+    scenario.has(original.keptFaults)
+      && scenario.brokenAssumptions(with: steps).isSubset(of: brokenAssumptions)
   }
 
   func captureTrace(of run: FailingRun) -> [TraceEntry] {

@@ -13,6 +13,8 @@ struct FailingRun {
   let symptom: Symptom
   /// The violation, or the liveness requirement that is still unmet at the end.
   let violation: Violation
+  /// The faults on which the property relies. Every candidate for a smaller run must have them.
+  var keptFaults: [FaultItem] = []
 
   /// Returns nil unless the outcome shows the symptom.
   init?(_ scenario: Scenario, _ outcome: RunOutcome, showing symptom: Symptom) {

@@ -9,11 +9,6 @@ extension Fault {
     case .clock, .link: 0
     }
   }
-
-  /// Whether it stops a node for good, or loses the last messages of these dead nodes.
-  func belongsToDeath(of dead: NodeSet) -> Bool {
-    stopsForGood || separation != nil && times?.until == .never && nodes.subtracting(dead).isEmpty
-  }
 }
 
 extension Scenario {

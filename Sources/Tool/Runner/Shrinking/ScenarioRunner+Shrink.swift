@@ -85,7 +85,7 @@ extension ScenarioRunner {
     summary.isTooLongForSchedule = shrinker.isTooLongForSchedule
     let scenario = ShrunkScenario(
       input: input, summary: summary, run: shrinker.best, events: shrinker.events,
-      isStrict: shrinker.runner.leavesOutTimers)
+      isStrict: shrinker.runner.leavesOutTimers, keepsFaults: !first.keptFaults.isEmpty)
     summary.specTexts = input.specTexts
     summary.faultScope = shrinker.best.scenario.faultScope
     do {

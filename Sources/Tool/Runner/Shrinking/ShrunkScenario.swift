@@ -13,6 +13,8 @@ struct ShrunkScenario {
   let events: [TraceEntry]
   /// Whether the schedule leaves out a timer, which a lenient one would fire.
   let isStrict: Bool
+  /// Whether the property relies on the scenario's own faults.
+  let keepsFaults: Bool
 
   private var property: String { summary.property }
   private var seed: UInt64 { summary.seed }
@@ -47,6 +49,7 @@ struct ShrunkScenario {
     if run.seed != seed {
       lines.append("Seed \(run.seed) shows it more simply than seed \(seed): this is that run.")
     }
+    if keepsFaults { lines.append(HuntReport.Violation.keptFaultsSentence(for: property)) }
     if let inactiveNodesNote { lines.append(inactiveNodesNote) }
     let replay = input.replayCommand(input.cases[0], seed: seed)
     return ScenarioHeader.formatComment(lines, drawing: run.violation.drawing, origin: replay)

@@ -5,22 +5,13 @@ import NocturneReporting
 extension CaseAggregator {
   /// Prepares to collect the results of a case's seeds, and to compare them with its expectations.
   ///
-  /// With `isWholeSweep`, some seed must inject each listed fault and exercise each named property.
   /// With `excusesAll`, the run only shows known bugs, and so any verdict is expected.
   package init(
     _ scenarioCase: ScenarioCase, _ system: SystemEntry, keepsEverySeed: Bool,
-    isWholeSweep: Bool = false, excusesAll: Bool = false
+    demands: CaseDemands = CaseDemands(), excusesAll: Bool = false
   ) {
     var expectations = CaseExpectations()
-    expectations.gaps = scenarioCase.scenario.lackOfCorrectServers()
-    if isWholeSweep {
-      expectations.exercised = scenarioCase.scenario.namedProperties
-      expectations.requiresFaults = scenarioCase.scenario.requiresCoverage
-    }
-    if scenarioCase.scenario.requiresCoverage {
-      expectations.events = scenarioCase.scenario.timedEventCount
-      expectations.requiresAllEvents = true
-    }
+    expectations.demands = demands
     for expectation in scenarioCase.scenario.expectations {
       switch expectation.content {
       case .verdict(let verdicts, let steps):
@@ -39,6 +30,9 @@ extension CaseAggregator {
       name: scenarioCase.name, parameters: scenarioCase.parameters.map { ($0.name, $0.value) },
       expectations: expectations)
     meaning = { system.describe($0, scenarioCase.scenario.formulas)?.meaning }
+    demandsProgress = {
+      system.variant(for: scenarioCase.scenario).demand(scenarioCase.scenario, $0).isProgress
+    }
     loadModel = scenarioCase.scenario.loadModelName
     faultScope = scenarioCase.scenario.faultScope
     defaults = scenarioCase.defaultTimes.map { ScenarioFieldValue(path: $0.name, value: $0.value) }

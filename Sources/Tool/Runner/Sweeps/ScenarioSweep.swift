@@ -54,8 +54,8 @@ package struct ScenarioSweep {
     }
     if !Interrupt.isRequested { try verify?(&report) }
     report.isInterrupted = Interrupt.isRequested
-    report.gaps = input.endChildren()
-    if let doubt = input.doubt, report.isMet { report.gaps.append(doubt) }
+    report.gaps = input.endChildren(after: report.cases)
+    if report.isMet { report.gaps += input.doubts }
     return markingIncompleteCases(report)
   }
 
@@ -88,8 +88,7 @@ package struct ScenarioSweep {
   package func makeCaseReport(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
-      // One seed out of many only repeats a run.
-      isWholeSweep: sum.runs >= max(seeds.count, min(scenarioCase.scenario.seeds.count, 2)),
+      demands: input.demands(on: sum.runs, of: scenarioCase.scenario),
       excusesAll: input.showsOnlyKnownBugs)
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }

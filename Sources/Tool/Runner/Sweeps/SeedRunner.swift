@@ -2,6 +2,7 @@ import NocturneKit
 import NocturneDiagnostics
 import NocturneHost
 import NocturneOutcomes
+import NocturneReporting
 
 /// Runs single seeds of a case, after sampling its random parameters (`draw:`).
 package struct SeedRunner: Sendable {
@@ -106,27 +107,11 @@ extension LoadedScenario {
   /// The host of the nodes, if those of any case live in a child process.
   package var host: (any NodeHost)? { cases.lazy.compactMap { system(of: $0.scenario).host }.first }
 
-  /// Ends the idle children of `--node`. Says so if any has ended with an error.
-  package func endChildren() -> [Requirement] { host?.endChildren() ?? [] }
-
-  /// Returns a warning for each unchecked requirement that a field of a case has asked for.
-  package func warnings(about gaps: [Requirement], in caseName: String) -> [Diagnostic] {
-    gaps.compactMap { gap in
-      guard let path = gap.path?.split(separator: ".").map(String.init),
-        let place = cases.first(where: { $0.name == caseName })?.location(of: path)
-      else { return nil }
-      let remedy =
-        switch gap.subject {
-        case "faults.twin":
-          "give both copies their set-up, and a way to a correct replica"
-        case "faults." + ListedFault.alteredBuild:
-          "check its log, and that 'forge.Protobuf' gets a protocol buffer without its frame"
-        default: "check its nodes and times, and that the system, 'liveness' and 'assumes' allow it"
-        }
-      return Diagnostic(
-        in: place.text, at: place.range, code: ScenarioDiagnostic.noEffect, severity: .warning,
-        message: gap.reason, hint: remedy + "; or set 'requireCoverage: false'")
-    }
+  /// Ends the idle children of `--node`. Says so if any has ended with an error, or if none was used.
+  ///
+  /// - Parameter cases: Their results. A failure is an answer, whichever nodes have shown it.
+  package func endChildren(after cases: [CaseReport] = []) -> [Requirement] {
+    host?.endChildren() ?? (cases.contains { $0.mainFailure != nil } ? [] : unusedProgram)
   }
 
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {

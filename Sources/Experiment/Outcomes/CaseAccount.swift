@@ -1,0 +1,159 @@
+import NocturneDeterminism
+import NocturneTemporalLogic
+
+/// What the runs of one case have exercised. Each command decides from it whether a pass has
+/// evidence.
+///
+/// Add only runs that have the case's own load and faults. Their order does not matter.
+@Canonical
+package struct CaseAccount: Canonical {
+  /// The outcomes of the requests in some runs.
+  @Canonical
+  fileprivate struct Outcomes: Canonical {
+    /// The requests that have completed or were refused.
+    var answered: UInt64 = 0
+    /// The events of a file that their clients should repeat, and that had not even one outcome.
+    var unreached: UInt64 = 0
+  }
+
+  package private(set) var runs: UInt64 = 0
+  /// The properties that some run has put to the test, sorted.
+  package private(set) var exercised: [String] = []
+  /// The properties that were vacuous in some run, sorted.
+  private var vacuous: [String] = []
+  private var listed: [ListedFault] = []
+  /// The kinds of fault that have acted, sorted.
+  private var kinds: [String] = []
+  private var hasFailure = false
+  private var hasRequest = false
+  private var hasMissedRequest = false
+  private var hasAnswer = false
+  private var total = Outcomes()
+  /// The best values of any one run.
+  private var best = Outcomes(unreached: .max)
+
+  /// These faults change what a node could read. A fix may leave it nothing to notice.
+  private static let passiveKinds = [
+    "clock", "storeDelay", "ackBeforeDurable", "torn", "truncateTail", "rollback", "bitRot",
+  ]
+
+  package init() {}
+
+  /// The account of one run.
+  package init(_ record: RunRecord) {
+    self.init(verdicts: record.properties.map { ($0.name, $0.result.verdict) })
+    var faults = record.listedFaults
+    for index in faults.indices where !record.drawn.isEmpty {
+      faults[index].restoreNumber(after: record.drawn)
+    }
+    ListedFault.merge(faults, into: &listed)
+    let acted = record.faults.filter {
+      (Self.passiveKinds.contains($0.kind) ? $0.injected : $0.effective) > 0
+    }
+    kinds = Self.union(acted.map(\.kind), faults.compactMap(\.uncountedKind))
+    hasRequest = record.load.offered > 0
+    hasMissedRequest = record.load.missed > 0
+    hasAnswer = record.hasAnswer
+    total.answered = record.load.completed + record.load.rejected
+    total.unreached = record.unreachedEvents
+    best = total
+  }
+
+  /// The account of a complete search, which counts as one run.
+  package init(_ search: ModelCheckResult) {
+    self.init(verdicts: search.properties.map { ($0.name, $0.verdict) })
+    ListedFault.merge(search.listedFaults, into: &listed)
+    hasRequest = true
+    // A search has no meter. Only the history of the clients shows that nothing was answered.
+    hasAnswer = !vacuous.contains("Linearizable")
+  }
+
+  private init(verdicts: [(property: String, verdict: Verdict)]) {
+    runs = 1
+    exercised = verdicts.filter { ![.vacuous, .inconclusive].contains($1) }.map(\.property).sorted()
+    vacuous = verdicts.filter { $1 == .vacuous }.map(\.property).sorted()
+    hasFailure = verdicts.contains { $1 == .violated || $1 == .presumablyViolated }
+  }
+
+  package mutating func merge(_ other: Self) {
+    runs &+= other.runs
+    exercised = Self.union(exercised, other.exercised)
+    vacuous = Self.union(vacuous, other.vacuous)
+    kinds = Self.union(kinds, other.kinds)
+    ListedFault.merge(other.listed, into: &listed)
+    hasFailure = hasFailure || other.hasFailure
+    hasRequest = hasRequest || other.hasRequest
+    hasMissedRequest = hasMissedRequest || other.hasMissedRequest
+    hasAnswer = hasAnswer || other.hasAnswer
+    total.answered &+= other.total.answered
+    total.unreached &+= other.total.unreached
+    best.answered = max(best.answered, other.best.answered)
+    best.unreached = min(best.unreached, other.best.unreached)
+  }
+
+  private static func union(_ sorted: [String], _ others: [String]) -> [String] {
+    sorted == others ? sorted : (sorted + others).withoutDuplicates.sorted()
+  }
+
+  /// Whether some run has come to a verdict on this property, if only that it is vacuous.
+  package func hasDecided(_ property: String) -> Bool {
+    exercised.contains(property) || vacuous.contains(property)
+  }
+
+  /// Returns everything that the case demands, and that no run has exercised.
+  package func gaps(against demands: CaseDemands) -> [Requirement] {
+    guard runs > 0 else { return demands.impossible }
+    let idle = listed.filter { demands.requires($0) && !($0.isRole && hasFailure) }
+    let properties = demands.properties.filter { !exercised.contains($0) }.map {
+      Requirement($0, uncheckedBecause: "\($0) is vacuous")
+    }
+    let all =
+      demands.impossible + idle.compactMap { $0.gap(after: runs) } + lostEvents(demands)
+      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands)) + properties
+    return all.isEmpty && !hasFailure ? lackOfAnyProperty(demands) : all
+  }
+
+  private func lackOfAnswers(_ demands: CaseDemands) -> [Requirement] {
+    guard demands.requiresAnswer, !hasAnswer else { return [] }
+    let reason = hasRequest ? "no request got an answer" : "no client made a request"
+    return [Requirement("completed", uncheckedBecause: reason, path: "clients")]
+  }
+
+  private func idleNeeds(_ demands: CaseDemands) -> [Requirement] {
+    demands.needs.filter { !$0.kinds.contains(where: kinds.contains) }.map {
+      let reason = "the bug needs \($0.name), but no such fault has acted"
+      return Requirement("bug.needs", uncheckedBecause: reason, path: "bug.needs")
+    }
+  }
+
+  /// A program that does nothing does not panic either.
+  private func lackOfAnyProperty(_ demands: CaseDemands) -> [Requirement] {
+    guard demands.requiresAnyProperty, exercised.allSatisfy({ $0 == Panic.property }),
+      !vacuous.isEmpty
+    else { return [] }
+    let others = exercised.isEmpty ? "" : " but \(Panic.property)"
+    return [Requirement("properties", uncheckedBecause: "every property\(others) is vacuous")]
+  }
+
+  private func lostEvents(_ demands: CaseDemands) -> [Requirement] {
+    guard let events = demands.events else { return [] }
+    let outcomes = events.areDueInEachRun ? total : best
+    let due = UInt64(events.timed) * (events.areDueInEachRun ? runs : 1)
+    let remedy = "or expect a number of 'completed'"
+    let reason: String
+    if outcomes.unreached > 0 {
+      if events.mayStall { return [] }
+      reason =
+        "the load ended before the last events of the file (\(outcomes.unreached) without an "
+        + "outcome); raise 'duration' or the load, \(remedy)"
+    } else if outcomes.answered < due {
+      reason =
+        "\(due - outcomes.answered) of \(due) events have no outcome; "
+        + (hasMissedRequest
+          ? "a client was down" : "raise 'duration' or 'clients.lanes', \(remedy)")
+    } else {
+      return []
+    }
+    return [Requirement("events", uncheckedBecause: reason)]
+  }
+}

@@ -1,0 +1,44 @@
+/// What the runs of a case must exercise before it can pass. A ``CaseAccount`` says what they have.
+package struct CaseDemands: Sendable {
+  /// The events of a file, each of which must have an outcome.
+  package struct Events: Sendable {
+    /// The number of those that have times.
+    let timed: Int
+    /// Whether the case expects a stall, so that its clients need not come to their last events.
+    let mayStall: Bool
+    /// If false, one run with all outcomes is enough, because others have further faults.
+    package var areDueInEachRun = true
+
+    package init(timed: Int, mayStall: Bool) {
+      self.timed = timed
+      self.mayStall = mayStall
+    }
+  }
+
+  /// The properties that some run must put to the test.
+  package var properties: [String] = []
+  /// Whether that goes for at least one property besides `NoPanic`, if the case has any.
+  package var requiresAnyProperty = false
+  /// Whether some run must inject each listed fault.
+  package var requiresFaults = false
+  /// The paths of the listed faults that some run must inject in any case.
+  package var faults: [String] = []
+  /// The kinds of fault that the case expects to stay idle.
+  package var idleKinds: [String] = []
+  /// The needs of a saved failure, each with the kinds of fault that can meet it.
+  package var needs: [(name: String, kinds: [String])] = []
+  /// Whether each role must start, and each Byzantine role attack.
+  package var requiresRoles = false
+  /// Whether some request must get an answer.
+  package var requiresAnswer = false
+  package var events: Events?
+  /// The reasons why no run can check what the case asks for.
+  package var impossible: [Requirement] = []
+
+  package init() {}
+
+  func requires(_ fault: ListedFault) -> Bool {
+    if idleKinds.contains(fault.kind) { return false }
+    return fault.isRole ? requiresRoles : requiresFaults || faults.contains(fault.path)
+  }
+}
