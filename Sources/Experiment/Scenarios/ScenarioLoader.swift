@@ -97,9 +97,7 @@ struct ScenarioLoader {
     let context = ParseContext(tree, texts: texts, systems: systems)
     defer { appendUniqueDiagnostics(context.diagnostics) }
     guard let file = files.open(path, for: .table, at: node.location, context) else { return false }
-    let lines = file.text.trimmingPrefix("\u{FEFF}").split(
-      omittingEmptySubsequences: false, whereSeparator: \.isNewline
-    ).map(String.init)
+    let lines = CSVTable.lines(of: file.text)
     do throws(LatencyTable.ParseError) {
       _ = try LatencyTable(lines)
     } catch {

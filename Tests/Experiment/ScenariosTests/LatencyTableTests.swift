@@ -34,6 +34,41 @@ struct LatencyTableTests {
         == .constantDelay(.milliseconds(50)))
   }
 
+  @Test(
+    "Names in any script stay apart, in rows and in a matrix",
+    arguments: [("Москва-1", "Казань-1"), ("北京", "上海"), ("Zürich", "Zärich"), ("दिल्ली", "दिल्ला")])
+  func scripts(one: String, other: String) throws {
+    for lines in [["from,to,rtt", "\(one),\(other),30"], [",\(other)", "\(one),30"]] {
+      let table = try LatencyTable(lines)
+      #expect(table.regions.count == 2 && table[other, one]?.p50 == 30_000)
+      #expect(table[one, one] == nil)
+    }
+  }
+
+  @Test("Capitals and the form of an accent do not make another region")
+  func spellings() throws {
+    let table = try LatencyTable(["paris,Orle\u{301}ans,30", "Paris,PARIS,2"])
+    #expect(table["paris", "paris"]?.p50 == 2_000 && table["Orléans", "paris"]?.p50 == 30_000)
+    #expect(throws: LatencyTable.ParseError.self) { try LatencyTable(["Z\u{FFFD}rich,b,1"]) }
+  }
+
+  @Test("Random cells are read as they were written, with any separator and line end")
+  func cells() {
+    var random = SplitMix64(state: 1)
+    func pick(_ choices: [String]) -> String { choices[Int(random.next() % UInt64(choices.count))] }
+    for _ in 0..<200 {
+      let separator = pick([",", ";", "\t"])
+      let rows = (0..<3).map { _ in
+        (0..<3).map { _ in "x" + pick(["", ",", ";", "\"", " ", "\t", "я"]) + pick(["y", "\""]) }
+      }
+      let lines = rows.map { row in
+        row.map { "\"" + $0.replacing("\"", with: "\"\"") + "\"" }.joined(separator: separator)
+      }
+      let text = (["a\(separator)b"] + lines).joined(separator: pick(["\n", "\r", "\r\n"]))
+      #expect(CSVTable(CSVTable.lines(of: text)).rows.map(\.cells) == [["a", "b"]] + rows)
+    }
+  }
+
   @Test("Each direction has its own time, and an unused column gets a warning")
   func directions() throws {
     let matrix = try LatencyTable([",a,b", "a,0,1", "b,2,0"])

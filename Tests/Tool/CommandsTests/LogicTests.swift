@@ -68,6 +68,13 @@ struct LogicTests {
     }
     let marked = try batch("\u{FEFF}formula,prefix,cycle\r\nF p,-,p\r\n", "eval")
     #expect(marked.exit == .met && marked.lines == [#"{"row":1,"verdict":true}"#])
+    for text in [
+      "formula,prefix,cycle\rF p,-,p\r", "Formula;PREFIX; cycle\nF p;-;p\n;;\n",
+      "sep=\t\nformula\tprefix\tcycle\nF p\t-\tp",
+    ] {
+      #expect(try batch(text, "eval") == marked, "\(text)")
+    }
+    #expect(try batch("formula,prefix,cycle\n", "eval").exit == .badInput)
     let pairs = try batch("formula,other\nF p,true U p\nG p,F p\nG p,F (\n", "equivalent")
     #expect(pairs.exit == .badInput && pairs.lines.count == 3)
     #expect(pairs.lines[0] == #"{"row":1,"equivalent":true,"word":null}"#)

@@ -70,7 +70,11 @@ package struct RegionPlacement: Equatable, Sendable {
       for to in regions {
         let name = "\(from.name) to \(to.name)"
         let trip = trips[from.name, to.name]
-        if trip == nil, from.name < to.name {
+        if from.name < to.name, LatencyTable.key(from.name) == LatencyTable.key(to.name) {
+          context.report(
+            .badValue, location, "\(from.name) and \(to.name) are the same region",
+            hint: "write it in one way, or give the two regions other names")
+        } else if trip == nil, from.name < to.name {
           context.report(
             .missingField, location,
             "the table has no round trip between \(from.name) and \(to.name)",
@@ -127,7 +131,7 @@ package struct RegionPlacement: Equatable, Sendable {
       "a region", example: "eu-west-1",
       parse: { (text, _) throws(ScalarParseError) -> String in
         let name = LatencyTable.normalisedName(text)
-        if table.regions.contains(name) { return name }
+        if table.regions.contains(LatencyTable.key(name)) { return name }
         // A private file may happen to pass for a table, so do not list its regions.
         throw ScalarParseError(
           .unknownWord, "unknown region '\(text.prefix(60))'",

@@ -18,8 +18,9 @@ struct LatencyTable: Sendable {
   /// The median and the 90th percentile of a round trip, in microseconds.
   typealias RoundTrip = (p50: UInt64, p90: UInt64)
 
+  /// The round trips, by the keys of two regions.
   private var trips: [[String]: RoundTrip] = [:]
-  /// The regions, sorted.
+  /// The keys of the regions, sorted.
   private(set) var regions: [String] = []
   /// The indices of the named columns that are not read.
   private(set) var unusedColumns: [Int] = []
@@ -32,16 +33,20 @@ struct LatencyTable: Sendable {
   }()
 
   /// The round-trip time between two regions. Falls back to the opposite direction.
-  subscript(from: String, to: String) -> RoundTrip? { trips[[from, to]] ?? trips[[to, from]] }
+  subscript(from: String, to: String) -> RoundTrip? {
+    let keys = [from, to].map(Self.key)
+    return trips[keys] ?? trips[[keys[1], keys[0]]]
+  }
 
   init(_ lines: [String]) throws(ParseError) {
-    let used = lines.enumerated().filter {
-      !$1.hasPrefix("#") && $1.utf8.contains(where: \.isAlphanumeric)
+    let table = CSVTable(lines)
+    var rows = table.rows
+    // Where semicolons separate the cells, a comma is a decimal point.
+    if table.hasSemicolons {
+      rows = rows.map { row in (row.line, row.cells.map { $0.replacing(",", with: ".") }) }
     }
-    let (top, first) = used.first ?? (0, "")
-    let separator = "\t;".utf8.first(where: first.utf8.contains) ?? UInt8(ascii: ",")
-    var rows = used.map { (line: $0.offset, cells: Self.splitCells(of: $0.element, separator)) }
-    var header = Self.splitCells(of: first, separator)
+    let top = rows.first?.line ?? 0
+    var header = rows.first?.cells ?? [""]
     if let row = rows.first(where: { $0.cells.count != header.count }) {
       throw ParseError(
         line: row.line,
@@ -79,7 +84,7 @@ struct LatencyTable: Sendable {
           cells[from], cells[to], [p50, p90 ?? p50].map { (cells[$0], columns[$0]) }, line)
       }
     } else if header[0].isEmpty
-      || !Set(header.dropFirst()).isDisjoint(with: rows.map { $0.cells[0] })
+      || !Set(header.dropFirst().map(Self.key)).isDisjoint(with: rows.map { Self.key($0.cells[0]) })
     {
       for (line, cells) in rows {
         for (to, cell) in zip(header, cells).dropFirst() {
@@ -108,35 +113,29 @@ struct LatencyTable: Sendable {
     if p90 < p50 {
       throw ParseError(line: line, message: "the 90th percentile is below the median")
     }
-    if let old = trips.updateValue((p50, p90), forKey: [from, to].map(Self.normalisedName)),
-      old != (p50, p90)
-    {
+    if (from + to).unicodeScalars.contains("\u{FFFD}") {
+      throw ParseError(line: line, message: "a region's name is not UTF-8; save the file as UTF-8")
+    }
+    let keys = [from, to].map(Self.key)
+    if keys.contains("") { throw ParseError(line: line, message: "a region has no name") }
+    if let old = trips.updateValue((p50, p90), forKey: keys), old != (p50, p90) {
       throw ParseError(line: line, message: "a pair of regions comes again with another time")
     }
   }
 
-  /// Normalises a region's name: "New York" becomes `New-York`.
+  /// Joins the words of a region's name, in any script: "New York" becomes `New-York`.
   static func normalisedName(_ text: String) -> String {
-    let words = text.utf8.split { !$0.isAlphanumeric && $0 != UInt8(ascii: "_") }
-    return String(decoding: Array(words.joined(separator: "-".utf8)), as: UTF8.self)
+    text.unicodeScalars.split(whereSeparator: separatesWords).map { String($0) }
+      .joined(separator: "-")
   }
 
-  /// Splits a CSV line into trimmed, unquoted cells. With `;` as separator, `,` is a decimal point.
-  private static func splitCells(of line: String, _ separator: UInt8) -> [String] {
-    var cells = [[UInt8]()]
-    var isQuoted = false
-    for byte in line.utf8 {
-      switch byte {
-      case UInt8(ascii: "\""): isQuoted.toggle()
-      case separator where !isQuoted: cells.append([])
-      case UInt8(ascii: ",") where separator == UInt8(ascii: ";"):
-        cells[cells.count - 1] += ".".utf8
-      default: cells[cells.count - 1].append(byte)
-      }
-    }
-    return cells.map {
-      String(decoding: Array($0.split { $0 <= 32 }.joined(separator: [32])), as: UTF8.self)
-    }
+  /// The name under which the table knows a region. It is the same for `Paris` and `paris`.
+  static func key(_ name: String) -> String { normalisedName(name).lowercased() }
+
+  private static func separatesWords(_ scalar: Unicode.Scalar) -> Bool {
+    if scalar.isASCII { return !UInt8(scalar.value).isAlphanumeric && scalar != "_" }
+    return Character(scalar).isPunctuation || scalar.properties.isWhitespace
+      || [.control, .format].contains(scalar.properties.generalCategory)
   }
 }
 
@@ -203,7 +202,8 @@ private struct LatencyColumn {
   func parseMicroseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())
-    let number = text.dropLast(unit.count + (text.hasSuffix(" " + unit) ? 1 : 0))
+    let spaces = text.dropLast(unit.count).reversed().prefix(while: \.isWhitespace).count
+    let number = text.dropLast(unit.count + spaces)
     let parts = number.split(separator: "e", maxSplits: 1, omittingEmptySubsequences: false)
     let sides = parts[0].split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
     let digits = sides.flatMap(\.utf8).map { UInt64($0 &- 0x30) }

@@ -2,6 +2,7 @@ import NocturneRunner
 import NocturneDiagnostics
 import NocturneHost
 import NocturneReporting
+import NocturneScenarios
 import NocturneTemporalLogic
 
 /// `nocturne ltl batch`: answers each row of a CSV file with one JSON document.
@@ -23,7 +24,10 @@ struct LTLBatchCommand {
   private let task: RowOperation
   private let text: SourceText
   private let dialect: Dialect?
+  /// The names of the columns, in lower case.
   private let header: [String]
+  private let headerLine: Int
+  private let rows: ArraySlice<CSVTable.Row>
   /// The index of each column that the task reads.
   private var columnIndices: [Int] = []
 
@@ -32,40 +36,42 @@ struct LTLBatchCommand {
     task = arguments.stringValue(.task).flatMap(RowOperation.init) ?? .eval
     dialect = arguments.stringValue(.dialect).flatMap(Dialect.init)
     let path = arguments.operands[1]
-    do {
-      text = try InputFile(path, as: .formulas).text
-    } catch {
-      throw .file(error)
-    }
-    var first = text.lineBytes(1)
-    // Some programs begin a table with a byte order mark.
-    if first.starts(with: [0xEF, 0xBB, 0xBF]) { first = first.dropFirst(3) }
-    header = Self.splitCSVLine(first)
+    let file: InputFile
+    do { file = try InputFile(path, as: .formulas) } catch { throw .file(error) }
+    let lines = CSVTable.lines(of: file.text.text)
+    let table = CSVTable(lines)
+    text = SourceText(
+      name: path, bytes: Array(lines.joined(separator: "\n").utf8), isQuotable: file.isQuotable)
+    header = table.rows.first?.cells.map { $0.lowercased() } ?? []
+    headerLine = table.rows.first?.line ?? 0
+    rows = table.rows.dropFirst()
+    let hint =
+      file.bytes.contains(0)
+      ? "save the file as UTF-8"
+      : "'--task \(task.rawValue)' reads the columns "
+        + task.columns.map { $0[0] }.joined(separator: ", ")
     for wanted in task.columns {
       guard let index = wanted.compactMap(header.firstIndex(of:)).first else {
-        let diagnostic = Diagnostic(
-          in: text, at: 0..<text.lineBytes(1).count, code: LogicDiagnostic.badTable,
-          message: "the table has no column " + wanted.map { "'\($0)'" }.joined(separator: " or "),
-          hint: "'--task \(task.rawValue)' reads the columns "
-            + task.columns.map { $0[0] }.joined(separator: ", "))
-        throw .diagnostics([diagnostic])
+        let names = wanted.map { "'\($0)'" }.joined(separator: " or ")
+        throw .diagnostics([tableError(headerLine, "the table has no column " + names, hint: hint)])
       }
       columnIndices.append(index)
+    }
+    if rows.isEmpty {
+      throw .diagnostics([tableError(headerLine, "no row follows the header", hint: hint)])
     }
   }
 
   func printAnswerForEachRow(_ console: any Console) -> ExitCode {
     var exit = ExitCode.met
-    for line in 2...max(2, text.lineCount) {
-      let bytes = line <= text.lineCount ? text.lineBytes(line) : []
-      if bytes.isEmpty { continue }
-      let fields = Self.splitCSVLine(bytes)
+    for (line, fields) in rows {
       func fieldInColumn(_ index: Int) -> String { index < fields.count ? fields[index] : "" }
       let (answer, diagnostics) =
         fields.count > header.count
         ? (nil, [tooManyFieldsError(line, fields.count)])
         : answer(columnIndices.map(fieldInColumn))
-      let json = ["row": line - 1] + (answer?.json ?? [:]) + ["findings": diagnostics.unlessEmpty]
+      let row: JSONObject = ["row": line - headerLine]
+      let json = row + (answer?.json ?? [:]) + ["findings": diagnostics.unlessEmpty]
       if answer == nil { exit = .badInput }
       if answer?.exit == .inconclusive { exit = exit.combined(with: .inconclusive) }
       console.writeLine(json.jsonText())
@@ -74,11 +80,16 @@ struct LTLBatchCommand {
   }
 
   private func tooManyFieldsError(_ line: Int, _ count: Int) -> Diagnostic {
-    Diagnostic(
-      in: text, at: text.offset(of: SourcePosition(line: line, column: 1))..<text.bytes.count,
-      code: LogicDiagnostic.badTable,
-      message: "the row has \(count) fields, the header \(header.count)",
+    tableError(
+      line, "the row has \(count) fields, the header \(header.count)",
       hint: "a field with a comma in it stands between quotes")
+  }
+
+  /// - Parameter line: The index of the line, from 0.
+  private func tableError(_ line: Int, _ message: String, hint: String) -> Diagnostic {
+    Diagnostic(
+      in: text, at: text.lineBytes(line + 1).indices, code: LogicDiagnostic.badTable,
+      message: message, hint: hint)
   }
 
   private func cell(_ name: String, _ value: String) -> SourceText {
@@ -111,29 +122,5 @@ struct LTLBatchCommand {
       let word = Word(prefix: letters[0] ?? [], cycle: task == .finite ? [] : letters[1] ?? [])
       return (.evaluate(formula, on: word, in: store), diagnostics)
     }
-  }
-
-  /// Splits a CSV line. A quoted field may contain commas and escaped quotes (RFC 4180).
-  private static func splitCSVLine(_ line: ArraySlice<UInt8>) -> [String] {
-    var fields: [[UInt8]] = [[]]
-    let quote = UInt8(ascii: "\"")
-    var rest = line.filter { $0 != UInt8(ascii: "\r") }[...]
-    var isQuoted = false
-    while let byte = rest.popFirst() {
-      switch byte {
-      case quote where isQuoted && rest.first == quote:
-        fields[fields.count - 1].append(rest.removeFirst())
-      case quote where isQuoted:
-        isQuoted = false
-        // Text follows the closing quote, so the quotes are part of the formula and not CSV syntax.
-        if let next = rest.first, next != UInt8(ascii: ",") {
-          fields[fields.count - 1] = [quote] + fields[fields.count - 1] + [quote]
-        }
-      case quote where fields[fields.count - 1].isEmpty: isQuoted = true
-      case UInt8(ascii: ",") where !isQuoted: fields.append([])
-      default: fields[fields.count - 1].append(byte)
-      }
-    }
-    return fields.map { String(decoding: $0, as: UTF8.self) }
   }
 }
