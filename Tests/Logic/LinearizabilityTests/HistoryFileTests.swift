@@ -116,10 +116,10 @@ import Testing
 
   @Test(arguments: [
     "INFO [jepsen test runner] jepsen.core: Running test:\n{:remote\n {1 :a,\n  2 :ok :read}}",
-    "INFO jepsen.core {:process 1, :type :ok, :f :read}",
+    "WARN jepsen.core - Cannot explain {:process 1, :type :ok, :f :read}",
     "2026-08-01 10:00:00,100{GMT}\tWARN\t[worker 0] jepsen.core: crashed\n"
       + "\tat jepsen.util$timeout.invoke(util.clj:1)\n\tat store.read.invoke(store.clj:2)",
-    "INFO store.client - 1 :ok :read 7",
+    "INFO store.client - 1 read returned 7",
     "INFO jepsen.print: 2 :invoke :read nil\nINFO jepsen.print: 2 :info :read nil Timeout\n"
       + " at store.read.invoke(store.clj:2)",
   ])
@@ -127,6 +127,23 @@ import Testing
     let log = "INFO jepsen.print: 1 :invoke :read nil\n\(message)\nINFO jepsen.print: 1 :ok :read "
     #expect(read(log + "nil").check()?.verdict == .holds)
     #expect(read(log + "7").check()?.verdict == .violated)
+  }
+
+  @Test(arguments: ["j.util", "j.u", "jepsen.u", "j.print:", "j.p -"])
+  func aShortenedLoggerPrintsOperations(logger: String) {
+    let log = "INFO jepsen.util - 1 :invoke :read nil\nINFO [worker 1] \(logger) 1 :ok :read "
+    #expect(read(log + "nil").check()?.verdict == .holds)
+    #expect(read(log + "7").check()?.verdict == .violated)
+  }
+
+  @Test(arguments: [
+    "INFO store.client - 1 :ok :read 7", "INFO util 1 ok read 7", "INFO my.log - 2 :invoke :add 7",
+    "INFO [jepsen.util] 1 :ok :read 7", "INFO clj.util 1 :ok :read 7",
+    "INFO jepsen.core {:process 1, :type :ok, :f :read, :value 7}",
+    #"INFO client - {"process":1,"type":"ok","f":"read","value":7}"#,
+  ])
+  func anOperationOfAnotherLoggerIsAnError(line: String) {
+    #expect(read("INFO jepsen.util - 1 :invoke :read nil\n" + line).error?.line == 2)
   }
 
   @Test func noMessageHidesAnOperation() {

@@ -7,7 +7,8 @@ extension HistoryFile {
   private static let levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"]
 
   /// Reads the lines `PROCESS :TYPE :FUNCTION VALUE`, alone or after a logger that prints
-  /// operations. Skips the messages of other loggers, which can have many lines.
+  /// operations. Skips the messages of other loggers, which can have many lines, unless they look
+  /// like an operation.
   mutating func readLog() throws(HistoryError) {
     var isInMessage = false
     var previous = Line()
@@ -19,12 +20,11 @@ extension HistoryFile {
       let words = message.split(maxSplits: 2) { $0 <= 32 }.prefix(2).map(Self.text)
       let hasLogger = whole[..<message.startIndex].contains(UInt8(ascii: "j"))
       if !hasLogger, words.isEmpty || words[0] == "#" || words[0].hasPrefix(";") { continue }
-      if hasLogger || Self.isJoinedWithOperation(whole) {
+      let holdsOperation = !hasLogger && Self.holdsOperation(whole)
+      if hasLogger || holdsOperation {
         isInMessage = false
       } else if Self.beginsEntry(whole) {
         isInMessage = true
-      } else if Self.hasOperation(message) {
-        isInMessage = false
       }
       if words.count == 2, UInt64(words[0]) != nil, words[1].hasPrefix(":"), !isInMessage {
         try readOperation(time: Self.time(in: whole[..<message.startIndex]))
@@ -34,12 +34,13 @@ extension HistoryFile {
       }
       let isNemesis = [":nemesis", "nemesis"].contains(words.first) && !Self.hasOperation(message)
       let isCutOff = whole.endIndex == reader.bytes.count && previous.dropLast().starts(with: whole)
+      let isSuspect = holdsOperation || !isInMessage && Self.resemblesOperation(message, hasLogger)
       // To skip a damaged operation could hide a violation.
-      guard isNemesis || !isCutOff && (isInMessage || !Self.resemblesOperation(message, hasLogger))
-      else {
+      guard isNemesis || !isCutOff && !isSuspect else {
         throw HistoryError(
           range: message.indices, message: "this operation cannot be read",
-          hint: "write 'PROCESS :TYPE :FUNCTION VALUE', or ';' before a line that is no operation")
+          hint: "write 'PROCESS :TYPE :FUNCTION VALUE', alone or after the logger jepsen.util; "
+            + "or ';' before a line that is no operation")
       }
       isInMessage = isInMessage || hasLogger
       skippedLines += 1
@@ -52,9 +53,36 @@ extension HistoryFile {
       .contains(where: levels.contains)
   }
 
-  /// Whether a logger's operation follows other text, as when a newline is lost.
-  private static func isJoinedWithOperation(_ line: Line) -> Bool {
-    operationLoggers.contains { text(line).contains($0) } && hasOperation(line)
+  /// Whether an operation is anywhere in the line, as after another logger or a lost newline.
+  private static func holdsOperation(_ line: Line) -> Bool {
+    if hasOperation(line) || isEntryWithOperationMap(line) { return true }
+    let words = line.split { $0 <= 32 }.map(text)
+    return words.indices.dropLast(2).contains { index in
+      let function = words[index + 2]
+      let isKeyword = function.hasPrefix(":") && function.last?.isLetter == true
+      return UInt64(words[index]) != nil
+        && types.contains(String(words[index + 1].trimmingPrefix(":")))
+        && (isKeyword || functions.contains(function))
+    }
+  }
+
+  /// Whether a logger's whole message is an operation as a map. Jepsen's analysis quotes such maps
+  /// too, but inside other text.
+  private static func isEntryWithOperationMap(_ line: Line) -> Bool {
+    guard case let parts = line.split(separator: UInt8(ascii: "{")), parts.count == 2,
+      beginsEntry(parts[0]), let logger = parts[0].split(whereSeparator: { $0 <= 32 }).last,
+      logger.contains(UInt8(ascii: ".")) || logger.last == UInt8(ascii: "-")
+    else { return false }
+    let names = text(parts[1]).split { !$0.isLetter }.map(String.init)
+    return ["process", "type", "f"].allSatisfy(names.contains) && !names.contains("nemesis")
+  }
+
+  /// Whether the logger prints operations. Logback shortens names, as in `j.util` or `j.u`.
+  private static func isOperationLogger(_ name: Line) -> Bool {
+    let parts = name.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+    return operationLoggers.contains { logger in
+      logger.split(separator: ".").elementsEqual(parts) { !$1.isEmpty && $0.utf8.starts(with: $1) }
+    }
   }
 
   private mutating func readOperation(time: Datum?) throws(HistoryError) {
@@ -80,8 +108,8 @@ extension HistoryFile {
       if line[index] <= 32, line[index...].dropFirst().first == UInt8(ascii: ":") { break }
       // A stack trace has names such as `jepsen.util$timeout`, which are no loggers.
       guard line[index] == UInt8(ascii: "j"),
-        operationLoggers.contains(
-          text(line[index...].prefix { $0 > 32 && $0 != UInt8(ascii: ":") }))
+        line[..<index].last.map({ Character(Unicode.Scalar($0)).isLetter }) != true,
+        isOperationLogger(line[index...].prefix { $0 > 32 && $0 != UInt8(ascii: ":") })
       else { continue }
       if line.first == UInt8(ascii: ";") || line.starts(with: "# ".utf8) { break }
       message = line[index...].drop { $0 > 32 }.drop { $0 <= 32 }
