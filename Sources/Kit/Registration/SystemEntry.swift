@@ -192,12 +192,16 @@ public struct SystemEntry: Sendable {
   }
 
   /// Returns a copy that takes the modules of `specs/` from `find`, in all its variants.
-  package func replacingShippedModules(using find: @escaping @Sendable (String) -> SourceText?)
-    -> SystemEntry
-  {
+  package func replacingShippedModules(
+    using find: @escaping @Sendable (String) -> SourceText?, configurations: [SourceText]
+  ) -> SystemEntry {
     var entry = self
-    entry.specs = specs.map { $0.replacingShippedModules(using: find) }
-    entry.otherVariants = otherVariants.map { $0.replacingShippedModules(using: find) }
+    entry.specs = specs.map {
+      $0.replacingShippedModules(using: find, configurations: configurations)
+    }
+    entry.otherVariants = otherVariants.map {
+      $0.replacingShippedModules(using: find, configurations: configurations)
+    }
     return entry
   }
 

@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// The files of `specs/`, which are compiled into the program.
@@ -5,14 +6,24 @@ import NocturneDiagnostics
 /// Each text is named by its path in the repository, such as `specs/ledger/Teleport/Teleport.tla`.
 public enum SpecLibrary {
   private static let files = embeddedFiles()
+  /// Sorted by name, because a command in a checkout looks up every file.
+  private static let byName: [(name: String, index: Int)] =
+    files.indices.map { (name(of: files[$0].path), $0) }.sorted { $0 < $1 }
 
   /// The paths of all files, sorted.
   package static var paths: [String] { files.map(\.path) }
 
   /// The file with this path, or with this name in any folder; nil if there is none.
-  package static func file(_ name: String) -> SourceText? {
-    files.first { $0.path == name || $0.path.hasSuffix("/" + name) }
+  package static func file(_ path: String) -> SourceText? {
+    let name = Self.name(of: path)
+    let found = byName[byName.prefixCount { $0.name < name }...].prefix { $0.name == name }
+    return found.map { files[$0.index] }.first { $0.path == path || $0.path.hasSuffix("/" + path) }
       .map { SourceText(name: $0.path, text: $0.text) }
+  }
+
+  private static func name(of path: String) -> String {
+    let slash = path.utf8.lastIndex(of: UInt8(ascii: "/"))
+    return slash.map { String(path[$0...].dropFirst()) } ?? path
   }
 
   /// The module with this name, such as `Teleport` or `MCTeleport`; nil if there is none.
@@ -31,11 +42,30 @@ public enum SpecLibrary {
     checkedModules.first { $0.lowercased() == word.lowercased().filter { $0 != "-" } }
   }
 
-  /// Whether a shipped file has this name and these bytes, wherever the text is from.
+  /// The one of ``checkedModules`` that a file such as `MCRaft_mine.cfg` or `Raft.cfg` belongs to.
+  package static func module(ofConfiguration path: String) -> String? {
+    let stem = String(name(of: path).trimmingPrefix("MC").prefix { $0 != "_" && $0 != "." })
+    return path.hasSuffix(".cfg") && file("MC\(stem).tla") != nil ? stem : nil
+  }
+
+  /// Whether a shipped file has this name and these lines, wherever the text is from.
   package static func isShipped(_ text: SourceText) -> Bool {
-    let shipped = file(String(text.name.split(separator: "/").last ?? ""))?.bytes
-    // The build adds a missing last newline.
-    return shipped == text.bytes || shipped == text.bytes + [0x0A]
+    guard let shipped = file(name(of: text.name)) else { return false }
+    return shipped.bytes == text.bytes || lines(of: shipped) == lines(of: text)
+  }
+
+  /// Whether a text has the name and a quarter of the lines of a shipped file. Many projects have a
+  /// `Raft.tla` of their own.
+  package static func isCopy(_ text: SourceText) -> Bool {
+    guard let shipped = file(name(of: text.name)) else { return false }
+    let own = lines(of: text)
+    let written = lines(of: shipped).filter { $0.contains(where: \.isLetter) }
+    return 4 * written.count(where: own.contains) >= written.count
+  }
+
+  /// The lines that are not empty. An editor or Git may change the line ends of a copy.
+  private static func lines(of text: SourceText) -> [Substring] {
+    text.text.trimmingPrefix("\u{FEFF}").split(whereSeparator: \.isNewline)
   }
 
   /// Names texts for an answer: a user's file by its path, and all shipped ones as `built-in`.

@@ -34,16 +34,20 @@ package struct Program: Sendable {
   /// Returns the program whose systems check their steps against the user's copies of `specs/`.
   func usingEditedModules() throws(FileError) -> Program {
     let copies = SpecCopies()
-    let edited = try copies.editedModules()
+    let edited = try copies.editedFiles()
     if edited.isEmpty { return self }
     // An edit may import a further module of the user's.
     let find: @Sendable (String) -> SourceText? = { name in
       edited.first { Path.name(of: $0.name) == name + ".tla" } ?? (try? copies.file(name + ".tla"))
     }
+    let configurations = edited.filter { $0.name.hasSuffix(".cfg") }
     var program = self
-    program.systems = Registry(systems.map { $0.replacingShippedModules(using: find) })
+    program.systems = Registry(
+      systems.map { $0.replacingShippedModules(using: find, configurations: configurations) })
     if let ledger {
-      program.ledger = { try ledger($0).replacingShippedModules(using: find) }
+      program.ledger = {
+        try ledger($0).replacingShippedModules(using: find, configurations: configurations)
+      }
     }
     return program
   }

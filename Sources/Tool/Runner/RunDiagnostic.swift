@@ -98,7 +98,8 @@ package enum RunDiagnostic: String, DiagnosticCode {
 
   private static let unusedCopyExplanation = Explanation(
     "An edited copy of a shipped module would not be used",
-    "Only one copy replaces a shipped module: the one in the current folder.",
+    "A copy replaces a shipped file if it is in the current folder, below specs/, or in a folder "
+      + "with the module's name. An edited copy in another place is refused.",
     example: "nocturne run signed-vote --spec")
 
   private static let trappedExplanation = Explanation(

@@ -68,6 +68,56 @@ class CopiedSpecTests(ProgramTest):
             text = self.expect(65, PROGRAM, command, "mine/signed-vote.yaml", *STEPS[2:5])
             self.assertIn("move the copy", text)
 
+    def test_a_copy_in_another_folder_is_refused_if_it_is_edited(self):
+        for path in ("tla/VoteOnce.tla", "docs/specs/VoteOnce.tla", "a/b/c/VoteOnce.tla"):
+            self.copy(path, "FALSE")
+            for words in (STEPS, ("spec", "check", "VoteOnce")):
+                self.assertIn(f"{path}:1:1: error", self.expect(65, PROGRAM, *words))
+            (self.folder / path).write_bytes(VOTE_ONCE.replace("\n", "\r\n").encode())
+        (self.folder / "a/VoteOnce.tla").write_text("---- MODULE VoteOnce ----\n====")
+        (self.folder / "a/loop").symlink_to("..")
+        self.assertIn("TLA+ text built-in", self.expect(0, PROGRAM, *STEPS))
+
+    def add(self, lines):
+        (self.folder / "VoteOnce.tla").write_text(VOTE_ONCE.replace("\n====", f"\n{lines}\n===="))
+
+    def test_a_false_assumption_is_refused(self):
+        self.add("ASSUME Quorum > 100")
+        for command in ("run", "check", "hunt"):
+            self.assertIn("Quorum = 3", self.expect(65, PROGRAM, command, *STEPS[1:5]))
+
+    def test_a_hunt_may_leave_the_assumptions(self):
+        self.add("ASSUME Byzantine = {0}")
+        self.expect(0, PROGRAM, "hunt", *STEPS[1:5], "--runs", "60")
+
+    def test_an_added_invariant_is_checked(self):
+        idle = r"\A r \in Correct : ~decided[r]"
+        for lines in (
+            f"Idle == {idle}",
+            f"Idle == {idle}\nTHEOREM Safe == Spec => []Idle",
+            f"Part == {idle}\nIdle == []Part",
+        ):
+            self.add(lines)
+            self.assertIn("Idle needs", self.expect(1, PROGRAM, *STEPS))
+
+    def test_a_helper_is_no_invariant(self):
+        self.add("Done == Chosen # {}\nEnds == <>Done\nLOCAL No == FALSE\nFew == Quorum < 9")
+        text = self.expect(0, PROGRAM, *STEPS)
+        self.assertIn("invariants: Agreement, Few;", text)
+        self.assertIn("NOT covered: Ends", text)
+
+    def test_an_invariant_of_a_configuration_is_checked_or_refused(self):
+        text = (ROOT / "specs/examples/VoteOnce/MCVoteOnce_repaired.cfg").read_text()
+        for name in ("MCVoteOnce_repaired.cfg", "VoteOnce.cfg"):
+            (self.folder / name).write_text(text + "INVARIANT Init")
+            self.assertIn("Init needs", self.expect(1, PROGRAM, *STEPS))
+            (self.folder / name).write_text(text + "INVARIANT Unknown")
+            self.assertIn(f"{name}:10:11: error", self.expect(65, PROGRAM, *STEPS))
+            (self.folder / "tla").mkdir(exist_ok=True)
+            moved = (self.folder / name).rename(self.folder / "tla" / name)
+            self.assertIn("move the copy", self.expect(65, PROGRAM, *STEPS))
+            moved.unlink()
+
     def test_a_library_holds_copies_like_the_current_folder(self):
         self.copy("mine/VoteOnce/VoteOnce.tla", "TRUE")
         self.expect(1, PROGRAM, "spec", "check", "VoteOnce", "--library", "mine")

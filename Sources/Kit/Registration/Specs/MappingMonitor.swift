@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneDiagnostics
 import NocturneMachine
 import NocturneOutcomes
 import NocturneTLAPlus
@@ -27,10 +28,16 @@ struct MappingMonitor<N: Node, Inner: Node>: StepMonitor where N.S == Inner.S {
     mapping = factory.start(cluster, &steps)
     members = cluster.members
     self.unwrap = unwrap
-    do throws(SpecError) {
-      instances = SpecInstances(try binding.compiler.lease(for: model), &result)
+    switch Result(catching: { () throws(SpecError) in try binding.compiler.lease(for: model) }) {
+    case .success(let lease):
+      // A hunt or the shrinker can change the constants. The module says nothing about such a run.
+      if let place = lease.falseAssumption {
+        throw SpecRefusal("the ASSUME at \(place.file):\(place.line) is false")
+      }
+      result.omissions = (model.omissions + lease.omissions).withoutDuplicates.sorted()
+      instances = SpecInstances(lease, &result)
       mismatch = instances?.take(steps, &result)
-    } catch {
+    case .failure(let error):
       mismatch = SpecMismatch(error)
     }
     mismatch?.action = "the run begins"

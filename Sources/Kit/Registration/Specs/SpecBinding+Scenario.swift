@@ -21,6 +21,7 @@ extension SpecBinding {
   /// Compiles the module for a scenario.
   ///
   /// - Returns: The reason why the mapping refuses the scenario; nil if the mapping accepts it.
+  /// - Throws: If the module has an error, or an `ASSUME` is false.
   @_semantics("optimize.sil.specialize.generic.never")
   func refusal<N>(_ blueprint: Blueprint<N>, _ scenario: Scenario, adversary: NodeSet)
     throws(SpecError) -> String?
@@ -33,7 +34,7 @@ extension SpecBinding {
     } catch {
       return error.reason
     }
-    _ = try compiler.lease(for: model)
+    if let error = try compiler.lease(for: model).falseAssumption { throw SpecError([error]) }
     return nil
   }
 }

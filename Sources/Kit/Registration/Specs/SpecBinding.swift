@@ -87,13 +87,21 @@ public struct SpecBinding: Sendable {
   package var files: [SourceText] { compiler.files }
 
   /// Returns a copy that takes its modules from `find`, if its root is a module of `specs/`.
-  func replacingShippedModules(using find: @escaping @Sendable (String) -> SourceText?) -> Self {
+  ///
+  /// - Parameters:
+  ///   - find: Returns the file of a module.
+  ///   - configurations: The user's configurations of any shipped modules.
+  func replacingShippedModules(
+    using find: @escaping @Sendable (String) -> SourceText?, configurations: [SourceText]
+  ) -> Self {
     guard SpecLibrary.paths.contains(compiler.root.name),
       let file = compiler.root.name.split(separator: "/").last,
       let root = find(String(file.dropLast(".tla".count)))
     else { return self }
     var binding = self
-    binding.compiler = SpecCompiler(root, find: find)
+    let module = String(compiler.root.name.split(separator: "/").dropLast().last ?? "")
+    let own = configurations.filter { SpecLibrary.module(ofConfiguration: $0.name) == module }
+    binding.compiler = SpecCompiler(root, find: find, edits: (compiler, module, own))
     return binding
   }
 

@@ -12,6 +12,11 @@ final class SpecCompiler: Sendable {
     private let compiled: Compiled
     private let compiler: SpecCompiler
 
+    /// The first `ASSUME` that the constants make false.
+    var falseAssumption: Diagnostic? { compiled.falseAssumption }
+    /// The user's properties that the steps are not checked against.
+    var omissions: [String] { compiled.omissions }
+
     fileprivate init(_ compiled: Compiled, from compiler: SpecCompiler) {
       checker = compiled.checker
       self.compiled = compiled
@@ -25,12 +30,21 @@ final class SpecCompiler: Sendable {
   fileprivate final class Compiled: @unchecked Sendable {
     let key: [UInt8]
     let checker: StepChecker
+    let falseAssumption: Diagnostic?
+    let omissions: [String]
 
-    init(key: [UInt8], _ checker: StepChecker) {
+    init(key: [UInt8], _ checker: StepChecker, falseAssumption: Diagnostic?, omissions: [String]) {
       self.key = key
       self.checker = checker
+      self.falseAssumption = falseAssumption
+      self.omissions = omissions
     }
   }
+
+  /// What a user's copies replace, and the configurations that the user has edited or written.
+  typealias Edits = (original: SpecCompiler, module: String, configurations: [SourceText])
+
+  private typealias Parsed = (modules: ModuleSet, added: AddedProperties)
 
   /// The size of the interned values at which a checker is dropped, because they only grow.
   private static let maxBytes = 32 << 20
@@ -39,13 +53,15 @@ final class SpecCompiler: Sendable {
 
   let root: SourceText
   private let find: @Sendable (String) -> SourceText?
-  private let parsed = Mutex<Result<ModuleSet, SpecError>?>(nil)
+  private let edits: Edits?
+  private let parsed = Mutex<Result<Parsed, SpecError>?>(nil)
   private let knownOrigins = Mutex<[String]?>(nil)
   /// The idle checkers, oldest first.
   private let idle = Mutex<[Compiled]>([])
 
-  init(_ root: SourceText, find: @escaping @Sendable (String) -> SourceText?) {
+  init(_ root: SourceText, find: @escaping @Sendable (String) -> SourceText?, edits: Edits? = nil) {
     self.root = root
+    self.edits = edits
     self.find = find
   }
 
@@ -59,13 +75,21 @@ final class SpecCompiler: Sendable {
     }
     if let known { return Lease(known, from: self) }
     let source = SourceText(name: "the configuration of the mapping", text: model.configuration)
-    let specification = try Specification(
-      modules(), Configuration(parsing: source), constants: model.constants.pairs)
-    return Lease(Compiled(key: key, StepChecker(specification)), from: self)
+    let (modules, added) = try parse()
+    let (specification, omissions) = try added.compile(
+      modules, Configuration(parsing: source), constants: model.constants.pairs)
+    let checker = StepChecker(specification)
+    let compiled = Compiled(
+      key: key, checker,
+      falseAssumption: try checker.checkAssumptions(constants: model.constants.pairs),
+      omissions: omissions)
+    return Lease(compiled, from: self)
   }
 
-  /// The files of the module and its imports.
-  var files: [SourceText] { (try? modules())?.givenTexts ?? [root] }
+  /// The files of the module and its imports, and the user's configurations.
+  var files: [SourceText] {
+    ((try? parse())?.modules.givenTexts ?? [root]) + (edits?.configurations ?? [])
+  }
 
   /// See ``SpecResult/texts``.
   var texts: [String] {
@@ -76,13 +100,21 @@ final class SpecCompiler: Sendable {
     }
   }
 
-  private func modules() throws(SpecError) -> ModuleSet {
+  private func parse() throws(SpecError) -> Parsed {
     try parsed.withLock { parsed in
-      let result =
-        parsed ?? Result { () throws(SpecError) in try ModuleSet(root: root, find: find) }
+      let result = parsed ?? Result { () throws(SpecError) in try parseFiles() }
       parsed = result
       return result
     }.get()
+  }
+
+  private func parseFiles() throws(SpecError) -> Parsed {
+    let modules = try ModuleSet(root: root, find: find)
+    guard let edits else { return (modules, AddedProperties()) }
+    let added = try AddedProperties(
+      modules, original: edits.original.parse().modules, configurations: edits.configurations,
+      originals: SpecLibrary.configurations(of: edits.module))
+    return (modules, added)
   }
 
   private func keep(_ compiled: Compiled) {

@@ -136,6 +136,12 @@ extension Compiler {
   /// `\A e \in small : e \in large`, which makes better use of the caches.
   private func subset(_ small: Node, of large: Node, at span: SourceSpan) throws(SpecError) -> Node
   {
+    // A refinement mapping may replace two constants by the same infinite set.
+    if small.uncached.operation == large.uncached.operation,
+      [.naturals, .integers, .strings].contains(small.uncached.operation)
+    {
+      return try make(.literal, [], at: span, value: .true)
+    }
     if small.operation == .register && small.level > .constant {
       return try make(.member, [small, try make(.powerSet, [large], at: span)], at: span)
     }

@@ -133,6 +133,30 @@ package final class StepChecker {
       try evaluator.position(of: key, inDomainOf: old) ?? 0, in: old, with: part)
   }
 
+  /// Returns the first `ASSUME` that is false, as an error; nil if all are true.
+  ///
+  /// - Parameter constants: The values that the specification was given, for the hint.
+  package func checkAssumptions(constants: [(name: String, value: TLAValue)]) throws(SpecError)
+    -> Diagnostic?
+  {
+    try evaluator.run(at: moduleSpan) { () throws(Failed) -> Diagnostic? in
+      let program = specification.program
+      for assumption in specification.assumptions where !(try evaluator.test(assumption)) {
+        let span = program[evaluator.blame(assumption.node)?.node ?? assumption.node].span
+        let words = program.text(at: span).split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+        var values: [String] = []
+        for (name, value) in constants where words.contains(name[...]) {
+          values.append("\(name) = \(evaluator.text(try evaluator.make(value), limit: 80))")
+        }
+        return program.diagnostic(
+          "this assumption is false for the scenario", at: span, .falseFormula,
+          hint: (values.isEmpty ? "" : "it gives \(values.joined(separator: ", ")); ")
+            + "change the scenario, or the ASSUME")
+      }
+      return nil
+    }
+  }
+
   /// Returns nil if the state satisfies the initial predicate.
   package func checkInitial(_ state: SpecState) throws(SpecError) -> StepMismatch? {
     try evaluator.run(at: moduleSpan) { () throws(Failed) in

@@ -13,14 +13,7 @@ extension ModuleSet {
     }.reduce(into: []) { if !$0.contains($1.name) { $0.append($1.name) } }
   }
 
-  private func body(of name: String) -> Expression? {
-    for module in modules {
-      for case .definition(let definition, _) in module.units where definition.name.text == name {
-        return definition.body
-      }
-    }
-    return nil
-  }
+  private func body(of name: String) -> Expression? { definition(named: name)?.body }
 
   /// The definitions that remain when disjunctions and `\E` are split.
   private func actions(in step: Expression, depth: Int) -> [(name: String, body: Expression)] {
@@ -57,7 +50,7 @@ extension ModuleSet {
 
 extension Expression {
   /// The calls in this expression, except under `UNCHANGED` and in subscripts.
-  fileprivate var calls: [Call] {
+  var calls: [Call] {
     guard case .apply(let call, _) = kind else { return children.flatMap(\.calls) }
     return call.name.text == "UNCHANGED" ? [] : [call] + children.flatMap(\.calls)
   }

@@ -89,7 +89,7 @@ struct CodeIdentity {
   /// Reads the children's code at once, because the user may edit it while they run.
   init(_ input: LoadedScenario) throws(RunFailure) {
     do { nodes = try input.host?.identifyCode() ?? [] } catch { throw .childFailed(error) }
-    do { nodes += try SpecCopies().editedModules().flatMap(\.bytes) } catch { throw .file(error) }
+    do { nodes += try SpecCopies().editedFiles().flatMap(\.bytes) } catch { throw .file(error) }
   }
 
   func digest() throws(RunFailure) -> String {

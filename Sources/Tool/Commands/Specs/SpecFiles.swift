@@ -100,6 +100,14 @@ struct SpecFiles {
     return try Self.read(stem + ".cfg", .configuration, copies, hint: hint)
   }
 
+  /// Throws if a shipped module was given by its name, and the user's copy of a text is not used.
+  func refuseUnusedCopies(of used: [SourceText]) throws(SpecError) {
+    guard caseName != nil, let error = UnusedCopies(besides: copies).error(beside: used) else {
+      return
+    }
+    throw SpecError([error])
+  }
+
   func loadModules() throws(SpecError) -> ModuleSet {
     var failure: FileError?
     let hasShippedName = SpecLibrary.file(Path.name(of: module.name)) != nil

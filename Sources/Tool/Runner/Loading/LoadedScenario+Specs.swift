@@ -30,27 +30,9 @@ extension LoadedScenario {
   func refuseUnusedCopies(of specs: [SpecBinding]) throws(RunFailure) {
     let used = specs.flatMap(\.files)
     if used.isEmpty { return }
-    let copies: [SourceText]
-    do { copies = try SpecCopies(alsoIn: [Path.parent(of: path)]).editedModules() } catch {
-      throw .file(error)
-    }
-    for copy in copies {
-      let name = Path.name(of: copy.name)
-      guard let text = used.first(where: { Path.name(of: $0.name) == name }),
-        text.bytes != copy.bytes
-      else { continue }
-      let isBuiltIn = SpecLibrary.isShipped(text)
-      // A user's system may bring its own module of that name.
-      let isCopy = copies.contains { $0.name == text.name && $0.bytes == text.bytes }
-      guard isBuiltIn || isCopy else { continue }
-      throw .diagnostics([
-        Diagnostic(
-          file: copy.name, position: SourcePosition(line: 1, column: 1),
-          code: RunDiagnostic.unusedCopy,
-          message: "the steps would be checked against "
-            + "\(isBuiltIn ? "the built-in text" : "'\(text.name)'"), and not this copy",
-          hint: isBuiltIn ? "move the copy into the current folder" : "keep only one of them")
-      ])
+    let copies = UnusedCopies(besides: SpecCopies(), alsoIn: [Path.parent(of: path)])
+    if let error = copies.error(beside: used) ?? copies.errorInConfigurations(beside: used) {
+      throw .diagnostics([error])
     }
   }
 
@@ -63,18 +45,21 @@ extension LoadedScenario {
       let listed = system.checkedSpecs(for: scenarioCase.scenario, expectations: [])
       if !system.checksSpecs, listed.isEmpty { continue }
       var refusal: RunFailure?
+      var isCovered = false
       for seed in seeds.first..<seeds.first + UInt64(min(seeds.count, Self.maxRefusedSeeds)) {
         // The run reports an invalid draw.
         guard let drawn = try? scenarioCase.samplingRandomFields(seed: seed) else { break }
         do throws(RunFailure) {
           _ = try prepareSpecs(of: system, drawn.scenario, scenarioCase.name, command: command)
-          refusal = nil
-          break
+          isCovered = true
         } catch {
+          // Another draw excuses a mapping's refusal, but not a false assumption.
+          if error.diagnostics.first?.code != RunDiagnostic.noMapping.rawValue { throw error }
           refusal = error
         }
+        if drawn.drawn.isEmpty { break }
       }
-      if let refusal { throw refusal }
+      if let refusal, !isCovered { throw refusal }
     }
   }
 

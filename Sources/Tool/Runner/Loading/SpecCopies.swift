@@ -4,8 +4,8 @@ import NocturneOutcomes
 
 /// The user's copies of the files of `specs/`.
 ///
-/// A file replaces the shipped file of the same name. The user may have copied that file into the
-/// current folder, or any folder that holds it.
+/// A file replaces the shipped file of the same name. It is in the current folder, below `specs/`,
+/// or in a copy of the shipped file's own folder. ``UnusedCopies`` finds those in other places.
 package struct SpecCopies: Sendable {
   /// Limits the search, because links can form a cycle.
   private static let maxDepth = 4
@@ -37,6 +37,8 @@ package struct SpecCopies: Sendable {
     }
   }
 
+  func contains(_ path: String) -> Bool { paths.contains(path) }
+
   /// Returns the copy with this name that differs from the shipped file, or else that file.
   ///
   /// - Throws: If two copies have different edits, because one would go unchecked.
@@ -60,6 +62,11 @@ package struct SpecCopies: Sendable {
   /// The copies of shipped modules that the user has changed.
   package func editedModules() throws(FileError) -> [SourceText] {
     try editedFiles { $0.hasSuffix(".tla") && SpecLibrary.file($0) != nil }
+  }
+
+  /// The same, and the configurations of shipped modules that the user has changed or written.
+  package func editedFiles() throws(FileError) -> [SourceText] {
+    try editedModules() + editedFiles { SpecLibrary.module(ofConfiguration: $0) != nil }
   }
 
   private func editedFiles(named isWanted: (String) -> Bool) throws(FileError) -> [SourceText] {
