@@ -233,8 +233,19 @@ package struct SpecCheck: Sendable {
       names.append("Assumptions")
     }
     for name in names { add(name, evidence.verdict) }
+    if record.search == "random" { markSkippedByWalks(in: specification) }
     // An error in an evaluation is a failure too, so even a model without properties can end open.
     if record.properties.isEmpty { add("Evaluation", evidence.verdict) }
+  }
+
+  /// A finite walk cannot violate liveness, nor show that something never happens.
+  private mutating func markSkippedByWalks(in specification: Specification) {
+    record.unexplored =
+      specification.properties.filter { !$0.temporal.isEmpty }.map(\.name) + unwitnessed
+    for index in record.properties.indices
+    where record.unexplored.contains(record.properties[index].name) {
+      record.properties[index].premise = "random walks test only safety, so leave out --simulate"
+    }
   }
 
   // MARK: Safety

@@ -32,7 +32,26 @@ extension Subcommand {
       the run's seed. Give the ledger's application by --node, or its rules are not checked.
       """,
     operands: Operands("LEDGER", count: 1...1), options: [.genesis]
-  ) { call throws(RunFailure) in try AuditReport(call).write(for: call) }
+  ) { call throws(RunFailure) in try call.auditLedger() }
+}
+
+extension Invocation {
+  fileprivate func auditLedger() throws(RunFailure) -> ExitCode {
+    let ledger = arguments.operands[0]
+    let options = [Option.genesis, .node].flatMap(arguments.words)
+    let files = [ledger] + arguments.stringValues(.genesis)
+    let writer = VerdictWriter(self, [ledger] + options, files: files)
+    let isMissing = files.contains { FileSystem.kind(of: $0) == nil }
+    if !isMissing { writer.begin() }
+    let report: AuditReport
+    do { report = try AuditReport(self) } catch {
+      writer.fail(error, isNameMissing: isMissing)
+      throw error
+    }
+    let lines = report.lines(isGenesisTrusted: arguments.has(.genesis))
+    return writer.finish(
+      report.write(for: self), json: report.json, text: lines.map { $0 + "\n" }.joined())
+  }
 }
 
 extension Option {
@@ -65,7 +84,8 @@ extension AuditReport {
     let exit: ExitCode = failure == nil ? .met : .unmet
     let lines =
       call.arguments.has(.json)
-      ? [json(exit: exit)] : lines(isGenesisTrusted: call.arguments.has(.genesis))
+      ? [json.output(of: "audit", exit: exit.rawValue)]
+      : lines(isGenesisTrusted: call.arguments.has(.genesis))
     for line in lines { call.console.writeLine(line) }
     return exit
   }
@@ -102,8 +122,8 @@ extension AuditReport {
     ] + applicationLines + genesis
   }
 
-  fileprivate func json(exit: ExitCode) -> String {
-    let json: JSONObject = [
+  fileprivate var json: JSONObject {
+    [
       "verdict": failure == nil ? "PASS" : "FAIL", "check": failure?.check.name,
       "slot": failure?.slot, "index": failure?.index, "events": counts.events,
       "slots": counts.slots, "stateDigest": state?.hex, "signaturesVerified": counts.signatures,
@@ -111,6 +131,5 @@ extension AuditReport {
       "reason": failure?.reason, "keys": Self.keys, "application": application.unlessNil,
       "applicationExecuted": executedApplication.only(if: application != nil),
     ]
-    return json.output(of: "audit", exit: exit.rawValue)
   }
 }

@@ -26,6 +26,20 @@ struct AuditCommandTests {
     return nocturne(["audit", ledger])
   }
 
+  @Test("A failed audit is the worst result of its folder")
+  func result() throws {
+    let folder = try TemporaryFolder()
+    let ledger = folder.path + "/ledger"
+    let out = ["--out", folder.path + "/r"]
+    try #require(try folder.run(Self.small, "--ledger", ledger, out[0], out[1]).exit == .met)
+    for (options, exit) in [
+      ([], ExitCode.met), (["--genesis", try folder.file("g", "x")], .unmet),
+    ] {
+      #expect(nocturne(["audit", ledger] + options + out).exit == exit)
+      #expect(nocturne(["report", out[1], "--json"]).exit == exit)
+    }
+  }
+
   @Test("A ledger of 10,000 events passes", .needsFullScale)
   func coldReplay() throws {
     let answer = try runAndAudit(["noc-cold-replay"])

@@ -43,7 +43,7 @@ struct OptionEffectTests {
     "spill": "check two-phase-commit --out|spec check",  // Speed and memory.
     "quiet": "run @/v.yaml --json",  // Progress on a terminal.
     "states": "spec check", "memory": "spec check", "time": "spec check",  // Large models.
-    "out": "replay|spec check", "verbose": "replay",  // Violations.
+    "verbose": "replay",  // Violations.
     "json": "ltl batch",  // Errors; the answers are always JSON.
   ]
 

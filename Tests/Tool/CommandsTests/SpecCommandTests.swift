@@ -100,6 +100,16 @@ struct SpecCommandTests {
     #expect(try check("INIT Init NEXT Up", "--no-deadlock").exit == .met)
   }
 
+  @Test("--simulate separates the properties that it has tested from those that it has skipped")
+  func skipped() throws {
+    let lines = "SPECIFICATION Spec INVARIANT Small PROPERTY Settles"
+    let text = try check(lines, "--simulate", "--walks", "3").output
+    #expect(text.contains("tested      Small, NoDeadlock\nnot checked Settles\n"), "\(text)")
+    let json = try check(lines, "--simulate", "--walks", "3", "--json").output
+    #expect(json.contains(#""tested":["Small","NoDeadlock"],"skipped":["Settles"]"#), "\(json)")
+    #expect(!json.contains(#""subject":"Small""#))
+  }
+
   private static var rowsWithPaths: Regex<Substring> {
     /(?:next:|replay:|TLA\+ text) .*\n(?: .*\n)*/
   }

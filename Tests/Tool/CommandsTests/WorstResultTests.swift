@@ -24,6 +24,13 @@ final class WorstResultTests {
     ("check two-phase-commit --variant hasty --no-expect", .unmet),
     ("check two-phase-commit --states 5", .inconclusive),
     ("capacity @/c.yaml", .unmet),
+    ("spec check @/Count_good.cfg", .met),
+    ("spec check @/Count_bad.cfg --json", .unmet),
+    ("spec check @/Count_good.cfg --simulate --walks 2", .inconclusive),
+    ("spec check @/Count.tla --config @/broken.yaml", .badInput),
+    ("history check @/h.edn", .unmet),
+    ("history check @/h.edn --initial 1 --limit 1", .inconclusive),
+    ("replay @/v.yaml --case good", .met),
   ]
 
   private let folder: TemporaryFolder
@@ -32,6 +39,10 @@ final class WorstResultTests {
     folder = try TemporaryFolder()
     _ = try folder.file("v.yaml", StatusTests.vote)
     _ = try folder.file("broken.yaml", "name: [")
+    _ = try folder.file("Count.tla", SpecCommandTests.module)
+    _ = try folder.file("Count_good.cfg", "SPECIFICATION Spec INVARIANT Small")
+    _ = try folder.file("Count_bad.cfg", "SPECIFICATION Spec INVARIANT Tiny")
+    _ = try folder.file("h.edn", HistoryCommandTests.staleRead)
     _ = try folder.file(
       "c.yaml",
       "name: c\nsystem: replicated-counter\nn: 1\nduration: 1 s\nexpect: {reply.max: at most 1 ms}")
@@ -103,6 +114,46 @@ final class WorstResultTests {
     call(hunt)
     #expect(call("run @/mistyped.yaml --out @/r").exit != .met)
     try expect(.met, of: "@/r", "repeated")
+  }
+
+  @Test("A failed module counts until the same files pass with the same options")
+  func sameQuestion() throws {
+    _ = try folder.file("Count.cfg", "INIT Init NEXT Up")
+    try shell("mkdir other; cp Count.tla other; cp Count_good.cfg other/Count.cfg")
+    #expect(call("spec check @/Count.tla --out @/r").exit == .unmet)
+    for other in [
+      "other/Count.tla", "Count.tla --no-deadlock", "Count.tla --config @/Count_good.cfg",
+    ] {
+      #expect(call("spec check @/\(other) --out @/r").exit == .met)
+    }
+    #expect(call("spec check @/Mistyped.tla --out @/r").exit == .badInput)
+    try expect(.unmet, of: "@/r", "other questions")
+    try shell("cp Count_good.cfg Count.cfg")
+    call("spec check @/other/../Count.tla --out @/r")
+    try expect(.met, of: "@/r", "mended")
+    try shell("rm Count.tla")
+    call("spec check @/Count.tla --out @/r")
+    try expect(.badInput, of: "@/r", "removed")
+  }
+
+  @Test(
+    "'report' replaces its own file, also after an error, and no file of the user",
+    arguments: ["html", "xml", "md", "csv", "json", "jsonl", "hlog"])
+  func ownFiles(suffix: String) throws {
+    let path = "\(folder.path)/report.\(suffix)"
+    call("spec check @/Count_good.cfg --out @/good")
+    call("history check @/h.edn --out @/bad")
+    #expect(call("report @/good --out \(path)").exit == .met)
+    let green = try fileText(path)
+    for (results, exit) in [("bad", ExitCode.unmet), ("missing", .badInput), ("good", .met)] {
+      #expect(call("report @/\(results) --out \(path)").exit == exit)
+      #expect(try (fileText(path) == green) == (exit == .met), "\(results)")
+    }
+    for mine in [green + "my note\n", "mine"] {
+      try AtomicFile.write(mine, to: path)
+      #expect(call("report @/bad --out \(path)").exit == .inputOutput)
+      #expect(try fileText(path) == mine)
+    }
   }
 
   @Test("A saved failure keeps its tests when it fails, is known, and is fixed, under any seed")

@@ -70,7 +70,7 @@ enum IneffectiveOptions {
       (line.has(.json), [.trace], "'--json' prints one document and no trace"),
       (!line.has(.until), [.only], "it belongs to '--until'"),
       (line.has(.until), [.verbose], "'--until' prints states and no report"),
-      ([.json, .trace, .until].contains(where: line.has), [.out], "no page is written then"),
+      ([.trace, .until].contains(where: line.has), [.out], "no page is written then"),
     ]
   }
 

@@ -106,7 +106,7 @@ extension Option {
     "out", "PATH", .path,
     [
       .hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results,
-      .build,
+      .build, .audit,
     ],
     "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink', 'report' and 'build' the file to write"
   )

@@ -34,7 +34,7 @@ package struct ParsedArguments: Sendable {
   package func intValue(_ option: Option) -> Int? { uint64Value(option).map { Int($0) } }
 
   /// The words that give a flag, a number or a text again; empty if the option was not given.
-  func words(of option: Option) -> [String] {
+  package func words(of option: Option) -> [String] {
     let name = "--" + option.name
     if option.kind == .flag { return has(option) ? [name] : [] }
     return (uint64Value(option).map { ["\($0)"] } ?? stringValues(option)).flatMap { [name, $0] }

@@ -13,7 +13,7 @@ struct ResultRow {
   /// The names of the violated properties, joined by spaces.
   private(set) var violated: String?
 
-  /// The fields of `result.json` that a row shows, for `run` and for `check`.
+  /// The fields of `result.json` that a row shows, for `run`, `check` and `spec check`.
   private struct Document: Decodable {
     struct Seeds: Decodable { let count: UInt64 }
     struct Property: Decodable { let name: String, verdict: String }
@@ -22,6 +22,7 @@ struct ResultRow {
     let seeds: Seeds?
     let cases: [Case]?
     let properties: [Property]?
+    let violated: String?
   }
 
   /// The rows of a folder, sorted by path.
@@ -49,6 +50,7 @@ struct ResultRow {
     let properties = document?.cases?.first?.properties ?? document?.properties ?? []
     let violated =
       entry.hunt?.record.state.report.violations.map(\.property).withoutDuplicates
+      ?? document?.violated.map { [$0] }
       ?? properties.filter { $0.verdict == "violated" }.map(\.name)
     return ResultRow(
       path: path, exit: entry.exit, seeds: document?.seeds?.count,

@@ -68,7 +68,7 @@ struct ResultSet {
 extension StoredResult {
   /// The fields that name a result without a record.
   private struct Subject: Decodable {
-    let command, scenario, model, variant, `case`, error: String?
+    let command, subject, scenario, model, variant, `case`, error: String?
   }
 
   /// Nil for the cases and plans of `run`, which count together.
@@ -88,9 +88,11 @@ extension StoredResult {
     }
     guard record == nil else { return nil }
     let fields = decodeResult(as: Subject.self)
-    let subject = [fields?.scenario, fields?.model, fields?.variant, fields?.case]
+    let subject =
+      fields?.subject.map { [$0] }
+      ?? [fields?.scenario, fields?.model, fields?.variant, fields?.case].compactMap(\.self)
     return ReportedResult(
-      name: "\(fields?.command ?? "") " + subject.compactMap(\.self).joined(separator: ", "),
+      name: "\(fields?.command ?? "") " + subject.joined(separator: ", "),
       text: fields?.error ?? readTextFile("report.txt"), at: path, exit: exit.rawValue)
   }
 

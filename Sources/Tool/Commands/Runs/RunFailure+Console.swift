@@ -37,19 +37,23 @@ extension RunFailure {
 
   /// Prints the error to standard error.
   func writeDiagnostics(_ console: any Console) -> (exit: ExitCode, diagnostics: [Diagnostic]) {
-    let exit: ExitCode
-    switch self {
-    case .file(let error): return (Command.printFileError(error, console), [error.diagnostic])
-    case .diagnostics, .step: exit = .badInput
-    case .usage: exit = .usage
-    case .trap(let trap): exit = trap.child.map(ExitCode.init) ?? .unmet
-    case .childFailed(let failure): exit = ExitCode(failure)
-    case .searchTrap, .nothingToShrink: exit = .unmet
-    case .storage: exit = .inputOutput
-    case .secondProcess, .internalFault: exit = .internalFault
+    if case .file(let error) = self {
+      return (Command.printFileError(error, console), [error.diagnostic])
     }
     console.writeError(description)
     return (exit, diagnostics)
+  }
+
+  package var exit: ExitCode {
+    switch self {
+    case .diagnostics, .step: .badInput
+    case .usage: .usage
+    case .trap(let trap): trap.child.map(ExitCode.init) ?? .unmet
+    case .childFailed(let failure): ExitCode(failure)
+    case .searchTrap, .nothingToShrink: .unmet
+    case .file, .storage: .inputOutput
+    case .secondProcess, .internalFault: .internalFault
+    }
   }
 }
 

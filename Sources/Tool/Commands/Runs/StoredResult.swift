@@ -70,7 +70,7 @@ struct StoredResult {
     try? JSONDecoder().decode(type, from: Data(resultJSON.utf8))
   }
 
-  private static func readRegularFile(_ path: String) -> [UInt8]? {
+  static func readRegularFile(_ path: String) -> [UInt8]? {
     FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
   }
 
@@ -125,12 +125,13 @@ enum ChecksummedFile {
 
   /// Writes an HTML report, unless that would overwrite a file of the user.
   static func writeHTML(page: String, at path: String) throws(FileError) {
-    if isUserCreatedOrEdited(path, comment: "<!--") {
-      throw FileError(
-        "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out"
-      )
-    }
+    if isUserCreatedOrEdited(path, comment: "<!--") { throw foreignReportError(path) }
     try write(page, to: path, comment: "<!--")
+  }
+
+  static func foreignReportError(_ path: String) -> FileError {
+    FileError(
+      "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out")
   }
 
   /// Throws a usage error if `path`, the value of `option`, is a file of the user.

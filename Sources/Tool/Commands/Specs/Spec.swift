@@ -18,7 +18,7 @@ extension Subcommand {
       violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
       --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
       a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
-      --simulate checks safety on random walks of --depth states (default: 100); without a \
+      --simulate tests safety on random walks of --depth states (default: 100), and skips liveness; without a \
       violation its exit code is 2. \
       'parse MODULE.tla' checks only the syntax and the names, also of the imported modules. \
       'xref' joins the papers' claims with properties, operators, actions and scenarios. Name a \
@@ -39,8 +39,38 @@ extension Invocation {
         UsageDiagnostic.missingOperand, at: 2, "'spec \(verb)' takes a module",
         hint: "usage: nocturne spec \(Subcommand.specification.operands.usage)")
     }
-    let files = try SpecFiles.all(arguments)
-    return try verb == "parse" ? parse(files[0]) : check(files)
+    if verb == "parse" { return try parse(SpecFiles.all(arguments)[0]) }
+    var writer = verdictWriter(of: [])
+    do {
+      let files = try SpecFiles.all(arguments)
+      // A configuration that is missing is a mistake in the command line.
+      if files[0].configuration == nil { _ = try files[0].requireConfiguration() }
+      writer = verdictWriter(of: files)
+      writer.begin()
+      return try check(files, writer)
+    } catch {
+      let isMissing = error.diagnostics.contains { FileSystem.kind(of: $0.file) == nil }
+      writer.fail(error, isNameMissing: isMissing)
+      throw error
+    }
+  }
+
+  /// The options that change which states a search visits.
+  private static let searchOptions: [Option] = [
+    .library, .noDeadlock, .simulate, .walks, .depth, .seed, .states,
+  ]
+
+  private func verdictWriter(of files: [SpecFiles]) -> VerdictWriter {
+    let options = [Option.config, .noExpect] + Self.searchOptions
+    let operand = arguments.operands[1]
+    // The names of shipped modules and configurations are no paths.
+    let paths = ([operand] + arguments.stringValues(.config)).filter {
+      $0.contains(".") || $0.contains("/")
+    }
+    return VerdictWriter(
+      self, arguments.operands + options.flatMap(arguments.words),
+      files: paths + arguments.stringValues(.library),
+      streams: files.flatMap { $0.module.bytes + ($0.configuration?.bytes ?? []) })
   }
 
   private func parse(_ files: SpecFiles) throws(RunFailure) -> ExitCode {
@@ -57,7 +87,7 @@ extension Invocation {
     return .met
   }
 
-  private func check(_ all: [SpecFiles]) throws(RunFailure) -> ExitCode {
+  private func check(_ all: [SpecFiles], _ writer: VerdictWriter) throws(RunFailure) -> ExitCode {
     // An error in any file comes before the first search. A search keeps its values, so each
     // specification is loaded again, and freed after its search.
     let loaded = try all.dropFirst().map { files throws(RunFailure) in try load(files) }
@@ -65,14 +95,18 @@ extension Invocation {
     var reports = refused.map { [$0] } ?? []
     for files in all where refused == nil { reports.append(try search(load(files))) }
     if let refused = reports.first(where: \.isRefused) { reports = [refused] }
-    let exit = reports.reduce(ExitCode.met) {
+    let verdict = reports.reduce(ExitCode.met) {
       $0.combined(with: $1.isRefused ? .badInput : ExitCode($1.outcome))
     }
+    let answer = verdict == .badInput ? "" : reports.text(isBrief: true)
+    let exit = writer.finish(
+      verdict, json: reports.withoutCosts.json, text: answer + reports.diagnostics.rendered)
     let shown = reports.mostNotable
     if arguments.has(.json) {
-      console.writeLine(reports.json(exit: Int(exit.rawValue)))
-    } else if exit != .badInput {
-      console.write(reports.text(isBrief: !arguments.has(.verbose)))
+      console.writeLine(
+        reports.json.output(of: "spec", exit: exit.rawValue, diagnostics: reports.diagnostics))
+    } else if verdict != .badInput {
+      console.write(arguments.has(.verbose) ? reports.text(isBrief: false) : answer)
       let name = shown?.caseName ?? arguments.stringValue(.config)
       shown?.searchReport.flatMap(FailurePage.init)?.save(
         subject: shown?.subject ?? "", details: name.map { [Path.name(of: $0)] } ?? [], arguments,
@@ -87,10 +121,9 @@ extension Invocation {
 
   private func load(_ files: SpecFiles) throws(RunFailure) -> LoadedSpec {
     let text = try files.requireConfiguration()
-    let options = [Option.library, .noDeadlock, .simulate, .walks, .depth, .seed, .states]
     func command(_ configuration: [String]) -> String {
       CommandLineText.shellLine(
-        ["spec"] + arguments.operands + configuration + options.flatMap(arguments.words))
+        ["spec"] + arguments.operands + configuration + Self.searchOptions.flatMap(arguments.words))
     }
     var report = SpecCheckReport(
       modulePath: files.module.name, configurationPath: text.name,
@@ -102,6 +135,7 @@ extension Invocation {
     do throws(SpecError) {
       if !arguments.has(.noExpect) { report.expectation = try SpecExpectation(in: text) }
       let modules = try files.loadModules()
+      try files.refuseUnusedCopies(of: modules.givenTexts + [text])
       var configuration = try Configuration(parsing: text)
       report.diagnostics = modules.warnings
       report.texts = SpecLibrary.origins(of: modules.givenTexts + [text])

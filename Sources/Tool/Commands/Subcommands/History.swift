@@ -35,43 +35,57 @@ extension Invocation {
     var report = HistoryReport()
     var diagnostics = [Diagnostic]()
     var exit = ExitCode.met
-    let initial = arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty
     for operand in arguments.operands.dropFirst() {
-      let path = operand == "-" ? FileSystem.standardInput : operand
-      let file: HistoryFile
-      do {
-        let input = try InputFile(path, as: .history)
-        file = HistoryFile(
-          name: path, bytes: input.bytes, isQuotable: input.isQuotable,
-          hasKeys: arguments.stringValue(.model) == "kv", initial: initial)
-      } catch {
-        diagnostics.append(error.diagnostic)
-        exit = exit.combined(with: FileSystem.kind(of: path) == nil ? .badInput : .inputOutput)
-        continue
-      }
-      guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
-      else {
-        diagnostics += [file.error ?? file.disorder].compactMap(\.self)
-        exit = exit.combined(with: .badInput)
-        continue
-      }
-      report.files.append((path, check))
-      if arguments.has(.json) { continue }
-      console.write(HistoryReport.blocks(of: check, path: path).text)
-      guard let conflict = check.conflict else { continue }
-      let words =
-        ["history", "check", operand] + [Option.model, .initial].flatMap(arguments.words)
-      FailurePage(conflict, path: path, command: CommandLineText.shellLine(words))
-        .save(
-          subject: "history", details: path.split(separator: "/").map(String.init), arguments,
-          console)
+      exit = exit.combined(with: checkHistory(operand, &report, &diagnostics))
     }
-    exit = exit.combined(with: ExitCode(report.outcome))
     if exit == .badInput { throw .diagnostics(diagnostics) }
     if arguments.has(.json) {
-      console.writeLine(report.json(exit: Int(exit.rawValue), diagnostics: diagnostics))
+      console.writeLine(
+        report.json.output(of: "history", exit: exit.rawValue, diagnostics: diagnostics))
     }
     console.writeError(diagnostics.rendered)
     return exit
+  }
+
+  /// Checks one file, prints its answer and writes its result.
+  private func checkHistory(
+    _ operand: String, _ report: inout HistoryReport, _ diagnostics: inout [Diagnostic]
+  ) -> ExitCode {
+    let path = operand == "-" ? FileSystem.standardInput : operand
+    let options = [Option.model, .initial].flatMap(arguments.words)
+    let input: InputFile
+    do { input = try InputFile(path, as: .history) } catch {
+      let isMissing = FileSystem.kind(of: path) == nil
+      let failure: RunFailure = isMissing ? .diagnostics([error.diagnostic]) : .file(error)
+      VerdictWriter(self, ["check", path] + options, files: [path]).fail(
+        failure, isNameMissing: isMissing)
+      diagnostics.append(error.diagnostic)
+      return failure.exit
+    }
+    let writer = VerdictWriter(
+      self, ["check", path] + options, files: [path], streams: input.bytes)
+    writer.begin()
+    let file = HistoryFile(
+      name: path, bytes: input.bytes, isQuotable: input.isQuotable,
+      hasKeys: arguments.stringValue(.model) == "kv",
+      initial: arguments.stringValue(.initial).flatMap(RegisterModel.Value.init(edn:)) ?? .empty)
+    guard let check = file.check(limit: arguments.intValue(.limit) ?? HistoryCheck.defaultLimit)
+    else {
+      let errors = [file.error ?? file.disorder].compactMap(\.self)
+      writer.fail(.diagnostics(errors))
+      diagnostics += errors
+      return .badInput
+    }
+    let own = HistoryReport(files: [(path, check)])
+    let text = HistoryReport.blocks(of: check, path: path).text
+    report.files += own.files
+    if !arguments.has(.json) {
+      console.write(text)
+      let command = CommandLineText.shellLine(["history", "check", operand] + options)
+      check.conflict.map { FailurePage($0, path: path, command: command) }?.save(
+        subject: "history", details: path.split(separator: "/").map(String.init), arguments,
+        console)
+    }
+    return writer.finish(ExitCode(own.outcome), json: own.json, text: text)
   }
 }

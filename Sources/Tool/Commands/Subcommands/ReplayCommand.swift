@@ -1,3 +1,4 @@
+import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
@@ -22,6 +23,7 @@ extension Subcommand {
 
 /// Replays one seed, and prints its trace, node states and verdicts.
 private struct ReplayCommand {
+  let call: Invocation
   let input: LoadedScenario
   let arguments: ParsedArguments
   let console: any Console
@@ -29,6 +31,7 @@ private struct ReplayCommand {
   let record: RecordedRun?
 
   init(_ call: Invocation) throws(RunFailure) {
+    self.call = call
     arguments = call.arguments
     console = call.console
     record = try RecordedRun.loadIfResultFolder(arguments, call.program.systems)
@@ -79,6 +82,7 @@ private struct ReplayCommand {
       diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
     }
+    if step == nil, form == nil { exit = save(report, exit) }
     if arguments.has(.json) {
       var document = RunJSONDocument([report], exit: Int(exit.rawValue), diagnostics: diagnostics)
       if step != nil {
@@ -98,6 +102,14 @@ private struct ReplayCommand {
       input.save(page, of: scenarioCase, item, arguments, console)
     }
     return exit
+  }
+
+  /// Writes the verdict to the results, and returns the exit code.
+  private func save(_ report: RunReport, _ exit: ExitCode) -> ExitCode {
+    let words = [arguments.operands[0], "--seed", "\(report.seeds.first)"]
+    let files = words.prefix(1).filter { FileSystem.kind(of: $0) != nil }
+    return VerdictWriter(call, words + input.source.selectingArguments, files: files)
+      .finish(exit, json: [:], text: FullReport(report).text)
   }
 
   private func writeFiles(seed: UInt64) throws(RunFailure) -> ExitCode {

@@ -8,7 +8,7 @@ extension Subcommand {
   static let report = Subcommand(
     summary: "Make a page of results, export their numbers, or compare them with others",
     details: """
-      RESULT is a folder with results of 'run', 'hunt', 'merge', 'check' or 'capacity'. The name of a scenario stands for \
+      RESULT is a folder with the results of any commands. The name of a scenario stands for \
       results/<scenario>. The page goes to report.html unless --out says otherwise; other forms are printed. \
       The exit code is that of the worst result, and at least 2 if planned work is missing. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
@@ -20,6 +20,22 @@ extension Subcommand {
 extension Invocation {
   fileprivate func runReportCommand() throws(RunFailure) -> ExitCode {
     let form = try outputFormat()
+    let path = arguments.stringValue(.out) ?? (form == "html" ? "report.html" : nil)
+    let file = path.map { ReportFile($0, form: form) }
+    do { return try report(as: form, to: file) } catch {
+      // An earlier report may be green, so it must not stay as the answer.
+      if let file, file.isEarlierReport {
+        let result = ReportedResult(
+          name: "report", text: error.description, at: arguments.operands[0],
+          exit: error.exit.rawValue)
+        let document = ResultsDocument([result])
+        try? file.write(form == "txt" ? error.description : document.render(as: form, page: nil))
+      }
+      throw error
+    }
+  }
+
+  private func report(as form: String, to file: ReportFile?) throws(RunFailure) -> ExitCode {
     let results = try ResultSet(arguments.operands, console)
     if let name = arguments.stringValue(.compare) {
       let (comparison, exit) = try results.compare(
@@ -28,34 +44,20 @@ extension Invocation {
         form == "json"
         ? comparison.json(exit: Int(exit.rawValue)) + "\n"
         : comparison.renderText(of: results.name, against: name)
-      try deliver(text, orPage: "")
+      try deliver(text, to: file)
       return exit
     }
     let document = results.document
-    let text =
-      form == "json" ? document.json + "\n" : ExportFormat(rawValue: form).map(document.render)
-    if results.exit != .met, text == nil || arguments.has(.out) {
-      console.writeErrorLine(document.results[0].verdict)
-    }
-    try deliver(text, orPage: document.html(with: results.fullReport(program.systems)))
+    if results.exit != .met, file != nil { console.writeErrorLine(document.results[0].verdict) }
+    try deliver(document.render(as: form, page: results.fullReport(program.systems)), to: file)
     return results.exit
   }
 
-  /// Prints the text or writes it to `--out`. Without a text, it writes the page.
-  private func deliver(_ text: String?, orPage page: @autoclosure () -> String) throws(RunFailure) {
-    if let text, !arguments.has(.out) { return console.write(text) }
-    let path = arguments.stringValue(.out) ?? "report.html"
-    do throws(FileError) {
-      // These formats cannot hold a checksum, so an existing file may be the user's. Keep it.
-      if let text {
-        try AtomicFile.write(text, to: path, existing: .refuse)
-      } else {
-        try ChecksummedFile.writeHTML(page: page(), at: path)
-      }
-    } catch {
-      throw .file(error)
-    }
-    console.writeErrorLine("report: \(path)")
+  /// Writes the text to the file, or prints it if there is none.
+  private func deliver(_ text: String, to file: ReportFile?) throws(RunFailure) {
+    guard let file else { return console.write(text) }
+    do { try file.write(text) } catch { throw .file(error) }
+    console.writeErrorLine("report: \(file.path)")
   }
 
   /// Returns the output format. The options and the file's extension must agree.
@@ -72,6 +74,13 @@ extension Invocation {
       .out, arguments, OptionDiagnostic.badValue,
       "this report cannot be written to a '.\(suffix)' file",
       hint: "end the name in ." + (chosen ?? forms.joined(separator: ", .")))
+  }
+}
+
+extension ResultsDocument {
+  /// - Parameter form: `html`, `json`, or a format of `--format`.
+  fileprivate func render(as form: String, page: @autoclosure () -> FullReport?) -> String {
+    form == "json" ? json + "\n" : ExportFormat(rawValue: form).map(render) ?? html(with: page())
   }
 }
 

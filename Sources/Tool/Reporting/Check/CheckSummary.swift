@@ -154,7 +154,8 @@ package struct CheckSummary: Sendable {
   }
 
   @Blocks private var scope: [Block] {
-    let records = (listed.isEmpty ? cases : listed).map(\.record)
+    let reports = listed.isEmpty ? cases : listed
+    let records = reports.map(\.record)
     // The limits of a search matter less once it has found a violation.
     let lines = listed.count == 1 && listed[0].violations.isEmpty ? 2 : 1
     let bounds = Self.boundsText(of: records)
@@ -162,7 +163,11 @@ package struct CheckSummary: Sendable {
     SpecResult.totals(of: records.map(\.specs)).briefRows
     Block.texts(cases.flatMap(\.record.texts))
     described.map(\.record.faultScope).causeOfStall
-    let open = records.flatMap(\.properties).filter(\.isUndecided).map(\.name).withoutDuplicates
+    let open = reports.flatMap { item in
+      item.record.properties.filter(\.isUndecided).map(\.name)
+        .filter { !item.testedByWalks.contains($0) }
+    }.withoutDuplicates
+    Block.list("tested", reports.flatMap(\.testedByWalks).withoutDuplicates, lines: 1)
     Block.list("not checked", open, lines: 1)
     // A model has no fault model. Its own steps decide which faults it covers.
     let untried =

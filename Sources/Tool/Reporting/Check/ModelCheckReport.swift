@@ -55,6 +55,15 @@ package struct ModelCheckReport: Sendable {
     record.properties.filter { !$0.isRefuted && $0.verdict != .violated }
   }
 
+  /// The properties of a module that random walks have evaluated, and not found violated.
+  var testedByWalks: [String] {
+    guard record.engine == .tla, record.search == "random", record.counts.generated > 0 else {
+      return []
+    }
+    return record.properties.filter(\.isUndecided).map(\.name)
+      .filter { !record.unexplored.contains($0) }
+  }
+
   var violations: [ModelCheckResult.CheckedProperty] {
     notableProperties.filter { $0.verdict == .violated }
   }
@@ -158,6 +167,7 @@ package struct ModelCheckReport: Sendable {
       record.bounds.map { "\($0.name)=\($0.value)" }
       + (record.network.map { ["network=\($0)"] } ?? [])
     Block.row("properties", record.properties.map(\.verdict).countsText)
+    Block.row("tested", testedByWalks.joined(separator: ", "))
     Block.row("NOT checked", record.unexplored.joined(separator: ", "))
     if let (steps, items) = record.prefix {
       let length = "\(steps, of: "scripted step")"

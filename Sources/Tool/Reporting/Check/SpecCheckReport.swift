@@ -113,7 +113,15 @@ package struct SpecCheckReport: HasRequirements, Sendable {
     return report
   }
 
+  /// What is left open. For the properties that random walks have tested, that is only a proof.
+  private var leftOpen: [Requirement] {
+    let tested = searchReport?.testedByWalks ?? []
+    let proof = Requirement("a proof", uncheckedBecause: "random walks prove nothing")
+    return unchecked.filter { !tested.contains($0.subject) } + (tested.isEmpty ? [] : [proof])
+  }
+
   fileprivate var json: JSONObject {
+    let isWalk = record?.search == "random"
     let counts = result?.record.counts ?? .init()
     let backTo = result?.trace?.tlcForm.backTo
     let kind = result == nil ? (isUnsupported ? "unsupported" : "parse") : result?.kind?.rawValue
@@ -126,7 +134,9 @@ package struct SpecCheckReport: HasRequirements, Sendable {
       "trace": traceStates.jsonObjects { ["action": $0.action, "values": $0.state.byName] },
       "expected": expectation?.verdict.rawValue, "met": isMet, "actions": counts.actions,
       "cpuUs": cpuUs, "peakBytes": peakBytes, "limit": record?.limit,
-      "printed": result?.printed ?? [String](), "notChecked": unchecked, "texts": texts,
+      "printed": result?.printed ?? [String](), "notChecked": leftOpen, "texts": texts,
+      "tested": (searchReport?.testedByWalks ?? []).only(if: isWalk),
+      "skipped": (record?.unexplored ?? []).only(if: isWalk),
       "case": caseName.unlessNil,
     ]
   }
@@ -161,12 +171,19 @@ extension [SpecCheckReport] {
       + printed.joined()
   }
 
-  /// The output of `--json`. Several configurations are written as the array `cases`.
-  package func json(exit: Int) -> String {
-    let all: JSONObject = [
-      "module": self[0].modulePath, "met": allSatisfy(\.isMet), "cases": map(\.json),
-    ]
-    return (count == 1 ? self[0].json : all)
-      .output(of: "spec", exit: exit, diagnostics: diagnostics)
+  /// The fields of `--json`. Several configurations are written as the array `cases`.
+  package var json: JSONObject {
+    if count == 1 { return self[0].json }
+    return ["module": self[0].modulePath, "met": allSatisfy(\.isMet), "cases": map(\.json)]
+  }
+
+  /// The reports without their time and memory, so that a stored result is repeatable.
+  package var withoutCosts: Self {
+    map { report in
+      var report = report
+      report.cpuUs = 0
+      report.peakBytes = 0
+      return report
+    }
   }
 }

@@ -135,8 +135,14 @@ package struct ResultFolder: Sendable {
 
   /// Creates the folder for a result of `capacity`.
   package init(_ report: CapacityReport, exit: Int32, at path: String, settings: RunSettings) {
-    let json = report.json.output(of: "capacity", exit: exit) + "\n"
-    self.init(path, settings, [File("result.json", json), File("report.txt", report.text)])
+    self.init(
+      json: report.json.output(of: "capacity", exit: exit), text: report.text, at: path,
+      settings: settings)
+  }
+
+  /// Creates the folder for a result that is only a JSON document and a text.
+  package init(json: String, text: String, at path: String, settings: RunSettings) {
+    self.init(path, settings, [File("result.json", json + "\n"), File("report.txt", text)])
   }
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {

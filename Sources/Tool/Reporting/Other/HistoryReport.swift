@@ -5,9 +5,9 @@ import NocturneTemporalLogic
 
 /// The result of `history check`, as JSON and as text.
 package struct HistoryReport: HasRequirements {
-  package var files: [(path: String, check: HistoryCheck)] = []
+  package var files: [(path: String, check: HistoryCheck)]
 
-  package init() {}
+  package init(files: [(path: String, check: HistoryCheck)] = []) { self.files = files }
 
   package var requirements: [Requirement] {
     files.map { path, check in
@@ -18,7 +18,7 @@ package struct HistoryReport: HasRequirements {
     }
   }
 
-  package func json(exit: Int, diagnostics: [Diagnostic]) -> String {
+  package var json: JSONObject {
     let histories = files.jsonObjects { path, check in
       let rows = (check.conflict?.rows ?? []).jsonObjects {
         [
@@ -33,8 +33,7 @@ package struct HistoryReport: HasRequirements {
         "conflict": rows,
       ]
     }
-    let json: JSONObject = ["histories": histories, "notChecked": unchecked]
-    return json.output(of: "history", exit: exit, diagnostics: diagnostics)
+    return ["histories": histories, "notChecked": unchecked]
   }
 
   private static func answer(of check: HistoryCheck) -> String {
