@@ -1,8 +1,10 @@
 """Progress is demanded of a system with Nocturne's clients, unless its scenario says otherwise."""
 
 import json
+import random
 
 from scenario_test import ScenarioTest, go, python
+from support import count
 
 NODE = python("server.py")
 SCENARIO = {
@@ -13,6 +15,7 @@ SCENARIO = {
     "duration": "1 s",
 }
 DEADLOCK = {"parameters": {"deadlock": True}}
+SERVED = {"Served": "forall r: G (invoked(request: r) -> F answered(request: r))"}
 
 
 class AnswerTests(ScenarioTest):
@@ -25,6 +28,21 @@ class AnswerTests(ScenarioTest):
         saved = next(self.folder.glob("results/s/hunt/*.original.yaml"))
         self.nocturne(1, "run", saved, *NODE)
         self.nocturne(0, "run", saved, "--set", "parameters.deadlock=false", *NODE)
+
+    def test_it_agrees_with_a_formula_on_random_runs(self):
+        seen = set()
+        for seed in range(count(100, quick=12)):
+            draw = random.Random(seed)
+            link = {"delay": f"{draw.randint(1, 90)} ms", "loss": f"{draw.choice([0, 5, 30])} %"}
+            scenario = {**SCENARIO, "links": {"default": link}, "settle": draw.choice([1, 2, 32])}
+            scenario["clients"] = {"count": 2, "lanes": draw.randint(1, 3), "load": {"rate": "5/s"}}
+            scenario["parameters"] = {"deadlock": draw.random() < 0.4}
+            scenario.update(formulas=SERVED, properties=["Served", "RequestsAnswered"], seeds=seed)
+            answer = json.loads(self.attempt("run", self.write(scenario), "--json", *NODE).stdout)
+            found = {each["name"]: each["verdict"] for each in answer["cases"][0]["properties"]}
+            self.assertEqual(found["RequestsAnswered"], found["Served"], scenario)
+            seen.add(found["Served"])
+        self.assertEqual(seen, {"presumably-holds", "presumably-violated"})
 
     def test_a_correct_server_passes_even_in_a_short_scenario(self):
         for duration in ("20 ms", "1 s"):
@@ -44,8 +62,7 @@ class AnswerTests(ScenarioTest):
         self.hunt(1, **DEADLOCK, formulas={"Begins": "F invoked"})
 
     def test_a_stall_of_the_scenarios_formula_is_one_bug(self):
-        served = {"Served": "forall r: G (invoked(request: r) -> F answered(request: r))"}
-        self.assertNotIn("RequestsAnswered", self.hunt(1, **DEADLOCK, formulas=served))
+        self.assertNotIn("RequestsAnswered", self.hunt(1, **DEADLOCK, formulas=SERVED))
 
     def test_a_dead_node_excuses_the_others(self):
         crash = {"node": "replica 0", "at": "30 ms"}

@@ -114,7 +114,7 @@ class SabotageTests(ScenarioTest):
             links = copy.deepcopy(scenario["links"])
             links["default"]["delay"] = "100 ms"
             file = self.write({**scenario, "clients": clients, "links": links, "duration": "120 s"})
-            return ["capacity", file, "--latency", "reply.mean=2s", "--seeds", "1"]
+            return ["capacity", file, "--latency", "reply.mean=2s", "--seeds", "1..1"]
         if kind == "check":
             return ["check", self.write({**scenario, "n": 2})]
         hunt = ["--runs", "8", "--budget", "1", "--fail-fast", "1"]

@@ -77,7 +77,7 @@ struct HuntAimTests {
     let text = """
       name: a
       system: tendermint
-      crashes: [{node: replica 1, at: 20 ms, restart: 50 ms}]
+      links: {default: {loss: 1 %}}
       duration: 5 s
       formulas: {Own: "F decided", Crash: "F crashed(node: 1)"}
       """

@@ -61,7 +61,7 @@ extension PerformanceMeter {
   mutating func recordMetric(_ metric: Metric, host: Int, isCorrect: Bool, due: UInt64, now: UInt64)
   {
     switch metric {
-    case .milestone, .taskPaused, .programEnded: break  // They are recorded with the step's effects.
+    case .milestone, .taskPaused, .programEnded: break  // The simulator records these itself.
     case _ where !isCorrect && !metric.countsAtByzantineNodes: break
     case .count(let name, let step):
       nodes[host].counters[name, default: 0] += UInt64(step)

@@ -65,9 +65,11 @@ struct FaultReliance {
 }
 
 extension Scenario {
-  /// Nil if its other fields need a fault.
+  /// A planted bug goes too, because the question is what correct code needs. Nil if the other
+  /// fields need a fault.
   fileprivate var withoutAnyFault: Scenario? {
     var bare = self
+    bare.mutant = nil
     bare.removeDeaths()
     bare.removeFaultItems { _ in true }
     bare.removeCheck(keepsAdversary: false)

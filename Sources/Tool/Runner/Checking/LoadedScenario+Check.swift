@@ -24,7 +24,8 @@ extension LoadedScenario {
       return try LoadedScenario(selection, systems, command: "check")
     }
     do throws(RunFailure) {
-      let input = try load(overrides)
+      var input = try load(overrides)
+      input.sharesProgram = host != nil
       _ = try input.requireSingleCase("check")
       return input
     } catch {

@@ -71,9 +71,7 @@ extension ScenarioRunner {
         hint: "choose one with --case: " + input.cases.map(\.name).joined(separator: ", "))
     }
     let loaded = try input.cases.map { scenarioCase throws(RunFailure) in
-      var one = try input.loadForCheck(scenarioCase, options, systems)
-      one.sharesProgram = input.host != nil
-      return one
+      try input.loadForCheck(scenarioCase, options, systems)
     }
     let cases = loaded.map { $0.cases[0] }
     let known = options.properties.filter(cases.flatMap(\.scenario.properties).contains)
