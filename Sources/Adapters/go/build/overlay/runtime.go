@@ -271,10 +271,12 @@ func (s *SimState) RunUntilIdle() int64 {
 }
 
 // simIdle is called when the scheduler has nothing to run.
-func simIdle(now, nextTimer int64) (*g, bool) {
+func simIdle(now, pollUntil int64) (*g, bool) {
 	if !Sim.IsProgram {
-		return beforeIdle(now, nextTimer)
+		return beforeIdle(now, pollUntil)
 	}
+	// pollUntil can miss a timer that was shortened, and has not yet moved in the heap.
+	nextTimer := simNextTimer(getg().m.p.ptr())
 	if nextTimer != 0 && nextTimer <= Sim.Monotonic || Sim.isCollecting {
 		return nil, true
 	}
