@@ -45,7 +45,7 @@ func (c *Context) OpenFile(path string, flag int) (File, error) {
 	if unknown != 0 {
 		panic(fmt.Sprintf("the files have no flag %#o", unknown))
 	}
-	descriptor, err := fileResult[Descriptor](c, "open", path, words)
+	descriptor, err := fileResult[Descriptor](c, "open", pathToWire(path), words)
 	return c.File(descriptor), err
 }
 
@@ -72,25 +72,31 @@ func (c *Context) File(d Descriptor) File { return File{d, c} }
 
 // Stat returns the kind and the size of a file or a folder.
 func (c *Context) Stat(path string) (FileStatus, error) {
-	return fileResult[FileStatus](c, "stat", path)
+	return fileResult[FileStatus](c, "stat", pathToWire(path))
 }
 
 // ListDir returns a folder's names, in an order that the seed decides.
 func (c *Context) ListDir(path string) ([]string, error) {
-	return fileResult[[]string](c, "listdir", path)
+	names, err := fileResult[[]string](c, "listdir", pathToWire(path))
+	for i, name := range names {
+		names[i] = pathFromWire(name)
+	}
+	return names, err
 }
 
 // Mkdir makes a folder.
-func (c *Context) Mkdir(path string) error { return c.fileCall("mkdir", path) }
+func (c *Context) Mkdir(path string) error { return c.fileCall("mkdir", pathToWire(path)) }
 
 // Rmdir removes an empty folder.
-func (c *Context) Rmdir(path string) error { return c.fileCall("rmdir", path) }
+func (c *Context) Rmdir(path string) error { return c.fileCall("rmdir", pathToWire(path)) }
 
 // Unlink removes a file's name.
-func (c *Context) Unlink(path string) error { return c.fileCall("unlink", path) }
+func (c *Context) Unlink(path string) error { return c.fileCall("unlink", pathToWire(path)) }
 
 // Rename replaces a name atomically. To make that durable, open the folder and sync it.
-func (c *Context) Rename(old, new string) error { return c.fileCall("rename", old, new) }
+func (c *Context) Rename(old, new string) error {
+	return c.fileCall("rename", pathToWire(old), pathToWire(new))
+}
 
 // Read implements io.Reader.
 func (f File) Read(b []byte) (int, error) {
@@ -152,7 +158,11 @@ func fileResult[T any](c *Context, name string, values ...any) (result T, err er
 		s.program.awaitWrite()
 	}
 	if answer.Error != "" {
-		return result, &fs.PathError{Op: name, Path: fmt.Sprint(values[0]), Err: errorNumbers[answer.Error]}
+		failure := &fs.PathError{Op: name, Err: errorNumbers[answer.Error]}
+		if len(values) > 0 {
+			failure.Path = pathFromWire(fmt.Sprint(values[0]))
+		}
+		return result, failure
 	}
 	return decode[T](answer.Result), nil
 }

@@ -71,7 +71,7 @@ func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
 	k.network = network{ctx: ctx}
 	k.machine = machine{ctx: ctx, devices: map[int]*device{}}
-	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}, folder: ctx.machine.Home}
+	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	runtime.Sim.Lack = ctx.lack
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
 	k.tasks = tasks{ctx: ctx, places: map[[2]uintptr]*place{}, visits: map[*place]int{}}
@@ -158,7 +158,7 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	const anotherProgram = "another program"
 	k.noteUnanswered()
 	if c.Trap == syscall.SYS_STATFS && k.ctx.server.system.Files {
-		if _, err := k.files.access(below(k.files.folder, c.string(0)), 0); err != 0 {
+		if _, err := k.files.access(c.string(0), 0); err != 0 {
 			return 0, err
 		}
 	}
@@ -191,7 +191,7 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_MADVISE, syscall.SYS_MPROTECT:
 		return k.files.advise(c)
 	case syscall.SYS_GETCWD:
-		return copy(c.bytes(0), k.files.folder+"\x00"), 0
+		return k.files.currentFolder(c.bytes(0))
 	case syscall.SYS_SYNC:
 		k.ctx.refuse("sync, which cannot fail; use fsync")
 	case syscall.SYS_EXIT_GROUP:

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"path"
 	"strings"
 	"syscall"
 	"time"
@@ -17,14 +16,13 @@ import (
 type fileTable struct {
 	ctx  *Context
 	open map[int]*openFile
-	// folder is the current one.
-	folder string
+	// hasMoved is false while the current folder is certainly the home.
+	hasMoved bool
 	// mappings is in the order of their addresses.
 	mappings []*mapping
 }
 
 type openFile struct {
-	path  string
 	flags int
 	// inode is 0 until a mapping needs it.
 	inode int64
@@ -44,43 +42,44 @@ func (t *fileTable) do(name string, values ...any) (int, syscall.Errno) {
 
 // path reads a folder's descriptor, and the name that follows it.
 func (t *fileTable) path(c call, index int) string {
-	if folder := t.open[c.int(index)]; folder != nil {
-		return below(folder.path, c.string(index+1))
-	}
-	return below(t.folder, c.string(index+1))
-}
-
-func below(folder, name string) string {
-	if name == "" || strings.HasPrefix(name, "/") {
+	const currentFolder = -100
+	descriptor, name := int(int32(c.int(index))), c.string(index+1)
+	if descriptor == currentFolder || name == "" || strings.HasPrefix(name, "/") {
 		return name
 	}
-	return folder + "/" + name
+	return below(descriptor, name)
+}
+
+// below returns a path that leads into an open folder, whatever name that has by then.
+func below(descriptor int, name string) string {
+	return fmt.Sprintf("/proc/self/fd/%d/%s", descriptor, name)
 }
 
 func (t *fileTable) enter(folder string) (int, syscall.Errno) {
-	status, err := fileResult[FileStatus](t.ctx, "stat", folder)
-	if err != nil {
-		return 0, errno(err)
-	} else if !status.Folder {
-		return 0, syscall.ENOTDIR
-	}
-	t.folder = path.Clean(folder)
-	return 0, 0
+	t.hasMoved = true
+	return t.do("chdir", pathToWire(folder))
 }
 
-// rename takes the current folder along.
-func (t *fileTable) rename(from, to string) (int, syscall.Errno) {
-	_, err := t.do("rename", from, to)
-	if from = path.Clean(from); err == 0 && strings.HasPrefix(t.folder+"/", from+"/") {
-		t.folder = path.Join(to, t.folder[len(from):])
+// currentFolder is getcwd(2).
+func (t *fileTable) currentFolder(buffer []byte) (int, syscall.Errno) {
+	folder := []byte(t.ctx.machine.Home)
+	if t.hasMoved {
+		text, err := fileResult[string](t.ctx, "getcwd")
+		if err != nil {
+			return 0, errno(err)
+		}
+		folder, _ = hex.DecodeString(text)
 	}
-	return 0, err
+	if len(folder) >= len(buffer) {
+		return 0, syscall.ERANGE
+	}
+	return copy(buffer, append(folder, 0)), 0
 }
 
 // access lets the user do anything, except to execute a file.
 func (t *fileTable) access(path string, mode int) (int, syscall.Errno) {
 	const execute = 1
-	status, err := fileResult[FileStatus](t.ctx, "stat", path)
+	status, err := t.ctx.Stat(path)
 	if err == nil && mode&execute != 0 && !status.Folder {
 		return 0, syscall.EACCES
 	}
@@ -129,7 +128,7 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_FTRUNCATE:
 		return t.truncate(descriptor, c.int(1))
 	case syscall.SYS_TRUNCATE:
-		opened, err := t.openPath(below(t.folder, c.string(0)), syscall.O_WRONLY)
+		opened, err := t.openPath(c.string(0), syscall.O_WRONLY)
 		if err != 0 {
 			return 0, err
 		}
@@ -142,32 +141,32 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 	case syscall.SYS_FCNTL:
 		return t.control(c)
 	case syscall.SYS_CHDIR:
-		return t.enter(below(t.folder, c.string(0)))
+		return t.enter(c.string(0))
 	case syscall.SYS_FCHDIR:
-		if t.open[descriptor] == nil {
-			return 0, syscall.EBADF
-		}
-		return t.enter(t.open[descriptor].path)
+		return t.enter(below(descriptor, "."))
 	case syscall.SYS_FACCESSAT:
 		return t.access(t.path(c, 0), c.int(2))
 	case syscall.SYS_FSTAT:
 		return t.status("fstat", descriptor, (*syscall.Stat_t)(c.Pointers[1]))
 	case syscall.SYS_NEWFSTATAT:
-		return t.status("stat", t.path(c, 0), (*syscall.Stat_t)(c.Pointers[2]))
+		return t.status("stat", pathToWire(t.path(c, 0)), (*syscall.Stat_t)(c.Pointers[2]))
 	case syscall.SYS_GETDENTS64:
-		return t.list(t.open[descriptor], c.bytes(1))
+		return t.list(descriptor, c.bytes(1))
 	case syscall.SYS_MKDIRAT:
-		return t.do("mkdir", t.path(c, 0))
+		return 0, errno(t.ctx.Mkdir(t.path(c, 0)))
 	case syscall.SYS_UNLINKAT:
 		if c.int(2) != 0 {
-			return t.do("rmdir", t.path(c, 0))
+			return 0, errno(t.ctx.Rmdir(t.path(c, 0)))
 		}
-		return t.do("unlink", t.path(c, 0))
+		return 0, errno(t.ctx.Unlink(t.path(c, 0)))
 	case syscall.SYS_RENAMEAT:
-		return t.rename(t.path(c, 0), t.path(c, 2))
+		return 0, errno(t.ctx.Rename(t.path(c, 0), t.path(c, 2)))
 	case syscall.SYS_LINKAT:
-		return t.do("link", t.path(c, 0), t.path(c, 2))
+		return t.do("link", pathToWire(t.path(c, 0)), pathToWire(t.path(c, 2)))
 	case syscall.SYS_READLINKAT:
+		if _, err := t.access(t.path(c, 0), 0); err != 0 {
+			return 0, err
+		}
 		return 0, syscall.EINVAL
 	case syscall.SYS_FALLOCATE:
 		return t.allocate(descriptor, c.int(1), c.int(2)+c.int(3))
@@ -190,9 +189,9 @@ func (t *fileTable) openPath(path string, flags int) (int, syscall.Errno) {
 		t.ctx.lack(fmt.Sprintf("the flag %#o to open a file", unknown))
 		return 0, syscall.EOPNOTSUPP
 	}
-	descriptor, err := t.do("open", path, words)
+	descriptor, err := t.do("open", pathToWire(path), words)
 	if err == 0 {
-		t.open[descriptor] = &openFile{path: path, flags: flags}
+		t.open[descriptor] = &openFile{flags: flags}
 		if flags&syscall.O_TRUNC != 0 {
 			t.follow(descriptor, 0, t.load)
 		}
@@ -304,13 +303,14 @@ func (t *fileTable) status(name string, subject any, result *syscall.Stat_t) (in
 }
 
 // list writes one entry of a folder, as getdents64(2) describes it. Its type stays unknown.
-func (t *fileTable) list(folder *openFile, buffer []byte) (int, syscall.Errno) {
+func (t *fileTable) list(descriptor int, buffer []byte) (int, syscall.Errno) {
+	folder := t.open[descriptor]
 	if folder == nil {
 		return 0, syscall.EBADF
 	}
 	var err error
 	if folder.unlisted == nil {
-		folder.unlisted, err = t.ctx.ListDir(folder.path)
+		folder.unlisted, err = t.ctx.ListDir(below(descriptor, "."))
 	}
 	if len(folder.unlisted) == 0 {
 		return 0, errno(err)

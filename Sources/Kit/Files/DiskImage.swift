@@ -27,6 +27,7 @@ package struct DiskImage: Sendable {
   private mutating func create(at place: FileTree.Place, isFolder: Bool) throws(FileFailure)
     -> Inode
   {
+    if let obstacle = place.obstacle { throw obstacle }
     guard place.inode == nil else { throw .exists }
     let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
     let change = NameChange(inode: inode, new: place.entry)

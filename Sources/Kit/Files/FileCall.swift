@@ -29,6 +29,10 @@ public enum FileCall: Equatable, Sendable {
   case remove(String)
   case rename(String, to: String)
   case link(String, as: String)
+  /// `chdir`.
+  case changeFolder(String)
+  /// `getcwd`. Gives the bytes of the path.
+  case currentFolder
 
   /// A flag of `open`. With `folder`, the path must lead to a folder.
   public enum OpenFlag: UInt8, CaseIterable, Canonical {

@@ -19,7 +19,7 @@ struct FolderEntry: Comparable, Canonical {
   let folder: Inode
   let name: [UInt8]
 
-  var text: String { String(decoding: name, as: UTF8.self) }
+  var text: String { FileName.text(of: name) }
 
   static func < (left: Self, right: Self) -> Bool {
     left.folder == right.folder
@@ -39,20 +39,24 @@ struct FileTree: Canonical {
     /// The folders above it, from the root on.
     var folders: [Inode]
     var endsInSlash: Bool
+    /// Why nothing can have this name. Linux first checks the folders of all paths in a call.
+    var obstacle: FileFailure?
 
     func existing() throws(FileFailure) -> Inode {
-      guard let inode else { throw .notFound }
+      guard let inode else { throw obstacle ?? .notFound }
       guard inode.isFolder || !endsInSlash else { throw .notFolder }
       return inode
     }
   }
+
+  private static let homeEntry = FolderEntry(folder: .root, name: Array("node".utf8))
 
   var names = OrderedMap<FolderEntry, Inode>()
   var contents = OrderedMap<Inode, FileContent>()
   private(set) var lastInode: Inode = .temporary
 
   init() {
-    names[FolderEntry(folder: .root, name: Array("node".utf8))] = .home
+    names[Self.homeEntry] = .home
     names[FolderEntry(folder: .root, name: Array("tmp".utf8))] = .temporary
   }
 
@@ -63,25 +67,34 @@ struct FileTree: Canonical {
 
   func entries(in folder: Inode) -> [FolderEntry] { names.keys.filter { $0.folder == folder } }
 
-  func find(_ path: String) throws(FileFailure) -> Place {
+  /// The first name of an inode. A folder has at most one.
+  func entry(of inode: Inode) -> FolderEntry? {
+    inode == .home ? Self.homeEntry : names.first { $0.value == inode }?.key
+  }
+
+  func isRemoved(_ inode: Inode) -> Bool { inode != .root && entry(of: inode) == nil }
+
+  /// A relative path starts in the last of `start`. The others are the folders above that.
+  func find(_ text: String, from start: [Inode] = [.root, .home]) throws(FileFailure) -> Place {
     let slash = UInt8(ascii: "/")
+    let path = FileName.bytes(of: text)
     if path.isEmpty { throw .notFound }
-    if path.utf8.contains(0) { throw .invalid }
-    let isAbsolute = path.utf8.first == slash
+    if path.contains(0) { throw .invalid }
+    let start = path.first == slash ? [.root] : start
     var place = Place(
-      inode: isAbsolute ? .root : .home, folders: isAbsolute ? [] : [.root],
-      endsInSlash: path.utf8.last == slash)
-    for name in path.utf8.split(separator: slash) {
-      guard let folder = place.inode else { throw .notFound }
+      inode: start.last, folders: start.dropLast(), endsInSlash: path.last == slash)
+    for name in path.split(separator: slash) {
+      guard let folder = place.inode else { throw place.obstacle ?? .notFound }
       guard folder.isFolder else { throw .notFolder }
-      guard name.count <= 255 else { throw .nameTooLong }
       place.entry = nil
       if name.elementsEqual("..".utf8) {
         place.inode = place.folders.popLast() ?? .root
       } else if !name.elementsEqual(".".utf8) {
+        if name.count > 255 { place.obstacle = .nameTooLong }
+        if start.contains(folder), isRemoved(folder) { place.obstacle = .notFound }
         let entry = FolderEntry(folder: folder, name: Array(name))
         place.entry = entry
-        place.inode = names[entry]
+        place.inode = place.obstacle == nil ? names[entry] : nil
         place.folders.append(folder)
       }
     }
@@ -103,21 +116,21 @@ struct FileTree: Canonical {
     }
   }
 
-  /// A path to an inode, for traces. Below the current folder, it is relative.
+  /// A path to an inode, for traces. Below the home folder, it is relative.
   func name(of inode: Inode) -> String {
     if inode == .home || inode == .root { return inode == .home ? "." : "/" }
-    return names.first { $0.value == inode }.map { path(of: $0.key) } ?? "inode \(inode.number)"
+    return entry(of: inode).map(path(of:)) ?? "inode \(inode.number)"
   }
 
   func path(of entry: FolderEntry) -> String {
-    var path = entry.text
+    var path = FileName.description(of: entry.name)
     var folder = entry.folder
     // Bit rot can put a folder into itself.
     for _ in names where folder != .home {
-      guard let parent = names.first(where: { $0.value == folder })?.key else {
+      guard let parent = self.entry(of: folder) else {
         return (folder == .root ? "/" : "…/") + path
       }
-      path = parent.text + "/" + path
+      path = FileName.description(of: parent.name) + "/" + path
       folder = parent.folder
     }
     return path

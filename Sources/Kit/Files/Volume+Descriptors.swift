@@ -20,7 +20,7 @@ extension Volume {
   {
     let creates = flags.contains(.create)
     if creates, flags.contains(.folder) { throw .invalid }
-    var place = try tree.find(path)
+    var place = try find(path)
     if creates, place.endsInSlash, place.entry != nil { throw .isFolder }
     if creates, place.inode == nil || flags.contains(.exclusive) {
       place.inode = try create(at: place, isFolder: false, &context)

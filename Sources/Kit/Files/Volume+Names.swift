@@ -6,6 +6,7 @@ extension Volume {
   mutating func create<S>(at place: FileTree.Place, isFolder: Bool, _ context: inout Context<S>)
     throws(FileFailure) -> Inode
   {
+    if let obstacle = place.obstacle { throw obstacle }
     guard place.inode == nil else { throw .exists }
     let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
     try make(.name(NameChange(inode: inode, new: place.entry)), &context)
@@ -15,6 +16,7 @@ extension Volume {
   mutating func link<S>(_ inode: Inode, as place: FileTree.Place, _ context: inout Context<S>)
     throws(FileFailure)
   {
+    if let obstacle = place.obstacle { throw obstacle }
     if place.inode != nil { throw .exists }
     if place.endsInSlash { throw .notFound }
     if inode.isFolder { throw .notPermitted }
@@ -24,11 +26,12 @@ extension Volume {
   mutating func remove<S>(_ path: String, isFolder: Bool, _ context: inout Context<S>)
     throws(FileFailure)
   {
-    let place = try tree.find(path)
+    let place = try find(path)
     let inode = try place.existing()
     guard inode.isFolder == isFolder else { throw isFolder ? .notFolder : .isFolder }
     if place.entry == nil { throw path.split(separator: "/").last == ".." ? .notEmpty : .invalid }
     try checkRemovable(inode)
+    rememberParent(of: place)
     try make(.name(NameChange(inode: inode, old: place.entry)), &context)
   }
 
@@ -37,6 +40,7 @@ extension Volume {
   ) throws(FileFailure) {
     guard old.entry != nil, new.entry != nil, old.inode != .home else { throw .busy }
     let inode = try old.existing()
+    if let obstacle = new.obstacle { throw obstacle }
     if new.endsInSlash, !inode.isFolder { throw .notFolder }
     if new.folders.contains(inode) { throw .invalid }
     if let replaced = new.inode {
@@ -44,14 +48,16 @@ extension Volume {
       if replaced == inode { return }
       if replaced.isFolder != inode.isFolder { throw inode.isFolder ? .notFolder : .isFolder }
       try checkRemovable(replaced)
+      rememberParent(of: new)
     }
     try make(.name(NameChange(inode: inode, old: old.entry, new: new.entry)), &context)
   }
 
   mutating func list<S>(_ path: String, _ context: inout Context<S>) throws(FileFailure) -> [String]
   {
-    let folder = try tree.find(path).existing()
+    let folder = try find(path).existing()
     guard folder.isFolder else { throw .notFolder }
+    if tree.isRemoved(folder) { throw .notFound }
     var picker = OutcomePicker("orders of a folder's names", limit: 24)
     var order = (listings[folder] ?? []).filter { tree.names[$0] != nil }
     var known = order.sorted()[...]

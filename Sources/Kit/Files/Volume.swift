@@ -21,6 +21,9 @@ package struct Volume: Canonical {
   private let crashKinds: CrashKinds
   private(set) var tree = FileTree()
   var openFiles: [OpenFile] = []
+  var currentFolder = Inode.home
+  /// Where `..` leads from each folder that was removed while it was in use.
+  var formerParents = OrderedMap<Inode, Inode>()
   /// The latest listing of each folder. Its names keep their order, as on a real file system.
   var listings = OrderedMap<Inode, [FolderEntry]>()
   private var changes: [FileChange] = []
@@ -61,12 +64,16 @@ package struct Volume: Canonical {
           : "files: process crash, which keeps the page cache")
     }
     tree = disk.cache
-    openFiles = []
+    closeAll()
     listings = OrderedMap()
   }
 
-  /// Closes all descriptors, because their process has ended.
-  package mutating func closeAll() { openFiles = [] }
+  /// Closes all descriptors and leaves the current folder, because their process has ended.
+  package mutating func closeAll() {
+    openFiles = []
+    currentFolder = .home
+    formerParents = OrderedMap()
+  }
 
   package mutating func perform<S>(_ call: FileCall, _ context: inout Context<S>)
     throws(FileFailure) -> FileResult
@@ -86,15 +93,17 @@ package struct Volume: Canonical {
     case .truncate(let descriptor, let length): try truncate(descriptor, to: length, &context)
     case .sync(let descriptor): try make(.sync(openFiles[index(of: descriptor)].inode), &context)
     case .lock(let descriptor, let kind): try lock(descriptor, kind)
-    case .status(let path): return status(of: try tree.find(path).existing())
+    case .status(let path): return status(of: try find(path).existing())
     case .statusOfOpen(let descriptor):
       return status(of: openFiles[try index(of: descriptor)].inode)
     case .list(let path): return .names(try list(path, &context))
-    case .makeFolder(let path): _ = try create(at: tree.find(path), isFolder: true, &context)
+    case .makeFolder(let path): _ = try create(at: find(path), isFolder: true, &context)
     case .removeFolder(let path): try remove(path, isFolder: true, &context)
     case .remove(let path): try remove(path, isFolder: false, &context)
-    case .rename(let old, let new): try rename(tree.find(old), to: tree.find(new), &context)
-    case .link(let old, let new): try link(tree.find(old).existing(), as: tree.find(new), &context)
+    case .rename(let old, let new): try rename(find(old), to: find(new), &context)
+    case .link(let old, let new): try link(find(old).existing(), as: find(new), &context)
+    case .changeFolder(let path): try changeFolder(to: path)
+    case .currentFolder: return .bytes(try pathOfCurrentFolder())
     }
     return .done
   }

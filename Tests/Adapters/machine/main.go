@@ -138,5 +138,8 @@ func raw() {
 }
 
 func main() {
-	map[string]func(){"ask": ask, "calls": calls, "lack": lack, "loop": loop, "raw": raw, "resend": resend}[os.Args[1]]()
+	map[string]func(){
+		"ask": ask, "calls": calls, "lack": lack, "loop": loop, "paths": paths, "raw": raw, "resend": resend,
+		"timers": timers,
+	}[os.Args[1]]()
 }

@@ -2,6 +2,7 @@
 
 import json
 import os
+import random
 import re
 import shutil
 import subprocess
@@ -10,12 +11,32 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from support import count
+
 HERE = Path(__file__).resolve().parent
 LINKS = {"links": {"default": {"delay": "1 ms"}}}
 
 
 def answers(text):
     return re.findall(r"(?m)(?:^|  )= (.*)", text)
+
+
+def random_script(dice):
+    """Lines for timers.go. An alarm expires at an odd multiple of 5 ms, and so never at a line."""
+    at, lines = 0, []
+    for _ in range(dice.randint(10, 60)):
+        at += dice.choice([0, 0, 10, 10, 20, 500])
+        delay = 5 + 10 * dice.randrange(dice.choice([5, 50, 500, 5000]))
+        lines.append((at, dice.randrange(15), delay if dice.random() < 0.75 else 0))
+    return lines
+
+
+def rings(script):
+    """The plain model: an alarm rings after its delay, unless a line for it comes first."""
+    for index, (at, alarm, delay) in enumerate(script):
+        changes = [time for time, other, _ in script[index + 1 :] if other == alarm]
+        if delay and all(time > at + delay for time in changes):
+            yield f"{alarm} {at + delay}"
 
 
 @unittest.skipUnless(sys.platform == "linux", "Linux is the oracle")
@@ -44,6 +65,7 @@ class MachineTests(unittest.TestCase):
 
     def simulated(self, *arguments, code=0, verb="replay --trace log", prefix=(), **fields):
         role = {"args": arguments, "restart": "1 h", "count": fields.pop("count", 1)}
+        role["files"] = fields.pop("files", {})
         scenario = {"name": "s", "system": "server", "roles": {"s": role}, **fields}
         (self.folder / "s.yaml").write_text(json.dumps(scenario))
         words = [*verb.split(), "s.yaml", "--node", "./server"]
@@ -87,13 +109,37 @@ class MachineTests(unittest.TestCase):
         forbidden = r"(?m)^(?:open|get\w*[ug]id|getppid|gettime|\w*stat|uname|readlink|socket).*"
         self.assertEqual(re.findall(forbidden, log), [])
 
-    def test_plain_calls_give_the_results_of_linux(self):
+    def on_linux(self, *arguments):
         subprocess.run(
             ["go", "build", "-buildvcs=false", "-o", self.folder / "plain"], cwd=HERE, check=True
         )
-        linux = answers(self.printed(0, "./plain", "calls", PLAIN="yes"))
+        return answers(self.printed(0, "./plain", *arguments, PLAIN="yes"))
+
+    def test_plain_calls_give_the_results_of_linux(self):
+        linux = self.on_linux("calls")
         self.assertGreater(len(linux), 25)
         self.assertEqual(answers(self.simulated("calls")), linux)
+
+    def test_random_calls_on_names_and_open_folders_give_the_results_of_linux(self):
+        seeds = count(100, quick=20)
+        linux = self.on_linux("paths", str(seeds))
+        self.assertEqual(len(linux), 80 * seeds)
+        found = answers(self.simulated("paths", str(seeds), duration="60 s"))
+        for pair in zip(found, linux):
+            self.assertEqual(*pair)
+        self.assertEqual(len(found), len(linux))
+
+    def test_random_timers_and_deadlines_agree_with_a_plain_model(self):
+        for seed in range(count(10, quick=2)):
+            dice = random.Random(seed)
+            scripts = {f"s{node}": random_script(dice) for node in range(20)}
+            files = {
+                host: "\n".join(" ".join(map(str, line)) for line in script)
+                for host, script in scripts.items()
+            }
+            found = answers(self.simulated("timers", count=20, files=files, duration="100 s"))
+            expected = [f"{host} {ring}" for host in scripts for ring in rings(scripts[host])]
+            self.assertCountEqual(found, expected, f"seed {seed}")
 
     def test_what_the_machine_lacks_fails_and_is_listed(self):
         log = self.simulated("lack")

@@ -39,6 +39,17 @@ async def calls():
         os.chdir("a")
         os.rename("../a", "../b")
         seen.append(os.getcwd().endswith("/b"))
+        held = os.open(".", os.O_RDONLY)
+        os.rmdir("../b")
+        os.makedirs(f"{folder}/b/new")
+        seen += [os.listdir(), os.listdir(held), os.path.exists("new"), os.path.exists("../b/new")]
+        os.chdir("..")
+        os.fchdir(held)
+        os.close(held)
+        try:
+            seen.append(os.getcwd())
+        except OSError as error:
+            seen.append(error.errno)
         os.chdir(before)
     return repr(seen)
 

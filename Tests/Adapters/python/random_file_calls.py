@@ -11,6 +11,7 @@ import zlib
 from pathlib import Path
 
 NAMES = ["a", "b", "c"] * 4 + ["a/b", "b/a", "a/b/c", "\u00e9", "e\u0301", 'q"\\\n']
+NAMES += ["\udcfe", "\udcff", "\U0010fffe"]
 ODD_NAMES = ["a/", "b/.", "a/../b", "a/b/..", "./c", "a//b"]
 FLAGS = [os.O_CREAT] * 3 + [os.O_EXCL, os.O_TRUNC, os.O_APPEND, os.O_SYNC, 0, 0]
 MODES = ["rb", "wb", "ab", "xb", "r+b", "w+b", "a+b", "r", "w", "a+", "rw", "rbt"]
@@ -58,6 +59,10 @@ def step(draw, folder, names, descriptors, files, maps):
             lambda: is_folder or os.lseek(descriptor, offset - 2, origin),
             lambda: os.ftruncate(descriptor, offset - 1),
             lambda: os.fsync(descriptor),
+            lambda: sorted(os.listdir(descriptor)),
+            lambda: sorted((each.path, each.is_dir()) for each in os.scandir(descriptor)),
+            lambda: os.mkdir("b", dir_fd=descriptor),
+            lambda: os.rename(src="b", dst=other, src_dir_fd=descriptor),
             lambda: status(os.fstat(descriptor)),
             lambda: fcntl.flock(descriptor, lock),
             lambda: open(descriptor, "rb", closefd=False).read(),

@@ -93,7 +93,7 @@ class DiskTests(test_verdicts.NodeTest):
     def test_other_calls_are_refused_by_name(self):
         for call, name in [
             ("os.symlink('a', 'b')", "os.symlink"),
-            ("os.mkdir('a', dir_fd=7)", "os.mkdir with dir_fd"),
+            ("os.mkdir('a', dir_fd=7)", "folder with a descriptor of the machine"),
             ("open('/dev/tty')", "/dev/tty"),
             ("mmap.mmap(7, 8, mmap.MAP_PRIVATE)", "mmap that is private"),
         ]:

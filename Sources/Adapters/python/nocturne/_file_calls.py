@@ -15,7 +15,7 @@ from types import ModuleType
 from typing import Any
 
 from . import _context
-from ._files import _NULL, FIRST_SOCKET, Path, _error, _files, _refuse, lack
+from ._files import _NULL, FIRST_SOCKET, Path, _error, _files, _refuse, below, lack
 from ._machine import HOME
 from ._surroundings import machine
 
@@ -27,13 +27,22 @@ _DESCRIPTOR_FLAGS = {
     fcntl.F_GETFL: os.O_RDWR,
     fcntl.F_SETFL: 0,
 }
+# For each option with an open folder, the place of the path that starts there.
+_FOLDER_OPTIONS = {"dir_fd": 0, "src_dir_fd": 0, "dst_dir_fd": 1}
 
 
 def _refusing_options(name: str, function: Callable[..., Any]) -> Callable[..., Any]:
-    """Refuses an option such as `dir_fd` by name. A TypeError would blame the library."""
+    """Refuses an unknown option by name. A TypeError would blame the library."""
     known = function.__code__.co_varnames[: function.__code__.co_argcount]
 
     def call(*values: Any, **options: Any) -> Any:
+        for option, index in _FOLDER_OPTIONS.items():
+            if (folder := options.pop(option, None)) is None:
+                continue
+            if index < len(values):
+                values = (*values[:index], below(folder, values[index]), *values[index + 1 :])
+            else:
+                options[known[index]] = below(folder, options[known[index]])
         for option in sorted(options.keys() - known):
             # There are no symbolic links.
             if options.pop(option) not in (None, False) and option != "follow_symlinks":
@@ -105,13 +114,15 @@ def _sync(fd: Any) -> None:
 
 def _absolute(path: Any) -> Any:
     files = _context.current and _context.current._files
-    folder = files._current if files else HOME
+    folder = files._current_folder() if files and not os.path.isabs(path) else HOME
     start: Any = os.fsencode(folder) if isinstance(path, bytes) else folder
     return os.path.normpath(os.path.join(start, path))
 
 
 def _list(path: Any = None) -> list[Any]:
-    names = _files().listdir("." if path is None else path)
+    names = _files().listdir(
+        below(path) if isinstance(path, int) else "." if path is None else path
+    )
     return list(map(os.fsencode, names)) if isinstance(path, bytes) else names
 
 
@@ -124,16 +135,18 @@ class _Entry:
     """As `os.DirEntry`."""
 
     def __init__(self, folder: Any, name: Any) -> None:
-        self.name, self.path = name, os.path.join(folder, name)
+        self.name = name
+        self.path = name if isinstance(folder, int) else os.path.join(folder, name)
+        self._place = below(folder, name) if isinstance(folder, int) else self.path
 
     def __fspath__(self) -> Any:
         return self.path
 
     def is_dir(self, follow_symlinks: bool = True) -> bool:
-        return _files().is_folder(self.path)
+        return _files().is_folder(self._place)
 
     def is_file(self, follow_symlinks: bool = True) -> bool:
-        return _files().exists(self.path)
+        return _files().exists(self._place)
 
     def is_symlink(self) -> bool:
         return False
@@ -141,7 +154,7 @@ class _Entry:
     is_junction = is_symlink
 
     def stat(self, follow_symlinks: bool = True) -> os.stat_result:
-        return _stat(self.path)
+        return _stat(self._place)
 
 
 class _Listing(Iterator[_Entry]):
@@ -205,10 +218,7 @@ def _glob_path(folder: pathlib.Path, pattern: str) -> Iterator[pathlib.Path]:
 
 
 def _rename(src: Path, dst: Path) -> None:
-    files, old = _files(), _absolute(os.fsdecode(src))
-    files.rename(src, dst)
-    if f"{files._current}/".startswith(f"{old}/"):
-        files._current = _absolute(os.fsdecode(dst)) + files._current[len(old) :]
+    _files().rename(src, dst)
 
 
 def _remove(path: Path) -> None:

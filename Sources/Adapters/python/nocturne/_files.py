@@ -50,6 +50,15 @@ _DEVICES = {
 }
 _NULL_RESULTS = {"read": "", "fstat": {"inode": 0, "folder": False, "size": 0, "links": 1}}
 _CHUNK = 1 << 20
+# With a descriptor and a slash after it, it leads into an open folder.
+OPEN_FOLDERS = "/proc/self/fd/"
+# On the wire, a byte that is not UTF-8 is one of the last 128 characters of Unicode. If a path has
+# such a character itself, each of its bytes is written so.
+_FROM_WIRE = {0x10FF00 + byte: 0xDC00 + byte for byte in range(128, 256)}
+_TO_WIRE = {
+    **{surrogate: chr(private) for private, surrogate in _FROM_WIRE.items()},
+    **{each: "".join(chr(0x10FF00 + byte) for byte in chr(each).encode()) for each in _FROM_WIRE},
+}
 _is_collecting = False
 
 
@@ -92,12 +101,28 @@ def _name(path: Path) -> str:
     name = os.fsdecode(path)
     if "\0" in name:
         raise ValueError("embedded null byte")
-    if name.encode(errors="replace").decode() != name:
-        _refuse("path that is not UTF-8")
-    if name.startswith(("/dev/", "/proc/", "/sys/")):
+    name.encode(errors="surrogateescape")  # Any other surrogate is an error.
+    if name.startswith(("/dev/", "/proc/", "/sys/")) and not name.startswith(OPEN_FOLDERS):
         lack(name)
         raise _error(errno.ENOENT, name)
     return name
+
+
+def _locate(path: Path) -> str:
+    return _name(path).translate(_TO_WIRE)
+
+
+def from_wire(text: str) -> str:
+    data = text.translate(_FROM_WIRE).encode(errors="surrogateescape")
+    return data.decode(errors="surrogateescape")
+
+
+def below(folder: int, path: Path = ".") -> str:
+    """A path that starts in an open folder, whatever name that has by then."""
+    if 0 <= folder < _NULL:
+        _refuse("folder with a descriptor of the machine")
+    name = _name(path)
+    return name and posixpath.join(f"{OPEN_FOLDERS}{folder - _NULL}", name)
 
 
 def _integer(value: int) -> int:
@@ -114,8 +139,8 @@ class Files:
 
     def __init__(self, ctx: Context, backend: Backend) -> None:
         self._ctx, self._backend = ctx, backend
-        # The current folder. Only a program can change it.
-        self._current = HOME
+        # Only a program can change its current folder.
+        self._has_moved = False
 
     def open(
         self,
@@ -195,7 +220,12 @@ class Files:
 
     def listdir(self, folder: Path = ".") -> list[str]:
         """The names of a folder's files and folders, in an order that the seed decides."""
-        return list(self._at("listdir", folder))
+        try:
+            return list(map(from_wire, self._at("listdir", folder)))
+        except FileNotFoundError:
+            if not self.is_folder(folder):
+                raise
+            return []  # It is removed, but still in use. The C library hides that error too.
 
     def rename(self, old: Path, new: Path) -> None:
         """Renames a file or a folder, and replaces the file or empty folder with the new name."""
@@ -231,16 +261,19 @@ class Files:
         answer = self._backend(list(call), len(self._ctx._effects or ()))
         self._ctx._writes += answer["tickets"]
         if "error" in answer:
-            path = call[1:2] if isinstance(call[1], str) else ()
+            path = [from_wire(each) for each in call[1:2] if isinstance(each, str)]
             raise _error(getattr(errno, answer["error"]), *path)
         return answer["result"]
 
     def _at(self, call: str, *paths: Path) -> Any:
-        return self._call(call, *map(self._locate, paths))
+        return self._call(call, *map(_locate, paths))
 
-    def _locate(self, path: Path) -> str:
-        name = _name(path)
-        return posixpath.join(self._current, name) if name and self._current != HOME else name
+    def _enter(self, folder: Path) -> None:
+        self._at("chdir", folder)
+        self._has_moved = True
+
+    def _current_folder(self) -> str:
+        return os.fsdecode(bytes.fromhex(self._call("getcwd"))) if self._has_moved else HOME
 
     def _on(self, call: str, file: int | IO[Any], *values: Any) -> Any:
         descriptor = file if isinstance(file, int) else file.fileno()
@@ -261,7 +294,7 @@ class Files:
         if access not in ACCESS:
             _refuse(f"os.open with the flags {access:#o}")
         words = ACCESS[access] + [word for word, bits in FLAGS.items() if flags & bits]
-        return _NULL + int(self._call("open", self._locate(path), words))
+        return _NULL + int(self._call("open", _locate(path), words))
 
     def _duplicate(self, descriptor: int) -> int:
         return _NULL + int(self._on("dup", descriptor))

@@ -12,7 +12,7 @@ import tempfile
 import weakref
 from typing import Any
 
-from ._files import ACCESS, FLAGS, ORIGINS, Path
+from ._files import ACCESS, FLAGS, OPEN_FOLDERS, ORIGINS, Path, _locate, from_wire
 from ._machine import HOME
 
 _LOCKS = {(): fcntl.LOCK_UN, ("shared",): fcntl.LOCK_SH, ("exclusive",): fcntl.LOCK_EX}
@@ -36,6 +36,15 @@ class RealFolder:
 
     def path(self, path: str) -> str:
         """The normal form has no `..` that could leave the folder."""
+        path = from_wire(path)
+        if path.startswith(OPEN_FOLDERS):
+            number, _, rest = path.removeprefix(OPEN_FOLDERS).partition("/")
+            if not number.isdigit() or int(number) not in self.descriptors:
+                raise OSError(errno.EBADF, path)
+            if ".." not in rest.split("/"):
+                return path
+            folder = os.readlink(OPEN_FOLDERS + number).removeprefix(os.path.realpath(self.root))
+            path = f"{folder}/{rest}"
         return path and self.root + os.path.normpath(os.path.join(HOME, path))
 
     def perform(self, name: str, file: Any, *values: Any) -> Any:
@@ -68,6 +77,8 @@ class RealFolder:
         elif name in ("stat", "fstat"):
             found = result.st_ino, stat.S_ISDIR(result.st_mode), result.st_size, result.st_nlink
             return dict(zip(["inode", "folder", "size", "links"], found))
+        elif name == "listdir":
+            return list(map(_locate, result))
         return result.hex() if name == "read" else result
 
 

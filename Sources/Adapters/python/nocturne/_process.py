@@ -18,7 +18,7 @@ from typing import Any
 
 from ._context import SECOND
 from ._file_calls import OS_FILE_CALLS, _absolute, _require
-from ._files import Path, _error, _files, lack, lacking
+from ._files import Path, _error, _files, below, lack, lacking
 from ._machine_calls import MACHINE_CALLS
 from ._sandbox import _real_uuid1
 from ._surroundings import _generator, _node, _refuse, _surroundings, machine
@@ -48,10 +48,8 @@ def _kill(pid: int, signal: int) -> None:
         _refuse("a signal")
 
 
-def _change_folder(path: Path) -> None:
-    if not _files()._status(path)["folder"]:
-        raise _error(errno.ENOTDIR, path)
-    _files()._current = _absolute(os.fsdecode(path))
+def _change_folder(path: Path | int) -> None:
+    _files()._enter(below(path) if isinstance(path, int) else path)
 
 
 def _write(fd: int, data: Any) -> Any:
@@ -104,7 +102,7 @@ PROCESS_CALLS: dict[ModuleType, dict[str, Any]] = {
         # The C library and the real loader must not see a node's variables.
         **dict.fromkeys(["putenv", "unsetenv"], lambda *values: None),
         "system": _run_shell,
-        "chdir": _change_folder,
+        **dict.fromkeys(["chdir", "fchdir"], _change_folder),
         "getcwdb": lambda: _absolute(b""),
         "write": _write,
         "umask": lambda mask: 0o022,

@@ -13,7 +13,7 @@ extension FileCall {
       ["fsync", "descriptor"], ["flock", "descriptor", "kind?"], ["stat", "path"],
       ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
       ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
-      ["mwrite", "descriptor", "bytes", "offset"],
+      ["mwrite", "descriptor", "bytes", "offset"], ["chdir", "path"], ["getcwd"],
     ])
 
   init(_ json: JSON) throws(WireError) {
@@ -43,6 +43,8 @@ extension FileCall {
     case "rmdir": self = try .removeFolder(path(1))
     case "unlink": self = try .remove(path(1))
     case "rename": self = try .rename(path(1), to: path(2))
+    case "chdir": self = try .changeFolder(path(1))
+    case "getcwd": self = .currentFolder
     default: self = try .link(path(1), as: path(2))
     }
   }
