@@ -40,11 +40,8 @@ func isStartedByNocturne() bool { return runtime.Sim.IsProgram || os.Getenv("NOC
 // unseal gives the real machine to the process of step functions.
 func unseal() { runtime.Sim.IsSealed = false }
 
-func openExecutable() *os.File {
-	path := []byte("/proc/self/exe\x00")
-	descriptor, _, _ := syscall.RawSyscall6(realCall|syscall.SYS_OPEN, uintptr(unsafe.Pointer(&path[0])), 0, 0, 0, 0, 0)
-	return os.NewFile(descriptor, "")
-}
+// declare notes the call of Main. The runtime has already answered NOCTURNE_IDENTIFY.
+func declare() { runtime.Sim.HasDeclared = true }
 
 func hasReadTime() bool { return runtime.Sim.HasReadClock }
 

@@ -2,7 +2,11 @@
 
 package nocturne
 
-import "os"
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+)
 
 // A plain "go build" has the real runtime. It can host step functions, and refuses a program.
 
@@ -15,10 +19,14 @@ func unseal()                                 {}
 func watchProcess(*server)                    {}
 func hasReadTime() bool                       { return false }
 
-func openExecutable() *os.File {
-	path, _ := os.Executable()
-	file, _ := os.Open(path)
-	return file
+// declare ends the process if Nocturne only asks for a hash of this program.
+func declare() {
+	if os.Getenv("NOCTURNE_IDENTIFY") != "" {
+		path, _ := os.Executable()
+		code, _ := os.ReadFile(path)
+		fmt.Printf("%x\n", sha256.Sum256(code))
+		os.Exit(0)
+	}
 }
 
 type kernel struct{}

@@ -11,6 +11,10 @@ import (
 	"syscall"
 )
 
+// ServerHello is the hello of RunServer. The runtime writes it, if the process is no node.
+const ServerHello = `{"nocturne":1,"name":"server","faultModel":"crash","timers":["wake"],"files":true,` +
+	`"implements":["tasks"],"program":"spawned","seeded":true}` + "\n"
+
 // RunServer makes a node of a program that knows nothing of Nocturne. The build adds this call
 // to a main package that does not import the adapter.
 func RunServer(main func()) {

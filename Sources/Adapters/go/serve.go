@@ -2,7 +2,6 @@ package nocturne
 
 import (
 	"bufio"
-	"crypto/sha256"
 	"fmt"
 	"io"
 	"os"
@@ -19,10 +18,7 @@ func Main(system System) {
 		unseal()
 	}
 	runtime.GOMAXPROCS(1) // Nocturne and this process take turns, so more threads only cost time.
-	if os.Getenv("NOCTURNE_IDENTIFY") != "" {
-		fmt.Fprintln(newPipe(os.Stdout), codeDigest())
-		return
-	}
+	declare()
 	if system.Run != nil && !isStartedByNocturne() {
 		fmt.Fprintln(os.Stderr, "error: this program has a simulated runtime, so only Nocturne can start it, with --node or --role")
 		fmt.Fprintln(os.Stderr, "hint: to run it by hand, make another one with 'go build'")
@@ -178,13 +174,6 @@ func (s *server) appendState(b []byte, node Node) []byte {
 		b = appendString(append(b, `,"undescribed":`...), gap)
 	}
 	return b
-}
-
-// codeDigest returns a hash of this program.
-func codeDigest() string {
-	hash := sha256.New()
-	io.Copy(hash, newPipe(openExecutable()))
-	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
 func (s *server) step(in *line) Node {

@@ -47,8 +47,7 @@ package final class ExternalProgram: NodeHost {
     startMicroseconds = started.microseconds
     started.hello.makeCurrent()
     do {
-      declared = try ExternalSystem(
-        Hello.current, roleCommands: command.roles.map(\.name), disks: command.disks)
+      declared = try ExternalSystem(Hello.current, command: command)
     } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }

@@ -21,20 +21,10 @@ package struct StartedChild {
     do { hello = try Hello(child.hello) } catch {
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
-    for role in command.roles {
-      // As a node, so that a server's initialisation cannot touch the real machine.
-      do throws(ChildFailure) {
-        let probe = try Child(role.command, environment: ["NOCTURNE_NODE": "1 0 0 0"])
-        if hello.isProgram, probe.isProgram { continue }
-        throw ChildFailure(
-          .invalid,
-          "'--node' and '--role \(role.name)' must both be programs, and not step functions")
-      } catch {
-        var failure = error
-        failure.details.append(
-          "hint: make the program of '--role \(role.name)' with 'nocturne build'")
-        throw failure
-      }
+    if !command.roles.isEmpty, !hello.isProgram {
+      throw child.process.terminate(
+        after: ChildFailure(
+          .invalid, "'--role' needs programs, but '--node' has step functions"))
     }
   }
 }

@@ -12,10 +12,8 @@ struct ExternalSystem: Sendable {
   private let spec: SpecBinding?
 
   /// - Precondition: The hello is the current one.
-  init(_ hello: Hello, roleCommands: [String] = [], disks: NodeDisks = NodeDisks())
-    throws(WireError)
-  {
-    self.disks = disks
+  init(_ hello: Hello, command: NodeCommand? = nil) throws(WireError) {
+    disks = command?.disks ?? NodeDisks()
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.usesLivenessPhase).map(\.name) + [RequestWaits.property]
@@ -23,7 +21,7 @@ struct ExternalSystem: Sendable {
     try hello.declared.addAssumptions(to: &schema)
     try hello.declared.addTuning(to: &schema)
     try hello.declared.spec?.checkConstants(schema.parameters)
-    if hello.isProgram { schema.addRoles(hello, commands: roleCommands, disks) }
+    if hello.isProgram { schema.addRoles(hello, command, disks) }
     self.schema = schema
   }
 
@@ -126,14 +124,14 @@ extension SystemSchema {
     }
   }
 
-  fileprivate mutating func addRoles(_ hello: Hello, commands: [String], _ disks: NodeDisks) {
+  fileprivate mutating func addRoles(_ hello: Hello, _ command: NodeCommand?, _ disks: NodeDisks) {
     implements.append(.roles)
     hasOnlyPackets = hello.messages == Packet.labels
     // As a default, it gets into every saved file.
     if let stamp = disks.stamp { defaults.append(Named("disks", stamp.yaml)) }
     check = { [check] scenario in
       do throws(NodeRole.Mistake) {
-        try NodeRole.validate(scenario, hello, commands: commands, disks)
+        try NodeRole.validate(scenario, hello, command, disks)
         return check(scenario)
       } catch {
         return [error.error]

@@ -59,7 +59,8 @@ roles:
 formulas: {One: "G (count v: decided(value: v) <= 1)"}
 """
 TWIN = "--set=byzantine=[{nodes: replica 0, behaviours: [twins]}]"
-ALTERED = ("--set=roles.node.count=3", "--set=roles.attacker.byzantine=true")
+HONEST = ("--set=roles.node.count=3", "--set=roles.attacker.byzantine=true")
+ALTERED = (*HONEST, "--role=attacker=" + shlex.join([sys.executable, "./n.py"]))
 
 
 class PartitionTests(test_verdicts.NodeTest):
@@ -164,11 +165,11 @@ class ProgramTests(test_verdicts.NodeTest):
         self.unchecked("no twin ever took part", "hunt", "n.yaml", "--strategy=twins", "--runs=6")
 
     def test_an_altered_build_takes_the_next_place(self):
-        log = self.log(*ALTERED, "--set=roles.attacker.environment={B: own}")
+        log = self.log(*HONEST, "--set=roles.attacker.environment={B: own}")
         self.assertRegex(log, r"replica 3 +runs node3 \['3'\] a own")
         first = SCENARIO.replace("roles:", "roles:\n  attacker: {byzantine: true}")
         (self.folder / "n.yaml").write_text(first)
-        log = self.log(ALTERED[0])
+        log = self.log(*ALTERED)
         self.assertRegex(log, r"(?s)replica 0 +runs node0 \['0'\].*replica 3 +runs node3")
 
     def test_its_facts_and_panics_are_no_failure(self):
@@ -186,12 +187,24 @@ class ProgramTests(test_verdicts.NodeTest):
         role = "--role=node=" + shlex.join([sys.executable, "n.py"])
         for message, *words in [
             ("2 replicas are Byzantine", *ALTERED, TWIN),
-            ("'attacker' has no program", *ALTERED, role),
+            ("'attacker' has no program", *HONEST, role),
             ("in a client", "--set=roles.app.byzantine=true"),
             ("cannot look into a program's streams", tamper),
             ("No such file", "--disks=none"),
         ]:
             self.assertIn(message, self.text(65, "run", "n.yaml", *words))
+
+    def test_an_attacker_that_is_a_correct_node_is_refused(self):
+        for words in [
+            (),
+            ("--set=roles.attacker.environment={B: b, A: a}", "--set=roles.attacker.restart=1 s"),
+            ("--set=roles.attacker.args=['{index}']",),
+            ("--role=attacker=" + shlex.join([sys.executable, "n.py"]),),
+        ]:
+            text = self.text(65, "run", "n.yaml", *HONEST, *words)
+            self.assertIn("has the program and the settings of 'node'", text)
+        for own in ("args=[evil]", "environment={B: evil}", "files={evil: x}"):
+            self.text(0, "run", "n.yaml", *HONEST, f"--set=roles.attacker.{own}")
 
     def test_a_hunt_lists_only_what_it_has_tried(self):
         report = self.json(0, "hunt", "n.yaml", "--runs", "4")
@@ -256,5 +269,22 @@ class ProgramTests(test_verdicts.NodeTest):
         self.assertIn("no folder 'node4'", self.text(65, "run", "n.yaml", "--disks=disks", five))
         (self.folder / "disks/node4").mkdir()
         self.assertIn("'node4', but no node", self.text(65, "run", "n.yaml", "--disks=disks"))
-        (self.folder / "disks/node4/loop").symlink_to("..")
-        self.text(65, "run", "n.yaml", "--disks=disks")
+
+    def test_no_link_in_the_disks_is_followed(self):
+        self.make_disks()
+        (self.folder / "private").mkdir()
+        (self.folder / "private/token").write_text("secret")
+        (self.folder / "disks/node3").rename(self.folder / "node3")
+        for place, target in [
+            ("node0/config", "../../private/token"),
+            ("node0/etc/.hidden", self.folder / "private"),
+            ("node1/loop", ".."),
+            ("node1/broken", "none"),
+            ("node3", "../node3"),
+            ("node3", "none"),
+        ]:
+            (link := self.folder / "disks" / place).symlink_to(target)
+            text = self.text(65, "replay", "n.yaml", "--disks=disks", "--files=copy")
+            self.assertIn(f"'disks/{place}': it is a symbolic link", text)
+            self.assertFalse((self.folder / "copy").exists())
+            link.unlink()

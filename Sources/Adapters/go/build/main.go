@@ -139,9 +139,12 @@ func findRelease(version, platform string) (release, error) {
 // changedFiles returns the texts of all edited and added files, by their paths under source.
 func changedFiles(source string, chosen release) (map[string]string, error) {
 	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
-	for _, name := range []string{"runtime.go", "runtime.s", "syscall.go", "net.go"} {
+	for name, target := range map[string]string{
+		"runtime.go": "runtime/nocturne.go", "runtime.s": "runtime/nocturne.s", "declare.go": "runtime/nocturne_declare.go",
+		"syscall.go": "syscall/nocturne.go", "net.go": "net/nocturne.go",
+	} {
 		text, _ := additions.ReadFile("overlay/" + name)
-		files[strings.Replace(name, ".", "/nocturne.", 1)] = strings.TrimPrefix(string(text), "//go:build ignore")
+		files[target] = strings.TrimPrefix(string(text), "//go:build ignore")
 	}
 	for _, change := range append(commonEdits, chosen.edits...) {
 		if files[change.file] == "" {

@@ -16,6 +16,9 @@ const withAdapter = "-adapter"
 // so that the package's own initialisation comes first.
 const serverStart, serverFile = `package main
 import nocturneAdapter "nocturne"
+import _ "unsafe"
+//go:linkname nocturneHello runtime.simServerHello
+var nocturneHello = nocturneAdapter.ServerHello
 func init() { nocturneAdapter.RunServer(main) }
 `, "zzzz_nocturne.go"
 

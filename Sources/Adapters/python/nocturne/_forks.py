@@ -20,6 +20,7 @@ from ._kernel import Kernel
 from ._program import ProgramSystem
 from ._real_files import forbid_writes
 from ._server import Server, _decode
+from ._top_levels import FurtherRelay, Refusal, TopLevels
 
 _SECONDS_TO_WRITE_A_STACK = 0.3
 
@@ -53,17 +54,38 @@ class _Fork:
         return os.waitstatus_to_exitcode(os.waitpid(self.pid, 0)[1])
 
 
+class _RemoteFork:
+    """A node that a further relay has forked."""
+
+    def __init__(self, relay: FurtherRelay, instance: int) -> None:
+        self.relay, self.instance = relay, instance
+        self.pid, self.source, self.write = relay.process.pid, relay.source, relay.write
+
+    def close(self) -> None:
+        """Other nodes share the pipes."""
+
+    def end(self) -> int:
+        """Returns the exit code of the relay, if that has ended."""
+        self.write(to_json({"seq": 0, "in": "drop", "drop": [self.instance]}))
+        return 0 if self.source.readline() else self.relay.process.wait()
+
+
 class Relay(Server):
     """Passes each line to the process of its instance. It runs no node itself."""
 
     system: ProgramSystem
 
     def __init__(
-        self, system: ProgramSystem, read: Callable[[], bytes], write: Callable[[str], None]
+        self,
+        system: ProgramSystem,
+        hello: str,
+        read: Callable[[], bytes],
+        write: Callable[[str], None],
     ) -> None:
         super().__init__(system, read, write)
-        self.forks: dict[int, _Fork] = {}
+        self.forks: dict[int, _Fork | _RemoteFork] = {}
         self.current = 0
+        self.top_levels = TopLevels(hello)
         self.obstacle = isolate(system)
         signal.signal(signal.SIGQUIT, self.show_stack)
 
@@ -80,13 +102,16 @@ class Relay(Server):
             return self.pass_on(line)
         self.seq = given["seq"]
         self.end(*given.get("drop", ()), given.get("replaces"))
+        if given["in"] == "drop":  # It comes from the first relay.
+            return "{}"
         if "id" not in given:
             return f'{{"seq":{self.seq},{self.ask_model(given)}}}'
-        if self.obstacle:
-            return f'{{"seq":{self.seq},"refused":{to_json(self.obstacle)}}}'
         self.current = given["id"]
-        if given["in"] == "start":
-            self.start()
+        try:
+            if given["in"] == "start":
+                self.start(given)
+        except Refusal as refusal:
+            return f'{{"seq":{self.seq},"refused":{to_json(str(refusal))}}}'
         return self.pass_on(line)
 
     def pass_on(self, line: str) -> str:
@@ -98,8 +123,13 @@ class Relay(Server):
         how = f"exited with code {code}" if code >= 0 else f"was killed by signal {-code}"
         return f'{{"seq":{self.seq},"do":[],"panic":"the program {how}"}}'
 
-    def start(self) -> None:
+    def start(self, given: dict[str, Any]) -> None:
+        if self.obstacle:
+            raise Refusal(self.obstacle)
         self.end(self.current)
+        if relay := self.top_levels.find_relay(given):
+            self.forks[self.current] = _RemoteFork(relay, self.current)
+            return
         fork = _Fork()
         if fork.pid == 0:
             self.become_node(fork)

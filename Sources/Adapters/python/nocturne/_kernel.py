@@ -25,6 +25,7 @@ from ._loop import Loop
 from ._panics import is_users, panic_of
 from ._process import set_zone
 from ._program import WAKE, Main, Program
+from ._readings import argument_lists
 from ._real_files import is_in_package, look_at
 from ._server import Server, _decode, _report
 from ._sockets import Network
@@ -48,7 +49,8 @@ class Kernel(Surroundings):
         random.seed(self.random.getrandbits(64))
         for generator, *_ in _surroundings.unseeded:
             generator.seed(self.random.getrandbits(64))
-        sys.argv += start.get("role", {}).get("args", [])[1:]
+        for arguments in argument_lists():
+            arguments += start.get("role", {}).get("args", [])[1:]
         # Not `putenv`, which would also reach the real loader and the C library.
         variables = [each.encode().split(b"=", 1) for each in start["environment"]]
         vars(os.environ)["_data"].clear()

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from . import _context
+from . import _context, _readings
 from ._context import to_json
 from ._declarations import Cost, Mutant, Property, Spec, Tuning
 from ._program import Main, ProgramSystem
@@ -68,6 +68,7 @@ def serve(
         counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
         phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """
+    _readings.stop_watching()
     if isinstance(node, type) or not callable(node):
         system = System(node, facts, stores, clients)
         if once or messages or operator:
@@ -150,7 +151,7 @@ def _host(system: System, hello: str) -> None:
     if isinstance(system, ProgramSystem):
         from ._forks import Relay  # It imports asyncio, which is slow.
 
-        server: Server = Relay(system, read, write)
+        server: Server = Relay(system, hello, read, write)
     else:
         server = Server(system, read, write)
         server.report_exits()

@@ -40,6 +40,9 @@ package struct NodeCommand: Sendable {
     if quote != nil || self.words.first?.isEmpty != false { return nil }
   }
 
+  /// The command of a role's `--role`; nil if it has none.
+  func own(of role: String) -> NodeCommand? { roles.first { $0.name == role }?.command }
+
   /// Starts a process, and reads its first line.
   func start(_ environment: [String: String]) throws(ChildFailure) -> (
     process: LineProcess, hello: [UInt8]
@@ -105,7 +108,9 @@ final class Child: @unchecked Sendable {
     let program = (try? JSON(parsing: hello))?["program"]
     isProgram = program != nil
     isSpawned = program?.isString("spawned") == true
-    nodes = isSpawned || !command.roles.isEmpty ? NodeProcesses(command, spawnsAll: isSpawned) : nil
+    nodes =
+      isSpawned || !command.roles.isEmpty
+      ? NodeProcesses(command, hello: hello, spawnsAll: isSpawned) : nil
   }
 
   /// The process that has got the latest input.

@@ -3,7 +3,7 @@ import NocturneKit
 
 /// The folder of `--disks`. Each folder in it has a node's host name, and stands for its `/`.
 package struct NodeDisks: Sendable {
-  /// Every start of a node copies its files. The limits also end a cycle of links.
+  /// Every start of a node copies its files.
   private static let maxBytes = 256 << 20
   private static let maxEntries = 10_000
 
@@ -16,8 +16,10 @@ package struct NodeDisks: Sendable {
 
   /// Reads the folder. It ignores the files beside the nodes' folders, and hidden folders there.
   package init(reading path: String) throws(FileError) {
-    let hosts = try FileSystem.entryNames(in: path).filter {
-      !$0.hasPrefix(".") && FileSystem.kind(of: "\(path)/\($0)") == .folder
+    var hosts: [String] = []
+    for name in try FileSystem.entryNames(in: path) where !name.hasPrefix(".") {
+      let real = "\(path)/\(name)"
+      if FileSystem.kind(of: real) != .file, try Self.isFolder(real) { hosts.append(name) }
     }
     if hosts.isEmpty { throw FileError("use", path, reason: "it has no folder for a node") }
     var pending = hosts.map { (host: $0, file: "/") }[...]
@@ -27,8 +29,8 @@ package struct NodeDisks: Sendable {
       let real = "\(path)/\(host)\(file)"
       var bytes: [UInt8] = []
       if file.hasSuffix("/") {
-        pending += try FileSystem.entryNames(in: real).map {
-          (host, file + $0 + (FileSystem.kind(of: real + $0) == .folder ? "/" : ""))
+        for name in try FileSystem.entryNames(in: real) {
+          pending.append((host, file + name + (try Self.isFolder(real + name) ? "/" : "")))
         }
       } else {
         bytes = try FileSystem.content(of: real, limit: Self.maxBytes)
@@ -47,6 +49,14 @@ package struct NodeDisks: Sendable {
     let name = (FileSystem.realPath(of: path) ?? path).split(separator: "/").last ?? "/"
     let digest = Hashing.blake2b(digests.flatMap(\.bytes)).hex.prefix(16)
     stamp = DiskStamp(name: String(name), digest: String(digest))
+  }
+
+  /// Refuses a link, because one in a stranger's folder could bring a private file into a run.
+  private static func isFolder(_ path: String) throws(FileError) -> Bool {
+    if FileSystem.isLink(path) {
+      throw FileError("use", path, reason: "it is a symbolic link; put a copy in its place")
+    }
+    return FileSystem.kind(of: path) == .folder
   }
 
   /// Checks that the folder is the one that the scenario needs, and has only disks of its nodes.

@@ -7,6 +7,8 @@ import NocturneOutcomes
 /// It learns everything from the lines, so it can also repeat the tape of another child.
 final class NodeProcesses {
   private let command: NodeCommand
+  /// That of the first process, which has declared the system.
+  private let hello: [UInt8]
   /// False if the first process forks the nodes that have no command of their own.
   private let spawnsAll: Bool
   private var processes: [Int: LineProcess] = [:]
@@ -14,8 +16,9 @@ final class NodeProcesses {
   private(set) var current: LineProcess?
   private var sequenceNumber = 0
 
-  init(_ command: NodeCommand, spawnsAll: Bool) {
+  init(_ command: NodeCommand, hello: [UInt8], spawnsAll: Bool) {
     self.command = command
+    self.hello = hello
     self.spawnsAll = spawnsAll
   }
 
@@ -44,7 +47,7 @@ final class NodeProcesses {
 
   private func start(_ input: JSON) throws(ChildFailure) -> LineProcess? {
     let name = input["role"]?["args"]?.parts.first?.stringValue
-    let own = command.roles.first { $0.name == name }?.command
+    let own = name.flatMap(command.own(of:))
     guard own != nil || spawnsAll else { return nil }
     // Libraries use all this before they could read a line.
     let machine = input["machine"]
@@ -60,7 +63,35 @@ final class NodeProcesses {
       let words = list.parts.compactMap(\.stringValue).map { $0 + "\0" }.joined()
       environment[variable] = hexadecimalText(Array(words.utf8))
     }
-    return try (own ?? command).start(environment).process
+    if let name, let own { return try start(own, ofRole: name, environment) }
+    let started = try command.start(environment)
+    if started.hello == hello { return started.process }
+    // A variable of the user's shell would decide what is checked, and that of a role would not.
+    var failure = ChildFailure(
+      .invalid, "your program declares another system as a node than in its first process",
+      input: Array(input.bytes), hello, started.hello, names: ("first hello: ", "node's hello:"))
+    failure.details.append(
+      "hint: the first process has your shell's variables, and a node has those of its role; "
+        + "let the declarations depend only on the arguments in '--node'")
+    throw started.process.terminate(after: failure)
+  }
+
+  /// A role's program starts only as a node, because its initialisation may need the role's settings.
+  private func start(_ own: NodeCommand, ofRole name: String, _ environment: [String: String])
+    throws(ChildFailure) -> LineProcess
+  {
+    do throws(ChildFailure) {
+      let started = try own.start(environment)
+      if (try? JSON(parsing: started.hello))?["program"] != nil { return started.process }
+      throw started.process.terminate(
+        after: ChildFailure(.invalid, "'--role \(name)' must be a program, and not step functions"))
+    } catch {
+      var failure = error
+      failure.details.append(
+        "hint: check the settings of the role '\(name)'; "
+          + "a program in Go must be made with 'nocturne build'")
+      throw failure
+    }
   }
 
   /// Returns the reply that stands for the end of the current process; nil for other failures.

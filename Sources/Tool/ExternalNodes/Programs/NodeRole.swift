@@ -104,8 +104,9 @@ struct NodeRole: Sendable {
 
   /// Checks a scenario's roles against the system, and against `--role` and `--disks`.
   static func validate(
-    _ scenario: Scenario, _ hello: Hello, commands: [String], _ disks: NodeDisks
+    _ scenario: Scenario, _ hello: Hello, _ command: NodeCommand?, _ disks: NodeDisks
   ) throws(Mistake) {
+    let commands = command?.roles.map(\.name) ?? []
     let names = scenario.roles.map(\.name)
     if let name = commands.first(where: { !names.contains($0) }) {
       throw Mistake(
@@ -116,14 +117,8 @@ struct NodeRole: Sendable {
     if names.isEmpty, scenario.operatorRequests.contains(where: hello.isStop) {
       throw Mistake("operator", "only the program of a role gets a signal", hint: "add 'roles:'")
     }
-    // It would run the client's program, and the run would pass without an attack.
-    for role in scenario.roles where !commands.contains(role.name) {
-      guard let model = scenario.roles.model(of: role), commands.contains(model.name) else {
-        continue
-      }
-      throw Mistake(
-        "roles.\(role.name)", "the Byzantine role '\(role.name)' has no program",
-        hint: "name its altered build, as in '--role \(role.name)=./altered'")
+    for role in scenario.roles where role.value.isByzantine {
+      try requireAttack(of: role, among: scenario.roles, command)
     }
     let roles = try all(in: scenario, hello, disks)
     try disks.validate(scenario, hello, roles: roles)
@@ -151,6 +146,30 @@ struct NodeRole: Sendable {
       }
     }
   }
+
+  /// Refuses a Byzantine role that would act as a correct node, and so pass without an attack.
+  private static func requireAttack(
+    of role: Named<ProgramRole>, among roles: [Named<ProgramRole>], _ command: NodeCommand?
+  ) throws(Mistake) {
+    guard let model = roles.model(of: role) else { return }
+    let hint = "name its altered build, as in '--role \(role.name)=./altered'"
+    // It would run the client's program.
+    if command?.own(of: role.name) == nil, command?.own(of: model.name) != nil {
+      throw Mistake(
+        "roles.\(role.name)", "the Byzantine role '\(role.name)' has no program", hint: hint)
+    }
+    func words(of name: String) -> [String]? { (command?.own(of: name) ?? command)?.words }
+    let settings = role.value.completed(from: model.value)
+    let correct = roles.first {
+      !$0.value.isByzantine && !$0.value.isClient && words(of: $0.name) == words(of: role.name)
+        && $0.value.hasSameInputs(as: settings)
+    }
+    guard let correct else { return }
+    throw Mistake(
+      "roles.\(role.name)",
+      "the Byzantine role '\(role.name)' has the program and the settings of '\(correct.name)'",
+      hint: hint + ", or turn its attack on by its own 'args', 'environment' or 'files'")
+  }
 }
 
 extension [Named<ProgramRole>] {
@@ -167,6 +186,12 @@ extension [Named<ProgramRole>] {
 }
 
 extension ProgramRole {
+  /// Whether a program gets the same arguments, variables and files in both roles.
+  fileprivate func hasSameInputs(as other: Self) -> Bool {
+    arguments == other.arguments && Set(environment) == Set(other.environment)
+      && Set(files) == Set(other.files)
+  }
+
   /// Takes from another role what this one does not write. It needs no facts, which are ignored.
   fileprivate func completed(from model: Self?) -> Self {
     guard let model else { return self }

@@ -10,6 +10,8 @@ type SimState struct {
 	IsProgram bool
 	// IsSealed is true if no system call may reach the host: always, unless Main hosts step functions.
 	IsSealed bool
+	// HasDeclared is true once the program has called Main.
+	HasDeclared bool
 	// Me is the index of that node.
 	Me uint64
 	// Host is the name of its machine.
@@ -101,6 +103,8 @@ func simStart() {
 		Sim.nanoseconds = int64(numbers[0]%62*16 + Sim.Me%16)
 		Sim.SetSeed(numbers[0])
 		Sim.SetClocks(int64(numbers[4]), numbers[1], numbers[2], numbers[3])
+	} else {
+		simDeclare()
 	}
 	const getpid, umask, getuid, getgid, geteuid, getegid, getppid, getpgrp, gettid = 39, 95, 102, 104, 107, 108, 110, 111, 186
 	answers, process, user := &Sim.Answers, numbers[5], numbers[6]
@@ -323,6 +327,7 @@ func simNoteFatal(message string) {
 func simNoteEnd(cause any) {
 	lastReply := Sim.lastReply
 	if lastReply == nil {
+		simExplainEarlyEnd()
 		return
 	}
 	// No other goroutine may go first, and a second failure gets no line. Nor may the heap's size
