@@ -76,7 +76,7 @@ final class NodeProcesses {
     throw started.process.terminate(after: failure)
   }
 
-  /// A role's program starts only as a node, because its initialisation may need the role's settings.
+  /// A role's program starts only as a node, because its initialisation may need its settings.
   private func start(_ own: NodeCommand, ofRole name: String, _ environment: [String: String])
     throws(ChildFailure) -> LineProcess
   {
