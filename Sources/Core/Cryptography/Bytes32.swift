@@ -44,6 +44,9 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   }
 
   @inlinable
+  public static var untrustedType: Any.Type? { nil }
+
+  @inlinable
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(word0, word1, word2, word3)
   }

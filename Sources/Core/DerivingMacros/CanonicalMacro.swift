@@ -32,6 +32,7 @@ struct CanonicalMacro: ExtensionMacro {
       try ExtensionDeclSyntax(
         """
         extension \(type.trimmed) {
+          \(raw: access)static var untrustedType: Any.Type? { nil }
           \(raw: access)func encode(into writer: inout CanonicalWriter) {
             \(raw: bodies.encode)
           }

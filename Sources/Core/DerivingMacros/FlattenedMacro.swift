@@ -25,6 +25,7 @@ struct FlattenedMacro: ExtensionMacro {
     let members = """
       private static let flatLabels = FlatLabels([\(groups)], order: [\(order)])
       \(access)static var labels: [String] { flatLabels.names }
+      \(access)static var untrustedType: Any.Type? { nil }
       \(access)var label: UInt8 \(switchCode { "Self.flatLabels[\($0), inner.label]" })
       \(access)var view: UInt32 \(switchCode { _ in "inner.view" })
       \(access)var slot: UInt64 \(switchCode { _ in "inner.slot" })

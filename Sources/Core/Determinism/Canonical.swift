@@ -14,6 +14,11 @@ public protocol Canonical: Equatable, Sendable {
   ///
   /// - Throws: ``CanonicalError`` on bytes that no value encodes to.
   init(decoding reader: inout CanonicalReader) throws(CanonicalError)
+  /// The type whose hand-written encoding may leave something out; by default this type itself.
+  ///
+  /// It is nil for a derived encoding and for those of this library, whose parts answer for
+  /// themselves. The model checker tests the states that any other encoding merges.
+  static var untrustedType: Any.Type? { get }
 }
 
 /// Derives a type's canonical encoding and decoding.
@@ -23,10 +28,13 @@ public protocol Canonical: Equatable, Sendable {
 ///
 /// To reject some values, declare `func validate() throws(InvalidValue)`. The decoder calls it
 /// last. It must be in the type's own body: a macro cannot see extensions.
-@attached(extension, names: named(encode(into:)), named(init(decoding:)))
+@attached(extension, names: named(encode(into:)), named(init(decoding:)), named(untrustedType))
 public macro Canonical() = #externalMacro(module: "NocturneDerivingMacros", type: "CanonicalMacro")
 
 extension Canonical {
+  @inlinable
+  public static var untrustedType: Any.Type? { Self.self }
+
   public var canonicalBytes: [UInt8] {
     var writer = CanonicalWriter()
     encode(into: &writer)
@@ -52,6 +60,11 @@ extension FixedWidthInteger where Self: UnsignedInteger & Sendable {
   }
 }
 
+extension Canonical where Self: FixedWidthInteger {
+  @inlinable
+  public static var untrustedType: Any.Type? { nil }
+}
+
 extension UInt8: Canonical {}
 extension UInt16: Canonical {}
 extension UInt32: Canonical {}
@@ -69,6 +82,9 @@ extension Int64: Canonical {
 }
 
 extension Bool: Canonical {
+  @inlinable
+  public static var untrustedType: Any.Type? { nil }
+
   /// Appends `0x01` for true and `0x00` for false.
   @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(UInt8(self ? 1 : 0)) }
@@ -85,6 +101,9 @@ extension Bool: Canonical {
 }
 
 extension Array: Canonical where Element: Canonical {
+  @inlinable
+  public static var untrustedType: Any.Type? { Element.untrustedType }
+
   /// Appends a `u32` count and the elements.
   @inlinable
   public func encode(into writer: inout CanonicalWriter) {
@@ -102,6 +121,9 @@ extension Array: Canonical where Element: Canonical {
 }
 
 extension Optional: Canonical where Wrapped: Canonical {
+  @inlinable
+  public static var untrustedType: Any.Type? { Wrapped.untrustedType }
+
   /// Appends `0x00`, or `0x01` and the value.
   @inlinable
   public func encode(into writer: inout CanonicalWriter) {
@@ -118,6 +140,9 @@ extension Optional: Canonical where Wrapped: Canonical {
 /// An enumeration without payloads encodes as its raw byte.
 extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
   @inlinable
+  public static var untrustedType: Any.Type? { nil }
+
+  @inlinable
   public func encode(into writer: inout CanonicalWriter) { writer.put(rawValue) }
 
   /// Rejects a raw value that matches no case.
@@ -132,6 +157,9 @@ extension Canonical where Self: RawRepresentable, RawValue == UInt8 {
 }
 
 extension String: Canonical {
+  @inlinable
+  public static var untrustedType: Any.Type? { nil }
+
   /// Appends a `u32` count and the UTF-8 bytes.
   public func encode(into writer: inout CanonicalWriter) {
     var text = self

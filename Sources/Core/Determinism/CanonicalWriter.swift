@@ -15,6 +15,12 @@ public struct CanonicalWriter: ~Copyable {
   var written = 0
   @usableFromInline
   var capacity: Int
+  /// Whether the writer keeps ``untrustedType``. Only the model checker pays for that.
+  @usableFromInline
+  package var notesUntrustedTypes = false
+  /// The latest ``Canonical/untrustedType`` among the parts of the written values.
+  @usableFromInline
+  package var untrustedType: Any.Type?
 
   @inlinable
   public init(capacity: Int = 256) {
@@ -60,7 +66,10 @@ public struct CanonicalWriter: ~Copyable {
 
   @inlinable
   @inline(__always)
-  public mutating func encode(_ value: some Canonical) { value.encode(into: &self) }
+  public mutating func encode<Value: Canonical>(_ value: Value) {
+    if notesUntrustedTypes, let type = Value.untrustedType { untrustedType = type }
+    value.encode(into: &self)
+  }
 
   /// A fast path for byte arrays.
   @inlinable
@@ -117,7 +126,7 @@ public struct CanonicalWriter: ~Copyable {
   @inlinable
   public mutating func encode(_ value: some Canonical, replacingTagWith tag: UInt8) {
     let start = written
-    value.encode(into: &self)
+    encode(value)
     let end = written
     written = start
     put(tag)

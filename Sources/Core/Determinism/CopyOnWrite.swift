@@ -34,6 +34,9 @@ public struct CopyOnWrite<Value: Canonical>: Canonical, CustomReflectable {
   }
 
   @inlinable
+  public static var untrustedType: Any.Type? { Value.untrustedType }
+
+  @inlinable
   public func encode(into writer: inout CanonicalWriter) { value.encode(into: &writer) }
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

@@ -146,6 +146,8 @@ extension Histogram: Canonical {
   /// The index of the value's bucket, as in HdrHistogram's array of counts.
   public func bucketIndex(of value: UInt64) -> Int { layout.bucketIndex(of: value) }
 
+  public static var untrustedType: Any.Type? { nil }
+
   public func encode(into writer: inout CanonicalWriter) {
     let buckets = Array(self)
     writer.encode(digits)

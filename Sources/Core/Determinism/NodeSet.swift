@@ -213,6 +213,8 @@ public struct NodeSet: Hashable, Canonical, Sequence, ExpressibleByArrayLiteral,
   /// An empty mirror, so that state dumps print `description` instead of the bit set.
   public var customMirror: Mirror { Mirror(self, children: []) }
 
+  public static var untrustedType: Any.Type? { nil }
+
   /// Appends a `u32` count and the node indices in ascending order.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(count))

@@ -137,6 +137,8 @@ extension OrderedMap: Hashable where Key: Hashable, Value: Hashable {}
 extension OrderedMap: Sendable where Key: Sendable, Value: Sendable {}
 
 extension OrderedMap: Canonical where Key: Canonical, Value: Canonical {
+  public static var untrustedType: Any.Type? { nil }
+
   /// Appends a `u32` count and the pairs, ascending by key.
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(count))

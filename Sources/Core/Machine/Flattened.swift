@@ -7,7 +7,7 @@
 /// - Parameter order: All inner names, in the order of their tags. By default, group by group.
 @attached(
   extension, names: named(flatLabels), named(labels), named(label), named(view), named(slot),
-  named(conflictKey), named(encode(into:)), named(init(decoding:)))
+  named(conflictKey), named(encode(into:)), named(init(decoding:)), named(untrustedType))
 public macro Flattened(_ order: String...) =
   #externalMacro(module: "NocturneDerivingMacros", type: "FlattenedMacro")
 

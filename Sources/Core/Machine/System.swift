@@ -107,6 +107,9 @@ public struct NoTimerOrRecord: Labelled {
   public var label: UInt8 { 0 }
 
   @inlinable
+  public static var untrustedType: Any.Type? { nil }
+
+  @inlinable
   public func encode(into writer: inout CanonicalWriter) {}
 
   @inlinable

@@ -124,6 +124,8 @@ struct ValueIndex: Canonical {
 
   // Written by hand, because an index follows from its message.
   static func == (_: Self, _: Self) -> Bool { true }
+  static var untrustedType: Any.Type? { nil }
+
   func encode(into writer: inout CanonicalWriter) {}
   init(decoding reader: inout CanonicalReader) throws(CanonicalError) {}
 }

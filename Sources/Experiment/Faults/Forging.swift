@@ -113,6 +113,8 @@ public enum NoProtocolAttack<N: Node>: Forger {
     among colluders: NodeSet, _ context: inout Context<N.S>
   ) {}
 
+  public static var untrustedType: Any.Type? { nil }
+
   public func encode(into writer: inout CanonicalWriter) {}
 
   public init(decoding reader: inout CanonicalReader) throws(CanonicalError) {

@@ -29,6 +29,8 @@ public struct KeyRegistry: Canonical {
     Int(node.index) < keys.count ? keys[Int(node.index)] : nil
   }
 
+  public static var untrustedType: Any.Type? { nil }
+
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(fingerprint)
     writer.encode(count <= Self.decodableCount ? keys : [])

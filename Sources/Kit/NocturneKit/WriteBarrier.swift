@@ -135,6 +135,8 @@ public struct WriteBarrier<S: System>: Canonical {
 
   public static func == (left: Self, right: Self) -> Bool { left.encoded == right.encoded }
 
+  public static var untrustedType: Any.Type? { nil }
+
   // Written by hand, because `Effect` has no encoding.
   public func encode(into writer: inout CanonicalWriter) { writer.encode(encoded) }
 

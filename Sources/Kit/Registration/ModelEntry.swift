@@ -141,6 +141,8 @@ public struct ModelCheckRequest: Sendable {
   public var skipsLivenessAfterViolation = false
   /// Called at the start of each search of nodes. One check can have several.
   package var makeGrowthWatcher: (@Sendable () -> GrowthWatcher)?
+  /// False if the host of the nodes tests the merged states.
+  var testsMergedStates = true
   /// Whether the set search takes over if this search grows large.
   var isPreliminary = false
   /// Calls its argument, which makes a search that starts no thread.

@@ -176,6 +176,7 @@ struct ScenarioChecker<N: Node> {
     plan.tracedSpecs = specs
     plan.shouldStop = request.options.limits.shouldStop
     plan.savesCheckpoints = request.options.checkpoints != nil
+    plan.testsMergedStates = request.testsMergedStates
     let temporal = (plan.isFair && plan.awaited == nil ? plan.checked : []).compactMap {
       property in
       property.formula.map {
@@ -191,13 +192,16 @@ struct ScenarioChecker<N: Node> {
         request, temporal: temporal, scenario, settings,
         behaviours: blueprint.behaviours.map(\.name))
     }
-    do throws(ExplorationError) {
-      let outcome = Result(catching: search)
-      guard request.options.usesPartialOrderReduction, system.record.needsSingleSteps else {
-        return (try outcome.get(), system.setObstacle)
-      }
+    var result = Result(catching: search)
+    var obstacle = system.setObstacle
+    if request.options.usesPartialOrderReduction, system.record.needsSingleSteps {
       request.options.usesPartialOrderReduction = false
-      return (try search(), nil)
+      result = Result(catching: search)
+      obstacle = nil
+    }
+    result = try system.testingMergedStates(of: result, request)
+    do throws(ExplorationError) {
+      return (try result.get(), obstacle)
     } catch {
       if case .unsound(let why) = error, system.asymmetry != nil {
         throw .unsupported(

@@ -16,6 +16,7 @@ struct SearchPlan<N: Node> {
   var isFair = false
   var shouldStop: @Sendable () -> Bool = { false }
   var savesCheckpoints = false
+  var testsMergedStates = false
   /// The formulas that end items of the prefix.
   var goals: [Property<N.S.Fact>] = []
   /// The module that the steps are checked against.
@@ -86,6 +87,7 @@ struct SearchSetup<N: Node> {
     setting.stabilises = check.stabilises
     setting.interchangeable = check.symmetry
     setting.shouldStop = plan.shouldStop
+    setting.testsMergedStates = plan.testsMergedStates
     setting.properties = plan.checked + (plan.awaited ?? [])
     setting.prefixGoals = plan.goals
     // Some tenths of a second.

@@ -225,7 +225,9 @@ public struct SystemEntry: Sendable {
     entry.schema = schema
     entry.runSeed = host.run
     entry.search = { scenario, check, request, _ throws(ModelCheckError) in
-      try host.explore(scenario, check, request)
+      var request = request
+      request.testsMergedStates = false
+      return try host.explore(scenario, check, request)
     }
     entry.walk = host.walk
     entry.host = host

@@ -84,6 +84,8 @@ package final class LedgerSetup: Canonical {
     left === right || left.canonicalBytes == right.canonicalBytes
   }
 
+  package static var untrustedType: Any.Type? { nil }
+
   package func encode(into writer: inout CanonicalWriter) {
     writer.encode(genesis)
     writer.encode(plantedBug)

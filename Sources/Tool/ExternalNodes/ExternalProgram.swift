@@ -20,8 +20,6 @@ package final class ExternalProgram: NodeHost {
 
   /// A second process repeats only this many bytes of a search's conversation.
   private static let searchTapeBytes = 4 << 20
-  /// The minimum budget for testing merged states, in exchanges.
-  private static let minMergeExchanges = 20_000
   /// The time for the tests after a search's time is over, in microseconds.
   private static let gracePeriod: UInt64 = 800_000
 
@@ -357,9 +355,8 @@ package final class ExternalProgram: NodeHost {
     _ shouldStop: () -> Bool
   ) throws(ChildFailure) -> String {
     let exchanges = conversation.exchangeCount
-    let least =
-      request.search == .random ? min(exchanges, Self.minMergeExchanges) : Self.minMergeExchanges
-    let effort = max(min(exchanges / 4, 100_000 + exchanges / 10), least)
+    let least = min(request.search == .random ? exchanges : .max, MergeSampling.minEffort)
+    let effort = MergeSampling.effort(after: exchanges, atLeast: least)
     let hasSearchFailed = session.hasFailed
     var deadline: UInt64?
     func lacksTime(for microseconds: UInt64) -> Bool {

@@ -52,6 +52,7 @@ final class StepTable {
   /// table `tick + 1` has the others.
   private(set) var ranges = [LookupTable<UInt64, IndexRange>()]
   private(set) var origins = SnapshotOrigins()
+  var log = StepLog()
   /// Set once a set search has begun. Its tables leave out what cannot matter for safety.
   var setDelivery: SetDelivery?
   private let rules: ClusterRules
@@ -118,6 +119,7 @@ final class StepTable {
       return IndexRange(first: 0, count: 0)
     }
     if locals.snapshots.count > firstNew { origins.add(from: firstNew, by: event, at: id, locals) }
+    log.add(found, of: event, at: id, tick: tick)
     let readsClock = found.contains { $0.readsClock }
     if readsClock, rules.bounds.clock == nil { meter.reach(ReachedLimit(.clock)) }
     if let setDelivery, event.kind == .deliver, rules.bounds.network != .fifo,

@@ -301,6 +301,12 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     return stepMonitor?.intern(words + [result.firstSend]) { .step(step) } ?? 0
   }
 
+  @_semantics("optimize.sil.specialize.generic.never")
+  func testMergedStates(shouldStop: () -> Bool) -> MergeVerdict {
+    var test = MergeTest(values, runner)
+    return test.run(shouldStop: shouldStop)
+  }
+
   func internSilentStep(_ event: Event, at snapshot: UInt32, _ result: StepResult) -> UInt32 {
     internStep(event, at: snapshot, result, effects: [])
   }

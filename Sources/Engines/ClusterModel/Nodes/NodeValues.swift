@@ -22,13 +22,15 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
     views = setting.views
     propositions = setting.propositions
     operatorTimers = setting.operatorRequests.compactMap(N.S.timer)
+    steps.log.isOn = setting.testsMergedStates
+    steps.log.untrustedType = setting.testsMergedStates ? N.S.Fact.untrustedType : nil
   }
 
   /// The message or timer of an input. A timer comes without its due time.
   subscript(input: UInt32) -> PendingInput<N.S> { inputValues[Int(inputs[input].valueIndex)] }
 
   func intern(_ pending: PendingInput<N.S>) -> UInt32 {
-    let (id, isNew) = inputs.intern(pending.canonicalBytes)
+    let (id, isNew) = inputs.intern(steps.log.encoding(of: pending))
     guard isNew else { return id }
     let (isMessage, sender, label, view) =
       switch pending {
@@ -47,7 +49,7 @@ final class NodeValues<N: Node>: AnyNodeValues, StepTableUser {
   }
 
   func intern(_ snapshot: NodeSnapshot<N>) -> UInt32 {
-    let id = snapshots.intern(bytes: snapshot.canonicalBytes) { snapshot }
+    let id = snapshots.intern(bytes: steps.log.encoding(of: snapshot)) { snapshot }
     guard Int(id) == locals.snapshots.count else { return id }
     let index = Int(snapshot.nodeIndex)
     let view = snapshot.node.flatMap { views?.view($0) }

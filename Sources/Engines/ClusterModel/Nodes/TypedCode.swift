@@ -83,6 +83,7 @@ protocol AnyNodeSteps: AnyObject {
   func repeatsWithTime(_ moves: [TracedMove], isLoop: Bool) -> Bool
   /// Converts the moves of a counterexample to events.
   func buildTrace(_ moves: [TracedMove], explaining property: String) -> ExampleTrace
+  func testMergedStates(shouldStop: () -> Bool) -> MergeVerdict
 }
 
 /// `MonitorStates` without its type of facts.

@@ -66,6 +66,8 @@ package struct ClusterSetting<N: Node> {
   package var tracedMonitors: [any StepMonitor<N>] = []
   /// The `until` formulas of the prefix, in order. See ``ClusterSystem/start(after:)``.
   package var prefixGoals: [Property<N.S.Fact>] = []
+  /// Whether the search keeps what ``ClusterSystem/testMergedStates(shouldStop:)`` needs.
+  package var testsMergedStates = true
   /// Whether there is a prefix, which may crash nodes.
   package var hasPrefix = false
   /// Whether a simulation has bandwidths or CPU costs, so that a crash can lose a step's output.

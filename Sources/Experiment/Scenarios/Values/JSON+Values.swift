@@ -39,6 +39,8 @@ extension JSON {
 extension JSON: Canonical, CustomStringConvertible {
   public var description: String { text }
 
+  public static var untrustedType: Any.Type? { nil }
+
   // Written by hand, because decoding must check the syntax.
   public func encode(into writer: inout CanonicalWriter) { writer.encode(Array(bytes)) }
 

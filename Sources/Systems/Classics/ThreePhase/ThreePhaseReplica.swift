@@ -26,6 +26,9 @@ public struct ThreePhaseReplica: Node {
     init() {}
 
     @usableFromInline
+    static var untrustedType: Any.Type? { nil }
+
+    @usableFromInline
     func encode(into writer: inout CanonicalWriter) {
       writer.put(slot)
       writer.put(digest)

@@ -23,6 +23,8 @@ package struct Genesis: Canonical {
   /// The chain identifier: SHA-256 of the canonical bytes.
   package var chain: Digest { Hashing.sha256(canonicalBytes) }
 
+  package static var untrustedType: Any.Type? { nil }
+
   package func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(application == nil ? 1 : 2))
     writer.put(replicas)

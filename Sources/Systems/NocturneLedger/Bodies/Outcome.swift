@@ -40,6 +40,8 @@ package enum Outcome: Hashable, Canonical {
     }
   }
 
+  package static var untrustedType: Any.Type? { nil }
+
   package func encode(into writer: inout CanonicalWriter) {
     switch self {
     case .event(let event):

@@ -56,6 +56,8 @@ package struct RejectionReceipt: Hashable, Canonical {
   /// The application's reason, if it has discarded the event.
   package var note = ""
 
+  package static var untrustedType: Any.Type? { nil }
+
   // Written by hand, because only a receipt of the application has a note.
   package func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)

@@ -61,6 +61,8 @@ struct DomainKey: Hashable, Comparable, Canonical {
     return left < right
   }
 
+  static var untrustedType: Any.Type? { nil }
+
   func encode(into writer: inout CanonicalWriter) {
     writer.encode(kind)
     writer.encode(scope)

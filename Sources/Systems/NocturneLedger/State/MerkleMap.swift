@@ -111,6 +111,8 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
     return MerklePath(index: UInt32(position), count: UInt32(count), siblings: siblings)
   }
 
+  static var untrustedType: Any.Type? { nil }
+
   func encode(into writer: inout CanonicalWriter) {
     writer.put(UInt32(keys.count))
     for position in keys.indices {

@@ -17,6 +17,8 @@ public struct ViewChangeBody: Hashable, Canonical {
 }
 
 extension ViewChangeBody {
+  public static var untrustedType: Any.Type? { nil }
+
   public func encode(into writer: inout CanonicalWriter) {
     writer.put(epoch)
     writer.put(newView)

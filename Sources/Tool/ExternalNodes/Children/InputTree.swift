@@ -32,8 +32,6 @@ struct InputTree {
   private static let exactSteps = 5_000
   /// The size of each state's sample of histories.
   private static let maxMerged = 4
-  /// The number of steps over which a merged history is compared with the search.
-  private static let walkLength = 16
 
   private let conversation: Conversation
   private var steps: [Step] = []
@@ -212,8 +210,7 @@ struct InputTree {
   /// Tests that merged histories behave alike, and fails the conversation if they do not.
   ///
   /// Suppose that histories A and B are merged. A trial replays A, and takes a step that the search
-  /// took after B. It then follows the search's steps at random, because an omitted field may
-  /// matter only later.
+  /// took after B. It then goes on by the rule of `MergeSampling`.
   ///
   /// - Parameter shouldStop: Ends the test early.
   /// - Returns: The number of trials that agreed.
@@ -235,15 +232,14 @@ struct InputTree {
       else { return number }
       var taken = path(to: history)
       var next = first as Int?
-      for _ in 0..<Self.walkLength {
+      for _ in 0..<MergeSampling.trialLength {
         guard let index = next.take() else { break }
         guard !shouldStop(), matchesSearch(index, at: instance, after: taken) else { return number }
         taken.append(index)
-        var options = states[steps[index].key]?.steps ?? []
-        // Most steps change nothing, and would keep the walk from getting anywhere.
-        let changing = options.filter { steps[$0].key != steps[index].key }
-        if !changing.isEmpty, random.randomBelow(4) > 0 { options = changing }
-        if !options.isEmpty { next = options[Int(random.randomBelow(UInt64(options.count)))] }
+        let key = steps[index].key
+        next = MergeSampling.nextStep(among: states[key]?.steps ?? [], &random) { [steps] in
+          steps[$0].key != key
+        }
       }
       conversation.drop(instance)
     }

@@ -337,8 +337,7 @@ final class Session: @unchecked Sendable {
         return "your program does not describe its state, so no states were merged"
       }
       let trials = tree.testMerges(maxExchanges: maxExchanges, shouldStop: shouldStop)
-      return "your program's description of its state is complete"
-        + (trials == 0 ? "" : "; a sample of merged states agrees")
+      return MergeSampling.premise("your program's description of its state", trials: trials)
     }
   }
 
