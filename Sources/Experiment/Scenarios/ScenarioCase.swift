@@ -35,6 +35,13 @@ public struct ScenarioCase: Sendable {
     sourceTextAndRange(at: substitutedTree.location(of: path))
   }
 
+  /// Whether the case sets or draws a field, such as `clients.lanes`.
+  package func sets(_ field: String) -> Bool {
+    let path = field.split(separator: ".").map(String.init)
+    return path.reduce(substitutedTree) { (node: YAMLNode?, key) in node?[key] } != nil
+      || scenario.draw.contains { $0.name == field }
+  }
+
   /// The delays and costs that the case does not set, with their values.
   package var defaultTimes: [Named<String>] {
     let tree = substitutedTree

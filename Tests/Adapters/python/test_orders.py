@@ -184,7 +184,7 @@ class OrderTests(test_end_to_end.ProgramTest):
         self.assertNotIn("COMMIT", shown)
 
     def test_capacity_counts_the_receipts_of_all_clients(self):
-        clients = {"load": {"rate": "9/s"}}
+        clients = {"lanes": 1, "load": {"rate": "9/s"}}
         self.write([(0, "x", -4), (1, "y", -4)], n=1, clients=clients, formulas={})
         shown = self.nocturne(0, "capacity", "a.yaml", "--seed", "1", "--latency", "final.p50=0.2s")
         self.assertRegex(shown, r"discarded (\d+) of \1,")

@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneTestScale
 import Testing
 
@@ -126,6 +127,46 @@ final class CapacityTests {
     let free = try ask(settings)
     #expect(free.exit == .met && free.output.contains("all lanes"), "\(free)")
     #expect(free.output.contains("from 7 seeds"), "the search begins with 5")
+  }
+
+  @Test("Without 'lanes', the capacity is that of the server, by its cost for a request")
+  func addedClients() throws {
+    for seed in 1...UInt64(TestScale.count(6, quick: 1)) {
+      var random = RandomStream(seed: seed, name: "capacity", index: 0)
+      let cost = 40 + random.randomBelow(60)
+      let settings = [
+        "costs={verify.cmd: \(cost) ms}", "links.default.delay=\(random.randomBelow(60)) ms",
+        "clients={count: \(1 + random.randomBelow(2)), load: {rate: 2/s}}", noRetries, oneProperty,
+      ]
+      let answer = try ask(settings, "--latency", "reply.max=500ms", "--seed", "1")
+      #expect(abs(try rate(answer) * Double(cost) / 1_000 - 1) < 0.06, "\(answer)")
+      #expect(answer.output.contains("raised from") && answer.output.contains("its cores"))
+      #expect(answer.output.contains("clients.count=") && !answer.output.contains("lanes="))
+    }
+  }
+
+  @Test(
+    "If no clients can be added, their limit is not taken for a capacity",
+    arguments: TestScale.sample(
+      [
+        "links.far={from: client 0, delay: 30 ms}", "clients.load.together=true",
+        "sweep={clients.count: [1, 2]}",
+      ], quick: 1))
+  func tooFewClients(setting: String) throws {
+    let settings = ["clients={load: {rate: 2/s}}", setting, oneProperty]
+    let answer = try ask(settings, "--latency", "reply.max=500ms", "--seed", "1", "--json")
+    #expect(
+      answer.exit == .inconclusive && answer.output.contains("requests wait for"), "\(answer)")
+    #expect(answer.output.contains(#""met":false,"perSecondMilli":null"#))
+  }
+
+  @Test("A server that answers nothing has no capacity")
+  func muteServer() throws {
+    let settings = [
+      "clients={load: {rate: 2/s}}", "links.mute={from: replicas, to: clients, loss: 100 %}",
+    ]
+    let answer = try ask(settings, "--seed", "1")
+    #expect(answer.exit == .unmet && answer.output.contains("NO LOAD"), "\(answer)")
   }
 
   @Test("The client's own throttle is named, also by 'run'")

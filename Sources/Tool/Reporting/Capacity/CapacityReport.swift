@@ -90,9 +90,9 @@ extension CaseCapacity: JSONRecord {
     let range: JSONObject = ["from": seeds.first, "to": seeds.last, "count": seeds.count]
     let isMet = requirement.result == .met
     return [
-      "case": name, "seeds": range, "met": isMet, "perSecondMilli": best?.perSecondMilli,
+      "case": name, "seeds": range, "met": isMet, "perSecondMilli": capacity?.perSecondMilli,
       "limitedBy": withFreeClients?.limit ?? bottleneck?.resource, "replay": replay,
-      "loads": probes,
+      "clients": clients, "loads": probes,
       "intervalPerSecondMilli": interval.map {
         [$0.lowerBound, $0.upperBound].map { UInt64(min($0 * 1_000, 9e15)) }
       },
@@ -123,6 +123,7 @@ extension CaseCapacity: JSONRecord {
       Block.row(
         "interval", intervalText + ", from \(seeds.count, of: "seed") held for \(best.heldText)")
       Block.row("limited by", limitText(at: excess))
+      Block.row("clients", clientsText)
       if isWhole {
         Block.row("beyond it", excess.clause)
         best.report.timeRow
@@ -141,6 +142,17 @@ extension CaseCapacity: JSONRecord {
         Block.row("requests", nearest.report.requestsText)
       }
     }
+  }
+
+  /// Nil if the load that meets the bounds may only be that of the clients.
+  private var capacity: LoadProbe? { if case .possible = clientLimit { nil } else { best } }
+
+  /// Empty if the scenario has chosen its lanes.
+  private var clientsText: String {
+    guard case .none(let written) = clientLimit else { return "" }
+    return clients == written
+      ? "\(commas: clients), as in the scenario; more would not help"
+      : "\(commas: clients), raised from \(written) until more did not help"
   }
 
   /// Empty unless Nocturne's clients are the reason why no load meets the bounds.

@@ -46,7 +46,7 @@ package struct LoadProbe {
   }
 
   /// The planned requests of all clients per second.
-  var load: Double { Double(report.point.load) / 1e6 }
+  package var load: Double { Double(report.point.load) / 1e6 }
 
   /// The planned requests of all clients per thousand seconds.
   var perSecondMilli: UInt64 { report.point.load / 1_000 }
@@ -54,6 +54,16 @@ package struct LoadProbe {
 
 /// The search for the highest load at which one case meets its latency bounds.
 package struct CaseCapacity {
+  /// Whether the number of clients limits the load.
+  package enum ClientLimit: Equatable {
+    /// The scenario sets `lanes`, so its clients are part of the question.
+    case intended
+    /// More clients would not help. The scenario has `written` of them.
+    case none(written: Int)
+    /// Requests wait for the clients, and no more can be added.
+    case possible(because: String)
+  }
+
   package let name: String
   package let seeds: SeedRange
   /// The loads that were tried, in rising order. There is at least one.
@@ -63,6 +73,11 @@ package struct CaseCapacity {
   /// If no load meets the bounds: the clients' limit, the overrides that lift it, and a load that
   /// then meets them.
   package var withFreeClients: (limit: String, settings: [String], probe: LoadProbe)?
+  /// The number of clients in the runs.
+  package var clients = 0
+  package var clientLimit = ClientLimit.intended
+  /// Whether any group of clients sets `lanes`.
+  package var hasOwnLanes = false
   package var isInterrupted = false
   /// The number of each client's lines in `events:`.
   package var eventCounts: [Int] = []
@@ -98,6 +113,8 @@ package struct CaseCapacity {
     guard best != nil, var measured = excess?.report.measured else { return nil }
     if isThrottled == true { return measured.saturation(of: Bottleneck.throttle) }
     if isThrottled == false { measured.busy.removeAll { $0.name == Bottleneck.throttle } }
+    // Lanes also fill if the servers are slow.
+    if case .none = clientLimit, !hasOwnLanes { measured.busy.removeAll { $0.name == "lanes" } }
     return measured.bottleneck(isTooSlow: true)
   }
 
@@ -107,6 +124,12 @@ package struct CaseCapacity {
     if failure != nil { return Requirement(subject, isMet: false) }
     if isInterrupted, best == nil {
       return Requirement(subject, uncheckedBecause: "it was interrupted")
+    }
+    if case .possible(let reason) = clientLimit {
+      return Requirement(
+        subject,
+        uncheckedBecause: "requests wait for the \(clients, of: "client"), and \(reason); "
+          + "set 'lanes' to say how many requests a client has in flight")
     }
     for case let probe? in [highestTolerable, excessive.first]
     where [.fewSamples, .unchecked, .stopped].contains(probe.status) {

@@ -48,7 +48,7 @@ package struct CapacitySearch {
   /// Searches a case, and again with four times the time while its interval is too wide.
   private func narrow(_ subject: VariableLoad) throws(RunFailure) -> CaseCapacity {
     var subject = subject
-    var result = try search(subject, from: subject.rate)
+    var result = try search(&subject, from: subject.rate)
     while let best = result.best, let reached = result.precision,
       reached > Double(precision ?? Self.defaultPrecision)
         || precision == nil && best.hasThinGroups,
@@ -56,15 +56,16 @@ package struct CapacitySearch {
       best.rate * 8 <= subject.rate(for: Self.requests.upperBound)
     {
       subject.addedTime = subject.addedTime + subject.measuredTime * 3
-      let longer = try search(subject, from: best.rate)
+      let longer = try search(&subject, from: best.rate)
       if Interrupt.isRequested { break }
       result = longer
     }
     return result
   }
 
-  /// Searches a case, and again with more seeds while only samples are lacking.
-  private func search(_ subject: VariableLoad, from rate: UInt64) throws(RunFailure) -> CaseCapacity
+  /// Searches a case, and again while only clients or samples are lacking.
+  private func search(_ subject: inout VariableLoad, from rate: UInt64) throws(RunFailure)
+    -> CaseCapacity
   {
     var count = max(UInt64(input.seeds.count), Self.seedCounts.lowerBound)
     var start = rate
@@ -73,6 +74,11 @@ package struct CapacitySearch {
       let seeds = hasFixedSeeds ? input.seeds : SeedRange(input.seeds.first, last)
       var result = try search(subject, from: start, seeds)
       if Interrupt.isRequested || result.failure != nil { return result }
+      if let rate = try addClients(to: &subject, after: &result) {
+        start = rate
+        continue
+      }
+      if result.failure != nil { return result }
       if let sparse = result.highestTolerable, sparse.status == .fewSamples, !hasFixedSeeds,
         sparse.report.samplePercent > 0, count < Self.seedCounts.upperBound
       {
@@ -97,7 +103,8 @@ package struct CapacitySearch {
   private func testClients(of subject: VariableLoad, _ result: inout CaseCapacity)
     throws(RunFailure)
   {
-    let limit = ["lanes", Bottleneck.throttle].first { resource in
+    let limits = (subject.growingGroups.isEmpty ? ["lanes"] : []) + [Bottleneck.throttle]
+    let limit = limits.first { resource in
       result.probes.contains { $0.report.measured.saturation(of: resource) != nil }
     }
     guard let limit, let highest = result.probes.last?.rate else { return }
@@ -114,12 +121,13 @@ package struct CapacitySearch {
   }
 
   /// - Parameter ceiling: If set, the search ends at the first tolerable load.
-  private func search(
+  func search(
     _ subject: VariableLoad, from start: UInt64, _ seeds: SeedRange,
     forAnyLoadUpTo ceiling: UInt64? = nil
   ) throws(RunFailure) -> CaseCapacity {
     var result = CaseCapacity(name: subject.name, seeds: seeds)
     result.eventCounts = subject.eventCounts
+    result.clients = subject.clientCount
     let lowest = subject.rate(for: Self.requests.lowerBound)
     let range =
       lowest...max(min(subject.rate(for: Self.requests.upperBound), ceiling ?? .max), lowest)
@@ -178,7 +186,7 @@ package struct CapacitySearch {
   }
 
   /// Tries a load. If it passes but may be building a backlog, longer runs decide.
-  private func probe(_ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange)
+  func probe(_ subject: VariableLoad, at rate: UInt64, _ seeds: SeedRange)
     throws(RunFailure) -> LoadProbe
   {
     defer { onProbe() }

@@ -37,6 +37,14 @@ extension CaseReport {
     }.min() ?? 0
   }
 
+  /// The share of the requests that can be delayed without much effect on any bound.
+  var negligibleShare: Double {
+    latencyBounds.map { bound in
+      let below = samples(of: bound).1?.rank(among: 1_000_000) ?? 0
+      return bound.name.hasSuffix(".max") ? 0 : min(Double(1_000_000 - below) / 5e6, 0.01)
+    }.min() ?? 0
+  }
+
   private func samples(of bound: MetricCheckResult) -> (Histogram, Percentile?) {
     let name = LatencyRecord.split(figure: bound.name)
     return (

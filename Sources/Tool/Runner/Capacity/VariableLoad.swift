@@ -5,18 +5,22 @@ import NocturneReporting
 /// A case whose open load can be set to any rate, by overrides that `run --set` takes too.
 ///
 /// Rates are those of one client of the first group, per million seconds. Other groups keep their
-/// proportion to it.
+/// proportion to it. If clients are added, those that replace one client share its rate.
 struct VariableLoad {
   private static let millionSeconds = Ticks.seconds(1_000_000)
 
   private let input: LoadedScenario
-  private let original: ScenarioCase
+  let original: ScenarioCase
   /// The labels of the axes of `sweep:` that only set a rate.
   private let rateAxes: [String]
   /// By how much every run is longer than the scenario's.
   var addedTime = Ticks.zero
   /// The overrides that take limits from the clients.
   private(set) var clientSettings: [Setting] = []
+  /// The groups that have left `lanes` to its default, by their paths.
+  let growingGroups: [String]
+  /// The number of clients that take the place of each client of these groups.
+  var clientFactor = 1
 
   /// Returns the cases of a scenario. Those that differ only in their rate count as one.
   static func all(in input: LoadedScenario) throws(RunFailure) -> [Self] {
@@ -32,7 +36,10 @@ struct VariableLoad {
     }
     var all: [Self] = []
     for item in input.cases {
-      let next = Self(input: input, original: item, rateAxes: axes)
+      let growing = item.scenario.activeClientGroups.map(\.path).filter {
+        !item.sets($0 + ".lanes")
+      }
+      let next = Self(input: input, original: item, rateAxes: axes, growingGroups: growing)
       if let (problem, hint) = next.problem {
         let subject = input.hasSingleCase ? "'\(input.reference)'" : "the case '\(item.name)'"
         throw CommandLineText(["capacity", input.reference]).inputError(
@@ -138,7 +145,13 @@ struct VariableLoad {
       func set(_ field: String, _ value: String) {
         settings.append(Setting(key: "\(group.path).load.\(field)", value: value))
       }
-      set("rate", decimalText(scaled(rate, to: group), scale: 6) + "/s")
+      let factor = UInt64(factor(of: group))
+      if factor > 1 {
+        settings.append(Setting(key: "\(group.path).count", value: "\(count(of: group))"))
+      }
+      set(
+        "rate",
+        decimalText(max((scaled(rate, to: group) + factor / 2) / factor, 1), scale: 6) + "/s")
       if group.load.interval != nil { set("every", "off") }
       if group.load.commands != nil { set("commands", "unlimited") }
       let drainTime = extra > .zero ? shortestRest : group.load.drainTime ?? .zero
