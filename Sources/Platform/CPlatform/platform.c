@@ -17,6 +17,7 @@
 #include <sys/ioctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/time.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -46,6 +47,12 @@ uint64_t nocturne_children_cpu_time_us(void) {
   if (getrusage(RUSAGE_CHILDREN, &usage) != 0) return 0;
   uint64_t seconds = (uint64_t)usage.ru_utime.tv_sec + (uint64_t)usage.ru_stime.tv_sec;
   return seconds * 1000000 + (uint64_t)usage.ru_utime.tv_usec + (uint64_t)usage.ru_stime.tv_usec;
+}
+
+void nocturne_limit_cpu_time(uint64_t microseconds) {
+  struct itimerval timer = {.it_value = {microseconds / 1000000, microseconds % 1000000}};
+  signal(SIGPROF, SIG_DFL);
+  setitimer(ITIMER_PROF, &timer, NULL);
 }
 
 uint64_t nocturne_peak_bytes(void) {
@@ -78,6 +85,14 @@ int nocturne_executable_path(char *buffer, size_t capacity) {
   buffer[length] = 0;
   return (int)length;
 #endif
+}
+
+int nocturne_open_anonymous(void) {
+  FILE *file = tmpfile();
+  if (file == NULL) return -errno;
+  int descriptor = dup(fileno(file)), code = errno;
+  fclose(file);
+  return descriptor >= 0 ? descriptor : -code;
 }
 
 int nocturne_open_new(const char *path) {

@@ -37,6 +37,8 @@ package enum WorkerProcess {
     if supervisorState == ["off"] || attachToSupervisor(backtrace: backtrace) { return nil }
     let style = "interactive=no,threads=crashed,registers=none,images=none,limit=12,top=0"
     if backtrace { unsafe setenv("SWIFT_BACKTRACE", style, 0) }  // Safe: setenv copies strings.
+    // Gives each set the same order in every worker. Safe: setenv copies strings.
+    unsafe setenv("SWIFT_DETERMINISTIC_HASHING", "1", 1)
     signal(SIGCHLD, SIG_DFL)  // An inherited SIG_IGN would discard the worker's exit code.
     var trapped = [String]()
     var writes = 0

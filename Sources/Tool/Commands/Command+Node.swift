@@ -79,6 +79,7 @@ extension Command {
     } catch {
       return RunFailure.childFailed(error).printError(arguments, console)
     }
+    hosted.hasOwnProcess = program.hasOwnProcess
     let exit = perform(arguments, console, hosted)
     let gaps = external.endChildren()
     if external.lostProcesses > 0 {

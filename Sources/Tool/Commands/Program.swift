@@ -18,6 +18,8 @@ package struct Program: Sendable {
   package var application: (any LedgerApplication.Type)?
   /// The child that runs the application, if there is one.
   var applicationHost: ApplicationProgram?
+  /// Whether a new process of this executable has the same systems, and so can repeat runs.
+  var hasOwnProcess = false
 
   package init(
     systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],

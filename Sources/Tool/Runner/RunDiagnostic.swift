@@ -120,7 +120,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
     "Two runs of one seed differ",
     """
     The build, the scenario and the seed decide every event. A node that reads a clock, a \
-    global or the order of a dictionary breaks that. The message names the first event in \
+    global or its own random generator breaks that. The message names the first event in \
     which two processes differ.
     """, example: "nocturne run noc-happy-160 --verify")
 }

@@ -1,4 +1,4 @@
-// A program with deliberately broken systems, for the tests of `--verify` and of traps.
+// Deliberately broken systems, for the tests of determinism, merged states and traps.
 import NocturneRegistration
 import NocturneCommands
 import NocturneDeterminism
@@ -79,4 +79,4 @@ let impure: SystemEntry = {
     })
 }()
 
-exit(Command.main(systems: [impure] + Fragile.systems).rawValue)
+exit(Command.main(systems: [impure] + Fragile.systems + Careless.systems).rawValue)

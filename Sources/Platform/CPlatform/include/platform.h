@@ -13,6 +13,8 @@ uint64_t nocturne_cpu_time_us(void);
 uint64_t nocturne_children_cpu_time_us(void);
 uint64_t nocturne_monotonic_us(void);
 uint64_t nocturne_peak_bytes(void);
+/// Ends the process by SIGPROF after so much further CPU time.
+void nocturne_limit_cpu_time(uint64_t microseconds);
 
 // MARK: Files
 
@@ -25,6 +27,8 @@ int nocturne_open_locked(const char *path);
 int nocturne_lock(int descriptor, int waits);
 /// Opens a file or a folder for reading. Returns the descriptor.
 int nocturne_open_read(const char *path);
+/// Creates a file without a name, which children inherit. Returns the descriptor.
+int nocturne_open_anonymous(void);
 /// Swaps two paths atomically. Not every file system supports this.
 int nocturne_exchange(const char *first, const char *second);
 

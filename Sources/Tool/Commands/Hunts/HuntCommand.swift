@@ -54,6 +54,7 @@ extension Invocation {
     if arguments.has(.node) { state.report.cpuUs? += ProcessClock.childrenMicroseconds }
     let result = try journal.result(state)
     var ending = HuntEnding(self)
+    if let failure = options.sample?.failure(arguments, console) { ending.record(failure) }
     ending.finish(
       result, of: input,
       next: command(after: result.record, microseconds: ProcessClock.elapsedMicroseconds - start))
@@ -85,6 +86,7 @@ extension Invocation {
     options.seed = arguments.uint64Value(.seed) ?? options.seed
     options.jobs = arguments.intValue(.jobs) ?? options.jobs
     options.auditor = program.audit?.auditor
+    if program.hasOwnProcess { options.sample = RunSample(of: input, usesSecondProcess: true) }
     options.failFast = arguments.uint64Value(.failFast)
     if let names = arguments.stringValue(.strategy)?.split(separator: ",") {
       options.strategies = HuntStrategy.allCases.filter { names.contains($0.rawValue[...]) }

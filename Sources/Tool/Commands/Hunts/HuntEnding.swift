@@ -74,7 +74,7 @@ struct HuntEnding {
     return exit
   }
 
-  private mutating func record(_ failure: RunFailure) {
+  mutating func record(_ failure: RunFailure) {
     let printed = failure.record(arguments, console)
     exit = exit.combined(with: printed.exit)
     diagnostics += printed.diagnostics
@@ -90,7 +90,7 @@ struct HuntEnding {
       let ours = try saved.run(saved.cases[0], seed: saved.seeds.first).record
       let theirs = try DeterminismCheck(input: saved, seeds: saved.seeds, jobs: 1, console: console)
         .runSecondProcess(of: nil, saved.seeds, emit: "digests")
-      if theirs.contains(DeterminismCheck.formatDigests(ours)) || Interrupt.isRequested { return }
+      if theirs.contains(ours.identity) || Interrupt.isRequested { return }
       bug.replayFailure = "its run has another digest there"
     } catch {
       bug.replayFailure = "\(error)"

@@ -31,6 +31,7 @@ extension Command {
     -> ExitCode
   {
     ScenarioLocator.offersShipped.store(hasShippedSystems, ordering: .relaxed)
+    if let process = SecondProcess() { return repeatRuns(in: process, program()) }
     let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
     let console = TerminalConsole()
     DebugBuildNote.schedule(for: words, on: console, isShipped: hasShippedSystems)
@@ -48,6 +49,7 @@ extension Command {
       unfinished?.begin()
       defer { unfinished?.end() }
       var program = program
+      program.hasOwnProcess = isOwnCommandLine
       if arguments.command.runsScenarios {
         do { program = try program.usingEditedModules() } catch {
           return RunFailure.file(error).printError(arguments, console)

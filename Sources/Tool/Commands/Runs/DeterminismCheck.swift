@@ -7,7 +7,7 @@ import NocturneSimulation
 
 /// Tests determinism by repeating all runs in a second process.
 ///
-/// That process has other addresses and hash seeds, so nodes that depend on them diverge.
+/// That process has other addresses and its own globals, so nodes that depend on them diverge.
 struct DeterminismCheck {
   let input: LoadedScenario
   let seeds: SeedRange
@@ -43,11 +43,6 @@ struct DeterminismCheck {
     for line in try describeFirstDivergence(scenarioCase, seed: seed) {
       console.writeErrorLine(line)
     }
-  }
-
-  /// The values that must be equal in both processes.
-  static func formatDigests(_ record: RunRecord) -> String {
-    "\(record.traceDigest)\t\(record.shapeDigest)\t\(record.events)"
   }
 
   /// Runs the scenario with `--emit` in a second process, and returns its output.

@@ -34,7 +34,7 @@ extension ScenarioRun {
       run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
       seeds: seeds, jobs: arguments.intValue(.jobs) ?? processorCount)
     let traps = try sweep.runSeeds {
-      console.write("\(scenarioCase.name)\t\($0.seed)\t\(DeterminismCheck.formatDigests($0))\n")
+      console.write("\(scenarioCase.name)\t\($0.seed)\t\($0.identity)\n")
       return false
     }
     if let failure = traps.first(where: { $0.child != nil }) { throw .trap(failure) }

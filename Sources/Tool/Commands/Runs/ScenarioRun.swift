@@ -14,6 +14,8 @@ struct ScenarioRun {
   var sums: [CaseTotals]?
   /// The folders of the options that systems add.
   var exports: [ExportFolder] = []
+  /// Whether a second process repeats a sample of the runs.
+  var repeatsRuns = false
 
   /// The maximum number of failing seeds per case that get a folder with a trace.
   private static let maxSavedSeeds = 3
@@ -67,7 +69,7 @@ struct ScenarioRun {
     if arguments.has(.verify) {
       var digests: [String: [UInt64: String]] = [:]
       sweep.onRecord = {
-        digests[$0.name, default: [:]][$1.seed] = DeterminismCheck.formatDigests($1)
+        digests[$0.name, default: [:]][$1.seed] = $1.identity
       }
       sweep.verify = { [jobs = sweep.jobs] report throws(RunFailure) in
         let count = report.cases.map { $0.runs + UInt64($0.traps.count) }.max() ?? 1
@@ -76,8 +78,10 @@ struct ScenarioRun {
           .verify(digests, &report)
       }
     }
+    if repeatsRuns { sweep.sample = RunSample(of: input, usesSecondProcess: true) }
     let report = try sweep.runAllCases(shardTotals: sums)
     progress.finish()
+    _ = sweep.sample?.failure(arguments, console)?.writeDiagnostics(console)
     if report.isInterrupted {
       console.writeErrorLine(
         "interrupted: \(report.runs) of \(seeds.count) seeds and \(report.cases.count) of "

@@ -128,6 +128,7 @@ extension ScenarioRun {
     let progress = ProgressBar(on: console, total: runs, unit: "runs", parts: 1_000)
     var sweep = sweep
     sweep.onProgress = { progress.advance(by: $0) }
+    if repeatsRuns { sweep.sample = RunSample(of: input, usesSecondProcess: true) }
     for (scenarioCase, part) in zip(input.cases, parts) {
       var totals = if let part { try sweep.runSeeds(part, of: scenarioCase) } else { CaseTotals() }
       // A scheduler's signal reaches the user's program too, and that end is no bug.
@@ -135,6 +136,8 @@ extension ScenarioRun {
       shard.sums.append(totals)
     }
     progress.finish()
+    try sweep.sample?.repeatRuns()
+    if let failure = sweep.sample?.failure(arguments, console) { throw failure }
     let reports = zip(input.cases, shard.sums).map { sweep.makeCaseReport(of: $0, $1) }
     let failed = reports.first { $0.hasDefinitelyFailed || $0.hasUnexpectedStall }
     if let failed {

@@ -65,9 +65,10 @@ private struct ReplayCommand {
         console.write(writer.withLock { $0.renderNextEvents(entries) })
       }
     }
-    var outcome = try input.run(scenarioCase, request)
+    let (whole, trap) = try input.runUpToTrap(scenarioCase, request)
+    var outcome = whole
     outcome.states = try selectedNodeStates(outcome.states)
-    let item = try makeReport(of: outcome.record, scenarioCase)
+    let item = try makeReport(of: outcome.record, trap: trap, scenarioCase)
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
     report.scaling = []
@@ -119,13 +120,14 @@ private struct ReplayCommand {
     return .met
   }
 
-  private func makeReport(of run: RunRecord, _ scenarioCase: ScenarioCase) throws(RunFailure)
+  private func makeReport(of run: RunRecord, trap: RuntimeFailure?, _ scenarioCase: ScenarioCase)
+    throws(RunFailure)
     -> CaseReport
   {
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true,
       demands: input.demands(on: 1, of: scenarioCase.scenario))
-    aggregator.addRun(run)
+    if let trap { aggregator.totals.add(trap, after: run) } else { aggregator.addRun(run) }
     var item = aggregator.makeReport { seed in
       record.map { CommandLineText.shellLine(["replay", $0.folder, "--seed", "\(seed)"]) }
         ?? input.replayCommand(scenarioCase, seed: seed)

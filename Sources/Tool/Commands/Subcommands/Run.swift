@@ -31,6 +31,7 @@ struct RunCommand {
   private let console: any Console
   private let systems: Registry<SystemEntry>
   private let auditor: HuntOptions.Auditor?
+  private let repeatsRuns: Bool
   private var runs: [ScenarioRun] = []
   private var reports: [RunReport] = []
   private var diagnostics: [Diagnostic] = []
@@ -49,6 +50,7 @@ struct RunCommand {
     self.console = call.console
     self.systems = call.program.systems
     self.auditor = call.program.audit?.auditor
+    self.repeatsRuns = call.program.hasOwnProcess
   }
 
   /// Tests that the results folder is writable, before any run starts.
@@ -116,6 +118,7 @@ struct RunCommand {
     diagnostics += input.warnings
     var run = ScenarioRun(input, arguments, console)
     run.sums = shardTotals
+    run.repeatsRuns = repeatsRuns
     for option in arguments.exports {
       run.exports.append(try ExportFolder(option, input, arguments))
     }

@@ -20,7 +20,7 @@ extension RunReport {
 
   /// The overall result in a few words, such as `PASSED`.
   package var conclusion: String {
-    if mismatches > 0 { return "NOT DETERMINISTIC: a second process gave other runs" }
+    if mismatches > 0 { return "NOT DETERMINISTIC: one seed gave two different runs" }
     let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
     return (isMet ? word : outcomeText) + (isRefused ? ", but a module is NOT checked" : "")
   }

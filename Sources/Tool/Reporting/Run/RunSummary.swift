@@ -204,7 +204,7 @@ package struct RunSummary: Sendable {
     }
     if report.verified > 0 {
       Block.row(
-        "verified", "\(report.mismatches) of \(report.verified) runs differ in a second process")
+        "verified", "\(report.mismatches) of \(report.verified) repeated runs differ")
     }
     cases.map(\.faultScope).causeOfStall
     if let count = report.furtherSeeds, count > 0 {

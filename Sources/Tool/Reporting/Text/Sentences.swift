@@ -199,14 +199,22 @@ extension CaseReport {
     var sentences = traps.map { trap in
       ("\(trap).".replacing("your program", with: "Your program", maxReplacements: 1), trap.replay)
     }
+    // Many traps must not hide a violation, which may be their cause.
+    let leading = traps.contains { $0.child == nil } ? mainViolation : nil
+    let seeds = runs + UInt64(traps.count { $0.child == nil })
+    if let leading {
+      sentences.insert((leading.verdictSentence(runs: seeds), leading.replay ?? replay), at: 0)
+    }
     if runs == 0, !traps.isEmpty { return sentences }
     if agreesWithRealSignatures == false {
       sentences.append(
         ("The first seed has other verdicts with real signatures: use --crypto memo.", replay))
     }
     func verdictSentences(_ isExpected: Bool) -> [(String, String)] {
-      notable.filter { $0.isExpected == isExpected }.flatMap(\.bySignature).map {
-        ($0.verdictSentence(runs: runs), $0.replay ?? replay)
+      notable.filter { $0.isExpected == isExpected && $0.name != leading?.name }.flatMap(
+        \.bySignature
+      ).map {
+        ($0.verdictSentence(runs: seeds), $0.replay ?? replay)
       }
     }
     if let loop = measured.standstill {

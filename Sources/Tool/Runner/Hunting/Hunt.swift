@@ -123,6 +123,7 @@ struct Hunt {
     for result in runs where state.next <= last {
       if let (index, run, arm) = result {
         let before = state
+        options.sample?.add(run)
         shares.count(run.work, for: arm, in: &state.work)
         state.countCoverage(of: run, cases[index], at: index)
         countResult(of: run, cases[index])
@@ -170,6 +171,7 @@ struct Hunt {
   }
 
   private mutating func countResult(of run: HuntedRun, _ hunted: HuntedCase) {
+    let run = hunted.simulator(label: label + "\(state.next)").addingViolations(beforeTrapIn: run)
     guard let row = state.report.strategies.firstIndex(where: { $0.name == run.strategy.rawValue })
     else { return }
     state.report.strategies[row].runs += 1

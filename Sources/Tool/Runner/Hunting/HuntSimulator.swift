@@ -69,6 +69,7 @@ final class HuntSimulator {
     var run = HuntedRun(strategy: strategy, scenario: scenario, known: input.known)
     guard let result else {
       run.violations = [saving(.trap, of: scenario, request)]
+      run.trappedSeed = request.seed
       return run
     }
     if case .failure(.child(let failure)) = result {

@@ -103,10 +103,10 @@ struct HuntedCase: Sendable {
     listedFaults = first?.record.listedFaults ?? []
     if first == nil {
       let trap = (try? plain.samplingRandomFields(seed: request.seed)).map {
-        simulator(label: "").saving(.trap, of: $0.scenario, request)
+        simulator(label: "").read(nil, of: $0.scenario, request, .seeds)
       }
       recipes = [.asWritten]
-      trappedRun = Run(strategy: .seeds, violations: [trap ?? .trap])
+      trappedRun = trap ?? Run(strategy: .seeds, violations: [.trap])
       return
     }
     chooseRecipes(of: wanted)

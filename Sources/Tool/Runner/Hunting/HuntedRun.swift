@@ -18,6 +18,8 @@ struct HuntedRun: Sendable {
   /// The drawn faults that were refused or cut short.
   var untried: [FaultGenerator.Refusal] = []
   var childFailure: RuntimeFailure?
+  /// The seed, if a node has trapped.
+  var trappedSeed: UInt64?
   /// The properties that the strategy has left out of this run.
   var omitted: [String] = []
   /// The properties that were still open when the scenario's `limits` ended the run.

@@ -27,6 +27,8 @@ public struct HuntOptions: Sendable {
   package var bugs: BugFolder?
   /// Checks the files of a sample of the runs, if the system has this export.
   package var auditor: Auditor?
+  /// Repeats some of the runs at the end.
+  package var sample: RunSample?
 
   /// The name of a `RunExport`, and a function that returns why its files are invalid.
   package typealias Auditor = (
@@ -66,7 +68,10 @@ extension ScenarioRunner {
   ) throws -> HuntReport {
     let selection = try ScenarioSelection(
       scenario, caseName, nil, overrides, nil, checksSpecs: false)
-    let report = try hunt(load(selection, command: "hunt"), options: options).report
+    let input = try load(selection, command: "hunt")
+    var options = options
+    options.sample = RunSample(of: input, usesSecondProcess: false)
+    let report = try hunt(input, options: options).report
     if report.isMet { return report }
     var words = ["hunt", scenario] + (caseName.map { ["--case", $0] } ?? [])
     words += overrides.flatMap { ["--set", "\($0)=\($1)"] }
@@ -123,6 +128,7 @@ extension ScenarioRunner {
     if options.runs == nil, earlier == nil {
       hunt.state.report.cpuUs = ProcessClock.cpuMicroseconds - cpu
     }
+    try options.sample?.repeatRuns(of: &hunt.state)
     var state = conclude(hunt, of: input)
     state.report.lostProcesses = lostBefore + (host?.lostProcesses ?? 0)
     return state

@@ -15,12 +15,7 @@ extension ScenarioRunner {
   func replay(_ text: String, seed: UInt64, of original: LoadedScenario, showing symptom: Symptom)
     throws(ReplayFailure) -> (input: LoadedScenario, run: FailingRun)
   {
-    var source = original.source
-    source.text = Array(text.utf8)
-    source.settings = []
-    source.caseName = nil
-    source.crypto = nil
-    source.checksSpecs = false
+    let source = original.source.replacingFile(with: text)
     var input: LoadedScenario
     do {
       input = try LoadedScenario(
@@ -41,5 +36,12 @@ extension ScenarioRunner {
       throw ReplayFailure(reason: "its run does not fail in the same way")
     }
     throw ReplayFailure(reason: "\(failure)")
+  }
+}
+
+extension ScenarioSource {
+  /// The source of a scenario that was written from this one. They share their tables of delays.
+  func replacingFile(with text: String) -> Self {
+    Self(reference: reference, text: Array(text.utf8), tables: tables, settings: [])
   }
 }

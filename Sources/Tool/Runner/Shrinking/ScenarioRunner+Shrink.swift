@@ -163,7 +163,8 @@ extension LoadedScenario {
   ) throws(RunFailure) -> (property: String, result: MonitorResult) {
     var aggregator = CaseAggregator(
       scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: false)
-    let record = try run(scenarioCase, seed: seed).record
+    let request = RunRequest(seed: seed, crypto: cryptoMode(of: scenarioCase.scenario))
+    let record = try runUpToTrap(scenarioCase, request).outcome.record
     aggregator.addRun(record)
     let properties = aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }.properties
       .filter { $0.name == name ?? $0.name }

@@ -38,13 +38,15 @@ struct CanaryCheck {
         system: system, scenarioCase: canary.scenarioCase, path: input.path, replay: replay),
       crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
       seeds: canary.seeds, jobs: jobs, failFast: 1)
-    let traps = try sweep.runSeeds { record in
+    func catches(_ record: RunRecord) -> Bool {
       guard aggregator.addRun(record),
         let property = violatedProperty(record, canary, aggregator.expectations)
       else { return false }
       caught = (record.seed, property)
       return true
     }
+    let traps = try sweep.runSeeds(catches)
+    if caught == nil, let record = traps.first.flatMap(sweep.record) { _ = catches(record) }
     if var failure = traps.first(where: { $0.child != nil }) {
       failure.replay = input.replayCommand(scenarioCase, seed: failure.seed, with: settings)
       throw .trap(failure)

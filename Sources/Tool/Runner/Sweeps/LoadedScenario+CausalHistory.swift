@@ -74,7 +74,7 @@ extension LoadedScenario {
   ) throws(RunFailure) -> CausalPast? {
     var request = makeTraceRequest(scenarioCase, seed: seed, property)
     request.goal = .knownViolation
-    let first = try run(scenarioCase, request)
+    let first = try runUpToTrap(scenarioCase, request).outcome
     guard let violation = first.record.properties.first?.result.violation,
       let history = first.journal?.history, first.narration == nil
     else { return nil }
@@ -86,7 +86,7 @@ extension LoadedScenario {
     let wanted = CausalPast.eventsToTrace(history, violation, atMost: traced)
     request.keptEvents = wanted.events
     return CausalPast(
-      try run(scenarioCase, request).captured, violation, older: wanted.older,
+      try runUpToTrap(scenarioCase, request).outcome.captured, violation, older: wanted.older,
       maxSteps: isLong ? traced : CausalPast.maxSteps)
   }
 

@@ -36,7 +36,7 @@ extension LoadedScenario {
     if violation != nil { request.goal = .knownViolation }
     var stall = Stall(property.result)
     request.findsLastNewFacts = stall != nil
-    guard let first = try? run(scenarioCase, request), let journal = first.journal,
+    guard let first = try? runUpToTrap(scenarioCase, request).outcome, let journal = first.journal,
       first.record.properties.first?.result.violation?.step == violation?.step,
       let scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario
     else { return nil }
@@ -62,7 +62,7 @@ extension LoadedScenario {
     var (kept, omission) = Self.keptEvents(of: journal, violation, stall, atMost: maxSteps)
     request.keptEvents = kept
     request.keepsValues = true
-    guard let events = try? run(scenarioCase, request).captured else { return nil }
+    guard let events = try? runUpToTrap(scenarioCase, request).outcome.captured else { return nil }
     if !omission.isEmpty {
       omission = "The run has more than \(commas: maxSteps) steps, so this page keeps \(omission)."
       if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }

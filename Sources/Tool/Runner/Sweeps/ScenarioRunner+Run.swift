@@ -57,8 +57,9 @@ extension ScenarioRunner {
       scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
     let input = try load(selection, command: "run")
     let jobs = ScenarioSweep(input, options).jobs
-    var sweep = ScenarioSweep(
-      seeds == nil ? input.retested(among: nil, jobs: jobs, auditor: nil) : input, options)
+    let chosen = seeds == nil ? input.retested(among: nil, jobs: jobs, auditor: nil) : input
+    var sweep = ScenarioSweep(chosen, options)
+    sweep.sample = RunSample(of: chosen, usesSecondProcess: false)
     if let progress {
       let thousandths = Mutex<UInt64>(0)
       sweep.onProgress = { [total = sweep.runCount] step in

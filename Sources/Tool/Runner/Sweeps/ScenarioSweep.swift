@@ -18,6 +18,8 @@ package struct ScenarioSweep {
   package var onCase: (Int, CaseReport) throws(RunFailure) -> Void = { _, _ in }
   /// Tests the finished runs for determinism, and records the result in the report.
   package var verify: ((inout RunReport) throws(RunFailure) -> Void)?
+  /// Repeats some of the runs in another order, which also shows a global that links them.
+  package var sample: RunSample?
 
   package init(_ input: LoadedScenario, _ options: RunOptions) {
     self.input = input
@@ -53,6 +55,7 @@ package struct ScenarioSweep {
       report.canaries = try CanaryCheck(input: input, jobs: jobs).runAllCanaries()
     }
     if !Interrupt.isRequested { try verify?(&report) }
+    try sample?.repeatRuns(of: &report)
     report.isInterrupted = Interrupt.isRequested
     report.gaps = input.endChildren(after: report.cases)
     if report.isMet { report.gaps += input.doubts }
@@ -73,9 +76,10 @@ package struct ScenarioSweep {
     let traps = try sweep.runSeeds { record in
       if record.seed == seeds.first { first = record }
       onRecord(scenarioCase, record)
+      sample?.add(record, of: scenarioCase)
       return aggregator.addRun(record)
     }
-    aggregator.totals.traps = traps
+    for trap in traps { aggregator.totals.add(trap, after: sweep.record(before: trap)) }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
       let real = try? input.run(scenarioCase, RunRequest(seed: first.seed, crypto: .memo)).record
       aggregator.totals.agreesWithRealSignatures =
@@ -102,7 +106,7 @@ package struct ScenarioSweep {
       let isShort = item.runs + UInt64(item.traps.count) < seeds.count
       let caught = report.canaries.count { $0.caseName == item.name && $0.isCaught }
       let lacksCanary = seeds.count > 1 && caught < input.cases[index].canaries.count
-      let isUnverified = verify != nil && (report.isInterrupted || report.mismatches > 0)
+      let isUnverified = verify != nil && report.isInterrupted || report.mismatches > 0
       report.cases[index].isUnconfirmed = isShort || lacksCanary || isUnverified
       if isShort, !report.isInterrupted { report.hasFailedFast = true }
       // No single seed shows these failures, so the replay line repeats the whole case.
@@ -125,7 +129,7 @@ package struct ScenarioSweep {
   private func sweepCommand(_ name: String) -> String {
     var source = input.source
     if !input.hasSingleCase { source.caseName = name }
-    let flags = verify == nil ? [] : ["--verify"]
+    let flags = verify == nil && sample?.mismatch == nil ? [] : ["--verify"]
     return CommandLineText.shellLine(source.runArguments(seeds) + flags)
   }
 }

@@ -34,12 +34,7 @@ package struct SeedRunner: Sendable {
 
   /// Repeats a run that trapped, to find the event that the node was handling.
   func locateTrap(seed: UInt64, crypto: CryptoMode) -> RuntimeFailure {
-    let bytes = Traps.lastRecordBeforeTrap { record in
-      var request = RunRequest(seed: seed, crypto: crypto, captured: 1..<UInt64.max)
-      request.onEvent = { record($0.canonicalBytes) }
-      _ = try? sampleParametersAndRun(request)
-    }
-    return RuntimeFailure(seed: seed, event: try? TraceEntry(canonicalBytes: bytes ?? []))
+    RuntimeFailure(locatingIn: seed, crypto) { _ = try? sampleParametersAndRun($0) }
   }
 
   private func sampleParametersAndRun(_ request: RunRequest) throws(RunFailure) -> RunOutcome {
