@@ -46,7 +46,7 @@ extension SystemEntry {
       schema.tuning.propertiesOfCorrectClients = ["Validity", "AtMostOnce"]
       schema.tuning.clientsNeedOnlyWeakQuorum = true
       schema.isPropertyApplicable = { name, parameters, _ in
-        name != "Progress"
+        !["Progress", "RequestsAnswered"].contains(name)
           || parameters.count("lastView") == Settings.maxView
             && parameters.count("tenure") ?? 0 >= 4
       }

@@ -54,7 +54,8 @@ struct CaseAccountTests {
       let shard = accounts[2]
       accounts[1].merge(shard)
       #expect(accounts[0] == accounts[1], "seed \(seed)")
-      #expect(accounts[1].gaps(against: demands).map(\.subject).sorted() == expected, "seed \(seed)")
+      #expect(
+        accounts[1].gaps(against: demands).map(\.subject).sorted() == expected, "seed \(seed)")
     }
   }
 

@@ -253,7 +253,7 @@ struct HuntTests {
       "hotstuff",
       set: [
         "links.default.loss": "100 %", "formulas.None": "'G !committed(height: 1)'",
-        "properties": "[None]", "expect": "{}",
+        "properties": "[None]", "expect": "{completed: 0}",
       ],
       options: HuntOptions(runs: 60))
     #expect(silent.verdict == .notFound)

@@ -65,7 +65,7 @@ struct LoadFigureTests {
   func due(trouble: String) throws {
     let run = try Run(
       "clients: {lanes: 10, load: {rate: 20/s, commands: 10}}", "duration: 2 s", trouble,
-      "expect: {offered: 10}")
+      "expect: {offered: 10, completed: at least 0}")
     #expect(
       ["completed", "censored", "missed"].compactMap { Int(run[$0] ?? "") }.reduce(0, +) == 10)
     #expect(run.answer.exit == .met)

@@ -86,6 +86,12 @@ extension Scenario {
     bug = nil
   }
 
+  /// Adds a property of the system to those that it checks. It needs no further validation.
+  package mutating func alsoCheck(_ property: String) {
+    properties.append(property)
+    chosenProperties = properties
+  }
+
   /// Writes under `expect:` that no request needs to complete.
   package mutating func allowLackOfAnswers() {
     let expectation = ScenarioExpectation(

@@ -14,7 +14,7 @@ struct BugClassifier {
   ///
   /// - Parameters:
   ///   - kept: The faults on which the property relies.
-  ///   - keepsPartition: Whether a permanent partition must stay, because a property may rely on it.
+  ///   - keepsPartition: Whether a permanent partition must stay in any case.
   init?(
     _ failure: HuntReport.Violation, of run: HuntedRun, kept: [FaultItem], keepsPartition: Bool,
     _ simulator: HuntSimulator

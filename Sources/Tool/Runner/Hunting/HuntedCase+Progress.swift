@@ -5,13 +5,21 @@ import NocturneSimulation
 
 // The simulator decides progress. A hunt only chooses whether a run has a liveness phase.
 extension HuntedCase {
+  /// Whether the hunt adds `RequestsAnswered` to a run. With an attacker, it would be vacuous.
+  func awaitsAnswers(in scenario: Scenario) -> Bool {
+    demandsAnswers && scenario.byzantineNodes.isEmpty
+      && schema.isPropertyApplicable(RequestWaits.property, scenario.parameters, scenario.cluster)
+  }
+
   /// Makes a run that demands progress.
   func runWithProgress(
     _ scenario: Scenario, _ recipe: HuntRecipe, simulate: (Scenario) -> Run
   ) -> Run {
     let checked = scenario.properties.compactMap { demands[$0] }
     let needsPhase = checked.contains { $0.awaitsHealing || recipe.endsFaults && $0.isLiveness }
-    guard scenario.liveness == nil, needsPhase || demandsAnswers else { return simulate(scenario) }
+    guard scenario.liveness == nil, needsPhase || awaitsAnswers(in: scenario) else {
+      return simulate(scenario)
+    }
     if !recipe.endsFaults {
       // The scenario's progress is due without any help. Only a formula that names `healed` needs
       // the phase. So do unanswered requests, because the scenario's faults may never end.

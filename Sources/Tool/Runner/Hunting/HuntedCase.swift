@@ -24,6 +24,8 @@ struct HuntedCase: Sendable {
   let demands: [String: ProgressDemand]
   /// Whether the case as written has a property of progress, and one of safety.
   let checks: (progress: Bool, safety: Bool)
+  /// Whether the hunt adds its own demand that requests get answers.
+  let demandsAnswers: Bool
   let scenarioCase: ScenarioCase
   let schema: SystemSchema
   /// The faults that the scenario lists, before the hunt adds its own.
@@ -40,9 +42,6 @@ struct HuntedCase: Sendable {
   private(set) var worlds: [SmallWorld] = []
 
   var strategies: [HuntStrategy] { recipes.map(\.strategy).withoutDuplicates }
-
-  /// Whether the hunt adds its own demand that requests get answers.
-  var demandsAnswers: Bool { addedProperties.contains(RequestWaits.property) }
 
   /// The faults that the model allows, and that a short hunt may never draw.
   var allowedFaults: [FaultKind] {
@@ -85,10 +84,10 @@ struct HuntedCase: Sendable {
     // A module that does not compile is an error of the first run.
     self.specs = ((try? system.prepare(bindings, for: scenario, adversary: [])) ?? [])
       .filter { $0.refusal == nil }.map { SpecResult.propertyPrefix + $0.name }
-    let lemmas =
-      scenario.chosenProperties == nil && !scenario.cluster.isUnsafe ? schema.tuning.lemmas : []
+    let hasDefaults = scenario.chosenProperties == nil && !scenario.cluster.isUnsafe
+    demandsAnswers = hasDefaults && ownLemmas != schema.tuning.lemmas
     addedProperties =
-      lemmas
+      (hasDefaults ? ownLemmas : [])
       + specs.filter { name in
         !scenario.properties.contains(name) && scenario.expectations.contains { $0.subject == name }
       }
@@ -243,6 +242,8 @@ struct HuntedCase: Sendable {
     } catch {
       return Run(strategy: strategy, refusal: error.message, work: profile.eventCount)
     }
+    // It comes last, because the parameters of the run decide which properties apply.
+    if demandsProgress, awaitsAnswers(in: scenario) { scenario.alsoCheck(RequestWaits.property) }
     let due = scenario.properties.filter {
       demands[$0]?.isLiveness == true && !leftOut.contains($0)
     }
@@ -316,10 +317,10 @@ struct HuntedCase: Sendable {
   }
 
   private func addingLemmas(to scenario: Scenario) throws(InvalidScenario) -> Scenario {
-    if addedProperties.isEmpty { return scenario }
     var edited = scenario
+    if awaitsAnswers(in: scenario), !checks.progress { edited.allowRetriesWithAllServers() }
+    if addedProperties.isEmpty { return edited }
     edited.chosenProperties = scenario.properties + addedProperties
-    if demandsAnswers, !checks.progress { edited.allowRetriesWithAllServers() }
     return try edited.validated()
   }
 

@@ -58,7 +58,7 @@ struct FaultPass {
     }
   }
 
-  /// Takes out the triggers that have not fired in the failure, so that its test can demand the rest.
+  /// Takes out the triggers that have not fired, so that the saved file can demand the others.
   ///
   /// - Parameter first: The record of the failure before this pass.
   mutating func removeIdleTriggers(after first: RunRecord) {

@@ -102,7 +102,7 @@ extension LoadedScenario {
   /// The host of the nodes, if those of any case live in a child process.
   package var host: (any NodeHost)? { cases.lazy.compactMap { system(of: $0.scenario).host }.first }
 
-  /// Ends the idle children of `--node`. Says so if any has ended with an error, or if none was used.
+  /// Ends the idle children of `--node`. Says so if one has ended with an error, or none was used.
   ///
   /// - Parameter cases: Their results. A failure is an answer, whichever nodes have shown it.
   package func endChildren(after cases: [CaseReport] = []) -> [Requirement] {
