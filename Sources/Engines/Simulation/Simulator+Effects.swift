@@ -159,7 +159,7 @@ extension Simulator {
   /// - Parameter due: The due time of the step's input, in microseconds.
   func record(_ metric: Metric, _ host: Int, due: UInt64) {
     let isCorrect = hosts[host].isCorrect
-    requestWaits?.record(metric, at: host, now: now)
+    requestWaits?.record(metric, at: host, now: now, step: recorder.events)
     guard case .milestone(let milestone, let slot) = metric else {
       if case .taskPaused = metric {
         // One pause can stop a task again after a restart.

@@ -93,6 +93,8 @@ public final class Simulator {
   var stoppedNodes = NodeSet()
   /// The planned faults that have begun. The liveness phase and the fault model can prevent some.
   package internal(set) var begunFaults: [FaultStart] = []
+  /// The planned partitions that have stopped a message.
+  package internal(set) var blockingPartitions: [FaultStart] = []
   /// Nil unless the run checks that requests get answers.
   var requestWaits: RequestWaits?
   /// The last time at which the partitions of rounds apply, if no GST ends them.

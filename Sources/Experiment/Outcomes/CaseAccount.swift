@@ -64,8 +64,7 @@ package struct CaseAccount: Canonical {
     self.init(verdicts: search.properties.map { ($0.name, $0.verdict) })
     ListedFault.merge(search.listedFaults, into: &listed)
     hasRequest = true
-    // A search has no meter. Only the history of the clients shows that nothing was answered.
-    hasAnswer = !vacuous.contains("Linearizable")
+    hasAnswer = search.hasAnswer
   }
 
   private init(verdicts: [(property: String, verdict: Verdict)]) {
@@ -95,22 +94,32 @@ package struct CaseAccount: Canonical {
     sorted == others ? sorted : (sorted + others).withoutDuplicates.sorted()
   }
 
-  /// Whether some run has come to a verdict on this property, if only that it is vacuous.
-  package func hasDecided(_ property: String) -> Bool {
-    exercised.contains(property) || vacuous.contains(property)
+  /// Whether the runs have put properties to the test, and none that demands progress.
+  package func checksOnlySafety(demandsProgress: (String) -> Bool) -> Bool {
+    !exercised.isEmpty && !exercised.contains(where: demandsProgress)
   }
 
   /// Returns everything that the case demands, and that no run has exercised.
   package func gaps(against demands: CaseDemands) -> [Requirement] {
     guard runs > 0 else { return demands.impossible }
     let idle = listed.filter { demands.requires($0) && !($0.isRole && hasFailure) }
-    let properties = demands.properties.filter { !exercised.contains($0) }.map {
-      Requirement($0, uncheckedBecause: "\($0) is vacuous")
-    }
     let all =
       demands.impossible + idle.compactMap { $0.gap(after: runs) } + lostEvents(demands)
-      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands)) + properties
+      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands))
+      + unexercisedProperties(demands)
     return all.isEmpty && !hasFailure ? lackOfAnyProperty(demands) : all
+  }
+
+  private func unexercisedProperties(_ demands: CaseDemands) -> [Requirement] {
+    let hidden = demands.hiddenByKnownPanics.filter { !exercised.contains($0) }
+    let isCutShort = !demands.progress.contains { exercised.contains($0) || vacuous.contains($0) }
+    let open = isCutShort ? demands.progress : []
+    let idle = demands.properties.filter { !(exercised + hidden + open).contains($0) }
+    let reason = "no run that demands progress came to its end"
+    return hidden.map {
+      Requirement($0, uncheckedBecause: "no run without a known panic has checked \($0)")
+    } + (open.isEmpty ? [] : [Requirement("progress", uncheckedBecause: reason)])
+      + idle.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
   }
 
   private func lackOfAnswers(_ demands: CaseDemands) -> [Requirement] {
@@ -120,7 +129,12 @@ package struct CaseAccount: Canonical {
   }
 
   private func idleNeeds(_ demands: CaseDemands) -> [Requirement] {
-    demands.needs.filter { !$0.kinds.contains(where: kinds.contains) }.map {
+    let entries = demands.neededEntries.filter { ListedFault.isIdle($0, among: listed) }.map {
+      Requirement(
+        "bug.needs", uncheckedBecause: "the bug needs '\($0)', which never acted", path: $0)
+    }
+    if !entries.isEmpty { return entries }
+    return demands.needs.filter { !$0.kinds.contains(where: kinds.contains) }.map {
       let reason = "the bug needs \($0.name), but no such fault has acted"
       return Requirement("bug.needs", uncheckedBecause: reason, path: "bug.needs")
     }

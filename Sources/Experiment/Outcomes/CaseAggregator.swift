@@ -113,11 +113,11 @@ package struct CaseAggregator: Sendable {
     report.gaps = totals.account.gaps(against: expectations.demands).filter { gap in
       !report.properties.contains { $0.name == gap.subject }
     }
+    // A bound on time or on completed requests demands progress too, as a monitor may.
     report.checksOnlySafety =
-      report.figures.isEmpty && expectations.paper.isEmpty
-      && report.properties.contains { $0.verdict == .holds }
+      totals.account.checksOnlySafety(demandsProgress: demandsProgress)
       && !report.properties.contains { $0.verdict == .presumablyHolds }
-      && !totals.account.exercised.contains(where: demandsProgress)
+      && expectations.paper.isEmpty && !report.figures.contains(where: \.demandsProgress)
     report.paper = expectations.paper.map { .init(figure: $0, check: $0.check(in: report)) }
     if seeds.count == 1 { report.drawn = seeds[0].drawn }
     if let first = seeds.first, seeds.allSatisfy({ $0.computed == first.computed }) {

@@ -19,14 +19,18 @@ package struct CaseDemands: Sendable {
   package var properties: [String] = []
   /// Whether that goes for at least one property besides `NoPanic`, if the case has any.
   package var requiresAnyProperty = false
+  /// The properties that some run must check before a known panic ends it.
+  package var hiddenByKnownPanics: [String] = []
+  /// The properties of progress, if some runs leave them out. One must get a verdict.
+  package var progress: [String] = []
   /// Whether some run must inject each listed fault.
   package var requiresFaults = false
-  /// The paths of the listed faults that some run must inject in any case.
-  package var faults: [String] = []
   /// The kinds of fault that the case expects to stay idle.
   package var idleKinds: [String] = []
   /// The needs of a saved failure, each with the kinds of fault that can meet it.
   package var needs: [(name: String, kinds: [String])] = []
+  /// The paths of its listed faults of those kinds. Another fault of a kind is no substitute.
+  package var neededEntries: [String] = []
   /// Whether each role must start, and each Byzantine role attack.
   package var requiresRoles = false
   /// Whether some request must get an answer.
@@ -39,6 +43,6 @@ package struct CaseDemands: Sendable {
 
   func requires(_ fault: ListedFault) -> Bool {
     if idleKinds.contains(fault.kind) { return false }
-    return fault.isRole ? requiresRoles : requiresFaults || faults.contains(fault.path)
+    return fault.isRole ? requiresRoles : requiresFaults
   }
 }

@@ -10,14 +10,18 @@ package struct ListedFault: Canonical {
   /// Its field in the scenario, such as `crashes.0`.
   package private(set) var path: String
   package private(set) var isInjected: Bool
+  /// Whether it was injected, and a partition has also stopped a message.
+  private var hasActed: Bool
   /// The number of runs that list it. With `draw:`, not all do.
   private var runs: UInt64 = 1
 
-  package init(_ name: String, kind: String, path: String, isInjected: Bool) {
+  package init(_ name: String, kind: String, path: String, isInjected: Bool, hasEffect: Bool = true)
+  {
     self.name = name
     self.kind = kind
     self.path = path
     self.isInjected = isInjected
+    hasActed = isInjected && hasEffect
   }
 
   /// The kind of an entry that is no fault, but must occur like one.
@@ -41,6 +45,12 @@ package struct ListedFault: Canonical {
   /// Whether it is the same entry of a file. Further entries can change its name.
   package func isSameEntry(as other: Self) -> Bool {
     path == other.path && (path.contains(".") || name == other.name)
+  }
+
+  /// Whether the entry with this path is listed, and neither it nor a part of it has acted.
+  package static func isIdle(_ path: String, among faults: [Self]) -> Bool {
+    let parts = faults.filter { ($0.path + ".").hasPrefix(path + ".") }
+    return !parts.isEmpty && !parts.contains(where: \.hasActed)
   }
 
   /// A drawn fault must be injected only if this many runs have drawn it.
@@ -80,6 +90,7 @@ package struct ListedFault: Canonical {
       $0.runs &+= $1.runs
       $0.path = min($0.path, $1.path)
       $0.isInjected = $0.isInjected || $1.isInjected
+      $0.hasActed = $0.hasActed || $1.hasActed
     }
     faults.sort { $0.name < $1.name }
   }

@@ -22,6 +22,12 @@ package struct MetricCheckResult: Canonical {
   /// For a count that some seed misses: the lowest such seed. ``value`` is then that seed's.
   package var seed: UInt64?
 
+  /// Whether a system that gets stuck can miss it.
+  var demandsProgress: Bool {
+    ![MetricUnit.count, .bytes].map(\.rawValue).contains(unit)
+      || name == "censored" || !limit.isMet(by: 0)
+  }
+
   package init(name: String, unit: String, value: UInt64?, limit: MetricBound, isMet: Bool) {
     self.name = name
     self.unit = unit

@@ -73,6 +73,10 @@ public struct ModelCheckResult: Sendable {
   package var gaps: [Requirement] = []
   /// The Byzantine behaviours that the scenario lists; none after a violation.
   package var listedFaults: [ListedFault] = []
+  /// Whether a request of Nocturne's clients has got an answer or an error.
+  package var hasAnswer = false
+  /// Whether it is the search of a scenario in which no property demands progress.
+  package var checksOnlySafety = false
   /// The coverage of each module against which the steps were checked.
   public var specs: [SpecResult] = []
   /// The expectations on state counts and counterexample lengths, with the actual values.

@@ -41,6 +41,7 @@ package struct CheckOutcome: Sendable {
     joined.limit = record.limit ?? other.record.limit
     joined.growth = record.growth ?? other.record.growth
     joined.coversAnyDelivery = record.coversAnyDelivery && other.record.coversAnyDelivery
+    joined.hasAnswer = record.hasAnswer || other.record.hasAnswer
     joined.specs += other.record.specs
     let known = other.record.properties + record.properties
     joined.properties = names.compactMap { name in

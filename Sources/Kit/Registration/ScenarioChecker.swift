@@ -264,6 +264,7 @@ extension ClusterSystem {
       let injected = record.injected.numbers.map { behaviours[$0] }
       result.listedFaults = scenario.listedBehaviours { name, _ in injected.contains(name) }
     }
+    result.hasAnswer = record.hasAnswer
     result.prefix = prefixLength.map { ($0, check.prefix.map(\.name)) }
     result.addLimits(check.describeLimits(in: record))
     if check.budgets.crash > 0, !check.crashing.isEmpty {

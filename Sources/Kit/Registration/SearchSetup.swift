@@ -80,6 +80,7 @@ struct SearchSetup<N: Node> {
     if blueprint.projection?.keepsNames == false { setting.tracedProjection = blueprint.projection }
     let faults = scenario.faultPlan
     setting.byzantineNodes = faults.byzantine
+    setting.measuredClients = scenario.genericClients.subtracting(faults.byzantine)
     setting.twins = faults.twins
     setting.coalitions = faults.coalitions
     setting.views = views

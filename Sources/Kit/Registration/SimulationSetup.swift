@@ -119,7 +119,7 @@ extension Simulator {
   {
     var record = try runToCompletion()
     record.listedFaults = scenario.listedFaults(
-      in: record.measured, rules: injectedRules, begun: begunFaults,
+      in: record.measured, rules: injectedRules, begun: begunFaults, blocking: blockingPartitions,
       storeFaults: { name in injectedStoreFaults.filter { stores[Int($0.store.index)] == name } },
       hasInjected: { hasInjected($0, at: $1) })
     record.unreachedEvents = UInt64(scenario.unreachedEventCount(answers: answerCount))

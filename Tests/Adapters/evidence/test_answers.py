@@ -74,7 +74,24 @@ class AnswerTests(ScenarioTest):
     def test_a_scenario_can_expect_no_answer(self):
         mute = {**SCENARIO, "parameters": {"mute": True}}
         self.assertIn("no request got an answer", self.nocturne(2, "run", self.write(mute), *NODE))
-        self.nocturne(0, "run", self.write({**mute, "expect": {"completed": 0}}), *NODE)
+        file = self.write({**mute, "expect": {"completed": 0, "Linearizable": "vacuous"}})
+        self.nocturne(0, "run", file, *NODE)
+        self.nocturne(0, "hunt", file, "--runs", 10, *NODE)
+
+    def test_the_first_line_names_a_case_without_progress(self):
+        cases = [{"name": "whole"}, {"name": "safe", "set": {"properties": ["Linearizable"]}}]
+        self.assertIn("only safety was checked in case safe;", self.hunt(0, cases=cases))
+
+    def test_a_saved_failure_needs_its_own_partition(self):
+        bug = {"property": "Linearizable", "needs": ["a lost or late message"], "known": False}
+        links = {"default": {"delay": "5 ms", "loss": "20 %"}}
+        for code, start in ((0, 1), (2, 900)):
+            cut = {"from": f"{start} ms", "until": f"{start + 9} ms"}
+            cut["sides"] = ["replica 0", "clients"]
+            scenario = {**SCENARIO, "links": links, "partitions": [cut], "requireCoverage": False}
+            scenario["clients"] = {"count": 9, "load": {"model": "closed", "commands": 1}}
+            file = self.write({**scenario, "bug": {"furtherSeeds": 3, **bug}})
+            self.nocturne(code, "run", file, *NODE)
 
     def test_each_case_needs_its_own_evidence(self):
         cases = [{"name": "good"}, {"name": "cut", "set": {"links.default.loss": "100 %"}}]

@@ -39,8 +39,8 @@ def with_roles():
     return {"system": "roles", "duration": "100 ms", "links": links, "roles": roles}
 
 
-# Each way returns a passing scenario, the same with the damage, the need of a saved failure, and the
-# commands that ask about the damaged part.
+# Each way returns a passing scenario, the same with the damage, the need of a saved failure, and
+# the commands that ask about the damaged part.
 
 
 def mute_server(language, draw):
@@ -48,8 +48,9 @@ def mute_server(language, draw):
     if language == "swift":
         lost = {"from": "replicas", "to": "clients", "loss": "100 %"}
         return good, {**good, "links": {**good["links"], "mute": lost}}, [], SIMULATIONS
-    commands = SIMULATIONS if "properties" in good else ALL
-    return good, {**good, "parameters": {"mute": True}}, [], commands
+    # A bound that a mute server meets too is no excuse.
+    good["expect"] = {draw.choice(["offered", "completed"]): "at most 1000000"}
+    return good, {**good, "parameters": {"mute": True}}, [], ALL
 
 
 def dead_attacker(language, draw):
@@ -59,7 +60,10 @@ def dead_attacker(language, draw):
         return with_roles(), bad, ["a Byzantine node"], [*WHOLE, "seed"]
     good = base(language, draw)
     good["byzantine"] = [{"nodes": "replica 3", "behaviours": ["silent"]}]
-    good["unsafe"] = language == "go"
+    if draw.random() < 0.5:  # Another attacker must not stand in for it.
+        good["n"] = 7
+        good["byzantine"].append({"nodes": "replica 6", "behaviours": ["silent"]})
+    good["unsafe"] = True
     bad = {**good, "crashes": [{"node": "replica 3", "at": "0 ms"}]}
     return good, bad, ["a Byzantine node"], WHOLE
 
@@ -81,8 +85,8 @@ def client_never_starts(language, draw):
         bad["roles"]["server"]["environment"] = {"MODE": "reworded"}
         return with_roles(), bad, [], [*WHOLE, "seed"]
     good = base(language, draw)
-    bad = copy.deepcopy(good)
-    bad["clients"]["load"]["start"] = "1 h"
+    good["unsafe"] = True
+    bad = {**good, "crashes": [{"node": "clients", "at": "0 ms"}]}
     return good, bad, [], [*WHOLE, "seed"]
 
 
@@ -133,7 +137,8 @@ class SabotageTests(ScenarioTest):
             words = [*self.command(kind, scenario, needs, good), *node]
             result = self.attempt(*words, *([] if kind == "replay" else ["--out", folder]))
             text = f"{language}, {kind}: {scenario}\n{result.stdout}{result.stderr}"
-            self.assertIn(result.returncode, [0] if scenario is good else [1, 2, 65], text)
+            failures = [1, 2] + ([65] if way is unused_program else [])
+            self.assertIn(result.returncode, [0] if scenario is good else failures, text)
             if scenario is bad:
                 self.assertNotRegex(result.stdout, r"(?m)^PASSED", text)
             if kind in ("replay", "capacity") or scenario is good:

@@ -115,7 +115,7 @@ class ProgressTests(test_saving.SmallSystemTest):
     def test_shrinking_does_not_shorten_the_wait(self):
         self.write_script("F leads", [(70_000, LEAD)], PAUSES[0] % 2000)
         self.nocturne(0, "shrink", "n.yaml", "--out", "small.yaml")
-        self.assertIn("of 64 s (settle 64 × 1 s)", self.nocturne(0, "run", "small.yaml"))
+        self.assertIn("until the bound of 64 s", self.nocturne(0, "run", "small.yaml"))
 
     def test_a_pause_does_not_shrink_to_one_without_end(self):
         # Only a node that has been paused misses its moment.

@@ -91,7 +91,7 @@ async def main(node=None):
         print("results:", *results)
 
 
-if len(sys.argv) > 1:
+if Path(sys.argv[-1]).is_absolute():  # A role names the file by a relative path.
     asyncio.run(main())
 else:
     import nocturne

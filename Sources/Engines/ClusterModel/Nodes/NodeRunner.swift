@@ -28,6 +28,8 @@ struct NodeRunner<N: Node> {
   private let coalitions: [NodeSet]
   /// The most file calls that can fail in one step.
   var maxFailedWrites = 0
+  /// The nodes whose steps have metrics among their effects.
+  var measured = NodeSet()
 
   /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
   init(_ cluster: Cluster<N>, _ cryptographer: CryptoProvider, coalitions: [NodeSet]) {
@@ -65,6 +67,7 @@ struct NodeRunner<N: Node> {
   ) -> (outcome: Outcome, options: [Int]) {
     var context = makeContext(as: id, at: time, nextTicket: nextTicket, answers: answers)
     context.allowFailedWrites(maxFailedWrites)
+    context.collectsMetrics = measured.contains(id)
     if isLogged { context.logLines = [] }
     var node = node
     node.step(input, &context)

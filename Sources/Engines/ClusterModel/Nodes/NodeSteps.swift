@@ -31,6 +31,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       setting.prefixGoals, rules: steps.locals.rules, keepsLetters: false, hasCrashes: true)
     stepMonitor = setting.stepMonitor.map(StepMonitorStates.init)
     runner = NodeRunner(setting.cluster, setting.cryptographer, coalitions: setting.coalitions)
+    runner.measured = setting.measuredClients
     runner.maxFailedWrites = steps.locals.rules.bounds.storeFaults
   }
 
@@ -262,6 +263,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       case .deleteRecords(let ticket, let store):
         snapshot.stores[Int(store.index)].deleteRecords(upTo: ticket)
       case .observe(let fact, let change): facts.append(.init(fact: fact, change: change))
+      case .measure(.milestone(.reached, _)), .measure(.errorAnswer): meter.record.hasAnswer = true
       case .measure: break
       }
     }

@@ -40,6 +40,8 @@ package struct ClusterSetting<N: Node> {
   package var bounds: ClusterBounds
   /// The Byzantine nodes. Properties ignore their facts, and fairness does not apply to them.
   package var byzantineNodes = NodeSet()
+  /// The clients whose answers ``SearchRecord/hasAnswer`` reports.
+  package var measuredClients = NodeSet()
   /// Lists what the nodes of ``ClusterBounds/adversary`` can send; see ``addAdversary(_:)``.
   var forge: (([Envelope<N.S>], _ tick: UInt32, _ mustStop: () -> Bool) -> ForgeryList<N.S>)?
   /// Byzantine nodes that run as two copies with one key, as in Twins.

@@ -102,7 +102,7 @@ extension BreadthFirstSearch {
   }
 
   /// The first bytes of the `head` block. The digit is the format version.
-  static var magic: String { "nocturne checkpoint 4\n" }
+  static var magic: String { "nocturne checkpoint 5\n" }
 
   /// Encodes the `head` block: the search's identity, counters, results so far and block list.
   private func encodeCheckpointHeader(listing blocks: [CheckpointBlock], from first: Int) -> [UInt8]

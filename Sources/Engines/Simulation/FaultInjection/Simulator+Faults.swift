@@ -357,8 +357,12 @@ extension Simulator {
   /// Counts a partition as effective when it drops its first message.
   func recordPartitionHadEffect(from sender: NodeID, to receiver: NodeID) {
     let partitions = plan.faults.partitions
-    let before = partitionsWithoutDrops.count
-    partitionsWithoutDrops.removeAll { partitions[$0].blocks(from: sender, to: receiver) }
-    tally[.partition].effective += UInt64(before - partitionsWithoutDrops.count)
+    for position in partitionsWithoutDrops
+    where partitions[position].blocks(from: sender, to: receiver) {
+      partitionsWithoutDrops.removeAll { $0 == position }
+      tally[.partition].effective += 1
+      let start = FaultStart(.partition, at: partitions[position].from)
+      if !blockingPartitions.contains(start) { blockingPartitions.append(start) }
+    }
   }
 }

@@ -12,6 +12,7 @@ package struct RequestWaits {
     let request: UInt64
     let host: Int
     let since: UInt64
+    let step: UInt64
   }
 
   /// The property's place among the verdicts.
@@ -39,22 +40,18 @@ package struct RequestWaits {
     func finalResult(end moment: RunPosition) -> MonitorResult { MonitorResult(.vacuous) }
   }
 
-  mutating func record(_ metric: Metric, at host: Int, now: UInt64) {
+  mutating func record(_ metric: Metric, at host: Int, now: UInt64, step: UInt64) {
     switch metric {
-    case .milestone(.admitted(let request), _): beginWait(for: request, at: host, now: now)
-    case .errorAnswer(let request) where starts[request] != nil:
-      beginWait(for: request, at: host, now: now)
+    case .errorAnswer(let request) where starts[request] == nil: return
+    case .milestone(.admitted(let request), _), .errorAnswer(let request):
+      hasRequest = true
+      starts.insert(request, now)
+      queue.append(Wait(request: request, host: host, since: now, step: step))
     case .milestone(.reached(let request, _, completes: true), _): _ = starts.remove(request)
     case .programEnded: endedPrograms.insert(NodeID(host))
     default: return
     }
     while let first = queue.first, starts[first.request] != first.since { queue.removeFirst() }
-  }
-
-  private mutating func beginWait(for request: UInt64, at host: Int, now: UInt64) {
-    hasRequest = true
-    starts.insert(request, now)
-    queue.append(Wait(request: request, host: host, since: now))
   }
 
   /// The start of the oldest open wait, in microseconds; nil if none is open or none must end.
@@ -67,7 +64,8 @@ package struct RequestWaits {
     guard let wait = queue.first else { return MonitorResult(.presumablyHolds) }
     let client = simulator.name(ofHost: wait.host)
     var result = MonitorResult(
-      .presumablyViolated, obligation: "\(client) waits for an answer since \(Ticks(wait.since))")
+      .presumablyViolated,
+      obligation: "\(client) waits for an answer since step \(wait.step) at \(Ticks(wait.since))")
     result.pendingSince = wait.since
     return result
   }

@@ -19,19 +19,22 @@ extension Scenario {
   ///   - rules: Whether each trigger has fired, each round's partition has hit, and each request
   ///     of the operator has arrived.
   ///   - begun: The crashes, pauses and partitions that have begun.
+  ///   - blocking: The partitions that have stopped a message.
   ///   - storeFaults: The faults of a store that have hit a write or a crash.
   ///   - hasInjected: Whether a Byzantine behaviour has changed something at a node.
   package func listedFaults(
     in run: Measurements, rules: (triggers: [Bool], rounds: [Bool], requests: [Bool]),
-    begun: [FaultStart], storeFaults: (String) -> [StoreFault],
+    begun: [FaultStart], blocking: [FaultStart], storeFaults: (String) -> [StoreFault],
     hasInjected: (String, NodeID) -> Bool
   ) -> [ListedFault] {
     var faults: [ListedFault] = []
-    func addItem(_ index: Int, of field: String, _ kind: FaultKind, _ isInjected: Bool) {
+    func addItem(
+      _ index: Int, of field: String, _ kind: FaultKind, _ isInjected: Bool, hasEffect: Bool = true
+    ) {
       faults.append(
         ListedFault(
           "item \(index + 1) of '\(field)'", kind: kind.name, path: "\(field).\(index)",
-          isInjected: isInjected))
+          isInjected: isInjected, hasEffect: hasEffect))
     }
     for (field, kind) in [("crashes", FaultKind.crash), ("pauses", .pause)] {
       for (index, outage) in self[field: field].enumerated() {
@@ -41,7 +44,9 @@ extension Scenario {
     }
     for (index, partition) in self[field: "partitions"].enumerated() {
       let start = FaultStart(.partition, at: partition.from)
-      addItem(index, of: "partitions", .partition, begun.contains(start))
+      addItem(
+        index, of: "partitions", .partition, begun.contains(start),
+        hasEffect: blocking.contains(start))
     }
     faults += listedLinkRules(in: run)
     for (index, trigger) in zip(rules.triggers.indices, self[field: "triggers"]) {

@@ -12,7 +12,17 @@ extension Scenario {
     let named = (namedProperties + expectations.map(\.subject)).withoutDuplicates
     demands.properties = named.filter { properties.contains($0) && !mayStayOpen($0) }
     demands.requiresFaults = requiresCoverage
-    demands.requiresAnyProperty = requiresCoverage && expectations.isEmpty && paper.isEmpty
+    // A figure that was checked is evidence too.
+    let hasFigures = expectations.contains { $0.verdicts == nil } || !paper.isEmpty
+    demands.requiresAnyProperty = requiresCoverage && !expectations.allowIdleness && !hasFigures
+    return demands
+  }
+
+  /// The demands on the runs of a hunt. They have further faults, and check no figure.
+  package var demandsOnHunt: CaseDemands {
+    var demands = demands
+    demands.events?.areDueInEachRun = false
+    demands.requiresAnyProperty = requiresCoverage && !expectations.allowIdleness
     return demands
   }
 
@@ -43,10 +53,10 @@ extension Scenario {
     var demands = CaseDemands()
     guard requiresCoverage else { return demands }
     demands.requiresFaults = true
-    demands.requiresAnyProperty = check.expectations.isEmpty
+    demands.requiresAnyProperty = check.expectations.isEmpty && namedProperties.isEmpty
     demands.requiresAnswer =
-      awaitsAnswers && check.commands > 0
-      && !check.expectations.contains { $0.verdicts?.contains(.vacuous) == true }
+      awaitsAnswers && !genericClients.isEmpty && check.commands > 0
+      && !check.expectations.allowIdleness
     demands.impossible = lackOfCorrectServers(adversary: check.byzantine.nodes)
     return demands
   }
@@ -64,12 +74,26 @@ extension Scenario {
       return isMetBySetting || kinds.contains(where: demands.idleKinds.contains)
         ? nil : (need.rawValue, kinds)
     }
-    // A hunt saves only the triggers that have fired.
-    demands.faults = self[field: "triggers"].filter { fault in
-      bug.needs.contains { $0 == need(for: fault, forProgress: $0 != .lossOrDelay) }
+    demands.neededEntries = singleEntries.filter { fault in
+      let kind = need(for: fault, forProgress: !bug.needs.contains(.lossOrDelay))
+      return bug.needs.contains { $0 == kind } && !bug.keptFaults.contains(path(of: fault))
     }.map(path)
+    // A trap and an audit are no properties of a run.
+    demands.properties = properties.filter { $0 == bug.symptom.property }
     return demands
   }
+
+  /// The faults of which a run can say one by one whether they have acted. A hunt saves only those
+  /// that have.
+  package var singleEntries: [Fault] {
+    faults.filter { fault in
+      ["byzantine", "crashes", "pauses", "partitions", "triggers"].contains(fault.field)
+        && fault.twins.isEmpty
+    }
+  }
+
+  /// The clients, if they are Nocturne's.
+  package var genericClients: NodeSet { names.declared.hasGenericClients ? clientNodes : [] }
 
   /// The properties that the file defines or lists.
   package var namedProperties: [String] {
@@ -87,10 +111,12 @@ extension Scenario {
     allows(.vacuous, for: property) || allows(.inconclusive, for: property)
   }
 
+  /// Whether `expect:` says that a figure is 0, or may be. A plain upper bound does not say that.
   private func mayBeZero(_ figure: String) -> Bool {
     expectations.contains {
       guard case .figure(_, let bound) = $0.content else { return false }
       return $0.subject == figure && bound.isMet(by: 0)
+        && (bound.expected == 0 || !bound.isMet(by: 1))
     }
   }
 
@@ -132,5 +158,12 @@ extension Scenario {
     let attacks = [ListedFault.alteredBuild] + byzantine.flatMap(\.behaviours).map(\.kind)
     return kinds.map(\.name) + (need == .byzantine ? attacks : [])
       + (need == .request ? [ListedFault.request] : [])
+  }
+}
+
+extension [ScenarioExpectation] {
+  /// Whether some property need not be put to the test.
+  fileprivate var allowIdleness: Bool {
+    contains { $0.verdicts?.contains { $0 == .vacuous || $0 == .inconclusive } == true }
   }
 }

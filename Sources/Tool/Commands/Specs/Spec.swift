@@ -61,7 +61,9 @@ extension Invocation {
   ]
 
   private func verdictWriter(of files: [SpecFiles]) -> VerdictWriter {
-    let options = [Option.config, .noExpect] + Self.searchOptions
+    // A search with a higher limit replaces the one that the limit has stopped.
+    let options =
+      [Option.config, .noExpect] + Self.searchOptions.filter { $0.name != Option.states.name }
     let operand = arguments.operands[1]
     // The names of shipped modules and configurations are no paths.
     let paths = ([operand] + arguments.stringValues(.config)).filter {

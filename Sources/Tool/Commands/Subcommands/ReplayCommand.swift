@@ -72,7 +72,7 @@ private struct ReplayCommand {
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
     report.scaling = []
-    report.gaps = input.endChildren(after: [item])
+    report.gaps = input.endChildren()
     // With `--until` the run is incomplete, so it fails only on a definite violation.
     var exit = step == nil || item.hasDefinitelyFailed ? ExitCode(report) : .met
     var diagnostics = input.warnings

@@ -1,3 +1,4 @@
+import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 
@@ -158,7 +159,9 @@ struct NodeRole: Sendable {
       throw Mistake(
         "roles.\(role.name)", "the Byzantine role '\(role.name)' has no program", hint: hint)
     }
-    func words(of name: String) -> [String]? { (command?.own(of: name) ?? command)?.words }
+    func words(of name: String) -> [String]? {
+      (command?.own(of: name) ?? command)?.words.map { FileSystem.realPath(of: $0) ?? $0 }
+    }
     let settings = role.value.completed(from: model.value)
     let correct = roles.first {
       !$0.value.isByzantine && !$0.value.isClient && words(of: $0.name) == words(of: role.name)

@@ -188,7 +188,7 @@ final class Hello: Sendable {
       let (place, item) = try read(element)
       let name = try place.identifier()
       guard !taken.contains(name) else {
-        throw place.error("Nocturne uses the name '\(name)' itself")
+        throw place.error("Nocturne uses the name '\(name)' itself", hint: "choose another name")
       }
       guard !names.contains(name) else { throw place.error("the name '\(name)' stands twice") }
       guard names.count < maxNames else {

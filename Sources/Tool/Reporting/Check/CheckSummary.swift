@@ -57,9 +57,12 @@ package struct CheckSummary: Sendable {
     }
     if proofs > 0 {
       let isOfOrders = cases.allSatisfy { $0.record.engine == .orders }
+      let proved = cases.filter(\.violations.isEmpty).map(\.record)
+      let names = proved.filter(\.checksOnlySafety).map { $0.caseName ?? "" }
       return (proofs == 1 ? "a proof" : "\(proofs) proofs") + " for every "
         + (isOfOrders
           ? "order of these events, at their earliest times" : "run within the bounds below")
+        + Text.onlySafety(in: names, of: proved.count)
     }
     if cases[0].violations.isEmpty {
       return "no property holds or is violated, so this proves nothing"

@@ -71,8 +71,8 @@ public struct HuntReport: HasRequirements, Canonical {
   /// the report is always the same.
   package var cpuUs: UInt64?
   package var isInterrupted = false
-  /// Whether no run has put a property of progress to the test.
-  package var checksOnlySafety = false
+  /// The cases in which no run has put a property of progress to the test.
+  package var casesOfOnlySafety: [String] = []
   /// The things that the scenario asks for, and that no run has checked.
   package var gaps: [Requirement] = []
   /// Says which nodes a faulty store has taken out of the properties.
@@ -138,7 +138,7 @@ public struct HuntReport: HasRequirements, Canonical {
       "unreached": JSONObject(Coverage.Kind.allCases) { ($0.rawValue, coverage.unreached($0)) },
       "cpuUs": cpuUs, "notChecked": unchecked, "continuedRuns": continuedRuns,
       "faultModel": faultScopes.first, "safetyRuns": safetyRuns, "auditedRuns": auditedRuns,
-      "onlySafety": checksOnlySafety, "smallRuns": smallRuns, "texts": specTexts.unlessEmpty,
+      "onlySafety": casesOfOnlySafety, "smallRuns": smallRuns, "texts": specTexts.unlessEmpty,
       "taskPauseRuns": (taskPauseRuns > 0 ? taskPauseRuns : nil).unlessNil,
       "spinPlaces": spinPlaces.sorted().unlessEmpty, "lacks": lacks.unlessEmpty,
       "progress": progress.map(\.json).unlessNil,

@@ -63,7 +63,7 @@ package struct HuntSummary {
     let known = report.violations.count - violations.count
     let unsaved =
       "; a hunt saves no more, so it leaves out \(report.unsavedFailures, of: "failure")"
-    let scope = report.checksOnlySafety ? "; " + Text.onlySafety : ""
+    let scope = Text.onlySafety(in: report.casesOfOnlySafety, of: coverage.all(.case).count)
     return switch report.outcome {
     case .unmet:
       "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")

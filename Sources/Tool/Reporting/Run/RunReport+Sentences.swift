@@ -9,8 +9,8 @@ extension RunReport {
     if !verdicts.isEmpty, verdicts.allSatisfy({ $0 == .vacuous }) {
       return "Every property is vacuous, so this shows nothing about them."
     }
-    let isOnlySafety = scaling.isEmpty && cases.allSatisfy(\.checksOnlySafety)
-    return "No property is violated\(isOnlySafety ? "; " + Text.onlySafety : "")."
+    let names = cases.filter(\.checksOnlySafety).map(\.name)
+    return "No property is violated\(Text.onlySafety(in: names, of: cases.count))."
   }
 
   /// The first word of the answer. A scenario that also has a case without a failure has passed.

@@ -45,7 +45,8 @@ package struct RunSummary: Sendable {
       if report.cases.contains(where: { $0.measured.skippedSteps != nil }) {
         return "but steps were SKIPPED, so the bug may remain"
       }
-      return String(report.noViolationText.lowercased().dropLast())
+      let text = report.noViolationText.dropLast()
+      return text.prefix(1).lowercased() + text.dropFirst()
     }
     if report.cases.count > 1 { return "each case ends as the scenario expects" }
     return report.showsKnownBug ? "it shows only a bug that is marked as known" : ""
@@ -213,7 +214,7 @@ package struct RunSummary: Sendable {
         "seeds tried",
         report.outcome == .unmet
           ? "the file's own seed passes; the failure came after \(further)"
-          : "the file's own, and \(further)")
+          : "the file's own, and \(further); the other rows show only the first")
     }
     Block.row("skipped", cases.lazy.compactMap(\.measured.skippedSteps).first ?? "")
     Block.rows(

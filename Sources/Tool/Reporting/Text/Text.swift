@@ -41,8 +41,12 @@ enum Text {
     return text((0...items.count).last { $0 <= 1 || text($0).count <= columns } ?? 0)
   }
 
-  /// Qualifies a pass in which nothing has demanded progress.
-  static let onlySafety = "only safety was checked"
+  /// The end of a pass in some of whose cases nothing has demanded progress; empty for none.
+  static func onlySafety(in cases: [String], of total: Int) -> String {
+    if cases.isEmpty { return "" }
+    let place = " in \(cases.count == 1 ? "case" : "cases") \(list(cases, within: 30))"
+    return "; only safety was checked" + (cases.count < total ? place : "")
+  }
 
   /// Truncates `text` to `columns`, ending with an ellipsis.
   static func truncated(_ text: String, to columns: Int) -> String {

@@ -61,7 +61,7 @@ struct BugClassifier {
     pass.removeKinds(furtherSeeds: Int(min(max(runs, 10), 40)))
     takeMildest()
     if bugs.contains(where: { $0.explains(failure.bug) }) { return }
-    pass.removeIdleTriggers(after: record)
+    pass.removeIdleEntries(after: record)
     takeMildest()
     chooseFurtherSeeds()
   }

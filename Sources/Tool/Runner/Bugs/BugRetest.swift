@@ -76,7 +76,7 @@ struct BugRetest {
     if isOwnRunCutShort { return doubt("a limit has ended the run of \(input.path)") }
     if ownBug != nil { return [] }
     var demands = scenario.demands(ofTestFor: bug)
-    if property != HuntReport.trapProperty, !isAudited { demands.properties = [property] }
+    if property == HuntReport.auditProperty, !isAudited { demands.properties = [property] }
     return account.gaps(against: demands).map { gap in
       var gap = gap
       gap.reason =

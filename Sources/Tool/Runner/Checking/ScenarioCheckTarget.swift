@@ -210,7 +210,10 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
       let reason = "it checks no property; add one under 'formulas:'"
       record.gaps.append(Requirement("a property", uncheckedBecause: reason))
     }
-    if record.properties.allSatisfy({ $0.example == nil }) { record.gaps += input.unusedProgram }
+    record.gaps += input.unusedProgram
+    record.checksOnlySafety = CaseAccount(record).checksOnlySafety {
+      system.demand(scenario, $0).isProgress
+    }
     if let assumed { return assumed.addScope(of: scenario, check, to: &record) }
     record.faultScope = scenario.faultScope(of: check)
     if record.coversAnyDelivery {
@@ -234,10 +237,8 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
         "The budgets leave more nodes dead than the model allows. Raise 'restart', or lower 'crash'."
     }
     record.specs += skippedSpecs
-    var demands = scenario.demandsOnSearch(check)
-    // A property that is named and vacuous says so itself.
-    if record.properties.contains(where: \.isNamed) { demands.requiresAnyProperty = false }
-    record.gaps += (record.isComplete ? CaseAccount(record) : CaseAccount()).gaps(against: demands)
+    let account = record.isComplete ? CaseAccount(record) : CaseAccount()
+    record.gaps += account.gaps(against: scenario.demandsOnSearch(check))
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.

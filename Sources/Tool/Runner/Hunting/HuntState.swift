@@ -47,9 +47,9 @@ package struct HuntState: Canonical {
       report.coverage.add(.case, [hunted.scenarioCase.name], areReached: true)
       report.coverage.add(.property, account.exercised, areReached: true)
     }
-    report.checksOnlySafety = !zip(cases, accounts).contains { hunted, account in
-      account.exercised.contains { hunted.demand(of: $0).isProgress }
-    }
+    report.casesOfOnlySafety = zip(cases, accounts).filter { hunted, account in
+      account.checksOnlySafety { hunted.demand(of: $0).isProgress }
+    }.map(\.0.scenarioCase.name)
     report.gaps = gaps(in: cases)
   }
 

@@ -85,7 +85,7 @@ struct HuntedCase: Sendable {
     self.specs = ((try? system.prepare(bindings, for: scenario, adversary: [])) ?? [])
       .filter { $0.refusal == nil }.map { SpecResult.propertyPrefix + $0.name }
     let hasDefaults = scenario.chosenProperties == nil && !scenario.cluster.isUnsafe
-    demandsAnswers = hasDefaults && ownLemmas != schema.tuning.lemmas
+    demandsAnswers = hasDefaults && scenario.awaitsAnswers && ownLemmas != schema.tuning.lemmas
     addedProperties =
       (hasDefaults ? ownLemmas : [])
       + specs.filter { name in

@@ -5,7 +5,10 @@ import NocturneOutcomes
 extension SystemEntry {
   /// The hint for a `--property` that is not among the `known` ones.
   func hint(forUnknownProperty name: String, among known: [String]) -> String {
-    schema.specProperties.contains(name)
+    if schema.tuning.lemmas.contains(name) {
+      return "only a hunt checks it by default; use 'hunt', or list it under 'properties:'"
+    }
+    return schema.specProperties.contains(name)
       ? "add '--spec' to check the steps against this module"
       : DidYouMean.hint(for: name, among: known, kind: "properties")
   }

@@ -58,13 +58,13 @@ struct FaultPass {
     }
   }
 
-  /// Takes out the triggers that have not fired, so that the saved file can demand the others.
+  /// Takes out the entries that have not acted, so that the saved file can demand the others.
   ///
   /// - Parameter first: The record of the failure before this pass.
-  mutating func removeIdleTriggers(after first: RunRecord) {
-    let idle = (mildest?.outcome.record ?? first).listedFaults.filter { !$0.isInjected }.map(\.path)
-    let removed = scenario.faults.filter { $0.trigger != nil }.map(FaultItem.fault).filter {
-      idle.contains(scenario.path(of: $0)) && !kept.contains($0)
+  mutating func removeIdleEntries(after first: RunRecord) {
+    let listed = (mildest?.outcome.record ?? first).listedFaults
+    let removed = scenario.singleEntries.map(FaultItem.fault).filter {
+      ListedFault.isIdle(scenario.path(of: $0), among: listed) && !kept.contains($0)
     }
     if removed.isEmpty { return }
     var milder = scenario

@@ -37,6 +37,8 @@ extension LoadedScenario {
     case "faults." + ListedFault.alteredBuild:
       "check its log, and that 'forge.Protobuf' gets a protocol buffer without its frame; "
         + "or \(wayOut)"
+    case _ where gap.path?.hasPrefix("triggers") == true:
+      "check that its event occurs at those nodes, at least 'nth' times; or \(wayOut)"
     default:
       "check its nodes and times, and that the system, 'liveness' and 'assumes' allow it; "
         + "or \(wayOut)"

@@ -57,7 +57,7 @@ package struct ScenarioSweep {
     if !Interrupt.isRequested { try verify?(&report) }
     try sample?.repeatRuns(of: &report)
     report.isInterrupted = Interrupt.isRequested
-    report.gaps = input.endChildren(after: report.cases)
+    report.gaps = input.endChildren()
     if report.isMet { report.gaps += input.doubts }
     return markingIncompleteCases(report)
   }

@@ -103,11 +103,7 @@ extension LoadedScenario {
   package var host: (any NodeHost)? { cases.lazy.compactMap { system(of: $0.scenario).host }.first }
 
   /// Ends the idle children of `--node`. Says so if one has ended with an error, or none was used.
-  ///
-  /// - Parameter cases: Their results. A failure is an answer, whichever nodes have shown it.
-  package func endChildren(after cases: [CaseReport] = []) -> [Requirement] {
-    host?.endChildren() ?? (cases.contains { $0.mainFailure != nil } ? [] : unusedProgram)
-  }
+  package func endChildren() -> [Requirement] { host?.endChildren() ?? unusedProgram }
 
   package func makeSeedRunner(_ scenarioCase: ScenarioCase) -> SeedRunner {
     var runner = SeedRunner(
