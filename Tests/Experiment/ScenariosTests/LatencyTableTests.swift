@@ -52,6 +52,12 @@ struct LatencyTableTests {
     #expect(throws: LatencyTable.ParseError.self) { try LatencyTable(["Z\u{FFFD}rich,b,1"]) }
   }
 
+  @Test("Names that differ only in symbols are refused", arguments: ["C++,C#,30", "east*,east,30"])
+  func symbols(row: String) throws {
+    #expect(throws: LatencyTable.ParseError.self) { try LatencyTable([row]) }
+    #expect(try LatencyTable(["C++,Go,30", "c++,C++,2"])["C++", "go"]?.p50 == 30_000)
+  }
+
   @Test("Random cells are read as they were written, with any separator and line end")
   func cells() {
     var random = SplitMix64(state: 1)

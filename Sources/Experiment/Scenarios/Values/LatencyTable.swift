@@ -22,6 +22,8 @@ struct LatencyTable: Sendable {
   private var trips: [[String]: RoundTrip] = [:]
   /// The keys of the regions, sorted.
   private(set) var regions: [String] = []
+  /// The symbols in each region's name, by its key, which leaves them out.
+  private var symbols: [String: String] = [:]
   /// The indices of the named columns that are not read.
   private(set) var unusedColumns: [Int] = []
 
@@ -118,6 +120,12 @@ struct LatencyTable: Sendable {
     }
     let keys = [from, to].map(Self.key)
     if keys.contains("") { throw ParseError(line: line, message: "a region has no name") }
+    for (key, name) in zip(keys, [from, to]) {
+      let own = name.filter(Self.isSymbol)
+      if let old = symbols.updateValue(own, forKey: key), old != own {
+        throw ParseError(line: line, message: "two names differ only in symbols; rename one region")
+      }
+    }
     if let old = trips.updateValue((p50, p90), forKey: keys), old != (p50, p90) {
       throw ParseError(line: line, message: "a pair of regions comes again with another time")
     }
@@ -131,6 +139,11 @@ struct LatencyTable: Sendable {
 
   /// The name under which the table knows a region. It is the same for `Paris` and `paris`.
   static func key(_ name: String) -> String { normalisedName(name).lowercased() }
+
+  /// Whether a key drops this character, although it may be all that sets two names apart.
+  private static func isSymbol(_ character: Character) -> Bool {
+    character.isASCII && (character.isSymbol || "#*&@%!?".contains(character))
+  }
 
   private static func separatesWords(_ scalar: Unicode.Scalar) -> Bool {
     if scalar.isASCII { return !UInt8(scalar.value).isAlphanumeric && scalar != "_" }

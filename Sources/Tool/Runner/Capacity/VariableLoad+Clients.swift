@@ -30,7 +30,7 @@ extension VariableLoad {
       guard let grown = try? more.load(rate: rate, seeds: seeds, longerBy: .zero).cases[0].scenario
       else { continue }
       guard more.hasSameKindsOfClient(as: grown) else {
-        throw Obstacle(reason: "the scenario names single clients, so further ones would differ")
+        throw Obstacle(reason: "links, regions or faults would treat further clients differently")
       }
       return more
     }
