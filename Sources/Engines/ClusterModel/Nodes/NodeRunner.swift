@@ -19,6 +19,19 @@ struct NodeRunner<N: Node> {
     var failedWrites: Int
     /// The choices that have offered only some of their options.
     var sampled: [String]
+    /// Whether a request of a measured client has got an answer or an error.
+    var hasAnswer = false
+
+    /// A search compares effects, and metrics must not change its result.
+    fileprivate mutating func extractMetrics() {
+      for case .measure(let metric) in effects {
+        switch metric {
+        case .milestone(.reached, _), .errorAnswer: hasAnswer = true
+        default: break
+        }
+      }
+      effects.removeAll { if case .measure = $0 { true } else { false } }
+    }
   }
 
   private let members: [Cluster<N>.Member]
@@ -28,7 +41,7 @@ struct NodeRunner<N: Node> {
   private let coalitions: [NodeSet]
   /// The most file calls that can fail in one step.
   var maxFailedWrites = 0
-  /// The nodes whose steps have metrics among their effects.
+  /// The clients whose outcomes say whether they have got an answer.
   var measured = NodeSet()
 
   /// - Parameter coalitions: Sets of Byzantine nodes that share their keys.
@@ -72,12 +85,13 @@ struct NodeRunner<N: Node> {
     var node = node
     node.step(input, &context)
     let options = context.alternatives
-    let outcome = Outcome(
+    var outcome = Outcome(
       node: node, nextTicket: context.nextTicketNumber, effects: context.effects,
       log: context.logLines ?? [],
       choices: options.indices.map { $0 < answers.count ? answers[$0] : 0 },
       readsClock: context.hasReadClock, takesTime: context.cost != .zero,
       failedWrites: context.failedWrites, sampled: context.sampledSubjects)
+    if context.collectsMetrics { outcome.extractMetrics() }
     return (outcome, options)
   }
 

@@ -73,6 +73,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       result.choices = outcome.choices
       result.readsClock = outcome.readsClock
       result.failedWrites = outcome.failedWrites
+      if outcome.hasAnswer { meter.record.hasAnswer = true }
       for subject in outcome.sampled { meter.reach(ReachedLimit(.files, subject)) }
       if event.kind == .start { setOperatorTimers(of: node, event, atTick: tick, &result) }
       // In a run, a crash can cut such a step short. For safety on a bag, that equals a delay.
@@ -263,7 +264,6 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
       case .deleteRecords(let ticket, let store):
         snapshot.stores[Int(store.index)].deleteRecords(upTo: ticket)
       case .observe(let fact, let change): facts.append(.init(fact: fact, change: change))
-      case .measure(.milestone(.reached, _)), .measure(.errorAnswer): meter.record.hasAnswer = true
       case .measure: break
       }
     }

@@ -8,6 +8,8 @@ struct FaultReliance {
   /// If false, the property is only vacuous without them.
   let failsWithoutFaults: Bool
   private let isProgress: Bool
+  /// Further draws of the case. A fault that one of them lacks is no part of its question.
+  private var otherDraws: [Scenario] = []
 
   private static let seedCount = 10
   /// The events that the runs without faults may take. A child's steps are slow.
@@ -17,7 +19,10 @@ struct FaultReliance {
   ///
   /// A system declares its safety for all scenarios, so a violation without faults is a bug as a
   /// rule. It counts as reliance only if it is steady, and the scenario's faults prevent it.
-  init?(of property: String, in scenario: Scenario, _ request: RunRequest, _ rerunner: Rerunner) {
+  init?(
+    of property: String, in scenario: Scenario, drawnFrom source: ScenarioCase,
+    _ request: RunRequest, _ rerunner: Rerunner
+  ) {
     let system = rerunner.system.variant(for: scenario)
     isProgress = system.demand(scenario, property).isProgress
     guard property != Panic.property, scenario.schedule == nil,
@@ -43,6 +48,11 @@ struct FaultReliance {
       let bare = verdicts(in: scenario.withoutAnyFault, seeds: Self.seedCount) { $0 }
       failsWithoutFaults = bare.contains(where: failures.contains)
       guard failsWithoutFaults || bare.allSatisfy({ $0 == .vacuous }) else { return nil }
+      if !failsWithoutFaults, source.hasDraws {
+        otherDraws = request.seed.seeds(at: 0..<Self.seedCount).compactMap {
+          try? source.samplingRandomFields(seed: $0).scenario
+        }
+      }
     } else {
       failsWithoutFaults = true
       guard verdicts(in: scenario, seeds: 1, until: { $0 }) == [.holds],
@@ -55,7 +65,9 @@ struct FaultReliance {
 
   /// The scenario's own faults that a milder run must keep.
   func faults(among own: [FaultItem]) -> [FaultItem] {
-    Self.faults(among: own, forProgress: isProgress)
+    Self.faults(among: own, forProgress: isProgress).filter { fault in
+      otherDraws.allSatisfy { $0.faultItems.contains(fault) }
+    }
   }
 
   /// Safety cannot rely on a fault that comes by chance.

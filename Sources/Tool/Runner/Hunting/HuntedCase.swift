@@ -270,8 +270,7 @@ struct HuntedCase: Sendable {
     run.omitted = (written.properties + (world?.leftOut ?? [])).filter {
       !scenario.properties.contains($0)
     }
-    run.demandsProgress = demandsProgress
-    run.isSmall = world != nil
+    (run.demandsProgress, run.isSmall) = (demandsProgress, world != nil)
     run.ownFaults = written.faultItems
     if written.liveness == nil, run.scenario?.liveness != nil, let load = run.record?.load {
       // The later answers have come without the scenario's faults.
@@ -359,7 +358,7 @@ struct HuntedCase: Sendable {
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
     return FaultReliance(
-      of: property, in: scenario, simulator.request(for: scenario, seed: seed),
+      of: property, in: scenario, drawnFrom: plain, simulator.request(for: scenario, seed: seed),
       simulator.rerunner(for: scenario, purpose: property))
   }
 

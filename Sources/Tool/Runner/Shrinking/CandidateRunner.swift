@@ -81,7 +81,9 @@ struct CandidateRunner {
     run.keptFaults =
       scenarioCase.scenario.bug != nil
       ? scenarioCase.scenario.keptFaults
-      : FaultReliance(of: property, in: scenario, .init(seed: seed, crypto: .ideal), rerunner)?
+      : FaultReliance(
+        of: property, in: scenario, drawnFrom: scenarioCase, .init(seed: seed, crypto: .ideal),
+        rerunner)?
         .faults(among: scenario.faultItems) ?? []
     return run.withOwnSchedule
   }
