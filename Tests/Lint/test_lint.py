@@ -117,7 +117,8 @@ class LintTests(unittest.TestCase):
         shutil.copytree(ROOT / GO / "build", self.tree / GO / "build")
         self.write({f"{GO}/go.mod": (ROOT / GO / "go.mod").read_text()})
         builder = self.tree / GO / "build/main.go"
-        builder.write_text(builder.read_text().replace('"net.go"', '"net.go", "sort.go"'))
+        entries = '"sort.go": "sort/nocturne.go", "net.go":'
+        builder.write_text(builder.read_text().replace('"net.go":', entries))
         head = '//go:build nocturne\n\npackage nocturne\nimport "runtime"\nvar _ = runtime.Sim.Me\n'
         self.write({f"{GO}/new.go": head + GO_FLAW.format("New")})
         for name in ("sort", "unlisted"):
