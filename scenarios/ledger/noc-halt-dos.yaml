@@ -77,7 +77,7 @@ cases:
       properties: [L1]
     expect: {L1: presumably-violated, completed: 19}
 
-  # Two of four gateways are Byzantine, so a halt is justified.
+  # Two of four gateways are Byzantine, so a halt is justified. It comes before any request completes.
   - name: published-beyond-the-bound
     set:
       variant: published
@@ -85,4 +85,4 @@ cases:
       byzantine: [{nodes: replicas 2..3, behaviours: [falseHalt]}]
       duration: 31 s
       properties: [NoFalseHalt]
-    expect: {NoFalseHalt: holds}
+    expect: {NoFalseHalt: holds, completed: 0}
