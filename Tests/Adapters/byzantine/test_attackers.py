@@ -60,7 +60,7 @@ formulas: {One: "G (count v: decided(value: v) <= 1)"}
 """
 TWIN = "--set=byzantine=[{nodes: replica 0, behaviours: [twins]}]"
 HONEST = ("--set=roles.node.count=3", "--set=roles.attacker.byzantine=true")
-ALTERED = (*HONEST, "--role=attacker=" + shlex.join([sys.executable, "./n.py"]))
+ALTERED = (*HONEST, "--role=attacker=" + shlex.join([sys.executable, "-B", "n.py"]))
 
 
 class PartitionTests(test_verdicts.NodeTest):
