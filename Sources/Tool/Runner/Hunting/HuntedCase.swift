@@ -262,15 +262,15 @@ struct HuntedCase: Sendable {
       ? runWithProgress(scenario, order.recipe, simulate: simulate) : simulate(onlySafety(scenario))
     if !demandsProgress { run.violations.removeAll { $0.verdict == .presumablyViolated } }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
-      record.ending.limit != nil,
-      record.events < simulator.maxEventsInDuration
+      record.ending.limit != nil, record.events < simulator.maxEventsInDuration
     {
       run.undecided = due
     }
     run.omitted = (written.properties + (world?.leftOut ?? [])).filter {
       !scenario.properties.contains($0)
     }
-    (run.demandsProgress, run.isSmall) = (demandsProgress, world != nil)
+    run.demandsProgress = demandsProgress
+    run.isSmall = world != nil
     run.ownFaults = written.faultItems
     if written.liveness == nil, run.scenario?.liveness != nil, let load = run.record?.load {
       // The later answers have come without the scenario's faults.
