@@ -24,6 +24,8 @@ package struct CaseAccount: Canonical {
   private var listed: [ListedFault] = []
   /// The kinds of fault that have acted, sorted.
   private var kinds: [String] = []
+  /// The modules whose mappings have refused a run, each with a reason.
+  private var refused: [Requirement] = []
   private var hasFailure = false
   private var hasRequest = false
   private var hasMissedRequest = false
@@ -41,7 +43,7 @@ package struct CaseAccount: Canonical {
 
   /// The account of one run.
   package init(_ record: RunRecord) {
-    self.init(verdicts: record.properties.map { ($0.name, $0.result.verdict) })
+    self.init(verdicts: record.properties.map { ($0.name, $0.result.verdict) }, specs: record.specs)
     var faults = record.listedFaults
     for index in faults.indices where !record.drawn.isEmpty {
       faults[index].restoreNumber(after: record.drawn)
@@ -61,14 +63,17 @@ package struct CaseAccount: Canonical {
 
   /// The account of a complete search, which counts as one run.
   package init(_ search: ModelCheckResult) {
-    self.init(verdicts: search.properties.map { ($0.name, $0.verdict) })
+    self.init(verdicts: search.properties.map { ($0.name, $0.verdict) }, specs: search.specs)
     ListedFault.merge(search.listedFaults, into: &listed)
     hasRequest = true
     hasAnswer = search.hasAnswer
   }
 
-  private init(verdicts: [(property: String, verdict: Verdict)]) {
+  private init(verdicts: [(property: String, verdict: Verdict)], specs: [SpecResult]) {
     runs = 1
+    refused = specs.filter(\.isRefused).sorted { $0.name < $1.name }.map {
+      Requirement($0.property, uncheckedBecause: "\($0.name) is not checked: \($0.refusals[0])")
+    }
     exercised = verdicts.filter { ![.vacuous, .inconclusive].contains($1) }.map(\.property).sorted()
     vacuous = verdicts.filter { $1 == .vacuous }.map(\.property).sorted()
     hasFailure = verdicts.contains { $1 == .violated || $1 == .presumablyViolated }
@@ -80,6 +85,10 @@ package struct CaseAccount: Canonical {
     vacuous = Self.union(vacuous, other.vacuous)
     kinds = Self.union(kinds, other.kinds)
     ListedFault.merge(other.listed, into: &listed)
+    if refused != other.refused {
+      refused.merge(other.refused, by: \.subject) { $0.reason = min($0.reason, $1.reason) }
+      refused.sort { $0.subject < $1.subject }
+    }
     hasFailure = hasFailure || other.hasFailure
     hasRequest = hasRequest || other.hasRequest
     hasMissedRequest = hasMissedRequest || other.hasMissedRequest
@@ -105,7 +114,7 @@ package struct CaseAccount: Canonical {
     let idle = listed.filter { demands.requires($0) && !($0.isRole && hasFailure) }
     let all =
       demands.impossible + idle.compactMap { $0.gap(after: runs) } + lostEvents(demands)
-      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands))
+      + (hasFailure ? [] : lackOfAnswers(demands) + idleNeeds(demands) + uncheckedModules(demands))
       + unexercisedProperties(demands)
     return all.isEmpty && !hasFailure ? lackOfAnyProperty(demands) : all
   }
@@ -120,6 +129,10 @@ package struct CaseAccount: Canonical {
       Requirement($0, uncheckedBecause: "no run without a known panic has checked \($0)")
     } + (open.isEmpty ? [] : [Requirement("progress", uncheckedBecause: reason)])
       + idle.map { Requirement($0, uncheckedBecause: "\($0) is vacuous") }
+  }
+
+  private func uncheckedModules(_ demands: CaseDemands) -> [Requirement] {
+    refused.filter { demands.requiresModules && !(exercised + vacuous).contains($0.subject) }
   }
 
   private func lackOfAnswers(_ demands: CaseDemands) -> [Requirement] {

@@ -35,6 +35,8 @@ package struct CaseDemands: Sendable {
   package var requiresRoles = false
   /// Whether some request must get an answer.
   package var requiresAnswer = false
+  /// Whether some run must be checked against each module that was asked for.
+  package var requiresModules = true
   package var events: Events?
   /// The reasons why no run can check what the case asks for.
   package var impossible: [Requirement] = []

@@ -62,6 +62,7 @@ struct LedgerMappingTests {
     let answer = try TemporaryFolder().run(
       "n: 1\nclients: {count: 2, load: {rate: 1/s, commands: 251}}\nduration: 2 s\n", "--spec")
     #expect(answer.output.contains("EventLedger is NOT checked: the clients' 'commands'"))
-    #expect(answer.output.contains("Hysteresis is NOT checked: 'modes' is off"))
+    #expect(answer.output.hasPrefix("INCONCLUSIVE") && answer.exit == .inconclusive)
+    #expect(!answer.output.contains("Hysteresis"), "'modes' is off, so this module does not apply")
   }
 }

@@ -200,6 +200,10 @@ struct MergeTest<N: Node> {
 extension ClusterSystem {
   /// Tests a sample of the states that the searches so far have merged.
   package func testMergedStates(shouldStop: () -> Bool) -> MergeVerdict {
-    shared { $0.typed.nodes.testMergedStates(shouldStop: shouldStop) }
+    shared { tables in
+      let ofNodes = tables.typed.nodes.testMergedStates(shouldStop: shouldStop)
+      guard case .agrees = ofNodes else { return ofNodes }
+      return tables.typed.monitors.testMergedStates(shouldStop: shouldStop) ?? ofNodes
+    }
   }
 }

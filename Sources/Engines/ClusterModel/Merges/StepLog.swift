@@ -18,7 +18,9 @@ struct StepLog {
   var isOn = true
 
   /// The limit on the steps. It bounds the memory at about 50 MB.
-  private var capacity: Int { untrustedType == nil ? 20_000 : 1_000_000 }
+  static let maxSteps = 1_000_000
+
+  private var capacity: Int { untrustedType == nil ? 20_000 : Self.maxSteps }
 
   mutating func add(_ results: [StepResult], of event: Event, at source: UInt32, tick: UInt32) {
     guard isOn, steps.count < capacity, event.kind != .crash else { return }

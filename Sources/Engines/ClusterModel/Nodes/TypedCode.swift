@@ -103,6 +103,8 @@ protocol AnyMonitorStates: AnyObject {
   /// Interns a step that emits the facts with these numbers.
   func batch(ofFacts ids: [UInt32]) -> UInt32
   func instances(of property: Int) -> [[UInt64]]
+  /// Returns nil if a sample of the merged states agrees with the search.
+  func testMergedStates(shouldStop: () -> Bool) -> MergeVerdict?
   func encode(into writer: inout CanonicalWriter)
   func decode(_ reader: inout CanonicalReader) throws(CanonicalError) -> Bool
 }

@@ -32,7 +32,7 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     var change: NodeChange?
   }
 
-  private struct State {
+  struct State {
     /// Nil if there are no formulas.
     var formulas: (any FormulaSetMonitoring<Fact>)?
     var others: [any SearchMonitor<Fact>] = []
@@ -52,7 +52,9 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
   private(set) var hasDiscarded = false
   private(set) var hasLastingPulse = false
   private var batches = Interner<FactBatch>()
-  private var states = Interner<State>()
+  private(set) var states = Interner<State>()
+  /// The first steps of the search, for a ``ProjectionMergeTest``.
+  private(set) var steps: [ProjectionMergeTest<Fact>.Step] = []
   /// The facts that ``LatchedFacts`` uses, by what they add to the first state.
   private var distinctFacts = Interner<EmittedFact<Fact>>()
   private let properties: [Property<Fact>]
@@ -125,6 +127,16 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     var next = states[state]
     next.lastBatch = id
     next.parent = state
+    if !advance(&next, by: id) { hasLastingPulse = true }
+    let target = intern(next)
+    if steps.count < StepLog.maxSteps {
+      steps.append(.init(source: state, batch: id, target: target))
+    }
+    return target
+  }
+
+  /// Takes a step with a batch of facts. Returns false if a pulse must last until the next step.
+  func advance(_ next: inout State, by id: UInt32) -> Bool {
     next.depth += 1
     let moment = RunPosition(step: next.depth, microseconds: 0, node: batches[id].node)
     next.formulas?.advance(to: moment)
@@ -136,8 +148,12 @@ final class MonitorStates<Fact: Canonical & Sendable>: AnyMonitorStates {
     if batches[id].change == .crash { next.formulas?.observe(.crash, at: moment) }
     next.formulas?.evaluateStep()
     // For most formulas it does not matter when a pulse ends, and ending it now saves states.
-    if !keepsLetters, next.formulas?.endPulsesIfIrrelevant() == false { hasLastingPulse = true }
-    return intern(next)
+    return keepsLetters || next.formulas?.endPulsesIfIrrelevant() != false
+  }
+
+  func testMergedStates(shouldStop: () -> Bool) -> MergeVerdict? {
+    var test = ProjectionMergeTest(self)
+    return test.run(shouldStop: shouldStop)
   }
 
   private func intern(_ state: State) -> UInt32 {

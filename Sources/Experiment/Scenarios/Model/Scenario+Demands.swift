@@ -76,8 +76,8 @@ extension Scenario {
     }
     demands.neededEntries = singleEntries.filter { fault in
       let kind = need(for: fault, forProgress: !bug.needs.contains(.lossOrDelay))
-      return bug.needs.contains { $0 == kind } && !bug.keptFaults.contains(path(of: fault))
-    }.map(path)
+      return bug.needs.contains { $0 == kind } && !bug.keptFaults.contains(path(of: .fault(fault)))
+    }.map { path(of: .fault($0)) }
     // A trap and an audit are no properties of a run.
     demands.properties = properties.filter { $0 == bug.symptom.property }
     return demands
@@ -87,8 +87,8 @@ extension Scenario {
   /// that have.
   package var singleEntries: [Fault] {
     faults.filter { fault in
-      ["byzantine", "crashes", "pauses", "partitions", "triggers"].contains(fault.field)
-        && fault.twins.isEmpty
+      ["byzantine", "crashes", "pauses", "partitions", "triggers", "rounds", "stores"]
+        .contains(fault.field) && fault.twins.isEmpty
     }
   }
 

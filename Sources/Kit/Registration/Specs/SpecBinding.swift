@@ -3,6 +3,7 @@ import NocturneDiagnostics
 import NocturneMachine
 import NocturneShippedSpecs
 import NocturneOutcomes
+import NocturneScenarios
 import NocturneTLAPlus
 
 /// A TLA+ module with a refinement mapping. ``SystemEntry/withSpec(_:)`` adds it to a system.
@@ -12,6 +13,8 @@ public struct SpecBinding: Sendable {
   private(set) var compiler: SpecCompiler
   /// A `MappingFactory` for the system's node type.
   private let factory: any Sendable
+  /// See ``SpecMapping/applies(to:)``.
+  private(set) var applies: @Sendable (Scenario) -> Bool = { _ in true }
 
   /// The name of the property that a mismatch violates.
   public var property: String { SpecResult.propertyPrefix + name }
@@ -33,6 +36,7 @@ public struct SpecBinding: Sendable {
       MappingWithHistory(history: M($0, &$1))
     }
     self.init(module, name, find, factory)
+    applies = { M.applies(to: $0) }
   }
 
   /// Binds a module of `specs/`. If the module `Run<name>` exists, that is the root module.

@@ -10,6 +10,11 @@ import NocturneScenarios
 public protocol SpecMapping: Canonical {
   associatedtype N: Node
 
+  /// Whether the scenario has the feature that the module specifies. True by default.
+  ///
+  /// `--spec` leaves out a module that does not apply. One that applies must be checked.
+  static func applies(to scenario: Scenario) -> Bool
+
   /// Returns the module's constants for a run, or refuses a scenario that the mapping cannot cover.
   ///
   /// The module is compiled once for each distinct result, so avoid values that vary with the seed.
@@ -28,6 +33,8 @@ public protocol SpecMapping: Canonical {
 }
 
 extension SpecMapping {
+  public static func applies(to scenario: Scenario) -> Bool { true }
+
   public mutating func observeCrash(of node: NodeID, _ spec: inout SpecSteps) {}
 }
 

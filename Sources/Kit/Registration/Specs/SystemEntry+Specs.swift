@@ -14,12 +14,14 @@ extension SystemEntry {
   /// Returns the modules against which a scenario's steps are checked.
   ///
   /// These are the modules that the scenario names under `properties:` or in `expectations`, which
-  /// default to its `expect:`. With `--spec`, they are all modules of the scenario's variant.
+  /// default to its `expect:`. With `--spec`, they are all modules that apply to the scenario.
   package func checkedSpecs(for scenario: Scenario, expectations: [ScenarioExpectation]? = nil)
     -> [SpecBinding]
   {
     let named = scenario.properties + (expectations ?? scenario.expectations).map(\.subject)
-    return variant(for: scenario).specs.filter { checksSpecs || named.contains($0.property) }
+    return variant(for: scenario).specs.filter {
+      checksSpecs && $0.applies(scenario) || named.contains($0.property)
+    }
   }
 
   /// Compiles modules for a scenario after its random draws, and the adversary of a model check.

@@ -73,9 +73,13 @@ extension FormulaSetMonitor {
   ///   caller must then identify the state by the full history of facts.
   package func encodeState(into writer: inout CanonicalWriter) -> Bool {
     if base.horizon > 0 || !projection.encodeState(into: &writer) { return false }
+    encodeFactsAndMonitors(into: &writer)
+    return true
+  }
+
+  package func encodeFactsAndMonitors(into writer: inout CanonicalWriter) {
     base.encodeState(into: &writer)
     for monitor in monitors { monitor.encodeState(into: &writer) }
-    return true
   }
 }
 

@@ -252,4 +252,6 @@ package protocol FormulaSetMonitoring<Fact>: Sendable {
   ///
   /// - Returns: Whether the encoding is complete.
   func encodeState(into writer: inout CanonicalWriter) -> Bool
+  /// Encodes that state without the projection's part.
+  func encodeFactsAndMonitors(into writer: inout CanonicalWriter)
 }

@@ -39,7 +39,8 @@ public protocol FactProjection<Fact>: Sendable {
   /// Whether the fact can ever affect a proposition that a formula uses. True by default.
   func isRelevant(_ fact: Fact, _ base: FactBase) -> Bool
 
-  /// Encodes the projection's state for the model checker.
+  /// Encodes the projection's state for the model checker, which tests a sample of the states that
+  /// it has merged.
   ///
   /// - Returns: Whether the encoding is complete. The default encodes nothing and returns false.
   func encodeState(into writer: inout CanonicalWriter) -> Bool

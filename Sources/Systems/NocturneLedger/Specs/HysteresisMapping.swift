@@ -21,6 +21,10 @@ struct HysteresisMapping: SpecMapping {
   /// The correct replicas that are in the first epoch.
   private var tracked = OrderedMap<NodeID, Tracked>()
 
+  static func applies(to scenario: Scenario) -> Bool {
+    LedgerFeature.modes.isEnabled(scenario.parameters)
+  }
+
   static func model(of cluster: MappedCluster<LedgerNode>) throws(SpecRefusal) -> SpecModel {
     let setup = cluster.setup
     let sound = cluster.soundReplicas

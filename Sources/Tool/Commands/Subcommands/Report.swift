@@ -48,7 +48,7 @@ extension Invocation {
       return exit
     }
     let document = results.document
-    if results.exit != .met, file != nil { console.writeErrorLine(document.results[0].verdict) }
+    if file != nil { console.writeErrorLine(document.verdict) }
     try deliver(document.render(as: form, page: results.fullReport(program.systems)), to: file)
     return results.exit
   }

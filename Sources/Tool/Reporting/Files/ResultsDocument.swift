@@ -81,6 +81,11 @@ package struct ResultsDocument {
     return (body + ["results": results.map(\.json)]).output(of: "report", exit: results[0].exit)
   }
 
+  /// The answer in one line. It names the worst result, unless several have passed.
+  package var verdict: String {
+    failed.isEmpty && results.count > 1 ? headline : results[0].verdict
+  }
+
   private var headline: String {
     let counts = results.map(\.word).withoutDuplicates.map { word in
       "\(results.count { $0.word == word }) \(word.lowercased())"

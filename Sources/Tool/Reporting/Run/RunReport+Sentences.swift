@@ -22,7 +22,8 @@ extension RunReport {
   package var conclusion: String {
     if mismatches > 0 { return "NOT DETERMINISTIC: one seed gave two different runs" }
     let isRefused = isMet && cases.flatMap(\.specs).contains(where: \.isRefused)
-    return (isMet ? word : outcomeText) + (isRefused ? ", but a module is NOT checked" : "")
+    return (isMet ? word : outcomeText)
+      + (isRefused ? ", but some runs are NOT checked against a module" : "")
   }
 
   /// The scenario, its only case, the settings and the seeds.

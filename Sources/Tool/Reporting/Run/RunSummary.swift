@@ -39,7 +39,7 @@ package struct RunSummary: Sendable {
     if report.mismatches > 0 { return report.conclusion }
     if !report.isMet { return report.outcome == .unmet ? "" : report.unchecked.first?.reason ?? "" }
     if report.cases.flatMap(\.specs).contains(where: \.isRefused) {
-      return "but a module is NOT checked"
+      return "but some runs are NOT checked against a module"
     }
     guard report.cases.contains(where: { $0.mainFailure != nil }) else {
       if report.cases.contains(where: { $0.measured.skippedSteps != nil }) {

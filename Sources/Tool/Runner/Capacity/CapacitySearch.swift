@@ -241,9 +241,13 @@ package struct CapacitySearch {
     let report = sweep.makeCaseReport(of: only, try sweep.runSeeds(seeds, of: only))
     if let failure = report.traps.first(where: { $0.child != nil }) { throw .trap(failure) }
     let system = loaded.system(of: only.scenario).variant(for: only.scenario)
+    let status = report.loadStatus(only.scenario, system, seeds: seeds)
+    // `run` tolerates lost requests unless a bound forbids them.
+    let lost = status == .unfinished ? ["censored", "missed"] : status == .shed ? ["rejected"] : []
+    let bounds = lost.flatMap { ["--set", "expect.\($0)=0"] }
     var probe = LoadProbe(
-      rate: rate, status: report.loadStatus(only.scenario, system, seeds: seeds), report: report,
-      command: CommandLineText.shellLine(loaded.source.runArguments(seeds)),
+      rate: rate, status: status, report: report,
+      command: CommandLineText.shellLine(loaded.source.runArguments(seeds) + bounds),
       held: only.scenario.fullLoadTime)
     probe.worstShare = report.worstShare
     probe.margin = report.margin(groups: groups.map(\.latencies))

@@ -238,7 +238,9 @@ package struct ScenarioCheckTarget: CheckTarget, Sendable {
     }
     record.specs += skippedSpecs
     let account = record.isComplete ? CaseAccount(record) : CaseAccount()
-    record.gaps += account.gaps(against: scenario.demandsOnSearch(check))
+    var demands = scenario.demandsOnSearch(check)
+    demands.requiresModules = chosenProperties.isEmpty
+    record.gaps += account.gaps(against: demands)
   }
 
   /// Adds `check.expect` to the record. Trace lengths are compared only if they are the shortest.
