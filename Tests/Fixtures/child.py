@@ -63,6 +63,7 @@ def misbehave(seq):
 say(
     {
         "nocturne": 1,
+        "release": "0.3.0",
         "name": "child",
         "messages": ["NUMBER"],
         "timers": ["late"],

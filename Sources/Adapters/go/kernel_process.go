@@ -12,8 +12,8 @@ import (
 )
 
 // ServerHello is the hello of RunServer. The runtime writes it, if the process is no node.
-const ServerHello = `{"nocturne":1,"name":"server","faultModel":"crash","timers":["wake"],"files":true,` +
-	`"implements":["tasks"],"program":"spawned","seeded":true}` + "\n"
+const ServerHello = `{"nocturne":1,"release":"` + release + `","name":"server","faultModel":"crash",` +
+	`"timers":["wake"],"files":true,"implements":["tasks"],"program":"spawned","seeded":true}` + "\n"
 
 // RunServer makes a node of a program that knows nothing of Nocturne. The build adds this call
 // to a main package that does not import the adapter.

@@ -95,12 +95,16 @@ func hello(system System) []byte {
 		system.Implements = append([]string{"tasks"}, system.Implements...)
 	}
 	return appendJSON(nil, struct {
-		Version int `json:"nocturne"`
+		Version int    `json:"nocturne"`
+		Release string `json:"release"`
 		System
 		Program string `json:"program,omitempty"`
 		Seeded  bool   `json:"seeded,omitempty"`
-	}{1, system, kind, hasOverlay})
+	}{1, release, system, kind, hasOverlay})
 }
+
+// release is the release of Nocturne that this adapter belongs to.
+const release = "0.3.0-dev"
 
 func (s *server) write(text []byte) {
 	if _, err := s.out.Write(append(text, '\n')); err != nil {

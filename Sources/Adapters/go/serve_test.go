@@ -56,7 +56,7 @@ func TestParameters(t *testing.T) {
 	}
 	var out bytes.Buffer
 	input := `{"seq":1,"in":"start","parameters":{"b":false,"i":4,"d":2000,"w":"y"}}`
-	want := `{"nocturne":1,"name":"test","parameters":[` +
+	want := `{"nocturne":1,"release":"` + release + `","name":"test","parameters":[` +
 		`{"about":"","default":true,"name":"b","type":"boolean"},` +
 		`{"about":"","default":3,"name":"i","type":"integer"},` +
 		`{"about":"","default":1000,"name":"d","type":"duration"},` +
@@ -230,7 +230,7 @@ func TestPrintingGoesToStandardError(t *testing.T) {
 	child := exec.Command(os.Args[0])
 	child.Env, child.Stdin, child.Stderr = []string{"BE_A_CHILD=1"}, strings.NewReader(start), &log
 	out, err := child.Output()
-	if err != nil || string(out) != `{"nocturne":1,"name":"test"}`+"\n"+`{"seq":1,"do":[]}`+"\n" ||
+	if err != nil || string(out) != `{"nocturne":1,"release":"`+release+`","name":"test"}`+"\n"+`{"seq":1,"do":[]}`+"\n" ||
 		log.String() != "printed\n\"logged\"\n" {
 		t.Errorf("error %v, output %q, log %q", err, out, &log)
 	}

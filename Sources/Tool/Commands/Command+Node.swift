@@ -55,6 +55,7 @@ extension Command {
         all.adding(others.names[index], others[index])
       }
     }
+    defer { if let text = AdapterAge.warning { console.writeErrorLine("note: " + text) } }
     let external: any NodeHost
     var hosted: Program
     do throws(ChildFailure) {

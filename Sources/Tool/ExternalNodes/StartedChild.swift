@@ -19,6 +19,7 @@ package struct StartedChild {
     child = try Child(command)
     microseconds = ProcessClock.elapsedMicroseconds - start
     do { hello = try Hello(child.hello) } catch {
+      AdapterAge.noteSymptom()
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
     if !command.roles.isEmpty, !hello.isProgram {

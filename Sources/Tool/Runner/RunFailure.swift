@@ -98,6 +98,13 @@ public enum RunFailure: Error, CustomStringConvertible {
       .wholeFileError(path, StoredResultDiagnostic.unreadableRecord, message, hint: hint))
   }
 
+  /// Another version has stored something that this one cannot read or continue.
+  package static func otherVersionError(_ path: String, _ message: String, hint: String)
+    -> RunFailure
+  {
+    .diagnostics(.wholeFileError(path, StoredResultDiagnostic.otherVersion, message, hint: hint))
+  }
+
   /// A stored result or plan cannot be trusted.
   package static func damagedResultError(_ path: String) -> RunFailure {
     if FileSystem.isLink(path) {
@@ -105,8 +112,8 @@ public enum RunFailure: Error, CustomStringConvertible {
         path, "it is a link", hint: "a folder of results holds none; replace it by a copy")
     }
     return .storedResultError(
-      path, "the result is damaged: it was changed, or another version wrote it",
-      hint: "remove it, and run the scenario again")
+      path, "the result is damaged: one of its files was changed, cut off or removed",
+      hint: "restore it from a copy, or move it away and run the command again")
   }
 
   private static func scheduleErrorHint(_ reason: ScheduleError.Reason, _ pending: [String])

@@ -3,6 +3,7 @@ import NocturneDiagnostics
 /// The diagnostic codes for stored results.
 package enum StoredResultDiagnostic: String, DiagnosticCode {
   case unreadableRecord = "unreadable-record"
+  case otherVersion = "other-version"
   case otherResult = "other-result"
   case noSavedBug = "no-saved-bug"
 
@@ -14,6 +15,13 @@ package enum StoredResultDiagnostic: String, DiagnosticCode {
         "'replay', 'report', 'results' and 'merge' need the folder as 'run' wrote it, and 'merge' needs every shard. "
           + "The first line of run.txt is the command that makes it again.",
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
+    case .otherVersion:
+      Explanation(
+        "Another version has stored this work",
+        """
+        Every later version can report a result. Resuming and merging need the very same runs, so \
+        only the version that began the work can continue it. Nothing was changed.
+        """, example: "nocturne merge shards")
     case .noSavedBug:
       Explanation(
         "A file in the folder of bugs cannot be used",

@@ -1,4 +1,5 @@
 import NocturneCatalog
+import NocturneCryptography
 import NocturneScenarios
 import NocturneDeterminism
 import FoundationEssentials
@@ -100,7 +101,7 @@ final class StatusTests {
     try run(Self.vote)
     expectEverywhere(.unmet)
     _ = try folder.file("r/v/main/bad/1-4/result.json", "{")
-    expectEverywhere(.badInput)
+    expectEverywhere(.inconclusive)
     #expect(call("results list bad/1-4 --out @/r").output.contains("DAMAGED"))
     #expect(call("results show v/main/bad/1-4 --out @/r").exit == .badInput)
     try FileSystem.remove(root + "/v/main/bad")
@@ -108,6 +109,20 @@ final class StatusTests {
     try FileSystem.remove(root + "/v/1-4.plan.bin")
     expectEverywhere(.inconclusive)
     #expect(call("report \(good) --json").exit == .met)
+  }
+
+  @Test("A result of a later version is named, and is not called damaged")
+  func laterVersion() throws {
+    try run(sound)
+    let head = Array("nocturne record 99 9.0.0\nanything".utf8)
+    let settings = RunSettings(command: ["nocturne", "run", "w"], settings: [])
+    try ResultFolder(record: head + Hashing.blake2b(head).bytes, at: "w/1", settings: settings)
+      .write(below: root)
+    let alone = call("report @/r/w --json")
+    #expect(alone.exit == .badInput && alone.errors.contains("Nocturne 9.0.0 wrote"), "\(alone)")
+    let beside = call("report @/r --json")
+    #expect(beside.exit == .inconclusive && beside.output.contains("Nocturne 9.0.0 wrote"))
+    #expect(!(alone.errors + beside.errors).contains("damaged"))
   }
 
   @Test("A killed run is undecided, also over the results of an earlier one")
@@ -217,9 +232,10 @@ final class StatusTests {
         atPath: root + "/" + name, withDestinationPath: target)
     }
     #expect(call("results list --out @/r").output.ranges(of: "DAMAGED").count == 3)
-    for command in ["report @/r --json", "merge @/r --out @/m"] {
+    let commands = ["report @/r --json": ExitCode.inconclusive, "merge @/r --out @/m": .badInput]
+    for (command, exit) in commands {
       let answer = call(command)
-      #expect(answer.exit == .badInput && answer.errors.contains("it is a link"), "\(answer)")
+      #expect(answer.exit == exit && answer.errors.contains("it is a link"), "\(answer)")
     }
     #expect(try run(sound, "--set name=w --out @/r").exit == .inputOutput)
     #expect(try FileSystem.entryNames(in: folder.path + "/outside").isEmpty)

@@ -12,6 +12,7 @@ from types import FrameType
 from typing import Any
 
 from ._holders import is_standard
+from ._qualified import COMPREHENSIONS, qualified_name
 
 _STRING = r""""(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
 _MAX_LINES_OF_STATEMENT = 20
@@ -75,8 +76,12 @@ def _frames(stack: Iterable[tuple[FrameType, int]]) -> tuple[list[_Frame], list[
         # The caller of `serve` is no part of a step.
         if frame.f_globals.get("__name__") == f"{__package__}._serve":
             break
-        if is_users(frame.f_code.co_filename):
-            calls.append((frame, line or 0))
+        if not is_users(frame.f_code.co_filename):
+            continue
+        # From Python 3.12 on, a comprehension runs in the frame of its function.
+        if calls and calls[-1][0].f_code.co_name in COMPREHENSIONS:
+            line = calls.pop()[1]
+        calls.append((frame, line or 0))
     own = [call for call in calls if "-packages" not in call[0].f_code.co_filename] or calls
     library = calls[: calls.index(own[0])] if own else []
     return [_frame(*each) for each in library[:3]], [_frame(*each) for each in own[:3]]
@@ -84,16 +89,14 @@ def _frames(stack: Iterable[tuple[FrameType, int]]) -> tuple[list[_Frame], list[
 
 def _frame(frame: FrameType, line: int) -> _Frame:
     code, module = frame.f_code, frame.f_globals.get("__name__")
-    function = getattr(code, "co_qualname", code.co_name)
+    function = qualified_name(code)
     if module not in (None, "__main__"):
         function = f"{module}.{function}"
     lines = linecache.getlines(code.co_filename)
     if not 0 < line <= len(lines):
         return function, f"+{line - code.co_firstlineno}"
     statement = _statement(lines, line)
-    # Before Python 3.11, the name lacks the class, so an equal method of another class counts too.
-    first = code.co_firstlineno if hasattr(code, "co_qualname") else 1
-    earlier = sum(_statement(lines, each) == statement for each in range(first, line))
+    earlier = sum(_statement(lines, each) == statement for each in range(code.co_firstlineno, line))
     return function, statement + (f" #{earlier + 1}" if earlier else "")
 
 

@@ -9,6 +9,8 @@ from collections import deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
+from ._release import HELLO_HEAD
+
 if TYPE_CHECKING:
     from ._context import Context
 
@@ -217,7 +219,7 @@ class System:
         if fault_model not in ("byzantine", "crash"):
             raise ValueError(f"the fault model is byzantine or crash, not {fault_model!r}")
         hello = {
-            "nocturne": 1,
+            **HELLO_HEAD,
             "name": name,
             "about": about,
             "faultModel": fault_model,

@@ -21,6 +21,7 @@ from ._declarations import Mutant, Property
 from ._machine import USER_VARIABLES, set_variables
 from ._machine_calls import MACHINE_CALLS
 from ._panics import cause_of, panic_of
+from ._release import HELLO_HEAD
 from ._serve import _code_digest, _take_standard_streams
 from ._system import Fact
 
@@ -301,7 +302,7 @@ def serve(application: type[Application], name: str) -> None:
         if not all(isinstance(each, kind) for each in getattr(instance, field)):
             sys.exit(f"error: `{field}` must be a list of {kind.__name__}(…)")
     hello = {
-        "nocturne": 1,
+        **HELLO_HEAD,
         "application": name,
         "facts": [vars(each) for each in instance.facts],
         "properties": [each._asdict() for each in instance.properties],

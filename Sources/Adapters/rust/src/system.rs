@@ -53,6 +53,7 @@ impl System<'_> {
         let mut fields: serde_json::Map<_, _> = crate::wire::decode(&json!(self));
         fields.retain(|_, value| ![json!(null), json!(false), json!([])].contains(value));
         fields.insert("nocturne".into(), 1.into());
+        fields.insert("release".into(), env!("CARGO_PKG_VERSION").into());
         fields.into()
     }
 }

@@ -277,7 +277,7 @@ fn printing_goes_to_standard_error() {
     }
     let mut child = Command::new(env::current_exe().unwrap());
     let output = child.args(["printing", "--nocapture"]).env("AS_CHILD", "1").output().unwrap();
-    assert!(output.stdout.ends_with(b"\"nocturne\":1}\n"));
+    assert!(output.stdout.ends_with(concat!(env!("CARGO_PKG_VERSION"), "\"}\n").as_bytes()));
     assert!(output.stderr.starts_with(b"noise"));
 }
 

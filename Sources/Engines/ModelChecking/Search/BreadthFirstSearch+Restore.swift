@@ -21,10 +21,10 @@ extension BreadthFirstSearch {
       hash == Fingerprint.hash64(body)
     else { throw .damaged("head") }
     var reader = CanonicalReader(body)
-    guard (try? reader.decode(String.self)) == Self.magic,
-      let subject = try? reader.decode(String.self)
+    // Every format begins with these two, and the subject names the version.
+    guard let magic = try? reader.decode(String.self), let subject = try? reader.decode(String.self)
     else { throw .damaged("head") }
-    if subject != options.subject { throw .mismatch(subject: subject) }
+    if magic != Self.magic || subject != options.subject { throw .mismatch(subject: subject) }
     let head: CheckpointHeader?
     do { head = try readHeader(&reader) } catch { throw .damaged("head") }
     guard let head else { throw .mismatch(subject: subject) }

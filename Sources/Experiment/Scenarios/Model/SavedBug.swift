@@ -29,19 +29,24 @@ package struct SavedBug: Hashable, Sendable {
   package var keptFaults: [String] = []
   /// The number of seeds that are tried after the file's own.
   package var furtherSeeds = 100
+  /// The version that has saved it. Those before 0.3.0 left it empty.
+  package var version = ""
   /// Whether the user has accepted the bug, so that it does not fail a build.
   package private(set) var isKnown = false
 
   package var symptom: Symptom {
-    Symptom(property: property, verdict: verdict, signature: panic.isEmpty ? nil : panic)
+    get { Symptom(property: property, verdict: verdict, signature: panic.isEmpty ? nil : panic) }
+    set {
+      property = newValue.property
+      verdict = newValue.verdict
+      panic = newValue.signature ?? ""
+    }
   }
 
   private init() {}
 
   package init(_ symptom: Symptom, needs: [Need]) {
-    property = symptom.property
-    verdict = symptom.verdict
-    panic = symptom.signature ?? ""
+    self.symptom = symptom
     self.needs = needs
   }
 
@@ -58,6 +63,8 @@ package struct SavedBug: Hashable, Sendable {
       .about("The faults on which the property relies. No milder run leaves them out.")
     Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
       .about("How many seeds are tried after the file's own.")
+    Field("version", \.version, .textWithMaxLength(40), .described("one before 0.3.0"))
+      .about("The version of Nocturne that has saved it, by whose rules `panic` is read.")
     // The last line of a saved file. Because it is required, a file that is cut off is refused.
     Field("known", \.isKnown, .boolean, .required)
       .about("Whether you have accepted the bug, so that it does not fail the build.")

@@ -46,8 +46,8 @@ final class HuntJournal {
 
   /// Returns the state that the same command has left unfinished, if the hunt can go on from it.
   ///
-  /// - Throws: If that state is damaged or behind a link, or if a shard would no longer fit the
-  ///   others.
+  /// - Throws: If that state is damaged, behind a link or of another version, or if a shard would
+  ///   no longer fit the others.
   func begin() throws(RunFailure) -> HuntState? {
     let path: String
     do throws(FileError) {
@@ -57,7 +57,14 @@ final class HuntJournal {
       throw .file(error)
     }
     do { try StoredResult.checkReplaceable(path) } catch { throw .damagedResultError(path) }
-    let earlier = try StoredResult(path).hunt.flatMap(resumePoint)
+    let stored = StoredResult(path)
+    if stored.isUnreadable || stored.hunt?.record.resumePoint != nil {
+      try stored.requireOwnVersion(
+        to: "resume this hunt", otherwise: "start again with another --out or --seed")
+    }
+    let earlier = try stored.hunt.flatMap { hunt throws(RunFailure) in
+      try resumePoint(of: hunt, by: stored.otherVersion)
+    }
     // The result of an earlier merge must not pass for that of this hunt.
     if part != nil, let merged = try? folder(of: nil),
       (try? StoredResult.checkReplaceable(merged)) != nil
@@ -67,13 +74,17 @@ final class HuntJournal {
     return earlier
   }
 
-  private func resumePoint(of stored: StoredHunt) throws(RunFailure) -> HuntState? {
+  private func resumePoint(of stored: StoredHunt, by otherVersion: String?) throws(RunFailure)
+    -> HuntState?
+  {
     // A finished shard resumes at its end, so that a user can submit all shards again.
     let isReusable = part != nil && stored.record.state.report.childFailure == nil
     guard var state = stored.record.resumePoint ?? (isReusable ? stored.record.state : nil) else {
       return nil
     }
-    guard let change = stored.change(to: plan, settings, code: try code.digest()) else {
+    let digest = try code.digest()
+    let upgrade = otherVersion.map { "the version, which was \($0)," }
+    guard let change = upgrade ?? stored.change(to: plan, settings, code: digest) else {
       state.report.cpuUs = nil
       console.writeErrorLine("note: resuming after \(state.report.runs) runs, from \(stored.path)")
       return state

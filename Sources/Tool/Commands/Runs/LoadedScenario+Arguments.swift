@@ -31,16 +31,19 @@ extension LoadedScenario {
   }
 
   /// Loads the scenario of a stored plan, and verifies that it gives the same plan.
+  ///
+  /// Another version may have other digests of scenarios, so only its cases are compared.
   init(
-    _ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>, command: String = "run"
+    _ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>, command: String = "run",
+    isOfThisVersion: Bool = true
   ) throws(RunFailure) {
     let path = Path.join(folder, ResultFolder.recordFile)
     try self.init(
       stored: plan.source, path: path, seeds: plan.outline.seeds, systems, command: command)
-    if RunPlan(self) == plan { return }
+    if isOfThisVersion ? RunPlan(self) == plan : cases.count == plan.caseCount { return }
     guard host != nil else { throw .damagedResultError(folder) }
     throw .storedResultError(
-      folder, "the result was made with another program or version, or with other '--disks'",
+      folder, "the result was made with another program, or with other '--disks'",
       hint: "give the same '--node', '--role' and '--disks' as the command that made it")
   }
 }

@@ -11,6 +11,8 @@ struct RecordedRun {
   let scenarioCase: ScenarioCase
   /// The stored report, which has exactly one case.
   let report: RunReport
+  /// The version that has made it, unless that is this one.
+  let otherVersion: String?
 
   /// Loads the result folder that the command line names; nil if it names a scenario instead.
   static func loadIfResultFolder(_ arguments: ParsedArguments, _ systems: Registry<SystemEntry>)
@@ -28,17 +30,20 @@ struct RecordedRun {
         hint: "leave it out, or replay the scenario that run.txt names")
     }
     let result = StoredResult(folder)
-    if hasRecord, result.isDamaged { throw .damagedResultError(folder) }
+    if hasRecord, result.isUnreadable { throw result.error }
     guard let report = result.report, let plan = result.record?.plan else {
       throw .storedResultError(
         folder, "the folder holds no result of 'run'",
         hint: "name a scenario, or a folder such as results/<scenario>/<variant>/<case>/<seed>")
     }
-    let input = try LoadedScenario(plan, in: folder, systems)
+    let input = try LoadedScenario(
+      plan, in: folder, systems, isOfThisVersion: result.otherVersion == nil)
     guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
       firstFailingSeed(report) ?? 0 <= report.seeds.last
     else { throw .damagedResultError(folder) }
-    return RecordedRun(folder: folder, input: input, scenarioCase: scenarioCase, report: report)
+    return RecordedRun(
+      folder: folder, input: input, scenarioCase: scenarioCase, report: report,
+      otherVersion: result.otherVersion)
   }
 
   private static func firstFailingSeed(_ report: RunReport) -> UInt64? {
@@ -82,8 +87,10 @@ struct RecordedRun {
     if let recorded, recorded != digest {
       let message =
         "the run of seed \(seed) differs from the recorded one: its digest is \(digest) now"
-      let hint = "the scenario is the same, so the result was made by another build"
-      return (.unmet, makeWarning(message, hint: hint))
+      let hint =
+        otherVersion.map { "Nocturne \($0) made the result, and only that version repeats its run" }
+        ?? "the scenario is the same, so the result was made by another build"
+      return (otherVersion == nil ? .unmet : .inconclusive, makeWarning(message, hint: hint))
     }
     guard isWhole, !report.isMet, replay.isMet else { return nil }
     let message = "seed \(seed) passes, but the recorded result is \(report.conclusion)"

@@ -8,7 +8,8 @@ struct ResultRow {
   /// The path below the folder of results.
   let path: String
   let exit: ExitCode
-  private(set) var isDamaged = false
+  /// The word for a result that cannot be read.
+  private(set) var obstacle: String?
   private(set) var seeds: UInt64?
   /// The names of the violated properties, joined by spaces.
   private(set) var violated: String?
@@ -31,10 +32,8 @@ struct ResultRow {
     let tree = ResultTree(root, console)
     var rows: [String: ResultRow] = [:]
     for entry in tree.entries.withoutMergedShards {
-      if case .plan? = entry.record?.content { continue }
-      if entry.isDamaged {
-        console.writeErrorLine("warning: '\(entry.path)' is damaged, or of another version")
-      }
+      if entry.isPlan { continue }
+      if entry.isUnreadable { console.writeErrorLine("warning: " + entry.problem) }
       rows[entry.path] = row(of: entry, path: relative(entry.path))
     }
     for gap in tree.gaps {
@@ -45,7 +44,10 @@ struct ResultRow {
   }
 
   private static func row(of entry: StoredResult, path: String) -> ResultRow {
-    if entry.isDamaged { return ResultRow(path: path, exit: .badInput, isDamaged: true) }
+    if entry.isUnreadable {
+      let word = entry.version == nil ? "DAMAGED" : "UNREADABLE"
+      return ResultRow(path: path, exit: .badInput, obstacle: word)
+    }
     let document = entry.decodeResult(as: Document.self)
     let properties = document?.cases?.first?.properties ?? document?.properties ?? []
     let violated =
@@ -61,7 +63,7 @@ struct ResultRow {
     switch exit {
     case .met: "yes"
     case .inconclusive: "undecided"
-    default: isDamaged ? "DAMAGED" : "NO"
+    default: obstacle ?? "NO"
     }
   }
 

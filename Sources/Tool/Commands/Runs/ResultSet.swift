@@ -9,8 +9,10 @@ struct ResultSet {
   let name: String
   private(set) var runs: [ResultTree.MergedRun] = []
   let document: ResultsDocument
+  /// The versions that have written the runs.
+  private(set) var versions: [String] = []
 
-  /// - Throws: If an operand has no result, or a damaged one.
+  /// - Throws: If an operand has no result, or if none of the results can be read.
   init(_ roots: [String], _ console: any Console) throws(RunFailure) {
     name = roots.joined(separator: " ")
     var others: [StoredResult] = []
@@ -20,8 +22,10 @@ struct ResultSet {
         throw .damagedResultError(folder)
       }
       let tree = ResultTree(folder, console)
-      if let damaged = tree.entries.first(where: \.isDamaged) {
-        throw .damagedResultError(damaged.path)
+      if roots.count == 1, let named = tree.entries.first(where: { $0.isNamed(by: root) }),
+        named.isUnreadable
+      {
+        throw named.error
       }
       if tree.entries.isEmpty {
         throw .storedResultError(
@@ -32,6 +36,14 @@ struct ResultSet {
       others += UnfinishedCommand.all(
         beside: folder, references: tree.entries.compactMap(\.record?.plan.source.reference))
     }
+    let unreadable = others.filter(\.isUnreadable)
+    if let first = unreadable.first, others.allSatisfy({ $0.isUnreadable || $0.isPlan }) {
+      throw first.error
+    }
+    for entry in unreadable { console.writeErrorLine("warning: \(entry.problem)") }
+    let notes = others.filter { !$0.isUnreadable }.compactMap(\.note).withoutDuplicates
+    for note in notes { console.writeErrorLine("note: " + note) }
+    versions = others.filter { $0.report != nil }.compactMap(\.version).withoutDuplicates
     for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
       console.writeErrorLine(
         "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
@@ -43,12 +55,13 @@ struct ResultSet {
       ReportedResult($0.report, at: $0.path, exit: ExitCode($0.report).rawValue)
     }
     for entry in others.withoutMergedShards
-    where seen.insert(entry.digest ?? entry.resultJSON).inserted {
+    where seen.insert(entry.isUnreadable ? entry.path : entry.digest ?? entry.resultJSON).inserted {
       if let result = entry.reported { results.append(result) }
     }
     if results.isEmpty { throw .damagedResultError(roots[0]) }
     document = ResultsDocument(
-      ExitCode.allCases.reversed().flatMap { exit in results.filter { $0.exit == exit.rawValue } })
+      ExitCode.allCases.reversed().flatMap { exit in results.filter { $0.exit == exit.rawValue } },
+      notes: notes)
   }
 
   /// The exit code of the worst result.
@@ -73,6 +86,10 @@ extension StoredResult {
 
   /// Nil for the cases and plans of `run`, which count together.
   fileprivate var reported: ReportedResult? {
+    if isUnreadable {
+      return ReportedResult(
+        name: "unreadable " + path, text: problem, at: path, exit: exit.rawValue)
+    }
     if let hunt {
       var report = hunt.record.state.report
       if isShard { report.gaps.append(Requirement("the shards", uncheckedBecause: Self.unmerged)) }
@@ -96,6 +113,26 @@ extension StoredResult {
       text: fields?.error ?? readTextFile("report.txt"), at: path, exit: exit.rawValue)
   }
 
+  /// Says in one line why it ``isUnreadable``.
+  var problem: String {
+    let reason = version.map { "Nocturne \($0) wrote it in another format" }
+    return "'\(path)' cannot be read: "
+      + (reason ?? (FileSystem.isLink(path) ? "it is a link" : "it is damaged"))
+  }
+
+  /// Says what a result of an earlier release lacks.
+  fileprivate var note: String? {
+    guard record != nil, let format = RecordFormat.released.first(where: { $0.version == version })
+    else { return nil }
+    return "Nocturne \(format.version) wrote results here. It did not record \(format.lacks)."
+  }
+
+  var isPlan: Bool { if case .plan? = record?.content { true } else { false } }
+
+  fileprivate func isNamed(by operand: String) -> Bool {
+    FileSystem.realPath(of: path) == FileSystem.realPath(of: operand)
+  }
+
   private static let unmerged = "the shards are not merged"
 
   var isShard: Bool {
@@ -104,8 +141,10 @@ extension StoredResult {
 
   /// The exit code of its command. A shard never passes, because only `merge` gives the verdicts.
   var exit: ExitCode {
-    if isDamaged { return .badInput }
     struct Status: Decodable { let exit: Int32 }
+    if isUnreadable {
+      return decodeResult(as: Status.self)?.exit == ExitCode.unmet.rawValue ? .unmet : .inconclusive
+    }
     let own: ExitCode =
       switch record?.content {
       case .result(let report)?: ExitCode(report)

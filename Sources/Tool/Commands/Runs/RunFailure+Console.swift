@@ -31,7 +31,10 @@ extension RunFailure {
     exit: ExitCode, diagnostics: [Diagnostic]
   ) {
     let printed = writeDiagnostics(console)
-    UnfinishedCommand(arguments)?.fail(description, printed.exit)
+    // The work of another version stays as it is, and cannot pass until that version finishes it.
+    if printed.diagnostics.first?.code != StoredResultDiagnostic.otherVersion.rawValue {
+      UnfinishedCommand(arguments)?.fail(description, printed.exit)
+    }
     return printed
   }
 

@@ -20,7 +20,33 @@ struct StoredResult {
   /// The digest of the record's file; nil without one.
   private(set) var digest: String?
 
-  var isDamaged: Bool { !isSealed || digest != nil && record == nil }
+  /// The version that has written it; nil if it is damaged.
+  private(set) var version: String?
+
+  /// Whether it is damaged, or in a format that this version does not know.
+  var isUnreadable: Bool { version == nil || hasUnknownFormat }
+  private var hasUnknownFormat = false
+
+  /// The version that has written it, unless that is this one.
+  var otherVersion: String? { version == ProductVersion.text ? nil : version }
+
+  /// Says why it ``isUnreadable``.
+  var error: RunFailure {
+    guard let version else { return .damagedResultError(path) }
+    return .otherVersionError(
+      path, "Nocturne \(version) wrote this result, in a format that this version cannot read",
+      hint: "use that version, or a later one")
+  }
+
+  /// Throws if another version has written it, because its runs may differ from today's.
+  ///
+  /// - Parameter work: What the command would do, such as `merge this shard`.
+  func requireOwnVersion(to work: String, otherwise: String) throws(RunFailure) {
+    guard let version = otherVersion else { return }
+    throw .otherVersionError(
+      path, "only Nocturne \(version) can \(work), because that version has written it",
+      hint: "use Nocturne \(version), or \(otherwise)")
+  }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
   var report: RunReport? {
@@ -47,9 +73,24 @@ struct StoredResult {
       isSealed = true
       bytes = Self.readRegularFile(path) ?? []
     }
-    guard isSealed, let bytes else { return }
-    record = ResultRecord.decodeFile(bytes)
+    guard isSealed else { return }
+    guard let bytes else {
+      struct Head: Decodable { let schema: Int, version: String }
+      let head = decodeResult(as: Head.self)
+      version = head?.version
+      hasUnknownFormat = head?.schema != JSONObject.schema
+      return
+    }
     digest = Hashing.blake2b(bytes).hex
+    switch ResultRecord.read(bytes) {
+    case .record(let record, let version):
+      self.record = record
+      self.version = version
+    case .unknownFormat(let version):
+      self.version = version
+      hasUnknownFormat = true
+    case .damaged: break
+    }
   }
 
   private init(link path: String) { self.path = path }

@@ -25,10 +25,11 @@ extension Invocation {
     for root in arguments.operands {
       let before = found.count + hunts.count
       for entry in StoredResult.loadAll(below: root) {
-        if entry.isDamaged,
-          Path.name(of: entry.path).hasPrefix("shard-") || FileSystem.isLink(entry.path)
+        if entry.isShard || Path.name(of: entry.path).hasPrefix("shard-")
+          || FileSystem.isLink(entry.path)
         {
-          throw .damagedResultError(entry.path)
+          try entry.requireOwnVersion(to: "merge this shard", otherwise: "run all shards again")
+          if entry.isUnreadable { throw entry.error }
         }
         if let hunt = entry.hunt, hunt.record.part != nil { hunts.append(hunt) }
         guard let record = entry.record, case .shard(let shard) = record.content else { continue }

@@ -10,7 +10,7 @@ extension Subcommand {
     details: """
       RESULT is a folder with the results of any commands. The name of a scenario stands for \
       results/<scenario>. The page goes to report.html unless --out says otherwise; other forms are printed. \
-      The exit code is that of the worst result, and at least 2 if planned work is missing. With --compare it is also 1 if RESULT \
+      The exit code is that of the worst result, and at least 2 if planned work is missing or a result cannot be read. With --compare it is also 1 if RESULT \
       is slower than the baseline, and 2 if that cannot be decided.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many),
@@ -97,7 +97,10 @@ extension ResultSet {
       }
       commands.append(ShellQuoting.commandLine(plan.command))
       if diagrams.count >= 3 { continue }
-      if let input = try? LoadedScenario(run.plan, in: run.path, systems) {
+      // Another version's seed may give another run today.
+      if versions == [ProductVersion.text],
+        let input = try? LoadedScenario(run.plan, in: run.path, systems)
+      {
         diagrams += input.diagrams(of: run.report)
       } else {
         diagrams += run.report.cases.compactMap { item in
@@ -105,7 +108,9 @@ extension ResultSet {
         }.prefix(3)
       }
     }
-    return FullReport(report, commands: commands, diagrams: diagrams)
+    var page = FullReport(report, commands: commands, diagrams: diagrams)
+    page.versions = versions
+    return page
   }
 
   /// The figures to compare.

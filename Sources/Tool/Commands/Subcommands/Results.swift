@@ -44,7 +44,7 @@ extension Invocation {
         hint: "'nocturne results list' prints the paths")
     }
     let result = StoredResult(Path.join(root, rows[0].path))
-    if result.isDamaged { throw .damagedResultError(result.path) }
+    if result.isUnreadable { throw result.error }
     let text = result.readTextFile(arguments.has(.json) ? "result.json" : "report.txt")
     if text.isEmpty {
       throw error("the run has no result yet", hint: "run it again, or merge its shards")

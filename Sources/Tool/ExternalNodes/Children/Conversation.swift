@@ -145,6 +145,7 @@ final class Conversation {
 
   /// Fails because of a mistake in the last reply.
   func fail(_ error: WireError, in line: [UInt8]) {
+    AdapterAge.noteSymptom()
     var failure = ChildFailure(error, in: line, called: "reply")
     failure.details.insert("input: " + excerpt(lastInput), at: 0)
     fail(failure)
@@ -242,6 +243,7 @@ final class Conversation {
       }
       return output
     } catch {
+      if error.kind == .exited { AdapterAge.noteSymptom() }
       failure = error
       return nil
     }

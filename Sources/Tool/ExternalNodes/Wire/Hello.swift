@@ -19,7 +19,7 @@ final class Hello: Sendable {
 
   /// The fields of a hello. ``Declarations`` reads those from `implements` on.
   enum Key: String, CaseIterable {
-    case nocturne, name, application, about, faultModel, messages, timers
+    case nocturne, release, name, application, about, faultModel, messages, timers
     case stores, facts, parameters, clients, connections, `operator`, files
     case resigns, program, seeded, implements, properties, mutants, costs
     case counters, gauges, stages, phases, deadline, tuning, spec
@@ -27,7 +27,7 @@ final class Hello: Sendable {
   }
 
   private enum ApplicationKey: String, CaseIterable {
-    case nocturne, application, facts, properties, mutants
+    case nocturne, release, application, facts, properties, mutants
   }
 
   static let version: UInt64 = 1
@@ -113,12 +113,6 @@ final class Hello: Sendable {
     isProgram =
       try field[.program]?.word("the kind of program", among: ["spawned", "forked"]) != nil
     isSeeded = try field[.seeded]?.flag() ?? false
-    if isProgram, let old = field[.messages]?.parts.first(where: { $0.isString("UDP") }) {
-      throw old.error(
-        "Nocturne uses the name 'UDP' itself",
-        hint:
-          "if your adapter is from an older version, take the one that 'nocturne new system' makes")
-    }
     let (packets, resend) =
       isProgram ? (Packet.labels, [NodeRole.timerName, StreamEnd.timerName]) : ([], [])
     messages = try Self.readNames(field[.messages], taken: added + packets) + packets
@@ -155,7 +149,16 @@ final class Hello: Sendable {
       throw json.error("the first line must be a hello, with the field \"nocturne\"")
     }
     guard version.number == Self.version else {
-      throw version.error("this program speaks only version \(Self.version) of the wire protocol")
+      let release = (try? json["release"]?.string("")).map { "Nocturne \($0)" }
+      throw version.error(
+        "this program speaks only version \(Self.version) of the wire protocol",
+        hint: release.map { "the adapter is from \($0); use that version, or " + AdapterAge.remedy }
+      )
+    }
+    if let release = json["release"] {
+      _ = try release.string("\"release\"")
+    } else {
+      AdapterAge.noteHelloWithoutRelease()
     }
     return json
   }

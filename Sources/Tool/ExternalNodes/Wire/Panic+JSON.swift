@@ -3,6 +3,7 @@ import NocturneKit
 extension Panic {
   /// Reads the `panic` of a node or an application: a text, or an object that also has frames.
   init(wire json: JSON) throws(WireError) {
+    if json["frames"] == nil { AdapterAge.noteSymptom() }
     if json.isString {
       self.init(try json.string("\"panic\""))
       return

@@ -147,7 +147,8 @@ package struct ResultFolder: Sendable {
 
   private init(_ path: String, _ settings: RunSettings, _ files: [File]) {
     self.path = path
-    let command = ChecksumLine.appendingChecksum(settings.text, comment: "#", with: files)
+    let command = ChecksumLine.appendingChecksum(
+      settings.text + ProductVersion.comment, comment: "#", with: files)
     self.files = [File(Self.commandFile, command)] + files
   }
 }

@@ -8,10 +8,14 @@ package struct ResultsDocument {
   /// The cases of all runs in one report; nil if no case has a result.
   package let run: RunReport?
   private let hunts: HuntDocument
+  private let notes: [String]
 
-  /// - Parameter results: At least one result, the worst first.
-  package init(_ results: [ReportedResult]) {
+  /// - Parameters:
+  ///   - results: At least one result, the worst first.
+  ///   - notes: Sentences about what results of earlier versions lack.
+  package init(_ results: [ReportedResult], notes: [String] = []) {
     self.results = results
+    self.notes = notes
     var runs: [(report: RunReport, path: String)] = []
     var hunts: [(report: HuntReport, command: String)] = []
     for result in results {
@@ -78,7 +82,8 @@ package struct ResultsDocument {
     let body =
       run.map { $0.json(isMet: failed.isEmpty) + ofHunts }
       ?? (hunts.reports.count == 1 ? hunts.json : ofHunts) + met
-    return (body + ["results": results.map(\.json)]).output(of: "report", exit: results[0].exit)
+    return (body + ["results": results.map(\.json), "notes": notes.unlessEmpty]).output(
+      of: "report", exit: results[0].exit)
   }
 
   /// The answer in one line. It names the worst result, unless several have passed.
@@ -106,6 +111,7 @@ package struct ResultsDocument {
         }
       }
     }
+    for note in notes { Block.paragraph(note) }
   }
 
   private var overview: Block {

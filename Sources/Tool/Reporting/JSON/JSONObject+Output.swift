@@ -5,9 +5,15 @@ import NocturneOutcomes
 package enum ProductVersion {
   /// A semantic version. A breaking change to the command line or its JSON raises the major number.
   package static let text = "0.3.0-dev"
+
+  /// The line that names this version in a stored text.
+  package static let comment = "# Written by Nocturne \(text).\n"
 }
 
 extension JSONObject {
+  /// The number of the form of all documents. They may gain keys under one number.
+  package static let schema = 1
+
   /// Returns a command's whole `--json` output: these keys, inside those that all commands have.
   ///
   /// `command` is nil if the command line had no subcommand.
@@ -16,7 +22,7 @@ extension JSONObject {
     isPretty: Bool = false
   ) -> String {
     let head: JSONObject = [
-      "schema": 1, "command": command, "version": ProductVersion.text, "exit": Int(exit),
+      "schema": Self.schema, "command": command, "version": ProductVersion.text, "exit": Int(exit),
     ]
     return (head + self + ["findings": diagnostics]).jsonText(isPretty: isPretty)
   }

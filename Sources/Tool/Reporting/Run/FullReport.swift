@@ -17,6 +17,8 @@ package struct FullReport {
   private let commands: [String]
   private let diagrams: [(name: String, diagram: SpaceTimeDiagram)]
   private let cases: [CaseTopics]
+  /// The versions that have made the runs.
+  package var versions = [ProductVersion.text]
 
   /// Creates the report. `commands` reproduce it. Each diagram is named after its case.
   package init(
@@ -252,7 +254,7 @@ package struct FullReport {
       Block.row("verified", "\(report.verified, of: "run") repeated in another process: \(result)")
     }
     Block.row("scenario", report.scenarioDigest)
-    Block.row("nocturne", ProductVersion.text)
+    Block.row("nocturne", versions.joined(separator: ", "))
     Block.gap
     let samples =
       most == 1 ? "one seed is one sample" : "\(from)\(most, of: "seed")\(each) are samples"

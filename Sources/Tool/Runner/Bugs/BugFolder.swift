@@ -59,7 +59,7 @@ package struct BugFolder: Sendable {
         throw input.refusal(
           "a trap ends every hunt, so it cannot be known", hint: "fix this bug first")
       }
-      return (input, bug)
+      return (input, input.currentBug ?? bug)
     }
   }
 
@@ -86,11 +86,11 @@ package struct BugFolder: Sendable {
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
         String(decoding: text, as: UTF8.self).contains(/known.?: *(?!false)\w/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
-        let bug = other.bug, bug.isKnown
+        other.bug?.isKnown == true, let bug = other.currentBug
       else { return nil }
       return (other, bug)
     }
-    files = (input.bug.map { [(input, $0)] } ?? []) + others
+    files = (input.currentBug.map { [(input, $0)] } ?? []) + others
   }
 
   /// Changes whenever the content of a file does.

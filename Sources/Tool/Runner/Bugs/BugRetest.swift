@@ -148,7 +148,7 @@ extension LoadedScenario {
   package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
     -> LoadedScenario
   {
-    guard let bug else { return self }
+    guard let bug = currentBug else { return self }
     let known = known ?? BugFolder(around: self, in: nil).knownBugs(jobs: jobs, auditor: auditor)
     let retest = BugRetest(bug, in: self, among: known, jobs: jobs, auditor: auditor)
     let seed = retest.failing?.seed ?? retest.ownBug?.seed ?? seeds.first

@@ -1,6 +1,7 @@
 import NocturneKit
 import NocturneDiagnostics
 import NocturneHost
+import NocturneReporting
 import NocturneModelChecking
 import Synchronization
 
@@ -91,11 +92,7 @@ package struct CheckpointFolder: Sendable {
     case .damaged(let file):
       .diagnostics(
         fileError(file, .damaged, "this part of the checkpoint is damaged", hint: restart))
-    case .mismatch(let owner):
-      .diagnostics(
-        fileError(
-          "head", .fromAnotherSearch, "the checkpoint belongs to another search",
-          hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
+    case .mismatch(let owner): mismatchError(owner)
     case .unsupportedForCompoundSearch:
       unsupportedSearchError(
         subject, "a scenario's search with partial-order reduction cannot be saved",
@@ -105,6 +102,21 @@ package struct CheckpointFolder: Sendable {
         subject, "only temporal formulas are checked, and their graph is not saved",
         hint: "check a state property too, or leave '--\(optionName)' out")
     }
+  }
+
+  /// - Parameter owner: The command of the saved search, with the version as its second word.
+  private func mismatchError(_ owner: String) -> RunFailure {
+    if let version = owner.split(separator: " ").dropFirst().first, version != ProductVersion.text {
+      return .otherVersionError(
+        path,
+        "only Nocturne \(version) can resume this search, because that version has written it",
+        hint: "use Nocturne \(version), or start again with '--checkpoint' and another folder")
+    }
+    return .diagnostics(
+      .wholeFileError(
+        Path.join(path, "head"), CheckpointDiagnostic.fromAnotherSearch,
+        "the checkpoint belongs to another search",
+        hint: "it belongs to: \(owner.isEmpty ? "an unknown search" : owner)"))
   }
 
   private func unsupportedSearchError(_ subject: String, _ message: String, hint: String)

@@ -229,6 +229,7 @@ final class HuntSimulator {
     let digest = Hashing.blake2b(Array(saved.yaml.utf8)).hex.prefix(8)
     saved.name = "\(saved.name.prefix(48))-\(digest)"
     failure.name = "\(failure.property)-\(digest)"
+    saved.bug?.version = ProductVersion.text
     let header = ScenarioHeader.wrapToCommentWidth(
       "A run that 'nocturne hunt' found, before shrinking. " + remark)
     failure.scenario = header.map { "# \($0)\n" }.joined() + "\n" + saved.yaml

@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneReporting
 
 /// Formats the header comment of a generated scenario file.
 enum ScenarioHeader {
@@ -16,7 +17,7 @@ enum ScenarioHeader {
       drawing.first?.hasSuffix(":") != false
       ? drawing : ["The conflict:"] + drawing.map { "  " + $0 }
     let all = lines.flatMap(wrapToCommentWidth) + conflict + wrapToCommentWidth(origin) + [command]
-    return all.map { "# \($0.printable())\n" }.joined() + "\n"
+    return all.map { "# \($0.printable())\n" }.joined() + ProductVersion.comment + "\n"
   }
 
   static func wrapToCommentWidth(_ line: String) -> [String] {

@@ -1,0 +1,116 @@
+import NocturneKit
+import NocturneOutcomes
+
+/// The rules by which the releases before 0.3.0 wrote the symptom of a saved failure.
+///
+/// An old symptom has too little to compute today's. So the file's own runs supply that: the first
+/// failure counts that the old program would have described in the same way.
+enum OldSymptom {
+  /// Whether the signature is what 0.1.0 wrote for a panic with this text and this log.
+  static func isOfFirstRelease(_ signature: String, text: String, log: () -> [String]) -> Bool {
+    let plain = kindAndPlace(of: text)
+    guard plain != signature, let place = plain.firstMatch(of: /([^ (]+):(\d+)\)$/) else {
+      return plain == signature
+    }
+    let start = plain[..<place.2.startIndex]
+    guard signature.hasPrefix(start) else { return false }
+    // Python prints the statement below the place, and Go the function above it.
+    let lines = log()
+    let pairs = zip(lines, lines.dropFirst())
+    let statement = pairs.first { above, _ in above.contains("\(place.1)\", line \(place.2),") }?.1
+    let call = pairs.first { ($1 + " ").contains("/\(place.1):\(place.2) ") }?.0
+    guard let code = statement ?? call?.replacing(/\([^()]*\)$/, with: "") else { return false }
+    return signature == "\(start) \(code.drop(while: \.isWhitespace).prefix(200)))"
+  }
+
+  /// The type of an exception, or else the first plain words, and the place in brackets.
+  private static func kindAndPlace(of text: String) -> String {
+    if text.hasPrefix("your program ") { return text }
+    if let exit = text.prefixMatch(of: #/the program exited with code \d+: /#) {
+      let words = text[exit.range.upperBound...].split { $0.isWhitespace || "\",:".contains($0) }
+      return exit.output
+        + words.filter { $0.allSatisfy(\.isLetter) }.prefix(16).joined(separator: " ")
+    }
+    let start = text.hasSuffix(")") ? text.ranges(of: " (").last?.lowerBound : nil
+    let place = start.map { text[$0...] }.flatMap { $0.contains(/:\d+\)$/) ? $0 : nil } ?? ""
+    let words = text.dropLast(place.count).split(whereSeparator: \.isWhitespace)
+    if let type = words.first, words.count == 1 || type.hasSuffix(":") {
+      return String(type.prefix { $0 != ":" } + place)
+    }
+    let plain = words.filter { $0.allSatisfy { $0.isLetter || ":,".contains($0) } }
+    return plain.prefix(8).joined(separator: " ") + place
+  }
+
+  /// Whether two signatures of 0.2.0's form differ only as the versions of Python made them differ.
+  ///
+  /// Before 3.11, a function lacked its class, and equal statements were counted in the whole file.
+  /// Before 3.12, a comprehension was a frame of its own, and so displaced the outermost one.
+  static func isOfAnotherPython(_ old: String, than new: String) -> Bool {
+    let oldFrames = frames(of: old)
+    let newFrames = frames(of: new)
+    let isCut = (old + new).contains(/<(list|set|dict)comp>/)
+    return (isCut || oldFrames.count == newFrames.count)
+      && zip(oldFrames, newFrames).allSatisfy { one, other in
+        if one.function == other.function { return one.rest == other.rest }
+        let names = [one.function, other.function].sorted { $0.count < $1.count }
+        let number = /( #\d+)\)/
+        return names[0].last == names[1].last && names[1].starts(with: names[0].dropLast())
+          && !one.rest.hasPrefix("(+")
+          && one.rest.replacing(number, with: ")") == other.rest.replacing(number, with: ")")
+      }
+  }
+
+  /// Splits a signature before each function. The first part is the type, and has no function.
+  private static func frames(of signature: String) -> [(function: [Substring], rest: Substring)] {
+    let starts = signature.matches(of: /( in | < )([\w.<>]+) (?=\()/)
+    let ends = starts.map(\.range.lowerBound) + [signature.endIndex]
+    var frames = [(function: [Substring](), rest: signature[..<ends[0]])]
+    var isComprehension = false
+    for (start, end) in zip(starts, ends.dropFirst()) {
+      let function = start.2.split(separator: ".")
+      if isComprehension {
+        frames[frames.count - 1].function = function
+      } else {
+        frames.append((function, signature[start.range.upperBound..<end]))
+      }
+      isComprehension = function.last?.hasSuffix("comp>") == true
+    }
+    // A last comprehension has lost the frame that would name its function.
+    return isComprehension && frames.count > 2 ? frames.dropLast() : frames
+  }
+}
+
+extension LoadedScenario {
+  /// The ``bug`` with the symptom that it has today. That may take some runs.
+  var currentBug: SavedBug? {
+    guard var bug, bug.version.isEmpty, bug.symptom.signature != nil || mayBeOldStall else {
+      return self.bug
+    }
+    let scenario = cases[0].scenario
+    let simulator = simulator(for: "old symptom")
+    let request = simulator.request(for: scenario, seed: seeds.first)
+    var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
+    let seeds = request.seed.seeds(at: 0...(bug.isKnown ? bug.furtherSeeds : 0))
+    let old = bug.symptom
+    let found: Symptom? = rerunner.search(scenario, request, seeds: seeds) { outcome in
+      outcome.record.symptoms.first { new in
+        guard new != old, new.property == old.property else { return new == old }
+        guard let signature = old.signature else { return new.verdict == .presumablyViolated }
+        guard let run = FailingRun(scenario, outcome, showing: new) else { return false }
+        let text = run.violation.explanation.replacing(#/^.*? panicked: /#, with: "")
+        return OldSymptom.isOfAnotherPython(signature, than: new.signature ?? "")
+          || OldSymptom.isOfFirstRelease(signature, text: text) {
+            simulator.panickingStep(of: run)?.log ?? []
+          }
+      }
+    }
+    bug.symptom = found ?? old
+    return bug
+  }
+
+  /// 0.1.0 wrote no verdict for a stall. The comment of 0.2.0 shows that a verdict is meant.
+  private var mayBeOldStall: Bool {
+    bug?.symptom.verdict == .violated && cases[0].scenario.liveness != nil
+      && !String(decoding: source.text, as: UTF8.self).contains("one of them has a violation")
+  }
+}

@@ -1,0 +1,161 @@
+"""What a release has stored opens in this version. Each release has a sample in Fixtures/Stored."""
+
+import json
+import random
+import re
+import shlex
+import shutil
+import sys
+
+from support import ROOT, count, run
+from test_end_to_end import PROGRAM, ProgramTest
+
+SAMPLES = ROOT / "Tests/Fixtures/Stored"
+CASE = "results-run/counter/main/default/1-4"
+
+
+def python(name):
+    return "--node", shlex.join([sys.executable, f"{name}.py"]), "--jobs", "1"
+
+
+def differences(old, new, path=""):
+    """The places at which a document has lost or changed a value. It may have gained keys."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        pairs = [(key, old[key], new.get(key, "missing")) for key in old]
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        pairs = [(index, *each) for index, each in enumerate(zip(old, new))]
+    else:
+        return [] if old == new else [path]
+    return [place for key, *values in pairs for place in differences(*values, f"{path}/{key}")]
+
+
+class Release:
+    def setUp(self):
+        super().setUp()
+        shutil.unpack_archive(SAMPLES / f"{self.version}.tar.gz", self.folder)
+
+    def nocturne(self, code, *words):
+        return self.expect(code, PROGRAM, *words, NOCTURNE_RESULTS=None)
+
+    def report(self, *folders):
+        return json.loads(run([PROGRAM, "report", *folders, "--json"], cwd=self.folder).stdout)
+
+    def contents(self, folder):
+        paths = (self.folder / folder).rglob("*")
+        return {path: path.read_bytes() for path in paths if path.is_file()}
+
+    def edit(self, folder, pattern, replacement):
+        (path,) = (self.folder / folder).iterdir()
+        text, changes = re.subn(pattern, replacement, path.read_text())
+        self.assertEqual(changes, 1)
+        path.write_text(text)
+
+    def test_a_report_has_the_figures_that_the_release_printed(self):
+        for folder in "results-run", "results-trace", "results-hunt", "stopped-hunt":
+            (path,) = (self.folder / folder).rglob("result.json")
+            old, new = json.loads(path.read_text()), self.report(folder)
+            if "reducedRuns" in old:
+                old["safetyRuns"] = old.pop("reducedRuns")
+            self.assertEqual(differences(old, new), ["/command", "/version"], folder)
+            self.assertIn(f"Nocturne {self.version} wrote", new["notes"][0])
+
+    def test_results_are_listed_shown_compared_and_replayed(self):
+        self.assertRegex(self.nocturne(0, "results", "list", "--out", "results-run"), "1-4 yes")
+        self.assertIn("PASSED", self.nocturne(0, "results", "show", CASE))
+        self.assertIn(
+            "Agreement", self.nocturne(0, "report", "results-check", "--format", "markdown")
+        )
+        self.assertIn("PASSED", self.nocturne(0, "replay", "results-trace/vote/main/default/1"))
+        self.nocturne(0, "report", "results-run")
+        self.assertIn(self.version, (self.folder / "report.html").read_text())
+        self.nocturne(0, "run", "counter.yaml", "--out", "today")
+        compare = [PROGRAM, "report", "today", "--json", "--compare"]
+        answers = [
+            run([*compare, each], cwd=self.folder).stdout for each in ("results-run", "today")
+        ]
+        self.assertEqual(*answers)
+        self.nocturne(0, "run", "counter.yaml", "--out", "results-run")
+
+    def test_saved_failures_still_fail(self):
+        for name in "checked-fork.yaml", "shrunk-fork.yaml":
+            self.assertIn("Agreement is violated", self.nocturne(0, "run", name))
+        self.assertIn("Agreement is violated", self.nocturne(1, "run", "bugs-swift"))
+        text = self.nocturne(1, "run", "bugs-python", *python("election"))
+        self.assertIn("OneLeader is violated", text)
+
+    def test_known_bugs_stay_known(self):
+        for folder, name in ("", "election"), ("-panic", "panic"), ("-stall", "stall"):
+            folder = "known-python" + folder
+            self.assertIn("1 known", self.nocturne(0, "run", folder, *python(name)))
+            hunt = "hunt", f"{name}.yaml", "--runs", "40", "--budget", "1", "--bugs", folder
+            answer = json.loads(
+                run([PROGRAM, *hunt, "--json", *python(name)], cwd=self.folder).stdout
+            )
+            self.assertEqual(answer["violations"][0]["status"], "known", folder)
+
+    def test_a_known_panic_in_go_stays_known(self):
+        self.expect(0, PROGRAM, "build", ".", "--out", "../node", cwd=self.folder / "go")
+        self.assertIn("1 known", self.nocturne(0, "run", "known-go-panic", "--node", "./node"))
+        self.edit("known-go-panic", "main.run", "main.other")
+        self.nocturne(1, "run", "known-go-panic", "--node", "./node")
+
+    def test_a_known_panic_does_not_excuse_another_statement(self):
+        self.edit("known-python-panic", "assert not self.seen", "assert self.other")
+        self.nocturne(1, "run", "known-python-panic", *python("panic"))
+
+    def test_a_ledger_and_a_history_open(self):
+        self.assertIn("PASS", self.nocturne(0, "audit", "ledger"))
+        self.assertIn("NOT linearizable", self.nocturne(1, "history", "check", "history.edn"))
+
+    def test_work_that_cannot_continue_names_its_version_and_stays(self):
+        for folder, words in {
+            "shards-run": ["merge", "shards-run", "--out", "shards-run"],
+            "shards-hunt": ["merge", "shards-hunt"],
+            "stopped-hunt": ["hunt", "vote.yaml", "--runs", "3000", "--out", "stopped-hunt"],
+            "saved-search": ["check", "two-phase-commit", "--resume", "saved-search"],
+        }.items():
+            before = self.contents(folder)
+            self.assertIn(f"only Nocturne {self.version} can", self.nocturne(65, *words))
+            self.assertEqual(self.contents(folder), before)
+            if folder != "saved-search":
+                self.assertEqual(self.report(folder)["exit"], 2)
+
+    def test_a_changed_file_is_damaged_and_stays(self):
+        draw = random.Random(1)
+        self.nocturne(0, "run", "counter.yaml", "--out", "today")
+        folders = [CASE, CASE.replace("results-run", "today")]
+        for _ in range(count(full=60, quick=8)):
+            folder = draw.choice(folders)
+            path = draw.choice(sorted((self.folder / folder).iterdir()))
+            whole = path.read_bytes()
+            place = draw.randrange(len(whole))
+            changed = whole[:place] + draw.choice(
+                [b"", bytes([whole[place] ^ 1]) + whole[place + 1 :]]
+            )
+            path.write_bytes(changed)
+            for command in ["report", "--json"], ["replay"], ["results", "show"]:
+                self.assertIn("is damaged", self.nocturne(65, *command, folder))
+            beside = [self.report(folder, each) for each in ("results-trace", "results-hunt")]
+            self.assertEqual([each["exit"] for each in beside], [2, 1])
+            self.assertIn(folder, [each["path"] for each in beside[0]["results"]])
+            self.assertEqual(path.read_bytes(), changed)
+            path.write_bytes(whole)
+
+
+class FirstRelease(Release, ProgramTest):
+    version = "0.1.0"
+
+
+class SecondRelease(Release, ProgramTest):
+    version = "0.2.0"
+
+    def test_a_panic_that_an_older_python_has_saved_stays_known(self):
+        self.edit("known-python-panic", "Replica.on_put", "on_put")
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
+        self.edit("known-python-panic", "on_put", "Other.on_put")
+        self.nocturne(1, "run", "known-python-panic", *python("panic"))
+
+    def test_each_release_has_a_sample(self):
+        released = re.findall(r"^## ([\d.]+) ", (ROOT / ".github/CHANGELOG.md").read_text(), re.M)
+        tested = [each.version for each in Release.__subclasses__()]
+        self.assertEqual(sorted(released), sorted(tested))
