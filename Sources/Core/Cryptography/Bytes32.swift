@@ -33,7 +33,7 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   }
 
   /// The bytes as 64 lower-case hexadecimal digits.
-  public var hex: String { hexadecimalText(bytes) }
+  public var hex: String { bytes.hex }
 
   @inlinable
   public static func < (left: Self, right: Self) -> Bool {
@@ -82,12 +82,4 @@ public struct Bytes32: Hashable, Comparable, Canonical {
   var byteSwappedFromMemory: Bytes32 {
     Bytes32(word0.bigEndian, word1.bigEndian, word2.bigEndian, word3.bigEndian)
   }
-}
-
-/// Formats bytes as lower-case hexadecimal.
-package func hexadecimalText(_ bytes: [UInt8]) -> String {
-  let digits = Array("0123456789abcdef".utf8)
-  var text: [UInt8] = []
-  for byte in bytes { text += [digits[Int(byte >> 4)], digits[Int(byte & 15)]] }
-  return String(decoding: text, as: UTF8.self)
 }

@@ -16,10 +16,5 @@ public struct Fingerprint128: Hashable, Sendable, Comparable, CustomStringConver
   }
 
   /// The fingerprint in 32 lower-case hexadecimal digits.
-  public var description: String {
-    [high, low].map { half in
-      let digits = String(half, radix: 16)
-      return String(repeating: "0", count: 16 - digits.count) + digits
-    }.joined()
-  }
+  public var description: String { (high.canonicalBytes + low.canonicalBytes).hex }
 }

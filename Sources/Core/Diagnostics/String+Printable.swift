@@ -1,3 +1,5 @@
+import NocturneDeterminism
+
 /// Where a text will be printed.
 package enum TextPlace: Sendable {
   /// Within one line. A line break or a tab becomes a space.
@@ -27,10 +29,7 @@ extension String {
         } else if scalar.isPrintable {
           text.unicodeScalars.append(scalar)
         } else {
-          for unit in scalar.utf16 {
-            let digits = String(unit, radix: 16, uppercase: true)
-            text += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-          }
+          text += JSONString.escape(scalar)
         }
       }
     }

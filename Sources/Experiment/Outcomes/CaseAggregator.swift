@@ -213,7 +213,7 @@ package struct CaseAggregator: Sendable {
   /// The hash input has one hexadecimal digest per line, so `sha256sum` can recompute it.
   private static func combinedTraceDigest(of seeds: [SeedSummary]) -> String {
     if seeds.count < 2 { return seeds.first?.traceDigest ?? "" }
-    return hexadecimalText(SHA256.hash(seeds.map { $0.traceDigest + "\n" }.joined().utf8))
+    return SHA256.hash(seeds.map { $0.traceDigest + "\n" }.joined().utf8).hex
   }
 
   private static func countDistinctDigests(_ seeds: [SeedSummary]) -> UInt64 {

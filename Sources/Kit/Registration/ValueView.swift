@@ -83,7 +83,6 @@ package struct ValueView {
 
   private static func hexadecimal(_ bytes: [UInt8]) -> String {
     let rest = bytes.count > 32 ? "…, \(bytes.count) bytes" : ""
-    let digits = bytes.prefix(32).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }
-    return bytes.isEmpty ? "none" : digits.joined() + rest
+    return bytes.isEmpty ? "none" : Array(bytes.prefix(32)).hex + rest
   }
 }

@@ -47,7 +47,7 @@ package struct CommandLineText {
     for word in words {
       text += " "
       let start = text.utf8.count
-      text += Self.quoted(word)
+      text += ShellQuoting.quoted(word)
       places.append(start..<text.utf8.count)
     }
     source = SourceText(name: "command line", text: text)
@@ -75,16 +75,5 @@ package struct CommandLineText {
     _ code: some DiagnosticCode, at index: Int, _ message: String, hint: String
   ) -> RunFailure {
     .diagnostics([diagnostic(code, at: index, message, hint: hint)])
-  }
-
-  /// Quotes a word for the shell, if necessary.
-  package static func quoted(_ word: String) -> String {
-    let plain = "-_./=:,+@%^[]"
-    let isPlain =
-      !word.isEmpty
-      && word.unicodeScalars.allSatisfy {
-        $0.properties.isAlphabetic || ("0"..."9").contains($0) || plain.unicodeScalars.contains($0)
-      }
-    return isPlain ? word : "'" + word.replacing("'", with: #"'\''"#) + "'"
   }
 }

@@ -214,7 +214,7 @@ struct ScenarioTests {
     #expect(
       step.action == .inject(label: 2, from: NodeID(0), to: NodeID(1), message: [2, 255]))
     #expect(step.at == .seconds(1))
-    #expect(hexadecimalText([0, 1, 0x9a, 255]) == "00019aff")
+    #expect(([0, 1, 0x9a, 255] as [UInt8]).hex == "00019aff")
   }
 
   @Test(

@@ -1,3 +1,4 @@
+import NocturneReporting
 import NocturneRunner
 import Testing
 

@@ -218,6 +218,6 @@ extension FieldType where Value == [UInt8] {
             hint: "two digits of 0 to 9 and a to f for each byte, as in '00ff'")
         }
         return stride(from: 0, to: digits.count, by: 2).map { digits[$0] << 4 | digits[$0 + 1] }
-      }, write: hexadecimalText)
+      }, write: \.hex)
   }
 }

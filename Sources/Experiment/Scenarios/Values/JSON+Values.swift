@@ -6,11 +6,7 @@ extension JSON {
   public init(_ flag: Bool) { self.init(trusting: ArraySlice("\(flag)".utf8)) }
 
   public init(_ text: String) {
-    let escaped = text.utf8.flatMap { byte -> [UInt8] in
-      if byte < 0x20 { return Array("\\u00\(byte >> 4)\(String(byte & 15, radix: 16))".utf8) }
-      return byte == 0x22 || byte == 0x5C ? [0x5C, byte] : [byte]
-    }
-    self.init("\"", [escaped[...]], "\"")
+    self.init(trusting: ArraySlice(JSONString.quoted(text, usesLetters: false).utf8))
   }
 
   public init(list: [JSON]) { self.init("[", list.map(\.bytes), "]") }

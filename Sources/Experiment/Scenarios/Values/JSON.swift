@@ -1,3 +1,5 @@
+import NocturneDeterminism
+
 /// An error at some bytes of a line of JSON.
 package struct WireError: Error {
   package let message: String
@@ -72,23 +74,7 @@ public struct JSON: Hashable, Sendable {
 
   package func string(_ what: String) throws(WireError) -> String {
     guard isString else { throw error("\(what) must be a string") }
-    var rest = bytes.dropFirst().dropLast()
-    guard rest.contains(0x5C) else { return String(decoding: rest, as: UTF8.self) }
-    // An escape is one UTF-16 unit, and may be half of a character.
-    var units: [UInt16] = []
-    while let slash = rest.firstIndex(of: 0x5C) {
-      units += String(decoding: rest[..<slash], as: UTF8.self).utf16
-      let letter = rest[slash + 1]
-      let digits = rest[(slash + 2)...].prefix(4)
-      if letter == UInt8(ascii: "u") {
-        units.append(UInt16(String(decoding: digits, as: UTF8.self), radix: 16) ?? 0)
-      } else {
-        units.append(
-          UInt16(zip("bfnrt".utf8, [8, 12, 10, 13, 9]).first { $0.0 == letter }?.1 ?? letter))
-      }
-      rest = rest[(slash + (letter == UInt8(ascii: "u") ? 6 : 2))...]
-    }
-    return String(decoding: units, as: UTF16.self) + String(decoding: rest, as: UTF8.self)
+    return JSONString.unescaped(bytes.dropFirst().dropLast())
   }
 
   package func list(_ what: String) throws(WireError) -> [JSON] {

@@ -1,3 +1,5 @@
+import NocturneDeterminism
+
 /// Reads EDN, and JSON as a dialect of it.
 struct EDNReader {
   private static let maxDepth = 100
@@ -128,31 +130,15 @@ struct EDNReader {
       }
       text += part
       if character == "\"" { return text }
-      text += try readEscapes()
+      var rest = bytes[offset..<end]
+      guard let scalar = JSONString.readEscape(&rest) else {
+        throw syntax(offset - 1, "this escape is not valid")
+      }
+      text.unicodeScalars.append(scalar)
+      offset = rest.startIndex
       plain = offset
     }
     throw syntax(start, "this string is not closed")
-  }
-
-  /// Reads what follows a backslash. Two `\u` escapes in a row can be one character.
-  private mutating func readEscapes() throws(HistoryError) -> String {
-    let start = offset - 1
-    if offset < end, let index = Array("\"\\/bfnrt".utf8).firstIndex(of: bytes[offset]) {
-      offset += 1
-      return ["\"", "\\", "/", "\u{8}", "\u{C}", "\n", "\r", "\t"][index]
-    }
-    var units: [UInt16] = []
-    offset = start
-    while offset + 6 <= end, bytes[offset...].starts(with: "\\u".utf8),
-      let unit = UInt16(String(decoding: bytes[offset + 2..<offset + 6], as: UTF8.self), radix: 16)
-    {
-      units.append(unit)
-      offset += 6
-    }
-    guard !units.isEmpty, let text = String(validating: units, as: UTF16.self) else {
-      throw syntax(start, "this escape is not valid")
-    }
-    return text
   }
 
   func syntax(_ offset: Int, _ message: String) -> HistoryError {

@@ -44,7 +44,7 @@ public enum FactDatum: Canonical, Hashable, CustomStringConvertible {
   private static func escaped(_ scalar: Unicode.Scalar) -> String {
     if scalar == "\n" || scalar == "\t" || scalar == "\r" { return scalar.escaped(asASCII: true) }
     guard scalar < " " || Character(scalar).isNewline else { return String(scalar) }
-    return "\\u" + String(0x10000 + scalar.value, radix: 16, uppercase: true).dropFirst()
+    return JSONString.escape(scalar)
   }
 
   /// Compares as formulas do. Unlike in Swift, two encodings of one letter differ.

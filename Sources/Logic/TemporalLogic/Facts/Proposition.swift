@@ -91,10 +91,7 @@ public enum ValueKind: String, Sendable {
     case .number: return String(value)
     case .signed, .value: return String(Int64(bitPattern: value))
     case .time: return "\(value) us"
-    case .digest, .name:
-      let hex = String(value, radix: 16)
-      let padded = String(repeating: "0", count: 16 - hex.count) + hex
-      return String(padded.prefix(12))
+    case .digest, .name: return String(value.canonicalBytes.hex.prefix(12))
     }
   }
 }

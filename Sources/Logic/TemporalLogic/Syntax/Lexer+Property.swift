@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneDiagnostics
 
 // Tokens that occur only in property declarations.
@@ -39,34 +40,16 @@ extension Lexer {
         cursor = range.upperBound
         return Token(kind: .text(String(decoding: content, as: UTF8.self)), range: range)
       }
-      let start = rest.startIndex - 1
-      guard let bytes = byte == UInt8(ascii: "\\") ? Self.scanEscape(&rest) : [byte] else {
+      if byte != UInt8(ascii: "\\") {
+        content.append(byte)
+      } else if let scalar = JSONString.readEscape(&rest) {
+        content += scalar.utf8
+      } else {
         cursor = lineEnd
-        return Token(kind: .unknown, range: start..<start + 1)
+        return Token(kind: .unknown, range: rest.startIndex - 1..<rest.startIndex)
       }
-      content += bytes
     }
     return nil
-  }
-
-  /// Scans what follows a backslash. Returns nil unless it stands for a character.
-  private static func scanEscape(_ rest: inout ArraySlice<UInt8>) -> [UInt8]? {
-    func scanUnit(after prefix: String) -> UInt16? {
-      let digits = String(decoding: rest.dropFirst(prefix.count).prefix(4), as: UTF8.self)
-      guard rest.starts(with: prefix.utf8), digits.count(where: \.isHexDigit) == 4 else {
-        return nil
-      }
-      rest.removeFirst(prefix.count + 4)
-      return UInt16(digits, radix: 16)
-    }
-    if let unit = scanUnit(after: "u") {
-      let units = UTF16.isLeadSurrogate(unit) ? [unit, scanUnit(after: "\\u") ?? 0] : [unit]
-      return String(validating: units, as: UTF16.self).map { Array($0.utf8) }
-    }
-    let letter = rest.popFirst()
-    return zip("\"\\/bfnrt".utf8, "\"\\/\u{8}\u{C}\n\r\t".utf8).first { $0.0 == letter }.map {
-      [$1]
-    }
   }
 
   private var lineEnd: Int {

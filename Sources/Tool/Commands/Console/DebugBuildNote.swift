@@ -1,4 +1,5 @@
 import NocturneHost
+import NocturneReporting
 import NocturneRunner
 
 /// Advises someone who waits for a debug build how to get a faster program.
@@ -21,6 +22,6 @@ enum DebugBuildNote {
   private static var installAdvice: String {
     let tree = SourceTree.current ?? "."
     let script = tree == "." ? ".ci/install" : Path.join(tree, ".ci/install")
-    return "Install the fast program: \(CommandLineText.quoted(script)) ~/.local"
+    return "Install the fast program: \(ShellQuoting.quoted(script)) ~/.local"
   }
 }

@@ -1,4 +1,5 @@
 import NocturneHost
+import NocturneReporting
 import NocturneRunner
 
 /// Generates the help text from the commands and the option table.

@@ -61,7 +61,7 @@ final class NodeProcesses {
     ]
     for case (let variable, let list?) in lists {
       let words = list.parts.compactMap(\.stringValue).map { $0 + "\0" }.joined()
-      environment[variable] = hexadecimalText(Array(words.utf8))
+      environment[variable] = Array(words.utf8).hex
     }
     if let name, let own { return try start(own, ofRole: name, environment) }
     let started = try command.start(environment)

@@ -60,34 +60,16 @@ extension FileResult {
     case .done: Array("null".utf8)
     case .number(let number): Array("\(number)".utf8)
     case .bytes(let bytes): Payload(hexadecimal: bytes).bytes
-    case .names(let names): Array("[\(names.map(Self.quoted).joined(separator: ","))]".utf8)
+    case .names(let names): Array(JSON(list: names.map { JSON($0) }).bytes)
     case .status(let inode, let isFolder, let length, let links):
       Array(#"{"inode":\#(inode),"folder":\#(isFolder),"size":\#(length),"links":\#(links)}"#.utf8)
     }
   }
-
-  private static func quoted(_ name: String) -> String {
-    let parts = name.unicodeScalars.map { scalar in
-      guard scalar < " " || scalar == "\"" || scalar == "\\" else { return String(scalar) }
-      return "\\u00" + hexadecimalText([UInt8(scalar.value)])
-    }
-    return "\"\(parts.joined())\""
-  }
 }
 
 extension Payload {
-  /// A string of two digits for each byte. `hexadecimalText` is too slow for megabytes.
-  init(hexadecimal bytes: [UInt8]) {
-    let digits = Array("0123456789abcdef".utf8)
-    var text: [UInt8] = [0x22]
-    text.reserveCapacity(2 * bytes.count + 2)
-    for byte in bytes {
-      text.append(digits[Int(byte >> 4)])
-      text.append(digits[Int(byte & 15)])
-    }
-    text.append(0x22)
-    self.init(trusting: text)
-  }
+  /// A string of two digits for each byte.
+  init(hexadecimal bytes: [UInt8]) { self.init(trusting: Array("\"\(bytes.hex)\"".utf8)) }
 }
 
 extension JSON {

@@ -50,7 +50,7 @@ package struct FailurePage {
     }
     // A browser refuses every script but this one, should any text escape its quoting.
     let script = text(".js")
-    let hash = HistogramLog.base64(Array(SHA256.hash(script.utf8)))
+    let hash = SHA256.hash(script.utf8).base64
     let data = ViewerData(run, opening: opening, names: names ?? ShortNames(run.events)).json
       .jsonText().replacing("<", with: "\\u003c")
     var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"

@@ -38,10 +38,3 @@ package enum ChecksumLine {
     return SHA256.hash(bytes).hex
   }
 }
-
-extension [UInt8] {
-  /// The bytes in lower-case hexadecimal.
-  var hex: String {
-    map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-  }
-}

@@ -30,7 +30,7 @@ enum HistogramLog {
         let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
           NumberFormat.milliTo3Decimals($0).filter { $0 != "," }
         }
-        let line = (numbers + [base64(encodeHistogram(latency.all))]).joined(separator: ",") + "\n"
+        let line = (numbers + [encodeHistogram(latency.all).base64]).joined(separator: ",") + "\n"
         if latency.stage == item.measured.clientLatency?.stage { text += line }
         text +=
           "Tag=\(String("\(item.name)/\(latency.stage)".map { $0 == "," || $0.isWhitespace ? "_" : $0 })),\(line)"
@@ -78,18 +78,5 @@ enum HistogramLog {
       high = (high + low) % 65_521
     }
     return stream + (high << 16 | low).canonicalBytes
-  }
-
-  static func base64(_ bytes: [UInt8]) -> String {
-    let digits = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
-    var text = ""
-    for start in stride(from: 0, to: bytes.count, by: 3) {
-      let group = bytes[start...].prefix(3)
-      let bits: Int = group.reduce(0) { $0 << 8 | Int($1) } << (24 - 8 * group.count)
-      for position in 0..<4 {
-        text.append(position <= group.count ? digits[bits >> (18 - 6 * position) & 63] : "=")
-      }
-    }
-    return text
   }
 }

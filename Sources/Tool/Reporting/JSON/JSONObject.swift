@@ -1,3 +1,5 @@
+import NocturneDeterminism
+
 /// A value that has a form in JSON. Numbers are integers of any width.
 package protocol JSONEncodable {
   /// Appends the value to `text`. `depth` is its indentation; nil keeps it on one line.
@@ -110,22 +112,7 @@ extension UInt64: JSONLiteral {}
 extension UInt128: JSONLiteral {}
 
 extension String: JSONEncodable {
-  /// Escapes only the characters that RFC 8259 §7 requires.
-  package func appendJSON(to text: inout String, depth: Int?) {
-    text += "\""
-    for scalar in unicodeScalars {
-      switch scalar {
-      case "\"": text += "\\\""
-      case "\\": text += "\\\\"
-      case "\n": text += "\\n"
-      case "\r": text += "\\r"
-      case "\t": text += "\\t"
-      case "\u{0}"..<" ": text += "\\u00" + [UInt8(scalar.value)].hex
-      default: text.unicodeScalars.append(scalar)
-      }
-    }
-    text += "\""
-  }
+  package func appendJSON(to text: inout String, depth: Int?) { text += JSONString.quoted(self) }
 
   fileprivate mutating func appendList<Item>(
     _ items: [Item], in brackets: (String, String), depth: Int?, item: (inout String, Item) -> Void

@@ -17,19 +17,12 @@ enum Text {
   static func wrapped(_ text: String, after margin: String, hanging: Int, width: Int = width)
     -> [String]
   {
-    var lines = [String]()
-    var line = margin.printable()
-    var isEmpty = true
-    for word in text.printable().split(separator: " ") {
-      if !isEmpty, line.count + 1 + word.count > width {
-        lines.append(line)
-        line = spaces(hanging)
-        isEmpty = true
-      }
-      line += (isEmpty ? "" : " ") + word
-      isEmpty = false
+    let first = margin.printable()
+    let lines = wrapWords(text.printable(), width: width - hanging, firstWidth: width - first.count)
+    guard lines != [""] else { return [] }
+    return lines.indices.map {
+      (($0 == 0 ? first : spaces(hanging)) + lines[$0]).printable(.leftMargin)
     }
-    return (isEmpty ? lines : lines + [line]).map { $0.printable(.leftMargin) }
   }
 
   /// Joins the first items that fit in `columns`, and counts the others: `a, b +3`.

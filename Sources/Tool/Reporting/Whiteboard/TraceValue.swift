@@ -146,13 +146,7 @@ extension String {
   /// The content of a JSON string; any other text stays.
   var unquoted: String {
     guard utf8.count > 1, utf8.first == 0x22, utf8.last == 0x22 else { return self }
-    let content = String(decoding: utf8.dropFirst().dropLast(), as: UTF8.self)
-    guard content.utf8.contains(0x5C) else { return content }
-    return content.replacing(/\\(u[0-9a-fA-F]{4}|.)/) { match in
-      let code = UInt32(match.1.dropFirst(), radix: 16).flatMap(Unicode.Scalar.init)
-      let known = ["n": "\n", "t": "\t", "r": "\r", "\"": "\"", "\\": "\\", "/": "/"]
-      return code.map { String($0) } ?? known[String(match.1)] ?? String(match.0)
-    }
+    return JSONString.unescaped(Array(utf8).dropFirst().dropLast())
   }
 }
 
