@@ -24,9 +24,16 @@ struct ReferencedFiles {
   func open(_ path: String, for field: PathField, at location: SourceRange, _ context: ParseContext)
     -> SourceText?
   {
-    read(path)
-      ?? context.refuse(
+    guard let file = read(path) else {
+      return context.refuse(
         .badValue, location, "the file '\(path.prefix(200))' of '\(field.rawValue)' cannot be read",
         hint: "name \(field.format) of at most 4 MiB, relative to the scenario's folder")
+    }
+    let code = ScenarioDiagnostic.notUTF8
+    guard let error = Diagnostic(wideEncodingOf: file.bytes, in: file.name, code: code) else {
+      return file
+    }
+    context.appendDiagnostic(error)
+    return nil
   }
 }

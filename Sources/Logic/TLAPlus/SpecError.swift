@@ -12,6 +12,14 @@ package struct SpecError: Error, Sendable {
   ) {
     diagnostics = [Diagnostic(in: source, at: range, code: code, message: message, hint: hint)]
   }
+
+  /// Throws if the file is in UTF-16 or UTF-32.
+  static func checkEncoding(of source: SourceText) throws(SpecError) {
+    let code = SpecDiagnostic.syntax
+    if let error = Diagnostic(wideEncodingOf: source.bytes, in: source.name, code: code) {
+      throw SpecError([error])
+    }
+  }
 }
 
 /// The diagnostic codes of TLA+ modules and configurations.

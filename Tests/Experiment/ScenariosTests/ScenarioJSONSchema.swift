@@ -21,7 +21,7 @@ enum ScenarioJSONSchema {
 private struct SchemaWriter {
   private(set) var text = ""
   /// The pattern of a `$name` reference, which may replace any value.
-  private static let reference = "^\\$[A-Za-z][A-Za-z0-9_-]*$"
+  private static let reference = "^\\$\\S+$"
 
   mutating func writeLine(_ content: String) { text += content + "\n" }
 

@@ -20,9 +20,9 @@ struct ValueTests {
   @Test(
     "Invalid durations",
     arguments: [
-      "", " ", "ms", "25", "25 m", "25 MS", "1e3 ms", "+5 ms", "- 5 ms", "5 ms ", "5. ms",
-      "1__0 ms",
-      "0x10 ms", "½ ms", "２５ ms", "1.0000001 s", "25 ms 3", "1,5 ms", "NaN ms", "_1 ms", "1_ ms",
+      "", " ", "ms", "25", "25 m", "25 MS", "1e ms", "-+5 ms", "- 5 ms", "5 ms ", ". ms", "1__0 ms",
+      "0x ms", "0o8 ms", "1e99 ms", "1e-99 ms", "1e99999 ms", "0xFFFFFFFFFFFFFFFFF us", "1..2 ms",
+      "½ ms", "２５ ms", "1.0000001 s", "25 ms 3", "1,5 ms", "NaN ms", "_1 ms", "1_ ms",
     ])
   func notDurations(text: String) {
     #expect(throws: ScalarParseError.self) { try QuantityKind.duration.parse(text) }

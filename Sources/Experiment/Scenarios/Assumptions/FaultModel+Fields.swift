@@ -98,7 +98,7 @@ extension FaultModel.Role {
     parse: { (text, _) throws(ScalarParseError) in
       if text == "f" { return .f }
       if text == "all" { return .all }
-      guard let count = UInt16(text) else {
+      guard let count = Decimal.wholeNumber(text[...]), count <= UInt16.max else {
         throw ScalarParseError(
           .badValue, "'\(text.prefix(60))' is no number of nodes",
           hint: "write a number, 'f' or 'all'")

@@ -2,17 +2,17 @@
 enum FieldPath {
   static let maxNameLength = 64
   /// The regular expression for names in the JSON Schema.
-  static let namePattern = "^[A-Za-z][A-Za-z0-9_-]{0,63}$"
+  static let namePattern = "^[A-Za-z\\u00AA-\\uFFFF][A-Za-z0-9_\\u00AA-\\uFFFF-]{0,63}$"
 
   /// Whether `text` is valid as a user-defined name.
   static func isValidName(_ text: String) -> Bool {
-    text.utf8.first?.isLetter == true && isValidComponent(text)
+    text.first?.isLetter == true && isValidComponent(text)
   }
 
   /// Whether `text` is a valid path component. Unlike a name, it may begin with a digit.
   private static func isValidComponent(_ text: String) -> Bool {
-    !text.isEmpty && text.utf8.count <= maxNameLength
-      && text.utf8.allSatisfy { $0.isAlphanumeric || "-_".utf8.contains($0) }
+    !text.isEmpty && text.unicodeScalars.count <= maxNameLength
+      && text.unicodeScalars.allSatisfy { $0.isPartOfWord || $0 == "-" || $0 == "_" }
   }
 
   /// Splits a path into components; nil if it is malformed.

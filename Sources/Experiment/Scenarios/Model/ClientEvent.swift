@@ -32,8 +32,8 @@ package struct ClientEvent: Equatable, Sendable {
     guard let time = field[.time], let client = field[.client], let type = field[.type] else {
       throw line.error(#"an event needs "time", "client" and "type""#)
     }
-    let duration =
-      time.stringValue ?? Self.microseconds(time.text).map { "\($0) us" } ?? time.text + " s"
+    let written = time.stringValue ?? time.text
+    let duration = Decimal.rounded(written[...], timesTenTo: 6).map { "\($0) us" } ?? written
     do {
       self.time = Ticks(UInt64(try QuantityKind.duration.parse(duration)))
     } catch {
@@ -57,18 +57,6 @@ package struct ClientEvent: Equatable, Sendable {
     event.time = time
     event.line = JSON(object: [("time", JSON(durationText(time)))] + others)
     return event
-  }
-
-  /// Rounds a number of seconds, because a script writes 0.3 as 0.30000000000000004.
-  private static func microseconds(_ seconds: String) -> UInt64? {
-    let parts = seconds.lowercased().split(separator: "e")
-    let halves = (parts.first ?? "").split(separator: ".")
-    guard halves.joined().isDigits, let exponent = Int8(parts.count > 1 ? parts[1] : "0") else {
-      return nil
-    }
-    let count = max(0, halves[0].count + Int(exponent) + 7)
-    let digits = halves.joined() + String(repeating: "0", count: count)
-    return UInt64("0" + String(digits.prefix(count))).map { $0 / 10 + $0 % 10 / 5 }
   }
 
   private static func readClient(_ json: JSON, after first: ClientEvent?) throws(WireError)

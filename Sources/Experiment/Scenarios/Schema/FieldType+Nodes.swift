@@ -112,6 +112,6 @@ extension ParseContext {
 
   /// Parses a node index of at most six digits.
   private static func parseIndex(_ text: String) -> Int? {
-    text.isDigits && text.utf8.count <= 6 ? Int(text) : nil
+    Decimal.wholeNumber(text[...]).flatMap { $0 < 1_000_000 ? Int($0) : nil }
   }
 }

@@ -60,15 +60,14 @@ extension FieldType where Value == YAMLNode {
 }
 
 extension FieldType where Value == Bool {
-  /// Accepts only `true` and `false`.
   static var boolean: FieldType {
     FieldType(
       shape: .words(["true", "false"]),
       read: { node, context in
-        node.text.flatMap(Bool.init)
+        node.boolean
           ?? context.refuse(
             .badValue, node.location, "expected true or false, found \(node.noun)",
-            hint: "only these two spellings are known")
+            hint: "YAML 1.2 has no other words for them, such as yes or on")
       },
       write: { value, _ in .scalar("\(value)") })
   }
@@ -135,7 +134,7 @@ extension FieldType where Value == Probability {
 extension FieldType where Value == Rate {
   static var rate: FieldType {
     FieldType.scalar(
-      "a rate", example: "200/s", pattern: "^[0-9][0-9_]*(\\.[0-9]+)? ?(/|per ).+$",
+      "a rate", example: "200/s", pattern: "^\(Decimal.pattern) ?(/|per ).+$",
       parse: { (text, _) throws(ScalarParseError) -> Rate in try Rate(parsing: text) },
       write: \.description)
   }
@@ -221,7 +220,8 @@ extension FieldType where Value == ClosedRange<UInt64> {
     FieldType.scalar(
       "a number or a range", example: "2..4", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",
       parse: { (text, _) throws(ScalarParseError) -> ClosedRange<UInt64> in
-        let ends = text.split(separator: "..", omittingEmptySubsequences: false).map { UInt64($0) }
+        let ends = text.split(separator: "..", omittingEmptySubsequences: false)
+          .map(Decimal.wholeNumber)
         guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last
         else {
           throw ScalarParseError(
@@ -252,14 +252,15 @@ extension FieldType where Value == SeedRange {
       "a seed or a range of seeds", example: "1..200", pattern: "^[0-9]+(\\.\\.[0-9]+)?$",
       parse: { (text, _) throws(ScalarParseError) -> SeedRange in
         let hint = "write one seed or a range, as in '1..200'; both ends count"
-        let parts = text.split(separator: "..", omittingEmptySubsequences: false).map(String.init)
-        guard (1...2).contains(parts.count), parts.allSatisfy(\.isDigits) else {
+        let parts = text.split(separator: "..", omittingEmptySubsequences: false)
+        guard parts.count <= 2, parts.allSatisfy({ $0.isDigits || Decimal.wholeNumber($0) != nil })
+        else {
           throw ScalarParseError(
             .badValue, "expected seeds, found '\(text.prefix(60))'", hint: hint)
         }
         var seeds: [Seed] = []
         for part in parts {
-          guard let number = UInt64(part), let seed = try? Seed(number) else {
+          guard let number = Decimal.wholeNumber(part), let seed = try? Seed(number) else {
             throw ScalarParseError(
               .outOfRange, "seed \(part.prefix(30)) is too large",
               hint: "the greatest is \(Seed.maximum)")

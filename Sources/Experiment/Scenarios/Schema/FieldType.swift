@@ -52,7 +52,7 @@ extension FieldType {
     }
   }
 
-  /// Accepts a quantity, or a keyword such as `never` that stands for a special value.
+  /// Accepts a quantity, or a keyword such as `never` that stands for no limit, as `.inf` does.
   @_semantics("optimize.sil.specialize.generic.never")
   @inline(never)
   static func numberWithUnit(
@@ -64,7 +64,9 @@ extension FieldType {
       example: dimension.example,
       pattern: keyword.map { "(\(dimension.pattern))|^\($0.text)$" } ?? dimension.pattern,
       parse: { (text, _) throws(ScalarParseError) -> Value in
-        if let keyword, text == keyword.text { return keyword.value }
+        if let keyword, text == keyword.text || YAMLNode.infinities.contains(text) {
+          return keyword.value
+        }
         return make(try dimension.parse(text))
       }, write: write)
   }
@@ -191,6 +193,7 @@ extension FieldType where Value == String {
         .wrongShape, node.location, "expected the name of a \(noun), found \(node.noun)",
         hint: "one of: \(words.joined(separator: ", "))")
     }
+    if let flag = node.boolean, words.contains("\(flag)") { return "\(flag)" }
     guard let word = words.first(where: { $0.utf8.elementsEqual(text.utf8) }) else {
       context.reportUnknownName(text, node.location, noun: noun, known: words, code: code)
       return nil

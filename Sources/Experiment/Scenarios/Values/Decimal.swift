@@ -2,7 +2,7 @@
 ///
 /// Arithmetic reports overflow and never rounds.
 struct Decimal: Hashable, Sendable {
-  /// The maximum number of digits in a literal. The product of two literals fits in `Int128`.
+  /// The maximum number of digits in a decimal literal.
   static let maxDigits = 18
 
   var coefficient: Int128
@@ -12,31 +12,6 @@ struct Decimal: Hashable, Sendable {
   init(_ coefficient: Int128, scale: Int = 0) {
     self.coefficient = coefficient
     self.scale = scale
-  }
-
-  /// Parses a leading number such as `13.3` or `1_000`, without sign or exponent.
-  ///
-  /// - Returns: The number and the remaining text; nil if there is no number or it is too long.
-  static func parsePrefix(of text: Substring) -> (number: Decimal, rest: Substring)? {
-    var number = Decimal(0)
-    var digits = 0
-    var rest = text
-    var inFraction = false
-    while let byte = rest.utf8.first {
-      let isBetweenDigits = digits > 0 && rest.utf8.dropFirst().first?.isDigit == true
-      if byte.isDigit {
-        digits += 1
-        guard digits <= maxDigits else { return nil }
-        number.coefficient = number.coefficient * 10 + Int128(byte - UInt8(ascii: "0"))
-        if inFraction { number.scale += 1 }
-      } else if isBetweenDigits, !inFraction, "_.".utf8.contains(byte) {
-        inFraction = byte == UInt8(ascii: ".")
-      } else {
-        break
-      }
-      rest = Substring(rest.unicodeScalars.dropFirst())
-    }
-    return digits > 0 ? (number, rest) : nil
   }
 
   /// The product, nil if it overflows.

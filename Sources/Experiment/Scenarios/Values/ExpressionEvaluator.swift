@@ -129,8 +129,7 @@ struct ExpressionEvaluator {
   /// Consumes a variable name or a unit.
   private mutating func readWord() -> String {
     let word = rest.unicodeScalars.prefix {
-      ("a"..."z").contains($0) || ("A"..."Z").contains($0) || ("0"..."9").contains($0)
-        || ["%", "/", "_", "µ", "μ"].contains($0)
+      $0.isPartOfWord || ["%", "/", "_"].contains($0)
     }
     rest = Substring(rest.unicodeScalars.dropFirst(word.count))
     return String(word)

@@ -41,7 +41,7 @@ struct LatencyTable: Sendable {
   }
 
   init(_ lines: [String]) throws(ParseError) {
-    let table = CSVTable(lines)
+    let table = CSVTable(lines, isHeader: Self.isHeader)
     var rows = table.rows
     // Where semicolons separate the cells, a comma is a decimal point.
     if table.hasSemicolons {
@@ -78,6 +78,7 @@ struct LatencyTable: Sendable {
           line: top,
           message: "only one of columns \(p50 + 1) and \(p90 + 1) names a unit or 'one way'")
       }
+      try columns[p50].check(against: table.titles)
       unusedColumns = header.indices.filter {
         ![from, to, p50, p90].contains($0) && !header[$0].isEmpty
       }
@@ -88,6 +89,7 @@ struct LatencyTable: Sendable {
     } else if header[0].isEmpty
       || !Set(header.dropFirst().map(Self.key)).isDisjoint(with: rows.map { Self.key($0.cells[0]) })
     {
+      try columns[0].check(against: table.titles)
       for (line, cells) in rows {
         for (to, cell) in zip(header, cells).dropFirst() {
           try addRoundTrip(cells[0], to, [(cell, columns[0])], line)
@@ -96,6 +98,15 @@ struct LatencyTable: Sendable {
     }
     if trips.isEmpty { throw ParseError(line: top, message: "this is not a table of round trips") }
     regions = Set(trips.keys.joined()).sorted()
+  }
+
+  /// Whether a row names the columns `from` and `to`, or the regions of a matrix.
+  private static func isHeader(_ cells: [String], above next: [String]) -> Bool {
+    let roles = cells.map { LatencyColumn($0).role }
+    if roles.contains(.from), roles.contains(.to) { return true }
+    let regions = cells.dropFirst().map(key)
+    return cells.count == next.count && !regions.isEmpty && !regions.contains("")
+      && (cells[0].isEmpty || regions.contains(key(next[0])))
   }
 
   /// Adds the round trip between two regions. `cells` holds the median and, optionally, the p90.
@@ -211,24 +222,35 @@ private struct LatencyColumn {
     return isOneWay == other.isOneWay && (named.count != 1 || named == [3])
   }
 
+  /// Refuses a title such as `Latency (us)` that gives the times another meaning than this column.
+  func check(against titles: [CSVTable.Row]) throws(LatencyTable.ParseError) {
+    for (line, cells) in titles {
+      let title = cells.joined(separator: " ")
+      let words = title.replacing("(", with: " in ").replacing("[", with: " in ")
+        .split { !$0.isLetter }
+      // Capitals set "in US regions" apart from "in us".
+      let units = zip(words, words.dropFirst()).compactMap { before, word in
+        before == "in" ? Self.units[word.count > 2 ? word.lowercased() : String(word)] : nil
+      }
+      if exponent == nil && units.contains(where: { $0 != 3 })
+        || Self(title).isOneWay && !isOneWay
+      {
+        throw LatencyTable.ParseError(
+          line: line,
+          message: "only this title names a unit or 'one way'; put that into the column's name")
+      }
+    }
+  }
+
   /// Parses a cell such as `1e2` or `0.1 s` as a round-trip time; nil if invalid or above one hour.
   func parseMicroseconds(_ cell: String) -> UInt64? {
     let text = cell.lowercased()
     let unit = String(text.reversed().prefix(while: \.isLetter).reversed())
     let spaces = text.dropLast(unit.count).reversed().prefix(while: \.isWhitespace).count
     let number = text.dropLast(unit.count + spaces)
-    let parts = number.split(separator: "e", maxSplits: 1, omittingEmptySubsequences: false)
-    let sides = parts[0].split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
-    let digits = sides.flatMap(\.utf8).map { UInt64($0 &- 0x30) }
-    guard !digits.isEmpty, digits.allSatisfy({ $0 < 10 }),
-      let scale = unit.isEmpty ? exponent ?? 3 : Self.units[unit],
-      let power = parts.count == 1 ? 0 : Int8(parts[1])
+    guard let scale = unit.isEmpty ? exponent ?? 3 : Self.units[unit],
+      let time = Decimal.rounded(number, timesTenTo: scale), time <= 3_600_000_000
     else { return nil }
-    var tenths: UInt64 = 0
-    for index in 0..<max(0, sides[0].utf8.count + scale + Int(power) + 1) {
-      tenths = tenths * 10 + (index < digits.count ? digits[index] : 0)
-      if tenths > 36_000_000_000 { return nil }
-    }
-    return (tenths + 5) / 10 * (isOneWay ? 2 : 1)
+    return time * (isOneWay ? 2 : 1)
   }
 }

@@ -33,7 +33,7 @@ struct QuantityKind: Sendable {
     let sign = range.lowerBound < 0 ? "-?" : ""
     let spellings = units.flatMap(\.spellings).filter { !$0.isEmpty }
     let bare = units.contains { $0.spellings.contains("") } ? "?" : ""
-    return "^\(sign)[0-9][0-9_]*(\\.[0-9]+)? ?(\(spellings.joined(separator: "|")))\(bare)$"
+    return "^\(sign)\(Decimal.pattern) ?(\(spellings.joined(separator: "|")))\(bare)$"
   }
 }
 
@@ -147,7 +147,7 @@ extension QuantityKind {
   func parse(_ text: String) throws(ScalarParseError) -> Int64 {
     let isNegative = text.utf8.first == UInt8(ascii: "-")
     let unsigned = isNegative ? text.dropFirst() : text[...]
-    guard let (number, rest) = Decimal.parsePrefix(of: unsigned) else {
+    guard !text.hasPrefix("-+"), let (number, rest) = Decimal.parsePrefix(of: unsigned) else {
       if unsigned.utf8.first?.isDigit == true {
         throw ScalarParseError(
           .outOfRange, "'\(text.prefix(60))' has too many digits", hint: "allowed: \(rangeText)")

@@ -1,3 +1,5 @@
+import NocturneDeterminism
+
 extension YAMLNode {
   /// The node as one line of normalised YAML in flow style.
   var flowText: String { flowText(isExact: false) }
@@ -12,7 +14,7 @@ extension YAMLNode {
       return "[" + items.map { $0.flowText(isExact: isExact) }.joined(separator: ", ") + "]"
     case .mapping(let entries):
       let pairs = entries.map {
-        "\(Self.quotedIfNeeded($0.key, isPlain: true)): \($0.value.flowText(isExact: isExact))"
+        "\(Self.quotedIfNeeded($0.key, isPlain: false)): \($0.value.flowText(isExact: isExact))"
       }
       return "{" + pairs.joined(separator: ", ") + "}"
     }
@@ -22,9 +24,9 @@ extension YAMLNode {
   private static func quotedIfNeeded(_ text: String, isPlain: Bool, isKeyword: Bool = false)
     -> String
   {
-    if isPlain, ["", "~", "null"].contains(text) { return "null" }
+    if isPlain, nulls.contains(text) { return "null" }
     let isSafe =
-      !["", "~", "null"].contains(text)
+      !nulls.contains(text)
       && text.utf8.allSatisfy { $0.isAlphanumeric || $0 >= 0x80 || " .-_/%$+*()".utf8.contains($0) }
       && !text.hasPrefix(" ") && !text.hasSuffix(" ") && !text.hasPrefix("-")
       && !text.hasPrefix("%") && !text.hasPrefix("/")
@@ -37,8 +39,7 @@ extension YAMLNode {
       case "\t": quoted += "\\t"
       case "\r": quoted += "\\r"
       case _ where scalar.value < 0x20 || scalar.value == 0x7F:
-        let digits = String(scalar.value, radix: 16)
-        quoted += "\\x" + (digits.utf8.count == 1 ? "0" : "") + digits
+        quoted += "\\x" + [UInt8(scalar.value)].hex
       default: quoted.unicodeScalars.append(scalar)
       }
     }

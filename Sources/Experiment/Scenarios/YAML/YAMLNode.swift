@@ -19,9 +19,22 @@ package struct YAMLNode: Sendable {
     if case .scalar(let text, _) = content { text } else { nil }
   }
 
+  /// The spellings of YAML 1.2's core schema.
+  static let nulls: [String] = ["", "~", "null", "Null", "NULL"]
+  static let infinities: [String] = [".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF"]
+
   /// Whether the node is an unquoted empty value, `~` or `null`.
   var isNull: Bool {
-    if case .scalar(let text, true) = content { ["", "~", "null"].contains(text) } else { false }
+    if case .scalar(let text, true) = content { Self.nulls.contains(text) } else { false }
+  }
+
+  /// The value of a Boolean, in any spelling of the core schema.
+  var boolean: Bool? {
+    switch text {
+    case "true", "True", "TRUE": true
+    case "false", "False", "FALSE": false
+    default: nil
+    }
   }
 
   /// The name in a `$name` reference.

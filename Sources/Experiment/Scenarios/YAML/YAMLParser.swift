@@ -1,4 +1,5 @@
 import NocturneCFYAML
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// Parses YAML 1.2 into a tree with source locations. This is the only file that calls libfyaml.
@@ -44,6 +45,12 @@ struct YAMLParser {
         hint: "a scenario has at most 8 MiB; perhaps the path names another file")
       return false
     }
+    if let error = Diagnostic(
+      wideEncodingOf: source.bytes, in: source.name, code: ScenarioDiagnostic.notUTF8)
+    {
+      diagnostics.append(error)
+      return false
+    }
     if let offset = source.firstInvalidByte {
       report(.notUTF8, offset..<offset + 1, "this is not UTF-8", hint: "save the file as UTF-8")
       return false
@@ -51,8 +58,7 @@ struct YAMLParser {
     let allowed: [UInt8] = [UInt8(ascii: "\t"), UInt8(ascii: "\n"), UInt8(ascii: "\r")]
     for (offset, byte) in source.bytes.enumerated()
     where byte == 0x7F || (byte < 0x20 && !allowed.contains(byte)) {
-      let digits = String(byte, radix: 16, uppercase: true)
-      let code = "U+" + String(repeating: "0", count: 4 - digits.utf8.count) + digits
+      let code = "U+00" + [byte].hex.uppercased()
       report(
         .controlCharacter, offset..<offset + 1, "control character \(code) in the text",
         hint: "only tab, newline and carriage return are allowed")

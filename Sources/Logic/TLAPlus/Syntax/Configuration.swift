@@ -46,6 +46,7 @@ package struct Configuration: Sendable {
 
   /// Parses a configuration. In a module's file, it stands between `---- CONFIG M ----` and `====`.
   package init(parsing source: SourceText) throws(SpecError) {
+    try SpecError.checkEncoding(of: source)
     self.source = source
     var tokens = try Lexer.tokens(in: try Self.section(of: source))
     // The reserved words of a module are plain names here, as they are for TLC.

@@ -11,6 +11,7 @@ struct Lexer {
 
   /// The tokens from the first module header to that module's last line, then an `end` token.
   static func module(in source: SourceText, from start: Int = 0) throws(SpecError) -> [Token] {
+    try SpecError.checkEncoding(of: source)
     var lexer = Lexer(source: source)
     guard let header = header(in: source, from: start) else {
       throw lexer.error(

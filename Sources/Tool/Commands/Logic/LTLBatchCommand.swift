@@ -38,18 +38,22 @@ struct LTLBatchCommand {
     let path = arguments.operands[1]
     let file: InputFile
     do { file = try InputFile(path, as: .formulas) } catch { throw .file(error) }
+    if let error = Diagnostic(wideEncodingOf: file.bytes, in: path, code: LogicDiagnostic.badTable)
+    {
+      throw .diagnostics([error])
+    }
     let lines = CSVTable.lines(of: file.text.text)
-    let table = CSVTable(lines)
+    let table = CSVTable(lines) { [task] cells, _ in
+      cells.contains { task.columns[0].contains($0.lowercased()) }
+    }
     text = SourceText(
       name: path, bytes: Array(lines.joined(separator: "\n").utf8), isQuotable: file.isQuotable)
     header = table.rows.first?.cells.map { $0.lowercased() } ?? []
     headerLine = table.rows.first?.line ?? 0
     rows = table.rows.dropFirst()
     let hint =
-      file.bytes.contains(0)
-      ? "save the file as UTF-8"
-      : "'--task \(task.rawValue)' reads the columns "
-        + task.columns.map { $0[0] }.joined(separator: ", ")
+      "'--task \(task.rawValue)' reads the columns "
+      + task.columns.map { $0[0] }.joined(separator: ", ")
     for wanted in task.columns {
       guard let index = wanted.compactMap(header.firstIndex(of:)).first else {
         let names = wanted.map { "'\($0)'" }.joined(separator: " or ")

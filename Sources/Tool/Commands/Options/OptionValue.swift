@@ -1,3 +1,4 @@
+import NocturneScenarios
 import NocturneDeterminism
 import NocturneDiagnostics
 import NocturneLinearizability
@@ -91,8 +92,7 @@ extension Option.ValueFormat {
     let isKey =
       !key.isEmpty
       && key.unicodeScalars.allSatisfy {
-        $0.properties.isAlphabetic || ("0"..."9").contains($0)
-          || "._-/[]".unicodeScalars.contains($0)
+        $0.isPartOfWord || "._-/[]".unicodeScalars.contains($0)
       }
     guard isKey else {
       throw ValueError(

@@ -3,5 +3,5 @@ system: ledger
 unsafe: yes
 links:
   a: {fifo: on}
-  b: {fifo: True}
+  b: {fifo: tRUE}
 parameters: {anchors: 1}

@@ -7,5 +7,5 @@ links:
   b: {delay: 3 fortnights}
   c: {delay: 9999999 d}
   d: {delay: -1 ms}
-  e: {delay: 1e3 ms}
-  f: {delay: .5 ms}
+  e: {delay: 1ex ms}
+  f: {delay: .x ms}

@@ -3,4 +3,4 @@ system: ledger
 links:
   a.b: {delay: 1 ms}
   9: {delay: 1 ms}
-let: {ü: 1}
+let: {€: 1}
