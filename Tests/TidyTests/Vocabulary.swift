@@ -25,6 +25,7 @@ enum Vocabulary {
   private static let exceptions = [
     #""findings"#, #""censored"#, "`censored`", "censored:", #"Tag("judged")"#, "lieState",
     "lieViewChange", "finding minimum spanning trees", "noc-hysteresis-boot", "noc-s4-lag-vs-liar",
+    "random/boot_id",
   ]
 
   /// One message for each retired word, also inside a camel-case name.

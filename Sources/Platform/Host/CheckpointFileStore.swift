@@ -1,4 +1,3 @@
-import NocturneCPlatform
 import NocturneDeterminism
 
 /// Stores a model checker's checkpoint in a folder, with one file per block.
@@ -8,13 +7,6 @@ package struct CheckpointFileStore: BlockStore {
   package init(folder: String) { self.folder = folder }
 
   private static let marker = ".nocturne-checkpoint"
-
-  /// An exclusive lock on the folder. The system releases it when the process ends.
-  package struct FolderLock {
-    fileprivate let descriptor: CInt
-
-    package func unlock() { close(descriptor) }
-  }
 
   /// The name of a user's file in the folder; nil if the folder is empty or holds a checkpoint.
   package var unrelatedFile: String? {
@@ -39,12 +31,11 @@ package struct CheckpointFileStore: BlockStore {
   /// - Returns: Nil if another process holds the lock.
   package func lock() throws(FileError) -> FolderLock? {
     try FileSystem.makeFolders(folder)
-    // Safe: the C call only borrows the path.
-    let descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
-    if descriptor == -EWOULDBLOCK { return nil }
-    if descriptor < 0 { throw FileError("write", folder, code: descriptor) }
-    try TemporaryFile.removeAbandoned(in: folder)
-    return FolderLock(descriptor: descriptor)
+    guard let lock = try FolderLock.acquire(folder, marker: Self.marker) else { return nil }
+    for name in try FileSystem.entryNames(in: folder) where TemporaryFile.isTemporaryName(name) {
+      try? FileSystem.remove(Path.join(folder, name))
+    }
+    return lock
   }
 
   private static func isBlockName(_ name: String) -> Bool {

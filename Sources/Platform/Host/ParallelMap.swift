@@ -54,5 +54,5 @@ private func runOnThreads(_ count: Int, _ work: @escaping @Sendable () -> Void) 
   return !threads.isEmpty
 }
 
-/// The number of processors available to this process, at least 1.
-package var processorCount: Int { Int(nocturne_processors()) }
+/// The number of processors that this process can keep busy, at least 1.
+package var processorCount: Int { min(Int(nocturne_processors()), CPUQuota.processors ?? .max) }

@@ -18,7 +18,7 @@ package final class SpillFileStore: ScratchStore {
   package let folder: String
   /// The folders that `init` created, outermost first.
   private let created: [String]
-  private let descriptor: CInt
+  private let lock: FolderLock
 
   private static let marker = ".nocturne-spill"
 
@@ -28,7 +28,7 @@ package final class SpillFileStore: ScratchStore {
     let names: [String]
     do throws(FileError) {
       created = try FileSystem.makeFolders(folder)
-      names = try FileSystem.entryNames(in: folder)
+      names = try FileSystem.entryNames(in: folder).filter { !FolderLock.isClaim($0) }
     } catch {
       throw .file(error)
     }
@@ -37,16 +37,18 @@ package final class SpillFileStore: ScratchStore {
     if let name = names.first(where: { $0 != Self.marker && !(isMarked && Self.isBlockName($0)) }) {
       throw .occupied(name: name)
     }
-    // Safe: the C call only borrows the path.
-    descriptor = unsafe nocturne_open_locked(Path.join(folder, Self.marker))
-    if descriptor == -EWOULDBLOCK { throw .taken }
-    if descriptor < 0 { throw .file(FileError("write", folder, code: descriptor)) }
+    let acquired: FolderLock?
+    do { acquired = try FolderLock.acquire(folder, marker: Self.marker) } catch {
+      throw .file(error)
+    }
+    guard let acquired else { throw .taken }
+    lock = acquired
     do throws(FileError) {
       for name in names where Self.isBlockName(name) {
         try FileSystem.remove(Path.join(folder, name))
       }
     } catch {
-      closeDescriptor(descriptor)
+      acquired.unlock()
       throw .file(error)
     }
   }
@@ -78,7 +80,7 @@ package final class SpillFileStore: ScratchStore {
       try? FileSystem.remove(Path.join(folder, name))
     }
     try? FileSystem.remove(Path.join(folder, Self.marker))
-    closeDescriptor(descriptor)
+    lock.unlock()
     // Safe: rmdir only borrows the path. It keeps a folder that another process has filled.
     for folder in created.reversed() { unsafe rmdir(folder) }
   }

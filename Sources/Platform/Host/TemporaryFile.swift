@@ -2,8 +2,9 @@ import NocturneCPlatform
 
 /// A temporary file or folder that is renamed when it is complete.
 ///
-/// Its writer holds a lock on it. So an unlocked file was left by a killed process, and can be
-/// removed. Process IDs could not show this, because containers share them.
+/// Its name says which process writes it, and that process holds a lock on it. What a killed
+/// process has left is removed only on the same machine, because NFS shows no other machine the
+/// lock on a folder.
 struct TemporaryFile {
   /// The temporary path, in the folder of the target.
   let path: String
@@ -25,7 +26,7 @@ struct TemporaryFile {
     defer { if parentLock >= 0 { close(parentLock) } }
     try? Self.removeAbandoned(in: parent)
     let number = String(UInt64.random(in: 0 ... .max), radix: 16)
-    path = Path.join(parent, Self.marker + number)
+    path = Path.join(parent, Self.marker + ProcessIdentity.current.text + "-" + number)
     if isFolder {
       try FileSystem.makeFolders(path)
       descriptor = unsafe nocturne_open_read(path)
@@ -44,9 +45,11 @@ struct TemporaryFile {
   /// Releases the lock. Call it after renaming or removing the file.
   func unlock() { close(descriptor) }
 
-  /// Removes the temporary files that killed processes left in `folder`.
-  static func removeAbandoned(in folder: String) throws(FileError) {
+  /// Removes the temporary files that killed processes of this machine left in `folder`.
+  private static func removeAbandoned(in folder: String) throws(FileError) {
     for name in try FileSystem.entryNames(in: folder) where isTemporaryName(name) {
+      let state = ProcessIdentity(name.dropFirst(marker.count))?.state
+      guard state == .ended || state == .inOtherContainer else { continue }
       let path = Path.join(folder, name)
       if FileSystem.kind(of: path, followsLink: false) == .other { continue }
       // Safe: the C call only borrows the path.
@@ -58,6 +61,8 @@ struct TemporaryFile {
   }
 
   static func isTemporaryName(_ name: String) -> Bool {
-    name.hasPrefix(marker) && UInt64(name.dropFirst(marker.count), radix: 16) != nil
+    name.hasPrefix(marker)
+      && name.dropFirst(marker.count).split(separator: "-", omittingEmptySubsequences: false)
+        .allSatisfy { UInt64($0, radix: 16) != nil }
   }
 }

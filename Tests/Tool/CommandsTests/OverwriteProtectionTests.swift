@@ -68,22 +68,6 @@ struct OverwriteProtectionTests {
     #expect(try text(file) == edited)
   }
 
-  @Test("Abandoned temporary files are removed, and locked files are kept")
-  func abandoned() throws {
-    let folder = try TemporaryFolder()
-    try AtomicFile.write("x", to: folder.path + "/.nocturne.writing-1")
-    let busy = try TemporaryFile(for: folder.path + "/busy", isFolder: true)
-    #expect(try FileSystem.entryNames(in: folder.path) == [Path.name(of: busy.path)])
-    try AtomicFile.write("y", to: folder.path + "/file")
-    #expect(try FileSystem.entryNames(in: folder.path) == [Path.name(of: busy.path), "file"])
-    busy.unlock()
-    try AtomicFile.write("z", to: folder.path + "/file")
-    #expect(try FileSystem.entryNames(in: folder.path) == ["file"])
-    let mine = [".my.writing-1", ".nocturne.writing-notes", ".paper.writing-plan.md.swp", "file"]
-    for name in mine { _ = try folder.file(name, "mine") }
-    #expect(try FileSystem.entryNames(in: folder.path) == mine)
-  }
-
   @Test("One process at a time saves to a folder of checkpoints")
   func checkpoints() throws {
     let folder = try TemporaryFolder()

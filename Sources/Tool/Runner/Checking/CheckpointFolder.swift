@@ -25,7 +25,7 @@ package struct CheckpointFolder: Sendable {
 
   /// Validates and locks the folder, and makes the request use it. The caller releases the lock.
   func lockAndAttach(to request: inout ModelCheckRequest, subject: String) throws(RunFailure)
-    -> CheckpointFileStore.FolderLock
+    -> FolderLock
   {
     let store = CheckpointFileStore(folder: path)
     let words = [subject, "--\(optionName)", path]
@@ -49,7 +49,7 @@ package struct CheckpointFolder: Sendable {
         "'\(path)' holds '\(name)', which 'check --checkpoint' has not written",
         hint: "name an empty or new folder")
     }
-    let lock: CheckpointFileStore.FolderLock?
+    let lock: FolderLock?
     do throws(FileError) {
       lock = try store.lock()
       try AtomicFile.checkWritable(folder: path)
