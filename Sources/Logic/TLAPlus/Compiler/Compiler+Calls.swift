@@ -85,7 +85,7 @@ extension Compiler {
       return register
     case (.alias(let value), _):
       guard isPrimed, let index = symbol.hiddenIndex else {
-        return try compile(value, isPrimed: isPrimed, at: span)
+        return try compile(value, isPrimed: isPrimed, at: span).withoutChoice
       }
       return try make(.register, [], at: span, index: program.variables.count + index)
     case (.variable, _) where isPrimed && isHidingVariables:
@@ -113,9 +113,11 @@ extension Compiler {
     if node.operation == .once && symbol.origin != nil {
       node = copy(node) { fields, _ in fields.forks = false }
     }
-    symbol.nodes[isPrimed ? 1 : 0] = node
+    symbol.nodes[isPrimed ? 1 : 0] = node.withoutChoice
     compiledSymbols.append((symbol, isPrimed))
-    return node
+    // The first use of an argument is the place where it is written, as in `x' = Guess(S)`.
+    if case .argument = symbol.meaning { return node }
+    return node.withoutChoice
   }
 
   /// TLC replaces these operators by name, with folds that run from the first element to the last.

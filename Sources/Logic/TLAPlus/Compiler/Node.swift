@@ -24,6 +24,9 @@ enum Operation: UInt8 {
   case action
   /// Fails with the message `index`.
   case unsupported
+  /// A choice such as `Guess(S)`: its value if it has only one, all values that it can have, and
+  /// all elements that they can have. A search for successors tries each of these.
+  case draw
 
   case and, or, not, implies, equivalent, equal, member, less, lessOrEqual
   /// Condition, then-branch, else-branch.
@@ -110,6 +113,12 @@ struct Node {
   @inline(__always) var uncached: Node {
     operation == .cached || operation == .once ? self[0] : self
   }
+
+  /// The set whose elements a search tries for `\in` this node.
+  @inline(__always) var candidates: Node { uncached.operation == .draw ? uncached[2] : self }
+
+  /// The node for a name. A name has one value in all its uses, so a search must not choose again.
+  var withoutChoice: Node { uncached.operation == .draw ? uncached[0] : self }
 }
 
 /// The details of a node that only the compiler and the error messages need.

@@ -101,7 +101,7 @@ extension Evaluator {
         for part in node.operands where try satisfy(part, rest) { return true }
         return false
       case .exists:
-        for element in try enumerate(node[0])
+        for element in try enumerate(node[0].candidates)
         where try satisfy(node[1], with: node.index, as: element, rest) { return true }
         return false
       case .forAll:
@@ -109,11 +109,12 @@ extension Evaluator {
         _ = try elements(ofSet: set)
         return try satisfyInstances(node, in: set, from: 0, rest)
       case .equal where isUnassigned(node[0]):
+        if node[1].uncached.operation == .draw {
+          return try assignEach(of: node[1].uncached[1], to: node[0].index, rest)
+        }
         return try assign(try evaluate(node[1]), to: node[0].index, rest)
       case .member where isUnassigned(node[0]):
-        for element in try enumerate(node[1])
-        where try assign(element, to: node[0].index, rest) { return true }
-        return false
+        return try assignEach(of: node[1].candidates, to: node[0].index, rest)
       case .unchanged: return try satisfyUnchanged(node, rest)
       case .conditional: return try satisfy(try test(node[0]) ? node[1] : node[2], rest)
       case .cases: return try satisfy(try arm(of: node), rest)
@@ -154,6 +155,14 @@ extension Evaluator {
       search.unassigned = search.unassigned &+ 1
     }
     return try proceed(rest)
+  }
+
+  @inline(__always)
+  private func assignEach(of set: Node, to register: Int, _ rest: Continuation.Link)
+    throws(Failed) -> Bool
+  {
+    for element in try enumerate(set) where try assign(element, to: register, rest) { return true }
+    return false
   }
 
   @inline(__always)

@@ -169,6 +169,7 @@ final class Evaluator: Workspace {
         .integers, .strings, .anything, .sequences:
         return try computeLargeSet(node)
       case .multiply, .divide, .modulo, .power: return try computeArithmetic(node)
+      case .draw: return try evaluate(node[0])
       case .cases: return try evaluate(try arm(of: node))
       case .call: return try call(node) { body throws(Failed) in try evaluate(body) }
       case .literal, .register, .once, .unsupported, .print, .assert, .toString, .always,

@@ -7,7 +7,7 @@ enum EmbeddedModule {
   static let suffix = ".tla (built in)"
 
   static func source(of name: String) -> SourceText? {
-    let all = [bags, realTime, folds, functions, finiteSetsExt, bagsExt, sequencesExt]
+    let all = [bags, realTime, folds, functions, finiteSetsExt, bagsExt, sequencesExt, apalache]
     let text = all.first { $0.hasPrefix("---- MODULE \(name) ") } ?? proofModule(name)
     return text.map { SourceText(name: name + suffix, text: $0) }
   }
@@ -64,6 +64,31 @@ enum EmbeddedModule {
                              IN {(key :> n) @@ rest :
                                    n \in 0..bag[key], rest \in Over(keys \ {key})}
       IN {WithoutZeros(counts) : counts \in Over(DOMAIN bag)}
+    ====
+    """#
+
+  /// - Source: The Apalache manual, *Apalache operators*.
+  private static let apalache = #"""
+    ---- MODULE Apalache ----
+    EXTENDS NocturneChoices
+    LOCAL INSTANCE Integers
+    LOCAL INSTANCE NocturneKernel
+
+    \* These four only direct a symbolic search.
+    target := value == target = value
+    Skolem(formula) == formula
+    Expand(set) == set
+    ConstCardinality(formula) == formula
+
+    ApaFoldSeqLeft(Join(_, _), start, items) == Kernel_Fold(Join, start, items)
+    ApaFoldSet(Join(_, _), start, set) == Kernel_Fold(Join, start, Kernel_Elements(set))
+    Repeat(Step(_, _), count, start) == ApaFoldSet(Step, start, 1..count)
+
+    MkSeq(length, Item(_)) == [at \in 1..length |-> Item(at)]
+    FunAsSeq(fun, length, capacity) ==
+      [at \in 1..(IF length < capacity THEN length ELSE capacity) |-> fun[at]]
+    SetAsFun(pairs) ==
+      [key \in {pair[1] : pair \in pairs} |-> (CHOOSE pair \in pairs : pair[1] = key)[2]]
     ====
     """#
 

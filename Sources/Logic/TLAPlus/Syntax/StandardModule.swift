@@ -55,6 +55,8 @@ struct StandardModule: Sendable {
     StandardModule(
       "NocturneKernel",
       "Kernel_Fold:200 Kernel_Elements:0 Kernel_Reverse:0 Kernel_Range:0 Kernel_Function:0"),
+    // The part of the built-in module Apalache that TLA+ cannot define.
+    StandardModule("NocturneChoices", "Guess:0 Gen:0"),
     StandardModule(
       "Randomization",
       "RandomSubset:00 RandomSetOfSubsets:000 RandomSubsetSet:000 TestRandomSetOfSubsets:000"),
