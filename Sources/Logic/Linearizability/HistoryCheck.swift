@@ -17,6 +17,8 @@ package struct HistoryCheck: Sendable {
   package internal(set) var skippedLines = 0
   /// The value with which the registers of a file start, unless that is nil.
   package internal(set) var initial: String?
+  /// The verdict if reads of nil are ignored, as in Knossos; nil unless the conflict has one.
+  package internal(set) var verdictWithoutNilReads: Verdict?
 
   /// Checks the events, each with its client and its line or step.
   ///

@@ -48,6 +48,8 @@ package struct HistoryFile {
   private var firstDisorder: HistoryError?
   /// The times of the events that have one.
   private var times: [Numeral] = []
+  /// The indices of the events in which a `read` returns nil.
+  private var nilReads: [Int] = []
   private let hasKeys: Bool
   private var initial: RegisterModel.Value
   private var isInitialInFile = false
@@ -66,6 +68,8 @@ package struct HistoryFile {
     self.hasKeys = hasKeys
     self.initial = initial
     reader = EDNReader(bytes)
+    error = Diagnostic(wideEncodingOf: bytes, in: name, code: HistoryDiagnostic.syntax)
+    guard error == nil else { return }
     func diagnostic(_ error: HistoryError) -> Diagnostic {
       Diagnostic(
         in: SourceText(name: name, bytes: bytes, isQuotable: isQuotable), at: error.range,
@@ -108,9 +112,20 @@ package struct HistoryFile {
       if other.verdict == .inconclusive { check = other }
       guard check.verdict == other.verdict || check.verdict == .inconclusive else { return nil }
     }
+    if !nilReads.isEmpty, check.conflict?.rows.contains(where: { $0.result == "nil" }) == true {
+      check.verdictWithoutNilReads = verdictWithoutNilReads(limit: limit)
+    }
     check.skippedLines = skippedLines
     check.initial = initial == .empty ? nil : "\(initial)"
     return check
+  }
+
+  /// The verdict if the results of those reads are unknown.
+  private func verdictWithoutNilReads(limit: Int) -> Verdict {
+    var isKept = events.map { _ in true }
+    for index in nilReads { isKept[index] = false }
+    let kept = zip(events, isKept).compactMap { $1 ? $0 : nil }
+    return HistoryCheck(kept, model: KeyValueModel(initialState: initial), limit: limit).verdict
   }
 
   /// The indices of the events; nil if one has no time, or if the time of a process goes back.
@@ -213,6 +228,7 @@ package struct HistoryFile {
     }
     if kind == "fail" { append(.fail(id: earlier.id)) }
     guard kind == "ok" else { return }
+    if name == "read", result.isNull { nilReads.append(events.count) }
     append(.complete(id: earlier.id, isRead ? .value(try content(result, of: name)) : .ok))
   }
 

@@ -30,7 +30,8 @@ struct JUnitSuite {
         switch test.status {
         case .passed: ""
         case .skipped(let reason): "<skipped message='\(reason)'/>"
-        case .failed(let reason): "<failure message='\(reason)'/>"
+        // GitLab reads only the text, and not the attribute.
+        case .failed(let reason): "<failure message='\(reason)'>\(reason)</failure>"
         }
       return "<testcase classname='\(name)' name='\(test.name)'>\(result)</testcase>\n"
     }

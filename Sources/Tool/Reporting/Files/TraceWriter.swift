@@ -31,7 +31,9 @@ package struct TraceWriter: Sendable {
   private let form: TraceFormat
   private var nodes: [String] = []
   /// The node, time and vector clock of every event so far, to link deliveries to their sends.
-  private var past: [(node: Int, microseconds: UInt64, clock: [UInt32])] = []
+  private var past: [(node: Int, nanoseconds: UInt64, clock: [UInt32])] = []
+  /// The earliest time for the next slice on each node's track, in nanoseconds.
+  private var trackEnds: [UInt64] = []
   private var clocks: [[UInt32]] = []
   private var last: [TraceEntry] = []
   private var hasBegun = false
@@ -91,33 +93,46 @@ package struct TraceWriter: Sendable {
     if node == nodes.count {
       nodes.append(entry.node)
       clocks.append([])
+      trackEnds.append(0)
     }
-    past.append((node, entry.microseconds, []))
+    past.append((node, 0, []))
     let origin = Int(entry.causes?.origin ?? 0) - 1
     return (node, entry.from != nil && origin >= 0 ? origin : nil)
   }
 
+  /// Perfetto binds an arrow to the slice at its time. So steps at one instant get slices a few
+  /// nanoseconds apart, and a delivery comes after its send.
   private mutating func renderPerfetto(_ entry: TraceEntry) -> String {
     func event(_ phase: String, _ node: Int, _ time: UInt64, _ name: String, _ more: JSONObject)
       -> String
     {
       let json: JSONObject = [
-        "ph": phase, "pid": 1, "tid": node + 2, "ts": time, "cat": "step", "name": name,
+        "ph": phase, "pid": 1, "tid": node + 2, "ts": PerfettoTime(nanoseconds: time),
+        "cat": "step", "name": name,
       ]
       return ",\n" + (json + more).jsonText()
     }
     let known = nodes.count
     let (node, origin) = recordEventAndFindSend(entry)
+    let sent = origin.map { past[$0] }
+    let spacing: UInt64 = 10
+    let time = max(
+      min(entry.microseconds, 1 << 53) * 1_000, trackEnds[node],
+      sent.map { $0.nanoseconds + spacing } ?? 0)
+    past[past.count - 1].nanoseconds = time
+    trackEnds[node] = time + spacing
     let name: JSONObject = ["name": entry.node]
     let details: JSONObject = [
       "step": entry.step, "facts": (entry.logLines + entry.facts).joined(separator: "; "),
+      "timeUs": entry.microseconds,
     ]
+    let slice: JSONObject = ["dur": PerfettoTime(nanoseconds: spacing / 2), "args": details]
     let text =
       (node < known ? "" : event("M", node, 0, "thread_name", ["args": name]))
-      + event("X", node, entry.microseconds, entry.input, ["dur": 1, "args": details])
-    guard let sent = origin.map({ past[$0] }) else { return text }
-    return text + event("s", sent.node, sent.microseconds, entry.label, ["id": entry.step])
-      + event("f", node, entry.microseconds, entry.label, ["id": entry.step, "bp": "e"])
+      + event("X", node, time, entry.input, slice)
+    guard let sent else { return text }
+    return text + event("s", sent.node, sent.nanoseconds, entry.label, ["id": entry.step])
+      + event("f", node, time, entry.label, ["id": entry.step, "bp": "e"])
   }
 
   private mutating func renderShiViz(_ entry: TraceEntry) -> String {
@@ -152,4 +167,11 @@ package struct TraceWriter: Sendable {
     if causes.origin > 0, entry.from != nil { text += "  e\(causes.origin) -> e\(entry.step);\n" }
     return text
   }
+}
+
+/// A time in Chrome's trace events: microseconds, with up to three decimals.
+private struct PerfettoTime: JSONEncodable {
+  let nanoseconds: UInt64
+
+  func appendJSON(to text: inout String, depth: Int?) { text += decimalText(nanoseconds, scale: 3) }
 }

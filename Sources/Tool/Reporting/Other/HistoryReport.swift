@@ -46,6 +46,18 @@ package struct HistoryReport: HasRequirements {
     }
   }
 
+  /// Explains how Knossos differs. `verdict` is that of the history without its reads of nil.
+  private static func knossosNote(_ verdict: Verdict) -> String {
+    let consequence =
+      switch verdict {
+      case .holds, .vacuous: "Without such reads, this history is linearizable."
+      case .violated: "This history is not linearizable without such reads either."
+      default: "Without such reads, the search reaches its limit."
+      }
+    return "Knossos ignores a read of nil, but here nil means that the register was empty. "
+      + "\(consequence) If a read got no value, record it as :fail."
+  }
+
   /// The answer for one file, then the evidence.
   @Blocks package static func blocks(of check: HistoryCheck, path: String) -> [Block] {
     let notes = [
@@ -60,6 +72,9 @@ package struct HistoryReport: HasRequirements {
         Block.paragraph(conflict.headline(client: "process") + ":", .bad, hanging: 0)
       }
       Block.indented(4) { Block.lines(conflict.timeline(client: "process", unit: "line")) }
+    }
+    if let verdict = check.verdictWithoutNilReads {
+      Block.indented { Block.paragraph(knossosNote(verdict), hanging: 0) }
     }
     Block.line(check.verdict.line(for: "Linearizable"))
   }
