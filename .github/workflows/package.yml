@@ -15,10 +15,10 @@ jobs:
     container: swift:6.3.1-bookworm
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: .ci/setup curl bzip2
       # Debian's libfyaml has a header under GPL-2; this version is all under the MIT licence.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: yaml
           micromamba-root-path: /opt/conda
@@ -27,7 +27,7 @@ jobs:
       - name: The tag is the program's version
         if: github.ref_type == 'tag'
         run: ls packages/nocturne-"${GITHUB_REF_NAME#v}"-linux-*.tar.gz
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: packages
           path: packages
@@ -39,8 +39,8 @@ jobs:
     timeout-minutes: 15
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates jq python3-venv
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v5
+      - uses: actions/download-artifact@v7
         with:
           name: packages
           path: packages
