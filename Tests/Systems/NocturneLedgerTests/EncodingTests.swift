@@ -84,12 +84,21 @@ struct EncodingTests {
     #expect(command.canonicalBytes == expected)
   }
 
-  @Test("Names are 1 to 64 printable bytes", arguments: ["", "a b", "ü", "\u{7F}", "\n"])
+  @Test("Names are 1 to 64 printable bytes", arguments: ["", "a b", "\u{7F}", "\n"])
   func badNames(text: String) throws {
     #expect(Name(text) == nil)
     var writer = CanonicalWriter()
     writer.put(bytes: Array(text.utf8))
     #expect(throws: CanonicalError.self) { try Name(canonicalBytes: writer.bytes) }
+  }
+
+  @Test("A name can have accents, and is compared by its bytes")
+  func accents() throws {
+    let composed = try #require(Name("caf\u{E9}"))
+    let decomposed = try #require(Name("cafe\u{301}"))
+    #expect(try Name(canonicalBytes: composed.canonicalBytes) == composed)
+    #expect(composed != decomposed)
+    #expect(decomposed < composed)
   }
 
   @Test("A name of 64 bytes passes and one of 65 does not")

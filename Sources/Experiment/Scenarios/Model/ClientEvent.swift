@@ -6,9 +6,9 @@ package struct ClientEvent: Equatable, Sendable {
   /// When the client submits the event, counted from the start of the load.
   package private(set) var time: Ticks
   /// The client's name, or its index in decimal.
-  package let client: String
-  package let session: String
-  package let type: String
+  package private(set) var client: String
+  package private(set) var session: String
+  package private(set) var type: String
   package let payload: JSON
   /// The line as it was written.
   private(set) var line: JSON
@@ -77,10 +77,9 @@ package struct ClientEvent: Equatable, Sendable {
 
   private static func readName(_ json: JSON, _ what: String) throws(WireError) -> String {
     let name = try json.string(what)
-    guard (1...64).contains(name.utf8.count), name.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
-    else {
-      throw json.error("\(what) has a name of 1 to 64 ASCII characters, without spaces")
-    }
+    guard (1...64).contains(name.utf8.count), name == name.printable(),
+      !name.contains(where: \.isWhitespace)
+    else { throw json.error("\(what) has a name of 1 to 64 bytes, without spaces") }
     return name
   }
 
@@ -113,7 +112,20 @@ package struct ClientEvent: Equatable, Sendable {
         errors += 1
       }
     }
-    return errors == 0 ? events : nil
+    return errors == 0 ? withOneSpelling(events) : nil
+  }
+
+  /// An accent has two encodings, which a ledger would take for two names. The shorter one stays.
+  private static func withOneSpelling(_ events: [ClientEvent]) -> [ClientEvent] {
+    let names = events.flatMap { [$0.client, $0.session, $0.type] }
+    let spellings = Dictionary(zip(names, names)) { $1.utf8.count < $0.utf8.count ? $1 : $0 }
+    return events.map { written in
+      var event = written
+      event.client = spellings[written.client] ?? written.client
+      event.session = spellings[written.session] ?? written.session
+      event.type = spellings[written.type] ?? written.type
+      return event
+    }
   }
 
   /// The errors in a file of events, with their positions but nothing of its text.

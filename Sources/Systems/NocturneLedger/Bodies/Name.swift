@@ -1,9 +1,9 @@
 import NocturneKit
 
-/// The name of a session, domain, virtual node, object, key or counter: 1 to 64 printable ASCII
-/// characters, without spaces.
+/// The name of a session, domain, virtual node, object, key or counter: 1 to 64 bytes of UTF-8,
+/// without ASCII's space and control characters.
 ///
-/// ASCII avoids any dependence on Unicode normalisation.
+/// Names are compared by their bytes, so that nothing depends on Unicode normalisation.
 @Canonical
 package struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
   /// The maximum length in bytes.
@@ -11,10 +11,10 @@ package struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
 
   package let text: String
 
-  /// Returns nil unless the text has 1 to 64 bytes, each from 0x21 to 0x7E.
+  /// Returns nil unless the text has 1 to 64 bytes, each above 0x20 and not 0x7F.
   package init?(_ text: String) {
     let count = text.utf8.count
-    guard count > 0, count <= Self.limit, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
+    guard count > 0, count <= Self.limit, text.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7F }) else {
       return nil
     }
     self.text = text
@@ -26,7 +26,13 @@ package struct Name: Hashable, Comparable, Canonical, CustomStringConvertible {
     self = name
   }
 
-  package static func < (left: Self, right: Self) -> Bool { left.text < right.text }
+  package static func == (left: Self, right: Self) -> Bool {
+    left.text.utf8.elementsEqual(right.text.utf8)
+  }
+
+  package static func < (left: Self, right: Self) -> Bool {
+    left.text.utf8.lexicographicallyPrecedes(right.text.utf8)
+  }
 
   package var description: String { text }
 

@@ -1,7 +1,8 @@
 import NocturneCryptography
 import NocturneMachine
 
-/// A name: 1 to 64 printable ASCII characters, without spaces.
+/// A name: 1 to 64 bytes of UTF-8, without ASCII's space and control characters. It is compared by
+/// its bytes.
 @Canonical
 struct Identifier: Hashable, Comparable, Canonical {
   let text: String
@@ -9,10 +10,14 @@ struct Identifier: Hashable, Comparable, Canonical {
   /// The name of the entry for a key of the application.
   init(hashing key: String) { text = Hashing.sha256(Array(key.utf8)).hex }
 
-  static func < (left: Self, right: Self) -> Bool { left.text < right.text }
+  static func == (left: Self, right: Self) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }
+
+  static func < (left: Self, right: Self) -> Bool {
+    left.text.utf8.lexicographicallyPrecedes(right.text.utf8)
+  }
 
   func validate() throws(InvalidValue) {
-    guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F })
+    guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7F })
     else { throw InvalidValue("an invalid name") }
   }
 }
