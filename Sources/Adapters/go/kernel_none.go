@@ -16,6 +16,7 @@ func simulateRuntime(*Context, uint64, *line) {}
 func chargeClockLoops(*Context)               {}
 func isStartedByNocturne() bool               { return true }
 func unseal()                                 {}
+func leaveShell()                             {}
 func watchProcess(*server)                    {}
 func hasReadTime() bool                       { return false }
 

@@ -25,6 +25,24 @@ func RunServer(main func()) {
 	realSyscall(syscall.SYS_EXIT_GROUP, 0)
 }
 
+// leaveShell starts the first process of a program again, with only the variables of a node's machine.
+// That process runs Generate and Apply, and the packages may already have read the shell's variables.
+// It cannot begin without those, because step functions get them, and only Main knows the system's kind.
+func leaveShell() {
+	const mark = "without-shell"
+	if runtime.Sim.IsProgram || os.Getenv("NOCTURNE_WIRE") == mark {
+		return
+	}
+	unseal()
+	variables := []string{"HOME=/node", "USER=node", "TZ=UTC", "NOCTURNE_WIRE=" + mark}
+	err := syscall.Exec("/proc/self/exe", firstArguments, variables)
+	fmt.Fprintln(os.Stderr, "error: the program cannot start again without the shell's variables:", err)
+	os.Exit(1)
+}
+
+// firstArguments is a copy, because main may change os.Args.
+var firstArguments = append([]string(nil), os.Args...)
+
 // signal is kill(2). The program is the only process of its machine.
 func (k *kernel) signal(process int, number syscall.Signal) syscall.Errno {
 	if process != os.Getpid() && process != 0 {

@@ -24,6 +24,9 @@ func Main(system System) {
 		fmt.Fprintln(os.Stderr, "hint: to run it by hand, make another one with 'go build'")
 		os.Exit(64)
 	}
+	if system.Run != nil {
+		leaveShell()
+	}
 	wire := *os.Stdout
 	*os.Stdout = *os.Stderr // This also redirects a logger that already holds the pointer.
 	if err := serve(system, newPipe(os.Stdin), newPipe(&wire), os.Stderr); err != nil {

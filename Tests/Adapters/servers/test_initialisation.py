@@ -28,6 +28,26 @@ func main() {
     nocturne.Main(nocturne.System{Name: "server", About: settings.Mode, FaultModel: "crash",
         Run: func(node *nocturne.Program) { print(settings.Seen); node.Next() }})
 }""",
+    "clients/main.go": """package main
+import ("fmt"; "nocturne"; "os")
+var early = os.Getenv("MODE")
+func seen() string { return fmt.Sprintf("<%s|%s|%s>", early, os.Getenv("MODE"), os.Getenv("HOME")) }
+func main() {
+    system := nocturne.System{Name: "server", FaultModel: "crash", Clients: &nocturne.Clients{
+        Model: "own", Operations: []string{"look"},
+        Generate: func(string, uint64) any { return seen() },
+        Apply: func(state, _ nocturne.JSON) (any, any) { return state, seen() },
+    }, Run: func(node *nocturne.Program) {
+        for {
+            request := node.Next().(nocturne.Request)
+            println("asked", string(request.Operation))
+            node.Reply(request.Client, request.Number, "<||/node>")
+        }
+    }}
+    if len(os.Args) > 1 { system.About = early }
+    os.Args = nil
+    nocturne.Main(system)
+}""",
     "s.yaml": """{name: s, system: server, duration: 1 s,
 roles: {s: {args: [-x], environment: {MODE: own}}}}""",
 }
@@ -41,7 +61,7 @@ class InitialisationTests(unittest.TestCase):
         for path, text in FILES.items():
             (cls.folder / path).parent.mkdir(exist_ok=True)
             (cls.folder / path).write_text(text)
-        for name in ("server", "wrapper"):
+        for name in ("server", "wrapper", "clients"):
             build = [os.environ["NOCTURNE"], "build", f"./{name}", "--out", f"{name}.out"]
             subprocess.run(build, cwd=cls.folder, check=True)
 
@@ -67,6 +87,16 @@ class InitialisationTests(unittest.TestCase):
         self.assertRegex(text, "(?s)no settings.*the role 's'")
 
     def test_the_declarations_cannot_depend_on_a_variable(self):
-        self.assertIn("only declares the system", self.answer(65, "--node=./wrapper.out"))
-        text = self.answer(65, "--node=./wrapper.out -y", MODE="shell")
+        for mode in (None, "shell"):
+            text = self.answer(65, "--node=./wrapper.out -y", MODE=mode)
+            self.assertIn("only declares the system", text)
+        text = self.answer(65, "--node=./clients.out", MODE="own")
         self.assertIn("declares another system as a node", text)
+
+    def test_the_workload_and_the_model_do_not_see_the_shell(self):
+        words = ["--node=./clients.out", "--set=roles.s.args=[]", "--set=clients.count=1"]
+        for mode in (None, "shell"):
+            self.assertRegex(self.answer(0, *words, MODE=mode), r"invoked.*003c\|\|/node")
+            # The node's result is the right one only if Apply has seen the same.
+            verdicts = self.answer(0, *words, verb="run --out=results", MODE=mode)
+            self.assertIn("Linearizable", verdicts)

@@ -66,12 +66,12 @@ final class NodeProcesses {
     if let name, let own { return try start(own, ofRole: name, environment) }
     let started = try command.start(environment)
     if started.hello == hello { return started.process }
-    // A variable of the user's shell would decide what is checked, and that of a role would not.
+    // Only the first hello decides what is checked, so a role's setting would be ignored.
     var failure = ChildFailure(
       .invalid, "your program declares another system as a node than in its first process",
       input: Array(input.bytes), hello, started.hello, names: ("first hello: ", "node's hello:"))
     failure.details.append(
-      "hint: the first process has your shell's variables, and a node has those of its role; "
+      "hint: only a node has the variables and the 'args' of its role; "
         + "let the declarations depend only on the arguments in '--node'")
     throw started.process.terminate(after: failure)
   }
