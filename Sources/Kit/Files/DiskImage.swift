@@ -24,16 +24,25 @@ package struct DiskImage: Sendable {
     changes += [.write(file, offset: 0, bytes: bytes), .sync(file)].map(FileChange.init(kind:))
   }
 
+  /// Gives a file another name, in a folder that exists.
+  package mutating func link(_ file: String, as path: String) throws(FileFailure) {
+    try name(tree.find(file).existing(), at: tree.find(path))
+  }
+
   private mutating func create(at place: FileTree.Place, isFolder: Bool) throws(FileFailure)
     -> Inode
   {
+    let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
+    try name(inode, at: place)
+    return inode
+  }
+
+  private mutating func name(_ inode: Inode, at place: FileTree.Place) throws(FileFailure) {
     if let obstacle = place.obstacle { throw obstacle }
     guard place.inode == nil else { throw .exists }
-    let inode = Inode(number: tree.lastInode.number + 1, isFolder: isFolder)
     let change = NameChange(inode: inode, new: place.entry)
     tree.apply(change)
     changes.append(FileChange(kind: .name(change)))
-    return inode
   }
 }
 

@@ -40,6 +40,14 @@ package enum FileSystem {
     return unsafe lstat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFLNK
   }
 
+  /// The device and the inode of a file with several names; nil for any other entry.
+  package static func hardLinkIdentity(of path: String) -> String? {
+    var status = stat()
+    // Safe: lstat writes only to `status`.
+    guard unsafe lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return nil }
+    return status.st_nlink > 1 ? "\(status.st_dev):\(status.st_ino)" : nil
+  }
+
   /// The absolute path without links; nil if there is no such entry.
   package static func realPath(of path: String) -> String? {
     // Safe: realpath allocates the string, which is copied and then freed.

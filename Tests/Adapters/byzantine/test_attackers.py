@@ -1,6 +1,7 @@
 """Twins by time, altered builds and `--disks`, with small programs in Python."""
 
 import json
+import os
 import random
 import re
 import shlex
@@ -270,7 +271,22 @@ class ProgramTests(test_verdicts.NodeTest):
         (self.folder / "disks/node4").mkdir()
         self.assertIn("'node4', but no node", self.text(65, "run", "n.yaml", "--disks=disks"))
 
-    def test_no_link_in_the_disks_is_followed(self):
+    def test_hard_links_stay_names_of_one_file_on_their_node(self):
+        self.make_disks()
+        disks = self.folder / "disks"
+        for name in ("node0/etc/second", "node0/third", "node1/other"):
+            os.link(disks / "node0/key", disks / name)
+        own = "--set=roles.node.files={/etc/second: changed, /key: changed}"
+        self.text(0, "replay", "n.yaml", "--disks=disks", "--files=copy", own)
+        self.assertEqual(self.tree("copy")["node0/third"], b"changed")
+        self.assertEqual(self.tree("copy")["node1/other"], (disks / "node0/key").read_bytes())
+        self.text(0, "run", "n.yaml", "--disks=disks", "--out=r")
+        for name, code in (("node1/other", 0), ("node0/third", 65)):
+            (disks / name).unlink()
+            (disks / name).write_bytes((disks / "node0/key").read_bytes())
+            self.text(code, "replay", "r/n/main/default/1", "--disks=disks")
+
+    def test_no_symbolic_link_in_the_disks_is_followed(self):
         self.make_disks()
         (self.folder / "private").mkdir()
         (self.folder / "private/token").write_text("secret")

@@ -25,26 +25,38 @@ package struct NodeDisks: Sendable {
     var pending = hosts.map { (host: $0, file: "/") }[...]
     var bytesLeft = Self.maxBytes
     var digests: [Digest] = []
+    // Nodes share no disk, so only the names on one host can be those of one file.
+    var firstNames = OrderedMap<String, String>()
     while let (host, file) = pending.popFirst() {
       let real = "\(path)/\(host)\(file)"
       var bytes: [UInt8] = []
+      let identity = FileSystem.hardLinkIdentity(of: real).map { "\(host)/\($0)" }
+      let linked = identity.flatMap { firstNames[$0] }
+      if let identity, linked == nil { firstNames[identity] = file }
       if file.hasSuffix("/") {
         for name in try FileSystem.entryNames(in: real) {
           pending.append((host, file + name + (try Self.isFolder(real + name) ? "/" : "")))
         }
-      } else {
+      } else if linked == nil {
         bytes = try FileSystem.content(of: real, limit: Self.maxBytes)
       }
       bytesLeft -= bytes.count
       guard bytesLeft >= 0, digests.count / 2 + pending.count < Self.maxEntries else {
         throw FileError("use", path, reason: "it has over 256 MiB, or over 10,000 files")
       }
-      do { try images[host, default: DiskImage()].add(bytes, at: file) } catch {
+      do {
+        if let linked {
+          try images[host, default: DiskImage()].link(linked, as: file)
+        } else {
+          try images[host, default: DiskImage()].add(bytes, at: file)
+        }
+      } catch {
         throw FileError("use", real, reason: "a node's machine has a folder of this name")
       }
       // Every machine has these folders, and git drops them if they are empty.
       if ["/", "/node/", "/tmp/"].contains(file) { continue }
-      digests += [Array((host + file).utf8), bytes].map { Hashing.blake2b($0) }
+      let names = host + file + (linked.map { "\0" + $0 } ?? "")
+      digests += [Array(names.utf8), bytes].map { Hashing.blake2b($0) }
     }
     let name = (FileSystem.realPath(of: path) ?? path).split(separator: "/").last ?? "/"
     let digest = Hashing.blake2b(digests.flatMap(\.bytes)).hex.prefix(16)
