@@ -3,7 +3,7 @@
 import asyncio
 import errno
 import os  # noqa: F401
-import sys  # noqa: F401
+import sys
 
 from nocturne import sandbox, serve
 
@@ -12,7 +12,7 @@ import early  # noqa: E402, F401
 
 # Most of these are first imported inside `main`, as a library's late imports are.
 MODULES = """
-    datetime email.utils getpass grp locale mimetypes multiprocessing
+    datetime email.utils fcntl getpass grp locale mimetypes multiprocessing
     pathlib pkgutil platform pwd resource shutil socket ssl stat subprocess tempfile time uuid
     syslog threading
 """
@@ -69,7 +69,16 @@ QUESTIONS = {
     "os.system('id') >> 8": 127,
     "os.fork()": "ENOSYS",
     "os.sched_getscheduler(0)": "ENOSYS",
+    "fcntl.ioctl(open('clone', 'w'), 0x40049409, 0)": errno.errorcode[errno.EOPNOTSUPP],
 }
+if sys.version_info >= (3, 14):
+    QUESTIONS |= {
+        "os.reload_environ(), os.environ['HOME'], os.process_cpu_count()": (None, "/node", 1),
+        "uuid.uuid6(), uuid.uuid7(), uuid.uuid8()": ...,
+        "uuid.uuid7().time // 1000": 1799056800,
+        "pathlib.Path(early.__path__[0], 'data').copy('data').read_text()": "x",
+        "os.readinto(os.open(early.__path__[0] + '/data', 0), bytearray(9))": 1,
+    }
 
 
 async def main(node):

@@ -4,9 +4,34 @@ import asyncio
 import fcntl
 import mmap
 import os
+import random
 import socket
 import struct
 import tempfile
+
+
+def copies(dice):
+    """The shortcuts that `Path.copy` takes, with random places and wrong descriptors."""
+    with open("source", "wb") as file:
+        file.write(dice.randbytes(50))
+    source, target = os.open("source", os.O_RDONLY), os.open("target", os.O_WRONLY | os.O_CREAT)
+    for _ in range(60):
+        ends = dice.choice([(source, target)] * 6 + [(source, source), (target, target)])
+        count, start, place = (dice.randrange(1, 60), *dice.choices([None, 0, 7, 70], k=2))
+        os.lseek(source, dice.randrange(55), os.SEEK_SET)
+        try:
+            if dice.random() < 0.5 and hasattr(os, "copy_file_range"):
+                yield os.copy_file_range(*ends, count, start, offset_dst=place)
+            else:
+                yield os.sendfile(ends[1], ends[0], start, count)
+        except OSError as error:
+            yield error.errno
+        yield os.lseek(source, 0, os.SEEK_CUR), os.lseek(target, 0, os.SEEK_CUR)
+    with open("target", "rb") as file:
+        yield file.read()
+    for descriptor, name in [(source, "source"), (target, "target")]:
+        os.close(descriptor)
+        os.remove(name)
 
 
 async def calls():
@@ -23,6 +48,7 @@ async def calls():
     with tempfile.TemporaryDirectory() as folder:
         before = os.getcwd()
         os.chdir(folder)
+        seen += copies(random.Random(1))
         with open("lock", "w") as file:  # noqa: ASYNC230
             lock = struct.pack("hhqqi4x", fcntl.F_WRLCK, 0, 0, 0, 0)
             seen += [fcntl.fcntl(file, each, lock) for each in (fcntl.F_SETLK, fcntl.F_GETLK)]

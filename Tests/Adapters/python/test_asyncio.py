@@ -120,6 +120,7 @@ class AsyncioTests(unittest.TestCase):
         cases = {
             "asyncio.create_task(fail_in_cycle())": "KeyError: False (asyncio_programs.py:",
             "asyncio.get_running_loop().run_in_executor(None, int, 'x') and None": "ValueError",
+            "__import__('ast').parse('if x:')": "from asyncio_programs.py:",
             "sys.exit(3)": "SystemExit: 3 (",
             "os._exit(3)": "SystemExit: 3",
         }

@@ -235,7 +235,7 @@ def _stat(path: Path | int) -> os.stat_result:
     owner, date = machine()["uid"], machine()["date"]
     fields = (kind, found["inode"], 0, found["links"], owner, owner, found["size"])
     times = {f"st_{each}time_ns": date * 10**9 for each in "amc"}
-    blocks = {"st_blksize": 4096, "st_blocks": (found["size"] + 511) // 512}
+    blocks = {"st_blksize": 4096, "st_blocks": (found["size"] + 4095) // 4096 * 8}
     return os.stat_result((*fields, date, date, date), {**times, **blocks})
 
 
@@ -261,7 +261,9 @@ _OS_FUNCTIONS: dict[str, Callable[..., Any]] = {
     **dict.fromkeys(["write", "pwrite"], lambda *values: _files()._write(*values)),
     "link": lambda src, dst: _files()._at("link", src, dst),
     "mkdir": lambda path, mode=0: _files().make_folder(path, parents=False),
-    "makedirs": lambda name, mode=0, exist_ok=False: _files().make_folder(name, exist_ok),
+    "makedirs": lambda name, mode=0, exist_ok=False, parent_mode=None: _files().make_folder(
+        name, exist_ok
+    ),
     "rmdir": lambda path: _files().remove_folder(path),
     "listdir": _list,
     "scandir": lambda path=".": _Listing(path),

@@ -173,7 +173,7 @@ class Files:
         wrapped: Any = raw
         if buffering != 0:
             one_way = io.BufferedReader if kind == "r" else io.BufferedWriter
-            size = buffering if buffering > 1 else 8192
+            size = buffering if buffering > 1 else io.DEFAULT_BUFFER_SIZE
             wrapped = (io.BufferedRandom if "+" in mode else one_way)(raw, size)
         elif "b" not in mode:
             raw.close()

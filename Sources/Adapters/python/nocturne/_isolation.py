@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import errno
 import fcntl
 import gc
 import io
@@ -23,7 +22,6 @@ from typing import Any
 
 from . import _patches, _surroundings
 from ._file_calls import keep_to_plain_calls
-from ._files import lacking
 from ._hashes import draw_hashes
 from ._holders import imports_of, is_standard, package_of, replace_everywhere
 from ._loop import Future, Task
@@ -38,7 +36,7 @@ from ._surroundings import _divert_method, _Diverted, _refuse, early_draws, guar
 _CALLS: dict[ModuleType, dict[str, Callable[..., Any]]] = {
     **PROCESS_CALLS,
     io: _REPLACED[io],
-    fcntl: {**_REPLACED[fcntl], "ioctl": lacking("the call ioctl", errno.ENOTTY)},
+    fcntl: _REPLACED[fcntl],
     socket: SOCKET_CALLS,
     select: {"poll": Poll, "select": select_at_once},
 }

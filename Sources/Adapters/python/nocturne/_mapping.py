@@ -10,6 +10,9 @@ from typing import Any
 from ._files import RawFile, _error, _files, _refuse
 from ._surroundings import _refusal
 
+# Without this flag, `msync` makes nothing durable on Linux.
+_MS_SYNC = getattr(mmap, "MS_SYNC", 4)
+
 
 class Mapping:
     """As a shared `mmap.mmap` from the start of a file, with indices and slices only."""
@@ -26,6 +29,7 @@ class Mapping:
         prot: int = mmap.PROT_READ | mmap.PROT_WRITE,
         access: int = mmap.ACCESS_DEFAULT,
         offset: int = 0,
+        trackfd: bool = True,
     ) -> None:
         if length < 0:
             raise OverflowError("memory mapped length must be positive")
@@ -90,10 +94,10 @@ class Mapping:
         self._files._truncate(descriptor, size)
         self._length = size
 
-    def flush(self, offset: int = 0, size: int | None = None) -> None:
-        if (offset, size) not in [(0, None), (0, len(self))]:
+    def flush(self, offset: int = 0, size: int | None = None, flags: int = _MS_SYNC) -> None:
+        if (offset, size) not in [(0, None), (0, -1), (0, len(self))]:
             _refuse("mmap.flush of a part")
-        if self._is_writable:
+        if self._is_writable and flags & _MS_SYNC:
             self._files.fsync(self._file.fileno())
 
     def close(self) -> None:

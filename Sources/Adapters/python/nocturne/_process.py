@@ -17,10 +17,11 @@ from types import BuiltinFunctionType, ModuleType
 from typing import Any
 
 from ._context import SECOND
+from ._copies import copy_file_range, reading_into, sendfile
 from ._file_calls import OS_FILE_CALLS, _absolute, _require
 from ._files import Path, _error, _files, below, lack, lacking
 from ._machine_calls import MACHINE_CALLS
-from ._sandbox import _real_uuid1
+from ._sandbox import _real_uuid1, _real_uuids
 from ._surroundings import _generator, _node, _refuse, _surroundings, machine
 
 # The functions of `os` that ask nothing of the machine, or that other modules replace.
@@ -100,11 +101,15 @@ PROCESS_CALLS: dict[ModuleType, dict[str, Any]] = {
         **dict.fromkeys(["get_terminal_size", "ttyname"], _no_terminal),
         **dict.fromkeys(["chown", "fchown", "lchown"], lambda path, *ids, **_: _require(path)),
         # The C library and the real loader must not see a node's variables.
-        **dict.fromkeys(["putenv", "unsetenv"], lambda *values: None),
+        **dict.fromkeys(["putenv", "unsetenv", "_clearenv"], lambda *values: None),
+        "_create_environ": lambda: dict(os.environb),  # For `os.reload_environ`.
         "system": _run_shell,
         **dict.fromkeys(["chdir", "fchdir"], _change_folder),
         "getcwdb": lambda: _absolute(b""),
         "write": _write,
+        "readinto": reading_into(lambda fd, count: os.read(fd, count)),
+        "copy_file_range": copy_file_range,
+        "sendfile": sendfile,
         "umask": lambda mask: 0o022,
         "set_inheritable": lambda fd, inheritable: None,
         "device_encoding": lambda fd: None,
@@ -124,7 +129,7 @@ PROCESS_CALLS: dict[ModuleType, dict[str, Any]] = {
         **dict.fromkeys(["getpreferredencoding", "getencoding"], lambda *values, **_: "UTF-8"),
     },
     # A locally administered address.
-    uuid: {"getnode": lambda: 0x02_00_0A_00_00_01 + _node().me, "uuid1": _uuid1},
+    uuid: {"getnode": lambda: 0x02_00_0A_00_00_01 + _node().me, "uuid1": _uuid1, **_real_uuids},
 }
 
 

@@ -20,6 +20,8 @@ _PR_SET_NO_NEW_PRIVS = 38
 _libc = ctypes.CDLL(None)
 # The files that Python itself reads, for an import, a traceback or the version of a package.
 is_code = re.compile(r"\.(py[cz]?|zip|egg|whl)$|\.(dist|egg)-info\b").search
+# For a SyntaxError, Python tries to read a name such as `<unknown>`. A traceback can cause one.
+is_placeholder = re.compile(r"<[^/]*>").fullmatch
 _inodes: dict[int, int] = {}
 
 

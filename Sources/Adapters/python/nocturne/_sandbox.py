@@ -28,26 +28,24 @@ from typing import Any
 
 from . import _context, _patches
 from ._context import SECOND
+from ._copies import ioctl, reading_into
 from ._file_calls import (
     OS_FILE_CALLS,
     _absolute,
     _exists,
     _fcntl,
     _flock,
-    _glob_path,
     _lockf,
-    _move_path,
     _open,
     _refusing_options,
-    _unlink_path,
     keep_to_plain_calls,
 )
 from ._files import _files
 from ._holders import imports_of, is_compiled, is_foreign, modules_of, package_of
-from ._machine import HOME
 from ._machine_calls import MACHINE_CALLS
 from ._mapping import Mapping
 from ._patches import set_attribute, set_item
+from ._paths import _Path
 from ._surroundings import (
     _drawing,
     _generator,
@@ -61,7 +59,6 @@ from ._surroundings import (
     imported_inside,
     importing,
     is_importing,
-    machine,
     trusted_packages,
     watch_generators,
 )
@@ -74,55 +71,6 @@ def _clock_of(clock: int) -> int:
 def _calendar_time(seconds: float | None = None) -> time.struct_time:
     return gmtime(_wall_clock() / SECOND if seconds is None else seconds)
 
-
-class _AnyInstance(type):
-    """Lets a stand-in for a class accept the objects of that class, its only base."""
-
-    def __instancecheck__(cls, value: object) -> bool:
-        return isinstance(value, cls.__mro__[1])
-
-
-def _with_refusals(base: type, names: Iterable[str], **simulated: Any) -> type:
-    """Returns a subclass in which these methods panic, unless they are among the simulated ones."""
-    owner = f"{base.__module__.partition('.')[0]}.{base.__name__}"
-    methods: dict[str, Any] = {name: staticmethod(_refusal(f"{owner}.{name}")) for name in names}
-    methods.update(simulated)
-    # `pickle` finds a class by its name, so the subclass needs one in this module.
-    methods["__qualname__"] = f"_{base.__name__}"
-    subclass = globals()[methods["__qualname__"]] = _AnyInstance(base.__name__, (base,), methods)
-    return subclass
-
-
-_WHOLE_FILE_METHODS = ("read_bytes", "read_text", "write_bytes", "write_text")
-# All that a path can do beyond a pure path reaches the real files.
-_Path = _with_refusals(
-    type(pathlib.Path()),
-    [name for name in set(dir(pathlib.Path)) - set(dir(pathlib.PurePath)) if name[0] != "_"],
-    # These four call `open`.
-    **{name: getattr(pathlib.Path, name) for name in _WHOLE_FILE_METHODS},
-    open=_open,
-    stat=OS_FILE_CALLS["stat"],
-    unlink=_unlink_path,
-    rename=_move_path,
-    replace=_move_path,
-    exists=_exists,
-    is_file=lambda path: _files().exists(path),
-    is_dir=lambda path: _files().is_folder(path),
-    iterdir=lambda path: (path / name for name in _files().listdir(path)),
-    mkdir=lambda path, mode=0, parents=False, exist_ok=False: _files().make_folder(
-        path, exist_ok, parents
-    ),
-    glob=_glob_path,
-    rglob=lambda path, pattern: _glob_path(path, "**/" + pattern),
-    touch=lambda path, mode=0, exist_ok=True: _open(path, "ab" if exist_ok else "xb").close(),
-    chmod=OS_FILE_CALLS["chmod"],
-    is_symlink=lambda path: False,
-    home=classmethod(lambda cls: cls(machine()["home"])),
-    cwd=classmethod(lambda cls: cls(HOME)),
-    absolute=lambda path: type(path)(HOME, path),
-    resolve=_refusing_options("resolve", lambda path: type(path)(_absolute(path))),
-    rmdir=lambda path: _files().remove_folder(path),
-)
 
 _REPLACED: dict[ModuleType, dict[str, Any]] = {
     pathlib: {"Path": _Path, "PosixPath": _Path},
@@ -154,12 +102,15 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
         **OS_FILE_CALLS,
         **MACHINE_CALLS[os],
         "fdopen": _open,
+        "readinto": reading_into(OS_FILE_CALLS["read"]),
+        "process_cpu_count": MACHINE_CALLS[os]["cpu_count"],
         "urandom": lambda count: _generator().randbytes(count),
     },
     fcntl: {
         "flock": _flock,
         "fcntl": _fcntl,
         "lockf": _lockf,
+        "ioctl": ioctl,
     },
     mmap: {"mmap": Mapping},
     io: {"open": _open},
@@ -168,10 +119,12 @@ _REPLACED: dict[ModuleType, dict[str, Any]] = {
 _HARMLESS = {
     *("basename", "dirname", "isabs", "join", "normpath", "split", "splitext"),
     *("splitdrive", "commonpath", "commonprefix", "normcase"),
+    *("splitroot", "isjunction", "isdevdrive"),
     *("fspath", "fsencode", "fsdecode", "getenv", "strerror", "text_encoding"),
 }
 # Not the function itself, which `guard` would replace here too.
 _real_uuid1 = uuid.uuid1.__call__  # type: ignore[operator]
+_real_uuids = {name: getattr(uuid, name).__call__ for name in {"uuid6", "uuid7"} & {*vars(uuid)}}
 _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
     *((time, name, each) for name, each in _REPLACED[time].items()),
     *((module, *each) for module, calls in MACHINE_CALLS.items() for each in calls.items()),
@@ -184,10 +137,12 @@ _DIVERTED: list[tuple[Any, str, Callable[..., Any]]] = [
             (os, ["times"]),
             (signal, ["alarm", "setitimer"]),
             (select, ["select"]),
-            (uuid, ["uuid1"]),
-            (_thread, ["start_new_thread"]),
+            # These keep their last time in a global variable.
+            (uuid, ["uuid1", "uuid6", "uuid7"]),
+            (_thread, ["start_new_thread", "start_joinable_thread"]),
         ]
         for name in names
+        if hasattr(module, name)
     ),
 ]
 _WRAPPERS = (staticmethod, classmethod)
@@ -204,7 +159,8 @@ class _StandIn(ModuleType):
             # What pathlib imports is not its own to replace. `guard` covers the rest.
             is_safe = module is pathlib or is_class or not callable(value) or name in _HARMLESS
             setattr(self, name, value if is_safe else _refusal(f"{module.__name__}.{name}"))
-        vars(self).update(_REPLACED[module])
+        # A library may ask whether this Python has a function.
+        vars(self).update(each for each in _REPLACED[module].items() if hasattr(module, each[0]))
 
 
 def _make_stand_ins() -> dict[ModuleType, ModuleType]:

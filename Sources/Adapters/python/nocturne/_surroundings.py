@@ -24,7 +24,7 @@ from . import _context, _patches
 from ._context import MONOTONIC_ORIGIN, SECOND, Context
 from ._holders import foreign_importer, is_called_by_program, replace_everywhere
 from ._machine import DEFAULT, USER_VARIABLES, set_variables
-from ._real_files import is_code, is_in_package
+from ._real_files import is_code, is_in_package, is_placeholder
 
 # A loop may wait for the clock. So a reading takes 1 µs, and after this many in a step, 1 ms.
 _QUICK_READINGS = 64
@@ -273,7 +273,7 @@ def _audit(event: str, values: tuple[Any, ...]) -> None:
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES))
     else:  # A traceback reads source files.
         is_allowed = is_reading and str(values[0]).endswith(".py") or not _is_in_library(_TOOLS)
-    if not is_allowed:
+    if not (is_allowed or is_reading and is_placeholder(str(values[0]))):
         path = f" of {values[0]!r}" if values and isinstance(values[0], str) else ""
         way = "turn off what calls it, or pass the package that does so to `sandbox`"
         name = f"way to simulate this {event}{path}"
