@@ -52,6 +52,7 @@ type kernel struct {
 	network network
 	files   fileTable
 	machine machine
+	devices devices
 	tasks   tasks
 	// wake is the monotonic time for which wakeTimer is set, or 0.
 	wake int64
@@ -67,7 +68,8 @@ const pollingPeriod = time.Millisecond
 func (k *kernel) start(ctx *Context) {
 	k.ctx = ctx
 	k.network = network{ctx: ctx}
-	k.machine = machine{ctx: ctx, devices: map[int]*device{}}
+	k.machine = machine{ctx: ctx}
+	k.devices = devices{ctx: ctx, open: map[int]*device{}}
 	k.files = fileTable{ctx: ctx, open: map[int]*openFile{}}
 	runtime.Sim.Lack = ctx.lack
 	syscall.SimKernel = func(c syscall.SimCall) (int, syscall.Errno) { return k.perform(call(c)) }
@@ -161,6 +163,9 @@ func (k *kernel) perform(c call) (int, syscall.Errno) {
 	}
 	if result, isDone := k.machine.perform(c); isDone {
 		return result, 0
+	}
+	if subject := k.devices.subjectOf(c); subject != nil {
+		return k.devices.perform(subject, c)
 	}
 	switch c.Trap {
 	case syscall.SYS_SOCKET:

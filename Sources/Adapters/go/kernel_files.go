@@ -169,7 +169,7 @@ func (t *fileTable) perform(c call) (int, syscall.Errno) {
 		}
 		return 0, syscall.EINVAL
 	case syscall.SYS_FALLOCATE:
-		return t.allocate(descriptor, c.int(1), c.int(2)+c.int(3))
+		return t.allocate(descriptor, c.int(1), c.int(2), c.int(3))
 	// All files have the same owner, permissions and times.
 	case syscall.SYS_FCHMODAT, syscall.SYS_UTIMENSAT, syscall.SYS_FCHOWNAT:
 		if c.Pointers[1] != nil {
@@ -211,10 +211,20 @@ func (t *fileTable) truncate(descriptor, length int) (int, syscall.Errno) {
 }
 
 // allocate is fallocate(2) on a disk that is never full.
-func (t *fileTable) allocate(descriptor, mode, end int) (int, syscall.Errno) {
+func (t *fileTable) allocate(descriptor, mode, offset, length int) (int, syscall.Errno) {
 	const keepSize = 1
-	if mode > keepSize {
+	file, end := t.open[descriptor], offset+length
+	switch {
+	case file == nil:
+		return 0, syscall.EBADF
+	case offset < 0 || length <= 0:
+		return 0, syscall.EINVAL
+	case file.flags&syscall.O_ACCMODE == syscall.O_RDONLY:
+		return 0, syscall.EBADF
+	case mode > keepSize:
 		return 0, syscall.ENOTSUP
+	case end < 0:
+		return 0, syscall.EFBIG
 	}
 	status, err := fileResult[FileStatus](t.ctx, "fstat", descriptor)
 	if err != nil || mode == keepSize || int64(end) <= status.Size {
@@ -291,15 +301,23 @@ func (t *fileTable) control(c call) (int, syscall.Errno) {
 
 func (t *fileTable) status(name string, subject any, result *syscall.Stat_t) (int, syscall.Errno) {
 	status, err := fileResult[FileStatus](t.ctx, name, subject)
-	user, date := t.ctx.machine.UID, syscall.Timespec{Sec: t.ctx.machine.Date}
-	*result = syscall.Stat_t{
-		Ino: uint64(status.Inode), Nlink: uint64(status.Links), Size: status.Size, Blksize: 4096,
-		Mode: syscall.S_IFREG | 0o600, Uid: user, Gid: user, Atim: date, Mtim: date, Ctim: date,
-	}
+	mode := uint32(syscall.S_IFREG | 0o600)
 	if status.Folder {
-		result.Mode = syscall.S_IFDIR | 0o755
+		mode = syscall.S_IFDIR | 0o755
 	}
+	*result = t.ctx.attributes(status, mode, t.ctx.machine.UID)
 	return 0, errno(err)
+}
+
+// attributes is the result of stat(2). A file has no holes, so it takes whole blocks of the disk.
+func (c *Context) attributes(status FileStatus, mode, owner uint32) syscall.Stat_t {
+	const block, sector = 4096, 512
+	date := syscall.Timespec{Sec: c.machine.Date}
+	return syscall.Stat_t{
+		Ino: uint64(status.Inode), Nlink: uint64(status.Links), Size: status.Size,
+		Blksize: block, Blocks: (status.Size + block - 1) / block * (block / sector),
+		Mode: mode, Uid: owner, Gid: owner, Atim: date, Mtim: date, Ctim: date,
+	}
 }
 
 // list writes one entry of a folder, as getdents64(2) describes it. Its type stays unknown.

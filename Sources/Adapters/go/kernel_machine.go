@@ -3,27 +3,15 @@
 package nocturne
 
 import (
-	"fmt"
 	"os"
 	"runtime"
-	"strings"
 	"syscall"
 	"time"
 	"unsafe"
 )
 
 // A machine answers what a server asks about its host, from Nocturne's description of it.
-type machine struct {
-	ctx *Context
-	// devices has the open ones, by descriptor.
-	devices map[int]*device
-}
-
-// A device is a file that is not on the node's disk.
-type device struct {
-	unread          string
-	isRandom, isLog bool
-}
+type machine struct{ ctx *Context }
 
 // perform reports whether the call is for the machine. None of those fails.
 func (m *machine) perform(c call) (result int, isDone bool) {
@@ -66,10 +54,8 @@ func (m *machine) perform(c call) (result int, isDone bool) {
 			return 0, false
 		}
 		return copy(c.bytes(2), "/usr/bin/"+os.Args[0]), true
-	case syscall.SYS_OPENAT:
-		return m.open(c.string(1))
 	default:
-		return m.useDevice(c)
+		return 0, false
 	}
 	return 0, true
 }
@@ -82,53 +68,4 @@ func writeLimit(resource int, answer unsafe.Pointer) {
 	if answer != nil {
 		*(*syscall.Rlimit)(answer) = syscall.Rlimit{Cur: limit, Max: limit}
 	}
-}
-
-func (m *machine) open(path string) (descriptor int, exists bool) {
-	var opened device
-	switch own := m.ctx.machine; path {
-	case "/etc/hosts":
-		opened.unread = "127.0.0.1 localhost\n"
-		for node, name := range m.ctx.Hosts() {
-			opened.unread += fmt.Sprintln(strings.TrimSuffix(Address(node, 0), ":0"), name)
-		}
-	case "/etc/passwd":
-		opened.unread = fmt.Sprintf("root:x:0:0::/root:/bin/sh\n%s:x:%d:%[2]d::%s:/bin/sh\n", own.User, own.UID, own.Home)
-	case "/etc/group":
-		opened.unread = fmt.Sprintf("root:x:0:\n%s:x:%d:\n", own.User, own.UID)
-	case "/dev/random", "/dev/urandom":
-		opened.isRandom = true
-	case "/dev/stdout", "/dev/stderr":
-		opened.isLog = true
-	case "/dev/null":
-	default:
-		return 0, false
-	}
-	for descriptor = runtime.SimFirstSocket - 1; m.devices[descriptor] != nil; {
-		descriptor--
-	}
-	m.devices[descriptor] = &opened
-	return descriptor, true
-}
-
-func (m *machine) useDevice(c call) (result int, isOpen bool) {
-	d := m.devices[c.int(0)]
-	switch {
-	case d == nil || c.Trap == syscall.SYS_IOCTL:
-		return 0, false
-	case c.Trap == syscall.SYS_READ && d.isRandom:
-		for ; result < c.int(2); result++ {
-			c.bytes(1)[result] = byte(runtime.Sim.RandomOr(0))
-		}
-	case c.Trap == syscall.SYS_READ:
-		result = copy(c.bytes(1), d.unread)
-		d.unread = d.unread[result:]
-	case c.Trap == syscall.SYS_WRITE && d.isLog:
-		result, _ = syscall.Write(syscall.Stderr, c.bytes(1))
-	case c.Trap == syscall.SYS_WRITE:
-		result = c.int(2)
-	case c.Trap == syscall.SYS_CLOSE:
-		delete(m.devices, c.int(0))
-	}
-	return result, true
 }

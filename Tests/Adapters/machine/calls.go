@@ -15,6 +15,7 @@ func calls() {
 	locks()
 	memory()
 	batches()
+	devices()
 	status, err := os.Stdout.Stat()
 	show("stream")(status.Mode().Type(), err, Fsync(1))
 	show("stream's position")(Seek(1, 0, 0))

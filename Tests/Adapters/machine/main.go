@@ -140,6 +140,6 @@ func raw() {
 func main() {
 	map[string]func(){
 		"ask": ask, "calls": calls, "lack": lack, "loop": loop, "paths": paths, "raw": raw, "resend": resend,
-		"timers": timers,
+		"space": space, "timers": timers,
 	}[os.Args[1]]()
 }

@@ -129,6 +129,12 @@ class MachineTests(unittest.TestCase):
             self.assertEqual(*pair)
         self.assertEqual(len(found), len(linux))
 
+    def test_random_changes_of_size_give_the_results_of_linux(self):
+        seeds = count(200, quick=30)
+        linux = self.on_linux("space", str(seeds))
+        self.assertEqual(len(linux), 12 * seeds)
+        self.assertEqual(answers(self.simulated("space", str(seeds), duration="60 s")), linux)
+
     def test_random_timers_and_deadlines_agree_with_a_plain_model(self):
         for seed in range(count(10, quick=2)):
             dice = random.Random(seed)
