@@ -16,14 +16,13 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"sort"
 	"strings"
 )
 
 //go:embed overlay
 var additions embed.FS
 
-// fallback, as the first argument, lets an untested toolchain make a plain build. That is enough
+// fallback, as the first argument, lets a toolchain that is refused make a plain build. That is enough
 // for step functions that need no seeded maps or clock.
 const fallback = "-or-plain"
 
@@ -34,9 +33,12 @@ func main() {
 	}
 }
 
+// A toolchain has the settings of "go env" that decide whether Nocturne can use it.
+type toolchain struct{ GOROOT, GOVERSION, GOOS, GOARCH, GOEXPERIMENT string }
+
 func build(arguments []string) error {
-	var tool struct{ GOROOT, GOVERSION, GOOS, GOARCH string }
-	text, err := goCommand("env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH").Output()
+	var tool toolchain
+	text, err := goCommand("env", "-json", "GOROOT", "GOVERSION", "GOOS", "GOARCH", "GOEXPERIMENT").Output()
 	if err != nil || json.Unmarshal(text, &tool) != nil {
 		return errors.New("'go env' has failed")
 	}
@@ -44,40 +46,42 @@ func build(arguments []string) error {
 	if mayBePlain {
 		arguments = arguments[1:]
 	}
-	chosen, err := findRelease(tool.GOVERSION, tool.GOOS+"/"+tool.GOARCH)
+	folder, err := os.MkdirTemp("", "nocturne-overlay")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(folder)
+	files, isTested, err := tool.changedFiles()
+	isServer := len(arguments) > 4 && arguments[0] == withAdapter
+	if err == nil && isServer {
+		tool.GOROOT, err = provideAdapter(arguments[1], tool.GOROOT, folder)
+	}
+	if err == nil && !isTested {
+		err = tool.testItself(files, folder)
+	}
 	if err != nil && mayBePlain {
 		fmt.Fprintf(os.Stderr, "warning: maps and clocks are not simulated, because %v\n", err)
 		return goCommand(append([]string{"build"}, arguments...)...).Run()
 	} else if err != nil {
 		return err
 	}
-	folder, err := os.MkdirTemp("", "nocturne-overlay")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(folder)
 	os.Setenv("CGO_ENABLED", "0")
 	arguments = withOwnFlags(arguments)
-	var added map[string]string
-	if len(arguments) > 4 && arguments[0] == withAdapter {
-		if tool.GOROOT, err = provideAdapter(arguments[1], tool.GOROOT, folder); err != nil {
+	if isServer {
+		added, err := serverFiles(arguments[4:])
+		if err != nil {
 			return err
 		}
-		if added, err = serverFiles(arguments[4:]); err != nil {
-			return err
+		for name, text := range added {
+			files[name] = text
 		}
 		arguments = append([]string{"-buildvcs=false"}, arguments[2:]...)
 	}
-	overlay, err := writeOverlay(filepath.Join(tool.GOROOT, "src"), folder, chosen, added)
+	command, err := tool.buildCommand(files, folder, arguments...)
 	if err != nil {
 		return err
 	}
-	// Without -trimpath, the folder's name would move the program's addresses.
-	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
-	flags = append(flags, "-gcflags=all="+noIntrinsics, "-gcflags=std=")
-	flags = append(flags, "-asmflags=all='-D=SYSCALL="+simulatedInstruction+"'", "-asmflags=std=")
 	var messages strings.Builder
-	command := goCommand(append(flags, arguments...)...)
 	command.Stderr = io.MultiWriter(os.Stderr, &messages)
 	if command.Run() == nil {
 		return nil
@@ -85,6 +89,18 @@ func build(arguments []string) error {
 		return errors.New("the build has failed, because " + name + " needs cgo: C code cannot be simulated")
 	}
 	return errors.New("the build has failed")
+}
+
+// buildCommand writes the changed files into a folder, and returns a "go build" that uses them.
+func (tool toolchain) buildCommand(files map[string]string, folder string, arguments ...string) (*exec.Cmd, error) {
+	overlay, err := writeOverlay(filepath.Join(tool.GOROOT, "src"), folder, files)
+	// Without -trimpath, the folder's name would move the program's addresses.
+	flags := []string{"build", "-overlay", overlay, "-trimpath", "-tags=nocturne"}
+	flags = append(flags, "-gcflags=all="+noIntrinsics, "-gcflags=std=")
+	flags = append(flags, "-asmflags=all='-D=SYSCALL="+simulatedInstruction+"'", "-asmflags=std=")
+	command := goCommand(append(flags, arguments...)...)
+	command.Env = append(os.Environ(), "CGO_ENABLED=0")
+	return command, err
 }
 
 // packageWithC returns a dependency that uses cgo, and that the compiler's messages name; or "".
@@ -122,23 +138,10 @@ func withOwnFlags(arguments []string) []string {
 	return arguments
 }
 
-func findRelease(version, platform string) (release, error) {
-	found, ok := releases[regexp.MustCompile(`^go1\.\d+`).FindString(version)]
-	if ok && platform == "linux/amd64" {
-		return found, nil
-	}
-	var names []string
-	for name := range releases {
-		names = append(names, name)
-	}
-	sort.Strings(names)
-	return found, fmt.Errorf("%s on %s is not tested; use one of %s on linux/amd64",
-		version, platform, strings.Join(names, ", "))
-}
-
-// changedFiles returns the texts of all edited and added files, by their paths under source.
-func changedFiles(source string, chosen release) (map[string]string, error) {
-	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + chosen.runtime}
+// applyEdits returns the texts of all edited and added files, by their paths under source.
+func applyEdits(source string, release int) (map[string]string, error) {
+	edits, functions := differencesOf(release)
+	files := map[string]string{"runtime/nocturne_link.go": "package runtime\n" + functions}
 	for name, target := range map[string]string{
 		"runtime.go": "runtime/nocturne.go", "runtime.s": "runtime/nocturne.s", "declare.go": "runtime/nocturne_declare.go",
 		"syscall.go": "syscall/nocturne.go", "net.go": "net/nocturne.go",
@@ -146,10 +149,12 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 		text, _ := additions.ReadFile("overlay/" + name)
 		files[target] = strings.TrimPrefix(string(text), "//go:build ignore")
 	}
-	for _, change := range append(commonEdits, chosen.edits...) {
+	for _, change := range append(commonEdits, edits...) {
 		if files[change.file] == "" {
 			text, err := os.ReadFile(filepath.Join(source, change.file))
-			if err != nil {
+			if errors.Is(err, os.ErrNotExist) {
+				return nil, fmt.Errorf("its library has no file %s", change.file)
+			} else if err != nil {
 				return nil, err
 			}
 			files[change.file] = string(text)
@@ -157,7 +162,7 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 		text, pattern := files[change.file], regexp.MustCompile(change.pattern)
 		count := len(pattern.FindAllStringIndex(text, 2))
 		if count == 0 || count > 1 && !strings.HasPrefix(change.pattern, everywhere) {
-			return nil, fmt.Errorf("%s of this Go has no single place like %s", change.file, pattern)
+			return nil, fmt.Errorf("its file %s has no single place like %s", change.file, pattern)
 		}
 		files[change.file] = pattern.ReplaceAllString(text, change.replacement)
 		if folder := path.Dir(change.file); !strings.HasPrefix(folder, "runtime") {
@@ -169,14 +174,7 @@ func changedFiles(source string, chosen release) (map[string]string, error) {
 }
 
 // writeOverlay puts the changed files into a folder, and returns the path for -overlay.
-func writeOverlay(source, folder string, chosen release, added map[string]string) (string, error) {
-	files, err := changedFiles(source, chosen)
-	if err != nil {
-		return "", err
-	}
-	for name, text := range added {
-		files[name] = text
-	}
+func writeOverlay(source, folder string, files map[string]string) (string, error) {
 	replacements := map[string]string{}
 	for name, text := range files {
 		target := filepath.Join(folder, fmt.Sprint(len(replacements), "-", filepath.Base(name)))

@@ -57,7 +57,7 @@ extension Template {
   }
 
   static var goAdapter: [(path: String, text: String)] {
-    ["", "/forge", "/build", "/build/overlay"].flatMap {
+    ["", "/forge", "/build", "/build/overlay", "/build/probe"].flatMap {
       copies(of: "Sources/Adapters/go" + $0, to: "adapter" + $0)
     }
   }
