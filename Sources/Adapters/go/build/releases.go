@@ -97,6 +97,9 @@ var differences = []difference{
 	editing(24, 25, givingWay("sync/hashtriemap.go", mapMethods, "sim")),
 	editing(26, newest, givingWay("sync/map.go", mapMethods, "sim")),
 	editing(24, newest, atomicFunctions("doc_64.go")...),
+	// With noIntrinsics, the user's packages call this function, whose own body only panics.
+	editing(26, newest,
+		before("crypto/internal/constanttime/constant_time.go", "boolToUint8", "if b { return 1 }; return 0;")),
 
 	// The random numbers.
 	editing(19, 21,

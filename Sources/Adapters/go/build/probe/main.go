@@ -6,8 +6,10 @@ package main
 
 import (
 	secure "crypto/rand"
+	"crypto/subtle"
 	"fmt"
 	"hash/maphash"
+	"math/bits"
 	"math/rand"
 	"net"
 	"os"
@@ -27,6 +29,7 @@ func main() {
 	checkTimers()
 	checkWaiting()
 	checkInterrupts()
+	checkIntrinsics()
 	// This also tests that a panic reaches the adapter.
 	panic("passed\n" + drawChances())
 }
@@ -113,6 +116,14 @@ func checkInterrupts() {
 		demand(calls > 0, "a goroutine cannot give way at "+name)
 	}
 	runtime.Sim.Interrupt = func([2]uintptr) bool { return true }
+}
+
+// checkIntrinsics uses functions that the compiler replaces, except in a build for Nocturne.
+func checkIntrinsics() {
+	text := []byte(os.Args[0])
+	demand(subtle.ConstantTimeCompare(text, text) == 1, "crypto/subtle gives a wrong result")
+	demand(subtle.ConstantTimeSelect(1, len(text), 0) == len(text), "crypto/subtle gives a wrong result")
+	demand(bits.OnesCount(1<<len(text)) == 1, "math/bits gives a wrong result")
 }
 
 // garbage makes the collector run between the rounds.
