@@ -69,11 +69,10 @@ class Release:
         self.nocturne(0, "report", "results-run")
         self.assertIn(self.version, (self.folder / "report.html").read_text())
         self.nocturne(0, "run", "counter.yaml", "--out", "today")
-        compare = [PROGRAM, "report", "today", "--json", "--compare"]
-        answers = [
-            run([*compare, each], cwd=self.folder).stdout for each in ("results-run", "today")
-        ]
-        self.assertEqual(*answers)
+        old, new = (self.report("today", "--compare", each) for each in ("results-run", "today"))
+        self.assertEqual(old, new)
+        self.assertLess(old["exit"], 3)
+        self.assertIn("7650", json.dumps(old).replace("7.65", "7650"))
         self.nocturne(0, "run", "counter.yaml", "--out", "results-run")
 
     def test_saved_failures_still_fail(self):
@@ -108,17 +107,28 @@ class Release:
         self.assertIn("NOT linearizable", self.nocturne(1, "history", "check", "history.edn"))
 
     def test_work_that_cannot_continue_names_its_version_and_stays(self):
-        for folder, words in {
-            "shards-run": ["merge", "shards-run", "--out", "shards-run"],
-            "shards-hunt": ["merge", "shards-hunt"],
-            "stopped-hunt": ["hunt", "vote.yaml", "--runs", "3000", "--out", "stopped-hunt"],
-            "saved-search": ["check", "two-phase-commit", "--resume", "saved-search"],
-        }.items():
+        hunt = "hunt", "vote.yaml", "--runs"
+        for folder, *words in [
+            ("shards-run", "merge", "shards-run", "--out", "shards-run"),
+            ("shards-run", "run", "vote.yaml", "--shard", "1/2", "--out", "shards-run"),
+            ("shards-hunt", "merge", "shards-hunt"),
+            ("shards-hunt", *hunt, "8", "--shard", "1/2", "--out", "shards-hunt"),
+            ("stopped-hunt", *hunt, "3000", "--out", "stopped-hunt"),
+            ("saved-search", "check", "two-phase-commit", "--resume", "saved-search"),
+        ]:
             before = self.contents(folder)
             self.assertIn(f"only Nocturne {self.version} can", self.nocturne(65, *words))
             self.assertEqual(self.contents(folder), before)
             if folder != "saved-search":
                 self.assertEqual(self.report(folder)["exit"], 2)
+
+    def test_a_changed_plan_is_damaged(self):
+        name = "results-run/counter/1-4.plan.bin"
+        whole = (self.folder / name).read_bytes()
+        for changed in whole[:-1], whole.replace(b"commands: 3", b"commands: 4"):
+            (self.folder / name).write_bytes(changed)
+            self.assertIn("is damaged", self.nocturne(65, "report", name, "--json"))
+            self.assertEqual(self.report("results-run")["exit"], 2)
 
     def test_a_changed_file_is_damaged_and_stays(self):
         draw = random.Random(1)
@@ -144,6 +154,26 @@ class Release:
 
 class FirstRelease(Release, ProgramTest):
     version = "0.1.0"
+
+    def test_a_known_panic_covers_each_caller_that_the_release_did_not_record(self):
+        path = self.folder / "panic.py"
+        calls = """
+    def on_put(self, ctx, sender, body):
+        if ctx.me == 1:
+            self.put()
+        else:
+            self.put()
+
+    def put(self):
+        self.check()
+
+    def check(self):
+"""
+        path.write_text(re.sub(r"\n    def on_put.*\n", calls, path.read_text()))
+        line = path.read_text().splitlines().index("        assert not self.seen") + 1
+        old = f"panic.py:{line} from panic.py: self.check()"
+        self.edit("known-python-panic", "panic.py: assert not self.seen", old)
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
 
 
 class SecondRelease(Release, ProgramTest):

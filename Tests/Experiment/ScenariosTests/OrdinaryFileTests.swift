@@ -76,7 +76,7 @@ struct OrdinaryFileTests {
     "Neither a row of data nor a unit is dropped as a title",
     arguments: [
       "a,c,20\nfrom,to,rtt\na,b,30", "Trips (us)\n,a,b\na,1,30", "Trips in seconds\na,b,30",
-      "One-way delays\nfrom,to,p50\na,b,30",
+      "One-way delays\nfrom,to,p50\na,b,30", "RTT, Microseconds\na,b,30", "Unit: us\na,b,30",
     ])
   func notTitles(text: String) {
     #expect(throws: LatencyTable.ParseError.self) { try LatencyTable(CSVTable.lines(of: text)) }

@@ -226,11 +226,10 @@ private struct LatencyColumn {
   func check(against titles: [CSVTable.Row]) throws(LatencyTable.ParseError) {
     for (line, cells) in titles {
       let title = cells.joined(separator: " ")
-      let words = title.replacing("(", with: " in ").replacing("[", with: " in ")
-        .split { !$0.isLetter }
-      // Capitals set "in US regions" apart from "in us".
-      let units = zip(words, words.dropFirst()).compactMap { before, word in
-        before == "in" ? Self.units[word.count > 2 ? word.lowercased() : String(word)] : nil
+      let words = title.split { !$0.isLetter }
+      // Capitals set "US regions" apart from "us", and a lone "s" may be a possessive.
+      let units = words.filter { $0 != "s" || !title.contains(/['’]s/) }.compactMap { word in
+        Self.units[word.count > 2 ? word.lowercased() : String(word)]
       }
       if exponent == nil && units.contains(where: { $0 != 3 })
         || Self(title).isOneWay && !isOneWay

@@ -24,8 +24,10 @@ package struct YAMLNode: Sendable {
   static let infinities: [String] = [".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF"]
 
   /// Whether the node is an unquoted empty value, `~` or `null`.
+  ///
+  /// `NULL` stays a text, as saved failures need it for a program's argument. No field takes a null.
   var isNull: Bool {
-    if case .scalar(let text, true) = content { Self.nulls.contains(text) } else { false }
+    if case .scalar(let text, true) = content { Self.nulls.prefix(3).contains(text) } else { false }
   }
 
   /// The value of a Boolean, in any spelling of the core schema.

@@ -58,13 +58,11 @@ final class HuntJournal {
     }
     do { try StoredResult.checkReplaceable(path) } catch { throw .damagedResultError(path) }
     let stored = StoredResult(path)
-    if stored.isUnreadable || stored.hunt?.record.resumePoint != nil {
+    if part != nil || stored.isUnreadable || stored.hunt?.record.resumePoint != nil {
       try stored.requireOwnVersion(
         to: "resume this hunt", otherwise: "start again with another --out or --seed")
     }
-    let earlier = try stored.hunt.flatMap { hunt throws(RunFailure) in
-      try resumePoint(of: hunt, by: stored.otherVersion)
-    }
+    let earlier = try stored.hunt.flatMap(resumePoint)
     // The result of an earlier merge must not pass for that of this hunt.
     if part != nil, let merged = try? folder(of: nil),
       (try? StoredResult.checkReplaceable(merged)) != nil
@@ -74,17 +72,13 @@ final class HuntJournal {
     return earlier
   }
 
-  private func resumePoint(of stored: StoredHunt, by otherVersion: String?) throws(RunFailure)
-    -> HuntState?
-  {
+  private func resumePoint(of stored: StoredHunt) throws(RunFailure) -> HuntState? {
     // A finished shard resumes at its end, so that a user can submit all shards again.
     let isReusable = part != nil && stored.record.state.report.childFailure == nil
     guard var state = stored.record.resumePoint ?? (isReusable ? stored.record.state : nil) else {
       return nil
     }
-    let digest = try code.digest()
-    let upgrade = otherVersion.map { "the version, which was \($0)," }
-    guard let change = upgrade ?? stored.change(to: plan, settings, code: digest) else {
+    guard let change = stored.change(to: plan, settings, code: try code.digest()) else {
       state.report.cpuUs = nil
       console.writeErrorLine("note: resuming after \(state.report.runs) runs, from \(stored.path)")
       return state

@@ -27,7 +27,8 @@ struct ResultTree {
 
   init(_ root: String, _ console: any Console) {
     self.root = root
-    entries = StoredResult.loadAll(below: root)
+    let stored = StoredResult.loadAll(below: root)
+    entries = stored.map { $0.comparingPlan(with: stored) }
     cases = entries.compactMap { entry in
       guard let report = entry.report, let plan = entry.record?.plan else { return nil }
       return MergedRun(report: report, plan: plan, path: entry.path, digest: entry.digest)

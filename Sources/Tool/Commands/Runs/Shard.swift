@@ -119,6 +119,11 @@ extension ScenarioRun {
   func runAndSave(shard text: String) throws(RunFailure) -> ExitCode {
     var shard = Shard(part: try Shard.Part(parsing: text, arguments))
     shard.code = try CodeIdentity(input).digest()
+    let path =
+      "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/\(shard.part.name)"
+    // Its other shards could not be merged without it.
+    try (try? StoredResult(arguments.resultPath(path)))?.requireOwnVersion(
+      to: "continue this sweep", otherwise: "start all shards again with another --out")
     // Mark the run as unfinished until `merge`, so that an older result is not taken as current.
     if FileSystem.kind(of: Path.join(arguments.resultsFolder, planName)) != nil {
       try writePlan(results: nil)
@@ -152,8 +157,6 @@ extension ScenarioRun {
       shard.isStopped = true
       shard.replay = failed?.replay
     }
-    let path =
-      "\(FileName.percentEncoded(plan.outline.scenario))/shards/\(plan.name)/\(shard.part.name)"
     if !shard.isStopped || !hasWholeShard(at: path, code: shard.code) {
       try write(
         ResultFolder(

@@ -93,7 +93,20 @@ struct StoredResult {
     }
   }
 
-  private init(link path: String) { self.path = path }
+  private init(damaged path: String) { self.path = path }
+
+  /// Returns it as damaged if it is a plan, and a result that it lists has another plan.
+  ///
+  /// The plans of 0.2.0 and before have no checksum, but each result has a copy.
+  func comparingPlan(with others: [StoredResult]) -> StoredResult {
+    guard otherVersion != nil, let record, case .plan(let names, let results?) = record.content
+    else { return self }
+    let digests = Set(results)
+    let agrees = others.filter { digests.contains($0.digest ?? "") }.allSatisfy {
+      $0.record?.plan == record.plan && names.contains($0.report?.cases[0].name ?? "")
+    }
+    return agrees ? self : StoredResult(damaged: path)
+  }
 
   /// Reads a file of this folder; returns "" if it is missing.
   func readTextFile(_ name: String) -> String {
@@ -131,7 +144,7 @@ struct StoredResult {
       if FileSystem.kind(of: entry, followsLink: false) == .folder {
         return loadAll(below: entry)
       }
-      if FileSystem.isLink(entry) { return [StoredResult(link: entry)] }
+      if FileSystem.isLink(entry) { return [StoredResult(damaged: entry)] }
       let isResult = [RunPlan.suffix, UnfinishedCommand.suffix].contains(where: name.hasSuffix)
       return isResult ? [StoredResult(entry)] : []
     }

@@ -82,6 +82,7 @@ private struct ReplayCommand {
       console.writeError([objection.diagnostic].rendered)
       diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
+      report.gaps.append(Requirement("the result", uncheckedBecause: objection.diagnostic.message))
     }
     if step == nil, form == nil { exit = save(report, exit) }
     if arguments.has(.json) {

@@ -37,10 +37,10 @@ package struct NodeDisks: Sendable {
         for name in try FileSystem.entryNames(in: real) {
           pending.append((host, file + name + (try Self.isFolder(real + name) ? "/" : "")))
         }
-      } else if linked == nil {
+      } else {
         bytes = try FileSystem.content(of: real, limit: Self.maxBytes)
       }
-      bytesLeft -= bytes.count
+      if linked == nil { bytesLeft -= bytes.count }
       guard bytesLeft >= 0, digests.count / 2 + pending.count < Self.maxEntries else {
         throw FileError("use", path, reason: "it has over 256 MiB, or over 10,000 files")
       }
@@ -55,8 +55,7 @@ package struct NodeDisks: Sendable {
       }
       // Every machine has these folders, and git drops them if they are empty.
       if ["/", "/node/", "/tmp/"].contains(file) { continue }
-      let names = host + file + (linked.map { "\0" + $0 } ?? "")
-      digests += [Array(names.utf8), bytes].map { Hashing.blake2b($0) }
+      digests += [Array((host + file).utf8), bytes].map { Hashing.blake2b($0) }
     }
     let name = (FileSystem.realPath(of: path) ?? path).split(separator: "/").last ?? "/"
     let digest = Hashing.blake2b(digests.flatMap(\.bytes)).hex.prefix(16)

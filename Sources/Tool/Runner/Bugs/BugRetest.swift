@@ -148,8 +148,10 @@ extension LoadedScenario {
   package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
     -> LoadedScenario
   {
-    guard let bug = currentBug else { return self }
+    guard var bug else { return self }
     let known = known ?? BugFolder(around: self, in: nil).knownBugs(jobs: jobs, auditor: auditor)
+    let own = known.first { $0.input.source.text == source.text }
+    bug.symptom = own?.bug.symptom ?? currentBugs[0].symptom
     let retest = BugRetest(bug, in: self, among: known, jobs: jobs, auditor: auditor)
     let seed = retest.failing?.seed ?? retest.ownBug?.seed ?? seeds.first
     var input = self

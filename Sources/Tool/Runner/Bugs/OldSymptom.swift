@@ -3,11 +3,22 @@ import NocturneOutcomes
 
 /// The rules by which the releases before 0.3.0 wrote the symptom of a saved failure.
 ///
-/// An old symptom has too little to compute today's. So the file's own runs supply that: the first
+/// An old symptom has too little to compute today's. So the file's own runs supply that: each
 /// failure counts that the old program would have described in the same way.
 enum OldSymptom {
+  /// Whether an earlier release wrote `old` for this failure, whose symptom is another one today.
+  static func describes(_ old: Symptom, _ run: FailingRun, log: () -> [String]) -> Bool {
+    guard run.symptom.property == old.property else { return false }
+    guard let signature = old.signature else { return run.symptom.verdict == .presumablyViolated }
+    let text = run.violation.explanation.replacing(#/^.*? panicked: /#, with: "")
+    return isOfAnotherPython(signature, than: run.symptom.signature ?? "")
+      || isOfFirstRelease(signature, text: text, log: log)
+  }
+
   /// Whether the signature is what 0.1.0 wrote for a panic with this text and this log.
-  static func isOfFirstRelease(_ signature: String, text: String, log: () -> [String]) -> Bool {
+  private static func isOfFirstRelease(_ signature: String, text: String, log: () -> [String])
+    -> Bool
+  {
     let plain = kindAndPlace(of: text)
     guard plain != signature, let place = plain.firstMatch(of: /([^ (]+):(\d+)\)$/) else {
       return plain == signature
@@ -45,19 +56,28 @@ enum OldSymptom {
   ///
   /// Before 3.11, a function lacked its class, and equal statements were counted in the whole file.
   /// Before 3.12, a comprehension was a frame of its own, and so displaced the outermost one.
-  static func isOfAnotherPython(_ old: String, than new: String) -> Bool {
+  private static func isOfAnotherPython(_ old: String, than new: String) -> Bool {
     let oldFrames = frames(of: old)
     let newFrames = frames(of: new)
     let isCut = (old + new).contains(/<(list|set|dict)comp>/)
     return (isCut || oldFrames.count == newFrames.count)
       && zip(oldFrames, newFrames).allSatisfy { one, other in
         if one.function == other.function { return one.rest == other.rest }
-        let names = [one.function, other.function].sorted { $0.count < $1.count }
-        let number = /( #\d+)\)/
-        return names[0].last == names[1].last && names[1].starts(with: names[0].dropLast())
-          && !one.rest.hasPrefix("(+")
-          && one.rest.replacing(number, with: ")") == other.rest.replacing(number, with: ")")
+        let (short, long) = one.function.count < other.function.count ? (one, other) : (other, one)
+        let inFile = numbered(short.rest)
+        let inFunction = numbered(long.rest)
+        return short.function.last == long.function.last
+          && long.function.starts(with: short.function.dropLast()) && !one.rest.hasPrefix("(+")
+          && inFile.statement == inFunction.statement && inFile.number >= inFunction.number
       }
+  }
+
+  /// Splits off the number that counts equal statements, as in `(assert ok #2)`.
+  private static func numbered(_ text: Substring) -> (statement: Substring, number: Int) {
+    let pattern = #/ #(\d+)\)/#
+    return (
+      text.replacing(pattern, with: ")"), text.firstMatch(of: pattern).flatMap { Int($0.1) } ?? 1
+    )
   }
 
   /// Splits a signature before each function. The first part is the type, and has no function.
@@ -81,31 +101,38 @@ enum OldSymptom {
 }
 
 extension LoadedScenario {
-  /// The ``bug`` with the symptom that it has today. That may take some runs.
-  var currentBug: SavedBug? {
-    guard var bug, bug.version.isEmpty, bug.symptom.signature != nil || mayBeOldStall else {
-      return self.bug
+  /// The ``bug`` with each symptom that it has today; empty without one. That may take some runs.
+  ///
+  /// A panic of 0.1.0 has fewer frames, so it can stand for several of today's.
+  var currentBugs: [SavedBug] {
+    guard let bug, bug.version.isEmpty, bug.symptom.signature != nil || mayBeOldStall else {
+      return bug.map { [$0] } ?? []
     }
     let scenario = cases[0].scenario
     let simulator = simulator(for: "old symptom")
     let request = simulator.request(for: scenario, seed: seeds.first)
     var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
     let seeds = request.seed.seeds(at: 0...(bug.isKnown ? bug.furtherSeeds : 0))
-    let old = bug.symptom
-    let found: Symptom? = rerunner.search(scenario, request, seeds: seeds) { outcome in
-      outcome.record.symptoms.first { new in
-        guard new != old, new.property == old.property else { return new == old }
-        guard let signature = old.signature else { return new.verdict == .presumablyViolated }
-        guard let run = FailingRun(scenario, outcome, showing: new) else { return false }
-        let text = run.violation.explanation.replacing(#/^.*? panicked: /#, with: "")
-        return OldSymptom.isOfAnotherPython(signature, than: new.signature ?? "")
-          || OldSymptom.isOfFirstRelease(signature, text: text) {
-            simulator.panickingStep(of: run)?.log ?? []
-          }
+    var seen: [Symptom] = []
+    var found: [Symptom] = []
+    let unchanged: Symptom? = rerunner.search(scenario, request, seeds: seeds) { outcome in
+      for new in outcome.record.symptoms where !seen.contains(new) {
+        if new == bug.symptom { return new }
+        seen.append(new)
+        guard let run = FailingRun(scenario, outcome, showing: new) else { continue }
+        let isMeant = OldSymptom.describes(bug.symptom, run) {
+          simulator.panickingStep(of: run)?.log ?? []
+        }
+        if isMeant { found.append(new) }
       }
+      return nil
     }
-    bug.symptom = found ?? old
-    return bug
+    guard unchanged == nil, !found.isEmpty else { return [bug] }
+    return found.map { symptom in
+      var current = bug
+      current.symptom = symptom
+      return current
+    }
   }
 
   /// 0.1.0 wrote no verdict for a stall. The comment of 0.2.0 shows that a verdict is meant.
