@@ -7,7 +7,7 @@ import shlex
 import shutil
 import sys
 
-from support import ROOT, count, run
+from support import IS_FULL, ROOT, count, marked, run
 from test_end_to_end import PROGRAM, ProgramTest
 
 SAMPLES = ROOT / "Tests/Fixtures/Stored"
@@ -33,6 +33,9 @@ class Release:
     def setUp(self):
         super().setUp()
         shutil.unpack_archive(SAMPLES / f"{self.version}.tar.gz", self.folder)
+        # The quick form tries fewer seeds.
+        for path in [] if IS_FULL else self.folder.glob("known-*/*"):
+            path.write_text(marked(path.read_text().replace("known: true", "known: false"), True))
 
     def nocturne(self, code, *words):
         return self.expect(code, PROGRAM, *words, NOCTURNE_RESULTS=None)
@@ -71,8 +74,8 @@ class Release:
         self.nocturne(0, "run", "counter.yaml", "--out", "today")
         old, new = (self.report("today", "--compare", each) for each in ("results-run", "today"))
         self.assertEqual(old, new)
-        self.assertLess(old["exit"], 3)
-        self.assertIn("7650", json.dumps(old).replace("7.65", "7650"))
+        ratios = {row["figure"]: row["ratioMilli"] for row in old["rows"]}
+        self.assertEqual(ratios, {"p50": 1000, "p99": 1000, "throughput": 1000})
         self.nocturne(0, "run", "counter.yaml", "--out", "results-run")
 
     def test_saved_failures_still_fail(self):
