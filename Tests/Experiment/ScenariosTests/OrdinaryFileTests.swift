@@ -72,6 +72,12 @@ struct OrdinaryFileTests {
     #expect(try LatencyTable(CSVTable.lines(of: text))["a", "b"]?.p50 == 30_000)
   }
 
+  @Test(arguments: ["215,200", "215.200"])
+  func aPossibleSeparatorOfThousandsIsRefused(number: String) {
+    let lines = CSVTable.lines(of: "from;to;rtt_us\na;b;" + number)
+    #expect(throws: LatencyTable.ParseError.self) { try LatencyTable(lines) }
+  }
+
   @Test(
     "Neither a row of data nor a unit is dropped as a title",
     arguments: [

@@ -45,6 +45,7 @@ struct LatencyTable: Sendable {
     var rows = table.rows
     // Where semicolons separate the cells, a comma is a decimal point.
     if table.hasSemicolons {
+      try Self.refuseThousands(in: rows)
       rows = rows.map { row in (row.line, row.cells.map { $0.replacing(",", with: ".") }) }
     }
     let top = rows.first?.line ?? 0
@@ -98,6 +99,17 @@ struct LatencyTable: Sendable {
     }
     if trips.isEmpty { throw ParseError(line: top, message: "this is not a table of round trips") }
     regions = Set(trips.keys.joined()).sorted()
+  }
+
+  /// In microseconds, `215,200` is as likely to have a separator of thousands as a decimal point.
+  private static func refuseThousands(in rows: [CSVTable.Row]) throws(ParseError) {
+    let pattern = /[1-9]\d{0,2}[.,]\d{3}/
+    guard rows.first?.cells.contains(where: { LatencyColumn($0).exponent ?? 3 < 3 }) == true,
+      let row = rows.first(where: { $0.cells.contains { $0.wholeMatch(of: pattern) != nil } })
+    else { return }
+    throw ParseError(
+      line: row.line,
+      message: "a number of this line may have a separator of thousands; write whole microseconds")
   }
 
   /// Whether a row names the columns `from` and `to`, or the regions of a matrix.

@@ -39,6 +39,7 @@ private struct DrawBuilder {
 
   /// `RandomSubset(size, set)` is any subset of that size, or the whole of a smaller set.
   func subset(size: Node, of set: Node) throws(SpecError) -> Node {
+    let size: Node = try natural(size)
     let isEmpty: Node = try node(.lessOrEqual, size, number(0))
     let isWhole: Node = try node(.lessOrEqual, node(.cardinality, set), size)
     let other: Node = try refusal(#"x' \in RandomSubset(k, S)"#)
@@ -57,6 +58,8 @@ private struct DrawBuilder {
   /// `RandomSetOfSubsets(count, meanSize, set)` draws `count` subsets. Each has each element with
   /// the probability `meanSize / Cardinality(set)`.
   func subsets(count: Node, meanSize: Node, of set: Node) throws(SpecError) -> Node {
+    let count: Node = try natural(count)
+    let meanSize: Node = try natural(meanSize)
     func unlessCertain(_ other: Node) throws(SpecError) -> Node {
       let whole: Node = try node(
         .conditional, node(.lessOrEqual, node(.cardinality, set), meanSize), node(.set, set), other)
@@ -66,6 +69,12 @@ private struct DrawBuilder {
     }
     let value: Node = try unlessCertain(refusal(#"x' \in RandomSetOfSubsets(k, n, S)"#))
     return try node(.draw, value, node(.set, value), unlessCertain(node(.powerSet, set)))
+  }
+
+  private func natural(_ amount: Node) throws(SpecError) -> Node {
+    let refusal: Node = try compiler.unsupported(
+      "a negative number in '\(name)'", at: span, hint: "sizes and counts are natural numbers")
+    return try node(.conditional, node(.less, amount, number(0)), refusal, amount)
   }
 
   private func refusal(_ example: String) throws(SpecError) -> Node {

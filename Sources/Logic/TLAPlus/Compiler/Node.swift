@@ -114,9 +114,6 @@ struct Node {
     operation == .cached || operation == .once ? self[0] : self
   }
 
-  /// The set whose elements a search tries for `\in` this node.
-  @inline(__always) var candidates: Node { uncached.operation == .draw ? uncached[2] : self }
-
   /// The node for a name. A name has one value in all its uses, so a search must not choose again.
   var withoutChoice: Node { uncached.operation == .draw ? uncached[0] : self }
 }

@@ -101,7 +101,7 @@ extension Evaluator {
         for part in node.operands where try satisfy(part, rest) { return true }
         return false
       case .exists:
-        for element in try enumerate(node[0].candidates)
+        for element in try enumerate(candidates(in: node[0]))
         where try satisfy(node[1], with: node.index, as: element, rest) { return true }
         return false
       case .forAll:
@@ -109,12 +109,12 @@ extension Evaluator {
         _ = try elements(ofSet: set)
         return try satisfyInstances(node, in: set, from: 0, rest)
       case .equal where isUnassigned(node[0]):
-        if node[1].uncached.operation == .draw {
+        if triesAllOutcomes(of: node[1]) {
           return try assignEach(of: node[1].uncached[1], to: node[0].index, rest)
         }
         return try assign(try evaluate(node[1]), to: node[0].index, rest)
       case .member where isUnassigned(node[0]):
-        return try assignEach(of: node[1].candidates, to: node[0].index, rest)
+        return try assignEach(of: candidates(in: node[1]), to: node[0].index, rest)
       case .unchanged: return try satisfyUnchanged(node, rest)
       case .conditional: return try satisfy(try test(node[0]) ? node[1] : node[2], rest)
       case .cases: return try satisfy(try arm(of: node), rest)
@@ -155,6 +155,18 @@ extension Evaluator {
       search.unassigned = search.unassigned &+ 1
     }
     return try proceed(rest)
+  }
+
+  /// `ENABLED` must not choose the outcome that suits it, so there a draw is an ordinary value.
+  @inline(__always)
+  private func triesAllOutcomes(of node: Node) -> Bool {
+    node.uncached.operation == .draw && !search.stopsAtFirst
+  }
+
+  /// The set whose elements a search tries for `\in` this node.
+  @inline(__always)
+  private func candidates(in node: Node) -> Node {
+    triesAllOutcomes(of: node) ? node.uncached[2] : node
   }
 
   @inline(__always)

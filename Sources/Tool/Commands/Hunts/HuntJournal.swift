@@ -60,7 +60,8 @@ final class HuntJournal {
     let stored = StoredResult(path)
     if part != nil || stored.isUnreadable || stored.hunt?.record.resumePoint != nil {
       try stored.requireOwnVersion(
-        to: "resume this hunt", otherwise: "start again with another --out or --seed")
+        to: "resume this hunt",
+        otherwise: "start again with another --out, or after removing this folder")
     }
     let earlier = try stored.hunt.flatMap(resumePoint)
     // The result of an earlier merge must not pass for that of this hunt.

@@ -38,6 +38,7 @@ struct ResultSet {
     }
     let unreadable = others.filter(\.isUnreadable)
     if let first = unreadable.first, others.allSatisfy({ $0.isUnreadable || $0.isPlan }) {
+      for entry in unreadable.dropFirst() { console.writeErrorLine("warning: " + entry.problem) }
       throw first.error
     }
     for entry in unreadable { console.writeErrorLine("warning: \(entry.problem)") }
@@ -124,7 +125,8 @@ extension StoredResult {
   fileprivate var note: String? {
     guard record != nil, let format = RecordFormat.released.first(where: { $0.version == version })
     else { return nil }
-    return "Nocturne \(format.version) wrote results here. It did not record \(format.lacks)."
+    return "Nocturne \(format.version) wrote results here. It did not record \(format.lacks). "
+      + "Its verdicts follow its own rules, which asked for less evidence than today's."
   }
 
   var isPlan: Bool { if case .plan? = record?.content { true } else { false } }

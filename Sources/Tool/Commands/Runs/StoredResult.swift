@@ -185,7 +185,8 @@ enum ChecksummedFile {
 
   static func foreignReportError(_ path: String) -> FileError {
     FileError(
-      "replace", path, reason: "it is not a report as the program wrote it; move it, or use --out")
+      "replace", path, reason: "it lacks the checksum of an unchanged report; move it, or use --out"
+    )
   }
 
   /// Throws a usage error if `path`, the value of `option`, is a file of the user.
