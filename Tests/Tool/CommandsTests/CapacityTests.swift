@@ -153,8 +153,9 @@ final class CapacityTests {
         "sweep={clients.count: [1, 2]}",
       ], quick: 1))
   func tooFewClients(setting: String) throws {
-    let settings = ["clients={load: {rate: 2/s}}", setting, oneProperty]
-    let answer = try ask(settings, "--latency", "reply.max=500ms", "--seed", "1", "--json")
+    let text = Self.server.replacing("lanes: 16, load: {rate: 8/s}", with: "load: {rate: 2/s}")
+    let answer = try ask(
+      [setting, oneProperty], "--latency", "reply.max=500ms", "--seed", "1", "--json", of: text)
     #expect(
       answer.exit == .inconclusive && answer.output.contains("requests wait for"), "\(answer)")
     #expect(answer.output.contains(#""met":false,"perSecondMilli":null"#))

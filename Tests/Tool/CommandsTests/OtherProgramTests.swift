@@ -50,7 +50,7 @@ struct OtherProgramTests {
     }
     let stale = HistoryCommandTests.staleRead
     let empty = stale.replacing(":read, :value 1", with: ":read, :value nil")
-    #expect(try !answer(stale).contains("Knossos"))
+    #expect(try answer(stale).contains("Knossos") == false)
     #expect(try answer(empty).contains(/Knossos .* this history is linearizable/))
     #expect(try answer(empty + stale).contains(/Knossos .* not linearizable without such reads/))
   }

@@ -101,7 +101,8 @@ final class StatusTests {
     try run(Self.vote)
     expectEverywhere(.unmet)
     _ = try folder.file("r/v/main/bad/1-4/result.json", "{")
-    expectEverywhere(.inconclusive)
+    // The folder of the failing seed can still be read.
+    expectEverywhere(.unmet)
     #expect(call("results list bad/1-4 --out @/r").output.contains("DAMAGED"))
     #expect(call("results show v/main/bad/1-4 --out @/r").exit == .badInput)
     try FileSystem.remove(root + "/v/main/bad")

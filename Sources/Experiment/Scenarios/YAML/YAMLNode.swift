@@ -25,7 +25,7 @@ package struct YAMLNode: Sendable {
 
   /// Whether the node is an unquoted empty value, `~` or `null`.
   ///
-  /// `NULL` stays a text, as saved failures need it for a program's argument. No field takes a null.
+  /// `NULL` stays a text, which a program's argument may be. No field takes a null.
   var isNull: Bool {
     if case .scalar(let text, true) = content { Self.nulls.prefix(3).contains(text) } else { false }
   }

@@ -29,6 +29,9 @@ struct EventLedgerMapping: SpecMapping {
   /// The sequence number of each subscriber's last event.
   private var cursors = OrderedMap<LedgerSubscription, UInt64>()
 
+  /// The module begins where consensus holds.
+  static func applies(to scenario: Scenario) -> Bool { !scenario.cluster.isUnsafe }
+
   static func model(of cluster: MappedCluster<LedgerNode>) throws(SpecRefusal) -> SpecModel {
     let scenario = cluster.scenario
     let setup = cluster.setup

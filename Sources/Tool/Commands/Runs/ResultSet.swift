@@ -132,7 +132,7 @@ extension StoredResult {
   var isPlan: Bool { if case .plan? = record?.content { true } else { false } }
 
   fileprivate func isNamed(by operand: String) -> Bool {
-    FileSystem.realPath(of: path) == FileSystem.realPath(of: operand)
+    !FileSystem.isLink(path) && FileSystem.realPath(of: path) == FileSystem.realPath(of: operand)
   }
 
   private static let unmerged = "the shards are not merged"

@@ -2,8 +2,8 @@ import Synchronization
 
 /// The suspicion that the user's adapter is too old for the wire protocol.
 ///
-/// The adapters of 0.1.0 give version 1 in their hello, although they speak another wire. Like those
-/// of 0.2.0, they name no release. So only their behaviour can betray them.
+/// The adapters of 0.1.0 give version 1 in their hello, although they speak another wire. Like
+/// those of 0.2.0, they name no release. So only their behaviour can betray them.
 package enum AdapterAge {
   static let remedy =
     "replace your folder 'adapter' by the one that 'nocturne new system' makes, and build again"
