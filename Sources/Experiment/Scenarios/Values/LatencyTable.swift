@@ -199,7 +199,7 @@ private struct LatencyColumn {
   private static let fillers = ["region", "city", "round", "one", "time", "in", "percentile"]
 
   let role: Role?
-  private let exponent: Int?
+  let exponent: Int?
   private let isOneWay: Bool
 
   init(_ name: String) {
