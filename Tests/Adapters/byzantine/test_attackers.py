@@ -281,7 +281,7 @@ class ProgramTests(test_verdicts.NodeTest):
         self.assertEqual(self.tree("copy")["node0/third"], b"changed")
         self.assertEqual(self.tree("copy")["node1/other"], (disks / "node0/key").read_bytes())
         self.text(0, "run", "n.yaml", "--disks=disks", "--out=r")
-        for name, code in (("node1/other", 0), ("node0/third", 65)):
+        for name, code in (("node1/other", 0), ("node0/third", 1)):
             (disks / name).unlink()
             (disks / name).write_bytes((disks / "node0/key").read_bytes())
             self.text(code, "replay", "r/n/main/default/1", "--disks=disks")
