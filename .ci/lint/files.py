@@ -29,7 +29,7 @@ NAMES = {
     Language.JAVASCRIPT: r".*\.[cm]?[jt]s",
     Language.SWIFT_PACKAGE: r".*\.(swift|modulemap)",
     Language.DATA: r".*\.(cfg|css|csv|edn|hlog|html|ini|json|jsonl|junit|lock|log|markdown|md|png"
-    r"|properties|svg|tla|toml|tsv|txt|xml|ya?ml)"
+    r"|properties|svg|tar\.gz|tla|toml|tsv|txt|xml|ya?ml)"
     r"|go\.(mod|sum)|py\.typed|\.git\w+|\.swift-format|Dockerfile|LICENSE|NOTICE",
 }
 INTERPRETERS = {

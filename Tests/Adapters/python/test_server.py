@@ -276,6 +276,7 @@ class DeclarationTests(unittest.TestCase):
         self.assertEqual(
             hello.pop("facts")[1], {"name": "leads", "fields": [], "lifetime": "revocable"}
         )
+        self.assertRegex(hello.pop("release"), r"^\d+\.\d+\.\d+")
         expected = {
             "nocturne": 1,
             "name": "a-1",

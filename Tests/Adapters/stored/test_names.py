@@ -6,6 +6,8 @@ import types
 import unittest
 
 import support  # noqa: F401
+
+# isort: split
 from nocturne import _panics, _qualified
 
 SOURCE = """
@@ -39,8 +41,8 @@ class NameTests(unittest.TestCase):
             self.assertEqual(_qualified._name_in_source(code), code.co_qualname)
 
     def test_a_comprehension_is_no_frame(self):
-        names = {"__name__": "__main__"}
-        exec(compiled(), names)
+        names = {"__name__": "__main__", "__builtins__": __builtins__}
+        types.FunctionType(compiled(), names)()
         try:
             names["Outer"].Inner().method()
         except ZeroDivisionError as error:

@@ -189,6 +189,8 @@ class SecondRelease(Release, ProgramTest):
         self.nocturne(1, "run", "known-python-panic", *python("panic"))
 
     def test_each_release_has_a_sample(self):
-        released = re.findall(r"^## ([\d.]+) ", (ROOT / ".github/CHANGELOG.md").read_text(), re.M)
+        released = re.findall(
+            r"^## ([\d.]+) ", (ROOT / ".github/CHANGELOG.md").read_text(), re.MULTILINE
+        )
         tested = [each.version for each in Release.__subclasses__()]
         self.assertEqual(sorted(released), sorted(tested))
