@@ -72,7 +72,7 @@ package struct CaseAccount: Canonical {
   private init(verdicts: [(property: String, verdict: Verdict)], specs: [SpecResult]) {
     runs = 1
     refused = specs.filter(\.isRefused).sorted { $0.name < $1.name }.map {
-      Requirement($0.property, uncheckedBecause: "\($0.name) is not checked: \($0.refusals[0])")
+      Requirement($0.property, uncheckedBecause: "\($0.name) refuses the run: \($0.refusals[0])")
     }
     exercised = verdicts.filter { ![.vacuous, .inconclusive].contains($1) }.map(\.property).sorted()
     vacuous = verdicts.filter { $1 == .vacuous }.map(\.property).sorted()

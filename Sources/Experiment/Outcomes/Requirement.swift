@@ -16,7 +16,7 @@ package enum OverallResult: Comparable, Canonical {
 package struct Requirement: Canonical {
   package var subject: String
   package var result: OverallResult
-  /// Why it is unchecked, as a clause without a full stop; otherwise empty.
+  /// Why it is not met, as a clause without a full stop. It is empty if a verdict says so.
   package var reason = ""
   /// The field of the scenario that asks for it, such as `crashes.0`, if a warning should show it.
   package var path: String?

@@ -7,6 +7,8 @@ import NocturneTemporalLogic
 package struct ProgressDemand: Equatable, Sendable {
   /// Whether it can have an open obligation at the end of a run.
   package var isLiveness = false
+  /// Whether it can fail only in that way, and is never violated by a finite run.
+  package var canOnlyStall = false
   /// Whether no single event meets it, as in `G F p` and `F G p`.
   package var isEndless = false
   /// Whether it has a time bound that no liveness phase changes, as in `F[<=1s] p`.
@@ -31,6 +33,7 @@ extension ProgressDemand {
   init<Fact>(_ formula: FormulaProperty<Fact>?) {
     guard let formula else { return }
     isLiveness = formula.isLiveness
+    canOnlyStall = formula.isLiveness && !formula.hasSafetyPart && !formula.hasTimeBound
     isEndless = formula.isEndless
     hasOwnDeadline = formula.hasTimeBound(otherThan: "within")
     awaitsHealing = formula.names("healed")

@@ -177,6 +177,14 @@ class FirstRelease(Release, ProgramTest):
         old = f"panic.py:{line} from panic.py: self.check()"
         self.edit("known-python-panic", "panic.py: assert not self.seen", old)
         self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
+        # The file's own seed reaches only one caller.
+        self.edit("known-python-panic", r"(furtherSeeds: 5\s+)?known:", "furtherSeeds: 0\n  known:")
+        hunt = "hunt", "panic.yaml", "--runs", "60", "--bugs", "known-python-panic"
+        self.assertIn("1 known", self.nocturne(0, *hunt, *python("panic")))
+
+    def test_a_known_stall_needs_no_comment(self):
+        self.edit("known-python-stall", r"^(#.*\n)+", "")
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-stall", *python("stall")))
 
 
 class SecondRelease(Release, ProgramTest):
@@ -187,6 +195,15 @@ class SecondRelease(Release, ProgramTest):
         self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
         self.edit("known-python-panic", "on_put", "Other.on_put")
         self.nocturne(1, "run", "known-python-panic", *python("panic"))
+
+    def test_a_known_violation_does_not_excuse_a_stall(self):
+        path = self.folder / "stall.py"
+        text = path.read_text().replace('"F done"', '"F done && G !wrong"')
+        path.write_text(text.replace('Fact("done")', 'Fact("done"), Fact("wrong")'))
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-stall", *python("stall")))
+        self.edit("known-python-stall", "verdict: presumably-violated, ", "")
+        self.edit("known-python-stall", r"^(#.*\n)+", "")
+        self.nocturne(1, "run", "known-python-stall", *python("stall"))
 
     def test_each_release_has_a_sample(self):
         released = re.findall(

@@ -191,7 +191,32 @@ final class StatusTests {
     expectEverywhere(.met)
     #expect(call("replay \(good)").exit == .met)
     try forgeCase(good) { $0.listedSeeds[0].traceDigest = "another build" }
-    #expect(call("replay \(good)").exit == .unmet)
+    let replay = call("replay \(good)")
+    #expect(replay.exit == .unmet)
+    #expect(replay.output.hasPrefix("FAILED"))
+  }
+
+  @Test(
+    "A shard in the format of 0.1.0 fails only with a violation that is not expected",
+    arguments: [
+      ("--case good", ExitCode.met), ("--case bad", .unmet),
+      ("--case bad --set expect.Agreement=violated", .met),
+    ])
+  func oldShard(options: String, exit: ExitCode) throws {
+    try run(Self.vote, "--shard 1/1 --out @/s \(options)")
+    let stored = StoredResult.loadAll(below: folder.path + "/s").first { $0.isShard }
+    var reader = CanonicalReader(try #require(stored?.record).canonicalBytes)
+    let layouts = [RecordFormat.currentLayout, RecordFormat.layout12, RecordFormat.layout11]
+    let value = try RecordLayout(layouts[0]).read("ResultRecord", from: &reader) { _, _ in }
+    var writer = CanonicalWriter()
+    RecordLayout(layouts.joined(separator: "\n")).write(value, as: "ResultRecord", into: &writer)
+    guard case .record(let old, _) = ResultRecord.read("nocturne record 11\n".utf8 + writer.bytes),
+      case .shard(let shard) = old.content
+    else {
+      Issue.record("the record is no shard")
+      return
+    }
+    #expect(shard.exit == exit)
   }
 
   @Test("A shard supplies no option, and must hold its planned seeds")

@@ -28,7 +28,10 @@ struct RecordFormat: Sendable {
       number: 11, version: "0.1.0", differences: layout11,
       lacks: "whether only safety was checked, which calls a program's machine lacked, "
         + "or how many runs of a hunt used a smaller scenario",
-      upgrade: upgradeHunt),
+      upgrade: { type, fields in
+        if type == "HuntReport" { upgradeHunt(&fields) }
+        if type == "Shard" { upgradeShard(&fields) }
+      }),
   ]
 
   /// Converts the bytes of a record in this format to those of today's; nil if they are no record.
@@ -47,9 +50,7 @@ struct RecordFormat: Sendable {
   }
 
   /// Format 11 has no symptoms, and says only through the files of `--bugs` which bugs are known.
-  @Sendable
-  private static func upgradeHunt(_ type: Substring, _ report: inout [String: Value]) {
-    guard type == "HuntReport" else { return }
+  private static func upgradeHunt(_ report: inout [String: Value]) {
     report["safetyRuns"] = report["reducedRuns"]
     var files = report["bugFiles"]?.elements ?? []
     var bugs = report["violations"]?.elements ?? []
@@ -71,5 +72,21 @@ struct RecordFormat: Sendable {
     }
     report["bugFiles"] = .list(files)
     report["violations"] = .list(bugs)
+  }
+
+  /// Format 11 says only through its seeds that a shard has failed.
+  private static func upgradeShard(_ shard: inout [String: Value]) {
+    let hasFailed = shard["sums"]?.elements.contains { sum in
+      let excused = sum["excusedSeeds"]?.elements ?? []
+      let unmet = (sum["seeds"]?.elements ?? []).filter { $0["isMet"] == Value(false) }
+        .compactMap { $0["seed"] }.filter { !excused.contains($0) }
+      let failed = (sum["tallies"]?.elements ?? []).filter {
+        [Value(Verdict.violated), Value(Verdict.presumablyViolated)].contains(
+          $0["result"]?["verdict"])
+      }
+      return failed.contains { $0["seed"].map(unmet.contains) == true }
+        || sum["traps"]?.elements.contains { $0["child"] == .list([]) } == true
+    }
+    if hasFailed == true { shard["failure"] = .list([Value("One of its seeds has failed.")]) }
   }
 }

@@ -82,7 +82,9 @@ private struct ReplayCommand {
       console.writeError([objection.diagnostic].rendered)
       diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
-      report.gaps.append(Requirement("the result", uncheckedBecause: objection.diagnostic.message))
+      var gap = Requirement("the result", uncheckedBecause: objection.diagnostic.message)
+      if objection.exit == .unmet { gap.result = .unmet }
+      report.gaps.append(gap)
     }
     if step == nil, form == nil { exit = save(report, exit) }
     if arguments.has(.json) {

@@ -67,7 +67,7 @@ extension Block {
 }
 
 extension Requirement {
-  var sentence: String { "Not checked: \(reason)." }
+  var sentence: String { "\(result == .unmet ? "Not met" : "Not checked"): \(reason)." }
 
   static func hint(forVacuous name: String, under field: String) -> String {
     "If that is intended, add '\(name): vacuous' under '\(field)'."

@@ -7,7 +7,7 @@ struct BugClassifier {
   /// The failure of the mildest run so far. Its needs are the kinds of fault that it still has.
   private(set) var failure: HuntReport.Violation
   private var pass: FaultPass
-  private let simulator: HuntSimulator
+  let simulator: HuntSimulator
   private let record: RunRecord
 
   /// Returns nil for a failure that has no run to change, such as a trap.
@@ -43,6 +43,11 @@ struct BugClassifier {
 
   /// The milder run in which a node has trapped, or the user's program has failed.
   var brokenRun: HuntedRun? { pass.rerunner.brokenRun.map(simulator.read) }
+
+  /// Makes the mildest run again.
+  mutating func repeatRun() -> FailingRun? {
+    pass.rerunner.find(failure.symptom, in: pass.scenario, pass.request, seeds: [pass.request.seed])
+  }
 
   /// Whether the failure has the symptom of one of these bugs, and vanishes without each need.
   mutating func isOne(of bugs: [HuntReport.Bug]) -> Bool {

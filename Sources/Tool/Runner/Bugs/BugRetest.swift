@@ -22,7 +22,7 @@ struct BugRetest {
   private var ownEvents: UInt64 = 0
   private let input: LoadedScenario
   private let bug: SavedBug
-  private let known: [HuntReport.Bug]
+  private let known: [KnownBug]
   private let auditor: HuntOptions.Auditor?
   private let simulator: HuntSimulator
 
@@ -43,10 +43,10 @@ struct BugRetest {
     auditor: HuntOptions.Auditor?
   ) {
     let system = input.cases[0].scenario.system
-    known = all.filter { $0.input.cases[0].scenario.system == system }.map(\.bug)
+    known = all.filter { $0.input.cases[0].scenario.system == system }
     ownBug = all.first { $0.input.source.text == input.source.text }
     var input = input
-    input.known = known.map(\.symptom).withoutDuplicates
+    input.known = known.map(\.bug.symptom).withoutDuplicates
     self.input = input
     self.bug = bug
     self.auditor = auditor
@@ -124,10 +124,11 @@ struct BugRetest {
       failure, of: run, kept: failure.symptom == bug.symptom ? scenario.keptFaults : [],
       keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
     {
-      let isKnown = classifier.isOne(of: known)
+      let isKnown =
+        classifier.isOne(of: known.map(\.bug)) || classifier.oldPanic(among: known) != nil
       if let broken = classifier.brokenRun { return broken.violations.first }
       if !isKnown { return classifier.failure }
-    } else if !known.contains(where: { $0.explains(failure.bug) }) {
+    } else if !known.contains(where: { $0.bug.explains(failure.bug) }) {
       return failure
     }
     if seed == input.seeds.first { isOwnSeedExcused = true }

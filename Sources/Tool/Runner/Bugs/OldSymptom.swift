@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneReporting
 
 /// The rules by which the releases before 0.3.0 wrote the symptom of a saved failure.
 ///
@@ -135,9 +136,31 @@ extension LoadedScenario {
     }
   }
 
-  /// 0.1.0 wrote no verdict for a stall. The comment of 0.2.0 shows that a verdict is meant.
+  /// 0.1.0 wrote no verdict for a stall, and 0.2.0 none for a violation. If the property can fail
+  /// in both ways, only the comment of 0.1.0 shows that a stall may be meant.
   private var mayBeOldStall: Bool {
-    bug?.symptom.verdict == .violated && cases[0].scenario.liveness != nil
-      && !String(decoding: source.text, as: UTF8.self).contains("one of them has a violation")
+    let scenario = cases[0].scenario
+    guard let symptom = bug?.symptom, symptom.verdict == .violated, scenario.liveness != nil
+    else { return false }
+    let demand = system(of: scenario).variant(for: scenario).demand(scenario, symptom.property)
+    return demand.canOnlyStall
+      || String(decoding: source.text, as: UTF8.self).contains("one of them shows the bug")
+  }
+}
+
+extension BugClassifier {
+  /// Returns the known panic of an earlier release that the failure is, under another symptom.
+  ///
+  /// The seeds of its file need not reach every caller that the release left out.
+  mutating func oldPanic(among known: [KnownBug]) -> KnownBug? {
+    let converted = known.filter {
+      $0.bug.symptom.signature != nil && $0.input.bug?.symptom != $0.bug.symptom
+    }
+    guard failure.signature != nil, !converted.isEmpty, let run = repeatRun() else { return nil }
+    return converted.first { old in
+      guard let written = old.input.bug?.symptom else { return false }
+      return OldSymptom.describes(written, run) { simulator.panickingStep(of: run)?.log ?? [] }
+        && isOne(of: [HuntReport.Bug(run.symptom, needs: old.bug.needs)])
+    }
   }
 }

@@ -12,6 +12,8 @@ struct Hunt {
   let trappedRun: UInt64?
   /// Receives a bug at once, and again when its needs are known.
   var onBug: (HuntReport.Violation) -> Void = { _ in }
+  /// The bugs of `--bugs` that the user has accepted.
+  var known: [KnownBug] = []
   private let options: HuntOptions
   private let label: String
   private let shares: WorkShares
@@ -222,6 +224,11 @@ struct Hunt {
         simulator),
       !isFurther || state.report.hasRoom
     else { return [failure] }
+    if isFurther, let old = classifier.oldPanic(among: known.filter { bugs.contains($0.bug) }) {
+      var same = HuntReport.Violation(old.bug.symptom, explanation: failure.explanation)
+      same.needs = old.bug.needs
+      return [same]
+    }
     if isFurther { onBug(failure) }
     classifier.classify(among: bugs, after: state.report.runs)
     guard let broken = classifier.brokenRun, !Interrupt.isRequested else {

@@ -99,6 +99,7 @@ extension ScenarioRunner {
     var hunt = try Hunt(input, options)
     hunt.state = earlier ?? hunt.state
     hunt.onBug = onBug
+    hunt.known = known
     onBatch(hunt.state)
     options.bugs?.retest(&hunt.state, among: known, options)
     // The preparation must not use up a short hunt's time.
