@@ -1,5 +1,6 @@
 """A panic has one signature under every version of Python."""
 
+import dataclasses
 import linecache
 import sys
 import types
@@ -21,6 +22,15 @@ class Outer:
     def method():
         return (lambda: each for each in ())
 """
+LONG_STATEMENTS = '''def check(vote):
+    """Don't open a bracket (
+    # here.
+    """
+    assert (  # or here (
+        vote == ")"
+    ), "twice"
+    return 1
+'''
 
 
 def compiled():
@@ -52,3 +62,21 @@ class NameTests(unittest.TestCase):
             [function for function, _ in frames],
             [local + ".<locals>.<lambda>", local, "Outer.Inner.method"],
         )
+
+    def test_each_line_of_a_statement_gives_the_whole_statement(self):
+        lines = LONG_STATEMENTS.splitlines(True)
+        whole = 'assert ( \\ vote == ")" \\ ), "twice"'
+        for line in 5, 6, 7:
+            self.assertEqual(_panics._statements(lines, 1, line)[-1], whole)
+        self.assertEqual(_panics._statements(lines, 1, 8)[-1], "return 1")
+
+    def test_generated_code_has_no_line(self):
+        @dataclasses.dataclass(frozen=True)
+        class Vote:
+            count: int
+
+        try:
+            Vote(1).count = 2
+        except AttributeError as error:
+            function, statement = _panics.panic_of(error, "")["frames"][0]
+        self.assertEqual((function.split(".")[-1], statement), ("__setattr__", "generated"))

@@ -12,6 +12,25 @@ from test_end_to_end import PROGRAM, ProgramTest
 
 SAMPLES = ROOT / "Tests/Fixtures/Stored"
 CASE = "results-run/counter/main/default/1-4"
+ALWAYS_PANICS = """
+from nocturne import Fact, Node, Property, serve
+
+class Replica(Node):
+    def on_start(self, ctx):
+        if ctx.n == 2:
+            self.put()
+        else:
+            self.put()
+
+    def put(self):
+        self.check()
+
+    def check(self):
+        assert False
+
+serve(Replica, "panic", fault_model="crash", assumes={"replicas": {"recovers": False}},
+      facts=[Fact("bad")], properties=[Property("Safe", "G !bad")])
+"""
 
 
 def python(name):
@@ -117,6 +136,7 @@ class Release:
             ("shards-hunt", "merge", "shards-hunt"),
             ("shards-hunt", *hunt, "8", "--shard", "1/2", "--out", "shards-hunt"),
             ("stopped-hunt", *hunt, "3000", "--out", "stopped-hunt"),
+            ("stopped-hunt", *hunt, "3000", "--shard", "1/100", "--out", "stopped-hunt"),
             ("saved-search", "check", "two-phase-commit", "--resume", "saved-search"),
         ]:
             before = self.contents(folder)
@@ -182,6 +202,16 @@ class FirstRelease(Release, ProgramTest):
         hunt = "hunt", "panic.yaml", "--runs", "60", "--bugs", "known-python-panic"
         self.assertIn("1 known", self.nocturne(0, *hunt, *python("panic")))
 
+    def test_runs_with_a_known_panic_are_no_evidence_whatever_the_caller(self):
+        (self.folder / "always.py").write_text(ALWAYS_PANICS)
+        line = ALWAYS_PANICS.splitlines().index("        assert False") + 1
+        old = f"AssertionError (always.py:{line} from always.py: self.check())"
+        self.edit("known-python-panic", r'panic: ".*"\n.*', f'panic: "{old}"')
+        self.edit("known-python-panic", "n: 3", "n: 2")
+        hunt = "hunt", "panic.yaml", "--runs", "4", "--bugs", "known-python-panic"
+        for size in "n=2", "n=3":
+            self.nocturne(2, *hunt, "--set", size, *python("always"))
+
     def test_a_known_stall_needs_no_comment(self):
         self.edit("known-python-stall", r"^(#.*\n)+", "")
         self.assertIn("1 known", self.nocturne(0, "run", "known-python-stall", *python("stall")))
@@ -193,8 +223,27 @@ class SecondRelease(Release, ProgramTest):
     def test_a_panic_that_an_older_python_has_saved_stays_known(self):
         self.edit("known-python-panic", "Replica.on_put", "on_put")
         self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
+        self.edit("known-python-panic", "known: true", "version: 0.3.0\n  known: true")
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
         self.edit("known-python-panic", "on_put", "Other.on_put")
         self.nocturne(1, "run", "known-python-panic", *python("panic"))
+
+    def test_a_panic_without_its_class_does_not_excuse_an_equal_one_in_another_class(self):
+        path = self.folder / "panic.py"
+        other = "class Other:\n    def on_put(self):\n        assert not self.seen\n\n\nclass "
+        path.write_text(path.read_text().replace("class ", other))
+        self.edit("known-python-panic", "Replica.on_put", "on_put")
+        self.nocturne(1, "run", "known-python-panic", *python("panic"))
+        self.edit("known-python-panic", r"panic: (A.*)\)", r'panic: "\1 #2)"')
+        self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))
+
+    def test_a_panic_that_names_a_part_of_its_statement_stays_known(self):
+        path = self.folder / "panic.py"
+        path.write_text(path.read_text().replace("not self.seen", "(\n not self.seen\n)"))
+        for old, new in ("assert not", "not"), ("not self.seen", "assert ( not self.seen )"):
+            self.edit("known-python-panic", old, new)
+            text = self.nocturne(0, "run", "known-python-panic", *python("panic"))
+            self.assertIn("1 known", text)
 
     def test_a_known_violation_does_not_excuse_a_stall(self):
         path = self.folder / "stall.py"

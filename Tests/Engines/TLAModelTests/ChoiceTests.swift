@@ -54,6 +54,7 @@ struct ChoiceTests {
     ("x' = 1 /\\ \\A v \\in RandomSubset(1, 1..2) : v = 1", "'RandomSubset'"),
     ("LET some == RandomSubset(1, 1..2) IN x' \\in some", "'RandomSubset'"),
     ("x' = RandomSetOfSubsets(2, 1, 1..3)", "'RandomSetOfSubsets'"),
+    ("\\E a, b \\in RandomSubset(1, 1..3) : x' = a - b", "'RandomSubset'"),
     ("x' \\in RandomSubset(-1, 1..3)", "negative"),
     ("ENABLED (\\E v \\in RandomSubset(1, 1..3) : v = 3 /\\ x' = v) /\\ x' = 0", "'RandomSubset'"),
   ])

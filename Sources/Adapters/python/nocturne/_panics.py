@@ -14,7 +14,11 @@ from typing import Any
 from ._holders import is_standard
 from ._qualified import COMPREHENSIONS, qualified_name
 
-_STRING = r""""(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
+_STRING = "|".join(
+    rf"{quote * 3}(?:\\[\s\S]|[^\\])*?{quote * 3}|{quote}(?:\\.|[^{quote}\\\n])*{quote}"
+    for quote in "\"'"
+)
+_LINE_BREAK = " \\ "
 _MAX_LINES_OF_STATEMENT = 20
 # A function and its statement.
 _Frame = tuple[str, str]
@@ -89,24 +93,37 @@ def _frames(stack: Iterable[tuple[FrameType, int]]) -> tuple[list[_Frame], list[
 
 def _frame(frame: FrameType, line: int) -> _Frame:
     code, module = frame.f_code, frame.f_globals.get("__name__")
-    function = qualified_name(code)
+    # The code that Python generates for a dataclass differs between its versions.
+    is_generated = code.co_filename == "<string>" and code.co_name.startswith("__")
+    function = code.co_name if is_generated else qualified_name(code)
     if module not in (None, "__main__"):
         function = f"{module}.{function}"
     lines = linecache.getlines(code.co_filename)
-    if not 0 < line <= len(lines):
-        return function, f"+{line - code.co_firstlineno}"
-    statement = _statement(lines, line)
-    earlier = sum(_statement(lines, each) == statement for each in range(code.co_firstlineno, line))
-    return function, statement + (f" #{earlier + 1}" if earlier else "")
+    if is_generated or not 0 < line <= len(lines):
+        return function, "generated" if is_generated else f"+{line - code.co_firstlineno}"
+    *earlier, statement = _statements(lines, min(code.co_firstlineno, line), line)
+    count = earlier.count(statement)
+    return function, statement + (f" #{count + 1}" if count else "")
 
 
-def _statement(lines: list[str], number: int) -> str:
-    """The code from this line until its brackets close, without comments."""
-    parts, depth = [], 0
-    for line in lines[number - 1 : number - 1 + _MAX_LINES_OF_STATEMENT]:
-        parts.append(re.sub(f"({_STRING})|#.*", r"\1", line).strip())
-        bare = re.sub(_STRING, "", parts[-1])
-        depth += sum(map(bare.count, "([{")) - sum(map(bare.count, ")]}"))
-        if depth <= 0 and not bare.endswith("\\"):
-            break
-    return " ".join(filter(None, parts))
+def _statements(lines: list[str], first: int, last: int) -> list[str]:
+    """The whole statements from one line to another, without comments.
+
+    The versions of Python blame different lines of a statement.
+    """
+    statements: list[str] = []
+    parts: list[str] = []
+    depth = 0
+    code = re.sub(f"({_STRING})|#.*", r"\1", "".join(lines[first - 1 :]))
+    bare = re.sub(_STRING, lambda text: "_" + "\\\n" * text[0].count("\n"), code)
+    for number, (text, outline) in enumerate(zip(code.split("\n"), bare.split("\n")), first):
+        parts.append(text.strip())
+        depth += sum(map(outline.count, "([{")) - sum(map(outline.count, ")]}"))
+        if depth > 0 or outline.endswith("\\"):
+            continue
+        statements.append(_LINE_BREAK.join([*filter(None, parts)][:_MAX_LINES_OF_STATEMENT]))
+        parts = []
+        depth = 0
+        if number >= last:
+            return statements
+    return [*statements, lines[last - 1].strip()]

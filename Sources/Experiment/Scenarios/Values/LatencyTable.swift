@@ -238,7 +238,8 @@ private struct LatencyColumn {
   func check(against titles: [CSVTable.Row]) throws(LatencyTable.ParseError) {
     for (line, cells) in titles {
       let title = cells.joined(separator: " ")
-      let words = title.split { !$0.isLetter }
+      // A region such as "us-east-1" names no unit.
+      let words = title.replacing(/us-[a-z]/, with: "").split { !$0.isLetter }
       // Capitals set "US regions" apart from "us", and a lone "s" may be a possessive.
       let units = words.filter { $0 != "s" || !title.contains(/['’]s/) }.compactMap { word in
         Self.units[word.count > 2 ? word.lowercased() : String(word)]

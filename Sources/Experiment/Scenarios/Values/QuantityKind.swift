@@ -155,7 +155,7 @@ extension QuantityKind {
       throw ScalarParseError(
         .badValue, "expected \(noun), found '\(text.prefix(60))'", hint: syntaxHint)
     }
-    let unit = try self.parseUnit(after: text, rest: String(rest.drop { $0 == " " }))
+    let unit = try self.parseUnit(after: text, rest: String(rest.drop(while: \.isWhitespace)))
     let signed = isNegative ? number.negated : number
     return try valueInBaseUnits(of: signed, in: unit, text: text)
   }

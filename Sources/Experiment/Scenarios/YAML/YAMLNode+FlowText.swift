@@ -9,22 +9,21 @@ extension YAMLNode {
     switch content {
     case .scalar(let text, let isPlain):
       let isKeyword = isExact && !isPlain && (text == RandomFieldPlan.off || text.hasPrefix("$"))
-      return Self.quotedIfNeeded(text, isPlain: isPlain, isKeyword: isKeyword)
+      return isNull ? "null" : Self.quotedIfNeeded(text, isKeyword: isKeyword)
     case .sequence(let items):
       return "[" + items.map { $0.flowText(isExact: isExact) }.joined(separator: ", ") + "]"
     case .mapping(let entries):
       let pairs = entries.map {
-        "\(Self.quotedIfNeeded($0.key, isPlain: false)): \($0.value.flowText(isExact: isExact))"
+        "\(Self.quotedIfNeeded($0.key)): \($0.value.flowText(isExact: isExact))"
       }
       return "{" + pairs.joined(separator: ", ") + "}"
     }
   }
 
   /// Formats a scalar, with quotes only where they are needed.
-  private static func quotedIfNeeded(_ text: String, isPlain: Bool, isKeyword: Bool = false)
+  private static func quotedIfNeeded(_ text: String, isKeyword: Bool = false)
     -> String
   {
-    if isPlain, nulls.contains(text) { return "null" }
     let isSafe =
       !nulls.contains(text)
       && text.utf8.allSatisfy { $0.isAlphanumeric || $0 >= 0x80 || " .-_/%$+*()".utf8.contains($0) }

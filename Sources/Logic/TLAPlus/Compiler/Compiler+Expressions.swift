@@ -94,7 +94,10 @@ extension Compiler {
     at span: SourceSpan
   ) throws(SpecError) -> Node {
     guard let last = bounds.last else { return try compile(body, context) }
-    return try compileBinder(operation, [last], context, at: span) { inner, _ throws(SpecError) in
+    // In `a, b \in S`, both names come from one value of the set.
+    let isShared = bounds.dropLast().last?.set?.span == last.set?.span
+    return try compileBinder(operation, [last], context, at: span, mayChoose: !isShared) {
+      inner, _ throws(SpecError) in
       try quantify(operation, bounds.dropLast(), body, inner, at: span)
     }
   }
@@ -111,9 +114,11 @@ extension Compiler {
   /// Compiles an operation that binds one register. For several bounds, the register is a tuple.
   func compileBinder(
     _ operation: Operation, _ bounds: [Expression.Bound], _ context: Context, at span: SourceSpan,
-    body: (Context, _ register: Node) throws(SpecError) -> Node
+    mayChoose: Bool = true, body: (Context, _ register: Node) throws(SpecError) -> Node
   ) throws(SpecError) -> Node {
-    let sets = try compile(bounds.compactMap(\.set), context)
+    let sets = try compile(bounds.compactMap(\.set), context).map {
+      mayChoose ? $0 : $0.withoutChoice
+    }
     guard sets.count == bounds.count else {
       return try unsupported(
         "a quantifier or CHOOSE without a set", at: span,

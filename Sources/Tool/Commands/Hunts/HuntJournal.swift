@@ -58,16 +58,13 @@ final class HuntJournal {
     }
     do { try StoredResult.checkReplaceable(path) } catch { throw .damagedResultError(path) }
     let stored = StoredResult(path)
-    if part != nil || stored.isUnreadable || stored.hunt?.record.resumePoint != nil {
-      try stored.requireOwnVersion(
-        to: "resume this hunt",
-        otherwise: "start again with another --out, or after removing this folder")
-    }
+    try stored.requireOwnVersionIfUnfinished()
     let earlier = try stored.hunt.flatMap(resumePoint)
     // The result of an earlier merge must not pass for that of this hunt.
     if part != nil, let merged = try? folder(of: nil),
       (try? StoredResult.checkReplaceable(merged)) != nil
     {
+      try StoredResult(merged).requireOwnVersionIfUnfinished()
       try? FileSystem.remove(merged)
     }
     return earlier

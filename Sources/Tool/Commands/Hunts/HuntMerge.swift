@@ -79,6 +79,7 @@ extension Invocation {
         ])
     }
     let folder = Path.join(arguments.resultsFolder, whole.key)
+    try StoredResult(folder).requireOwnVersionIfUnfinished()
     return (
       whole, input,
       next ?? (arguments.has(.report) ? nil : CommandLineText.shellLine(["report", folder]))

@@ -93,6 +93,14 @@ extension StoredResult {
     guard let record, case .hunt(let hunt) = record.content else { return nil }
     return StoredHunt(record: hunt, plan: record.plan, path: path)
   }
+
+  /// Throws if it may be a shard or a stopped hunt of another version, which must not be replaced.
+  func requireOwnVersionIfUnfinished() throws(RunFailure) {
+    guard isShard || isUnreadable || hunt?.record.resumePoint != nil else { return }
+    try requireOwnVersion(
+      to: "resume this hunt",
+      otherwise: "start again with another --out, or after removing this folder")
+  }
 }
 
 extension ExitCode {

@@ -1,6 +1,6 @@
 import NocturneKit
 
-/// A format in which a release has written its records. This is the only code that knows old ones.
+/// A format in which a release has written its records. It converts them into today's.
 ///
 /// To change a stored type, raise ``current`` and update ``currentLayout``. If a release has
 /// written the previous format, add it to ``released`` with the definitions that it had.
@@ -86,6 +86,7 @@ struct RecordFormat: Sendable {
       }
       return failed.contains { $0["seed"].map(unmet.contains) == true }
         || sum["traps"]?.elements.contains { $0["child"] == .list([]) } == true
+        || sum["agreesWithRealSignatures"] == .list([Value(false)])
     }
     if hasFailed == true { shard["failure"] = .list([Value("One of its seeds has failed.")]) }
   }

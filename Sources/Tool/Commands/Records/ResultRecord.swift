@@ -18,7 +18,7 @@ struct ResultRecord: Canonical {
   /// What a file has turned out to be.
   enum Reading {
     case record(ResultRecord, version: String)
-    /// A format that is later than this program, or that no release has written.
+    /// A format that is later than this program, or from a build between two releases.
     case unknownFormat(version: String)
     case damaged
   }
@@ -46,7 +46,7 @@ struct ResultRecord: Canonical {
     let body = bytes.dropFirst(line.count + 1)
     guard let version = head.2.map(String.init) else {
       guard let format = RecordFormat.released.first(where: { $0.number == Int(head.1) }) else {
-        return .unknownFormat(version: "from between two releases")
+        return .damaged
       }
       return decode(format.convert(Array(body)), version: format.version)
     }

@@ -35,12 +35,20 @@ extension LoadedScenario {
   /// Another version may have other digests of scenarios, so only its cases are compared.
   init(
     _ plan: RunPlan, in folder: String, _ systems: Registry<SystemEntry>, command: String = "run",
-    isOfThisVersion: Bool = true
+    otherVersion: String? = nil
   ) throws(RunFailure) {
     let path = Path.join(folder, ResultFolder.recordFile)
-    try self.init(
-      stored: plan.source, path: path, seeds: plan.outline.seeds, systems, command: command)
-    if isOfThisVersion ? RunPlan(self) == plan : cases.count == plan.caseCount { return }
+    do {
+      try self.init(
+        stored: plan.source, path: path, seeds: plan.outline.seeds, systems, command: command)
+    } catch {
+      guard let otherVersion, case .diagnostics(let reasons) = error else { throw error }
+      let advice = RunFailure.otherVersionError(
+        folder, "Nocturne \(otherVersion) made this result, and its scenario does not load here",
+        hint: "use Nocturne \(otherVersion), or correct the scenario's own file and run that")
+      throw .diagnostics(reasons + advice.diagnostics)
+    }
+    if otherVersion == nil ? RunPlan(self) == plan : cases.count == plan.caseCount { return }
     guard host != nil else { throw .damagedResultError(folder) }
     throw .storedResultError(
       folder, "the result was made with another program, or with other '--disks'",

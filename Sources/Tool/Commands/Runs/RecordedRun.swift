@@ -37,7 +37,7 @@ struct RecordedRun {
         hint: "name a scenario, or a folder such as results/<scenario>/<variant>/<case>/<seed>")
     }
     let input = try LoadedScenario(
-      plan, in: folder, systems, isOfThisVersion: result.otherVersion == nil)
+      plan, in: folder, systems, otherVersion: result.otherVersion)
     guard let scenarioCase = input.cases.first(where: { $0.name == report.cases[0].name }),
       firstFailingSeed(report) ?? 0 <= report.seeds.last
     else { throw .damagedResultError(folder) }

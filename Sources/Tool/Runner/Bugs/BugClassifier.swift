@@ -7,7 +7,7 @@ struct BugClassifier {
   /// The failure of the mildest run so far. Its needs are the kinds of fault that it still has.
   private(set) var failure: HuntReport.Violation
   private var pass: FaultPass
-  let simulator: HuntSimulator
+  private let simulator: HuntSimulator
   private let record: RunRecord
 
   /// Returns nil for a failure that has no run to change, such as a trap.

@@ -6,8 +6,8 @@ import NocturneReporting
 /// A folder of saved failures, as `hunt --bugs` and `run` take it. Only the user writes to it.
 package struct BugFolder: Sendable {
   package let path: String
-  /// Each file with its ``LoadedScenario/currentBugs``, of which there is at least one.
-  private let files: [(input: LoadedScenario, bugs: [SavedBug])]
+  /// Each file with its ``LoadedScenario/currentBug``.
+  private let files: [(input: LoadedScenario, bug: SavedBug)]
 
   /// Ends the name of a failure as a hunt has found it, before shrinking.
   package static let originalSuffix = ".original" + ScenarioLocator.suffix
@@ -60,7 +60,7 @@ package struct BugFolder: Sendable {
         throw input.refusal(
           "a trap ends every hunt, so it cannot be known", hint: "fix this bug first")
       }
-      return (input, input.currentBugs)
+      return (input, input.currentBug ?? bug)
     }
   }
 
@@ -79,7 +79,7 @@ package struct BugFolder: Sendable {
         try? FileSystem.entryNames(in: own).filter { $0.contains(/^[^.].*\.ya?ml$/) }
           .map { Path.join(own, $0) }
       }
-    let others = (paths ?? []).compactMap { file -> (LoadedScenario, [SavedBug])? in
+    let others = (paths ?? []).compactMap { file -> (LoadedScenario, SavedBug)? in
       var selection = ScenarioSelection(file)
       selection.settings = input.settings
       // Loading costs much more than reading.
@@ -89,9 +89,9 @@ package struct BugFolder: Sendable {
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
         other.bug?.isKnown == true
       else { return nil }
-      return (other, other.currentBugs)
+      return other.currentBug.map { (other, $0) }
     }
-    files = (input.bug == nil ? [] : [(input, input.currentBugs)]) + others
+    files = (input.currentBug.map { [(input, $0)] } ?? []) + others
   }
 
   /// Changes whenever the content of a file does.
@@ -99,7 +99,7 @@ package struct BugFolder: Sendable {
 
   /// Runs the files that are marked as known, and returns the bugs that they still show.
   package func knownBugs(jobs: Int, auditor: HuntOptions.Auditor?) -> [KnownBug] {
-    let marked = files.flatMap { input, bugs in bugs.filter(\.isKnown).map { (input, bug: $0) } }
+    let marked = files.filter(\.bug.isKnown)
     return marked.compactMap { input, bug in
       KnownBug(bug, in: input, among: marked.map(\.bug.symptom), jobs: jobs, auditor: auditor)
     }
@@ -107,9 +107,8 @@ package struct BugFolder: Sendable {
 
   /// Runs the files that the hunt has not run yet, and records the bugs that they show.
   func retest(_ state: inout HuntState, among known: [KnownBug], _ options: HuntOptions) {
-    for (input, bugs) in files.dropFirst(state.report.bugFiles.count)
+    for (input, bug) in files.dropFirst(state.report.bugFiles.count)
     where input.host?.failure == nil {
-      let bug = bugs[0]
       let retest = BugRetest(
         bug, in: input, among: known, jobs: options.jobs, auditor: options.auditor)
       if Interrupt.isRequested { return }

@@ -97,6 +97,7 @@ struct BugRetest {
       simulator.maxEventsInDuration = max(events, isOwnSeed ? Self.maxOwnEvents : 10_000)
       run = simulator.simulate(scenario, .swarm, seed: request.seed)
     }
+    run.acceptOldPanic(among: known, input.simulator(for: "old panic, seed \(request.seed)"))
     let property = bug.symptom.property
     if let record = run.evidence { account.merge(CaseAccount(record)) }
     if isOwnSeed {
@@ -124,8 +125,7 @@ struct BugRetest {
       failure, of: run, kept: failure.symptom == bug.symptom ? scenario.keptFaults : [],
       keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
     {
-      let isKnown =
-        classifier.isOne(of: known.map(\.bug)) || classifier.oldPanic(among: known) != nil
+      let isKnown = classifier.isOne(of: known.map(\.bug))
       if let broken = classifier.brokenRun { return broken.violations.first }
       if !isKnown { return classifier.failure }
     } else if !known.contains(where: { $0.bug.explains(failure.bug) }) {
@@ -152,7 +152,7 @@ extension LoadedScenario {
     guard var bug else { return self }
     let known = known ?? BugFolder(around: self, in: nil).knownBugs(jobs: jobs, auditor: auditor)
     let own = known.first { $0.input.source.text == source.text }
-    bug.symptom = own?.bug.symptom ?? currentBugs[0].symptom
+    bug.symptom = own?.bug.symptom ?? currentBug?.symptom ?? bug.symptom
     let retest = BugRetest(bug, in: self, among: known, jobs: jobs, auditor: auditor)
     let seed = retest.failing?.seed ?? retest.ownBug?.seed ?? seeds.first
     var input = self

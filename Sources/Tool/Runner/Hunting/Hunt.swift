@@ -123,8 +123,10 @@ struct Hunt {
       return (caseIndex, run, arm)
     }
     for result in runs where state.next <= last {
-      if let (index, run, arm) = result {
+      if case (let index, var run, let arm)? = result {
         let before = state
+        run.acceptOldPanic(
+          among: known, cases[index].simulator(label: label + "\(state.next), old"))
         options.sample?.add(run)
         shares.count(run.work, for: arm, in: &state.work)
         state.countCoverage(of: run, cases[index], at: index)
@@ -224,11 +226,6 @@ struct Hunt {
         simulator),
       !isFurther || state.report.hasRoom
     else { return [failure] }
-    if isFurther, let old = classifier.oldPanic(among: known.filter { bugs.contains($0.bug) }) {
-      var same = HuntReport.Violation(old.bug.symptom, explanation: failure.explanation)
-      same.needs = old.bug.needs
-      return [same]
-    }
     if isFurther { onBug(failure) }
     classifier.classify(among: bugs, after: state.report.runs)
     guard let broken = classifier.brokenRun, !Interrupt.isRequested else {
