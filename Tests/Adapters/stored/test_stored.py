@@ -12,12 +12,8 @@ from test_end_to_end import PROGRAM, ProgramTest
 
 SAMPLES = ROOT / "Tests/Fixtures/Stored"
 CASE = "results-run/counter/main/default/1-4"
-ALWAYS_PANICS = """
-from nocturne import Fact, Node, Property, serve
-
-class Replica(Node):
-    def on_start(self, ctx):
-        if ctx.n == 2:
+TWO_CALLERS = """
+        if {}:
             self.put()
         else:
             self.put()
@@ -26,9 +22,15 @@ class Replica(Node):
         self.check()
 
     def check(self):
+"""
+ALWAYS_PANICS = f"""
+from nocturne import Fact, Node, Property, serve
+
+class Replica(Node):
+    def on_start(self, ctx):{TWO_CALLERS.format("ctx.n == 2")}
         assert False
 
-serve(Replica, "panic", fault_model="crash", assumes={"replicas": {"recovers": False}},
+serve(Replica, "panic", fault_model="crash", assumes={{"replicas": {{"recovers": False}}}},
       facts=[Fact("bad")], properties=[Property("Safe", "G !bad")])
 """
 
@@ -100,7 +102,9 @@ class Release:
     def test_saved_failures_still_fail(self):
         for name in "checked-fork.yaml", "shrunk-fork.yaml":
             self.assertIn("Agreement is violated", self.nocturne(0, "run", name))
-        self.assertIn("Agreement is violated", self.nocturne(1, "run", "bugs-swift"))
+        self.assertIn("Agreement is violated", self.nocturne(1, "run", "bugs-swift", "--out", "r"))
+        (record,) = (self.folder / "r").rglob("record.bin")
+        self.assertIn("Agreement is violated", self.nocturne(1, "replay", str(record.parent)))
         text = self.nocturne(1, "run", "bugs-python", *python("election"))
         self.assertIn("OneLeader is violated", text)
 
@@ -180,18 +184,7 @@ class FirstRelease(Release, ProgramTest):
 
     def test_a_known_panic_covers_each_caller_that_the_release_did_not_record(self):
         path = self.folder / "panic.py"
-        calls = """
-    def on_put(self, ctx, sender, body):
-        if ctx.me == 1:
-            self.put()
-        else:
-            self.put()
-
-    def put(self):
-        self.check()
-
-    def check(self):
-"""
+        calls = "\n    def on_put(self, ctx, sender, body):\n" + TWO_CALLERS.format("ctx.me == 1")
         path.write_text(re.sub(r"\n    def on_put.*\n", calls, path.read_text()))
         line = path.read_text().splitlines().index("        assert not self.seen") + 1
         old = f"panic.py:{line} from panic.py: self.check()"

@@ -48,7 +48,9 @@ extension LoadedScenario {
         hint: "use Nocturne \(otherVersion), or correct the scenario's own file and run that")
       throw .diagnostics(reasons + advice.diagnostics)
     }
-    if otherVersion == nil ? RunPlan(self) == plan : cases.count == plan.caseCount { return }
+    var own = RunPlan(self)
+    own.outline.furtherSeeds = plan.outline.furtherSeeds
+    if otherVersion == nil ? own == plan : cases.count == plan.caseCount { return }
     guard host != nil else { throw .damagedResultError(folder) }
     throw .storedResultError(
       folder, "the result was made with another program, or with other '--disks'",
