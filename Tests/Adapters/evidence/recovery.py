@@ -6,7 +6,8 @@ from nocturne import Fact, Node, Parameter, Property, message, serve, timer
 class Replica(Node):
     def on_start(self, ctx):
         ctx.send(ctx.others, "HELLO")
-        if ctx.durable("disk"):
+        # A crash may have come before the first write was durable.
+        if ctx.durable("disk") or ctx.now > 0:
             self.ask(ctx)
         else:
             ctx.write("disk", 1, wait=True)

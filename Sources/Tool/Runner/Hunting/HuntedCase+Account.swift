@@ -6,10 +6,15 @@ extension HuntedCase {
   /// Returns nil if the run is no evidence for the case.
   func account(of run: Run) -> CaseAccount? {
     guard var record = run.evidence else { return nil }
+    let hasAddedTwin =
+      run.scenario?.faultPlan.twins.count ?? 0 > scenarioCase.scenario.faultPlan.twins.count
     // Only the scenario's own faults must act.
     record.listedFaults = listedFaults.compactMap { own in
-      record.listedFaults.first(where: own.isSameEntry).map {
-        ListedFault(own.name, kind: own.kind, path: own.path, isInjected: $0.isInjected)
+      // That twin may have acted for an attacker that cannot.
+      let isDoubtful = hasAddedTwin && own.path.hasPrefix("byzantine") && !own.isInjected
+      return record.listedFaults.first(where: own.isSameEntry).map {
+        ListedFault(
+          own.name, kind: own.kind, path: own.path, isInjected: $0.isInjected && !isDoubtful)
       }
     }
     return CaseAccount(record)
