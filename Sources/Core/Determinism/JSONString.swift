@@ -7,6 +7,9 @@ package enum JSONString {
   /// - Parameter usesLetters: Whether a line break is `\n` and not `\u000a`. The digest of a
   ///   ledger's state depends on the second form.
   package static func quoted(_ text: String, usesLetters: Bool = true) -> String {
+    if text.utf8.allSatisfy({ $0 >= 0x20 && $0 != 0x22 && $0 != 0x5C }) {
+      return "\"" + text + "\""
+    }
     var quoted: String = "\""
     for scalar in text.unicodeScalars {
       switch scalar {

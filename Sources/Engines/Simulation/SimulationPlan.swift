@@ -57,6 +57,8 @@ public struct SimulationPlan: Sendable {
   public var capturedSubset: [UInt64]?
   /// Whether to record a ``RunJournal``. ``captured`` must then start at the first event.
   public var isJournalled = false
+  /// Whether the entries of a run with a journal have short names for their messages' digests.
+  package var namesValues = true
   /// Whether the first violation ends the run. The ending is then reported as the event limit.
   public var stopsAtViolation = false
   /// The violations that never end the run. A later panic replaces a known one in the result.
@@ -75,6 +77,8 @@ public struct SimulationPlan: Sendable {
   package var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Called every 4,096 events with the virtual time.
   public var progress: (@Sendable (Ticks) -> Void)?
+  /// Asked as often, and before each trace entry. If it returns true, the run ends.
+  package var isStopped: (@Sendable () -> Bool)?
   /// Receives each trace entry before the node's step runs, so it sees an event on which the node
   /// traps. The entries are then not stored in ``Simulator/captured``.
   package var onEvent: (@Sendable (TraceEntry) -> Void)?

@@ -48,6 +48,7 @@ extension Simulator {
     }
     if now != instant.time { instant = (now, recorder.events) }
     guard eventsInThisInstant < plan.instantLimit else { return false }
+    if plan.isStopped?() == true { return false }
     plan.progress?(Ticks(now))
     streamTraceEntries()
     eventBudget = min(plan.eventLimit, recorder.events + Self.checkInterval)

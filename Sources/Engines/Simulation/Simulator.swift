@@ -104,8 +104,10 @@ public final class Simulator {
   var livenessPhaseStart: Ticks?
   /// The trace entries of the events that the plan has asked for.
   package internal(set) var captured: [TraceEntry] = []
-  /// If it is set before the run, the trace shows propositions in place of facts.
+  /// If it is set before the run, it follows the propositions within the captured events.
   package var factNamer: FactNamer?
+  /// Whether the trace then shows those in place of the facts.
+  package var showsPropositions = true
   /// Follows the propositions, if a trigger waits for one that is not the label of a fact.
   var triggerFacts: (namer: FactNamer, names: [String])?
   /// The causal history and replay steps, if the plan requests them.

@@ -37,8 +37,15 @@ package struct MessageFieldFormatter: Sendable {
   private var letterCounts = LookupTable<UInt64, Int>()
   /// The message types that have no values to print. They are skipped, because reflection is slow.
   private var labelsWithoutValues: [UInt8] = []
+  /// The fingerprints of the messages that ``name(_:payload:)`` has seen.
+  private var payloads = LookupTable<UInt64, Bool>()
 
   package init() {}
+
+  /// Assigns the name that ``describe(_:)`` would, but only once for all receivers of a message.
+  package mutating func name(_ message: @autoclosure () -> any Labelled, payload: UInt64) {
+    if payloads.insert(payload, true) == nil { _ = describe(message()) }
+  }
 
   /// Returns the message's values as text, such as ` value 1` or ` batch A`, and its named digest.
   @_semantics("optimize.sil.specialize.generic.never")

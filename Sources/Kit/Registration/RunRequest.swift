@@ -20,12 +20,14 @@ package struct RunRequest: Sendable {
   package var maxEventsInDuration = UInt64.max
   /// The reason to go on after the duration.
   package var goal = SettlingPlan.Goal.allVerdicts
-  /// If set, the trace holds only the events with these numbers, each with its state changes. If
+  /// If set, the trace holds only the events with these numbers, and their state changes. If
   /// nil, it holds all events in `captured`.
   package var keptEvents: [UInt64]?
+  /// Whether those events have their state changes.
+  package var comparesStates = true
   /// Whether the events have states, their changes, and whole messages and writes.
   package var keepsValues = false
-  /// Whether a run without kept events finds `RunOutcome.lastNewFacts` within `captured`.
+  /// Whether the run finds `RunOutcome.lastNewFacts` within `captured`.
   package var findsLastNewFacts = false
   /// Whether the causes of all events are recorded.
   package var isJournalled = false
@@ -46,6 +48,8 @@ package struct RunRequest: Sendable {
 
   /// Called periodically with the virtual time.
   package var progress: (@Sendable (Ticks) -> Void)?
+  /// Asked periodically. If it returns true, the run ends as at its limit on events.
+  package var isStopped: (@Sendable () -> Bool)?
   /// Receives the captured events in batches. The last batch stays in ``RunOutcome/captured``.
   package var stream: (@Sendable ([TraceEntry]) -> Void)?
   /// Receives each captured event before its step runs. The outcome then holds no events.

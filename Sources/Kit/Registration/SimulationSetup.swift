@@ -32,7 +32,7 @@ struct SimulationSetup<N: Node> {
     var plan = makePlan()
     var driver = driver
     plan.behaviours = behaviours
-    if request.keptEvents != nil || request.keepsValues {
+    if request.keptEvents != nil && request.comparesStates || request.keepsValues {
       driver.diffStates = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     }
     if request.keepsValues {
@@ -57,6 +57,7 @@ struct SimulationSetup<N: Node> {
       properties: checked + (narrating.map { [$0.property] } ?? []), stepMonitors: monitors,
       driver: driver)
     simulator.factNamer = makeFactNamer(byzantine: plan.faults.byzantine)
+    simulator.showsPropositions = projection?.keepsNames == false
     if let projection { simulator.watchPropositions(of: projection, besides: N.S.Fact.labels) }
     var outcome = try simulator.run(scenario, stores: cluster.stores)
     narrating?.finish(&outcome, of: checked)
@@ -81,7 +82,7 @@ struct SimulationSetup<N: Node> {
 
   private func makeFactNamer(byzantine: NodeSet) -> FactNamer? {
     let isTraced = !request.captured.isEmpty && request.keptEvents != []
-    guard let projection, isTraced ? !projection.keepsNames : request.findsLastNewFacts else {
+    guard let projection, isTraced && !projection.keepsNames || request.findsLastNewFacts else {
       return nil
     }
     return FactNamer(projection, correct: NodeSet(cluster.members.indices).subtracting(byzantine))
@@ -93,7 +94,10 @@ struct SimulationSetup<N: Node> {
     plan.captured = request.captured
     plan.isJournalled = request.isJournalled
     plan.capturedSubset = request.keptEvents
+    // A name depends on all earlier messages. That is too much work for a few plain events.
+    plan.namesValues = request.comparesStates || request.keptEvents?.first ?? 1 == 1
     plan.progress = request.progress
+    plan.isStopped = request.isStopped
     plan.stream = request.stream
     plan.onEvent = request.onEvent
     // After its violation, a saved failure may keep the broken nodes busy for ever.

@@ -45,13 +45,22 @@ struct StateDifference {
   }
 
   private mutating func compareUnequal(_ before: Any, _ after: Any, at path: String) {
-    let old = ValueView(of: before, depth: keys.count)
-    let new = ValueView(of: after, depth: keys.count)
+    // Reflection on each element of a long log would make late steps slower than early ones.
+    let hasParts = keys.count < ValueView.maxDepth
+    if hasParts, let old = before as? any ComparableList, let new = after as? any ComparableList,
+      !(old is [UInt8]), let unequal = new.indicesUnequal(to: old)
+    {
+      return compareLists(old, new, unequal: unequal, at: path)
+    }
+    let reduced = (after as? any ComparableMap)?.withoutEntries(equalIn: before)
+    let old = ValueView(of: reduced?.other ?? before, depth: keys.count)
+    let new = ValueView(of: reduced?.own ?? after, depth: keys.count)
     let isOtherCase = new.shape == .record && old.parts.first?.key != new.parts.first?.key
     if old.shape != new.shape || old.text != new.text || isOtherCase {
       record(path, before, after)
     } else if new.shape == .list {
-      compareLists(old.parts.map(\.value), new.parts.map(\.value), at: path)
+      let pairs = zip(old.parts, new.parts).map { Self.areEqual($0.value, $1.value) }
+      compareLists(old, new, unequal: pairs.indices.filter { !pairs[$0] }, at: path)
     } else if new.shape != .scalar, !compareByKey(old, new, at: path) {
       record(path, before, after)
     }
@@ -95,14 +104,16 @@ struct StateDifference {
 
   /// Compares two lists by index, unless removals and insertions explain them in fewer changes.
   /// The path of a removed element has its old index.
-  private mutating func compareLists(_ old: [Any], _ new: [Any], at path: String) {
+  private mutating func compareLists(
+    _ old: any UntypedList, _ new: any UntypedList, unequal: [Int], at path: String
+  ) {
     let common = min(old.count, new.count)
-    let unequal = (0..<common).filter { !Self.areEqual(old[$0], new[$0]) }
     var changed = unequal
     var removed = Array(common..<old.count)
     var inserted = Array(common..<new.count)
     if let first = unequal.first, max(old.count, new.count) - first <= Self.maxShifted {
-      let edits = new[first...].difference(from: old[first...], by: Self.areEqual)
+      let edits = (first..<new.count).map(new.element)
+        .difference(from: (first..<old.count).map(old.element), by: Self.areEqual)
       if edits.count < changed.count + removed.count + inserted.count {
         changed = []
         removed = []
@@ -116,12 +127,15 @@ struct StateDifference {
       }
     }
     for index in changed {
-      compare(old[index], new[index], key: String(index), at: "\(path)[\(index)]")
+      compare(
+        old.element(at: index), new.element(at: index), key: String(index), at: "\(path)[\(index)]")
     }
     for (earlier, index) in removed.enumerated() {
-      record("\(path)[\(index)]", key: String(index - earlier), old[index], nil)
+      record("\(path)[\(index)]", key: String(index - earlier), old.element(at: index), nil)
     }
-    for index in inserted { record("\(path)[\(index)]", key: String(index), nil, new[index]) }
+    for index in inserted {
+      record("\(path)[\(index)]", key: String(index), nil, new.element(at: index))
+    }
   }
 
   /// False if the values differ or are not `Equatable`.

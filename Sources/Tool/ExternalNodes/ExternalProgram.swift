@@ -157,7 +157,8 @@ package final class ExternalProgram: NodeHost {
     let conversation = try startConversation(
       maxTapeBytes: Conversation.maxTapeBytes, isNew: request.needsNewProcess)
     let describes =
-      request.until != nil || request.keepsValues || request.keptEvents?.isEmpty == false
+      request.until != nil || request.keepsValues
+      || request.comparesStates && request.keptEvents?.isEmpty == false
     let session = Session(
       conversation, scenario, isSearch: false, seed: request.seed, describes: describes,
       declared: declared,

@@ -129,10 +129,8 @@ enum ScenarioBenchmarks {
   private static func run(_ scenarioCase: ScenarioCase, seed: UInt64 = 1) -> RunRecord? {
     let name = scenarioCase.scenario.system
     guard let system = Systems.all[named: name] else { preconditionFailure("no system '\(name)'") }
-    let runner = SeedRunner(
-      system: system, scenarioCase: scenarioCase, path: "bench", replay: "bench")
     let request = RunRequest(seed: seed, crypto: .ideal)
-    return valueOrTrap { try runner.runUnlessKnownToTrap(request: request) }?.record
+    return valueOrTrap { try system.run(scenarioCase.scenario, request) }.record
   }
 
   private static func picosecondsPerEvent(of scenarioCase: ScenarioCase) -> UInt64 {

@@ -4,6 +4,7 @@ import NocturneReporting
 import Testing
 
 @testable import NocturneCommands
+@testable import NocturneResults
 
 private protocol Container { static var shape: (prefix: String, Any.Type, suffix: String) { get } }
 extension Array: Container {

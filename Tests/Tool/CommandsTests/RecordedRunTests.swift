@@ -3,6 +3,7 @@ import NocturneReporting
 import Testing
 
 @testable import NocturneCommands
+@testable import NocturneResults
 @testable import NocturneHost
 
 #if canImport(Darwin)

@@ -57,7 +57,7 @@ struct ShrinkBoundTests {
   func bound() throws {
     let endless = try load(Self.endless)
     var rerunner = Rerunner(
-      try #require(Systems.all[named: endless.scenario.system]), label: "test")
+      Executor(try #require(Systems.all[named: endless.scenario.system]), subject: "test"))
     let found = CandidateRunner.originalRun(of: endless, seed: 1, failing: "Agreement", &rerunner)
     let original = try #require(found)
     var late = original.scenario

@@ -42,7 +42,7 @@ struct ShrinkTests {
     func failing(budget: Int = 1_500) throws -> (FailingRun, Rerunner) {
       let arguments = try ArgumentParser.parse(words)
       let input = try LoadedScenario(scenario, arguments, Systems.all)
-      var rerunner = Rerunner(input.plainSystem(of: input.cases[0].scenario), label: "test")
+      var rerunner = Rerunner(input.executor(for: input.cases[0]))
       rerunner.maxRuns = budget
       let run = CandidateRunner.originalRun(
         of: input.cases[0], seed: seed, failing: property, &rerunner)

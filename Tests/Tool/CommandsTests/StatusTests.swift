@@ -9,6 +9,7 @@ import Testing
 
 @testable import NocturneCommands
 @testable import NocturneHost
+@testable import NocturneResults
 @testable import NocturneRunner
 
 @Suite("One status for a run and its stored results")
@@ -76,7 +77,7 @@ final class StatusTests {
   private func planned(_ text: String) throws -> ScenarioRun {
     let line = try ArgumentParser.parse(["run", folder.file("v.yaml", text), "--out", root])
     let run = try ScenarioRun(
-      LoadedScenario(line.operands[0], line, Systems.all), line, CapturedConsole())
+      LoadedScenario(line.operands[0], line, Systems.all), nil, line, CapturedConsole())
     try run.validateAndWritePlan()
     return run
   }

@@ -50,7 +50,7 @@ struct TranscriptTests {
     let answer = nocturne(words.map { $0.replacing("@", with: temporary) })
     let output = answer.output.replacing(temporary, with: "@")
     // The folder of results depends on the environment.
-    let results = ParsedArguments.defaultResultsFolder
+    let results = ResultPath.configuredRoot
     var text = output.replacing("WORD', or " + results, with: "WORD', or results")
     let errors = answer.errors.replacing(temporary, with: "@").replacing(
       "page: " + results, with: "page: results")

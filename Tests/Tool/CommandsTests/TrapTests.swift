@@ -73,7 +73,7 @@ final class TrapTests {
       ).exitCode
     }
     func storedExitCodes() -> [Int32] {
-      ResultRow.all(below: folder.path, CapturedConsole()).map(\.exit.rawValue).sorted()
+      ResultRow.all(below: folder.path, { _ in }).map(\.exit.rawValue).sorted()
     }
     #expect(try check(n: 4, "--case", "a") == 0)
     #expect(try check(n: 2, "--case", "a") == 1)

@@ -5,6 +5,7 @@ import Testing
 
 @testable import NocturneCommands
 @testable import NocturneHost
+@testable import NocturneResults
 @testable import NocturneRunner
 @testable import NocturneScenarios
 

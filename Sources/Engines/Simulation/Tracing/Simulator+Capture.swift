@@ -12,12 +12,16 @@ extension Simulator {
 
   func addToTrace(delivery slot: InFlightMessage, _ entry: EventQueue.Entry) {
     addToJournal(slot, entry)
-    // Assign value names ("batch A") in skipped events too, so that all traces of a run agree.
+    let last = plan.capturedSubset.map { $0.last ?? 0 } ?? .max
     let namesValues =
-      plan.isJournalled && plan.capturedSubset?.isEmpty != true || plan.onEvent != nil
+      plan.isJournalled && plan.namesValues && recorder.events <= last || plan.onEvent != nil
+    guard beginTraceEntryIfSelected() else {
+      // Skipped events assign names ("batch A") too, so that all traces of a run agree.
+      if namesValues { valueNamer.name(nodes.message(at: entry.slot), payload: slot.fingerprint) }
+      return
+    }
     let values =
       namesValues ? valueNamer.describe(nodes.message(at: entry.slot)) : (text: "", digest: nil)
-    guard beginTraceEntryIfSelected() else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),
@@ -75,14 +79,16 @@ extension Simulator {
   func addToTrace(fact: Any, _ change: FactChange, at moment: RunPosition) {
     factNamer?.observe(fact, change, at: moment)
     guard let position = traceIndex(ofEvent: moment.step) else { return }
-    captured[position].facts += factNamer?.latestTexts ?? [TraceEntry.text(ofFact: fact, change)]
+    captured[position].facts += propositionTexts ?? [TraceEntry.text(ofFact: fact, change)]
   }
 
   func addToTrace(_ phase: LivenessPhase, at moment: RunPosition) {
     factNamer?.networkDidStabilise(core: phase.core, within: phase.within.microseconds, at: moment)
     guard let position = traceIndex(ofEvent: moment.step) else { return }
-    captured[position].facts += factNamer?.latestTexts ?? []
+    captured[position].facts += propositionTexts ?? []
   }
+
+  private var propositionTexts: [String]? { showsPropositions ? factNamer?.latestTexts : nil }
 
   /// Adds the log lines of the finished step to its trace entry.
   func addToTrace(log lines: [String], of host: Int) {
@@ -125,6 +131,7 @@ extension Simulator {
   }
 
   private func emitTraceEntry(_ entry: TraceEntry) {
+    if plan.isStopped?() == true { eventBudget = 0 }
     var entry = entry
     entry.causes = journal?.history[entry.step]
     entry.isPartitioned = !network.partitions.isEmpty

@@ -14,6 +14,9 @@ package final class ProgressBar: Sendable {
     var more = ""
   }
 
+  /// The unit of the runs that explain a failure. They report after every 4,096 events.
+  static let recordedEvents = "recorded events, in thousands:"
+
   private let console: any Console
   private let total: UInt64
   private let unit: String

@@ -20,9 +20,6 @@ extension Subcommand {
 }
 
 extension Invocation {
-  /// The default number of shrink candidates for each bug. `shrink` can continue from there.
-  private static let huntBudget = 1_500
-
   fileprivate func hunt() throws(RunFailure) -> ExitCode {
     Interrupt.installHandlers()
     let input = try LoadedScenario(arguments.operands[0], arguments, program.systems)
@@ -37,7 +34,7 @@ extension Invocation {
       seed: options.seed,
       words: time + [.runs, .strategy, .failFast, .bugs].flatMap(arguments.words),
       strategies: options.strategies.map(\.rawValue),
-      budget: arguments.intValue(.budget) ?? Self.huntBudget, bugs: options.bugs?.digest)
+      budget: options.budget, bugs: options.bugs?.digest)
     let journal = try HuntJournal(input, settings, part, self)
     let earlier = try journal.begin()
     let total = options.runs.map { $0 / options.shard.count } ?? options.maxMilliseconds ?? 0
@@ -85,6 +82,7 @@ extension Invocation {
     options.endsSoonAfterBug = !arguments.has(.time)
     options.seed = arguments.uint64Value(.seed) ?? options.seed
     options.jobs = arguments.intValue(.jobs) ?? options.jobs
+    options.budget = arguments.intValue(.budget) ?? options.budget
     options.auditor = program.audit?.auditor
     if program.hasOwnProcess { options.sample = RunSample(of: input, usesSecondProcess: true) }
     options.failFast = arguments.uint64Value(.failFast)

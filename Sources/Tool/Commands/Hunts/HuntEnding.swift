@@ -20,24 +20,20 @@ struct HuntEnding {
   mutating func finish(_ found: StoredHunt, of input: LoadedScenario, next: String?) {
     var hunt = found
     var report = found.record.state.report
-    let root = arguments.resultsFolder
-    let settings = hunt.record.settings
-    let part = hunt.record.part
-    let failures = StoredHunt.failuresFolder(hunt.plan, settings, part)
+    let folder = StoredHunt.failuresFolder(hunt.plan, hunt.record.settings, hunt.record.part)
     diagnostics += input.warnings
     for index in report.violations.indices {
-      // Other shards have probably found the same bug, so `merge` shrinks it.
-      let shrinks = part == nil && report.status(of: report.violations[index]) != .known
-      do throws(FileError) {
-        let folder = try arguments.resultPath(failures)
-        try report.violations[index].saveOriginal(in: folder)
-        if input.host == nil { confirmInNewProcess(&report.violations[index]) }
-        if shrinks { try shrink(&report.violations[index], budget: settings.budget, in: folder) }
-      } catch {
-        // The run must not be lost, so it is printed instead.
-        record(.file(error))
-        console.writeError(report.violations[index].scenario ?? "")
-      }
+      report.violations[index].saved = nil
+      guard let text = report.violations[index].scenario else { continue }
+      save(text, of: &report.violations[index], in: folder, isOriginal: true)
+    }
+    var summary: HuntSummary { HuntSummary(report, isVerbose: arguments.has(.verbose), next: next) }
+    var answer = AnswerPrinter(console)
+    var outcomes: [String: Triage.Outcome] = [:]
+    // Other shards have probably found the same bug, so `merge` shrinks it.
+    if hunt.record.part == nil, !report.unaccepted.isEmpty {
+      if !arguments.has(.json) { answer.begin(summary.text) }
+      outcomes = shrinkAndDraw(&report, of: input, budget: hunt.record.settings.budget, in: folder)
     }
     let inShrinking = input.host?.failure.flatMap { $0.isHangOrNondeterminism ? $0 : nil }
     if let failure = report.childFailure ?? inShrinking { record(.trap(failure)) }
@@ -45,24 +41,53 @@ struct HuntEnding {
     exit = exit.combined(with: ExitCode(report))
     hunts.append(hunt)
     do throws(FileError) {
-      let page = try hunt.write(below: root) + ".html"
+      let page = try hunt.write(below: arguments.resultsFolder) + ".html"
       if arguments.has(.report) {
         try ChecksummedFile.writeHTML(page: HuntDocument([hunt]).html, at: page)
         console.writeErrorLine("report: " + page)
       }
     } catch { record(.file(error)) }
     if arguments.has(.json) { return }
-    var summary = HuntSummary(report, isVerbose: arguments.has(.verbose), next: next)
-    var pages: [(page: FailurePage, file: String)] = []
-    for bug in report.unaccepted where bug.isRepeatable && part == nil {
-      guard let file = bug.saved,
-        let page = FailurePage.page(ofFile: file, call.program.systems, arguments)
-      else { continue }
-      summary.whiteboards[bug.name] = page.whiteboard
-      pages.append((page, file))
+    var whole = summary
+    whole.whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
+    answer.finish(whole.text)
+    for outcome in report.violations.compactMap({ outcomes[$0.name] }) {
+      if let path = outcome.path { outcome.page?.save(beside: path, console) }
     }
-    console.write(summary.text)
-    for (page, file) in pages { page.save(beside: file, console) }
+  }
+
+  private mutating func shrinkAndDraw(
+    _ report: inout HuntReport, of input: LoadedScenario, budget: Int, in folder: String
+  ) -> [String: Triage.Outcome] {
+    let progress = ProgressBar(on: console, total: 0, unit: "candidates")
+    defer { progress.finish() }
+    var triage = Triage(of: input)
+    triage.budget = budget
+    triage.searchMilliseconds = arguments.uint64Value(.time)
+    triage.drawsPages = !arguments.has(.json)
+    triage.checksSpecs = arguments.has(.spec)
+    triage.onProgress = { bug, candidates in
+      let work = candidates == nil ? "drawing" : "shrinking"
+      progress.setSuffix("  \(work) \(bug.original ?? bug.property)")
+      if let candidates { progress.setProgress(candidates) } else { progress.advance(by: 0) }
+    }
+    var ending = self
+    triage.save = { bug, text in ending.save(text, of: &bug, in: folder, isOriginal: false) }
+    let outcomes = triage.finish(&report)
+    self = ending
+    return outcomes
+  }
+
+  private mutating func save(
+    _ text: String, of bug: inout HuntReport.Violation, in folder: String, isOriginal: Bool
+  ) {
+    do throws(FileError) {
+      try bug.save(text, isOriginal: isOriginal, in: arguments.resultPath(folder))
+    } catch {
+      // The run must not be lost, so it is printed instead.
+      record(.file(error))
+      console.writeError(text)
+    }
   }
 
   /// Prints the JSON document, if it is wanted.
@@ -79,42 +104,6 @@ struct HuntEnding {
     exit = exit.combined(with: printed.exit)
     diagnostics += printed.diagnostics
   }
-
-  /// Swift nodes have made all runs in this process, where a global variable may link them.
-  private func confirmInNewProcess(_ bug: inout HuntReport.Violation) {
-    guard WorkerProcess.isWorker, bug.isRepeatable, let file = bug.saved, !Interrupt.isRequested
-    else { return }
-    do throws(RunFailure) {
-      let saved = try LoadedScenario(
-        ScenarioSelection(file), call.program.systems, command: "replay")
-      let ours = try saved.run(saved.cases[0], seed: saved.seeds.first).record
-      let theirs = try DeterminismCheck(input: saved, seeds: saved.seeds, jobs: 1, console: console)
-        .runSecondProcess(of: nil, saved.seeds, emit: "digests")
-      if theirs.contains(ours.identity) || Interrupt.isRequested { return }
-      bug.replayFailure = "its run has another digest there"
-    } catch {
-      bug.replayFailure = "\(error)"
-    }
-  }
-
-  private func shrink(_ bug: inout HuntReport.Violation, budget: Int, in folder: String)
-    throws(FileError)
-  {
-    guard let original = bug.saved, bug.isRepeatable, budget > 1, !Interrupt.isRequested else {
-      return
-    }
-    let progress = ProgressBar(
-      on: console, total: UInt64(budget), unit: "candidates for \(bug.property)")
-    var runner = ScenarioRunner(systems: call.program.systems)
-    runner.progress = { done, _ in progress.setProgress(done) }
-    runner.onWarnings = { _ in }
-    let shrunk = try? runner.shrink(
-      original, options: ShrinkOptions(property: bug.property, budget: budget))
-    progress.finish()
-    guard let shrunk, shrunk.summary.replayFailure == nil else { return }
-    try bug.save(shrunk.scenario, suffix: ScenarioLocator.suffix, in: folder)
-    bug.record(shrunk.summary)
-  }
 }
 
 extension HuntDocument {
@@ -124,22 +113,11 @@ extension HuntDocument {
 }
 
 extension HuntReport.Violation {
-  /// Whether its file shows it. The text of any other may be a stranger's, and name any path.
-  fileprivate var isRepeatable: Bool { seed != nil && replayFailure == nil }
-
-  /// Saves the run before shrinking, unless it comes from a file.
-  mutating func saveOriginal(in folder: String) throws(FileError) {
-    // This path is opened later, so it must not come from a shard.
-    saved = nil
-    guard let scenario else { return }
-    try save(scenario, suffix: BugFolder.originalSuffix, in: folder)
-    original = saved
-  }
-
-  fileprivate mutating func save(_ text: String, suffix: String, in folder: String)
-    throws(FileError)
-  {
+  /// Writes a file of the bug: its run before shrinking, or after.
+  mutating func save(_ text: String, isOriginal: Bool, in folder: String) throws(FileError) {
+    let suffix = isOriginal ? BugFolder.originalSuffix : ScenarioLocator.suffix
     let path = try ChecksummedFile.saveFailure(text, named: name, suffix: suffix, in: folder)
+    if isOriginal { original = path }
     saved = path
     replay = CommandLineText.shellLine(["run", path])
     guard property == HuntReport.auditProperty else { return }

@@ -94,9 +94,9 @@ final class HuntJournal {
   /// Saves a failure at once. The end of the hunt tries again, and reports an error.
   func save(_ bug: HuntReport.Violation) {
     var bug = bug
-    guard let folder = try? failuresFolder() else { return }
+    guard let text = bug.scenario, let folder = try? failuresFolder() else { return }
     let before = (try? FileSystem.entryNames(in: folder)) ?? []
-    try? bug.saveOriginal(in: folder)
+    try? bug.save(text, isOriginal: true, in: folder)
     if let path = bug.original, !before.contains(Path.name(of: path)), bug.file == nil {
       created.append((bug.name, path))
     }

@@ -29,23 +29,6 @@ extension FailurePage {
     }
   }
 
-  /// Returns the page of a saved run; nil if the file does not fail.
-  static func page(
-    ofFile file: String, _ systems: Registry<SystemEntry>, _ arguments: ParsedArguments
-  )
-    -> FailurePage?
-  {
-    var selection = ScenarioSelection(file)
-    guard !Interrupt.isRequested,
-      let plain = try? LoadedScenario(selection, systems, command: "replay"),
-      let item = try? plain.report(plain.cases[0], seed: plain.seeds.first)
-    else { return nil }
-    // The modules only name the actions. The page is about the file's own property.
-    selection.checksSpecs = arguments.has(.spec)
-    let input = (try? LoadedScenario(selection, systems, command: "replay")) ?? plain
-    return input.failurePage(input.cases[0], item, maxSteps: LoadedScenario.maxTracedSteps)
-  }
-
   /// Writes the page of a saved run beside its file, and prints its path.
   func save(beside file: String, _ console: any Console) {
     let name = Path.name(of: file.hasSuffix(".yaml") ? String(file.dropLast(".yaml".count)) : file)
@@ -54,14 +37,6 @@ extension FailurePage {
 }
 
 extension LoadedScenario {
-  /// Runs one seed of a case.
-  func report(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure) -> CaseReport {
-    var aggregator = CaseAggregator(
-      scenarioCase, system(of: scenarioCase.scenario), keepsEverySeed: true)
-    aggregator.addRun(try run(scenarioCase, seed: seed).record)
-    return aggregator.makeReport { replayCommand(scenarioCase, seed: $0) }
-  }
-
   /// Writes the page of a case's most important failure, if it has one, and prints its path.
   func save(
     _ page: FailurePage?, of scenarioCase: ScenarioCase, _ item: CaseReport,

@@ -31,7 +31,7 @@ extension ScenarioRun {
 
   private func printDigests(_ scenarioCase: ScenarioCase, _ seeds: SeedRange) throws(RunFailure) {
     let sweep = SeedSweep(
-      run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
+      scenarioCase, of: input,
       seeds: seeds, jobs: arguments.intValue(.jobs) ?? processorCount)
     let traps = try sweep.runSeeds {
       console.write("\(scenarioCase.name)\t\($0.seed)\t\($0.identity)\n")

@@ -10,6 +10,8 @@ struct ScenarioRun {
   let arguments: ParsedArguments
   let console: any Console
   let plan: RunPlan
+  private let retest: RetestResult?
+  let recordings: Recordings
   /// The merged results of shards, by case; nil if the seeds have yet to run.
   var sums: [CaseTotals]?
   /// The folders of the options that systems add.
@@ -21,27 +23,29 @@ struct ScenarioRun {
   private static let maxSavedSeeds = 3
   /// The maximum number of signatures per property that get one too.
   private static let maxSavedSignatures = 20
-  /// The maximum length of a failing seed's trace. `--trace` writes all events.
-  private static let maxSavedEvents: UInt64 = 1_000
-
   /// A case that runs longer than this is saved at once, in case the process is killed later.
   private static let saveAfterMicroseconds: UInt64 = 2_000_000
 
-  init(_ input: LoadedScenario, _ arguments: ParsedArguments, _ console: any Console) {
+  init(
+    _ input: LoadedScenario, _ retest: RetestResult?, _ arguments: ParsedArguments,
+    _ console: any Console
+  ) {
     self.input = input
     self.arguments = arguments
     self.console = console
-    plan = RunPlan(input)
+    self.retest = retest
+    plan = RunPlan(input, retest: retest)
+    recordings = Recordings(of: input)
+    recordings.drawsPage = !arguments.has(.quiet) && !arguments.has(.json)
+    recordings.savesTraces = !arguments.has(.trace)
   }
 
   var sweep: ScenarioSweep {
     var options = RunOptions(
       jobs: arguments.intValue(.jobs), failFast: arguments.uint64Value(.failFast))
     options.keepsEverySeed = arguments.has(.each)
-    options.explainsExpectedViolations =
-      arguments.has(.explain) || arguments.stringValue(.trace) == "svg"
-    var sweep = ScenarioSweep(input, options)
-    sweep.explainsInFull = arguments.has(.verbose)
+    var sweep = ScenarioSweep(input, options, retest: retest)
+    sweep.recordings = recordings
     return sweep
   }
 
@@ -58,7 +62,7 @@ struct ScenarioRun {
       if index == input.cases.count - 1 { return progress.finish() }
       let now = ProcessClock.elapsedMicroseconds
       if now - caseStart > Self.saveAfterMicroseconds {
-        var early = RunReport(input, seeds, [item])
+        var early = RunReport(input, seeds, [item], retest: retest)
         early.isInterrupted = true
         early.cases[0].isUnconfirmed = true
         _ = try writeCaseResult(input.cases[index], early)
@@ -88,6 +92,19 @@ struct ScenarioRun {
           + "\(input.cases.count) cases were run; the figures cover only these")
     }
     return report
+  }
+
+  /// Adds the causal histories to the report, and returns the page of the failure that it shows.
+  func explain(_ report: inout RunReport) throws(RunFailure) -> FailurePage? {
+    let progress = ProgressBar(on: console, total: 0, unit: ProgressBar.recordedEvents)
+    defer { progress.finish() }
+    recordings.onProgress = { progress.advance(by: 4) }
+    defer { recordings.onProgress = nil }
+    try recordings.explain(
+      &report, includesExpected: arguments.has(.explain) || arguments.stringValue(.trace) == "svg",
+      isLong: arguments.has(.verbose))
+    defer { recordings.drawsPage = false }
+    return recordings.drawsPage ? recordings.page(of: report) : nil
   }
 
   /// Saves the list of planned cases, and fails early if the results could not be written.
@@ -171,15 +188,13 @@ struct ScenarioRun {
     guard let (scenarioCase, item) = first ?? (arguments.has(.explain) ? failed.first : nil) else {
       return
     }
-    let page =
-      shown ?? input.failurePage(scenarioCase, item, maxSteps: LoadedScenario.maxQuickSteps)
-    input.save(page, of: scenarioCase, item, arguments, console)
+    input.save(shown ?? recordings.page(of: item), of: scenarioCase, item, arguments, console)
   }
 
   private func makeHTMLReport(_ report: RunReport) -> FullReport {
     FullReport(
       report, commands: [ShellQuoting.commandLine(plan.command + ["--report"])],
-      diagrams: input.diagrams(of: report))
+      diagrams: recordings.diagrams(of: report))
   }
 
   /// Writes the HTML report and returns its path. A single case already has it in its folder.
@@ -226,18 +241,9 @@ struct ScenarioRun {
     let isTraced = arguments.has(.trace)
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
-      // The trace of a run that trapped ends before the trap.
-      let last = outcome.traps.first.map { max($0.event?.step ?? 0, 1) - 1 }
-      let failure = last ?? outcome.mainViolation?.result.violation?.step ?? 0
-      // A short trace includes the failure.
-      let end = isTraced ? UInt64.max - 1 : max(failure, Self.maxSavedEvents)
-      let first = isTraced ? 1 : end - Self.maxSavedEvents + 1
-      let until = last ?? (outcome.events > end ? end : nil)
-      let window = first..<end + 1
-      trace = try? input.run(
-        scenarioCase, seed: seeds.first, captured: window, until: until,
-        keepsValues: arguments.stringValue(.trace) == TraceFormat.jsonl.rawValue
-      ).captured
+      trace = recordings.trace(
+        of: outcome, seed: seeds.first, isWhole: isTraced,
+        keepsValues: arguments.stringValue(.trace) == TraceFormat.jsonl.rawValue)
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
     let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
@@ -264,13 +270,14 @@ struct ScenarioRun {
     return alone
   }
 
-  /// Runs a failing seed again and writes its folder. Returns the digest of its record.
+  /// Writes the folder of a failing seed. Returns the digest of its record.
   private func writeFailingSeed(_ scenarioCase: ScenarioCase, seed: UInt64) throws(RunFailure)
     -> String
   {
-    var item = try input.report(scenarioCase, seed: seed)
-    try input.addCausalHistories(scenarioCase, &item, includesExpected: arguments.has(.explain))
-    return try writeCaseResult(scenarioCase, RunReport(input, SeedRange(seed, seed), [item]))
+    var report = RunReport(
+      input, SeedRange(seed, seed), [try recordings.report(of: scenarioCase, seed: seed)])
+    try recordings.explain(&report, includesExpected: arguments.has(.explain))
+    return try writeCaseResult(scenarioCase, report)
   }
 
   /// Returns the content of `run.txt`: the command and the scenario's effective settings.

@@ -58,10 +58,7 @@ private struct ReplayCommand {
     var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
     request.until = step
     if let form {
-      request.captured = 1..<UInt64.max
-      request.isJournalled = true
-      request.keepsValues = form == .jsonl
-      request.stream = { [console] entries in
+      request.trace(for: form) { [console] entries in
         console.write(writer.withLock { $0.renderNextEvents(entries) })
       }
     }
@@ -82,10 +79,12 @@ private struct ReplayCommand {
       console.writeError([objection.diagnostic].rendered)
       diagnostics.append(objection.diagnostic)
       exit = exit.combined(with: objection.exit)
-      var gap = Requirement("the result", uncheckedBecause: objection.diagnostic.message)
-      if objection.exit == .unmet { gap.result = .unmet }
-      report.gaps.append(gap)
+      report.gaps.append(Requirement(objection))
     }
+    let hasPage = step == nil && form == nil && !arguments.has(.json)
+    var answer = AnswerPrinter(console)
+    if hasPage, item.mainFailure != nil { answer.begin(text(of: outcome, report, nil)) }
+    let page = step == nil ? try explain(&report, hasPage: hasPage) : nil
     if step == nil, form == nil { exit = save(report, exit) }
     if arguments.has(.json) {
       var document = RunJSONDocument([report], exit: Int(exit.rawValue), diagnostics: diagnostics)
@@ -98,14 +97,26 @@ private struct ReplayCommand {
         console.write(
           writer.withLock { $0.renderFinalEvents(outcome.captured, of: report.cases[0]) })
       }
-      let hasPage = step == nil && form == nil
-      let page =
-        hasPage
-        ? input.failurePage(scenarioCase, item, maxSteps: LoadedScenario.maxTracedSteps) : nil
-      printTextReport(outcome, report, form, page?.whiteboard)
+      let text = text(of: outcome, report, page?.whiteboard)
+      // With a JSON trace, the report goes to standard error.
+      if form ?? .text == .text { answer.finish(text) }
+      if form == .jsonl { console.writeError(text) }
       input.save(page, of: scenarioCase, item, arguments, console)
     }
     return exit
+  }
+
+  /// Adds the causal histories to the report, and returns its page.
+  private func explain(_ report: inout RunReport, hasPage: Bool) throws(RunFailure) -> FailurePage?
+  {
+    let progress = ProgressBar(on: console, total: 0, unit: ProgressBar.recordedEvents)
+    defer { progress.finish() }
+    let recordings = Recordings(of: input)
+    recordings.drawsPage = hasPage
+    recordings.pageSteps = Recordings.maxSteps
+    recordings.onProgress = { progress.advance(by: 4) }
+    try recordings.explain(&report, includesExpected: true, isLong: arguments.has(.verbose))
+    return hasPage ? recordings.page(of: report.cases[0]) : nil
   }
 
   /// Writes the verdict to the results, and returns the exit code.
@@ -131,15 +142,10 @@ private struct ReplayCommand {
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: true,
       demands: input.demands(on: 1, of: scenarioCase.scenario))
     if let trap { aggregator.totals.add(trap, after: run) } else { aggregator.addRun(run) }
-    var item = aggregator.makeReport { seed in
+    return aggregator.makeReport { seed in
       record.map { CommandLineText.shellLine(["replay", $0.folder, "--seed", "\(seed)"]) }
         ?? input.replayCommand(scenarioCase, seed: seed)
     }
-    if !arguments.has(.until) {
-      try input.addCausalHistories(
-        scenarioCase, &item, includesExpected: true, isLong: arguments.has(.verbose))
-    }
-    return item
   }
 
   /// Returns the states of the nodes that `--only` names, or of all nodes without it.
@@ -156,10 +162,10 @@ private struct ReplayCommand {
     return states.filter { chosen.isEmpty || chosen.contains($0.node) }
   }
 
-  /// Prints the text report. With a JSON trace, the report goes to standard error.
-  private func printTextReport(
-    _ outcome: RunOutcome, _ report: RunReport, _ form: TraceFormat?, _ whiteboard: Whiteboard?
-  ) {
+  /// The answer, or the states at `--until`.
+  private func text(of outcome: RunOutcome, _ report: RunReport, _ whiteboard: Whiteboard?)
+    -> String
+  {
     var text = ""
     if arguments.has(.until) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
@@ -178,10 +184,26 @@ private struct ReplayCommand {
     } else {
       text = FullReport(report).text
     }
-    if form ?? .text == .text {
-      console.write(text)
-    } else if form == .jsonl {
-      console.writeError(text)
-    }
+    return text
+  }
+}
+
+extension RunRequest {
+  /// Passes all events to `stream`, with the details that the format shows.
+  fileprivate mutating func trace(
+    for form: TraceFormat, to stream: @escaping @Sendable ([TraceEntry]) -> Void
+  ) {
+    captured = 1..<UInt64.max
+    isJournalled = true
+    keepsValues = form == .jsonl
+    self.stream = stream
+  }
+}
+
+extension Requirement {
+  /// The demand that a replay agrees with its record.
+  fileprivate init(_ objection: (exit: ExitCode, diagnostic: Diagnostic)) {
+    self.init("the result", uncheckedBecause: objection.diagnostic.message)
+    if objection.exit == .unmet { result = .unmet }
   }
 }

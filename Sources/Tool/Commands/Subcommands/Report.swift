@@ -36,10 +36,10 @@ extension Invocation {
   }
 
   private func report(as form: String, to file: ReportFile?) throws(RunFailure) -> ExitCode {
-    let results = try ResultSet(arguments.operands, console)
+    let results = try ResultSet(arguments.operands, console.writeErrorLine)
     if let name = arguments.stringValue(.compare) {
       let (comparison, exit) = try results.compare(
-        with: ResultSet([name], console), arguments, console)
+        with: ResultSet([name], console.writeErrorLine), arguments, console)
       let text =
         form == "json"
         ? comparison.json(exit: Int(exit.rawValue)) + "\n"
@@ -101,7 +101,7 @@ extension ResultSet {
       if versions == [ProductVersion.text],
         let input = try? LoadedScenario(run.plan, in: run.path, systems)
       {
-        diagrams += input.diagrams(of: run.report)
+        diagrams += Recordings(of: input).diagrams(of: run.report)
       } else {
         diagrams += run.report.cases.compactMap { item in
           SpaceTimeDiagram(item).map { (name: item.name, diagram: $0) }

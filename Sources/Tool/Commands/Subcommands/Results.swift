@@ -18,7 +18,7 @@ extension Subcommand {
 
 extension Invocation {
   fileprivate func listResults(_ filter: String) -> ExitCode {
-    let rows = ResultRow.all(below: arguments.resultsFolder, console)
+    let rows = ResultRow.all(below: arguments.resultsFolder, console.writeErrorLine)
       .filter { filter.isEmpty || $0.path.contains(filter) }
     if arguments.has(.json) {
       console.writeLine((["rows": rows.map(\.json)] as JSONObject).output(of: "results", exit: 0))
@@ -37,7 +37,7 @@ extension Invocation {
     }
     let places = path.isEmpty ? [] : [Path.join(arguments.resultsFolder, path), path]
     let root = places.first { FileSystem.kind(of: $0) == .folder } ?? ""
-    let rows = ResultRow.all(below: root, console)
+    let rows = ResultRow.all(below: root, console.writeErrorLine)
     guard rows.count == 1 else {
       throw error(
         "'show' needs the path of exactly one result",

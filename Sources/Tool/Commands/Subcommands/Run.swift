@@ -103,20 +103,23 @@ struct RunCommand {
         knownBugs[folder] = BugFolder(around: input, in: folder).knownBugs(
           jobs: jobs, auditor: auditor)
       }
-      try enqueueScenario(
-        input.retested(among: folder.flatMap { knownBugs[$0] }, jobs: jobs, auditor: auditor))
+      let (chosen, retest) = input.retested(
+        among: folder.flatMap { knownBugs[$0] }, jobs: jobs, auditor: auditor)
+      try enqueueScenario(chosen, retest: retest)
     } catch {
       printAndRecordFailure(error)
     }
   }
 
   /// Writes a scenario's plan and queues its run. `merge` passes the shards' results as `sums`.
-  mutating func enqueueScenario(_ input: LoadedScenario, shardTotals: [CaseTotals]? = nil)
+  mutating func enqueueScenario(
+    _ input: LoadedScenario, retest: RetestResult? = nil, shardTotals: [CaseTotals]? = nil
+  )
     throws(RunFailure)
   {
     console.writeError(input.warnings.rendered)
     diagnostics += input.warnings
-    var run = ScenarioRun(input, arguments, console)
+    var run = ScenarioRun(input, retest, arguments, console)
     run.sums = shardTotals
     run.repeatsRuns = repeatsRuns
     for option in arguments.exports {
@@ -133,10 +136,10 @@ struct RunCommand {
     if let shard = arguments.stringValue(.shard) {
       return exit = exit.combined(with: try run.runAndSave(shard: shard))
     }
-    let report = try run.runAllCases()
+    var report = try run.runAllCases()
     exit = exit.combined(with: ExitCode(report))
     // Print first, so that the verdict survives a failed write.
-    let page = printOrCollectReport(report, of: run.input)
+    let page = try printOrCollect(&report, of: run)
     let warnings = report.cases.flatMap {
       run.input.warnings(about: $0.gaps + report.gaps, in: $0.name)
     }
@@ -190,26 +193,23 @@ struct RunCommand {
   }
 
   /// - Returns: The page of the failure that the answer shows, if any.
-  private mutating func printOrCollectReport(_ report: RunReport, of input: LoadedScenario)
-    -> FailurePage?
+  private mutating func printOrCollect(_ report: inout RunReport, of run: ScenarioRun)
+    throws(RunFailure) -> FailurePage?
   {
-    if arguments.has(.json) {
-      reports.append(report)
-    } else if arguments.has(.quiet) {
-      console.write(report.quietBlocks.text)
-    } else if [.verbose, .explain, .each].contains(where: arguments.has) {
-      console.write(FullReport(report).text)
-    } else if isSuite {
-      reports.append(report)
-    } else {
+    let isFull = [.verbose, .explain, .each].contains(where: arguments.has)
+    let isCollected = arguments.has(.json) || isSuite && !isFull && !arguments.has(.quiet)
+    func text(_ whiteboard: Whiteboard?) -> String {
+      if arguments.has(.quiet) { return report.quietBlocks.text }
+      if isFull { return FullReport(report).text }
       let folder = Path.join(arguments.resultsFolder, FileName.percentEncoded(report.scenario))
-      let page = input.failurePage(of: report)
-      let next = huntCommand(after: report, input)
-      console.write(
-        RunSummary(report, folder: folder, next: next, whiteboard: page?.whiteboard).text)
-      return page
+      let next = huntCommand(after: report, run.input)
+      return RunSummary(report, folder: folder, next: next, whiteboard: whiteboard).text
     }
-    return nil
+    var answer = AnswerPrinter(console)
+    if !isCollected, report.explainedCase != nil { answer.begin(text(nil)) }
+    let page = try run.explain(&report)
+    if isCollected { reports.append(report) } else { answer.finish(text(page?.whiteboard)) }
+    return page
   }
 
   /// After a pass, the command that tries more faults. It leaves out the cases that should fail.

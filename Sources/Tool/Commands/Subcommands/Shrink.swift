@@ -106,7 +106,9 @@ struct ShrinkCommand {
       console.writeLine(
         document.json(exit: Int(exit.rawValue), text: result.scenario, diagnostics: diagnostics))
     } else if let path {
-      let page = FailurePage.page(ofFile: path, systems, arguments)
+      var triage = Triage(of: input)
+      triage.checksSpecs = arguments.has(.spec)
+      let page = triage.page(of: result.scenario, at: path)
       let command = CommandLineText.shellLine(["run", path])
       console.write(document.text(whiteboard: page?.whiteboard, next: command))
       page?.save(beside: path, console)

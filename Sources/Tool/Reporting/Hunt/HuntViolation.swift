@@ -95,6 +95,10 @@ extension HuntReport {
       if shrunk.ending != .finished { shrinking += " " + shrunk.ending.sentence }
     }
 
+    package mutating func recordLackOfPage() {
+      shrinking += " No time was left to draw it; 'replay' of its file does that."
+    }
+
     package init(_ symptom: Symptom, explanation: String) {
       self.symptom = symptom
       self.explanation = explanation

@@ -56,7 +56,6 @@ enum Text {
   static func replacingHashes(
     in text: String, with replacement: (_ hash: String, _ prefix: String) -> String
   ) -> String {
-    // This module is not optimised, so plain comparisons of bytes are much faster than ranges.
     func isDigit(_ byte: UInt8) -> Bool {
       byte >= 0x30 && byte <= 0x39 || byte >= 0x61 && byte <= 0x66
     }

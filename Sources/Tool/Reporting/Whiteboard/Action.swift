@@ -47,7 +47,7 @@ struct Entry {
     let reached = Set(actions.flatMap(\.reached))
     let missed = Set(actions.flatMap(\.receivers)).subtracting(reached.map(Cast.identity))
     var text = (verb.isEmpty ? "" : verb + " ") + first.text
-    if actions.count > 1 { text = text.replacing(/\ to itself$/, with: " to themselves") }
+    if actions.count > 1, text.hasSuffix(" to itself") { text = text.dropLast(6) + "themselves" }
     if let preposition = first.preposition {
       let reached = reached.subtracting([first.node])
       let isAll =

@@ -14,7 +14,8 @@ struct Layout {
     var previous = ""
     for entry in entries {
       let subject = entry.subject(cast)
-      let predicate = entry.predicate(cast).replacing(/\ +$/, with: "")
+      var predicate = entry.predicate(cast)
+      while predicate.hasSuffix(" ") { predicate.removeLast() }
       defer { previous = subject }
       guard let known = sentences.last, subject == previous, known.row == entry.row,
         max(known.weight, entry.weight) <= .plain

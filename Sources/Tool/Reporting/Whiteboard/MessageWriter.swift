@@ -199,8 +199,9 @@ struct MessageWriter {
   /// Such as `certified A3` or `committed(height 2, block A2)`.
   func text(ofFact fact: String, at node: String, in position: Position) -> String {
     let name = TraceEntry.name(ofFact: fact)
-    let list = fact.drop { $0 != "(" }.dropFirst().dropLast().replacing(/"(\w{8,})"/) {
-      names.isHash($0.1) ? $0.1 : $0.0
+    var list = fact.drop { $0 != "(" }.dropFirst().dropLast()
+    if list.utf8.contains(UInt8(ascii: "\"")) {
+      list = list.replacing(/"(\w{8,})"/) { names.isHash($0.1) ? $0.1 : $0.0 }
     }
     var fields = list.split(separator: ", ").map { $0.replacing(": ", with: " ") }
     fields.removeAll { field in

@@ -112,7 +112,7 @@ extension TraceValue {
 extension TraceValue: JSONEncodable {
   func appendJSON(to output: inout String, depth: Int?) {
     // A hash in hexadecimal can look like `1e5`, but it has no sign.
-    if text.utf8.contains(where: { $0 == 0x2E || $0 == 0x2B || $0 == 0x2D }),
+    if text.utf8.contains(where: { $0 == 0x2E || $0 == 0x2B || $0 == 0x2D }), Double(text) != nil,
       text.wholeMatch(of: /-?(0|[1-9][0-9]*)(\.[0-9]+(e[-+][0-9]+)?|e[-+][0-9]+)/) != nil
     {
       output += text

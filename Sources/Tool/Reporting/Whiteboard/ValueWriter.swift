@@ -69,7 +69,9 @@ struct ValueWriter {
 
   private func text(of value: TraceValue, levels: Int) -> String {
     if value.isScalar {
-      if let cut = value.text.wholeMatch(of: /\w+…, (\d+ bytes)/) { return String(cut.1) }
+      if value.text.hasSuffix(" bytes"), let cut = value.text.firstRange(of: "…, ") {
+        return String(value.text[cut.upperBound...])
+      }
       return ["nil", "null", "None"].contains(value.text) ? "none" : short(value.text)
     }
     if value.parts.isEmpty { return "empty" }

@@ -5,9 +5,9 @@ import NocturneReporting
 /// Finds out whether a failure is one of the earlier bugs, and else which faults it needs.
 struct BugClassifier {
   /// The failure of the mildest run so far. Its needs are the kinds of fault that it still has.
-  private(set) var failure: HuntReport.Violation
+  private(set) var failure: Failure
   private var pass: FaultPass
-  private let simulator: HuntSimulator
+  private let lacksAnswers: Bool
   private let record: RunRecord
 
   /// Returns nil for a failure that has no run to change, such as a trap.
@@ -16,33 +16,32 @@ struct BugClassifier {
   ///   - kept: The faults on which the property relies.
   ///   - keepsPartition: Whether a permanent partition must stay in any case.
   init?(
-    _ failure: HuntReport.Violation, of run: HuntedRun, kept: [FaultItem], keepsPartition: Bool,
-    _ simulator: HuntSimulator
+    _ failure: Failure, of run: HuntedRun, kept: [FaultItem], keepsPartition: Bool,
+    _ executor: Executor
   ) {
-    guard let record = run.record, let saved = run.savedScenarios[failure.property] else {
-      return nil
-    }
+    guard let record = failure.record, let saved = failure.run?.scenario else { return nil }
     self.failure = failure
-    self.simulator = simulator
     self.record = record
-    simulator.keptFaults = kept
-    simulator.lacksAnswers = run.lacksAnswers
-    let rerunner = simulator.rerunner(for: saved, purpose: "needs of \(failure.property)")
+    lacksAnswers = run.lacksAnswers
+    let rerunner = Rerunner(executor.part("needs of \(failure.property)"))
     // A child's steps are slow.
     let maxWork: UInt64 = rerunner.system.schema.hello.isEmpty ? 30_000 : 10_000
-    var request = simulator.request(for: saved, seed: record.seed)
+    var request = executor.request(for: saved, seed: record.seed)
     request.maxEventsInDuration = max(maxWork, 2 * record.events)
     pass = FaultPass(failure.symptom, in: saved, request, rerunner)
     pass.maxWork = maxWork
     pass.kept = kept
-    if !kept.isEmpty { self.failure = simulator.saving(failure, of: saved, request) }
+    self.failure.keptFaults = kept
+    if !kept.isEmpty { self.failure.lacksAnswers = lacksAnswers }
     if keepsPartition, saved.hasEndlessPartition {
       pass.isAllowed = \.scenario.hasEndlessPartition
     }
   }
 
   /// The milder run in which a node has trapped, or the user's program has failed.
-  var brokenRun: HuntedRun? { pass.rerunner.brokenRun.map(simulator.read) }
+  var brokenRun: HuntedRun? {
+    pass.rerunner.brokenRun.map { HuntedRun($0, pass.rerunner.executor) }
+  }
 
   /// Makes the mildest run again.
   mutating func repeatRun() -> FailingRun? {
@@ -74,12 +73,15 @@ struct BugClassifier {
   private mutating func takeMildest() {
     guard let run = pass.mildest, let result = run.outcome.record.result(of: failure.property)
     else { return }
-    failure = simulator.violation(failure.symptom, result, in: run.scenario, pass.request)
+    let rerunner = pass.rerunner
+    failure.take(
+      Failure.Run(run.scenario, pass.request, rerunner.executor), result, of: rerunner.system)
+    failure.lacksAnswers = lacksAnswers
   }
 
   /// Gives the file of a rare failure more further seeds, so that it outlasts changes to the code.
   private mutating func chooseFurtherSeeds() {
-    guard pass.rerunner.canContinue, failure.seed != nil else { return }
+    guard pass.rerunner.canContinue else { return }
     let before = pass.rerunner
     pass.rerunner.maxWork = before.work + pass.maxWork
     var failures = 0
@@ -93,7 +95,7 @@ struct BugClassifier {
     guard failures * 10 < runs else { return }
     // Testing the file may cost fifty times as much as this sample could.
     let affordable = 50 * pass.maxWork * UInt64(runs) / max(pass.rerunner.work - before.work, 1)
-    simulator.furtherSeeds = Int(min(affordable, 1_000)) / 100 * 100
-    failure = simulator.saving(failure, of: pass.scenario, pass.request)
+    failure.furtherSeeds = Int(min(affordable, 1_000)) / 100 * 100
+    failure.lacksAnswers = lacksAnswers
   }
 }

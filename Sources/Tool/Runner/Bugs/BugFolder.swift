@@ -118,8 +118,9 @@ package struct BugFolder: Sendable {
       state.report.childFailure = retest.failing?.run.childFailure
       for gap in retest.gaps { state.doubt(gap) }
       var found = retest.ownBug.map { [($0.seed, $0.failure)] } ?? []
-      if let (seed, run) = retest.failing { found += run.violations.map { (seed, $0) } }
-      for (seed, var failure) in found {
+      if let (seed, run) = retest.failing { found += run.failures.map { (seed, $0) } }
+      for (seed, each) in found {
+        var failure = HuntReport.Violation(each)
         failure.runs = 0
         failure.meaning = input.meaning(of: failure.property, in: input.cases[0])
         // A known file that has not shown its bug has shown another one with that symptom.

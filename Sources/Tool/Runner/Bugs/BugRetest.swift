@@ -24,7 +24,7 @@ struct BugRetest {
   private let bug: SavedBug
   private let known: [KnownBug]
   private let auditor: HuntOptions.Auditor?
-  private let simulator: HuntSimulator
+  private let executor: Executor
 
   /// The own seed's limit, because broken nodes may stay busy for ever after a violation.
   private static let maxOwnEvents: UInt64 = 500_000
@@ -33,7 +33,7 @@ struct BugRetest {
 
   /// The known symptoms that the failing run has to get past.
   var symptomsBeforeFailure: [Symptom] {
-    guard let failures = failing?.run.violations else { return [] }
+    guard let failures = failing?.run.failures else { return [] }
     return input.known.filter { !failures.map(\.symptom).contains($0) }
   }
 
@@ -50,16 +50,18 @@ struct BugRetest {
     self.input = input
     self.bug = bug
     self.auditor = auditor
-    simulator = input.simulator(for: "retest")
-    var request = simulator.request(for: scenario, seed: input.seeds.first)
+    executor = input.executor(for: input.cases[0]).part("retest")
+    var request = executor.request(for: scenario, seed: input.seeds.first)
     request.known = []
-    var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
+    var rerunner = Rerunner(executor)
     rerunner.jobs = jobs
     let seeds = request.seed.seeds(at: 0...bug.furtherSeeds)
     failing = rerunner.search(scenario, request, seeds: seeds) { outcome in
       check(outcome, request.with(seed: outcome.record.seed))
     }
-    if let broken = rerunner.brokenRun { failing = (broken.request.seed, simulator.read(broken)) }
+    if let broken = rerunner.brokenRun {
+      failing = (broken.request.seed, HuntedRun(broken, executor))
+    }
     furtherSeeds = max(rerunner.count - 1, 0)
   }
 
@@ -69,7 +71,7 @@ struct BugRetest {
     func doubt(_ reason: String?) -> [Requirement] {
       reason.map { [Requirement(property, uncheckedBecause: $0)] } ?? []
     }
-    if let failures = failing?.run.violations {
+    if let failures = failing?.run.failures {
       return failures.allSatisfy { $0.verdict == .inconclusive }
         ? doubt(failures.first?.explanation) : []
     }
@@ -89,44 +91,41 @@ struct BugRetest {
   /// Returns the run with only its violations that are no known bug; nil if it has none.
   private mutating func check(_ outcome: RunOutcome, _ request: RunRequest) -> (UInt64, HuntedRun)?
   {
-    var run = simulator.read(.success(outcome), of: scenario, request, .swarm)
+    var run = HuntedRun(.success(outcome), of: scenario, request, .swarm, executor)
     let isOwnSeed = request.seed == input.seeds.first
     // The run has ended at its first violation, but it must go on after a known one.
-    if run.violations.contains(where: { input.known.contains($0.symptom) }) {
+    if run.failures.contains(where: { input.known.contains($0.symptom) }) {
       let events = 10 * max(outcome.record.events, ownEvents)
-      simulator.maxEventsInDuration = max(events, isOwnSeed ? Self.maxOwnEvents : 10_000)
-      run = simulator.simulate(scenario, .swarm, seed: request.seed)
+      var whole = executor.request(for: scenario, seed: request.seed)
+      whole.maxEventsInDuration = max(events, isOwnSeed ? Self.maxOwnEvents : 10_000)
+      run = HuntedRun(of: scenario, whole, .swarm, executor)
     }
-    run.acceptOldPanic(among: known, input.simulator(for: "old panic, seed \(request.seed)"))
+    run.acceptOldPanic(among: known, executor.part("seed \(request.seed)"))
     let property = bug.symptom.property
     if let record = run.evidence { account.merge(CaseAccount(record)) }
     if isOwnSeed {
       ownEvents = run.record?.events ?? 0
       isOwnRunCutShort = run.record?.ending.limit != nil || !run.undecided.isEmpty
-      if property == HuntReport.auditProperty, let auditor,
-        let failures = simulator.audit(run, by: auditor)
-      {
-        run.violations += failures
-        isAudited = true
-      }
+      if property == HuntReport.auditProperty, let auditor { run.audit(by: auditor, executor) }
+      isAudited = run.isAudited
     }
-    run.violations = run.violations.compactMap { unlessKnown($0, of: run, seed: request.seed) }
-    return run.violations.isEmpty ? nil : (request.seed, run)
+    run.failures = run.failures.compactMap { unlessKnown($0, of: run, seed: request.seed) }
+    return run.failures.isEmpty ? nil : (request.seed, run)
   }
 
   /// Returns the failure, perhaps of a milder run; nil if it is a known bug.
   private mutating func unlessKnown(
-    _ failure: HuntReport.Violation, of run: HuntedRun, seed: UInt64
+    _ failure: Failure, of run: HuntedRun, seed: UInt64
   )
-    -> HuntReport.Violation?
+    -> Failure?
   {
     let isOwn = failure.symptom == ownBug?.bug.symptom
     if var classifier = BugClassifier(
       failure, of: run, kept: failure.symptom == bug.symptom ? scenario.keptFaults : [],
-      keepsPartition: isOwn, input.simulator(for: "seed \(seed)"))
+      keepsPartition: isOwn, executor.part("seed \(seed)"))
     {
       let isKnown = classifier.isOne(of: known.map(\.bug))
-      if let broken = classifier.brokenRun { return broken.violations.first }
+      if let broken = classifier.brokenRun { return broken.failures.first }
       if !isKnown { return classifier.failure }
     } else if !known.contains(where: { $0.bug.explains(failure.bug) }) {
       return failure
@@ -143,13 +142,13 @@ extension LoadedScenario {
       ? cases[0].scenario.bug : nil
   }
 
-  /// Tests a saved failure, and gives it the seed that `run` is to show.
+  /// Tests a saved failure, and gives it the seed that `run` is to show. Another scenario stays.
   ///
   /// `known` has the known bugs of a folder that the user has named; nil for the file's own.
   package func retested(among known: [KnownBug]?, jobs: Int, auditor: HuntOptions.Auditor?)
-    -> LoadedScenario
+    -> (input: LoadedScenario, result: RetestResult?)
   {
-    guard var bug else { return self }
+    guard var bug else { return (self, nil) }
     let known = known ?? BugFolder(around: self, in: nil).knownBugs(jobs: jobs, auditor: auditor)
     let own = known.first { $0.input.source.text == source.text }
     bug.symptom = own?.bug.symptom ?? currentBug?.symptom ?? bug.symptom
@@ -157,22 +156,27 @@ extension LoadedScenario {
     let seed = retest.failing?.seed ?? retest.ownBug?.seed ?? seeds.first
     var input = self
     input.seeds = SeedRange(seed, seed)
-    input.furtherSeeds = retest.furtherSeeds
     input.known = retest.symptomsBeforeFailure
-    input.showsOnlyKnownBugs =
-      retest.failing == nil && (retest.ownBug != nil || retest.isOwnSeedExcused)
-    input.doubts = retest.gaps
     // The run that is shown may lack the failure, such as that of an audit, or expect it.
-    if let failure = retest.failing?.run.violations.first {
-      let reason = "seed \(seed) fails: \(failure.explanation)"
-      input.doubts = [Requirement(path, uncheckedBecause: reason)]
+    let doubt = retest.failing?.run.failures.first.map {
+      [Requirement(path, uncheckedBecause: "seed \(seed) fails: \($0.explanation)")]
     }
-    return input
+    let isExcused = retest.failing == nil && (retest.ownBug != nil || retest.isOwnSeedExcused)
+    return (
+      input,
+      RetestResult(
+        furtherSeeds: retest.furtherSeeds, showsOnlyKnownBugs: isExcused,
+        doubts: doubt ?? retest.gaps)
+    )
   }
+}
 
-  func simulator(for purpose: String) -> HuntSimulator {
-    HuntSimulator(
-      self, caseName: cases[0].name, leftOut: [],
-      label: "\(replayCommand(cases[0], seed: nil))  # \(purpose)")
-  }
+/// What the seeds of a saved failure have shown, besides the one that `run` reports.
+package struct RetestResult: Sendable {
+  /// The number of seeds that were tried after the file's own.
+  let furtherSeeds: Int
+  /// Whether its seed fails only by known bugs, and so does every further seed.
+  let showsOnlyKnownBugs: Bool
+  /// The reasons why it must not pass, even if its seed does.
+  let doubts: [Requirement]
 }

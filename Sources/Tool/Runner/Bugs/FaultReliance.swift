@@ -21,15 +21,15 @@ struct FaultReliance {
   /// rule. It counts as reliance only if it is steady, and the scenario's faults prevent it.
   init?(
     of property: String, in scenario: Scenario, drawnFrom source: ScenarioCase,
-    _ request: RunRequest, _ rerunner: Rerunner
+    _ request: RunRequest, _ executor: Executor
   ) {
-    let system = rerunner.system.variant(for: scenario)
+    let system = executor.system.variant(for: scenario)
     isProgress = system.demand(scenario, property).isProgress
     guard property != Panic.property, scenario.schedule == nil,
       system.describe(property, scenario.formulas)?.formula != nil,
       !Self.faults(among: scenario.faultItems, forProgress: isProgress).isEmpty
     else { return nil }
-    var rerunner = Rerunner(rerunner.system, label: rerunner.label + ", without faults")
+    var rerunner = Rerunner(executor.part("\(property) without faults"))
     rerunner.maxWork = system.schema.hello.isEmpty ? Self.maxWork.swift : Self.maxWork.child
     var request = request
     request.property = property

@@ -11,7 +11,7 @@ package struct KnownBug: Sendable {
   let bug: HuntReport.Bug
   /// The first seed that shows the bug, and its failure there.
   let seed: UInt64
-  let failure: HuntReport.Violation
+  let failure: Failure
 
   /// Returns nil unless some seed of the file has the symptom, and loses it without each need.
   ///
@@ -24,23 +24,23 @@ package struct KnownBug: Sendable {
     input.known = marked.filter { $0 != saved.symptom }
     let bug = HuntReport.Bug(saved)
     let scenario = input.cases[0].scenario
-    let simulator = input.simulator(for: "known bug")
+    let executor = input.executor(for: input.cases[0]).part("known bug")
     let isOfAudit = bug.symptom.property == HuntReport.auditProperty
-    var request = simulator.request(for: scenario, seed: input.seeds.first)
+    var request = executor.request(for: scenario, seed: input.seeds.first)
     if !isOfAudit { request = request.looking(for: bug.symptom) }
-    var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
+    var rerunner = Rerunner(executor)
     rerunner.jobs = jobs
     let seeds = request.seed.seeds(at: 0...(isOfAudit ? 0 : saved.furtherSeeds))
-    let found: (UInt64, HuntReport.Violation)? = rerunner.search(scenario, request, seeds: seeds) {
+    let found: (UInt64, Failure)? = rerunner.search(scenario, request, seeds: seeds) {
       let seed = $0.record.seed
-      var run = simulator.read(.success($0), of: scenario, request.with(seed: seed), .swarm)
-      if isOfAudit, let auditor { run.violations += simulator.audit(run, by: auditor) ?? [] }
-      guard let failure = run.violations.first(where: { $0.symptom == bug.symptom }) else {
+      var run = HuntedRun(.success($0), of: scenario, request.with(seed: seed), .swarm, executor)
+      if isOfAudit, let auditor { run.audit(by: auditor, executor) }
+      guard let failure = run.failures.first(where: { $0.symptom == bug.symptom }) else {
         return nil
       }
       var classifier = BugClassifier(
         failure, of: run, kept: scenario.keptFaults, keepsPartition: true,
-        input.simulator(for: "known bug, seed \(seed)"))
+        executor.part("seed \(seed)"))
       return classifier?.isOne(of: [bug]) == false ? nil : (seed, failure)
     }
     guard let (seed, failure) = found else { return nil }

@@ -66,9 +66,9 @@ extension LoadedScenario {
     guard mayBeOldPanic || mayBeOldStall else { return written }
     var bug = written
     let scenario = cases[0].scenario
-    let simulator = simulator(for: "old symptom")
-    let request = simulator.request(for: scenario, seed: seeds.first)
-    var rerunner = simulator.rerunner(for: scenario, purpose: "seeds")
+    let executor = executor(for: cases[0]).part("old symptom")
+    let request = executor.request(for: scenario, seed: seeds.first)
+    var rerunner = Rerunner(executor)
     let seeds = request.seed.seeds(at: 0...(bug.isKnown ? bug.furtherSeeds : 0))
     var seen: [Symptom] = []
     var found: Symptom?
@@ -78,7 +78,7 @@ extension LoadedScenario {
         seen.append(new)
         guard found == nil, let run = FailingRun(scenario, outcome, showing: new) else { continue }
         let isMeant = OldSymptom.describes(written, run) {
-          simulator.panickingStep(of: run)?.log ?? []
+          executor.panickingStep(of: run)?.log ?? []
         }
         if isMeant { found = new }
       }
@@ -89,7 +89,7 @@ extension LoadedScenario {
   }
 
   /// 0.1.0 wrote no verdict for a stall, and 0.2.0 none for a violation. If the property can fail
-  /// in both ways, only the header that 0.1.0 put into the saved file shows that a stall may be meant.
+  /// in both ways, only the header of a file from 0.1.0 shows that a stall may be meant.
   private var mayBeOldStall: Bool {
     let scenario = cases[0].scenario
     guard let symptom = bug?.symptom, bug?.version == "", symptom.verdict == .violated,
@@ -105,24 +105,24 @@ extension HuntedRun {
   /// Takes the run's panic for a known one of an earlier release, if that would have done so.
   ///
   /// A panic of 0.1.0 has fewer frames, so it can stand for several of today's.
-  mutating func acceptOldPanic(among known: [KnownBug], _ simulator: HuntSimulator) {
+  mutating func acceptOldPanic(among known: [KnownBug], _ whole: Executor) {
+    let executor = whole.part("old panic")
     let converted = known.filter { $0.input.bug?.symptom != $0.bug.symptom }
     guard !converted.isEmpty, !endsAtKnownPanic,
-      let index = violations.firstIndex(where: { $0.signature != nil }),
+      let index = failures.firstIndex(where: { $0.symptom.signature != nil }),
       var classifier = BugClassifier(
-        violations[index], of: self, kept: [], keepsPartition: false, simulator),
+        failures[index], of: self, kept: [], keepsPartition: false, executor),
       let run = classifier.repeatRun()
     else { return }
     let old = converted.first { old in
       guard let written = old.input.bug, written.symptom.signature != nil else { return false }
-      return OldSymptom.describes(written, run) { simulator.panickingStep(of: run)?.log ?? [] }
+      return OldSymptom.describes(written, run) { executor.panickingStep(of: run)?.log ?? [] }
         && classifier.isOne(of: [HuntReport.Bug(run.symptom, needs: old.bug.needs)])
     }
     guard let old else { return }
-    violations[index] = HuntReport.Violation(old.bug.symptom, explanation: old.failure.explanation)
-    violations[index].needs = old.bug.needs
-    savedScenarios[Panic.property] = nil
-    violations.removeAll { $0.verdict == .presumablyViolated }
+    failures[index] = Failure(old.bug.symptom, explanation: old.failure.explanation)
+    failures[index].needs = old.bug.needs.compactMap(SavedBug.Need.init)
+    failures.removeAll { $0.verdict == .presumablyViolated }
     endsAtKnownPanic = true
   }
 }

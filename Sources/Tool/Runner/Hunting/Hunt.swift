@@ -112,21 +112,17 @@ struct Hunt {
     let runs = parallelMap(count: Int(count), jobs: options.jobs, shouldStop: shouldStop) { index in
       let number = numbers[index]
       let (caseIndex, order, arm) = planned[index]
-      let label = label + "\(number)"
-      var run = cases[caseIndex].run(order, label: label)
-      if number % Self.auditPeriod == 1, let auditor = options.auditor,
-        let failures = cases[caseIndex].simulator(label: label + ", audit").audit(run, by: auditor)
-      {
-        run.isAudited = true
-        run.violations += failures
+      let executor = cases[caseIndex].executor(subject: label + "\(number)")
+      var run = cases[caseIndex].run(order, executor)
+      if number % Self.auditPeriod == 1, let auditor = options.auditor {
+        run.audit(by: auditor, executor)
       }
       return (caseIndex, run, arm)
     }
     for result in runs where state.next <= last {
       if case (let index, var run, let arm)? = result {
         let before = state
-        run.acceptOldPanic(
-          among: known, cases[index].simulator(label: label + "\(state.next), old"))
+        run.acceptOldPanic(among: known, cases[index].executor(subject: label + "\(state.next)"))
         options.sample?.add(run)
         shares.count(run.work, for: arm, in: &state.work)
         state.countCoverage(of: run, cases[index], at: index)
@@ -175,17 +171,20 @@ struct Hunt {
   }
 
   private mutating func countResult(of run: HuntedRun, _ hunted: HuntedCase) {
-    let run = hunted.simulator(label: label + "\(state.next)").addingViolations(beforeTrapIn: run)
+    let executor = hunted.executor(subject: label + "\(state.next)")
+    var run = run
+    run.addFailuresBeforeTrap(executor)
     guard let row = state.report.strategies.firstIndex(where: { $0.name == run.strategy.rawValue })
     else { return }
     state.report.strategies[row].runs += 1
     if run.refusal != nil { state.report.strategies[row].refused += 1 }
     if run.record?.ending.limit != nil { state.report.strategies[row].reachedLimit += 1 }
-    if !run.violations.isEmpty { state.report.strategies[row].failed += 1 }
+    if !run.failures.isEmpty { state.report.strategies[row].failed += 1 }
     state.report.firstRefusal = state.report.firstRefusal ?? run.refusal
     state.report.childFailure = run.childFailure
     var isAccepted = true
-    for var failure in run.violations.flatMap({ classify($0, of: run, hunted) }) {
+    for found in run.failures.flatMap({ classify($0, of: run, hunted, executor) }) {
+      var failure = HuntReport.Violation(found, hasFile: isFurther(found))
       failure.firstRun = state.next
       failure.strategy = run.strategy.rawValue
       failure.isInSmallWorld = run.isSmall
@@ -198,24 +197,28 @@ struct Hunt {
     if !isAccepted { state.failedRuns += 1 }
   }
 
+  /// Whether none of the bugs so far explains the failure.
+  private func isFurther(_ failure: Failure) -> Bool {
+    !state.report.violations.contains { $0.bug.explains(failure.bug) }
+  }
+
   private mutating func reliance(
-    of property: String, in hunted: HuntedCase, _ simulator: HuntSimulator
+    of property: String, in hunted: HuntedCase, _ executor: Executor
   ) -> FaultReliance? {
     let key = [hunted.scenarioCase.name, property]
     if let known = reliances[key] { return known }
-    let found = hunted.reliance(of: property, simulator)
+    let found = hunted.reliance(of: property, executor)
     reliances[key] = .some(found)
     return found
   }
 
   /// Returns the failure with its needs, and the trap that a milder run may have met.
   private mutating func classify(
-    _ failure: HuntReport.Violation, of run: HuntedRun, _ hunted: HuntedCase
-  ) -> [HuntReport.Violation] {
+    _ failure: Failure, of run: HuntedRun, _ hunted: HuntedCase, _ executor: Executor
+  ) -> [Failure] {
     let bugs = state.report.violations.map(\.bug)
-    let isFurther = !bugs.contains { $0.explains(failure.bug) }
-    let simulator = hunted.simulator(label: label + "\(state.next)")
-    let reliance = reliance(of: failure.property, in: hunted, simulator)
+    let isFurther = isFurther(failure)
+    let reliance = reliance(of: failure.property, in: hunted, executor)
     let own = reliance?.faults(among: run.ownFaults) ?? []
     let kept = own.filter { run.scenario?.has([$0]) == true }
     // The strategy has taken away a fault without which the property cannot hold.
@@ -223,15 +226,15 @@ struct Hunt {
     guard
       var classifier = BugClassifier(
         failure, of: run, kept: kept, keepsPartition: hunted.scenarioCase.scenario.staysPartitioned,
-        simulator),
+        executor),
       !isFurther || state.report.hasRoom
     else { return [failure] }
-    if isFurther { onBug(failure) }
+    if isFurther { onBug(HuntReport.Violation(failure)) }
     classifier.classify(among: bugs, after: state.report.runs)
     guard let broken = classifier.brokenRun, !Interrupt.isRequested else {
       return [classifier.failure]
     }
     state.report.childFailure = broken.childFailure
-    return [classifier.failure] + broken.violations
+    return [classifier.failure] + broken.failures
   }
 }

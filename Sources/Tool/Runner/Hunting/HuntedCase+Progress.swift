@@ -30,10 +30,8 @@ extension HuntedCase {
       else { return plain }
       var run = doubtingEndOfPartition(simulate(healed))
       // Only its needs show whether a failure with a known symptom is that bug.
-      for failure in plain.violations where run.savedScenarios[failure.property] == nil {
-        run.violations.append(failure)
-        run.savedScenarios[failure.property] = plain.savedScenarios[failure.property]
-      }
+      let found = run.failures.filter(\.isAlone).map(\.property)
+      run.failures += plain.failures.filter { !found.contains($0.property) }
       return run
     }
     if let healed = addingPhase(to: scenario, recipe) {
@@ -42,8 +40,8 @@ extension HuntedCase {
     var short = scenario
     short.settle = 1
     var run = simulate(short)
-    run.undemanded = run.violations.filter { $0.verdict == .presumablyViolated }.map(\.property)
-    run.violations.removeAll { $0.verdict == .presumablyViolated }
+    run.undemanded = run.failures.filter { $0.verdict == .presumablyViolated }.map(\.property)
+    run.failures.removeAll { $0.verdict == .presumablyViolated }
     run.undecided = []
     run.record?.measured.progress = nil
     return run
@@ -64,15 +62,15 @@ extension HuntedCase {
 
   /// An added liveness phase ends every partition, but a property may rely on a permanent one.
   private func doubtingEndOfPartition(_ run: Run) -> Run {
-    guard !run.violations.isEmpty, scenarioCase.scenario.staysPartitioned,
+    guard !run.failures.isEmpty, scenarioCase.scenario.staysPartitioned,
       let healing = run.scenario?.liveness?.after
     else { return run }
-    let late = run.violations.map(\.property).filter {
+    let late = run.failures.map(\.property).filter {
       guard let result = run.result(of: $0), result.verdict != .inconclusive else { return false }
       return result.violation?.microseconds ?? result.pendingSince ?? .max >= healing.microseconds
     }
     var run = run
-    run.violations.removeAll { late.contains($0.property) }
+    run.failures.removeAll { late.contains($0.property) }
     run.doubt = late.first.map {
       let reason = "\($0) fails after the hunt has ended the permanent partition"
       return Requirement($0, uncheckedBecause: reason + "; add 'liveness:' if it may end")

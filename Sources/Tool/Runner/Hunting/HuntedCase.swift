@@ -101,11 +101,12 @@ struct HuntedCase: Sendable {
     profile = RunProfile(first, scenario, schema)
     listedFaults = first?.record.listedFaults ?? []
     if first == nil {
-      let trap = (try? plain.samplingRandomFields(seed: request.seed)).map {
-        simulator(label: "").read(nil, of: $0.scenario, request, .seeds)
+      let drawn = try? plain.samplingRandomFields(seed: request.seed).scenario
+      let trap = drawn.map {
+        Run(.failure(.trap), of: $0, request, .seeds, executor(subject: ""))
       }
       recipes = [.asWritten]
-      trappedRun = trap ?? Run(strategy: .seeds, violations: [.trap])
+      trappedRun = trap ?? Run(strategy: .seeds, failures: [.trap(in: nil)])
       return
     }
     chooseRecipes(of: wanted)
@@ -122,8 +123,7 @@ struct HuntedCase: Sendable {
     // Each draw may turn on other features.
     let loads = SmallWorld.loadDivisors(for: profile)
     let divisors = drawnFields.isEmpty ? loads : loads + loads
-    let label = input.replayCommand(scenarioCase, seed: nil) + SmallWorld.labelSuffix
-    let simulator = simulator(label: label)
+    let executor = input.executor(for: scenarioCase)
     var request = RunProfile.request(seed: scenarioCase.scenario.seeds.first)
     request.goal = .allVerdicts
     var tried = [try? addingLemmas(to: plain.scenario)]
@@ -133,7 +133,7 @@ struct HuntedCase: Sendable {
         !tried.contains(form)
       else { continue }
       tried.append(form)
-      guard let first = try? simulator.attempt(form, request)?.get(),
+      guard let first = try? executor.part("small \(seed)").attempt(form, request).get(),
         let world = SmallWorld(form, of: whole, waiting: waitingFormulas, first: first, schema)
       else { continue }
       worlds.append(world)
@@ -218,14 +218,11 @@ struct HuntedCase: Sendable {
   }
 
   /// Makes one run. The order decides everything in it.
-  ///
-  /// - Parameter label: Identifies the run after a trap.
-  func run(_ order: RunOrder, label: String) -> Run {
+  func run(_ order: RunOrder, _ executor: Executor) -> Run {
     let strategy = order.recipe.strategy
     let demandsProgress = demandsProgress(order.recipe)
     let world = order.world.map { worlds[$0] }
     let profile = world?.profile ?? profile
-    let simulator = simulator(label: label)
     let written: Scenario
     var scenario: Scenario
     var untried: [FaultGenerator.Refusal] = []
@@ -250,34 +247,30 @@ struct HuntedCase: Sendable {
     // A run that is busy without an attacker or added time may have a stuck node that polls.
     let isPlain = scenario.byzantineNodes.isEmpty && scenario.duration == written.duration
     let mustEnd = isPlain && demandsProgress && !due.isEmpty
-    if strategy != .seeds {
-      simulator.maxEventsInDuration =
-        eventLimit(of: order, profile) * (mustEnd ? ProgressBound.defaultSettle : 1)
-    }
+    let maxEvents =
+      strategy == .seeds
+      ? .max : eventLimit(of: order, profile) * (mustEnd ? ProgressBound.defaultSettle : 1)
+    var works: [UInt64] = []
     func simulate(_ scenario: Scenario) -> Run {
-      simulator.simulate(scenario, strategy, seed: order.seed)
+      var request = executor.request(for: scenario, seed: order.seed)
+      request.maxEventsInDuration = maxEvents
+      let run = Run(of: scenario, request, strategy, executor.part("part \(works.count)"))
+      works.append(run.work)
+      return run
     }
     var run =
       demandsProgress
       ? runWithProgress(scenario, order.recipe, simulate: simulate) : simulate(onlySafety(scenario))
-    if !demandsProgress { run.violations.removeAll { $0.verdict == .presumablyViolated } }
+    if !demandsProgress { run.failures.removeAll { $0.verdict == .presumablyViolated } }
     if mustEnd, !run.hasNewSymptom, !run.endsAtKnownPanic, let record = run.record,
-      record.ending.limit != nil, record.events < simulator.maxEventsInDuration
+      record.ending.limit != nil, record.events < maxEvents
     {
       run.undecided = due
     }
-    run.omitted = (written.properties + (world?.leftOut ?? [])).filter {
-      !scenario.properties.contains($0)
-    }
     run.demandsProgress = demandsProgress
-    run.isSmall = world != nil
-    run.ownFaults = written.faultItems
-    if written.liveness == nil, run.scenario?.liveness != nil, let load = run.record?.load {
-      // The later answers have come without the scenario's faults.
-      run.record?.hasAnswer = load.hasAnswer
-    }
+    run.compare(with: written, checking: scenario.properties, in: world)
     run.untried = untried
-    run.work = simulator.work
+    run.work = works.reduce(0, +)
     return run
   }
 
@@ -300,9 +293,12 @@ struct HuntedCase: Sendable {
     return (try? edited.validated()) ?? scenario
   }
 
-  /// - Parameter label: Identifies the simulations after a trap.
-  func simulator(label: String) -> HuntSimulator {
-    HuntSimulator(input, caseName: scenarioCase.name, leftOut: leftOut, label: label)
+  /// - Parameter subject: Names its runs after a trap.
+  func executor(subject: String) -> Executor {
+    var executor = input.executor(for: scenarioCase)
+    executor.subject = subject
+    executor.leftOut = leftOut
+    return executor
   }
 
   /// Returns the scenario with the seed's draws.
@@ -354,12 +350,12 @@ struct HuntedCase: Sendable {
   }
 
   /// Returns nil unless a property relies on the case's own faults.
-  func reliance(of property: String, _ simulator: HuntSimulator) -> FaultReliance? {
+  func reliance(of property: String, _ executor: Executor) -> FaultReliance? {
     let seed = scenarioCase.scenario.seeds.first
     guard let scenario = try? drawScenario(seed: seed) else { return nil }
     return FaultReliance(
-      of: property, in: scenario, drawnFrom: plain, simulator.request(for: scenario, seed: seed),
-      simulator.rerunner(for: scenario, purpose: property))
+      of: property, in: scenario, drawnFrom: plain, executor.request(for: scenario, seed: seed),
+      executor)
   }
 
   func meaning(of property: String) -> String { input.meaning(of: property, in: scenarioCase) }

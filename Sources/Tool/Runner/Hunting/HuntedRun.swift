@@ -12,9 +12,7 @@ struct HuntedRun: Sendable {
   var refusal: String?
   /// The properties that were pending at the end of a run whose faults cannot end.
   var undemanded: [String] = []
-  var violations: [HuntReport.Violation] = []
-  /// For each violated property, the scenario of its file.
-  var savedScenarios: [String: Scenario] = [:]
+  var failures: [Failure] = []
   /// The drawn faults that were refused or cut short.
   var untried: [FaultGenerator.Refusal] = []
   var childFailure: RuntimeFailure?
@@ -43,7 +41,7 @@ struct HuntedRun: Sendable {
   /// The signature of a panic that has ended the attack of a Byzantine node.
   var byzantinePanic: String?
 
-  var hasNewSymptom: Bool { violations.contains { !known.contains($0.symptom) } }
+  var hasNewSymptom: Bool { failures.contains { !known.contains($0.symptom) } }
 
   /// Whether the hunt has taken away none of ``ownFaults``.
   var hasOwnFaults: Bool { scenario?.has(ownFaults) == true }
@@ -67,18 +65,28 @@ struct HuntedRun: Sendable {
     return !record.hasAnswer && ![.violation, .nodeFailure].contains(record.ending)
   }
 
+  /// Notes how it differs from the scenario to which the hunt has added its faults.
+  mutating func compare(with written: Scenario, checking checked: [String], in world: SmallWorld?) {
+    omitted = (written.properties + (world?.leftOut ?? [])).filter { !checked.contains($0) }
+    isSmall = world != nil
+    ownFaults = written.faultItems
+    if written.liveness == nil, scenario?.liveness != nil, let load = record?.load {
+      // The later answers have come without the scenario's faults.
+      record?.hasAnswer = load.hasAnswer
+    }
+  }
+
   /// Takes back the demand for answers. Returns whether the run has missed it.
   @discardableResult
   mutating func excuseUnansweredRequests() -> Bool {
     let name = RequestWaits.property
-    guard violations.contains(where: { $0.property == name }) || undecided.contains(name) else {
+    guard failures.contains(where: { $0.property == name }) || undecided.contains(name) else {
       return false
     }
-    violations.removeAll { $0.property == name }
+    failures.removeAll { $0.property == name }
     undecided.removeAll { $0 == name }
-    savedScenarios[name] = nil
     record?.properties.removeAll { $0.name == name }
-    if violations.isEmpty { record?.measured.progress = nil }
+    if failures.isEmpty { record?.measured.progress = nil }
     return true
   }
 

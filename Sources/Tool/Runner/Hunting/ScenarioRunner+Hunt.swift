@@ -18,6 +18,8 @@ public struct HuntOptions: Sendable {
   package var jobs = processorCount
   /// The hunt stops after this many failing runs, if set.
   public var failFast: UInt64?
+  /// The most candidates for shrinking each bug, as for `--budget`.
+  public var budget = Triage.defaultBudget
   /// This process makes only the runs `number`, `number + count` and so on, counted from 1.
   /// It shares the work among the strategies by its own runs.
   package var shard: (number: UInt64, count: UInt64) = (1, 1)
@@ -47,12 +49,15 @@ public struct HuntOptions: Sendable {
 /// The error of a hunt that has found a bug, or has left a property unchecked.
 public struct UnmetHunt: Error, CustomStringConvertible {
   public let report: HuntReport
-  /// The bugs, and the command that finds, shrinks and saves them.
+  /// The text of a small scenario file for each bug that could be shrunk.
+  public let shrunkScenarios: [String]
+  /// The bugs with their runs, and the command that finds and saves them.
   public let description: String
 }
 
 extension ScenarioRunner {
-  /// Searches for violations under drawn faults, as `nocturne hunt` does. It writes no file.
+  /// Searches for violations under drawn faults, and shrinks them, as `nocturne hunt` does. It
+  /// writes no file.
   ///
   /// - Parameters:
   ///   - scenario: A path, or the name of a file under `scenarios/`.
@@ -71,16 +76,21 @@ extension ScenarioRunner {
     let input = try load(selection, command: "hunt")
     var options = options
     options.sample = RunSample(of: input, usesSecondProcess: false)
-    let report = try hunt(input, options: options).report
+    var report = try hunt(input, options: options).report
     if report.isMet { return report }
+    var triage = Triage(of: input)
+    triage.budget = options.budget
+    let outcomes = triage.finish(&report)
     var words = ["hunt", scenario] + (caseName.map { ["--case", $0] } ?? [])
     words += overrides.flatMap { ["--set", "\($0)=\($1)"] }
     words += ["--runs", "\(options.runs ?? report.runs)", "--seed", "\(options.seed)"]
     if options.strategies != HuntStrategy.allCases {
       words += ["--strategy", options.strategies.map(\.rawValue).joined(separator: ",")]
     }
-    let summary = HuntSummary(report, isVerbose: false, next: CommandLineText.shellLine(words))
-    throw UnmetHunt(report: report, description: summary.text)
+    var summary = HuntSummary(report, isVerbose: false, next: CommandLineText.shellLine(words))
+    summary.whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
+    let shrunk = report.violations.compactMap { outcomes[$0.name] }.filter(\.isShrunk)
+    throw UnmetHunt(report: report, shrunkScenarios: shrunk.map(\.text), description: summary.text)
   }
 
   /// Makes a hunt, or the rest of one.
@@ -150,34 +160,11 @@ extension ScenarioRunner {
   private func conclude(_ hunt: Hunt, of input: LoadedScenario) -> HuntState {
     var state = hunt.state
     for index in state.report.violations.indices where !Interrupt.isRequested {
-      confirm(&state.report.violations[index], of: input)
+      Triage(of: input).confirm(&state.report.violations[index])
     }
     for gap in input.endChildren() where !Interrupt.isRequested { state.doubt(gap) }
     state.closeAccounts(of: hunt.cases)
     state.report.isInterrupted = Interrupt.isRequested
     return state
-  }
-
-  /// Replays the file of a failure, and looks for the cause of a stall.
-  private func confirm(_ violation: inout HuntReport.Violation, of input: LoadedScenario) {
-    guard let text = violation.scenario, let seed = violation.seed else { return }
-    do {
-      let (saved, run) = try replay(text, seed: seed, of: input, showing: violation.symptom)
-      violation.cause = saved.causeOfStall(violation.property, in: saved.cases[0], seed: seed)
-      let simulator = saved.simulator(for: "confirming \(violation.name)")
-      if violation.signature != nil { violation.panic = simulator.panickingStep(of: run) }
-      guard saved.known.contains(where: { $0.signature != nil }) else { return }
-      var request = simulator.request(for: run.scenario, seed: seed)
-      request.known = []
-      let alone = simulator.rerunner(for: run.scenario, purpose: "alone")
-        .run(run.scenario, request, for: "its file")
-      if alone?.record.symptoms.contains(violation.symptom) == true { return }
-      violation.cause =
-        "It comes after a known panic. Its file shows it only in your folder of bugs."
-      // Shrinking and the page would follow the earlier panic.
-      violation.seed = nil
-    } catch {
-      if !Interrupt.isRequested { violation.replayFailure = error.reason }
-    }
   }
 }

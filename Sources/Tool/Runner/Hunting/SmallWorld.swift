@@ -13,8 +13,6 @@ struct SmallWorld: Sendable {
 
   /// In a case with fewer events, less load loses more bugs than the shorter runs gain.
   private static let eventsOfLargeCase: UInt64 = 3_000
-  /// Ends the label of a world's first run. A trap there only shows that it is too small.
-  static let labelSuffix = "  # small"
 
   /// The load of each world is that of its case, divided by one of these.
   static func loadDivisors(for whole: RunProfile) -> [Int] {

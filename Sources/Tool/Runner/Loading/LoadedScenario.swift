@@ -12,14 +12,8 @@ package struct LoadedScenario: Sendable {
   package var reference: String { source.reference }
   /// The selected seeds, by default those in the file.
   package internal(set) var seeds: SeedRange
-  /// For a saved failure, the number of seeds that were tried after its own.
-  var furtherSeeds: Int?
   /// The violations of known bugs. Its runs go on after them.
   var known: [Symptom] = []
-  /// Whether its seed fails only by known bugs, and so does every further seed.
-  var showsOnlyKnownBugs = false
-  /// The reasons why it must not pass, even if its seed does.
-  var doubts: [Requirement] = []
   /// Whether another scenario of the command uses the program of `--node`.
   package var sharesProgram = false
   package let path: String

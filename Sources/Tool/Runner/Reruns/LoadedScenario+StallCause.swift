@@ -1,3 +1,4 @@
+import NocturneHost
 import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
@@ -17,8 +18,9 @@ extension LoadedScenario {
     else { return nil }
     let demand = system(of: scenario).variant(for: scenario).demand(scenario, property)
     guard demand.isLiveness else { return nil }
-    let rerunner = Rerunner(
-      system(of: scenario), label: replayCommand(scenarioCase, seed: seed) + "  # stall")
+    var executor = executor(for: scenarioCase).part("stall")
+    executor.isStopped = { Interrupt.isRequested }
+    let rerunner = Rerunner(executor)
     var request = RunRequest(seed: seed, crypto: cryptoMode(of: scenario))
     request.property = property
     request.maxEvents = Self.maxRepeatedEvents

@@ -8,13 +8,10 @@ struct Rerunner {
   struct BrokenRun {
     let scenario: Scenario
     let request: RunRequest
-    /// Nil after a trap.
-    let error: RunError?
+    let breakdown: Executor.Breakdown
   }
 
-  let system: SystemEntry
-  /// Identifies the runs after a trap.
-  let label: String
+  let executor: Executor
   /// The number of threads. The results do not depend on it.
   var jobs = 1
   /// A search ends when ``count`` reaches this.
@@ -24,6 +21,8 @@ struct Rerunner {
   /// If false, a broken run only counts as one that does not show the failure.
   var endsAtBrokenRun = true
   var isStopped: () -> Bool = { Interrupt.isRequested }
+  /// Ends a run of a search before its end.
+  var cutsRunShort: (@Sendable () -> Bool)? = { Interrupt.isRequested }
   /// Called once for each run of a search.
   var advance: () -> Void = {}
   /// The number of runs in all searches.
@@ -32,19 +31,16 @@ struct Rerunner {
   private(set) var work: UInt64 = 0
   private(set) var brokenRun: BrokenRun?
 
-  init(_ system: SystemEntry, label: String) {
-    self.system = system
-    self.label = label
-  }
+  init(_ executor: Executor) { self.executor = executor }
 
+  var system: SystemEntry { executor.system }
   var canContinue: Bool { count < maxRuns && work < maxWork && brokenRun == nil && !isStopped() }
 
   /// Makes one run outside a search. Returns nil if it is broken.
   ///
   /// - Parameter purpose: Distinguishes it from other such runs after a trap.
   func run(_ scenario: Scenario, _ request: RunRequest, for purpose: String) -> RunOutcome? {
-    let label = "\(label), \(purpose) after \(count)"
-    return try? system.runUnlessItTraps(scenario, request, label: label)?.get()
+    try? executor.part("\(purpose) after \(count)").attempt(scenario, request).get()
   }
 
   /// Runs one seed after another, and returns the first value that `read` makes of an outcome.
@@ -68,10 +64,11 @@ struct Rerunner {
           work += outcome.record.work(in: system.schema)
           if let value = read(outcome) { return value }
         case .failure(.schedule): break
-        case .failure(.child), nil:
+        case .failure(.stopped): return nil
+        case .failure(let breakdown):
           guard endsAtBrokenRun else { break }
           if Interrupt.isRequested { return nil }
-          brokenRun = BrokenRun(scenario: scenario, request: request, error: result?.error)
+          brokenRun = BrokenRun(scenario: scenario, request: request, breakdown: breakdown)
           return nil
         }
       }
@@ -90,32 +87,14 @@ struct Rerunner {
     }
   }
 
-  private func results(of requests: [RunRequest], in scenario: Scenario)
-    -> [Result<RunOutcome, RunError>?]
-  {
-    let run: @Sendable (Int) -> Result<RunOutcome, RunError>? = { [system, label, count] index in
-      let label = "\(label), run \(count + index + 1) with seed \(requests[index].seed)"
-      return system.runUnlessItTraps(scenario, requests[index], label: label)
+  private func results(of requests: [RunRequest], in scenario: Scenario) -> [Executor.Attempt] {
+    var executor = executor
+    executor.isStopped = cutsRunShort
+    let run: @Sendable (Int) -> Executor.Attempt = { [executor, count] index in
+      executor.part("run \(count + index + 1)").attempt(scenario, requests[index])
     }
     if requests.count == 1 { return [run(0)] }
-    return parallelMap(count: requests.count, jobs: jobs, run).map { $0 ?? nil }
-  }
-}
-
-extension SystemEntry {
-  /// Returns nil if a node traps.
-  ///
-  /// - Parameter label: Unique within the command, and the same after a restart.
-  func runUnlessItTraps(_ scenario: Scenario, _ request: RunRequest, label: String)
-    -> Result<RunOutcome, RunError>?
-  {
-    func attempt() -> Result<RunOutcome, RunError>? {
-      Traps.runUnlessKnownToTrap(label) {
-        Result { () throws(RunError) in try run(scenario, request) }
-      }
-    }
-    Traps.detectTrapsInForks { _ in _ = attempt() }
-    return attempt()
+    return parallelMap(count: requests.count, jobs: jobs, run).map { $0 ?? .failure(.stopped) }
   }
 }
 
@@ -141,8 +120,4 @@ extension UInt64 {
   func seeds(at offsets: some Sequence<Int>) -> [UInt64] {
     offsets.map { (self + UInt64($0)) % SeedRange.limit }
   }
-}
-
-extension Result {
-  fileprivate var error: Failure? { if case .failure(let error) = self { error } else { nil } }
 }

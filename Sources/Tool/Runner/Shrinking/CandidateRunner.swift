@@ -83,7 +83,7 @@ struct CandidateRunner {
       ? scenarioCase.scenario.keptFaults
       : FaultReliance(
         of: property, in: scenario, drawnFrom: scenarioCase, .init(seed: seed, crypto: .ideal),
-        rerunner)?
+        rerunner.executor)?
         .faults(among: scenario.faultItems) ?? []
     return run.withOwnSchedule
   }

@@ -226,11 +226,12 @@ package struct CounterexampleExporter {
   {
     var request = RunRequest(seed: CheckOutcome.seed, crypto: .ideal, captured: 1..<UInt64.max)
     request.schedule = schedule
-    do { return try system.run(scenario, request) } catch {
-      switch error {
-      case .schedule(let error): throw failure("step \(error.step + 1) \(error.reason)")
-      case .child(let failure): throw .trap(failure)
-      }
+    // The steps are those of a search, which has met no trap.
+    switch Executor(system, subject: "a counterexample").attempt(scenario, request) {
+    case .success(let outcome): return outcome
+    case .failure(.schedule(let error)): throw failure("step \(error.step + 1) \(error.reason)")
+    case .failure(.child(let failure)): throw .trap(failure)
+    case .failure(.trap), .failure(.stopped): throw failure("a node traps")
     }
   }
 

@@ -19,6 +19,9 @@ public struct ShrinkOptions: Sendable {
   /// Asked before each candidate. If it returns true, the smallest run so far is the result.
   public var isStopped: @Sendable () -> Bool = { Interrupt.isRequested }
 
+  /// Ends shrinking, even within a candidate.
+  package var deadline = Deadline()
+
   public init(property: String? = nil, budget: Int = 6_000, crypto: CryptoMode? = nil) {
     self.property = property
     self.budget = budget
@@ -89,7 +92,7 @@ extension ScenarioRunner {
     summary.specTexts = input.specTexts
     summary.faultScope = shrinker.best.scenario.faultScope
     do {
-      try replay(scenario.text, seed: shrinker.best.seed, of: input, showing: first.symptom)
+      try Triage(of: input).replay(scenario.text, seed: shrinker.best.seed, showing: first.symptom)
     } catch {
       summary.replayFailure = error.reason
     }
@@ -105,19 +108,23 @@ extension ScenarioRunner {
       -> (FailingRun, Rerunner)?
     {
       var rerunner = Rerunner(
-        input.plainSystem(of: scenarioCase.scenario),
-        label: "shrinking \(input.reference) for \(property)")
+        Executor(
+          input.plainSystem(of: scenarioCase.scenario),
+          subject: "shrinking \(input.reference) for \(property)"))
+      rerunner.cutsRunShort = nil
       rerunner.maxRuns = options.budget
       rerunner.advance = {
         candidates += 1
         progress?(candidates, UInt64(clamping: options.budget))
       }
       rerunner.isStopped = { [host = input.host] in
-        options.isStopped() || host?.failure?.isHangOrNondeterminism == true
+        options.isStopped() || options.deadline.hasPassed
+          || host?.failure?.isHangOrNondeterminism == true
       }
       let run = CandidateRunner.originalRun(
         of: scenarioCase, seed: seed, crypto: input.crypto, failing: property, as: verdict,
         until: time, &rerunner)
+      rerunner.cutsRunShort = { options.deadline.hasPassed }
       return run.map { ($0, rerunner) }
     }
     // With a named property, the run can stop at the violation. The whole run may be far longer.
@@ -142,7 +149,7 @@ extension LoadedScenario {
     if seeds.count == 1 { return nil }
     var found: UInt64?
     let sweep = SeedSweep(
-      run: makeSeedRunner(scenarioCase), crypto: cryptoMode(of: scenarioCase.scenario),
+      scenarioCase, of: self,
       seeds: seeds, jobs: processorCount, failFast: 1)
     let traps = try? sweep.runSeeds { record in
       let fails = record.properties.contains {

@@ -32,12 +32,8 @@ struct CanaryCheck {
     var aggregator = CaseAggregator(canary.scenarioCase, system, keepsEverySeed: false)
     var caught: (seed: UInt64, property: String)?
     let settings = canary.values.map { Setting(key: $0.name, value: $0.value) }
-    let replay = input.replayCommand(scenarioCase, seed: nil, with: settings)
     let sweep = SeedSweep(
-      run: SeedRunner(
-        system: system, scenarioCase: canary.scenarioCase, path: input.path, replay: replay),
-      crypto: input.cryptoMode(of: canary.scenarioCase.scenario),
-      seeds: canary.seeds, jobs: jobs, failFast: 1)
+      canary.scenarioCase, of: input, with: settings, seeds: canary.seeds, jobs: jobs, failFast: 1)
     func catches(_ record: RunRecord) -> Bool {
       guard aggregator.addRun(record),
         let property = violatedProperty(record, canary, aggregator.expectations)

@@ -5,8 +5,6 @@ import NocturneOutcomes
 extension LoadedScenario {
   /// What so many seeds of a case must exercise.
   package func demands(on runs: Int, of scenario: Scenario) -> CaseDemands {
-    // The test of a saved failure has its own account, of all its seeds.
-    if furtherSeeds != nil { return CaseDemands() }
     if let bug { return scenario.demands(ofTestFor: bug) }
     // One seed out of many only repeats a run.
     let isWhole = runs >= max(seeds.count, min(scenario.seeds.count, 2))

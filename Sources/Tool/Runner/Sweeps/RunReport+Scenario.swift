@@ -44,7 +44,9 @@ extension CaseAggregator {
 }
 
 extension RunReport {
-  package init(_ input: LoadedScenario, _ seeds: SeedRange, _ cases: [CaseReport]) {
+  package init(
+    _ input: LoadedScenario, _ seeds: SeedRange, _ cases: [CaseReport], retest: RetestResult? = nil
+  ) {
     let scenario = input.cases[0].scenario
     let variants = input.cases.map(\.scenario.variant.text).withoutDuplicates
     self.init(
@@ -52,7 +54,7 @@ extension RunReport {
       variant: variants.joined(separator: ", "), crypto: input.cryptoMode(of: scenario).rawValue,
       seeds: seeds, cases: cases)
     about = scenario.about
-    furtherSeeds = input.furtherSeeds
+    furtherSeeds = retest?.furtherSeeds
     settings = input.settings.filter { $0.key != "variant" }.map(\.argument)
     for item in cases { addScalingPoints(of: item, input) }
   }

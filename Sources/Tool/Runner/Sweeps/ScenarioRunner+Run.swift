@@ -57,8 +57,9 @@ extension ScenarioRunner {
       scenario, caseName, seeds, overrides, options.crypto, checksSpecs: options.checksSpecs)
     let input = try load(selection, command: "run")
     let jobs = ScenarioSweep(input, options).jobs
-    let chosen = seeds == nil ? input.retested(among: nil, jobs: jobs, auditor: nil) : input
-    var sweep = ScenarioSweep(chosen, options)
+    let (chosen, retest) =
+      seeds == nil ? input.retested(among: nil, jobs: jobs, auditor: nil) : (input, nil)
+    var sweep = ScenarioSweep(chosen, options, retest: retest)
     sweep.sample = RunSample(of: chosen, usesSecondProcess: false)
     if let progress {
       let thousandths = Mutex<UInt64>(0)
@@ -69,8 +70,11 @@ extension ScenarioRunner {
         }
       }
     }
-    let report = try sweep.runAllCases()
+    var report = try sweep.runAllCases()
+    let recordings = Recordings(of: chosen)
+    recordings.drawsPage = !report.isMet
+    try recordings.explain(&report, includesExpected: options.explainsExpectedViolations)
     if report.isMet { return report }
-    throw UnmetExpectations(report: report, whiteboard: input.failurePage(of: report)?.whiteboard)
+    throw UnmetExpectations(report: report, whiteboard: recordings.page(of: report)?.whiteboard)
   }
 }

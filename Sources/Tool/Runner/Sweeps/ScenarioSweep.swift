@@ -7,13 +7,14 @@ import NocturneReporting
 package struct ScenarioSweep {
   private let input: LoadedScenario
   private let options: RunOptions
+  private let retest: RetestResult?
   package let jobs: Int
   /// Receives increments of progress from any thread, in thousandths of a run.
   package var onProgress: (@Sendable (UInt64) -> Void)?
   /// Receives the record of each seed, in order.
   package var onRecord: (ScenarioCase, RunRecord) -> Void = { _, _ in }
-  /// Whether every violation gets its whole causal history, and not only the first a short one.
-  package var explainsInFull = false
+  /// Keeps the records of failing seeds, so that they need not run again.
+  package var recordings: Recordings?
   /// Receives the index and the report of each finished case.
   package var onCase: (Int, CaseReport) throws(RunFailure) -> Void = { _, _ in }
   /// Tests the finished runs for determinism, and records the result in the report.
@@ -21,7 +22,8 @@ package struct ScenarioSweep {
   /// Repeats some of the runs in another order, which also shows a global that links them.
   package var sample: RunSample?
 
-  package init(_ input: LoadedScenario, _ options: RunOptions) {
+  package init(_ input: LoadedScenario, _ options: RunOptions, retest: RetestResult? = nil) {
+    self.retest = retest
     self.input = input
     self.options = options
     jobs = min(max(options.jobs ?? processorCount, 1), 1_024)
@@ -36,15 +38,12 @@ package struct ScenarioSweep {
 
   /// Runs the scenario. If shards have already run its seeds, pass their totals, one per case.
   package func runAllCases(shardTotals: [CaseTotals]? = nil) throws(RunFailure) -> RunReport {
-    var report = RunReport(input, seeds, [])
+    var report = RunReport(input, seeds, [], retest: retest)
     for (index, scenarioCase) in input.cases.enumerated() {
       let sum =
         if let shardTotals { shardTotals[index] } else { try runSeeds(seeds, of: scenarioCase) }
       var item = self.makeCaseReport(of: scenarioCase, sum)
       item.position = input.caseNames.firstIndex(of: scenarioCase.name) ?? 0
-      try input.addCausalHistories(
-        scenarioCase, &item, includesExpected: options.explainsExpectedViolations,
-        isLong: explainsInFull)
       report.cases.append(item)
       if Interrupt.isRequested { break }
       report.addScalingPoints(of: item, input)
@@ -58,7 +57,7 @@ package struct ScenarioSweep {
     try sample?.repeatRuns(of: &report)
     report.isInterrupted = Interrupt.isRequested
     report.gaps = input.endChildren()
-    if report.isMet { report.gaps += input.doubts }
+    if report.isMet { report.gaps += retest?.doubts ?? [] }
     return markingIncompleteCases(report)
   }
 
@@ -68,7 +67,7 @@ package struct ScenarioSweep {
     -> CaseTotals
   {
     let sweep = SeedSweep(
-      run: input.makeSeedRunner(scenarioCase), crypto: input.cryptoMode(of: scenarioCase.scenario),
+      scenarioCase, of: input,
       seeds: range, jobs: jobs, failFast: options.failFast, progress: onProgress)
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed)
@@ -77,7 +76,9 @@ package struct ScenarioSweep {
       if record.seed == seeds.first { first = record }
       onRecord(scenarioCase, record)
       sample?.add(record, of: scenarioCase)
-      return aggregator.addRun(record)
+      let hasFailed = aggregator.addRun(record)
+      if hasFailed { recordings?.keep(record, of: scenarioCase) }
+      return hasFailed
     }
     for trap in traps { aggregator.totals.add(trap, after: sweep.record(before: trap)) }
     if input.isIdealByDefault, let first, !Interrupt.isRequested {
@@ -90,10 +91,11 @@ package struct ScenarioSweep {
 
   /// Compares the results of a case with its expectations.
   package func makeCaseReport(of scenarioCase: ScenarioCase, _ sum: CaseTotals) -> CaseReport {
+    // The test of a saved failure has its own account, of all its seeds.
+    let demands = retest == nil ? input.demands(on: sum.runs, of: scenarioCase.scenario) : .init()
     var aggregator = CaseAggregator(
       scenarioCase, input.system(of: scenarioCase.scenario), keepsEverySeed: options.keepsEverySeed,
-      demands: input.demands(on: sum.runs, of: scenarioCase.scenario),
-      excusesAll: input.showsOnlyKnownBugs)
+      demands: demands, excusesAll: retest?.showsOnlyKnownBugs == true)
     aggregator.totals = sum
     return aggregator.makeReport { input.replayCommand(scenarioCase, seed: $0) }
   }

@@ -6,8 +6,10 @@ import Synchronization
 
 /// Runs a range of seeds in parallel. The results do not depend on the number of threads.
 package struct SeedSweep: Sendable {
-  let run: SeedRunner
-  let crypto: CryptoMode
+  private let executor: Executor
+  private let scenarioCase: ScenarioCase
+  private let path: String
+  private let crypto: CryptoMode
   let seeds: SeedRange
   /// The number of threads.
   let jobs: Int
@@ -17,12 +19,16 @@ package struct SeedSweep: Sendable {
   /// Receives increments of progress, in thousandths of a run.
   var progress: (@Sendable (UInt64) -> Void)?
 
+  /// `overrides` are those that the case has besides the ones of the command line.
   package init(
-    run: SeedRunner, crypto: CryptoMode, seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
+    _ scenarioCase: ScenarioCase, of input: LoadedScenario, with overrides: [Setting] = [],
+    seeds: SeedRange, jobs: Int, failFast: UInt64? = nil,
     progress: (@Sendable (UInt64) -> Void)? = nil
   ) {
-    self.run = run
-    self.crypto = crypto
+    executor = input.executor(for: scenarioCase, with: overrides)
+    self.scenarioCase = scenarioCase
+    path = input.path
+    crypto = input.cryptoMode(of: scenarioCase.scenario)
     self.seeds = seeds
     self.jobs = jobs
     self.failFast = failFast
@@ -53,7 +59,8 @@ package struct SeedSweep: Sendable {
         if let record = try result.get() {
           if !record.isSpoiledByInterrupt, body(record) { failures += 1 }
         } else {
-          traps.append(run.locateTrap(seed: seeds.first + ran, crypto: crypto))
+          let request = RunRequest(seed: seeds.first + ran, crypto: crypto)
+          traps.append(try executor.locateTrap(in: scenarioCase, request))
           failures += 1
         }
         if failures >= failFast ?? .max || traps.count >= Self.maxTraps { return traps }
@@ -63,28 +70,32 @@ package struct SeedSweep: Sendable {
     return traps
   }
 
+  /// Returns the part of a seed that came before its trap; nil if it has none.
+  func record(before trap: RuntimeFailure) -> RunRecord? {
+    if Interrupt.isRequested { return nil }
+    let request = RunRequest(seed: trap.seed, crypto: crypto)
+    return executor.outcome(of: scenarioCase, request, before: trap)?.record
+  }
+
   /// Runs `size` seeds in parallel. A seed that traps has a nil record, and one that Ctrl-C has
   /// left behind has no result.
   private func runChunk(from first: UInt64, _ size: Int) -> [Result<RunRecord?, RunFailure>?] {
-    Traps.detectTrapsInForks(count: size, jobs: jobs) { index in
-      _ = try? run.runUnlessKnownToTrap(
-        request: RunRequest(seed: first + UInt64(index), crypto: crypto))
-    }
     let hasFailed = Atomic(false)
-    return parallelMap(count: size, jobs: jobs) {
+    return executor.inParallel(count: size, jobs: jobs) {
       Interrupt.isRequested || hasFailed.load(ordering: .relaxed)
-    } _: { index in
+    } _: { executor, index, isProbe in
       var request = RunRequest(seed: first + UInt64(index), crypto: crypto)
       let done = Atomic<UInt64>(0)
-      let thousandth = max(run.scenarioCase.scenario.duration.microseconds / 1_000, 1)
+      let thousandth = max(scenarioCase.scenario.duration.microseconds / 1_000, 1)
       let reach: @Sendable (Ticks) -> Void = { time in
         let share = min(time.microseconds / thousandth, 1_000)
+        if isProbe { return }
         progress?(share - done.exchange(share, ordering: .relaxed))
       }
       request.progress = reach
       defer { reach(.never) }
       let result = Result { () throws(RunFailure) in
-        try run.runUnlessKnownToTrap(request: request)?.record
+        try executor.run(scenarioCase, request, path: path)?.record
       }
       if case .failure = result { hasFailed.store(true, ordering: .relaxed) }
       return result

@@ -4,61 +4,6 @@ import NocturneOutcomes
 import NocturneReporting
 import NocturneRunner
 
-/// One machine's share of a seed sweep.
-@Canonical
-struct Shard: Canonical {
-  /// The value of `--shard`.
-  @Canonical
-  struct Part: Canonical {
-    /// In `1...count`.
-    var number: Int
-    var count: Int
-
-    var isInRange: Bool { 1 <= number && number <= count && count <= 1_000_000 }
-    var text: String { "\(number)/\(count)" }
-    /// The name of its folder.
-    var name: String { "shard-\(number)-of-\(count)" }
-  }
-
-  var part: Part
-  /// The digest of the code that made the results.
-  var code = ""
-  /// The results, by case.
-  var sums: [CaseTotals] = []
-  /// Whether it has ended early. Its violations stand, but `merge` needs all its seeds.
-  var isStopped = false
-  /// The command that repeats the first failure of a stopped shard.
-  var replay: String?
-  /// The summary of its first failure that no other shard can undo.
-  var failure: String?
-
-  /// The exit code of its own runs.
-  var exit: ExitCode {
-    sums.flatMap(\.traps).compactMap(\.child).reduce(failure == nil ? .met : .unmet) {
-      $0.combined(with: ExitCode($1))
-    }
-  }
-
-  /// This shard's seeds for a case. The assignment rotates by case, to balance the load.
-  func assignedSeeds(of seeds: SeedRange, case index: Int) -> SeedRange? {
-    seeds.shard((part.number + index) % part.count, of: part.count)
-  }
-
-  /// Whether the shard has exactly its planned seeds. Only traps may end a case early.
-  func matchesPlan(_ plan: RunPlan) -> Bool {
-    part.isInRange && sums.count == plan.caseCount
-      && sums.enumerated().allSatisfy { index, sum in
-        if isStopped { return true }
-        let seeds = sum.coveredSeeds
-        guard let part = assignedSeeds(of: plan.outline.seeds, case: index) else {
-          return seeds.isEmpty
-        }
-        return (part.first...part.last).starts(with: seeds)
-          && (seeds.count == part.count || !sum.traps.isEmpty)
-      }
-  }
-}
-
 extension Shard.Part {
   /// Parses the value of `--shard`, such as `3/16`.
   init(parsing text: String, _ arguments: ParsedArguments) throws(RunFailure) {

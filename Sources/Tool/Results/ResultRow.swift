@@ -4,15 +4,15 @@ import NocturneOutcomes
 import NocturneReporting
 
 /// One row of `results list`: a result, a damaged result, or unfinished work.
-struct ResultRow {
+package struct ResultRow {
   /// The path below the folder of results.
-  let path: String
-  let exit: ExitCode
+  package let path: String
+  package let exit: ExitCode
   /// The word for a result that cannot be read.
   private(set) var obstacle: String?
-  private(set) var seeds: UInt64?
+  package private(set) var seeds: UInt64?
   /// The names of the violated properties, joined by spaces.
-  private(set) var violated: String?
+  package private(set) var violated: String?
 
   /// The fields of `result.json` that a row shows, for `run`, `check` and `spec check`.
   private struct Document: Decodable {
@@ -27,13 +27,13 @@ struct ResultRow {
   }
 
   /// The rows of a folder, sorted by path.
-  static func all(below root: String, _ console: any Console) -> [ResultRow] {
+  package static func all(below root: String, _ note: (String) -> Void) -> [ResultRow] {
     func relative(_ path: String) -> String { String(path.trimmingPrefix(root).drop { $0 == "/" }) }
-    let tree = ResultTree(root, console)
+    let tree = ResultTree(root, note)
     var rows: [String: ResultRow] = [:]
     for entry in tree.entries.withoutMergedShards {
       if entry.isPlan { continue }
-      if entry.isUnreadable { console.writeErrorLine("warning: " + entry.problem) }
+      if entry.isUnreadable { note("warning: " + entry.problem) }
       rows[entry.path] = row(of: entry, path: relative(entry.path))
     }
     for gap in tree.gaps {
@@ -67,7 +67,7 @@ struct ResultRow {
     }
   }
 
-  static func text(of rows: [ResultRow]) -> String {
+  package static func text(of rows: [ResultRow]) -> String {
     if rows.isEmpty { return "path  met  seeds  violated\n" }
     let columns: [Table.Column<ResultRow>] = [
       .left("path") { $0.path },
@@ -78,5 +78,5 @@ struct ResultRow {
     return [Block.lines(Table(rows, columns).renderLines(indent: 0))].text
   }
 
-  var json: JSONObject { ["path": path, "met": met, "seeds": seeds, "violated": violated] }
+  package var json: JSONObject { ["path": path, "met": met, "seeds": seeds, "violated": violated] }
 }

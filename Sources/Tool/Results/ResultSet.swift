@@ -5,15 +5,15 @@ import NocturneReporting
 import NocturneRunner
 
 /// All results under the operands of `report`.
-struct ResultSet {
-  let name: String
-  private(set) var runs: [ResultTree.MergedRun] = []
-  let document: ResultsDocument
+package struct ResultSet {
+  package let name: String
+  package private(set) var runs: [ResultTree.MergedRun] = []
+  package let document: ResultsDocument
   /// The versions that have written the runs.
-  private(set) var versions: [String] = []
+  package private(set) var versions: [String] = []
 
   /// - Throws: If an operand has no result, or if none of the results can be read.
-  init(_ roots: [String], _ console: any Console) throws(RunFailure) {
+  package init(_ roots: [String], _ note: (String) -> Void) throws(RunFailure) {
     name = roots.joined(separator: " ")
     var others: [StoredResult] = []
     for root in roots {
@@ -21,7 +21,7 @@ struct ResultSet {
       if FileSystem.kind(of: root) == nil, FileSystem.isLink(folder) {
         throw .damagedResultError(folder)
       }
-      let tree = ResultTree(folder, console)
+      let tree = ResultTree(folder, note)
       if roots.count == 1, let named = tree.entries.first(where: { $0.isNamed(by: root) }),
         named.isUnreadable
       {
@@ -31,22 +31,22 @@ struct ResultSet {
         throw .storedResultError(
           root, "there is no result here", hint: "name a folder such as results/<scenario>")
       }
-      for run in tree.mergedRuns(console) { run.add(to: &runs) }
+      for run in tree.mergedRuns(note) { run.add(to: &runs) }
       others += tree.entries
       others += UnfinishedCommand.all(
         beside: folder, references: tree.entries.compactMap(\.record?.plan.source.reference))
     }
     let unreadable = others.filter(\.isUnreadable)
     if let first = unreadable.first, others.allSatisfy({ $0.isUnreadable || $0.isPlan }) {
-      for entry in unreadable.dropFirst() { console.writeErrorLine("warning: " + entry.problem) }
+      for entry in unreadable.dropFirst() { note("warning: " + entry.problem) }
       throw first.error
     }
-    for entry in unreadable { console.writeErrorLine("warning: \(entry.problem)") }
+    for entry in unreadable { note("warning: \(entry.problem)") }
     let notes = others.filter { !$0.isUnreadable }.compactMap(\.note).withoutDuplicates
-    for note in notes { console.writeErrorLine("note: " + note) }
+    for each in notes { note("note: " + each) }
     versions = others.filter { $0.report != nil }.compactMap(\.version).withoutDuplicates
     for run in runs where run.missingCaseCount > 0 && run.report.isComplete {
-      console.writeErrorLine(
+      note(
         "note: only \(run.report.cases.count) of the \(run.plan.caseCount) cases of '\(run.report.scenario)' were named"
       )
     }
@@ -66,14 +66,14 @@ struct ResultSet {
   }
 
   /// The exit code of the worst result.
-  var exit: ExitCode { ExitCode(rawValue: document.results[0].exit) ?? .internalFault }
+  package var exit: ExitCode { ExitCode(rawValue: document.results[0].exit) ?? .internalFault }
 
   private static func folder(of operand: String) -> String {
     // `results/<scenario>/*` matches a plan file too.
     if [RunPlan.suffix, UnfinishedCommand.suffix].contains(where: operand.hasSuffix) {
       return Path.join(Path.parent(of: operand), ".")
     }
-    let named = Path.join(ParsedArguments.defaultResultsFolder, FileName.percentEncoded(operand))
+    let named = Path.join(ResultPath.configuredRoot, FileName.percentEncoded(operand))
     let isName = FileSystem.kind(of: operand) == nil && FileSystem.kind(of: named) == .folder
     return isName ? named : operand
   }
@@ -115,7 +115,7 @@ extension StoredResult {
   }
 
   /// Says in one line why it ``isUnreadable``.
-  var problem: String {
+  package var problem: String {
     let reason = version.map { "Nocturne \($0) wrote it in another format" }
     return "'\(path)' cannot be read: "
       + (reason ?? (FileSystem.isLink(path) ? "it is a link" : "it is damaged"))
@@ -137,12 +137,12 @@ extension StoredResult {
 
   private static let unmerged = "the shards are not merged"
 
-  var isShard: Bool {
+  package var isShard: Bool {
     if case .shard? = record?.content { true } else { hunt?.record.part != nil }
   }
 
   /// The exit code of its command. A shard never passes, because only `merge` gives the verdicts.
-  var exit: ExitCode {
+  package var exit: ExitCode {
     struct Status: Decodable { let exit: Int32 }
     if isUnreadable {
       return decodeResult(as: Status.self)?.exit == ExitCode.unmet.rawValue ? .unmet : .inconclusive

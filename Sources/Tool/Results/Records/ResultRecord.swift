@@ -4,9 +4,9 @@ import NocturneReporting
 
 /// The content of `record.bin` or a plan file. It includes the plan, so it is self-contained.
 @Canonical
-struct ResultRecord: Canonical {
+package struct ResultRecord: Canonical {
   @Canonical
-  enum Content: Canonical {
+  package enum Content: Canonical {
     /// The planned cases. Once the run has ended, also the digests of the records that it wrote.
     case plan(cases: [String], results: [String]?)
     /// The report of one case.
@@ -16,28 +16,33 @@ struct ResultRecord: Canonical {
   }
 
   /// What a file has turned out to be.
-  enum Reading {
+  package enum Reading {
     case record(ResultRecord, version: String)
     /// A format that is later than this program, or from a build between two releases.
     case unknownFormat(version: String)
     case damaged
   }
 
-  var content: Content
-  var plan: RunPlan
+  package var content: Content
+  package var plan: RunPlan
 
   private static let checksumLength = 32
 
+  package init(content: Content, plan: RunPlan) {
+    self.content = content
+    self.plan = plan
+  }
+
   /// A line with the format and the version, the record, and a checksum. Every later format must
   /// keep that line and that checksum.
-  var bytes: [UInt8] {
+  package var bytes: [UInt8] {
     let head = "nocturne record \(RecordFormat.current) \(ProductVersion.text)\n"
     let bytes = Array(head.utf8) + canonicalBytes
     return bytes + Hashing.blake2b(bytes).bytes
   }
 
   /// Reads a file of this version or of an earlier release.
-  static func read(_ bytes: [UInt8]) -> Reading {
+  package static func read(_ bytes: [UInt8]) -> Reading {
     let line = bytes.prefix(80).prefix { $0 != UInt8(ascii: "\n") }
     let pattern = /nocturne record (\d{1,4})(?: ([0-9A-Za-z.+-]+))?/
     guard let head = String(decoding: line, as: UTF8.self).wholeMatch(of: pattern) else {

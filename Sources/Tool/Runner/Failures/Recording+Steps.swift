@@ -3,80 +3,13 @@ import NocturneOutcomes
 import NocturneReporting
 import NocturneSimulation
 
-extension LoadedScenario {
-  /// The most steps on the page of `run`. Tracing is slow, and a failing run must end soon.
-  package static let maxQuickSteps = 300
+// Chooses the steps of a run that its page shows, and finds where a stall begins.
+extension Recording {
   /// The number of each node's last inputs of each type that show what it keeps doing in a stall.
-  private static let stepsOfHabit = 6
-  /// The number of steps after the end of progress that still belong to a stall's story.
-  private static let stepsAfterProgress: UInt64 = 40
-
-  /// Returns the page of the failure that a summary of this report shows; nil if there is none.
-  package func failurePage(of report: RunReport) -> FailurePage? {
-    guard let item = report.explainedCase, report.childFailure == nil, !report.isInterrupted,
-      let scenarioCase = cases.first(where: { $0.name == item.name })
-    else { return nil }
-    let isShrunk = scenarioCase.scenario.schedule != nil
-    return failurePage(
-      scenarioCase, item, maxSteps: isShrunk ? Whiteboard.maxEvents : Self.maxQuickSteps)
-  }
-
-  /// Returns the page of the case's most important violation or stall; nil if there is none, or if
-  /// it comes too late or does not repeat.
-  ///
-  /// Of a run with more than `maxSteps` steps, it keeps the last steps of the violation's causal
-  /// past, or those around the end of progress and at the end of the run.
-  package func failurePage(_ scenarioCase: ScenarioCase, _ item: CaseReport, maxSteps: Int)
-    -> FailurePage?
-  {
-    guard let property = item.mainFailure, let seed = property.firstSeed else { return nil }
-    var request = makeTraceRequest(scenarioCase, seed: seed, property.name)
-    request.cutsKnownHangsShort = true
-    let violation = property.result.violation
-    if violation != nil { request.goal = .knownViolation }
-    var stall = Stall(property.result)
-    request.findsLastNewFacts = stall != nil
-    guard let first = try? runUpToTrap(scenarioCase, request).outcome, let journal = first.journal,
-      first.record.properties.first?.result.violation?.step == violation?.step,
-      let scenario = try? scenarioCase.samplingRandomFields(seed: seed).scenario
-    else { return nil }
-    let name = hasSingleCase ? "" : ", case \(scenarioCase.name)"
-    let subject = "\(scenario.name)\(name), seed \(seed)"
-    if let run = first.narration {
-      let note =
-        "The replicas agree, so each step is one event. '--trace text' prints their messages."
-      return FailurePage(
-        property, of: item, subject: subject, events: run.events, omission: note,
-        violatingSteps: run.violatingSteps)
-    }
-    if request.keptEvents == nil {
-      var page = FailurePage(
-        property, of: item, subject: subject, events: first.captured, omission: "")
-      page.isLog = true
-      return page
-    }
-    let cast = Cast(scenario, system(of: scenario).variant(for: scenario).schema)
-    stall?.advance(in: first, until: violation?.microseconds)
-    stall?.divide(first, types: cast.messageTypes, stepsAfterProgress: Self.stepsAfterProgress)
-    stall?.down = Set(journal.nodesDown(after: violation?.step ?? .max).map(scenario.name))
-    var (kept, omission) = Self.keptEvents(of: journal, violation, stall, atMost: maxSteps)
-    request.keptEvents = kept
-    request.keepsValues = true
-    guard let events = try? runUpToTrap(scenarioCase, request).outcome.captured else { return nil }
-    if !omission.isEmpty {
-      omission = "The run has more than \(commas: maxSteps) steps, so this page keeps \(omission)."
-      if maxSteps < Self.maxTracedSteps { omission += " The page of 'replay' keeps more." }
-    }
-    var page = FailurePage(
-      property, of: item, subject: subject, events: events, omission: omission, stall: stall)
-    page.isShort = !omission.isEmpty && maxSteps < Self.maxTracedSteps
-    // In a shrunk run every step matters. Of another, only the end is likely to.
-    page.drawWhiteboard(cast, stall: stall, height: scenario.schedule == nil ? 20 : 34)
-    return page
-  }
+  private static let stepsOfHabit: Int = 6
 
   /// Chooses the events of a page, and says which they are unless they are all.
-  private static func keptEvents(
+  static func keptEvents(
     of journal: RunJournal, _ violation: Violation?, _ stall: Stall?, atMost count: Int
   ) -> (events: [UInt64], omission: String) {
     let end = violation?.step ?? journal.history.count
@@ -99,7 +32,7 @@ extension LoadedScenario {
 }
 
 extension Cast {
-  fileprivate init(_ scenario: Scenario, _ schema: SystemSchema) {
+  init(_ scenario: Scenario, _ schema: SystemSchema) {
     self.init()
     servers = scenario.serverNodes.map(scenario.name)
     byzantine = scenario.faultPlan.byzantine.map(scenario.name)
@@ -117,7 +50,7 @@ extension Cast {
 }
 
 extension RunJournal {
-  fileprivate func nodesDown(after event: UInt64) -> NodeSet {
+  func nodesDown(after event: UInt64) -> NodeSet {
     steps.prefix { $0.event <= event }.reduce(NodeSet()) { down, entry in
       switch entry.step.action {
       case .crash(let node): down.union([node])
@@ -130,7 +63,7 @@ extension RunJournal {
 
 extension Stall {
   /// - Parameter deadline: The time of the violation; nil if the wait lasts to the run's end.
-  fileprivate mutating func advance(in run: RunOutcome, until deadline: UInt64?) {
+  mutating func advance(in run: RunOutcome, until deadline: UInt64?) {
     let steps = run.journal?.steps ?? []
     func time(_ entry: RunJournal.Entry?) -> UInt64 { entry?.step.at?.microseconds ?? 0 }
     let start = time(steps.last { $0.event <= step })
@@ -142,7 +75,7 @@ extension Stall {
   }
 
   /// Divides the run into the story that leads to the stall, and a tail that shows how it goes on.
-  fileprivate mutating func divide(
+  mutating func divide(
     _ run: RunOutcome, types labels: [String], stepsAfterProgress: UInt64
   ) {
     let steps = run.journal?.steps ?? []

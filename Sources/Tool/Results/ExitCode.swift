@@ -27,7 +27,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   /// Ends the process with this code.
   public func exit() -> Never { nocturne_exit(rawValue) }
 
-  init(_ outcome: OverallResult) {
+  package init(_ outcome: OverallResult) {
     switch outcome {
     case .met: self = .met
     case .unmet: self = .unmet
@@ -35,7 +35,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     }
   }
 
-  init(_ failure: ChildFailure) {
+  package init(_ failure: ChildFailure) {
     switch failure.kind {
     case .exited: self = .unmet
     case .timedOut: self = .inconclusive
@@ -45,7 +45,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   }
 
   /// The status of a report. Runs that are not deterministic are an internal fault.
-  init(_ report: RunReport) {
+  package init(_ report: RunReport) {
     self = report.mismatches > 0 ? .internalFault : ExitCode(report.outcome)
     if let child = report.childFailure?.child { self = combined(with: ExitCode(child)) }
   }

@@ -6,27 +6,25 @@ import NocturneRunner
 ///
 /// A broken scenario, a program that does not start and a kill leave no result. Without this file,
 /// `report` would see only the other results, and pass.
-struct UnfinishedCommand {
+package struct UnfinishedCommand {
   static let suffix = ".unfinished"
 
   private let command: String
   private let operands: String
   private let path: String
 
-  /// Returns nil if the command leaves no results, or if a link is in the file's place.
-  init?(_ arguments: ParsedArguments) {
+  /// Returns nil if a link is in the file's place, or if no operand exists.
+  package init?(_ command: String, operands words: [String], below root: String) {
     // No later command would replace the file of a mistyped name.
-    let found = arguments.operands.filter {
+    let found = words.filter {
       FileSystem.kind(of: $0) != nil || ScenarioLocator.resolvePath($0) != nil
     }
-    guard [.run, .hunt, .check, .capacity, .merge].contains(arguments.command), !found.isEmpty,
-      ![Option.emit, .explore, .graph].contains(where: arguments.has)
-    else { return nil }
-    command = arguments.command.rawValue
+    if found.isEmpty { return nil }
+    self.command = command
     operands = found.joined(separator: " ")
     let parts = found.flatMap { $0.split(separator: "/") }.filter { $0 != "." }.map(String.init)
     let name = FileName.percentEncoded(([command] + parts).joined(separator: ","))
-    guard let path = try? arguments.resultPath(name + Self.suffix) else { return nil }
+    guard let path = try? ResultPath.resolve(name + Self.suffix, below: root) else { return nil }
     self.path = path
   }
 
@@ -45,12 +43,12 @@ struct UnfinishedCommand {
     }
   }
 
-  func begin() { write(beginning) }
+  package func begin() { write(beginning) }
 
   /// Records an error, which stays until the same command runs on the same files again.
-  func fail(_ error: String, _ exit: ExitCode) { write(text(exit, error.firstLine)) }
+  package func fail(_ error: String, _ exit: ExitCode) { write(text(exit, error.firstLine)) }
 
-  func end() {
+  package func end() {
     if StoredResult(path).resultJSON == beginning { try? FileSystem.remove(path) }
   }
 

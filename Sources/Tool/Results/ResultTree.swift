@@ -5,27 +5,27 @@ import NocturneOutcomes
 import NocturneRunner
 
 /// The results under one folder, compared with the planned cases to detect missing results.
-struct ResultTree {
+package struct ResultTree {
   /// The merged results of one `run` command. `path` is the folder of one of its cases.
-  struct MergedRun {
-    var report: RunReport
-    var plan: RunPlan
-    let path: String
-    fileprivate(set) var digest: String?
+  package struct MergedRun {
+    package var report: RunReport
+    package var plan: RunPlan
+    package let path: String
+    package fileprivate(set) var digest: String?
   }
 
   private let root: String
   /// The entries, without the results that a later run has replaced.
-  private(set) var entries: [StoredResult]
+  package private(set) var entries: [StoredResult]
   /// A placeholder for each plan that is unfinished or lacks results.
-  private(set) var gaps: [MergedRun] = []
+  package private(set) var gaps: [MergedRun] = []
   /// The stored results, one element per case.
   private var cases: [MergedRun]
   private var replaced: Set<String> = []
   /// The digests of all results that are listed in a plan file.
   private var listed: Set<String> = []
 
-  init(_ root: String, _ console: any Console) {
+  package init(_ root: String, _ note: (String) -> Void) {
     self.root = root
     let stored = StoredResult.loadAll(below: root)
     entries = stored.map { $0.comparingPlan(with: stored) }
@@ -54,7 +54,7 @@ struct ResultTree {
     entries = entries.filter { !replaced.contains($0.path) }
     cases = cases.filter { !replaced.contains($0.path) }
     if let first = replaced.min() {
-      console.writeErrorLine(
+      note(
         "note: a later run replaced \(replaced.count) of the results, such as '\(first)'")
     }
     if gaps.isEmpty { recordMissingCases() }
@@ -103,7 +103,7 @@ struct ResultTree {
   }
 
   /// Merges the cases and gaps of each `run` command.
-  func mergedRuns(_ console: any Console) -> [MergedRun] {
+  func mergedRuns(_ note: (String) -> Void) -> [MergedRun] {
     let casesByName = Dictionary(grouping: cases) { $0.report.cases[0].name }
     var runs: [MergedRun] = []
     for part in cases
@@ -111,7 +111,7 @@ struct ResultTree {
       part.add(to: &runs)
     }
     for gap in gaps {
-      console.writeErrorLine("note: '\(gap.path)' is \(gap.report.conclusion)")
+      note("note: '\(gap.path)' is \(gap.report.conclusion)")
       gap.add(to: &runs)
     }
     return runs
@@ -119,7 +119,7 @@ struct ResultTree {
 }
 
 extension ResultTree.MergedRun {
-  var missingCaseCount: Int { plan.caseCount - report.cases.count }
+  package var missingCaseCount: Int { plan.caseCount - report.cases.count }
 
   fileprivate var folderKey: [String] { plan.folderKey(report.seeds) }
   /// Whether this is the separate folder of a sweep's failing seed.
@@ -137,7 +137,7 @@ extension ResultTree.MergedRun {
   }
 
   /// Merges this run into the matching element of `runs`, or appends it.
-  func add(to runs: inout [Self]) {
+  package func add(to runs: inout [Self]) {
     let index = runs.firstIndex { known in
       known.plan.identity == plan.identity && known.report.seeds == report.seeds
         && known.plan.source.crypto == plan.source.crypto

@@ -5,17 +5,17 @@ import NocturneRunner
 
 /// The cases and seeds that one `run` command must execute for a scenario.
 @Canonical
-struct RunPlan: Canonical {
-  static let suffix = ".plan.bin"
+package struct RunPlan: Canonical {
+  package static let suffix = ".plan.bin"
 
-  var source: ScenarioSource
+  package var source: ScenarioSource
   /// The report before any case has run: names, digest and seeds.
-  var outline: RunReport
-  var caseCount: Int
+  package var outline: RunReport
+  package var caseCount: Int
 
-  init(_ input: LoadedScenario) {
+  package init(_ input: LoadedScenario, retest: RetestResult? = nil) {
     source = input.source
-    outline = RunReport(input, input.seeds, [])
+    outline = RunReport(input, input.seeds, [], retest: retest)
     caseCount = input.cases.count
   }
 
@@ -25,12 +25,12 @@ struct RunPlan: Canonical {
   private var isRetest: Bool { outline.furtherSeeds != nil }
 
   /// Whether the same command has made both plans, so that the later run replaces the earlier.
-  func repeats(_ other: Self) -> Bool {
+  package func repeats(_ other: Self) -> Bool {
     isRetest ? other.name == name : !other.isRetest && other.command == command
   }
 
   /// A key that is equal if two plans give the same run for each case and seed.
-  var identity: [String] {
+  package var identity: [String] {
     // Ignore the latency table's path: the scenario's digest already covers its content.
     [outline.scenario, outline.scenarioDigest] + specMark
       + source.settings.filter { $0.key != "regions.table" }.map(\.argument)
@@ -43,7 +43,7 @@ struct RunPlan: Canonical {
   }
 
   /// A file name that stays the same when the scenario's text is edited.
-  var name: String {
+  package var name: String {
     let seeds = isRetest ? "retest" : "\(outline.seeds.first)-\(outline.seeds.last)"
     let parts =
       [source.caseName, seeds, source.crypto.map { "crypto=\($0)" }].compactMap(\.self) + specMark
@@ -51,7 +51,7 @@ struct RunPlan: Canonical {
   }
 
   /// The command line that executes this plan.
-  var command: [String] {
+  package var command: [String] {
     CommandLineText.recordedCommand(source.runArguments(outline.seeds))
   }
 }

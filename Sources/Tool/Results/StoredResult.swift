@@ -11,27 +11,27 @@ import NocturneRunner
 #endif
 
 /// A result folder, a plan file or an `UnfinishedCommand`, read from disk. It is untrusted.
-struct StoredResult {
-  let path: String
+package struct StoredResult {
+  package let path: String
   /// Whether the files match the checksum in `run.txt`.
   private var isSealed = false
   /// Nil unless `run` or `hunt` has written a record, and it is undamaged.
-  private(set) var record: ResultRecord?
+  package private(set) var record: ResultRecord?
   /// The digest of the record's file; nil without one.
-  private(set) var digest: String?
+  package private(set) var digest: String?
 
   /// The version that has written it; nil if it is damaged.
-  private(set) var version: String?
+  package private(set) var version: String?
 
   /// Whether it is damaged, or in a format that this version does not know.
-  var isUnreadable: Bool { version == nil || hasUnknownFormat }
+  package var isUnreadable: Bool { version == nil || hasUnknownFormat }
   private var hasUnknownFormat = false
 
   /// The version that has written it, unless that is this one.
-  var otherVersion: String? { version == ProductVersion.text ? nil : version }
+  package var otherVersion: String? { version == ProductVersion.text ? nil : version }
 
   /// Says why it ``isUnreadable``.
-  var error: RunFailure {
+  package var error: RunFailure {
     guard let version else { return .damagedResultError(path) }
     return .otherVersionError(
       path, "Nocturne \(version) wrote this result, in a format that this version cannot read",
@@ -41,7 +41,7 @@ struct StoredResult {
   /// Throws if another version has written it, because its runs may differ from today's.
   ///
   /// - Parameter work: What the command would do, such as `merge this shard`.
-  func requireOwnVersion(to work: String, otherwise: String) throws(RunFailure) {
+  package func requireOwnVersion(to work: String, otherwise: String) throws(RunFailure) {
     guard let version = otherVersion else { return }
     throw .otherVersionError(
       path, "only Nocturne \(version) can \(work), because that version has written it",
@@ -49,12 +49,12 @@ struct StoredResult {
   }
 
   /// The result of one case of `run`; nil for a plan, a shard or a result of `check`.
-  var report: RunReport? {
+  package var report: RunReport? {
     if case .result(let report)? = record?.content { report } else { nil }
   }
 
   /// Reads a folder or a plan's file. Links in it are not followed.
-  init(_ path: String) {
+  package init(_ path: String) {
     self.path = path
     var bytes: [UInt8]?
     if FileSystem.kind(of: path) == .folder {
@@ -109,28 +109,28 @@ struct StoredResult {
   }
 
   /// Reads a file of this folder; returns "" if it is missing.
-  func readTextFile(_ name: String) -> String {
+  package func readTextFile(_ name: String) -> String {
     String(decoding: Self.readRegularFile(Path.join(path, name)) ?? [], as: UTF8.self)
   }
 
   /// The text of `result.json`, or of the file of an unfinished command.
-  var resultJSON: String {
+  package var resultJSON: String {
     guard path.hasSuffix(UnfinishedCommand.suffix) else { return readTextFile("result.json") }
     return String(decoding: Self.readRegularFile(path) ?? [], as: UTF8.self)
   }
 
   /// Reads some fields of ``resultJSON``; nil if it is missing or lacks them.
-  func decodeResult<Fields: Decodable>(as type: Fields.Type) -> Fields? {
+  package func decodeResult<Fields: Decodable>(as type: Fields.Type) -> Fields? {
     try? JSONDecoder().decode(type, from: Data(resultJSON.utf8))
   }
 
-  static func readRegularFile(_ path: String) -> [UInt8]? {
+  package static func readRegularFile(_ path: String) -> [UInt8]? {
     FileSystem.kind(of: path, followsLink: false) == .file ? try? FileSystem.content(of: path) : nil
   }
 
   /// Finds all results and plans under `path`. A link or an unreadable folder counts as a
   /// damaged result.
-  static func loadAll(below path: String) -> [StoredResult] {
+  package static func loadAll(below path: String) -> [StoredResult] {
     guard FileSystem.kind(of: path) == .folder else { return [] }
     let own = [ResultFolder.commandFile] + ResultFolder.otherFiles.filter { $0 != "report.html" }
     guard let names = try? FileSystem.entryNames(in: path),
@@ -151,7 +151,7 @@ struct StoredResult {
   }
 
   /// Throws if the user has added or changed files in a result folder.
-  static func checkReplaceable(_ folder: String) throws(FileError) {
+  package static func checkReplaceable(_ folder: String) throws(FileError) {
     if FileSystem.kind(of: folder) != .folder { return }
     let names = try FileSystem.entryNames(in: folder)
     if names.isEmpty { return }
@@ -171,37 +171,28 @@ struct StoredResult {
 }
 
 /// An output file that ends in a checksum, so that the user's edits are never overwritten.
-enum ChecksummedFile {
+package enum ChecksummedFile {
   /// Writes `text` and its checksum. `comment` is the comment marker of the file's format.
-  static func write(_ text: String, to path: String, comment: String = "#") throws(FileError) {
+  package static func write(_ text: String, to path: String, comment: String = "#")
+    throws(FileError)
+  {
     try AtomicFile.write(ChecksumLine.appendingChecksum(text, comment: comment), to: path)
   }
 
   /// Writes an HTML report, unless that would overwrite a file of the user.
-  static func writeHTML(page: String, at path: String) throws(FileError) {
+  package static func writeHTML(page: String, at path: String) throws(FileError) {
     if isUserCreatedOrEdited(path, comment: "<!--") { throw foreignReportError(path) }
     try write(page, to: path, comment: "<!--")
   }
 
-  static func foreignReportError(_ path: String) -> FileError {
+  package static func foreignReportError(_ path: String) -> FileError {
     FileError(
       "replace", path, reason: "it lacks the checksum of an unchanged report; move it, or use --out"
     )
   }
 
-  /// Throws a usage error if `path`, the value of `option`, is a file of the user.
-  static func checkReplaceable(
-    _ path: String, of option: Option, _ arguments: ParsedArguments, comment: String = "#"
-  ) throws(RunFailure) {
-    guard isUserCreatedOrEdited(path, comment: comment) else { return }
-    throw .optionError(
-      option, arguments, UsageDiagnostic.occupied,
-      "'\(path)' exists, and '\(arguments.command)' has not written it, or somebody has changed it since",
-      hint: "name another file, or remove this one first")
-  }
-
   /// Whether `path` exists but lacks a valid checksum line that starts with `comment`.
-  static func isUserCreatedOrEdited(_ path: String, comment: String = "#") -> Bool {
+  package static func isUserCreatedOrEdited(_ path: String, comment: String = "#") -> Bool {
     guard let kind = FileSystem.kind(of: path, followsLink: false) else { return false }
     guard kind == .file, let bytes = try? FileSystem.content(of: path, limit: 1 << 26) else {
       return true
@@ -213,7 +204,7 @@ enum ChecksummedFile {
 
 extension ResultFolder {
   /// Writes the folder atomically under `root`.
-  func write(below root: String) throws(FileError) {
+  package func write(below root: String) throws(FileError) {
     let folder = try ResultPath.resolve(path, below: root)
     // Retry, because another process may replace the same folder concurrently.
     for attempt in 1...3 {
@@ -223,19 +214,6 @@ extension ResultFolder {
       } catch {
         if attempt == 3 { throw error }
       }
-    }
-  }
-}
-
-extension Subcommand {
-  /// Wraps an action that reads stored results, and reports a trap as a damaged result. A forged
-  /// file can have a valid checksum, but numbers that overflow or contradict each other.
-  static func catchingDamagedResults(_ body: @escaping Action) -> Action {
-    { call throws(RunFailure) in
-      guard let exit = Traps.runUnlessKnownToTrap("stored records", { call.perform(body) }) else {
-        throw .damagedResultError(call.arguments.operands[0])
-      }
-      return exit
     }
   }
 }

@@ -6,48 +6,71 @@ import NocturneRunner
 
 /// The stored result of a hunt, or of one of its shards.
 @Canonical
-struct HuntRecord: Canonical {
+package struct HuntRecord: Canonical {
   /// The options that all shards of a hunt share.
   @Canonical
-  struct Settings: Canonical {
-    var seed: UInt64
+  package struct Settings: Canonical {
+    package var seed: UInt64
     /// The other options that decide the runs, as on the command line.
-    var words: [String]
-    var strategies: [String]
+    package var words: [String]
+    package var strategies: [String]
     /// The most candidates for shrinking a bug.
-    var budget: Int
+    package var budget: Int
     /// The digest of the files of `--bugs`.
-    var bugs: String?
+    package var bugs: String?
+
+    package init(seed: UInt64, words: [String], strategies: [String], budget: Int, bugs: String?) {
+      self.seed = seed
+      self.words = words
+      self.strategies = strategies
+      self.budget = budget
+      self.bugs = bugs
+    }
 
     /// The command that makes the whole hunt, or one shard.
-    func command(_ plan: RunPlan, _ part: Shard.Part?) -> [String] {
+    package func command(_ plan: RunPlan, _ part: Shard.Part?) -> [String] {
       CommandLineText.recordedCommand(
         ["hunt", plan.source.reference] + plan.source.selectingArguments + words
           + ["--seed", "\(seed)"] + (part.map { ["--shard", $0.text] } ?? []))
     }
   }
 
-  var settings: Settings
+  package var settings: Settings
   /// The command that has made it, or its shards.
-  var command: [String]
+  package var command: [String]
   /// Nil for a whole hunt, and after a merge.
-  var part: Shard.Part?
+  package var part: Shard.Part?
   /// The digest of the code; empty if the record will be neither resumed nor merged.
-  var code = ""
-  var state: HuntState
+  package var code = ""
+  package var state: HuntState
   /// The state from which the hunt goes on; nil if it has ended.
-  var resumePoint: HuntState?
+  package var resumePoint: HuntState?
+
+  package init(settings: Settings, command: [String], part: Shard.Part? = nil, state: HuntState) {
+    self.settings = settings
+    self.command = command
+    self.part = part
+    self.state = state
+  }
 }
 
 /// A hunt's record, with the scenario that belongs to it.
-struct StoredHunt {
-  var record: HuntRecord
-  let plan: RunPlan
+package struct StoredHunt {
+  package var record: HuntRecord
+  package let plan: RunPlan
   /// The folder from which it was read, if any.
-  var path = ""
+  package let path: String
+
+  package init(record: HuntRecord, plan: RunPlan, path: String = "") {
+    self.record = record
+    self.plan = plan
+    self.path = path
+  }
 
   /// The folder below the results that holds the failures. Each shard has its own.
-  static func failuresFolder(_ plan: RunPlan, _ settings: HuntRecord.Settings, _ part: Shard.Part?)
+  package static func failuresFolder(
+    _ plan: RunPlan, _ settings: HuntRecord.Settings, _ part: Shard.Part?
+  )
     -> String
   {
     let own = folder(plan, settings, part)
@@ -55,7 +78,7 @@ struct StoredHunt {
   }
 
   /// The folder below the results. The same command gives the same folder.
-  static func folder(_ plan: RunPlan, _ settings: HuntRecord.Settings, _ part: Shard.Part?)
+  package static func folder(_ plan: RunPlan, _ settings: HuntRecord.Settings, _ part: Shard.Part?)
     -> String
   {
     let options = Hashing.blake2b((plan.source.selectingArguments + settings.words).canonicalBytes)
@@ -65,10 +88,10 @@ struct StoredHunt {
   }
 
   /// The folder of the whole hunt, which all its shards share.
-  var key: String { Self.folder(plan, record.settings, nil) }
+  package var key: String { Self.folder(plan, record.settings, nil) }
 
   /// Names what has changed since it was stored; nil if its runs would be the same.
-  func change(to other: RunPlan, _ settings: HuntRecord.Settings, code: String) -> String? {
+  package func change(to other: RunPlan, _ settings: HuntRecord.Settings, code: String) -> String? {
     if record.code != code { return "the program or the nodes' code" }
     if plan.identity != other.identity { return "the scenario" }
     return record.settings.bugs == settings.bugs ? nil : "the folder of bugs"
@@ -76,7 +99,7 @@ struct StoredHunt {
 
   /// Replaces its folder atomically, and returns the path.
   @discardableResult
-  func write(below root: String) throws(FileError) -> String {
+  package func write(below root: String) throws(FileError) -> String {
     let folder = Self.folder(plan, record.settings, record.part)
     let report = record.state.report
     try ResultFolder(
@@ -89,13 +112,13 @@ struct StoredHunt {
 }
 
 extension StoredResult {
-  var hunt: StoredHunt? {
+  package var hunt: StoredHunt? {
     guard let record, case .hunt(let hunt) = record.content else { return nil }
     return StoredHunt(record: hunt, plan: record.plan, path: path)
   }
 
   /// Throws if it may be a shard or a stopped hunt of another version, which must not be replaced.
-  func requireOwnVersionIfUnfinished() throws(RunFailure) {
+  package func requireOwnVersionIfUnfinished() throws(RunFailure) {
     guard isShard || isUnreadable || hunt?.record.resumePoint != nil else { return }
     try requireOwnVersion(
       to: "resume this hunt",
@@ -104,7 +127,7 @@ extension StoredResult {
 }
 
 extension ExitCode {
-  init(_ report: HuntReport) {
+  package init(_ report: HuntReport) {
     self =
       report.violations.contains { $0.replayFailure != nil }
       ? .internalFault : ExitCode(report.outcome)

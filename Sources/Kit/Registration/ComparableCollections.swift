@@ -1,0 +1,62 @@
+import NocturneDeterminism
+
+// Collections that find their changes with their own types, which is much faster than reflection.
+
+/// A list whose type is not known.
+protocol UntypedList {
+  var count: Int { get }
+  func element(at index: Int) -> Any
+}
+
+protocol ComparableList: UntypedList {
+  /// The indices that both lists have, with different elements; nil if their types differ.
+  func indicesUnequal(to other: Any) -> [Int]?
+}
+
+protocol ComparableMap {
+  /// Both maps without the entries that they share; nil if their types differ.
+  func withoutEntries(equalIn other: Any) -> (own: Any, other: Any)?
+}
+
+extension ValueView: UntypedList {
+  var count: Int { parts.count }
+  func element(at index: Int) -> Any { parts[index].value }
+}
+
+extension Array: UntypedList {
+  func element(at index: Int) -> Any { self[index] }
+}
+
+extension Array: ComparableList where Element: Equatable {
+  func indicesUnequal(to other: Any) -> [Int]? {
+    guard let other = other as? Self else { return nil }
+    return (0..<Swift.min(count, other.count)).filter { self[$0] != other[$0] }
+  }
+}
+
+extension OrderedMap: ComparableMap where Value: Equatable {
+  func withoutEntries(equalIn other: Any) -> (own: Any, other: Any)? {
+    guard let other = other as? Self else { return nil }
+    var mine: Self = Self()
+    var theirs: Self = Self()
+    var others = other.makeIterator()
+    var next: Element? = others.next()
+    for entry in self {
+      while let earlier = next, earlier.key < entry.key {
+        theirs[earlier.key] = earlier.value
+        next = others.next()
+      }
+      if let same = next, same.key == entry.key {
+        next = others.next()
+        if same.value == entry.value { continue }
+        theirs[same.key] = same.value
+      }
+      mine[entry.key] = entry.value
+    }
+    while let later = next {
+      theirs[later.key] = later.value
+      next = others.next()
+    }
+    return (mine, theirs)
+  }
+}
