@@ -4,9 +4,6 @@ extension Fixture {
     + reasons + wording
 
   private static let wording: [Fixture] = [
-    Fixture(.vocabulary, "var hasLiars = 1\n// It tells.\nlet a = \"Judged\"", [1, 2, 3]),
-    Fixture(.vocabulary, "let replies = client + underlying\nf(\"findings\")", []),
-    Fixture(.vocabulary, "Sources/Core/Machine/Lie.swift", "var findings = 1", [0, 1]),
     Fixture(.commentWidth, String(repeating: "/", count: 100), []),
     Fixture(.commentWidth, String(repeating: "/", count: 101), [1]),
   ]

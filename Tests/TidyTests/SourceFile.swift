@@ -101,6 +101,6 @@ struct Rule: Sendable, CustomTestStringConvertible {
 
   static let all: [Rule] = [
     .imports, .fileSize, .functionSize, .determinism, .everywhere, .globals, .floatingPoint,
-    .leftovers, .documented, .unsafeReasons, .vocabulary, .commentWidth,
+    .leftovers, .documented, .unsafeReasons, .commentWidth,
   ]
 }

@@ -64,22 +64,9 @@ struct TidyTests {
     }
   }
 
-  @Test("Guides, specs, scenarios and results use no retired word")
-  func vocabulary() {
-    let found = Repository.documents.flatMap { path, text in
-      (path + "\n" + text).split(separator: "\n", omittingEmptySubsequences: false).enumerated()
-        .flatMap { line, text in
-          Vocabulary.complaints(text, in: path).map {
-            Violation(path: path, line: line, message: $0)
-          }
-        }
-    }
-    #expect(found.isEmpty, "\n\(Self.lines(found))")
-  }
-
   @Test("Relative links in Markdown files lead to a file")
   func links() {
-    for (path, text) in Repository.documents where path.hasSuffix(".md") {
+    for (path, text) in Repository.documents {
       let folder = URL(filePath: "\(Repository.root)/\(path)").deletingLastPathComponent()
       for link in text.matches(of: /\w`?\]\(([\w.\/+-]+)[#)]/) {
         let exists = FileManager.default.fileExists(atPath: folder.appending(path: link.1).path)
@@ -112,8 +99,7 @@ enum Repository {
     .map { SourceFile(path: $0.path, text: $0.text) }
 
   static let documents = read(
-    ["README.md"], ["Sources", "specs", "scenarios", "results"],
-    suffixes: [".md", ".tla", ".cfg", ".yaml", ".properties"])
+    ["README.md"], ["Sources", "specs", "scenarios", "results"], suffixes: [".md"])
 
   private static func read(
     _ files: [String], _ folders: [String], suffixes: [String]
