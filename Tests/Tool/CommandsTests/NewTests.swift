@@ -107,6 +107,43 @@ struct NewTests {
       ShippedFile.all.count { $0.path.hasPrefix("scenarios/") } == ReferenceTests.scenarios.count)
   }
 
+  @Test("The examples are copied without what runs have left, and never overwrite a folder")
+  func examples() throws {
+    let documents = try TemporaryFolder()
+    let installed = ["a.py", "nats/nocturne", "__pycache__/a.pyc", ".build/go", "nats/results/a"]
+    for path in installed {
+      try AtomicFile.write("#!" + path, to: Path.join(documents.path, "examples/" + path))
+    }
+    let folder = try TemporaryFolder()
+    let copy = Path.join(folder.path, "examples")
+    try InstalledExamples.copy(from: documents.path, to: copy)
+    #expect(try FileSystem.entryNames(in: copy) == ["a.py", "nats"])
+    #expect(try FileSystem.entryNames(in: Path.join(copy, "nats")) == ["nocturne"])
+    #expect(try fileText(Path.join(copy, "nats/nocturne")) == "#!nats/nocturne")
+
+    try AtomicFile.write("edited", to: Path.join(copy, "a.py"))
+    #expect(throws: FileError.self) { try InstalledExamples.copy(from: documents.path, to: copy) }
+    #expect(try fileText(Path.join(copy, "a.py")) == "edited")
+  }
+
+  /// `.ci/packaging/try-package` runs the command with an installed program.
+  @Test("A program that is not installed says where the examples are")
+  func examplesInCheckout() throws {
+    let folder = try TemporaryFolder()
+    let console = CapturedConsole()
+    let words = ["new", "examples", "--folder", folder.path]
+    #expect(Command.main(words, console: console) == .inputOutput)
+    #expect(console.errors.contains("Sources/Adapters"))
+    #expect(try FileSystem.entryNames(in: folder.path).isEmpty)
+  }
+
+  @Test(
+    "A scenario and a system need a name, and the examples take none",
+    arguments: [["scenario"], ["system"], ["examples", "mine"], ["examples", "--language", "go"]])
+  func names(operands: [String]) {
+    #expect(Command.main(["new"] + operands, console: CapturedConsole()) == .usage)
+  }
+
   @Test("Only a system has a language")
   func languageOfScenario() {
     let words = ["new", "scenario", "lossy-link", "--language", "go"]

@@ -57,6 +57,7 @@ extension Command {
     .new: [
       "system MyProtocol --language python": "start your own protocol",
       "scenario my-vote --from signed-vote": "copy a shipped scenario",
+      "examples": "copy the examples in Python and Go",
     ],
     .build: [
       "./cmd/server --out server": "an unmodified server",

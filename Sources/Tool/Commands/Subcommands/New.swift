@@ -7,19 +7,49 @@ import NocturneShippedFiles
 
 extension Subcommand {
   static let new = Subcommand(
-    summary: "Make a scenario file, or a package with your own system",
+    summary: "Make a scenario file, a package with your own system, or a copy of the examples",
     details: """
       'new scenario lossy-link' makes scenarios/lossy-link.yaml; 'new system MyProtocol' makes the \
-      folder MyProtocol. An existing file is never overwritten. A system in Swift depends on \
-      the repository from which this program was built.
+      folder MyProtocol; 'new examples' copies the installed examples into the folder examples. An \
+      existing file is never overwritten. A system in Swift depends on the repository from which \
+      this program was built.
       """,
-    operands: Operands("scenario|system NAME", count: 2...2, kind: .verb(["scenario", "system"]))
-  ) { call throws(RunFailure) in try call.createFromTemplate() }
+    operands: Operands(
+      "scenario|system NAME | examples", count: 1...2,
+      kind: .verb(["scenario", "system", "examples"]))
+  ) { call throws(RunFailure) in
+    if call.arguments.operands[0] == "examples" { return try call.copyExamples() }
+    return try call.createFromTemplate()
+  }
 }
 
 extension Invocation {
+  fileprivate func copyExamples() throws(RunFailure) -> ExitCode {
+    guard arguments.operands.count == 1 else {
+      throw line.usageError(
+        UsageDiagnostic.extraOperand, at: 2, "'new examples' takes no name",
+        hint: "to copy them below another folder, use '--folder'")
+    }
+    let copy = Path.join(arguments.stringValue(.folder) ?? "", "examples")
+    do throws(FileError) {
+      try InstalledExamples.copy(from: Installation.documents, to: copy)
+    } catch {
+      throw .file(error)
+    }
+    console.writeLine("made \(copy)")
+    console.writeLine(
+      "next: cd \(ShellQuoting.quoted(copy)) && nocturne run register.yaml "
+        + "--node 'python3 register.py'")
+    return .met
+  }
+
   fileprivate func createFromTemplate() throws(RunFailure) -> ExitCode {
     let kind = arguments.operands[0]
+    guard arguments.operands.count == 2 else {
+      throw line.usageError(
+        UsageDiagnostic.missingOperand, at: line.words.count, "'new \(kind)' needs a name",
+        hint: "usage: nocturne new \(kind) NAME")
+    }
     let name = arguments.operands[1]
     let folder = arguments.stringValue(.folder) ?? ""
     let language = arguments.stringValue(.language).flatMap(TemplateLanguage.init) ?? .swift
