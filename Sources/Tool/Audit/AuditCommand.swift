@@ -23,13 +23,15 @@ extension AuditCommands {
 extension Subcommand {
   /// The command `nocturne audit`.
   static let audit = Subcommand(
-    summary: "Verify a ledger's files, and execute them again",
+    summary: "Verify a ledger's files, and execute its commands again",
     details: """
       LEDGER is a folder that 'run --ledger' has written. The first line of the output is PASS, or \
-      FAIL with the first check that failed, its slot and the index of the command. The exit code is \
-      0 or 1. Anyone can make a valid ledger with a genesis of their own, so give --genesis, or \
-      compare the printed digest. The keys of a simulated ledger are not secret: they follow from \
-      the run's seed. Give the ledger's application by --node, or its rules are not checked.
+      FAIL with the first check that failed, its slot and the index of the command. The exit code \
+      is 0 for PASS and 1 for FAIL. If the ledger has an application, pass it with --node; \
+      otherwise the audit does not check the application's rules.
+      Anyone can make a valid ledger with their own genesis, so pass --genesis, or compare the \
+      printed digest with one that you trust. The keys of a simulated ledger are not secret, \
+      because they are derived from the run's seed.
       """,
     operands: Operands("LEDGER", count: 1...1), options: [.genesis]
   ) { call throws(RunFailure) in try call.auditLedger() }
@@ -94,8 +96,8 @@ extension AuditReport {
     guard let application else { return [] }
     let status =
       executedApplication
-      ? "executed again; an audit checks no formulas"
-      : "NOT executed; a quorum has signed its results, and --node checks them"
+      ? "executed again; the audit does not check your formulas"
+      : "NOT executed; a quorum has signed its results, and you can check them with --node"
     return ["application: \(application), \(status)"]
   }
 
@@ -108,7 +110,7 @@ extension AuditReport {
     let genesis = chain.map { ["genesis: \($0)\(origin)", "keys: \(Self.keys)"] } ?? []
     if let failure {
       let hint =
-        "hint: perhaps a mutant or other code made the ledger; without --node, its own results count"
+        "hint: a mutant or other code may have made this ledger; without --node, the audit trusts the stored results"
       return [
         "FAIL \(failure.check.name) slot \(failure.slot) index \(failure.index)", failure.reason,
       ]

@@ -9,9 +9,10 @@ extension Subcommand {
   static let ledger = Subcommand(
     summary: "Print a ledger's events and receipts",
     details: """
-      LEDGER is a folder that 'run --ledger' has written. It is audited first, and a ledger that \
-      fails is not printed. Give its application by --node to see the views too. The table \
-      shortens long payloads; --json has them whole, and the application's state.
+      LEDGER is a folder that 'run --ledger' has written. The ledger is audited first, and is not \
+      printed if the audit fails. Pass its application with --node to see the application's views \
+      too. The table shortens long payloads; --json prints them in full, along with the \
+      application's state.
       """,
     operands: Operands("LEDGER", count: 1...1)
   ) { call throws(RunFailure) in try printLedger(call) }

@@ -28,7 +28,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
         example: "nocturne run scenarios/ledger/noc-happy-160.yaml\nnocturne run noc-happy-160")
     case .unknownSystem:
       Explanation(
-        "There is no such system", "'nocturne list --systems' shows those of this program.",
+        "There is no such system", "'nocturne list --systems' lists the systems of this program.",
         example: "nocturne list --propositions nocturne")
     case .unknownCase:
       Explanation(
@@ -37,7 +37,7 @@ package enum RunDiagnostic: String, DiagnosticCode {
         example: "nocturne run noc-write-pbft-sweep --case n=4,replicaDelay=25ms")
     case .unknownForm:
       Explanation(
-        "The option has no such form", "The hint lists those that it has.",
+        "The option does not accept this value", "The hint lists the values that it accepts.",
         example: "nocturne run noc-happy-160 --emit 1..20")
     case .noCapacity: Self.noCapacityExplanation
     case .manyCases:

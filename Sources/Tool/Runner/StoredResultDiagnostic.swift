@@ -17,7 +17,7 @@ package enum StoredResultDiagnostic: String, DiagnosticCode {
         example: "nocturne replay results/noc-happy-160/repaired/default/1 --trace text")
     case .otherVersion:
       Explanation(
-        "Another version has stored this work",
+        "Another version of Nocturne began this work",
         """
         Every later version can report a result. Resuming and merging need the very same runs, so \
         only the version that began the work can continue it. Nothing was changed.

@@ -33,11 +33,11 @@ package enum UsageDiagnostic: String, DiagnosticCode {
         example: "nocturne run my-protocol --node 'python3 protocol.py' --node-timeout '60 s'")
     case .missingOperand:
       Explanation(
-        "The command needs another word", "'nocturne help COMMAND' shows which.",
+        "The command needs another argument", "'nocturne help COMMAND' shows its arguments.",
         example: "nocturne run\nnocturne run noc-happy-160")
     case .extraOperand:
       Explanation(
-        "The command takes fewer words", "A word with spaces needs quotes.",
+        "The command has too many arguments", "An argument with spaces needs quotes.",
         example: "nocturne version 2\nnocturne version")
     case .unknownWord:
       Explanation(
@@ -58,21 +58,21 @@ package enum UsageDiagnostic: String, DiagnosticCode {
     case .occupied:
       Explanation(
         "The output file already exists",
-        "'shrink' and 'check' overwrite only files that they wrote themselves, and an export none.",
+        "'shrink' and 'check' overwrite only files that they wrote themselves, and an export never overwrites a file.",
         example: "nocturne shrink noc-quorum-fork --seed 1 --out small.yaml")
     case .noExport:
       Explanation(
-        "The run leaves no files to export",
+        "The run has no files to export",
         """
         A system can give 'run' an option that writes files from the correct nodes at the end of \
         the run. The message says what these nodes lack.
         """, example: "nocturne run noc-cold-replay --ledger ledger")
     case .fileSystem:
       Explanation(
-        "The system would not read or write a file",
+        "A file could not be read or written",
         """
-        The message names the path and the system's reason. Files are written whole or not at \
-        all, so what stood there before is untouched.
+        The message names the path and the operating system's reason. Files are written whole or not at \
+        all, so an existing file is left unchanged.
         """, example: "nocturne new scenario lossy-link --folder /proc")
     }
   }

@@ -107,4 +107,4 @@ class OwnFaultTests(ScenarioTest):
             if links == "reliable":
                 scenario["parameters"] = {"asks": "once"}
             text = self.nocturne(0, "run", self.write(scenario), *NODE)
-            self.assertRegex(text, r"the last wait ended at 0\.3")
+            self.assertRegex(text, r"all pending work was done by 0\.3")

@@ -101,7 +101,7 @@ class ProgramTests(unittest.TestCase):
         self.assertIn(note, self.nocturne(0, "spinLock", "run", "--seed", "1", "--set", pause))
         text = self.nocturne(0, "heavySpin", "hunt", "--strategy", "swarm", "--runs", "60")
         self.assertIn("can hide a race: main.heavySpin", text)
-        self.assertIn("paused a task, but only", text)
+        self.assertIn("paused a task, but not every", text)
 
     @slow
     def test_a_busy_wait_for_a_paused_goroutine_is_undecided(self):

@@ -202,4 +202,4 @@ parameters: {congestionControl: false}
         found = self.nocturne(0, fields, "capacity", "--set", "n=1", "--seeds", "1..2", "--json")
         self.assertTrue(350_000 < json.loads(found)["cases"][0]["perSecondMilli"] < 500_000)
         text = self.nocturne(1, fields, "capacity", "--set", "n=1", "--set", "clients.lanes=4")
-        self.assertRegex(text, "NO LOAD .* limited by Nocturne's clients, by their lanes")
+        self.assertRegex(text, "NO LOAD .* limited by the lanes of Nocturne's clients")

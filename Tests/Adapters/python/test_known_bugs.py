@@ -189,5 +189,5 @@ class ManyBugsTests(test_verdicts.NodeTest):
         )
         self.write(node, "n: 1\nduration: 10 ms\n")
         words = ("hunt", "n.yaml", "--runs", "25", "--strategy", "seeds", "--budget", "1")
-        self.assertIn("saves no more, so it leaves out 5", " ".join(self.text(1, *words).split()))
+        self.assertIn("than that, so it left out 5", " ".join(self.text(1, *words).split()))
         self.assertEqual(len(list(self.folder.glob("results/n/hunt/*.yaml"))), 20)

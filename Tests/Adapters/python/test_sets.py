@@ -132,7 +132,7 @@ class SetSearchTests(test_saving.SmallSystemTest):
         node = FORGED % (2, 2)
         self.both(1, node, FORGER % ("", ""))
         late = FORGER % (", closure: {early: false}", "")
-        self.assertIn("only when it had an effect", self.both(0, node, late))
+        self.assertIn("only if the receiver acted", self.both(0, node, late))
         self.both(1, FORGED % (1, 2), late)
         self.assertIn(
             "no VOTE was delivered", self.both(0, node, FORGER % ("", ", undelivered: [VOTE]"))

@@ -50,7 +50,7 @@ class TextbookTests(test_end_to_end.ProgramTest):
         for name in BUGS:
             with self.subTest(name):
                 text = self.on_example(0, "hunt", name, *runs(250, quick=40))
-                self.assertNotIn("not demanded", text)
+                self.assertNotIn("progress not required", text)
 
     def finds_and_shrinks(self, index):
         for name, bugs in BUGS.items():

@@ -73,6 +73,14 @@ struct AnswerTests {
     #expect(chosen.exit == .met && !chosen.output.contains("stores.ledger"))
   }
 
+  @Test("A limit of a search is reworded on the screen, and keeps its stored words in the JSON")
+  func storedWording() throws {
+    let folder = try TemporaryFolder()
+    let check = ["check", "noc-operators", "--case", "lost-message", "--out", folder.path]
+    #expect(nocturne(check).output.contains("retry fired only as often as the bound allows"))
+    #expect(nocturne(check + ["--json"]).output.contains("retry could have fired more often"))
+  }
+
   private static func words(_ line: String) -> [String] {
     line.matches(of: /'([^']*)'|\S+/).map { String($0.1 ?? $0.0) }
   }

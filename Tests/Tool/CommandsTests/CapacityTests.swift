@@ -60,7 +60,7 @@ final class CapacityTests {
     let answer = try ask(settings, "--seeds", "1..2", "--report", "--precision", "100")
     #expect(highest < 12)
     #expect(abs(try rate(answer) / highest - 1) <= 0.05)
-    #expect(answer.output.contains("its cores"))
+    #expect(answer.output.contains("the cores"))
     for page in [try page(sweep), try page(answer)] {
       #expect(["> p50<", "> p90<", "bound on p90: 400 ms"].allSatisfy(page.contains))
     }
@@ -140,7 +140,7 @@ final class CapacityTests {
       ]
       let answer = try ask(settings, "--latency", "reply.max=500ms", "--seed", "1")
       #expect(abs(try rate(answer) * Double(cost) / 1_000 - 1) < 0.06, "\(answer)")
-      #expect(answer.output.contains("raised from") && answer.output.contains("its cores"))
+      #expect(answer.output.contains("raised from") && answer.output.contains("the cores"))
       #expect(answer.output.contains("clients.count=") && !answer.output.contains("lanes="))
     }
   }

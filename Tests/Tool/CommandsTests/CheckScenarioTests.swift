@@ -253,7 +253,7 @@ struct CheckScenarioTests {
     #expect(second.output.contains("L1 holds"))
     let first = answer("--set", "check.views=1")
     #expect(first.exit == .inconclusive && first.output.contains("L1 inconclusive"))
-    #expect(first.output.contains("a limit has cut a run"))
+    #expect(first.output.contains("a limit ended a run"))
     // A safety violation stands, because no further view could repair it.
     let broken = nocturne([
       "check", "noc-pipeline", "--case", "one-view", "--no-expect", "--property", "Silence",

@@ -78,7 +78,7 @@ struct CheckTests {
       "two-phase-commit", "--bounds", "managers=7", "--property", "Consistent", option, value)
     #expect(exit == .inconclusive)
     #expect(output.contains("verdict: Consistent inconclusive"))
-    #expect(output.contains("it ended at its limit of \(option.dropFirst(2))"))
+    #expect(output.contains("stopped at the limit on \(option.dropFirst(2))"))
   }
 
   @Test("The replay line of a violation finds it again")

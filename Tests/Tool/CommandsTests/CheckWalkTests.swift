@@ -20,7 +20,7 @@ struct CheckWalkTests {
     #expect(output.contains("  1. want 0: process 0 = wants"))
     #expect(output.contains("after 1 step:\n  process 0 = wants\n"))
     #expect(output.contains("> p\n1 1\n"))
-    #expect(output.contains("'7' is no step: a number from 1 to 2, or '?'"))
+    #expect(output.contains("'7' is not a step: enter a number from 1 to 2, or '?'"))
     #expect(output.contains("this is the beginning"))
     #expect(output.contains("there is no step to redo"))
     // After the end nothing is read.

@@ -169,7 +169,7 @@ struct ModeFigureTests {
   func bounded() throws {
     let (answer, page) = try run(
       "duration: 1001 s\nexpect: {modes.changes: 2000}", "--json", "--seeds", "3..4")
-    #expect(answer.exit == .met && page.contains("rapid changes") && page.contains("of seed 3"))
+    #expect(answer.exit == .met && page.contains("rapid changes") && page.contains("show seed 3"))
     #expect(answer.output.ranges(of: "\"mode\":").count == 4 * ModeHistory.Band.maxSpans)
   }
 

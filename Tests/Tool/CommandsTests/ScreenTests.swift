@@ -57,9 +57,9 @@ struct ScreenTests {
 
   static let causes: [(String, String)] = [
     (busy, "requests/s from 0 s to 1 s\nmessages "),
-    ("\(busy)costs: {verify.p: 5 ms}", "its cores: replica 0"),
-    ("\(busy)links: {default: {bandwidth: 20 kB/s}}", "its links: "),
-    ("\(busy)parameters: {window: 1, checkpoint: 1, batch: 1}", "its window: full at replica 0"),
+    ("\(busy)costs: {verify.p: 5 ms}", "the cores: replica 0"),
+    ("\(busy)links: {default: {bandwidth: 20 kB/s}}", "the links: "),
+    ("\(busy)parameters: {window: 1, checkpoint: 1, batch: 1}", "the window: full at replica 0"),
     ("clients: {load: {rate: 100/s, commands: 20}}", "all lanes of client 0"),
     ("\(few)partitions: [{from: 0 s, sides: [[replica 3], [replicas 0..2]]}]", "by partition"),
     ("\(few)pauses: [{node: replicas, at: 1 s, until: 9 s}]", "a fault (pause)"),

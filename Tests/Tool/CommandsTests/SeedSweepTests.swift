@@ -148,7 +148,7 @@ final class SeedSweepTests {
     try AtomicFile.write(Self.scenario + "\n" + canary, to: file)
     let caught = run("--seeds", "1..3", "--verbose")
     #expect(caught.exit == .met)
-    #expect(caught.output.contains("Canary caught: \(broken) fails by Agreement with seed "))
+    #expect(caught.output.contains("Canary caught: \(broken) violates Agreement with seed "))
     let single = run("--seed", "1")
     #expect(single.exit == .met && !single.output.contains("anary"), "one seed is not a sweep")
     // The same canary, of a property that the second vote does not break.

@@ -226,7 +226,7 @@ struct ShrinkTests {
     let words = subject.words + ["--budget", "\(budget)", "--out", file]
     #expect(Command.main(words, console: console) == .met)
     #expect(console.output.contains("has used up its budget"))
-    #expect(!console.output.contains("No schedule shows"))
+    #expect(!console.output.contains("No schedule reproduces"))
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     #expect(text.contains("has used up its budget") && !text.contains("has ended"))
   }

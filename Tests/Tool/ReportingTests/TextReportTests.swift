@@ -72,7 +72,7 @@ struct TextReportTests {
       lines.contains("replay: nocturne replay noc-write-pbft-sweep --seed 8 --case 'd_r=20.000 ms'")
     )
     // The report explains that the digest covers all seeds, not only the replayed one.
-    let whole = "runs in the order of their seeds; this command repeats one of them:"
+    let whole = "runs in seed order. The command below repeats one of them."
     #expect(lines.count { $0.hasSuffix(whole) } == 7)
     #expect(!Self.lines(Samples.happy).contains { $0.hasSuffix(whole) })
     #expect(Self.lines(Samples.happy).contains("replay: nocturne replay noc-happy-160 --seed 1"))

@@ -56,7 +56,7 @@ extension ScenarioDiagnostic {
       "A field is given twice", "A duplicate key is ambiguous. Remove one of the two.",
       example: "n: 4\nf: 1\nn: 7"),
     .keyNotText: Explanation(
-      "The key of a mapping is not a text",
+      "The key of a mapping is not a string",
       "YAML allows lists and mappings as keys, but scenarios do not. An extra brace is a "
         + "common cause.",
       example: "{[a, b]: 1}"),
@@ -80,7 +80,7 @@ extension ScenarioDiagnostic {
       example: "client: {count: 2}\n\n# mended\nclients: {count: 2}"),
     .missingField: Explanation(
       "A field that must be given is missing",
-      "Most fields have a default; this one has none, because no value would be right for all.",
+      "Most fields have a default; this one has none, because no value would suit every scenario.",
       example: "crashes:\n  - {node: replica 0}\n\n# mended\ncrashes:\n"
         + "  - {node: replica 0, at: 2 s}"),
     .missingValue: Explanation(
@@ -107,7 +107,7 @@ extension ScenarioDiagnostic {
       "A value is outside of what its field allows",
       "The hint says what is allowed.", example: "loss: 120 %\n\n# mended\nloss: 20 %"),
     .badName: Explanation(
-      "A text cannot be a name",
+      "The text is not a valid name",
       "Names appear in field paths, file names and commands. A name has at most 64 letters, "
         + "digits, '-' and '_', and begins with a letter; a name under let: is not also a field.",
       example: "name: my scenario!\n\n# mended\nname: my-scenario"),
@@ -141,7 +141,7 @@ extension ScenarioDiagnostic {
       example: "variant: {xavier: published}\n\n# mended\nvariant: published"),
     .unknownNode: Explanation(
       "There is no such node",
-      "Nodes are called by group and number, from 0: replica 0, replicas 0..2, clients, all. How "
+      "Nodes are named by group and number, from 0: replica 0, replicas 0..2, clients, all. How "
         + "many there are follows from n, clients: and the system's parameters.",
       example: "n: 4\ncrashes: [{node: replica 4, at: 1 s}]\n\n# mended\n… node: replica 3"),
     .unknownStore: Explanation(
@@ -173,8 +173,8 @@ extension ScenarioDiagnostic {
       "The system has no mutant of this name", "`nocturne list --mutants` shows them.",
       example: "mutant: noPreparedCary"),
     .unknownLet: Explanation(
-      "A name is used that let: does not define",
-      "$name stands for a value of let:. In expectations the names n and f are known besides.",
+      "A variable is not defined under let:",
+      "$name stands for a value of let:. Expectations can also use the names n and f.",
       example: "let: {replicaDelay: 25 ms}\n… delay: $replicaDelai"),
     .circularLet: Explanation(
       "A let: variable refers to itself",
@@ -189,7 +189,7 @@ extension ScenarioDiagnostic {
         + "let:. A product has one quantity at most.",
       example: "visible.p50: 160 ms * 3 ms\n\n# mended\nvisible.p50: 160 ms + 3 * $replicaDelay"),
     .badPath: Explanation(
-      "A path leads to no field",
+      "The path does not name a field",
       "--set, cases: and sweep: name a field by its path, joined by dots: clients.load.rate, "
         + "links.default.delay, crashes.0.at; or a value of let: by its name.",
       example: "--set link.default.delay=5ms\n\n# mended\n--set links.default.delay=5ms"),
@@ -201,7 +201,7 @@ extension ScenarioDiagnostic {
         + "draw: {pauses.0.until: {between: [1 s, 5 s]}}\n\n"
         + "# mended\ndraw: {pauses.0.until: {between: [2 s, 5 s]}}"),
     .duplicateCase: Explanation(
-      "Two cases have one name",
+      "Two cases have the same name",
       "Results are filed under a case's name. Names come from cases: and from the values of "
         + "sweep:, which must differ.",
       example: "sweep: {n: [4, 4]}\n\n# mended\nsweep: {n: [4, 7]}"),

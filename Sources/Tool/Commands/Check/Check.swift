@@ -7,11 +7,13 @@ extension Subcommand {
   static let check = Subcommand(
     summary: "Explore every run of a model or scenario within bounds, and check its properties",
     details: """
-      MODEL is a name from 'nocturne list --models'. For a scenario, its 'check:' section bounds \
-      the search, and limits apply to each case. Safety is checked in every state, and liveness on \
-      every fair run. For an application of the ledger, it tries each order of the events.
+      MODEL is a name from 'nocturne list --models'. For a scenario, the 'check:' section sets the \
+      bounds of the search, and limits such as --states apply to each case separately. Safety is \
+      checked in every state, and liveness on every fair run. For an application of the ledger, \
+      the search tries every order of the events.
       The exit code is 0 if exactly the expected properties are violated, and 2 if a limit or \
-      Ctrl-C came first. A long search can be saved by --checkpoint, or go on on disk by --spill.
+      Ctrl-C stopped the search. For a long search, use --checkpoint to save its progress, or \
+      --spill to continue on disk when the memory is full.
       """,
     operands: Operands("MODEL-OR-SCENARIO", count: 1...1, kind: .modelOrScenario)
   ) { call throws(RunFailure) in try call.check() }

@@ -42,7 +42,7 @@ struct CheckCommand {
     for reduction in jobs[0].options.reductions ?? []
     where !jobs[0].subject.reductions.contains(reduction) {
       console.writeErrorLine(
-        "warning: '--reduce \(reduction)' is left out: it cannot be combined with the other reduction here"
+        "warning: '--reduce \(reduction)' is ignored, because it cannot be combined with the other reduction here"
       )
     }
   }

@@ -21,9 +21,9 @@ struct InteractiveExplorer {
       b       go back, as often as you like
       f       go forward again
       p       show the numbers of the path so far
-      w FILE  write them, for '--explore < FILE' to take again; of a scenario as one that 'run'
-              repeats, where FILE ends in '.yaml'
-      q       end
+      w FILE  save those numbers, so that '--explore < FILE' repeats the path; if you explore a
+              scenario and FILE ends in '.yaml', save the path as a scenario for 'run'
+      q       quit
 
     """
 
@@ -113,7 +113,7 @@ struct InteractiveExplorer {
       console.writeLine(
         choices.isEmpty
           ? "there is no step to take; 'b' goes back, 'q' ends"
-          : "'\(word)' is no step: a number from 1 to \(choices.count), or '?'")
+          : "'\(word)' is not a step: enter a number from 1 to \(choices.count), or '?'")
       return
     }
     undone = []

@@ -7,10 +7,11 @@ extension Subcommand {
   static let claims = Subcommand(
     summary: "List the papers' claims and flaws, or run the experiments that decide them",
     details: """
-      ID is a claim such as NOC-034, or a flaw such as FN-01, which selects its claims too. Without \
-      --run, only predictions are shown. With it, each experiment runs once; all of them take a few \
-      minutes. The exit code is then 1 if a verdict differs from its prediction. Evidence that is \
-      vacuous, inconclusive or fails to run counts as a difference.
+      ID is a claim such as NOC-034, or a flaw such as FN-01, which also selects the claims that \
+      it affects. Without --run, you see only the predicted verdicts. With --run, each experiment \
+      runs once, which takes a few minutes for all claims. The exit code is then 1 if a verdict \
+      differs from its prediction. An experiment that is vacuous, is inconclusive or fails to run \
+      counts as a difference.
       """,
     operands: Operands("[ID…]", count: 0...Operands.many)
   ) { call throws(RunFailure) in try call.showClaims(ClaimList(ClaimList.shippedFiles)) }
@@ -102,7 +103,7 @@ private struct ClaimsCommand {
     flaws.map { Block.paragraph("\($0.id) \($0.problem)", hanging: 6) }
     Block.gap
     Block.line("\(claims.count) claims, \(flaws.count) flaws. Nothing was run.")
-    Block.line("More: 'nocturne claims ID' shows the evidence, and --run obtains verdicts.")
+    Block.line("More: 'nocturne claims ID' shows the evidence, and --run runs the experiments.")
   }
 
   @Blocks func summary(exit: ExitCode) -> [Block] {
@@ -120,7 +121,7 @@ private struct ClaimsCommand {
         + "not testable: \(notTestable), not run: \(notRun); experiments: \(results.experimentCount)"
     )
     if claims.contains(where: { $0.kind == .nearest }) {
-      Block.line("'supported' and 'questioned': a nearest test decided a related statement")
+      Block.line("'supported' and 'questioned' mean that only a related statement could be tested")
     }
     for (summary, group) in groups where claims.count > 1 {
       let headlines = group.compactMap { claim in claim.headline.map { "\($0) (\(claim.id))" } }

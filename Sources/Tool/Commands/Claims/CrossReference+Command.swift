@@ -75,13 +75,13 @@ extension CrossReference {
         .left("scenario", \.scenario), .left("steps", \.step),
       ])
     let notes = [
-      "Verdicts are those of TLC that the configurations record; 'claims --run' obtains new ones.",
+      "The verdicts are TLC's, as recorded in the configurations; 'claims --run' computes them again.",
       "Steps are the actions that assign a variable which the operator reads.",
       "\(rows.count) \(rows.count == 1 ? "row" : "rows"), "
         + (fileCount > 0 ? "\(fileCount) files searched, " : "")
         + "\(dangling.count) dangling references",
     ]
-    if rows.isEmpty { return "No row has it: no evidence or property refers to it.\n" }
+    if rows.isEmpty { return "No evidence or property refers to that name.\n" }
     return [Block.lines(table.renderLines(indent: 0)), .gap, .lines(notes)].text
   }
 

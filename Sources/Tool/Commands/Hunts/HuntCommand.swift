@@ -6,14 +6,15 @@ import NocturneRunner
 
 extension Subcommand {
   static let hunt = Subcommand(
-    summary: "Search for violations with every kind of fault, and shrink what is found",
+    summary: "Search for violations with every kind of fault, and shrink the failing runs",
     details: """
-      Adds faults to a scenario, within its fault model: long-tailed delays, Twins, forgeries, \
-      small changes to messages, crashes aimed by events, nodes that never return, \
-      and random mixes of all other faults. For each bug \
-      it saves a regression test and a shrunk scenario. The exit code is 1 after any bug that you have not marked as known, \
-      whatever 'expect:' says. A hunt that finds nothing proves nothing. Without --time or --runs, it lasts 60 s, \
-      and ends soon after a bug. The same command resumes a hunt that was stopped.
+      A hunt adds faults to a scenario, within its fault model: long delays, twins, forged or \
+      slightly changed messages, crashes right after chosen events, permanent crashes, and random \
+      mixes of all other faults. For each bug, it saves a regression test and a shrunk scenario.
+      Without --time or --runs, a hunt lasts 60 s, and ends soon after it finds a bug. To resume a \
+      hunt that was stopped, run the same command again.
+      The exit code is 1 if the hunt finds a bug that you have not marked as known, even if \
+      'expect:' predicts the violation. A hunt that finds nothing is not a proof.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try call.hunt() }

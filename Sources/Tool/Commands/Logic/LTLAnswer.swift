@@ -71,13 +71,13 @@ enum LTLAnswer {
     case .finiteVerdict(let strong, let weak, let verdict):
       [
         "as a finite word: \(strong)" + (strong == weak ? "" : ", with a weak X \(weak)"),
-        "whatever comes:   \(verdict.rawValue)",
-        "with four values: \(RunVerdict(verdict, holdsSoFar: strong).rawValue)",
+        "three-valued:     \(verdict.rawValue)",
+        "four-valued:      \(RunVerdict(verdict, holdsSoFar: strong).rawValue)",
       ]
     case .equivalent: ["equivalent"]
     case .different(let word, let name):
       [
-        "not equivalent: \(name) alone holds on --prefix '\(Word.formatLetters(word.prefix))' "
+        "not equivalent: only \(name) holds on --prefix '\(Word.formatLetters(word.prefix))' "
           + "--cycle '\(Word.formatLetters(word.cycle))'"
       ]
     case .checked(let check, _): Self.formatAnalysis(check)

@@ -17,11 +17,12 @@ extension Command {
       "hotstuff --set mutant=noLock": "find a planted bug",
       "my.yaml --node 'python3 node.py' --time '10 min'": "hunt in your own nodes",
       "my.yaml --bugs bugs --time '8 h' --seed 20270102 --shard 1/8":
-        "one machine of a nightly hunt",
+        "run one machine's share of a nightly hunt",
     ],
     .capacity: [
-      "three-limits --case slow-cores": "with the scenario's bound",
-      "my.yaml --latency final.p99=200ms --precision 5": "with your bound, to within 5 %",
+      "three-limits --case slow-cores": "use the latency bound in the scenario",
+      "my.yaml --latency final.p99=200ms --precision 5":
+        "use your own bound, and measure to within 5 %",
     ],
     .check: [
       "signed-vote --case correct": "a proof within bounds",
@@ -67,6 +68,6 @@ extension Command {
     .completion: ["bash": "print the script for your ~/.bashrc to source"],
     .help: ["hunt": "the options of one command"],
     .bench: ["--rounds 3": "run all benchmarks"],
-    .version: ["": "what to quote in a bug report"],
+    .version: ["": "print the version for a bug report"],
   ]
 }

@@ -15,7 +15,7 @@ package enum OptionDiagnostic: String, DiagnosticCode {
     case .unknown:
       Explanation(
         "The command has no such option",
-        "Options belong to commands. 'nocturne help COMMAND' lists those of a command.",
+        "Options belong to commands. 'nocturne help COMMAND' lists a command's options.",
         example: "nocturne run noc-happy-160 --sede 3\nnocturne run noc-happy-160 --seed 3")
     case .repeated:
       Explanation(
@@ -25,7 +25,7 @@ package enum OptionDiagnostic: String, DiagnosticCode {
     case .conflicting:
       Explanation(
         "Two options contradict each other",
-        "Each of the two answers the same question. Leave one out.",
+        "Both options set the same thing. Leave one out.",
         example: "nocturne run noc-happy-160 --seed 3 --seeds 1..200")
     case .idle:
       Explanation(

@@ -40,22 +40,22 @@ extension Option {
     "One run for each seed from A to B, both included")
   package static let jobs = valueOption(
     "jobs", "N", .integer(1...1024), [.hunt, .run, .capacity, .audit],
-    "Work with N threads; the results do not depend on N (default: the processors)")
+    "Use N threads; the results do not depend on N (default: one for each processor)")
   package static let failFast = valueOption(
     "fail-fast", "N", .integer(1...(1 << 53)), [.hunt, .run],
-    "End each case, or a hunt, after N failing runs; the results are those of the runs so far")
+    "Stop each case, or the hunt, after N failing runs, and report the runs so far")
   package static let variant = valueOption(
     "variant", "V", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "The variant of the system or model (default: the scenario's, or the first)")
   package static let `case` = valueOption(
     "case", "NAME", .text, [.hunt, .run, .capacity, .replay, .shrink, .check],
-    "Only the case of this name")
+    "Use only the case with this name")
   package static let set = repeatableOption(
     "set", "KEY=VALUE", .setting, [.hunt, .run, .capacity, .replay, .shrink, .check],
     "Override a field of the scenario, such as 'links.default.loss=0.5 %'")
   package static let crypto = valueOption(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.hunt, .run, .capacity, .replay, .shrink],
-    "Signatures: ideal, real and verified once (memo), or real and verified every time (full)")
+    "Use ideal signatures, or real ones that are verified once (memo) or every time (full)")
   package static let spec = flag(
     "spec", [.hunt, .run, .replay, .shrink, .check],
     "Check that the system's TLA+ modules allow every step of the nodes")
@@ -66,14 +66,14 @@ extension Option {
   ]
   package static let node = valueOption(
     "node", "COMMAND", .text, nodeCommands,
-    "Use the nodes or the ledger's application of this program, in any language; it is split into words, and no shell runs it"
+    "The command that starts your nodes or your ledger application, in any language; it is split into words and run without a shell"
   )
   package static let role = repeatableOption(
     "role", "NAME=COMMAND", .text, nodeCommands,
-    "With --node: the program of this role of the scenario (default: that of --node)")
+    "With --node: the command for one role of the scenario (default: the command of --node)")
   package static let disks = valueOption(
     "disks", "DIR", .path, nodeCommands,
-    "With --node: the nodes' first files, in one folder for each host name, as '--files' writes them"
+    "With --node: the nodes' initial files, in one folder for each host name, as '--files' writes them"
   )
   package static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
@@ -98,7 +98,7 @@ extension Option {
     "Write the nodes' files, at the end or after --until, to a new folder")
   package static let trace = valueOption(
     "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
-    "Every event of one seed; 'run' writes it to the results, 'replay' prints it as it goes")
+    "Trace every event of one seed; 'run' saves the trace with the results, and 'replay' prints it")
   package static let emit = valueOption(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
     "Check nothing, and print 'digests', 'marks', or the events A..B")
@@ -108,31 +108,31 @@ extension Option {
       .hunt, .run, .capacity, .replay, .check, .spec, .history, .shrink, .report, .merge, .results,
       .build, .audit,
     ],
-    "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink', 'report' and 'build' the file to write"
+    "The folder of results (default: $NOCTURNE_RESULTS, or results); for 'shrink', 'report' and 'build', the file to write"
   )
   package static let property = repeatableOption(
     "property", "P", .text, [.shrink, .check],
     "For 'shrink', the property that must stay violated; for 'check', one to check (default: all)")
   package static let budget = valueOption(
     "budget", "N", .integer(1...1_000_000), [.hunt, .shrink],
-    "Run at most this many candidates for shrinking (default: 6000; in a hunt, 1500)")
+    "Try at most this many smaller runs when shrinking (default: 6000; in a hunt, 1500)")
 
   package static let shard = valueOption(
     "shard", "I/N", .text, [.hunt, .run], excludes: ["verify", "emit", "report"],
-    "Make only the I-th of N parts of the runs; 'merge' joins the parts")
+    "Split the runs into N shards, and run only shard I; 'merge' combines the shards")
   package static let report = flag(
     "report", [.hunt, .run, .capacity, .merge], excludes: ["shard"],
     "Also write a page in HTML, with plots")
   package static let format = valueOption(
     "format", "FORM", .word(["html"] + ExportFormat.allCases.map(\.rawValue)), [.report],
     excludes: ["json", "compare"],
-    "The form of the report (default: as the name of --out says, or html)")
+    "The format of the report (default: from the extension of --out, or html)")
   package static let compare = valueOption(
     "compare", "BASELINE", .path, [.report], excludes: ["format"],
     "Compare verdicts and figures with those of another result, seed by seed")
   package static let threshold = valueOption(
     "threshold", "PERCENT", .integer(0...1_000), [.report],
-    "With --compare: the least difference that counts (default: 2)")
+    "With --compare: the smallest difference that counts, in percent (default: 2)")
 
   // MARK: Hunting
 
@@ -155,35 +155,35 @@ extension Option {
 
   package static let precision = valueOption(
     "precision", "PERCENT", .integer(3...100), [.capacity],
-    "Make the runs longer until the 95 % interval is within so many percent")
+    "Make the runs longer until the 95 % interval is within this percentage of the capacity")
 
   // MARK: Benchmarks
 
   package static let peers = valueOption(
     "peers", "DIR", .path, [.bench], "The folder of the programs to compare with")
   package static let rounds = valueOption(
-    "rounds", "N", .integer(1...99), [.bench], "How often each is measured (default: 5)")
+    "rounds", "N", .integer(1...99), [.bench], "How many times to run each benchmark (default: 5)")
 
   // MARK: Model checking
 
   package static let bounds = valueOption(
-    "bounds", "KEY=VALUE,…", .text, [.check], "How large the model is, as 'managers=4'")
+    "bounds", "KEY=VALUE,…", .text, [.check], "The size of the model, such as 'managers=4'")
   package static let search = valueOption(
     "search", "HOW", .word(ModelCheckRequest.Search.allCases.map(\.rawValue)), [.check],
     "The search order (default: bfs, which gives shortest counterexamples)")
   package static let reduce = valueOption(
     "reduce", "WHAT", .words(["none", "sets", "por", "symmetry"]), [.check],
-    "Explore fewer states (default: check.reduce, or sets if a scenario has many)")
+    "Use a reduction to explore fewer states (default: check.reduce, or sets for a large scenario)")
   package static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check, .spec],
-    "Search breadth first with N threads; the result does not depend on N (default: the processors)"
+    "Search breadth first with N threads; the result does not depend on N (default: one for each processor)"
   )
   package static let walks = valueOption(
     "walks", "N", .integer(1...1_000_000_000), [.check, .spec],
     "With '--search random' or '--simulate': how many walks (default: 1000)")
   package static let steps = valueOption(
     "steps", "N", .integer(1...1_000_000_000), [.check],
-    "With '--search random': how many steps a walk has at most (default: 100)")
+    "With '--search random': the maximum number of steps in a walk (default: 100)")
   package static let states = valueOption(
     "states", "N", .amount(.states), [.check, .spec], "Stop after this many states")
   package static let memory = valueOption(
@@ -195,7 +195,7 @@ extension Option {
     "Stop after this much time")
   package static let depth = valueOption(
     "depth", "N", .integer(1...1_000_000_000), [.check, .spec],
-    "Follow no path of more than N states; an initial state alone is 1")
+    "Limit each path to N states, counting the initial state")
   package static let spill = valueOption(
     "spill", "DIR", .path, [.check, .spec], excludes: ["checkpoint", "resume", "graph", "explore"],
     "Continue a breadth-first search in this folder when --memory is full; the files are temporary"
@@ -212,7 +212,8 @@ extension Option {
     "checkpoint-every", "DURATION", .amount(.time), [.check],
     "How long to search between two checkpoints (default: 10 min)")
   package static let noExpect = flag(
-    "no-expect", [.check, .spec], "Expect nothing: end with 1 on any violation or deadlock")
+    "no-expect", [.check, .spec],
+    "Ignore the expected results, and exit with 1 on any violation or deadlock")
   package static let graph = valueOption(
     "graph", "FILE.dot", .path, [.check],
     excludes: ["explore", "save", "spill", "checkpoint", "resume", "json"],
@@ -255,12 +256,14 @@ extension Option {
     "dialect", "D", .word(Dialect.allCases.map(\.rawValue)), [.ltl],
     "How formulas are spelled and grouped (default: nocturne)")
   package static let prefix = valueOption(
-    "prefix", "W", .letters, [.ltl], excludes: ["finite"], "What comes before the cycle of the word"
+    "prefix", "W", .letters, [.ltl], excludes: ["finite"],
+    "The part of an infinite word before its cycle"
   )
   package static let cycle = valueOption(
-    "cycle", "W", .letters, [.ltl], excludes: ["finite"], "What the word repeats for ever")
+    "cycle", "W", .letters, [.ltl], excludes: ["finite"],
+    "The part of an infinite word that repeats")
   package static let finite = valueOption(
-    "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A word that ends")
+    "finite", "W", .letters, [.ltl], excludes: ["prefix", "cycle"], "A finite word")
   package static let task = valueOption(
     "task", "T", .word(LTLBatchCommand.RowOperation.allCases.map(\.rawValue)), [.ltl],
     "What 'batch' does with every row (default: eval)")
@@ -268,7 +271,7 @@ extension Option {
   // MARK: Claims
 
   package static let run = flag(
-    "run", [.claims], "Run the evidence, and compare its verdicts with the predictions")
+    "run", [.claims], "Run the experiments, and compare its verdicts with the predictions")
 
   // MARK: Templates and output formats
 
@@ -278,7 +281,7 @@ extension Option {
   package static let from = valueOption(
     "from", "SCENARIO", .text, [.new], "Copy this scenario, under the new name")
   package static let folder = valueOption(
-    "folder", "DIR", .path, [.new], "Make it below this folder (default: the current one)")
+    "folder", "DIR", .path, [.new], "Create the files below this folder (default: the current one)")
   package static let package = valueOption(
     "package", "URL|DIR", .path, [.new], "Where a new system in Swift finds Nocturne")
   package static let json = flag(
@@ -289,9 +292,9 @@ extension Option {
       .results, .claims, .history, .ledger,
     ],
     excludes: ["emit", "graph", "explore", "format"],
-    "One JSON document on standard output")
+    "Print one JSON document on standard output")
   package static let quiet = flag(
-    "quiet", [.run, .merge], excludes: ["verbose"], "Only verdicts, digests and replay lines")
+    "quiet", [.run, .merge], excludes: ["verbose"], "Print only verdicts, digests and replay lines")
   package static let verbose = flag(
     "verbose", [.hunt, .capacity, .run, .replay, .merge, .check, .spec], excludes: ["quiet"],
     "Print the whole report instead of one screen")

@@ -11,18 +11,23 @@ extension Subcommand {
     summary: "Model check a TLA+ module, or find its syntax errors",
     details: """
       'check MODULE.tla' checks the assumptions, invariants and properties that MODULE.cfg names, \
-      and ends at the first violation. It reads TLC's configuration format, and counts states as \
-      TLC does. 'check FILE.cfg' finds the module by the file's name: M_a.cfg belongs to M_a.tla, \
-      or else to M.tla. 'check NAME' checks a shipped module in each of its configurations. Your \
-      copy of a shipped file, in this folder, in NAME/ or below specs/, replaces that file. If the configuration has a line such as '\\* expect: verdict=violated \
-      violated=Agreement', the exit code is 0 when the result is that one. Otherwise, and with \
-      --no-expect, it is 1 for a violation, a deadlock or an expression without a value. It is 2 if \
-      a limit or Ctrl-C came first, and 65 if the module is invalid or uses something unsupported. \
-      --simulate tests safety on random walks of --depth states (default: 100), and skips liveness; without a \
-      violation its exit code is 2. \
-      'parse MODULE.tla' checks only the syntax and the names, also of the imported modules. \
-      'xref' joins the papers' claims with properties, operators, actions and scenarios. Name a \
-      claim, a property or a module to see only its rows. It exits with 1 if a reference dangles.
+      and stops at the first violation. It reads TLC's configuration format, and counts states as \
+      TLC does. --simulate tests safety on random walks of --depth states (default: 100), and \
+      skips liveness.
+      'check FILE.cfg' finds the module from the file's name: M_a.cfg belongs to M_a.tla, or else \
+      to M.tla.
+      'check NAME' checks a shipped module in each of its configurations. Your own copy of a \
+      shipped file replaces that file if the copy is in the current folder, in NAME/ or below \
+      specs/.
+      'parse MODULE.tla' checks only the syntax and the names, in the module and its imports.
+      'xref' links the papers' claims to properties, operators, actions and scenarios. Name a \
+      claim, a property or a module to see only its rows. It exits with 1 if a reference is \
+      broken.
+      'check' exits with 1 for a violation, a deadlock or an expression that cannot be evaluated. \
+      If the configuration has a line such as '\\* expect: verdict=violated violated=Agreement', \
+      that result exits with 0, unless you pass --no-expect. The exit code is 2 if a limit or \
+      Ctrl-C stopped the search, or if --simulate found no violation. It is 65 if the module is \
+      invalid or uses an unsupported feature.
       """,
     operands: Operands(
       "check|parse MODULE.tla|NAME | xref [WORD]", count: 1...2,

@@ -6,8 +6,9 @@ extension Subcommand {
     summary: "Build a Go program, such as an unmodified server, for the simulator",
     details: """
       This is 'go build' with a simulated runtime, for a main package in a module or in GOPATH. It \
-      changes none of its files. The package may import "nocturne", which needs no line in go.mod. \
-      Give the result to --node or to --role; without --out, its name is 'node'.
+      does not change the package's files. The package may import "nocturne" without a line in \
+      go.mod. Pass the built program to --node or --role. The program is called 'node' unless you \
+      pass --out.
       """,
     operands: Operands("PACKAGE [-- FLAG…]", count: 1...Operands.many)
   ) { call throws(RunFailure) in

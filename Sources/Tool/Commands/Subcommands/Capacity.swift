@@ -6,12 +6,12 @@ import NocturneRunner
 
 extension Subcommand {
   static let capacity = Subcommand(
-    summary: "Find the highest load that meets a bound on latency, and what limits it",
+    summary: "Find the highest load that meets a latency bound, and the bottleneck",
     details: """
-      Varies the rate of the clients' open load in each case, over several seeds. The bounds are \
-      those under 'expect:', such as 'final.p99: at most 300 ms', and those of --latency. A load \
-      counts only if all requests are answered, no backlog grows, no property is violated, and \
-      the samples are enough.
+      For each case, this command varies the rate of the clients' open-loop load, and runs several \
+      seeds at each rate. The latency bounds come from --latency and from 'expect:', such as \
+      'final.p99: at most 300 ms'. A load passes only if every request is answered, no backlog \
+      grows, no property is violated, and there are enough samples.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try call.findCapacity() }

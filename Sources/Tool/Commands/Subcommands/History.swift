@@ -6,7 +6,7 @@ import NocturneRunner
 
 extension Subcommand {
   static let history = Subcommand(
-    summary: "Check that a history of Jepsen is linearizable",
+    summary: "Check that a Jepsen history is linearizable",
     details: """
       FILE holds Jepsen's operations as EDN maps, as JSON objects, or as lines of its log; '-' is \
       standard input. The functions are read, write, cas, get, put and append. An operation that \
@@ -21,7 +21,8 @@ extension Subcommand {
 extension Option {
   package static let model = valueOption(
     "model", "MODEL", .word(["register", "kv"]), [.history],
-    "One register with compare-and-set, or one for each key (default: register)")
+    "Whether the history uses one compare-and-set register, or one for each key (default: register)"
+  )
   package static let initial = valueOption(
     "initial", "VALUE", .datum, [.history],
     "The value of each register at the start, in EDN or JSON (default: nil)")

@@ -5,8 +5,8 @@ import NocturneRunner
 
 extension Subcommand {
   static let list = Subcommand(
-    summary: "List the scenarios, systems, models and mutants there are",
-    details: "Without an option, a long list has only the names."
+    summary: "List the available scenarios, systems, models and mutants",
+    details: "Without an option, a long list shows only the names."
   ) { call throws(RunFailure) in try call.list() }
 }
 
@@ -231,9 +231,9 @@ extension Proposition {
     let lasting =
       switch lifetime {
       case .latched: " Stays true."
-      case .pulsed: " For its step only."
-      case .revocable: " Until it is retracted, or its node crashes."
-      case .durable: " Until it is no longer so."
+      case .pulsed: " True for one step only."
+      case .revocable: " True until it is retracted or its node crashes."
+      case .durable: " True until it is retracted, even after a crash."
       }
     return .item("\(name)(\(places.joined(separator: ", ")))", indent: 4) {
       Block.paragraph(summary + lasting, hanging: 0)

@@ -7,12 +7,15 @@ extension Subcommand {
   static let logic = Subcommand(
     summary: "Check, evaluate and compare temporal formulas",
     details: """
-      'check F' says whether a formula is satisfiable, valid and stutter-invariant, gives its class, and warns of common \
-      mistakes; it also reads a formula with quantifiers. 'eval F' evaluates it on an infinite word (--prefix W --cycle W) or a finite one (--finite W). \
-      'equivalent A B' compares two formulas, and shows a word on which they differ. 'batch FILE.csv' runs one --task on \
-      every row of a table. In a word, '.' joins letters, '+' joins the propositions of a letter, and '-' is the empty \
-      letter. A name that is no identifier stands in double quotes. The exit code is 0 for yes, 1 for no, and 2 if a \
-      limit came first.
+      'check F' says whether a formula is satisfiable, valid and stutter-invariant, prints its \
+      class, and warns of common mistakes. It also accepts a formula with quantifiers.
+      'eval F' evaluates a formula on an infinite word (--prefix W --cycle W) or on a finite word \
+      (--finite W).
+      'equivalent A B' compares two formulas, and shows a word on which they differ.
+      'batch FILE.csv' runs one --task on every row of a table.
+      In a word, '.' separates the letters, '+' joins the propositions of one letter, and '-' is \
+      the empty letter. Put a name in double quotes if it is not an identifier. The exit code is 0 \
+      for yes, 1 for no, and 2 if a limit was reached.
       """,
     operands: Operands(
       "check|eval|equivalent|batch WORD…", count: 2...3,

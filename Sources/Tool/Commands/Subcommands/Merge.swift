@@ -5,11 +5,12 @@ import NocturneRunner
 
 extension Subcommand {
   static let merge = Subcommand(
-    summary: "Put the shards of a sweep or a hunt together",
+    summary: "Combine the shards of a seed sweep or a hunt",
     details: """
-      Finds what 'run --shard' wrote below the folders, and gives the output, the results and the exit code of one \
-      'run', byte for byte. For 'hunt --shard', it reports and shrinks each bug once. \
-      The shards hold the scenario, so no other file is needed.
+      This command combines the shards that 'run --shard' wrote below the folders. The output, the \
+      results and the exit code are exactly the same as for a single 'run'. For the shards of \
+      'hunt --shard', it reports and shrinks each bug once. The shards contain the scenario, so \
+      you need no other file.
       """,
     operands: Operands("FOLDER…", count: 1...Operands.many),
     action: catchingDamagedResults { call throws(RunFailure) in try call.mergeShards() })

@@ -9,13 +9,14 @@ extension Subcommand {
   static let replay = Subcommand(
     summary: "Run one seed of a scenario again, and look at what happened",
     details: """
-      Give a scenario or a folder of results. A folder holds its scenario, so it replays anywhere. The run is \
-      compared with the recorded one. For a seed sweep, the first failing seed is taken. \
-      --trace text prints every event; --trace jsonl prints them as JSON, with nothing else on \
-      standard output. --until STEP stops after that event and shows the nodes' states; \
-      --only NODE selects nodes. Traces include the lines of 'context.log'. A violation \
-      gets a page on which you can step through the run. --verbose prints the whole causal history \
-      of each violation.
+      Name a scenario or a folder of results. A folder contains its scenario, so you can replay it \
+      anywhere, and the new run is compared with the recorded one. If the folder holds a seed \
+      sweep, the first failing seed is replayed. For a violation, you get a page on which you can \
+      step through the run.
+      --trace text prints every event, including the lines of 'context.log'. --trace jsonl prints \
+      the events as JSON, and nothing else on standard output. --until STEP stops after that event \
+      and shows the nodes' states; add --only NODE to choose the nodes. --verbose prints the whole \
+      causal history of each violation.
       """,
     operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try ReplayCommand(call).replayAndPrint() }

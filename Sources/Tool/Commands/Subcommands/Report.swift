@@ -6,12 +6,14 @@ import NocturneRunner
 
 extension Subcommand {
   static let report = Subcommand(
-    summary: "Make a page of results, export their numbers, or compare them with others",
+    summary: "Turn results into a page, export their numbers, or compare two results",
     details: """
-      RESULT is a folder with the results of any commands. The name of a scenario stands for \
-      results/<scenario>. The page goes to report.html unless --out says otherwise; other forms are printed. \
-      The exit code is that of the worst result, and at least 2 if planned work is missing or a result cannot be read. With --compare it is also 1 if RESULT \
-      is slower than the baseline, and 2 if that cannot be decided.
+      RESULT is a folder with the results of any commands, or the name of a scenario, which means \
+      results/<scenario>. The page is written to report.html, or to the file that --out names. \
+      Other formats go to standard output by default.
+      The exit code is the worst one among the results. It is at least 2 if planned runs are \
+      missing or a result cannot be read. With --compare, it is also 1 if RESULT is slower than \
+      the baseline, and 2 if the comparison is inconclusive.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many),
     action: catchingDamagedResults { call throws(RunFailure) in try call.runReportCommand() })
@@ -156,7 +158,7 @@ extension ResultSet {
     let errors = [ours, theirs].map { $0.cases.reduce(0) { $0 + $1.load.errors } }
     if errors != [0, 0] {
       console.writeErrorLine(
-        "note: \(errors[0]) answers are errors, and \(errors[1]) in the baseline")
+        "note: \(errors[0]) answers are errors, compared with \(errors[1]) in the baseline")
     }
     var comparison = BaselineComparison(pairs, percent: arguments.intValue(.threshold) ?? 2)
     let exit: ExitCode =
@@ -186,7 +188,7 @@ extension ResultSet {
     }
     if pairs.count < ours.cases.count || ours.seeds != theirs.seeds {
       console.writeErrorLine(
-        "note: only the seeds and the \(pairs.count) cases with requests that both results have are compared"
+        "note: the comparison covers only the seeds that both results share, in the \(pairs.count) shared cases with requests"
       )
     }
     return (comparison, exit)

@@ -6,8 +6,9 @@ extension Subcommand {
   static let results = Subcommand(
     summary: "List or show the results on disk",
     details: """
-      'list' takes a part of a path to filter by, and 'show' a path as 'list' prints it. Damaged results and unfinished \
-      plans have rows too. 'show' exits as the result did.
+      'list' prints the stored results, including damaged and unfinished ones. Add TEXT to see \
+      only the paths that contain it. 'show' takes a path that 'list' has printed, and exits with \
+      the exit code of that result.
       """,
     operands: Operands("list [TEXT] | show PATH", count: 1...2, kind: .verb(["list", "show"]))
   ) { call throws(RunFailure) in

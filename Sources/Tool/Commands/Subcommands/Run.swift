@@ -8,9 +8,11 @@ extension Subcommand {
   static let run = Subcommand(
     summary: "Run scenarios and check their expectations",
     details: """
-      SCENARIO is the path of a scenario file, its name under scenarios/, or a folder of failures that hunts have saved. \
-      Without --seed or --seeds, such a failure tries further seeds too, and fails on any violation of its properties but the known bugs of its folder. Results go to \
-      results/<scenario>/<variant>/<case>/<seed>/.
+      SCENARIO is the path of a scenario file, its name under scenarios/, or a folder of failures \
+      that hunts have saved. Results go to results/<scenario>/<variant>/<case>/<seed>/.
+      A saved failure runs with its own seed and then with further seeds, unless you pass --seed \
+      or --seeds. Any violation of its properties fails the command, except for the bugs that are \
+      marked as known in the same folder.
       """,
     operands: Operands("SCENARIO…", count: 1...Operands.many, kind: .scenario)
   ) { call in
@@ -152,8 +154,8 @@ struct RunCommand {
         "note: if you have fixed \(run.input.path), write 'known: false' there")
     } else if run.input.bug?.isKnown == true, report.outcome == .unmet, report.furtherSeeds != nil {
       console.writeErrorLine(
-        "note: \(run.input.path) is marked as known, but this failure has another symptom or other "
-          + "needs; if it is the same bug, hunt and save it again")
+        "note: \(run.input.path) is marked as known, but this failure has another symptom or needs other "
+          + "faults; if it is the same bug, hunt and save it again")
     }
     if let failure = report.childFailure {
       diagnostics += RunFailure.trap(failure).writeDiagnostics(console).diagnostics

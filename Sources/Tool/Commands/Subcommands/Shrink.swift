@@ -9,12 +9,13 @@ extension Subcommand {
   static let shrink = Subcommand(
     summary: "Shrink a failing run to a small scenario that you can read and edit",
     details: """
-      Turns a run that violates a property into a scripted scenario that violates it with fewer \
-      nodes, faults, requests and steps. The scenario is printed, or written to --out; 'run' and \
-      'replay' accept it. It starts from the seed that fails earliest, and the file says \
-      which that is. The default property is the first one violated, unexpected violations \
-      first. The default seed is the scenario's first that violates something. After Ctrl-C, the \
-      smallest run so far is the result, and the exit code is 2.
+      This command turns a run that violates a property into a scripted scenario that violates the \
+      same property with fewer nodes, faults, requests and steps. The scenario is printed, or \
+      written to --out, and you can pass it to 'run' and 'replay'.
+      By default, it takes the scenario's first seed that violates a property, and the first \
+      violated property, preferring one that was not expected to fail. If another seed fails \
+      earlier, shrinking starts from that seed, and the file says so. After Ctrl-C, the result is \
+      the smallest run so far, and the exit code is 2.
       """,
     operands: Operands("SCENARIO", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in

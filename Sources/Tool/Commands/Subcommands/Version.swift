@@ -2,7 +2,7 @@ import NocturneReporting
 
 extension Subcommand {
   static let version = Subcommand(
-    summary: "Print the version and what this program was built for"
+    summary: "Print the version and the platform of this build"
   ) { call in
     call.console.writeLine("nocturne \(ProductVersion.text)")
     call.console.writeLine(

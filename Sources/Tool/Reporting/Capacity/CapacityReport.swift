@@ -44,9 +44,9 @@ package struct CapacityReport: HasRequirements {
     let replay = cases.failedFirst { $0.requirement.result == .met }.compactMap(\.replay).first
     let next =
       if outcome == .inconclusive, gaps.first?.subject == "the search" {
-        "let the search end: " + command
+        "let the search finish: " + command
       } else if isMet {
-        "plan with the interval's lower end, once the scenario has your own delays and costs"
+        "put your own delays and costs in the scenario, then plan with the interval's lower end"
       } else { String?.none }
     return [replay.map { "replay: " + $0 }, next.map { "next: " + $0 }].compactMap(\.self)
   }
@@ -135,8 +135,8 @@ extension CaseCapacity: JSONRecord {
       Block.row("events", eventsText(of: best.report))
     } else if let nearest = nearestMiss, let lowest = probes.first, let highest = probes.last {
       Block.paragraph(
-        "\(prefix)NO LOAD meets \(boundsText), of \(probes.count) from \(lowest.loadText) to "
-          + "\(highest.loadText)/s. The nearest miss is \(nearest.clause).", .unmet)
+        "\(prefix)NO LOAD meets \(boundsText). The search tried \(probes.count, of: "load") from \(lowest.loadText) to "
+          + "\(highest.loadText)/s. The nearest miss: \(nearest.clause).", .unmet)
       Block.row("limited by", clientLimitText)
       if nearest.status == .slow, nearest.report.load.errors > 0 {
         Block.row("requests", nearest.report.requestsText)
@@ -152,14 +152,14 @@ extension CaseCapacity: JSONRecord {
     guard case .none(let written) = clientLimit else { return "" }
     return clients == written
       ? "\(commas: clients), as in the scenario; more would not help"
-      : "\(commas: clients), raised from \(written) until more did not help"
+      : "\(commas: clients), raised from \(written) until more clients made no difference"
   }
 
   /// Empty unless Nocturne's clients are the reason why no load meets the bounds.
   private var clientLimitText: String {
     guard let (limit, settings, probe) = withFreeClients else { return "" }
     return
-      "Nocturne's clients, by their \(limit == Bottleneck.throttle ? "congestion control" : limit): "
+      "the \(limit == Bottleneck.throttle ? "congestion control" : limit) of Nocturne's clients: "
       + "with \(settings.joined(separator: " and ")), \(probe.loadText)/s meet the bound"
   }
 
@@ -254,7 +254,7 @@ extension LoadProbe.Status {
       case .fewSamples: "too few requests to check a bound"
       case .unchecked: "a fault or a property was not exercised"
       case .slow: "a latency is above its bound"
-      case .late: "a property of progress is not met"
+      case .late: "a liveness property is not met"
       case .unfinished: "a request had no answer when the run ended"
       case .shed: "a request was refused"
       case .backlog: "the latency kept rising when the load was held for longer"

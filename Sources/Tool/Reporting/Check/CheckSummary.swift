@@ -65,7 +65,7 @@ package struct CheckSummary: Sendable {
         + Text.onlySafety(in: names, of: proved.count)
     }
     if cases[0].violations.isEmpty {
-      return "no property holds or is violated, so this proves nothing"
+      return "no property was decided, so this proves nothing"
     }
     return cases.count == 1 ? "" : "each case fails as expected"
   }
@@ -180,7 +180,8 @@ package struct CheckSummary: Sendable {
       "not covered",
       untried + ["larger bounds"], lines: lines)
     Block.list(
-      "limits", records.flatMap(\.withheld).map(\.withheld).withoutDuplicates, separator: "; ",
+      "limits", records.flatMap(\.withheld).map(\.withheld.reworded).withoutDuplicates,
+      separator: "; ",
       lines: lines)
     Block.list(
       "vacuous",
@@ -194,7 +195,7 @@ package struct CheckSummary: Sendable {
     // A longer premise has a clause about its own property, such as why that is inconclusive.
     let clauses = premises.sorted { $0.count > $1.count }.flatMap { $0.split(separator: "; ") }
     Block.list(
-      "premise", clauses.map(String.init).withoutDuplicates, separator: "; ",
+      "premise", clauses.map { String($0).reworded }.withoutDuplicates, separator: "; ",
       lines: open.isEmpty ? lines : 3)
     records.map(\.faultScope).rows(assumingIn: lines)
   }
@@ -268,7 +269,7 @@ extension ModelCheckReport {
       return [
         "every order of the events"
           + (record.orders.map { " (\($0 == .max ? "over " : "")\(commas: $0))" }
-            ?? ", as far as the search came")
+            ?? ", until the search stopped")
       ]
     }
     let faults = record.bounds.filter { $0.value > 0 }.compactMap { name, count in

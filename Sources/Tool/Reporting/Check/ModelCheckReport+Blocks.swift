@@ -77,7 +77,7 @@ extension ModelCheckReport {
     return .item(property.verdictLine, isOpen: property.verdict != .holds, indent: 4) {
       Block.paragraph(property.about)
       Block.paragraph(notes.compactMap(\.self).joined(separator: " · "))
-      Block.note(property.premise ?? "")
+      Block.note(property.premise?.reworded ?? "")
       evidence(for: property)
       if property.verdict != .holds { Block.line("replay: " + replayCommand(for: property.name)) }
       if let savedLine, saved?.property == property.name { Block.line(savedLine) }
@@ -96,7 +96,7 @@ extension ModelCheckReport {
         $0.example?.steps == run.steps && $0.example?.initial == run.initial
       }
       if let first, first.name != property.name, run.stem == first.example?.stem {
-        return [.paragraph("the run that violates \(first.name)")]
+        return [.paragraph("the same run that violates \(first.name)")]
       }
       let steps: Block =
         record.engine == .orders ? .lines(run.drawing) : .indented { Block.trace(run) }

@@ -96,10 +96,12 @@ package struct ModelCheckReport: Sendable {
   /// One sentence for each thing that must change before the properties are decided.
   var hints: [String] {
     guard record.outcome == .inconclusive else { return [] }
-    var hints = unstatedLimits.map { "Not covered: \($0.withheld). To decide, \($0.hint ?? "")." }
+    var hints = unstatedLimits.map {
+      "Not covered: \($0.withheld.reworded). To get a verdict, \($0.hint ?? "")."
+    }
     let open = record.properties.filter(\.isUndecided)
     for property in open where record.unexplored.contains(property.name) {
-      hints.append("\(property.name): \(property.premise ?? "").")
+      hints.append("\(property.name): \(property.premise?.reworded ?? "").")
     }
     let first = record.unchecked.first
     hints += record.gaps.filter { $0 != first }.map(\.sentence)
@@ -120,7 +122,7 @@ package struct ModelCheckReport: Sendable {
       let first = open.first(where: { $0.premise?.hasPrefix("a limit has cut") == true })
     {
       hints.append(
-        "\(first.name) is still open when the timers' budget is spent. 'heals: true' under 'check:' lets them fire on."
+        "\(first.name) is still pending when the timers have used up their budget. To let them keep firing, add 'heals: true' under 'check:'."
       )
     }
     return hints
@@ -134,7 +136,7 @@ package struct ModelCheckReport: Sendable {
       return "\(property.name) is inconclusive: \(property.doubt ?? "")."
     }
     if record.properties.contains(where: \.isUndecided) {
-      return "No violation was found, but this is no proof."
+      return "No violation was found, but this is not a proof."
     }
     // A system with many properties always leaves some out. The table counts them.
     let unused = record.properties.filter { $0.verdict == .vacuous }.map(\.name)
@@ -177,7 +179,7 @@ package struct ModelCheckReport: Sendable {
     Block.row("Byzantine", record.byzantine.joined(separator: ", "))
     Block.texts(record.texts)
     [record.faultScope].rows
-    Block.rows("limits", record.withheld.map { "\($0.field): \($0.withheld)" })
+    Block.rows("limits", record.withheld.map { "\($0.field): \($0.withheld.reworded)" })
     let delivery =
       "; with any loss, duplication and order" + (record.prefix == nil ? "" : " after the prefix")
     Block.rows(
@@ -229,7 +231,7 @@ package struct ModelCheckReport: Sendable {
     }
     text += record.isComplete ? ", complete" : ", partial"
     if let limit = record.limit {
-      text += limit == "interrupt" ? ": interrupted" : ": it ended at its limit of \(limit)"
+      text += limit == "interrupt" ? ": interrupted" : ": stopped at the limit on \(limit)"
     }
     return text
   }

@@ -163,7 +163,7 @@ extension [SpecCheckReport] {
   package func text(isBrief: Bool) -> String {
     let reports = compactMap(\.searchReport)
     if reports.isEmpty {
-      return "\(self[0].configurationPath): it cannot be checked, as expected\n"
+      return "\(self[0].configurationPath): the specification cannot be checked, as expected\n"
     }
     let printed = flatMap { $0.result?.printed ?? [] }.map { $0.printable(.leftMargin) + "\n" }
     let summary = isBrief || reports.count > 1 ? [CheckSummary(reports).text] : []

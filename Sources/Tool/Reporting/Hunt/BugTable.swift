@@ -46,7 +46,7 @@ struct BugTable {
       Block.paragraph(
         file.hasFailed
           ? "\(file.path) now fails in another way. If that is the same bug, save it again."
-          : "If you have fixed \(file.path), write 'known: false' there. Its return then fails the build."
+          : "If you have fixed \(file.path), write 'known: false' there. The hunt will then fail if the bug comes back."
       )
     }
   }

@@ -29,18 +29,18 @@ extension HuntReport {
 
       var title: String {
         switch self {
-        case .progress: "pending after some runs, but not demanded, because their faults cannot end"
-        case .leftOut: "left out, because the scenario expects them to fail"
-        case .omitted: "not checked in every run"
-        case .checked: "not checked by this scenario"
+        case .progress: "progress not required in some runs, because their faults never end"
+        case .leftOut: "properties left out, because the scenario expects them to fail"
+        case .omitted: "properties checked only in some runs"
+        case .checked: "properties that this scenario does not check"
         case .case: "cases that never ran"
-        case .property: "vacuous in every run"
-        case .fact: "never emitted by a correct node"
-        case .uncounted: "counted together, so some may never have been emitted"
-        case .message: "never sent"
-        case .behaviour: "never tried"
+        case .property: "properties that were vacuous in every run"
+        case .fact: "facts never emitted by a correct node"
+        case .uncounted: "facts that share one counter, so some may never have been emitted"
+        case .message: "messages never sent"
+        case .behaviour: "behaviours never tried"
         case .attack: "attacks cut short, because the Byzantine node itself panicked"
-        case .fault: "never had an effect"
+        case .fault: "faults that never had an effect"
         }
       }
     }

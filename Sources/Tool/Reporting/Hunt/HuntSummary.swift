@@ -62,7 +62,7 @@ package struct HuntSummary {
     let count = violations.count { $0.verdict != .inconclusive }
     let known = report.violations.count - violations.count
     let unsaved =
-      "; a hunt saves no more, so it leaves out \(report.unsavedFailures, of: "failure")"
+      "; a hunt saves no more bugs than that, so it left out \(report.unsavedFailures, of: "failure")"
     let scope = Text.onlySafety(in: report.casesOfOnlySafety, of: coverage.all(.case).count)
     return switch report.outcome {
     case .unmet:
@@ -121,7 +121,7 @@ package struct HuntSummary {
     let verdicts = shown + all.filter { !shown.contains($0) }
     let originals = violations.filter { $0.file == nil }.compactMap(\.original)
     let advice =
-      report.bugFolder.map { "to keep it, copy this file to \($0): " }
+      report.bugFolder.map { "to keep the bug as a test, copy this file to \($0): " }
       ?? "to test a fix, run the unshrunk file: "
     var lines = verdicts.isEmpty ? [report.verdict.line(for: "all")] : verdicts
     lines += violations.compactMap(\.replay).map { "replay: " + $0 }
@@ -132,7 +132,7 @@ package struct HuntSummary {
   // MARK: What was tried
 
   private static let hiddenBugs =
-    "other bugs of the same property with these needs, or more; hunt again after the fix"
+    "a bug can hide other bugs that violate the same property, so hunt again after the fix"
 
   private var checked: [String] {
     coverage.all(.property).filter { !coverage.unreached(.property).contains($0) }
@@ -153,7 +153,8 @@ package struct HuntSummary {
       let gaps =
         (report.violations.isEmpty ? [] : [Self.hiddenBugs]) + describeLacks(report.lacks) + gaps
       Block.rows(
-        "not covered", gaps.isEmpty ? ["faults that no run has drawn"] : Array(gaps.prefix(6)))
+        "not covered", gaps.isEmpty ? ["faults that no run happened to try"] : Array(gaps.prefix(6))
+      )
       Block.indented(12) { Block.more(gaps.count - 6) }
       shortRuns
       Block.list("limits", limits, separator: "; ")
@@ -176,15 +177,18 @@ package struct HuntSummary {
     // A single word is the name of a strategy.
     var lists = [("", skipped.filter { $0.contains(" ") })]
     lists += unreachedKinds.map { ($0.title + ": ", coverage.unreached($0)) }
-    lists.append(("strategies: ", skipped.filter { !$0.contains(" ") }))
+    lists.append(("strategies that do not apply: ", skipped.filter { !$0.contains(" ") }))
     return lists.filter { !$1.isEmpty }.map { $0 + Text.list($1, within: width - $0.count) }
   }
 
   private var limits: [String] {
     let counts = [
       (report.strategies.reduce(0) { $0 + $1.reachedLimit }, "ended at a limit"),
-      (report.strategies.reduce(0) { $0 + $1.refused }, "had faults that the system refuses"),
-      (report.taskPauseRuns, "paused a task, but only at some places"),
+      (
+        report.strategies.reduce(0) { $0 + $1.refused },
+        "could not start, because the system refused the faults"
+      ),
+      (report.taskPauseRuns, "paused a task, but not every possible pause was tried"),
       (report.knownPanicRuns, "ended at a known panic"),
     ]
     return counts.filter { $0.0 > 0 }.map { "\($0, of: "run") \($1)" }
@@ -222,9 +226,9 @@ package struct HuntSummary {
       ])
     report.skipped.map(\.reason).withoutDuplicates.map { reason in
       let names = report.skipped.filter { $0.reason == reason }.map(\.name).joined(separator: ", ")
-      return Block.paragraph("not covered: \(names), because \(reason)")
+      return Block.paragraph("not covered: \(names), because \(reason.reworded)")
     }
-    if let refusal = report.firstRefusal { Block.paragraph("the first refusal: " + refusal) }
+    if let refusal = report.firstRefusal { Block.paragraph("the first refused run: " + refusal) }
     uncheckedReasons.map { Block.paragraph("not checked: " + $0) }
     Block.paragraph(report.ignoredFacts ?? "")
     describeLacks(report.lacks).map { Block.paragraph("not covered: " + $0) }
@@ -236,9 +240,10 @@ package struct HuntSummary {
   @Blocks private var limitsOfPauses: [Block] {
     if report.taskPauseRuns > 0 {
       Block.paragraph(
-        "\(report.taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. From a drawn time "
-          + "on, the hunt chooses among the next 255 operations and 128 selects of a node. In a loop, "
-          + "it can choose only the first 4 rounds of an operation, and the first of a select.")
+        "\(report.taskPauseRuns, of: "run") tried to pause a task, such as a goroutine. The hunt picks a "
+          + "random time, and then one of the node's next 255 operations or 128 selects. Inside a loop, "
+          + "it can pick an operation only in the first 4 iterations, and a select only in the first."
+      )
     }
     Block.row("held back", describeSpins(at: report.spinPlaces))
   }

@@ -124,9 +124,11 @@ package struct ShrinkReport: Sendable {
     Table(sizes, [.left("", \.name), .count("before", \.before), .count("after", \.after)])
     Block.paragraph("\(candidates, of: "candidate") tried. \(ending.sentence)")
     if isTooLongForSchedule {
-      Block.paragraph("The run has too many steps for a schedule, so it is still a timed scenario.")
+      Block.paragraph(
+        "The run has too many steps for a schedule, so the result is still a timed scenario.")
     } else if !isScripted, events == nil, ending == .finished {
-      Block.paragraph("No schedule shows the failure, so the run is still a timed scenario.")
+      Block.paragraph(
+        "No schedule reproduces the failure, so the result is still a timed scenario.")
     }
     Block.texts(specTexts)
     [faultScope].rows(assumingIn: 2)

@@ -9,7 +9,7 @@ extension CaseTopics {
     var rates = item.ratePlot
     rates.end = max(Double(max(history.until, item.idleFrom).microseconds), 1) / 1e6
     let notes = [
-      item.modesText, item.runs > 1 ? "The bands are those of seed \(history.seed)" : nil,
+      item.modesText, item.runs > 1 ? "The bands show seed \(history.seed)" : nil,
       history.bands.count > ModeBands.maxBands
         ? "Only the first \(ModeBands.maxBands) nodes are drawn" : nil,
     ]
@@ -32,8 +32,8 @@ extension CaseTopics {
         }
       }
       Block.note(
-        "A gauge is the mean over the correct nodes, and a counter their sum."
-          + (item.runs > 1 ? " The plots are those of seed \(history.seed)." : ""))
+        "A gauge is the mean over the correct nodes, and a counter is their sum."
+          + (item.runs > 1 ? " The plots show seed \(history.seed)." : ""))
     } else {
       Block.note("None was reported.")
     }

@@ -21,7 +21,7 @@ struct CaseTopics {
       if ![item].progressText.isEmpty { Block.paragraph("Progress: \([item].progressText).") }
       (describeLacks(item.measured.lacks)
         + [item.measured.excusedPanic].compactMap { $0.map(describeExcusedPanic) }).map {
-          Block.paragraph("Not covered is \($0).")
+          Block.paragraph("Not covered: \($0).")
         }
       if !item.measured.spinPlaces.isEmpty {
         Block.paragraph("Note: \(describeSpins(at: item.measured.spinPlaces)).")
@@ -71,9 +71,11 @@ struct CaseTopics {
       if item.runs == 0 { return ["not checked"] }
       return [item.cause(of: property.result) + (isOne ? "" : " in \(seed)")]
     case .presumablyViolated:
-      return ["open at the end\(isOne ? "" : " of \(seed)"): \(obligation ?? "an obligation")"]
+      return [
+        "still pending at the end\(isOne ? "" : " of \(seed)"): \(obligation ?? "an obligation")"
+      ]
     case .violated:
-      let share = "in \(commas: property.violations) of \(item.runs, of: "run"), first by \(seed)"
+      let share = "in \(commas: property.violations) of \(item.runs, of: "run"), first in \(seed)"
       guard let violation = property.result.violation else { return [isOne ? "violated" : share] }
       let time = NumberFormat.milliseconds(violation.microseconds)
       let place = "at step \(commas: violation.step), \(time): \(violation.sentence)"
@@ -125,10 +127,10 @@ struct CaseTopics {
   }
 
   @Blocks private func latencyDetails(_ client: LatencyRecord) -> [Block] {
-    let bound = " Unfinished requests count with their age, so these are lower bounds."
+    let bound = " Unfinished requests count with the time waited so far, so these are lower bounds."
     Block.indented {
       Block.note(
-        "A client waits for '\(client.stage)'. A dash: fewer than ten samples are above the percentile."
+        "A client waits for '\(client.stage)'. A dash means that fewer than ten samples are above the percentile."
           + (client.unfinished.isEmpty ? "" : bound))
     }
     let intervals = LatencyRecord.percentiles.enumerated().compactMap { index, percentile in
@@ -273,7 +275,7 @@ struct CaseTopics {
     if !item.listedSeeds.isEmpty, item.runs > 1 { seedTable }
     Block.gap
     let scope =
-      "    of all \(commas: item.runs) runs in the order of their seeds; this command repeats one of them:"
+      "    This digest covers all \(commas: item.runs) runs in seed order. The command below repeats one of them."
     let digest =
       item.digest.isEmpty ? [] : ["digest: \(item.digest)"] + (item.runs > 1 ? [scope] : [])
     Block.lines(digest + (item.replay.isEmpty ? [] : ["replay: \(item.replay)"]))
@@ -283,7 +285,7 @@ struct CaseTopics {
     let seeds = item.listedSeeds
     let limit = FullReport.maxListLength
     let share = "\(commas: seeds.count { !$0.isMet }) of \(commas: item.runs)"
-    return .section("Seeds: \(share) miss an expectation by themselves", isOpen: false) {
+    return .section("Seeds: \(share) miss an expectation when checked alone", isOpen: false) {
       Table(
         seeds.prefix(limit),
         [

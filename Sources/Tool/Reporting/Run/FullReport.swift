@@ -156,7 +156,7 @@ package struct FullReport {
       Block.paragraph(report.outcomeText + (headlines.isEmpty ? "." : ":"), .strong)
     }
     if report.mismatches > 0 {
-      let warning = "the second run of some seeds differs from the first; trust no figure."
+      let warning = "the second run of some seeds differs from the first; do not trust the figures."
       Block.paragraph("NOT DETERMINISTIC: " + warning, .bad)
     }
     if headlines.isEmpty, report.isMet { Block.paragraph(report.noViolationText, .met) }
@@ -187,7 +187,7 @@ package struct FullReport {
     guard let seed = canary.seed, let property = canary.property else {
       return .paragraph("CANARY NOT CAUGHT: \(name) should fail and did not.", .bad)
     }
-    return .paragraph("Canary caught: \(name) fails by \(property) with seed \(seed).")
+    return .paragraph("Canary caught: \(name) violates \(property) with seed \(seed).")
   }
 
   private var expectations: String {
@@ -218,8 +218,8 @@ package struct FullReport {
         """
         A fault is effective if it changed a delivery or a state. A gap is a time in which a \
         client waited and got no answer. Recovery lasts from the end of a fault until all earlier \
-        requests are answered, or from the start of a lasting one until service resumes. Both are \
-        those of the slowest seed.
+        requests are answered, or from the start of a permanent fault until service resumes. Both \
+        figures come from the slowest seed.
         """)
     }
   }
@@ -227,7 +227,7 @@ package struct FullReport {
   @Blocks private var diagramBlocks: [Block] {
     Block.note(
       diagrams.isEmpty
-        ? "A diagram is drawn by running the scenario again, and this build does not repeat the run."
+        ? "There is no diagram, because this build could not repeat the run to draw it."
         : "Time runs down, one event a row. Each arrow is a message.")
     for (index, (name, diagram)) in diagrams.enumerated() {
       if cases.count == 1 { diagram } else { Block.section(name, isOpen: index == 0) { diagram } }
@@ -261,7 +261,7 @@ package struct FullReport {
     let ideal = " Signatures are ideal: they are assumed to be unforgeable."
     Block.note(
       """
-      Limits: \(samples); nothing is proved about others. Times are computed from the delays, \
+      Limits: \(samples); nothing is proved about other seeds. Times are computed from the delays, \
       costs and faults that the scenario names, not measured on hardware.\
       \(report.crypto == "ideal" ? ideal : "")
       """)

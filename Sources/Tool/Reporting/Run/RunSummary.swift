@@ -49,7 +49,7 @@ package struct RunSummary: Sendable {
       return text.prefix(1).lowercased() + text.dropFirst()
     }
     if report.cases.count > 1 { return "each case ends as the scenario expects" }
-    return report.showsKnownBug ? "it shows only a bug that is marked as known" : ""
+    return report.showsKnownBug ? "the only failure is a bug that is marked as known" : ""
   }
 
   /// The words that name a case, unless it is the only one.
@@ -74,8 +74,10 @@ package struct RunSummary: Sendable {
     {
       Block.paragraph(naming("Case \(item.name): ") + text).brief
     }
-    if report.hasFailedFast { Block.line("It ENDED EARLY, because \(report.earlyEndReason).") }
-    if report.isInterrupted { Block.line("It was STOPPED before all runs were made.") }
+    if report.hasFailedFast {
+      Block.line("The command ENDED EARLY, because \(report.earlyEndReason).")
+    }
+    if report.isInterrupted { Block.line("The command was STOPPED before all runs were made.") }
   }
 
   @Blocks private var evidence: [Block] {
@@ -214,7 +216,7 @@ package struct RunSummary: Sendable {
         "seeds tried",
         report.outcome == .unmet
           ? "the file's own seed passes; the failure came after \(further)"
-          : "the file's own, and \(further); the other rows show only the first")
+          : "the file's own seed and \(further); the other rows describe the file's seed")
     }
     Block.row("skipped", cases.lazy.compactMap(\.measured.skippedSteps).first ?? "")
     Block.rows(

@@ -73,8 +73,8 @@ struct SystemComparison {
       Block.stack {
         table
         Block.note(
-          "Messages include those of clients. Recovery from a lasting fault ends when service resumes, "
-            + "and is that of the slowest seed.")
+          "The message counts include the clients' messages. Recovery from a permanent fault ends when service resumes, "
+            + "and the table shows the slowest seed.")
       }
       Block.stack { for plot in plots { plot } }
     }

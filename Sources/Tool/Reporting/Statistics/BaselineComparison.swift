@@ -140,7 +140,9 @@ package struct BaselineComparison: Sendable {
     let title =
       "\(word(answerText)): \(subject) against the baseline \(baseline), with a threshold of \(percent) %"
     let advice = seedsNeeded.map {
-      ["It needs about \(commas: $0) seeds, or more. Run both again with --seeds 1..\($0)."]
+      [
+        "The comparison needs about \(commas: $0) seeds, or more. Run both again with --seeds 1..\($0)."
+      ]
     }
     let reason = overridingAnswer.map { [$0.reason] } ?? advice ?? []
     return [Block.title(title), .lines(reason), .gap, .table(table)].text

@@ -13,16 +13,16 @@ extension CaseReport {
     let node = bottleneck.node
     let share = (bottleneck.percent == 0 ? "under 1" : "\(bottleneck.percent)") + " % of the time"
     return switch resource {
-    case "cores": "its cores: \(node) was busy \(share)"
+    case "cores": "the cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"
-    case "workers": "its workers: all were busy \(share)"
+    case "workers": "the workers: all were busy \(share)"
     case Bottleneck.throttle:
       "the clients' own congestion control: \(node) held requests back \(share)"
-    case "store": "its stores: \(node) was busy \(share)"
-    case "link": "its links: \(node) was in use \(share)"
+    case "store": "the stores: \(node) was busy \(share)"
+    case "link": "the links: \(node) was in use \(share)"
     case _ where measured.clientResources.contains(resource):
-      "its clients: all \(resource) of \(node) were full \(share)"
-    default: "its \(resource): full at \(node) \(share)"
+      "the clients: all \(resource) of \(node) were full \(share)"
+    default: "the \(resource): full at \(node) \(share)"
     }
   }
 

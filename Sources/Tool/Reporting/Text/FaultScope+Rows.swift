@@ -14,7 +14,8 @@ extension [FaultScope] {
     let text = (models.count > 1 ? "in the first case: " : "") + (models.first ?? "")
     Block.list(
       "assumes", text.split(separator: "; ").map(String.init), separator: "; ", lines: lines)
-    Block.row("beyond that", flatMap(\.beyond).withoutDuplicates.joined(separator: ", "))
+    let excess = flatMap(\.beyond).withoutDuplicates.joined(separator: ", ")
+    Block.row("beyond that", excess.isEmpty ? "" : "the scenario also has " + excess)
   }
 
   /// The faults that the model allows, and that no case has.
@@ -22,5 +23,5 @@ extension [FaultScope] {
     (first?.untried ?? []).filter { fault in allSatisfy { $0.untried.contains(fault) } }
   }
 
-  var causeOfStall: Block { .row("the stall", compactMap(\.causeOfStall).first ?? "") }
+  var causeOfStall: Block { .row("the stall", compactMap(\.causeOfStall).first?.reworded ?? "") }
 }

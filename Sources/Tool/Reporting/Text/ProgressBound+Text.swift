@@ -12,14 +12,14 @@ extension ProgressBound {
     var parts: [String] = []
     if needed > .zero {
       parts.append(
-        "the last wait ended at \(NumberFormat.seconds(needed.microseconds)); the bound is \(endText)"
+        "all pending work was done by \(NumberFormat.seconds(needed.microseconds)); the time limit is \(endText)"
       )
     }
     if !steadyProperties.isEmpty {
       parts.append("\(steadyProperties.joined(separator: ", ")) held \(secondHalfText)")
     }
     return parts.isEmpty
-      ? "no wait was open at \(durationText(duration)); raise 'duration' to test later waits"
+      ? "nothing was still pending at \(durationText(duration)); raise 'duration' to test progress for longer"
       : parts.joined(separator: ". ")
   }
 }

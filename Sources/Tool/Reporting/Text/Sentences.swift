@@ -300,7 +300,7 @@ extension CaseReport {
   /// The availability in the worst seed; nil if a seed had less than a second of load.
   var availabilityText: String? {
     rangeOverSeeds("availability").map {
-      "a request completed in \(NumberFormat.percent($0.values.lowerBound)) of the seconds with demand"
+      "the system answered in \(NumberFormat.percent($0.values.lowerBound)) of the seconds in which it had requests"
         + (runs > 1 ? ", in the worst seed" : "")
     }
   }
@@ -373,9 +373,9 @@ extension CaseReport {
 /// One line about the things that programs have asked for in vain; none if there are none.
 func describeLacks(_ lacks: [String]) -> [String] {
   let list = Text.list(lacks.withoutDuplicates, within: 140)
-  return lacks.isEmpty ? [] : ["what the nodes' machines lack: " + list]
+  return lacks.isEmpty ? [] : ["the simulated machines lack: " + list]
 }
 
 func describeExcusedPanic(_ panic: String) -> String {
-  "the attack after the panic of " + Text.truncated(panic, to: 140)
+  "the rest of the attack after the panic of " + Text.truncated(panic, to: 140)
 }

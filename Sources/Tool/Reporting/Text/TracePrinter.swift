@@ -85,7 +85,7 @@ struct TracePrinter {
     }
     if neverEnabled.isEmpty { return reasons }
     if reasons.isEmpty {
-      return ["none of \(neverEnabled.count) fair actions is enabled in the loop"]
+      return ["none of the \(neverEnabled.count) fair actions is enabled in the loop"]
     }
     return reasons + ["never enabled in the loop: " + neverEnabled.joined(separator: ", ")]
   }

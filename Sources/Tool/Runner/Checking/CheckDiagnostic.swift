@@ -48,7 +48,7 @@ package enum CheckDiagnostic: String, DiagnosticCode {
     case .engineFailure:
       Explanation(
         "The model cannot be explored",
-        "It is too large for its formulas, does not support an option, or is inconsistent, which is a bug.",
+        "The model is too large for its formulas, does not support an option, or has a bug that makes it inconsistent.",
         example: "nocturne check two-phase-commit")
     }
   }

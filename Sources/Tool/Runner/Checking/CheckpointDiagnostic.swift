@@ -28,12 +28,12 @@ package enum CheckpointDiagnostic: String, DiagnosticCode {
     case .folderInUse:
       Explanation(
         "Another process saves to the folder of '--checkpoint'",
-        "Each search needs a folder of its own. A process that was killed does not keep it.",
+        "Each search needs its own folder. The folder is free again once the process has ended or been killed.",
         example: "nocturne check two-phase-commit --checkpoint saved")
     case .damaged:
       Explanation(
         "A checkpoint is damaged",
-        "Each of its files has a checksum, and one was truncated or changed. Start again.",
+        "Each of its files has a checksum, and one file was truncated or changed. Start again.",
         example: "nocturne check two-phase-commit --resume saved")
     case .fromAnotherSearch:
       Explanation(

@@ -34,7 +34,7 @@ package enum SpillDiagnostic: String, DiagnosticCode {
     case .damaged:
       Explanation(
         "A spilled file is damaged",
-        "Each file has a checksum in memory. Somebody else has changed one, or the disk is not sound.",
+        "A file does not match its checksum. Another program has changed the file, or the disk is faulty.",
         example: "nocturne check two-phase-commit --spill /tmp/spill")
     }
   }
