@@ -37,14 +37,21 @@ package struct MessageFieldFormatter: Sendable {
   private var letterCounts = LookupTable<UInt64, Int>()
   /// The message types that have no values to print. They are skipped, because reflection is slow.
   private var labelsWithoutValues: [UInt8] = []
-  /// The fingerprints of the messages that ``name(_:payload:)`` has seen.
-  private var payloads = LookupTable<UInt64, Bool>()
+  /// The descriptions so far, by the fingerprint of the message.
+  private var descriptions = LookupTable<UInt64, Description>()
+
+  package typealias Description = (text: String, digest: NamedDigest?)
 
   package init() {}
 
-  /// Assigns the name that ``describe(_:)`` would, but only once for all receivers of a message.
-  package mutating func name(_ message: @autoclosure () -> any Labelled, payload: UInt64) {
-    if payloads.insert(payload, true) == nil { _ = describe(message()) }
+  /// The same as ``describe(_:)``, but only once for all receivers of a message.
+  package mutating func describe(_ message: @autoclosure () -> any Labelled, payload: UInt64)
+    -> Description
+  {
+    if let known = descriptions[payload] { return known }
+    let description = describe(message())
+    descriptions.insert(payload, description)
+    return description
   }
 
   /// Returns the message's values as text, such as ` value 1` or ` batch A`, and its named digest.

@@ -129,7 +129,7 @@ extension SimulatedNodes {
   private func finishWatchedStep(_ host: Int, _ input: Input<S>, _ simulator: Simulator) {
     if let lines = context.logLines.take() {
       simulator.addToTrace(log: lines, of: host)
-      traceEffects(of: host, after: input, simulator)
+      traceEffects(of: host, simulator)
     }
     isStepWatched = !specs.isEmpty
     guard isStepWatched else { return }

@@ -7,7 +7,7 @@ extension SimulatedNodes {
   /// Adds the effects of a traced step to its entry, if the trace has values.
   @inline(never)
   @_semantics("optimize.sil.specialize.generic.never")
-  func traceEffects(of host: Int, after input: Input<S>, _ simulator: Simulator) {
+  func traceEffects(of host: Int, _ simulator: Simulator) {
     let honest = (context.honestEffects.take() ?? []).compactMap(OutgoingMessage<S>.init)
     guard let describe = driver.describe else { return }
     func entry(_ message: S.Message, to receivers: NodeSet) -> TraceEntry.SentMessage {
@@ -21,12 +21,12 @@ extension SimulatedNodes {
       var sent = entry(outgoing.message, to: outgoing.receivers)
       if outgoing.behaviours.isEmpty { return sent }
       sent.forged = simulator.names(of: outgoing.behaviours)
-      sent.original = original(of: outgoing, among: honest, after: input).map(describe) ?? []
+      sent.original = original(of: outgoing, among: honest).map(describe) ?? []
       return sent
     }
     for outgoing in honest {
       let served = actual.filter {
-        original(of: $0, among: honest, after: input) == outgoing.message
+        original(of: $0, among: honest) == outgoing.message
       }
       let missing = served.reduce(outgoing.receivers) { $0.subtracting($1.receivers) }
       if missing.isEmpty { continue }
@@ -48,10 +48,10 @@ extension SimulatedNodes {
     simulator.addToTrace(sends: sends, writes: writes, timers: timers)
   }
 
-  /// The most similar message of that type which the honest code has sent, or has just received.
+  /// The most similar message of that type which the honest code has sent.
   @_semantics("optimize.sil.specialize.generic.never")
   private func original(
-    of forgery: OutgoingMessage<S>, among honest: [OutgoingMessage<S>], after input: Input<S>
+    of forgery: OutgoingMessage<S>, among honest: [OutgoingMessage<S>]
   ) -> S.Message? {
     let forged = forgery.message
     if honest.contains(where: { $0.message == forged }) { return forged }
@@ -60,9 +60,6 @@ extension SimulatedNodes {
     let placed = addressed.first {
       ($0.message.view, $0.message.slot) == (forged.view, forged.slot)
     }
-    if let found = placed ?? addressed.first ?? alike.first { return found.message }
-    guard case .received(let relayed, _) = input, relayed.label == forged.label, relayed != forged
-    else { return nil }
-    return relayed
+    return (placed ?? addressed.first ?? alike.first)?.message
   }
 }

@@ -15,13 +15,12 @@ extension Simulator {
     let last = plan.capturedSubset.map { $0.last ?? 0 } ?? .max
     let namesValues =
       plan.isJournalled && plan.namesValues && recorder.events <= last || plan.onEvent != nil
-    guard beginTraceEntryIfSelected() else {
-      // Skipped events assign names ("batch A") too, so that all traces of a run agree.
-      if namesValues { valueNamer.name(nodes.message(at: entry.slot), payload: slot.fingerprint) }
-      return
-    }
+    // Skipped events assign names ("batch A") too, so that all traces of a run agree.
     let values =
-      namesValues ? valueNamer.describe(nodes.message(at: entry.slot)) : (text: "", digest: nil)
+      namesValues
+      ? valueNamer.describe(nodes.message(at: entry.slot), payload: slot.fingerprint)
+      : (text: "", digest: nil)
+    guard beginTraceEntryIfSelected() else { return }
     var line = TraceEntry(
       step: recorder.events, microseconds: now, action: "deliver",
       node: name(ofHost: Int(entry.to)), from: name(ofHost: Int(entry.from)),

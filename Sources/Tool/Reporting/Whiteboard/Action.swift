@@ -24,6 +24,8 @@ struct Action {
   var preposition: String?
   /// The words that follow the receivers.
   var ending = ""
+  /// Whether it is a client's call or return, which the check of a history orders by time.
+  var isOfHistory = false
   /// The earlier actions of other nodes that have led to it, by index.
   var causes: [Int] = []
 }
@@ -36,6 +38,7 @@ struct Entry {
 
   var weight: Action.Weight { actions[0].weight }
   var step: UInt64 { actions.map(\.step).max() ?? 0 }
+  var firstStep: UInt64 { actions.map(\.step).min() ?? 0 }
 
   func subject(_ cast: Cast) -> String {
     actions[0].node == "network" ? "" : cast.list(actions.map(\.node))
@@ -64,8 +67,8 @@ struct Entry {
   }
 }
 
-/// Puts actions into rows. No action comes before one that has led to it, or before an earlier one
-/// of its node. So a view gets a second row only if a node goes back to it.
+/// Puts actions into rows, in the order in which they begin. A later action joins an equal one,
+/// unless it would pass its cause, an earlier action of its node, or one whose time matters.
 struct RowOrder {
   private struct Likeness: Hashable {
     let position: Position
@@ -85,8 +88,6 @@ struct RowOrder {
   private let lowest: Action.Weight
   /// Equal actions have equal numbers.
   private let kinds: [Int]
-  /// The number of actions of each kind that have no row yet.
-  private var remaining: [Int]
   private var queues: [ArraySlice<Int>]
   /// For each action that has a row, the number of its hop.
   private var hops: [Int?]
@@ -98,7 +99,7 @@ struct RowOrder {
     let hasRounds = actions.contains { $0.position != Position() }
     var entries: [Entry] = []
     var hop = 1
-    while case let group = order.nextGroup(in: entries.last?.actions[0].position), !group.isEmpty {
+    while case let group = order.nextGroup(), !group.isEmpty {
       let causes = group.flatMap { actions[$0].causes }
       if causes.contains(where: { order.hops[$0] == hop }) { hop += 1 }
       order.place(group, in: hop)
@@ -123,8 +124,6 @@ struct RowOrder {
       numbers[likeness] = numbers[likeness] ?? numbers.count
       return numbers[likeness] ?? 0
     }
-    remaining = Array(repeating: 0, count: numbers.count)
-    for kind in kinds { remaining[kind] += 1 }
     queues = Dictionary(grouping: actions.indices) { actions[$0].node }.sorted { $0.key < $1.key }
       .map { $0.value[...] }
     hops = actions.map { _ in nil }
@@ -134,25 +133,27 @@ struct RowOrder {
     queues.compactMap(\.first).filter { actions[$0].causes.allSatisfy { hops[$0] != nil } }
   }
 
-  /// Stays in the current row if it can. It prefers a group that no further node will join.
-  private mutating func nextGroup(in current: Position?) -> [Int] {
+  /// The earliest action without a row, and the equal ones that can join it.
+  private mutating func nextGroup() -> [Int] {
     while let hidden = enabled.first(where: { actions[$0].weight < lowest }) {
       place([hidden], in: actions[hidden].causes.compactMap { hops[$0] }.max() ?? 0)
     }
-    let all = enabled
-    let positions = all.map { actions[$0].position }
-    let position = positions.first { $0 == current } ?? positions.min()
-    let groups = Dictionary(grouping: all.filter { actions[$0].position == position }) { kinds[$0] }
-    func rank(_ group: [Int]) -> (Int, Int) {
-      (group.count == remaining[kinds[group[0]]] ? 0 : 1, group.min() ?? 0)
+    let ready = enabled.sorted()
+    guard let first = ready.first else { return [] }
+    func keepsTime(_ index: Int) -> Bool {
+      actions[index].weight >= .deviation || actions[index].isOfHistory
     }
-    return groups.values.min { rank($0) < rank($1) } ?? []
+    let equal = ready.filter { kinds[$0] == kinds[first] }
+    let barrier = (first...equal[equal.count - 1]).first {
+      hops[$0] == nil && actions[$0].weight >= lowest && !equal.contains($0)
+        && (keepsTime($0) || keepsTime(first))
+    }
+    return equal.filter { $0 < barrier ?? .max }
   }
 
   private mutating func place(_ group: [Int], in hop: Int) {
     for index in group {
       hops[index] = hop
-      remaining[kinds[index]] -= 1
     }
     for queue in queues.indices where queues[queue].first.map(group.contains) == true {
       queues[queue].removeFirst()

@@ -280,6 +280,8 @@ struct ActionReader {
         let isOver = event.step == run.violatingSteps.last && actions.last?.weight == .conflict
         add(text, isOver || isRoutine && rank > .quoted ? .hidden : isEcho ? .minor : .plain)
       }
+      actions[actions.count - 1].isOfHistory =
+        ["invoked", "returned"].contains(TraceEntry.name(ofFact: fact))
     }
     guard event.step == run.violatingSteps.last, facts.isEmpty else { return }
     add(

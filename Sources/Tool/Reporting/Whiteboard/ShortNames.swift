@@ -28,7 +28,12 @@ final class ShortNames {
 
   /// Whether a field of this name is likely to hold a hash.
   static func namesHash(_ key: String) -> Bool {
-    key.unquoted == "id" || fieldNames.contains(where: key.lowercased().contains)
+    // A search for a substring builds a table first, which takes much longer.
+    let bytes = Array(key.lowercased().utf8)
+    return key.unquoted == "id"
+      || bytes.indices.contains { start in
+        fieldNames.contains { bytes[start...].starts(with: $0.utf8) }
+      }
   }
 
   func isHash(_ word: some StringProtocol) -> Bool {
