@@ -30,7 +30,23 @@ extension Array: UntypedList {
 extension Array: ComparableList where Element: Equatable {
   func indicesUnequal(to other: Any) -> [Int]? {
     guard let other = other as? Self else { return nil }
-    return (0..<Swift.min(count, other.count)).filter { self[$0] != other[$0] }
+    var unequal: [Int] = []
+    // Most of a log is a copy of its earlier self, so blocks of equal bytes are skipped.
+    for start in stride(from: 0, to: Swift.min(count, other.count), by: 16) {
+      let block: Range<Int> = start..<Swift.min(start + 16, count, other.count)
+      if hasSameBytes(in: block, as: other) { continue }
+      unequal += block.filter { !hasSameBytes(in: $0..<$0 + 1, as: other) && self[$0] != other[$0] }
+    }
+    return unequal
+  }
+
+  private func hasSameBytes(in indices: Range<Int>, as other: Self) -> Bool {
+    let size: Int = MemoryLayout<Element>.stride
+    let bytes: Range<Int> = indices.lowerBound * size..<indices.upperBound * size
+    // The pointers do not outlive the call.
+    return unsafe withUnsafeBytes { own in
+      unsafe other.withUnsafeBytes { unsafe own.hasSameBytes(in: bytes, as: $0) }
+    }
   }
 }
 

@@ -47,10 +47,20 @@ struct StateDifference {
   private mutating func compareUnequal(_ before: Any, _ after: Any, at path: String) {
     // Reflection on each element of a long log would make late steps slower than early ones.
     let hasParts = keys.count < ValueView.maxDepth
-    if hasParts, let old = before as? any ComparableList, let new = after as? any ComparableList,
-      !(old is [UInt8]), let unequal = new.indicesUnequal(to: old)
+    let kind = ViewedType.of(after).kind
+    if hasParts, case .list = kind, let old = before as? any ComparableList,
+      let new = after as? any ComparableList, let unequal = new.indicesUnequal(to: old)
     {
       return compareLists(old, new, unequal: unequal, at: path)
+    }
+    if hasParts, case .fields(let layout) = kind,
+      let changed = layout.changedParts(from: before, to: after)
+    {
+      let isUnnamed = layout.isWrapper && (keys.isEmpty || !path.isEmpty)
+      for (key, old, new) in changed {
+        compare(old, new, key: key, at: isUnnamed ? path : Self.path(path, field: key))
+      }
+      return
     }
     let reduced = (after as? any ComparableMap)?.withoutEntries(equalIn: before)
     let old = ValueView(of: reduced?.other ?? before, depth: keys.count)
@@ -72,8 +82,8 @@ struct StateDifference {
     let isUnnamed =
       keys.isEmpty ? new.shape == .record && new.parts.count == 1 : new.isWrapper && !path.isEmpty
     func place(_ key: String) -> String {
-      isUnnamed
-        ? path : path.isEmpty ? key : new.shape == .record ? "\(path).\(key)" : "\(path)[\(key)]"
+      if isUnnamed { return path }
+      return new.shape == .record || path.isEmpty ? Self.path(path, field: key) : "\(path)[\(key)]"
     }
     let before = Self.indicesByKey(old)
     let after = Self.indicesByKey(new)
@@ -96,6 +106,10 @@ struct StateDifference {
     return true
   }
 
+  private static func path(_ path: String, field: String) -> String {
+    path.isEmpty ? field : path + "." + field
+  }
+
   private static func indicesByKey(_ view: ValueView) -> OrderedMap<String, Int> {
     var indices = OrderedMap<String, Int>()
     for (index, part) in view.parts.enumerated() { indices[part.key] = index }
@@ -111,7 +125,8 @@ struct StateDifference {
     var changed = unequal
     var removed = Array(common..<old.count)
     var inserted = Array(common..<new.count)
-    if let first = unequal.first, max(old.count, new.count) - first <= Self.maxShifted {
+    let canShift = old.count != new.count || unequal.count > 2
+    if canShift, let first = unequal.first, max(old.count, new.count) - first <= Self.maxShifted {
       let edits = (first..<new.count).map(new.element)
         .difference(from: (first..<old.count).map(old.element), by: Self.areEqual)
       if edits.count < changed.count + removed.count + inserted.count {

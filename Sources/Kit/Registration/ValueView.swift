@@ -12,6 +12,14 @@ extension OrderedMap: CustomValueView {
   }
 }
 
+private protocol UntypedOptional {
+  var content: Any? { get }
+}
+
+extension Optional: UntypedOptional {
+  fileprivate var content: Any? { map { $0 } }
+}
+
 /// The outermost level of a value, as traces show it: a scalar, or a container with its parts.
 package struct ValueView {
   package typealias Part = (key: String, value: Any)
@@ -51,29 +59,35 @@ package struct ValueView {
   }
 
   private init(of value: Any) {
-    // Reflection is slow, and most values are numbers.
-    switch type(of: value) {
-    case is UInt64.Type, is UInt32.Type, is Int.Type, is Bool.Type:
-      self.init(scalar: "\(value)")
-    case is [UInt8].Type: self.init(scalar: Self.hexadecimal(value as? [UInt8] ?? []))
-    default: self.init(of: value, Mirror(reflecting: value))
+    switch ViewedType.of(value).kind {
+    case .optional:
+      self = (value as? any UntypedOptional)?.content.map(Self.init(of:)) ?? Self(scalar: "nil")
+    case .bytes: self.init(scalar: Self.hexadecimal(value as? [UInt8] ?? []))
+    case .custom: self = (value as? any CustomValueView)?.valueView ?? Self(scalar: "")
+    case .list:
+      let list = value as? any UntypedList ?? [Any]()
+      self.init(list: (0..<list.count).map(list.element))
+    case .printable: self.init(scalar: (value as? any CustomStringConvertible)?.description ?? "")
+    case .fields(let layout):
+      if let fields = layout.parts(of: value) {
+        self.init(.record, "{", fields)
+        isWrapper = layout.isWrapper
+      } else {
+        self.init(of: value, Mirror(reflecting: value))
+      }
+    case .reflected: self.init(of: value, Mirror(reflecting: value))
     }
   }
 
   private init(of value: Any, _ mirror: Mirror) {
     let style = mirror.displayStyle
-    if style == .optional {
-      self = mirror.children.first.map { Self(of: $0.value) } ?? Self(scalar: "nil")
-    } else if let custom = value as? any CustomValueView {
-      self = custom.valueView
-    } else if style == .collection || style == .set || style == .dictionary {
-      self.init(list: mirror.children.map(\.value))
-    } else if style != .tuple, let printable = value as? any CustomStringConvertible {
-      self.init(scalar: printable.description)
-    } else if mirror.children.isEmpty {
+    let children = Array(mirror.children)
+    if style == .collection || style == .set || style == .dictionary {
+      self.init(list: children.map(\.value))
+    } else if children.isEmpty {
       self.init(scalar: "\(value)")
     } else {
-      let fields = mirror.children.enumerated().map { index, child in
+      let fields = children.enumerated().map { index, child in
         (child.label.flatMap { $0.utf8.first == 0x2E ? nil : $0 } ?? String(index), child.value)
       }
       self.init(.record, "{", fields)
