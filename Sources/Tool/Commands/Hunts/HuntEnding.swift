@@ -49,7 +49,7 @@ struct HuntEnding {
     } catch { record(.file(error)) }
     if arguments.has(.json) { return }
     var whole = summary
-    whole.whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
+    whole.add(outcomes)
     answer.finish(whole.text)
     for outcome in report.violations.compactMap({ outcomes[$0.name] }) {
       if let path = outcome.path { outcome.page?.save(beside: path, console) }

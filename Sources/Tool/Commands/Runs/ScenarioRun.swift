@@ -8,6 +8,7 @@ import NocturneRunner
 struct ScenarioRun {
   var input: LoadedScenario
   let arguments: ParsedArguments
+  let choices: RunChoices
   let console: any Console
   let plan: RunPlan
   private let retest: RetestResult?
@@ -33,18 +34,16 @@ struct ScenarioRun {
     self.input = input
     self.arguments = arguments
     self.console = console
+    choices = RunChoices(arguments)
     self.retest = retest
     plan = RunPlan(input, retest: retest)
     recordings = Recordings(of: input)
-    recordings.drawsPage = !arguments.has(.quiet) && !arguments.has(.json)
-    recordings.savesTraces = !arguments.has(.trace)
+    recordings.drawsPage = choices.drawsPage
+    recordings.savesTraces = choices.trace == nil
   }
 
   var sweep: ScenarioSweep {
-    var options = RunOptions(
-      jobs: arguments.intValue(.jobs), failFast: arguments.uint64Value(.failFast))
-    options.keepsEverySeed = arguments.has(.each)
-    var sweep = ScenarioSweep(input, options, retest: retest)
+    var sweep = ScenarioSweep(input, choices.sweep, retest: retest)
     sweep.recordings = recordings
     return sweep
   }
@@ -70,7 +69,7 @@ struct ScenarioRun {
       progress.setSuffix("  case \(input.cases[index + 1].name)")
       caseStart = ProcessClock.elapsedMicroseconds
     }
-    if arguments.has(.verify) {
+    if choices.isVerified {
       var digests: [String: [UInt64: String]] = [:]
       sweep.onRecord = {
         digests[$0.name, default: [:]][$1.seed] = $1.identity
@@ -101,15 +100,15 @@ struct ScenarioRun {
     recordings.onProgress = { progress.advance(by: 4) }
     defer { recordings.onProgress = nil }
     try recordings.explain(
-      &report, includesExpected: arguments.has(.explain) || arguments.stringValue(.trace) == "svg",
-      isLong: arguments.has(.verbose))
+      &report, includesExpected: choices.explainsExpected || choices.trace == .svg,
+      isLong: choices.isVerbose)
     defer { recordings.drawsPage = false }
     return recordings.drawsPage ? recordings.page(of: report) : nil
   }
 
   /// Saves the list of planned cases, and fails early if the results could not be written.
   func validateAndWritePlan() throws(RunFailure) {
-    if arguments.has(.trace), seeds.count > 1 {
+    if choices.trace != nil, seeds.count > 1 {
       throw .optionError(
         .trace, arguments, OptionDiagnostic.idle,
         "'--trace' needs one seed, but '\(input.reference)' runs \(seeds)",
@@ -185,7 +184,7 @@ struct ScenarioRun {
   func saveFailurePage(_ report: RunReport, shown: FailurePage?) {
     let failed = zip(input.cases, report.cases).filter { $1.mainFailure != nil }
     let first = failed.first { $1.mainFailure?.isExpected == false }
-    guard let (scenarioCase, item) = first ?? (arguments.has(.explain) ? failed.first : nil) else {
+    guard let (scenarioCase, item) = first ?? (choices.explainsExpected ? failed.first : nil) else {
       return
     }
     input.save(shown ?? recordings.page(of: item), of: scenarioCase, item, arguments, console)
@@ -238,20 +237,20 @@ struct ScenarioRun {
     let outcome = report.cases[0]
     let seeds = report.seeds
     let failed = outcome.listedSeeds.first { !$0.isMet }?.seed
-    let isTraced = arguments.has(.trace)
+    let isTraced = choices.trace != nil
     var trace: [TraceEntry]?
     if isTraced || (seeds.count == 1 && failed != nil) {
       trace = recordings.trace(
         of: outcome, seed: seeds.first, isWhole: isTraced,
-        keepsValues: arguments.stringValue(.trace) == TraceFormat.jsonl.rawValue)
+        keepsValues: choices.trace == .jsonl)
     }
     let record = ResultRecord(content: .result(report), plan: plan).bytes
-    let hasPage = arguments.has(.report) && input.cases.count == 1 && seeds == input.seeds
+    let hasPage = choices.writesReport && input.cases.count == 1 && seeds == input.seeds
     try write(
       ResultFolder(
         report, case: 0, exit: Int(ExitCode(report).rawValue), changes: input.changes,
         settings: try effectiveSettings(scenarioCase, seeds), record: record, trace: trace,
-        form: arguments.stringValue(.trace).flatMap(TraceFormat.init),
+        form: choices.trace,
         page: hasPage ? makeHTMLReport(report) : nil))
     return Hashing.blake2b(record).hex
   }
@@ -276,7 +275,7 @@ struct ScenarioRun {
   {
     var report = RunReport(
       input, SeedRange(seed, seed), [try recordings.report(of: scenarioCase, seed: seed)])
-    try recordings.explain(&report, includesExpected: arguments.has(.explain))
+    try recordings.explain(&report, includesExpected: choices.explainsExpected)
     return try writeCaseResult(scenarioCase, report)
   }
 

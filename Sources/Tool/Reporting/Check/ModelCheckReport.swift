@@ -245,7 +245,9 @@ extension ModelCheckResult.CheckedProperty {
     if let expected, expected != .holds || verdict != .violated {
       text += isMet == true ? ", as expected" : ", but '\(expected.rawValue)' is expected"
     }
-    if let explanation = example?.explanation { return "\(text): \(explanation)." }
+    if let explanation = example?.explanation {
+      return "\(text): \(ViolationWords.text(of: explanation))."
+    }
     if verdict == .violated, example == nil, isAboutRuns { text += ": no such state is reachable" }
     return about.isEmpty
       ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"

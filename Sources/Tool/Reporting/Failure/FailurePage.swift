@@ -30,7 +30,7 @@ package struct FailurePage {
   package var html: String {
     let answer = Block.chapter("answer", "") {
       Block.title(subject)
-      Block.paragraph(Text.abbreviatingHashes(verdict), .unmet)
+      Block.paragraph(verdict.naming(whiteboard?.names), .unmet)
       evidence
       if !isLog { whiteboard?.pageBlocks ?? conflict }
       Block.line(replay)
@@ -101,7 +101,7 @@ extension FailurePage {
   ) {
     let violation = summary.result.violation
     let mismatch = item.specs.first { $0.property == summary.name }?.mismatchRows(isBrief: false)
-    let details = violation?.headline == nil ? nil : violation?.sentence
+    let details = violation?.words == violation?.sentence ? nil : violation?.sentence
     var run = ExampleTrace(
       events: events,
       violatingSteps: violatingSteps ?? violation.map { $0.against.sorted() + [$0.step] } ?? [])

@@ -30,6 +30,19 @@ package struct Stall {
 
   var sentence: String { "Progress ended at step \(step): \(reason)." }
 
+  /// The words of the obligation that say what the run waits for.
+  var awaited: String {
+    String(
+      obligation[..<(obligation.firstRange(of: " since step ")?.lowerBound ?? obligation.endIndex)])
+  }
+
+  /// The values of the awaited facts, by the names of their fields.
+  var awaitedValues: [String: String] {
+    let pairs = awaited.split { "(,)".contains($0) }.map { $0.split(separator: ": ") }
+      .filter { $0.count == 2 }.map { (String($0[0].drop { $0 == " " }), String($0[1]).unquoted) }
+    return Dictionary(pairs) { first, _ in first }
+  }
+
   func story(in events: [TraceEntry]) -> [TraceEntry] { events.filter { $0.step <= endOfStory } }
   func tail(of events: [TraceEntry]) -> [TraceEntry] {
     events.filter { $0.microseconds >= tailStart }

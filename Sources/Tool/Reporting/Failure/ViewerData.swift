@@ -65,7 +65,7 @@ struct ViewerData {
     }
     return [
       "texts": short, "lists": lists.items, "steps": steps, "violating": violating,
-      "stem": stem, "opening": opening, "names": JSONObject(names.all) { ($0.hash, $0.name) },
+      "stem": stem, "opening": opening, "names": JSONObject(names.known.all) { ($0.hash, $0.name) },
     ]
   }
 

@@ -54,8 +54,8 @@ struct BugTable {
 
 extension HuntReport.Violation {
   /// Empty if the hunt could not find out the needs.
-  var needsSentence: String {
-    seed == nil ? "" : "This run needs \(needs.phrase)."
+  func needsSentence(without absent: [String]) -> String {
+    seed == nil ? "" : "This run needs \(needs.filter { !absent.contains($0) }.phrase)."
   }
 }
 

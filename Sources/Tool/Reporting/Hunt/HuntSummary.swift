@@ -8,6 +8,8 @@ package struct HuntSummary {
   private let next: String?
   /// The whiteboards of the shrunk runs, by `HuntReport.Violation.name`.
   package var whiteboards: [String: Whiteboard] = [:]
+  /// The kinds of fault that those runs lack, although the runs before shrinking had them.
+  package var absentFaults: [String: [String]] = [:]
 
   /// `next` is the command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
@@ -76,7 +78,13 @@ package struct HuntSummary {
 
   @Blocks private func describe(_ violation: HuntReport.Violation, isWhole: Bool) -> [Block] {
     let statement = violation.verdict.statement(about: violation.property)
-    Block.paragraph(Text.abbreviatingHashes("\(statement): \(violation.explanation.firstLine)."))
+    let board = isWhole ? whiteboards[violation.name] : nil
+    let sentence = violation.explanation.firstLine
+    let words = ViolationWords.text(of: sentence)
+    Block.paragraph("\(statement): \(words).".naming(board?.names))
+    if isVerbose, words != sentence, sentence.contains(" = ") {
+      Block.paragraph("In the formula's terms: \(sentence).".naming(board?.names))
+    }
     if isWhole || violations.first(where: { $0.property == violation.property }) == violation {
       Block.meaning(violation.meaning, of: violation.property)
     }
@@ -85,7 +93,7 @@ package struct HuntSummary {
       let shown = isVerbose ? nil : ServerLog.startOfPanic(in: stack)
       Block.lines(violation.explanation.laterLines + stack[shown ?? stack.indices])
     }
-    Block.paragraph(violation.needsSentence)
+    Block.paragraph(violation.needsSentence(without: absentFaults[violation.name] ?? []))
     if violation.keepsOwnFaults {
       Block.paragraph(HuntReport.Violation.keptFaultsSentence(for: violation.property))
     }
@@ -96,9 +104,7 @@ package struct HuntSummary {
         "IT DOES NOT REPEAT in a new process: \(reason). Look for state that outlives a run, such "
           + "as a global variable. If there is none, please report this.")
     }
-    if isWhole, let board = whiteboards[violation.name] {
-      (violation.panic == nil ? board : board.withoutEnding).blocks
-    }
+    if let board { (violation.panic == nil ? board : board.withoutEnding).blocks }
     Block.gap
   }
 

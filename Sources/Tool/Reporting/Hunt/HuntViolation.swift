@@ -84,13 +84,16 @@ extension HuntReport {
     package mutating func record(_ shrunk: ShrinkReport) {
       steps = shrunk.after.steps
       explanation = shrunk.explanation
-      let (before, after) = shrunk.events ?? (shrunk.before.steps, shrunk.after.steps)
+      let scripted = (shrunk.before.steps, shrunk.after.steps)
+      let (before, after) = shrunk.events ?? shrunk.lastSteps ?? scripted
       let unit = shrunk.events == nil ? "step" : "event"
       let faults = (before: shrunk.before.faults, after: shrunk.after.faults)
       if shrunk.isTooLongForSchedule, faults.after < faults.before {
         shrinking = " Shrunk from \(faults.before, of: "fault") to \(commas: faults.after)."
       } else if after < before {
-        shrinking = " Shrunk from \(before, of: unit) to \(commas: after)."
+        shrinking = " Shrunk from \(before, of: unit) to \(commas: after)"
+        let goesOn = shrunk.lastSteps == nil && shrunk.events == nil && shrunk.isScripted
+        shrinking += goesOn ? ", after which the run goes on by itself." : "."
       }
       if shrunk.ending != .finished { shrinking += " " + shrunk.ending.sentence }
     }

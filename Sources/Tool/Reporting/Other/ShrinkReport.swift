@@ -60,6 +60,11 @@ package struct ShrinkReport: Sendable {
   package var isTooLongForSchedule = false
   /// The violation in the shrunk run, in words.
   package var explanation = ""
+  /// The numbers of the violating steps, as charts and pages count them; nil if the run goes on by
+  /// itself after its schedule.
+  package var lastSteps: (before: UInt64, after: UInt64)?
+  /// The kinds of fault that the shrunk run does not have, as `HuntReport.Violation.needs` has them.
+  package var absentFaults: [String] = []
   package var faultScope = FaultScope()
   /// See `SpecResult.texts`.
   package var specTexts: [String] = []
@@ -106,9 +111,8 @@ package struct ShrinkReport: Sendable {
     var screen = Screen(
       word: outcome.word, subject: "shrink of \(scenario)\(place), seed \(seed)",
       gist: replayFailure == nil ? "the result still fails \(property)" : "")
-    screen.failures = [
-      .paragraph(Text.abbreviatingHashes("\(property): \(explanation.firstLine)."))
-    ]
+    let words = ViolationWords.text(of: explanation.firstLine)
+    screen.failures = [.paragraph("\(property): \(words).".naming(whiteboard?.names))]
     screen.evidence = [.lines(explanation.laterLines), .gap] + (whiteboard?.blocks ?? [])
     screen.scope = scope
     screen.ending = ["run: " + next]
@@ -123,6 +127,10 @@ package struct ShrinkReport: Sendable {
   @Blocks private var scope: [Block] {
     Table(sizes, [.left("", \.name), .count("before", \.before), .count("after", \.after)])
     Block.paragraph("\(candidates, of: "candidate") tried. \(ending.sentence)")
+    if let last = lastSteps?.after, last != after.steps, !explanation.laterLines.isEmpty {
+      Block.paragraph(
+        "The chart also counts starts and what happens by itself, so it ends at step \(last).")
+    }
     if isTooLongForSchedule {
       Block.paragraph(
         "The run has too many steps for a schedule, so the result is still a timed scenario.")

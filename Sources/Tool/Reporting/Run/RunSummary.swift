@@ -66,7 +66,7 @@ package struct RunSummary: Sendable {
   }
 
   @Blocks private var failures: [Block] {
-    report.headlines.briefBlocks(atMost: maxHeadlines)
+    report.headlines.briefBlocks(atMost: maxHeadlines, names: whiteboard?.names)
     report.missedExpectations.row(besides: report.headlines.prefix(maxHeadlines))
     meanings
     if let item = report.cases.first(where: { $0.loadWarning != nil && $0.mainViolation == nil }),

@@ -11,6 +11,9 @@ extension Violation {
   /// The further lines of the explanation, such as a timeline. They must not be wrapped.
   package var drawing: [String] { explanation.laterLines }
 
+  /// The headline or else the sentence, as reports print it.
+  var words: String { ViolationWords.text(of: headline ?? sentence) }
+
   /// The headline or else the sentence, and then the lines of the drawing.
   package var brief: String { ([headline ?? sentence] + drawing).joined(separator: "\n") }
 }
@@ -54,7 +57,7 @@ extension PropertySummary {
     if verdict == .vacuous, !isExpected, !expectation.isExplicit {
       return "\(text). " + Requirement.hint(forVacuous: name, under: "expect")
     }
-    let why = result.violation.map { $0.headline ?? $0.sentence } ?? result.obligation?.firstLine
+    let why = result.violation?.words ?? result.obligation?.firstLine
     return text + (why.map { ": \($0)" } ?? "") + "."
   }
 }
@@ -122,8 +125,10 @@ typealias Headline = (sentence: String, replay: String)
 
 extension [Headline] {
   /// The sentences of the first headlines, for one screen.
-  func briefBlocks(atMost count: Int) -> [Block] {
-    prefix(count).map { Block.paragraph(Text.abbreviatingHashes($0.sentence)).brief } + [
+  ///
+  /// - Parameter names: Those of a story that follows.
+  func briefBlocks(atMost count: Int, names: KnownNames? = nil) -> [Block] {
+    prefix(count).map { Block.paragraph($0.sentence.naming(names)).brief } + [
       .more(self.count - count, ".")
     ]
   }

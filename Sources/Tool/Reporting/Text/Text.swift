@@ -95,6 +95,6 @@ extension String {
 extension UInt8 {
   /// Whether the byte is an ASCII letter or digit.
   var isAlphanumeric: Bool {
-    ["a"..."z", "A"..."Z", "0"..."9"].contains { $0.contains(Unicode.Scalar(self)) }
+    (0x61...0x7A).contains(self | 0x20) || (0x30...0x39).contains(self)
   }
 }

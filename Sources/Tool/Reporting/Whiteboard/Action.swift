@@ -4,7 +4,10 @@ struct Action {
   enum Weight: Comparable {
     /// It only keeps the order of the others.
     case hidden
-    case minor, plain, deviation, conflict
+    case minor
+    /// A change of state, or a write.
+    case detail
+    case plain, deviation, conflict
   }
 
   let node: String
@@ -24,6 +27,8 @@ struct Action {
   var preposition: String?
   /// The words that follow the receivers.
   var ending = ""
+  /// Whether its text is that of a message, which leaves the view to the row.
+  var isAboutMessage = false
   /// Whether it is a client's call or return, which the check of a history orders by time.
   var isOfHistory = false
   /// The earlier actions of other nodes that have led to it, by index.
@@ -35,10 +40,14 @@ struct Entry {
   var actions: [Action]
   /// The first column, such as `view 3` or `hop 2`.
   var row = ""
+  /// Whether it is about a view before that of its row.
+  var isOfOlderView = false
 
   var weight: Action.Weight { actions[0].weight }
   var step: UInt64 { actions.map(\.step).max() ?? 0 }
   var firstStep: UInt64 { actions.map(\.step).min() ?? 0 }
+  /// Whether it is what begins a step, and not what the step does.
+  var isInput: Bool { ["gets", "has", "times out"].contains(actions[0].verb.one) }
 
   func subject(_ cast: Cast) -> String {
     actions[0].node == "network" ? "" : cast.list(actions.map(\.node))
@@ -63,6 +72,7 @@ struct Entry {
       let isAlike = actions.allSatisfy { $0.reached.union([$0.node]).isSuperset(of: reached) }
       text += " (\(isAlike ? "reaches" : "some reach") \(list))"
     }
+    if isOfOlderView { text += " [view \(first.position.view)]" }
     return text + first.ending
   }
 }
@@ -91,6 +101,8 @@ struct RowOrder {
   private var queues: [ArraySlice<Int>]
   /// For each action that has a row, the number of its hop.
   private var hops: [Int?]
+  /// The step of each node's last action that has a row.
+  private var begun: [String: UInt64] = [:]
 
   /// Returns the entries in order, without those below the weight `lowest`.
   static func entries(of actions: [Action], lowest: Action.Weight, hasViewZero: Bool) -> [Entry] {
@@ -99,18 +111,26 @@ struct RowOrder {
     let hasRounds = actions.contains { $0.position != Position() }
     var entries: [Entry] = []
     var hop = 1
+    var position = Position()
     while case let group = order.nextGroup(), !group.isEmpty {
       let causes = group.flatMap { actions[$0].causes }
       if causes.contains(where: { order.hops[$0] == hop }) { hop += 1 }
       order.place(group, in: hop)
-      let position = actions[group[0]].position
+      var entry = Entry(actions: group.map { actions[$0] })
+      let own = entry.actions[0].position
+      // The rows only move on, although a late message or a restarted node may be behind.
+      if own.isOlder(than: position) || own == Position() {
+        entry.isOfOlderView = entry.actions[0].isAboutMessage && own.view < position.view
+      } else {
+        position = own
+      }
       let view = hasViews || position.slot == 0 ? ["view \(position.view)"] : []
-      var row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
-      if position == Position(), !hasViewZero { row = [entries.last?.row ?? "start"] }
-      entries.append(
-        Entry(
-          actions: group.map { actions[$0] },
-          row: hasRounds ? row.joined(separator: " ") : "hop \(hop)"))
+      let row = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+      entry.row =
+        !hasRounds
+        ? "hop \(hop)"
+        : position == Position() && !hasViewZero ? "start" : row.joined(separator: " ")
+      entries.append(entry)
     }
     return entries
   }
@@ -139,16 +159,28 @@ struct RowOrder {
       place([hidden], in: actions[hidden].causes.compactMap { hops[$0] }.max() ?? 0)
     }
     let ready = enabled.sorted()
-    guard let first = ready.first else { return [] }
+    guard let earliest = ready.first else { return [] }
     func keepsTime(_ index: Int) -> Bool {
       actions[index].weight >= .deviation || actions[index].isOfHistory
     }
-    let equal = ready.filter { kinds[$0] == kinds[first] }
-    let barrier = (first...equal[equal.count - 1]).first {
-      hops[$0] == nil && actions[$0].weight >= lowest && !equal.contains($0)
-        && (keepsTime($0) || keepsTime(first))
+    /// The first action without a row that those of this group may not pass.
+    func barrier(before group: [Int]) -> Int {
+      (earliest...group[group.count - 1]).first {
+        hops[$0] == nil && actions[$0].weight >= lowest && !group.contains($0)
+          && (keepsTime($0) || keepsTime(group[0]))
+      } ?? .max
     }
-    return equal.filter { $0 < barrier ?? .max }
+    // A step that has joined an earlier row goes on at once.
+    let first =
+      ready.first {
+        begun[actions[$0].node] == actions[$0].step
+          && barrier(before: [$0]) == .max
+      } ?? earliest
+    let equal = ready.filter { kinds[$0] == kinds[first] }
+    let limit = barrier(before: equal)
+    let group = equal.filter { $0 < limit }
+    for index in group { begun[actions[index].node] = actions[index].step }
+    return group
   }
 
   private mutating func place(_ group: [Int], in hop: Int) {

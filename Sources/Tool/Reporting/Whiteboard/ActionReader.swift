@@ -1,66 +1,101 @@
-import NocturneDeterminism
 import NocturneOutcomes
 
 /// Reads from a trace what each node has done.
 struct ActionReader {
   /// The history of a node up to the current event.
-  private struct History {
+  struct History {
     var position = Position()
+    /// The latest position of a message that it has sent or acted on.
+    var furthest = Position()
     /// The actions of others that it has learnt of since its own last action.
     var causes: [Int] = []
     var lastAction: Int?
-    var hasCrashed = false
+    /// A message that was sent before this step comes late: the node has since timed out,
+    /// restarted, or acted on a later one.
+    var lastTurn: UInt64 = 0
+    /// Its state when it crashed; nil if it never has.
+    var crashed: TraceValue??
+    /// Whether it has not acted since its restart.
+    var hasJustRestarted = false
     var votes = VoteCounter()
     var pendingWrites: [TraceEntry.BegunWrite] = []
     /// The step in which it has first sent each message.
     var sent: [[TraceValue]: UInt64] = [:]
     /// The types and positions of the messages that have had no effect.
     var ignored: Set<String> = []
+    /// The types of message at which its state has been shown since its start.
+    var shownTypes: Set<String> = []
   }
 
-  private(set) var actions: [Action] = []
+  var actions: [Action] = []
   private let run: ExampleTrace
-  private let cast: Cast
-  private let messages: MessageWriter
+  let cast: Cast
+  let messages: MessageWriter
+  private let states: StateWriter
   /// A stall is about what does not happen, so lost and ignored messages matter.
-  private let isStall: Bool
+  let isStall: Bool
+  /// Whether there is room for more than the outline of the run.
+  let isShort: Bool
+  /// Whether a wrong clock or a pause makes the times part of the evidence.
+  private let showsTimes: Bool
   /// Whether the explanation names a fact of the violating steps. If not, it is about all of them.
   private let namesFacts: Bool
   /// The nodes that crash and do not return. Every message to them is lost.
-  private let dead: Set<String>
+  let dead: Set<String>
+  /// The last step at which each node crashes. What it writes before then is evidence.
+  private let lastCrashes: [String: UInt64]
+  private let routineTimers: Set<[String]>
+  /// The messages that have waited for the writes of each step.
+  private let heldSends: [UInt64: [TraceEntry.SentMessage]]
   private var histories: [String: History] = [:]
   /// The messages that each step has sent, with their actions.
-  private var sent: [UInt64: [(message: TraceEntry.SentMessage, action: Int)]] = [:]
-  /// For each restart, the states before the crash and after the start.
-  private let restarts: [UInt64: (before: TraceValue?, after: TraceValue?)]
-  private var event: TraceEntry
+  var sent: [UInt64: [(message: TraceEntry.SentMessage, action: Int)]] = [:]
+  private(set) var event: TraceEntry
 
   /// - Parameter whole: All known events, which give the states. Those of `run` are among them.
   /// - Precondition: The run has an event.
-  init(_ run: ExampleTrace, of whole: [TraceEntry], _ cast: Cast, _ messages: MessageWriter) {
+  init(
+    _ run: ExampleTrace, of whole: [TraceEntry], _ cast: Cast, _ messages: MessageWriter,
+    _ states: StateWriter, isShort: Bool
+  ) {
     self.run = run
     self.cast = cast
     self.messages = messages
+    self.states = states
+    self.isShort = isShort
     isStall = run.violatingSteps.isEmpty
+    showsTimes = !cast.conditions.isEmpty || run.events.contains { $0.action == "pause" }
     namesFacts = run.events.filter { run.violatingSteps.contains($0.step) }.flatMap(\.facts)
       .contains {
         TraceEntry.rank(ofFact: $0, in: run.explanation ?? "") < .unrelated
       }
-    restarts = Self.restarts(in: whole)
-    let changes = whole.filter { ["crash", "start"].contains($0.action) }.map {
-      ($0.node, $0.action)
+    let changes = whole.filter { ["crash", "start"].contains($0.action) }
+    dead = Set(
+      Dictionary(changes.map { ($0.node, $0.action) }) { $1 }.filter { $1 == "crash" }.keys)
+    lastCrashes = Dictionary(changes.filter { $0.action == "crash" }.map { ($0.node, $0.step) }) {
+      $1
     }
-    dead = Set(Dictionary(changes) { $1 }.filter { $1 == "crash" }.keys)
+    routineTimers = run.routineTimers(cast)
+    heldSends = Dictionary(
+      run.events.filter { $0.action == "stored" }.map { ($0.causes?.origin ?? 0, $0.sends) },
+      uniquingKeysWith: +)
     event = run.events[0]
     for (node, text) in cast.conditions {
       actions.append(
         Action(node: node, step: 0, position: Position(), weight: .deviation, text: text))
     }
-    for next in run.events {
-      event = next
-      readEvent()
+    var rest = run.events[...]
+    whole.forEachState { next, state in
+      if next.step == rest.first?.step, next.node == rest.first?.node {
+        event = rest.removeFirst()
+        readEvent(state: state)
+      }
+      if next.action == "crash" { histories[next.node, default: History()].crashed = .some(state) }
     }
-    for index in actions.indices where !actions[index].receivers.isEmpty { weighSend(at: index) }
+    for index in actions.indices
+    where !actions[index].receivers.isEmpty || actions[index].preposition != nil {
+      weighSend(at: index)
+    }
   }
 
   /// A message matters less if nobody has got it.
@@ -76,35 +111,22 @@ struct ActionReader {
       // The story may end while it is in flight.
       actions[index].receivers = []
     } else if action.reached.isEmpty {
-      actions[index].weight = action.step == run.violatingSteps.last ? .hidden : .minor
+      let isOver = action.step == run.violatingSteps.last
+      actions[index].weight = isOver ? .hidden : action.isOfHistory ? .plain : .minor
     }
   }
 
-  private static func restarts(in events: [TraceEntry]) -> [UInt64: (TraceValue?, TraceValue?)] {
-    var crashed: [String: TraceValue?] = [:]
-    var found: [UInt64: (TraceValue?, TraceValue?)] = [:]
-    guard events.contains(where: { $0.action == "crash" }) else { return found }
-    events.forEachState { event, state in
-      if event.action == "crash" { crashed[event.node] = .some(state) }
-      guard event.action == "start", let before = crashed.removeValue(forKey: event.node) else {
-        return
-      }
-      found[event.step] = (before?.fieldsOfNode, state?.fieldsOfNode)
-    }
-    return found
-  }
-
-  private var history: History {
+  var history: History {
     get { histories[event.node] ?? History() }
     _modify { yield &histories[event.node, default: History()] }
   }
 
-  private var values: ValueWriter {
+  var values: ValueWriter {
     ValueWriter(names: messages.names, number: history.position.number)
   }
-  private var isViolating: Bool { run.violatingSteps.contains(event.step) }
+  var isViolating: Bool { run.violatingSteps.contains(event.step) }
 
-  private mutating func add(
+  mutating func add(
     _ text: String, verb: (String, String) = ("", ""), _ weight: Action.Weight = .plain
   ) {
     var action = Action(
@@ -116,25 +138,59 @@ struct ActionReader {
     actions.append(action)
   }
 
-  private mutating func readEvent() {
+  /// Adds to the last action what its node knew.
+  mutating func addState(_ state: TraceValue?) {
+    guard cast.servers.contains(event.node) || cast.servers.isEmpty else { return }
+    let text = states.text(of: state, readBy: event, values, room: 220)
+    if !text.isEmpty { actions[actions.count - 1].ending += ", in the state (\(text))" }
+  }
+
+  private var time: String { showsTimes ? " at " + event.time : "" }
+
+  /// - Parameter state: The node's state before the step.
+  private mutating func readEvent(state: TraceValue?) {
     let facts = event.facts.filter { !$0.hasSuffix(TraceEntry.heldSuffix) }
     let hasEffect = !facts.isEmpty || !event.sends.isEmpty || !event.writes.isEmpty || isViolating
+    var hasQuorum = false
     if event.from != nil {
       if messages.positionedTypes.contains(event.label) {
         history.position = Position(view: event.view, slot: event.slot)
       }
-      readDelivery(hasEffect: hasEffect)
+      hasQuorum = readDelivery(hasEffect: hasEffect, state: state)
     } else {
       if let first = event.sends.first(where: { messages.positionedTypes.contains($0.label) }) {
         history.position = Position(view: first.view, slot: first.slot)
       }
-      readOtherInput(hasEffect: hasEffect)
+      readOtherInput(hasEffect: hasEffect, state: state)
     }
     history.pendingWrites += event.writes
-    if event.traceback.isEmpty, !cast.isByzantine(event.node) { readLog() }
+    if !cast.isByzantine(event.node) {
+      if event.traceback.isEmpty { readLog() }
+      readChanges(onlyFields: hasQuorum || !hasEffect)
+    }
     readFacts(facts)
     readSends()
-    if hasEffect { history.votes.nodeDidAct(hasMessage: event.from != nil) }
+    guard hasEffect else { return }
+    history.votes.nodeDidAct(hasMessage: event.from != nil)
+    if !history.position.isOlder(than: history.furthest) { history.furthest = history.position }
+    if event.from != nil { history.hasJustRestarted = false }
+  }
+
+  private mutating func readChanges(onlyFields: Bool) {
+    guard isShort, cast.servers.contains(event.node), !["start", "crash"].contains(event.action)
+    else { return }
+    let changes = StateWriter.text(ofChanges: event, onlyFields: onlyFields, values)
+    if !changes.isEmpty, event.step != run.violatingSteps.last {
+      if event.from != nil, actions.last?.step != event.step {
+        add("\(event.label) from \(cast.short(event.from ?? ""))", verb: ("gets", "get"), .detail)
+      }
+      add(changes, verb: ("sets", "set"), .detail)
+    }
+    for write in event.writes where write.store != "files" {
+      guard event.step < lastCrashes[event.node] ?? 0 else { return }
+      let record = TraceValue(write.record)?.plain.map { values.text(of: $0, room: 100) + " " }
+      add("\(record ?? "")to \(write.store)", verb: ("writes", "write"), .plain)
+    }
   }
 
   private mutating func readLog() {
@@ -148,58 +204,14 @@ struct ActionReader {
     }
   }
 
-  private mutating func readDelivery(hasEffect: Bool) {
-    let message = TracedMessage(deliveredBy: event)
-    let copies = (sent[event.causes?.origin ?? 0] ?? []).filter {
-      !$0.message.isWithheld && $0.message.message == event.message
-        && $0.message.label == event.label
-        && $0.message.to.contains(Cast.identity(of: event.node))
-    }.map(\.action)
-    let origin = copies.first { !actions[$0].reached.contains(event.node) } ?? copies.last
-    let sender = origin.map { actions[$0].node } ?? event.from ?? ""
-    let number = history.position.number
-    let vote = VoteCounter.Vote(message, fields: messages.fields(of: message), from: sender)
-    history.votes.add(vote, hasChangedState: !event.changes.isEmpty)
-    var text: String { "\(messages.text(of: message, number: number)) from \(cast.short(sender))" }
-    if let origin {
-      if sender != event.node { history.causes.append(origin) }
-      actions[origin].reached.insert(event.node)
-    } else if event.action == "drop" {
-      return add(text + ", which is lost", verb: ("misses", "miss"), .deviation)
-    } else if event.isCorrupted {
-      return add(text + ", corrupted on the way", verb: ("gets", "get"), .deviation)
-    } else if event.forged != nil || hasEffect {
-      // Its sending is not in the trace.
-      let isForged = event.forged != nil
-      add(
-        text + (isForged ? ", a forgery" : ""), verb: ("gets", "get"),
-        isForged ? .deviation : .plain)
-    }
-    if cast.isByzantine(event.node) { return }
-    guard hasEffect else {
-      guard isStall, cast.ignores(event), sender != event.node else { return }
-      // Every protocol ignores late votes.
-      let isLate = history.votes.hasActed(on: vote)
-      let isNew = history.ignored.insert("\(event.label) \(message.position)").inserted
-      return add(text, verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
-    }
-    let quorum = history.votes.quorum(completedBy: vote, size: cast.quorum)
-    if quorum.votes.count == 1 {
-      if isViolating, origin != nil { add(text, verb: ("gets", "get"), .minor) }
-    } else if quorum.isFull, !isViolating {
-      add(quorum.brief, verb: ("has", "have"), .minor)
-    } else {
-      let weight: Action.Weight = quorum.repeatsSender || isViolating ? .deviation : .plain
-      add(quorum.text(messages, cast, number: number), verb: ("has", "have"), weight)
-    }
-  }
-
-  private mutating func readOtherInput(hasEffect: Bool) {
+  private mutating func readOtherInput(hasEffect: Bool, state: TraceValue?) {
     switch event.action {
     case "timer" where hasEffect || !event.changes.isEmpty:
-      let isRoutine = run.isRoutine(timer: event, cast)
+      let isRoutine = routineTimers.contains([event.node, event.label]) && !isViolating
       if isRoutine, !hasEffect, !isStall { break }
-      add("(\(event.label))", verb: ("times out", "time out"), isRoutine ? .minor : .plain)
+      add("(\(event.label))" + time, verb: ("times out", "time out"), isRoutine ? .minor : .plain)
+      if isViolating { addState(state) }
+      if !isRoutine { history.lastTurn = event.step }
     case "stored", "failed":
       if let index = history.pendingWrites.firstIndex(where: { $0.store == event.label }) {
         history.pendingWrites.remove(at: index)
@@ -209,14 +221,14 @@ struct ActionReader {
       }
     case "crash": readCrash()
     case "start":
-      if let states = restarts[event.step] { readRestart(states.before, states.after) }
+      if let before = history.crashed { readRestart(before, state: state) }
     case "reset": add(event.input, .deviation)
-    case "pause": add("", verb: ("pauses", "pause"), .deviation)
-    case "resume": add("", verb: ("resumes", "resume"), .deviation)
+    case "pause": add(String(time.dropFirst()), verb: ("pauses", "pause"), .deviation)
+    case "resume": add(String(time.dropFirst()), verb: ("resumes", "resume"), .deviation)
     case "heal core":
       history.position = histories.values.map(\.position).max() ?? Position()
       history.causes = histories.values.compactMap(\.lastAction).sorted()
-      let time = event.microseconds == 0 ? "here" : "at " + durationText(Ticks(event.microseconds))
+      let time = event.microseconds == 0 ? "here" : "at " + event.time
       add("The faults end \(time).", .deviation)
       for node in Set(run.events.map(\.node)) {
         histories[node, default: History()].causes.append(actions.count - 1)
@@ -227,26 +239,34 @@ struct ActionReader {
 
   private mutating func readCrash() {
     // It matters whether two nodes are down together, so a crash keeps its place in time.
-    let earlier = histories.filter { $0 != event.node && $1.hasCrashed }
+    let earlier = histories.filter { $0 != event.node && $1.crashed != nil }
     history.causes += earlier.values.compactMap(\.lastAction).sorted()
     let writes = history.pendingWrites.filter { $0.store != "files" }
     let pending = writes.first.map { write in
-      let record = TraceValue(write.record)?.plain.map { " " + values.text(of: $0, room: 60) } ?? ""
+      let record =
+        TraceValue(write.record)?.plain.map { " " + values.text(of: $0, room: 100) } ?? ""
       let more = writes.count > 1 ? " and \(writes.count - 1) more" : ""
       return "while its write\(record)\(more) to \(write.store) is pending"
     }
     add(pending ?? "", verb: ("crashes", "crash"), .deviation)
-    history.hasCrashed = true
     history.pendingWrites = []
     history.votes = VoteCounter()
     history.sent = [:]
   }
 
-  private mutating func readRestart(_ before: TraceValue?, _ after: TraceValue?) {
+  /// - Parameter state: The state to which the start's changes apply.
+  private mutating func readRestart(_ crashed: TraceValue?, state: TraceValue?) {
+    var restored = state
+    for change in event.changes { restored?.apply(change) }
+    history.hasJustRestarted = true
+    history.shownTypes = []
+    history.lastTurn = event.step
+    let before = crashed?.fieldsOfNode
+    let after = restored?.fieldsOfNode
     // A lost vote or counter is short, and a lost buffer is long.
-    let lost = values.differences(of: after, from: before, called: "before")
+    let lost = values.differences(of: after, from: before, called: "before", room: 70)
       .sorted { $0.count / 30 < $1.count / 30 }.failedFirst { $0.hasSuffix("another)") }
-    var text = lost.isEmpty ? "" : "with " + Text.list(lost, within: 240)
+    var text = lost.isEmpty ? "" : "with " + Text.list(lost, within: 320)
     if before == nil || after == nil || !event.traceback.isEmpty { text = "" }
     if let loss = event.log.first(where: { $0.hasPrefix("lost: ") }) {
       text = "after a power loss; \(loss)" + (text.isEmpty ? "" : "; " + text)
@@ -259,8 +279,7 @@ struct ActionReader {
     let best = facts.map { TraceEntry.rank(ofFact: $0, in: explanation) }.min()
     if facts.isEmpty, !isViolating { return }
     // A vote may wait for a write.
-    let later = run.events.filter { $0.action == "stored" && $0.causes?.origin == event.step }
-    let sentWords = (event.sends + later.flatMap(\.sends)).flatMap {
+    let sentWords = (event.sends + (heldSends[event.step] ?? [])).flatMap {
       messages.text(of: TracedMessage($0, from: event.node), number: history.position.number).words
         + ["\($0.view)", "\($0.slot)"]
     }
@@ -272,116 +291,37 @@ struct ActionReader {
         rank == .unrelated && !sentWords.isEmpty && !data.isEmpty
         && data.allSatisfy(sentWords.contains)
       let isRoutine =
-        event.action == "start" && restarts[event.step] == nil
+        event.action == "start" && (history.crashed == nil || data.isEmpty)
         || fact.hasPrefix("+invoked(") && !event.sends.isEmpty
       if isViolating, rank == best, rank < .unrelated || !namesFacts && !isRoutine {
-        add(text, .conflict)
+        add(text + time, .conflict)
       } else {
         let isOver = event.step == run.violatingSteps.last && actions.last?.weight == .conflict
-        add(text, isOver || isRoutine && rank > .quoted ? .hidden : isEcho ? .minor : .plain)
+        let isNamed = rank == .quoted || rank == .named && event.action == "start"
+        add(text, isOver || isRoutine && !isNamed ? .hidden : isEcho ? .minor : .plain)
       }
       actions[actions.count - 1].isOfHistory =
-        ["invoked", "returned"].contains(TraceEntry.name(ofFact: fact))
+        ["invoked", "returned", "answered"].contains(TraceEntry.name(ofFact: fact))
     }
     guard event.step == run.violatingSteps.last, facts.isEmpty else { return }
     add(
       Text.truncated(values.short(event.input), to: 80),
       verb: ("takes the step:", "take the step:"), .conflict)
   }
-
-  private mutating func readSends() {
-    var distinct: [TraceEntry.SentMessage] = []
-    for var message in event.sends {
-      let receivers = message.to
-      let index = distinct.firstIndex {
-        message.to = $0.to
-        return $0 == message && !$0.to.contains(where: receivers.contains)
-      }
-      message.to = receivers
-      if let index { distinct[index].to += receivers } else { distinct.append(message) }
-    }
-    let position = history.position
-    for message in distinct {
-      if messages.positionedTypes.contains(message.label) {
-        history.position = Position(view: message.view, slot: message.slot)
-      }
-      read(message)
-      sent[event.step, default: []].append((message, actions.count - 1))
-      // A forger can name any round.
-      if message.forged != nil { history.position = position }
-    }
-  }
-
-  private mutating func read(_ sent: TraceEntry.SentMessage) {
-    let me = Cast.identity(of: event.node)
-    let message = TracedMessage(sent, from: event.node)
-    let fields = messages.fields(of: message)
-    let receivers = Set(sent.to).subtracting([me])
-    let isInvented = sent.forged != nil && sent.original.isEmpty
-    let text = messages.text(of: message, number: history.position.number, isWhole: isInvented)
-    let isBroadcast =
-      receivers.count > 1 && receivers.isSuperset(of: Set(cast.servers).subtracting([me]))
-    let address = receivers.isEmpty ? "itself" : isBroadcast ? "all" : cast.list(receivers)
-    let whole = fields + [TraceValue(text: "\(sent.label) \(message.position) \(address)")]
-    let isNew = history.sent[whole] ?? event.step == event.step
-    if isNew { history.sent[whole] = event.step }
-    if sent.isWithheld {
-      let matters = isNew && !receivers.allSatisfy(cast.isByzantine)
-      return add(
-        "\(text) from \(address)", verb: ("withholds", "withhold"),
-        matters && isStall ? .deviation : .hidden)
-    }
-    var preposition: String?
-    if !cast.isByzantine(me) {
-      let verb = isNew ? ("sends", "send") : ("resends", "resend")
-      add(text + (isBroadcast ? "" : " to " + address), verb: verb, isNew ? .plain : .minor)
-      if !sent.to.contains(me) {
-        history.votes.add(VoteCounter.Vote(message, fields: fields, from: event.node), isOwn: true)
-      }
-    } else if sent.forged == nil || sent.original == sent.message {
-      add(text, verb: ("sends", "send"), receivers.isEmpty ? .hidden : .plain)
-      preposition = "to"
-    } else {
-      read(forgery: sent, as: text, fieldCount: fields.count)
-      preposition = "for"
-    }
-    actions[actions.count - 1].content = fields
-    actions[actions.count - 1].receivers = receivers
-    actions[actions.count - 1].preposition = preposition
-    if preposition == nil { markLosses(of: sent) }
-  }
-
-  private mutating func read(forgery sent: TraceEntry.SentMessage, as text: String, fieldCount: Int)
-  {
-    let weight: Action.Weight = sent.to == [Cast.identity(of: event.node)] ? .minor : .deviation
-    if sent.original.isEmpty { return add(text, verb: ("invents", "invent"), weight) }
-    let forged = TracedMessage(sent, from: event.node)
-    let honest = TracedMessage(sent, from: event.node, isOriginal: true)
-    let changes = values.differences(of: forged.body, from: honest.body, called: "honest")
-    let isComplete = changes.count >= fieldCount && !text.hasPrefix(sent.label + " ")
-    add(isComplete && !changes.isEmpty ? sent.label : text, verb: ("forges", "forge"), weight)
-    actions[actions.count - 1].ending =
-      changes.isEmpty ? ", with another signature" : ": " + Text.list(changes, within: 170)
-  }
-
-  private mutating func markLosses(of sent: TraceEntry.SentMessage) {
-    let drops = event.dropped.filter { $0.label == sent.label && sent.to.contains($0.to) }
-    let lost = Set(drops.filter { $0.reason != .twin }.map(\.to)).subtracting(dead)
-      .filter { !cast.isByzantine($0) }
-    guard !lost.isEmpty, let last = actions.indices.last else { return }
-    actions[last].receivers.subtract(lost)
-    actions[last].ending +=
-      sent.to.count == 1 ? ", which is lost" : ", which is lost for \(cast.list(lost))"
-    if isStall, actions[last].weight == .plain { actions[last].weight = .deviation }
-  }
 }
 
 extension ExampleTrace {
-  /// A timer that fires all the time, or in most rounds, is no timeout.
-  fileprivate func isRoutine(timer: TraceEntry, _ cast: Cast) -> Bool {
-    let all = events.filter { $0.action == "timer" && $0.label == timer.label }
-    let rounds = Set(all.compactMap(\.sends.first).map { Position(view: $0.view, slot: $0.slot) })
-    return rounds.count > 3 || all.count { $0.node == timer.node } > 3
-      || !cast.servers.contains(Cast.identity(of: timer.node))
+  /// The nodes and names of the timers that fire all the time, or in most rounds. Those are no
+  /// timeouts.
+  fileprivate func routineTimers(_ cast: Cast) -> Set<[String]> {
+    var routine: Set<[String]> = []
+    for (label, all) in Dictionary(grouping: events.filter { $0.action == "timer" }, by: \.label) {
+      let rounds = Set(all.compactMap(\.sends.first).map { Position(view: $0.view, slot: $0.slot) })
+      for (node, own) in Dictionary(grouping: all, by: \.node)
+      where rounds.count > 3 || own.count > 3 || !cast.servers.contains(Cast.identity(of: node)) {
+        routine.insert([node, label])
+      }
+    }
+    return routine
   }
 }

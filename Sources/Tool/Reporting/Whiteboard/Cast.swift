@@ -4,6 +4,8 @@ import NocturneOutcomes
 package struct Cast {
   /// The names of the nodes that are no clients.
   package var servers: [String] = []
+  /// The names of the clients, by the numbers of their nodes.
+  package var clients: [Int: String] = [:]
   package var byzantine: [String] = []
   package var quorum = 0
   /// The faults that have no event, such as `has a clock that is 5 ms ahead`, by node.
@@ -48,13 +50,25 @@ package struct Cast {
   }
 
   /// The short names in order, such as `r0, r1, r1`.
-  func list(_ nodes: some Sequence<String>) -> String {
+  func list(_ nodes: some Sequence<String>, within columns: Int = 60) -> String {
     let sorted = nodes.sorted {
       (Self.group(of: $1), $0.count { $0.isNumber }, $0) < (
         Self.group(of: $0), $1.count { $0.isNumber }, $1
       )
     }
-    return Text.list(sorted.map(short), within: 60)
+    return Text.list(sorted.map(short), within: columns)
+  }
+
+  /// The short names of the clients by their nodes' numbers, if they call themselves by those.
+  func clientNames(in events: [TraceEntry]) -> [String: String] {
+    var matches: [Bool] = []
+    for event in events {
+      guard let number = clients.first(where: { $0.value == event.node })?.key else { continue }
+      let own = event.sends.flatMap(\.message).filter { $0.key.unquoted == "client" }
+      matches += own.map { $0.text == String(number) }
+    }
+    guard !matches.isEmpty, !matches.contains(false) else { return [:] }
+    return Dictionary(uniqueKeysWithValues: clients.map { (String($0), short($1)) })
   }
 
   /// Explains the short names, and names the Byzantine nodes.

@@ -18,7 +18,7 @@ struct Layout {
       while predicate.hasSuffix(" ") { predicate.removeLast() }
       defer { previous = subject }
       guard let known = sentences.last, subject == previous, known.row == entry.row,
-        max(known.weight, entry.weight) <= .plain
+        !entry.isInput && max(known.weight, entry.weight) <= .plain
           && rowWidth + known.text.count + predicate.count + 4 <= Text.width
           || known.step == entry.step && entry.weight == .conflict
       else {
@@ -54,7 +54,7 @@ struct Layout {
 
   /// Leaves out those sentences that are furthest from a deviation or a conflict.
   func folded(to height: Int) -> [Sentence] {
-    if let all = fitting(min(height, 18)) { return all }
+    if let all = fitting(height) { return all }
     let all = packed
     var kept = Set<Int>()
     var used = 0

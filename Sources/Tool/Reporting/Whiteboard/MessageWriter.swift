@@ -8,6 +8,9 @@ struct Position: Hashable, Comparable {
   /// The number in the names of its hashes.
   var number: UInt64 { slot > 0 ? slot : UInt64(view) }
 
+  /// Whether it is an earlier view. In some protocols, each slot begins with view 0 again.
+  func isOlder(than other: Self) -> Bool { view < other.view && slot <= other.slot }
+
   static func < (left: Self, right: Self) -> Bool {
     (left.view, left.slot) < (right.view, right.slot)
   }
@@ -73,14 +76,18 @@ struct MessageWriter {
   /// The hashes under which nodes keep values, such as blocks.
   private var hashes: [[TraceValue]: String] = [:]
 
-  private static let room = 72
+  /// The most characters for the fields of a message or a fact, and for those of evidence.
+  private let room: Int
+  private static let roomForEvidence = 420
+
   private static let fieldNames = (
     view: ["view", "round", "term"], slot: ["slot", "height", "sequence", "seq"],
     sender: ["sender", "signer", "from", "author", "voter", "node", "replica"]
   )
 
   /// Learns from these events. Their `names` may come from more.
-  init(_ events: [TraceEntry], names: ShortNames) {
+  init(_ events: [TraceEntry], names: ShortNames, room: Int = 72) {
+    self.room = room
     self.names = names
     var examples: [String: [(message: TracedMessage, body: TraceValue)]] = [:]
     for event in events {
@@ -158,19 +165,30 @@ struct MessageWriter {
     if let block = name(ofBlock: body, writer)
       ?? name(ofBlock: body.filter { !Self.fieldNames.sender.contains($0.key) }, writer)
     {
-      return "\(message.label) \(block)"
+      if !isWhole { return "\(message.label) \(block)" }
+      return
+        "\(message.label) \(block.prefix { $0 != "(" })(\(list(fields, of: message.label, writer, room: Self.roomForEvidence)))"
     }
     var head = message.label
     if let index = fields.firstIndex(where: { hashes[$0.parts] != nil }),
       let block = name(ofBlock: fields[index].parts, writer)
     {
-      fields.remove(at: index)
-      head += " " + block
+      if !isWhole { fields.remove(at: index) }
+      head += " " + (isWhole ? String(block.prefix { $0 != "(" }) : block)
     } else if fields.count == 1, names.isHash(fields[0].text) {
       return "\(head) \(writer.short(fields[0].text))"
     }
-    let text = list(fields, of: message.label, writer, room: isWhole ? 2 * Self.room : Self.room)
+    let text = list(fields, of: message.label, writer, room: isWhole ? Self.roomForEvidence : room)
     return head + (text.isEmpty ? "" : head == message.label ? "(\(text))" : " with " + text)
+  }
+
+  /// The same outside a row, so with its view and its slot.
+  func placedText(of message: TracedMessage, isWhole: Bool = false) -> String {
+    let position = message.position
+    let view = position.view > 0 ? ["view \(position.view)"] : []
+    let place = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
+    return text(of: message, number: 0, isWhole: isWhole)
+      + (place.isEmpty ? "" : " of " + place.joined(separator: " "))
   }
 
   /// Shortens the long fields until all fit, and then leaves out those that never change.
@@ -199,7 +217,7 @@ struct MessageWriter {
   /// Such as `certified A3` or `committed(height 2, block A2)`.
   func text(ofFact fact: String, at node: String, in position: Position) -> String {
     let name = TraceEntry.name(ofFact: fact)
-    var list = fact.drop { $0 != "(" }.dropFirst().dropLast()
+    var list = names.known.namingClients(in: fact).drop { $0 != "(" }.dropFirst().dropLast()
     if list.utf8.contains(UInt8(ascii: "\"")) {
       list = list.replacing(/"(\w{8,})"/) { names.isHash($0.1) ? $0.1 : $0.0 }
     }
@@ -231,7 +249,7 @@ struct MessageWriter {
     {
       return "\(verb) \(short)"
     }
-    let text = Text.truncated(writer.short(fields.joined(separator: ", ")), to: Self.room)
+    let text = Text.truncated(writer.short(fields.joined(separator: ", ")), to: room)
     return verb + (fields.isEmpty ? "" : "(\(text))")
   }
 }

@@ -2,8 +2,7 @@ import NocturneOutcomes
 
 /// The short names of the hashes of one run, such as `A3` for the first hash of view or slot 3.
 final class ShortNames {
-  /// By the first 12 characters, because a fact has only those of a digest.
-  private var known: [Substring: [(hash: String, name: String)]] = [:]
+  var known = KnownNames()
   private var used: Set<String> = []
   /// The hashes that are decimal numbers. They look like times, so only a field's name shows them.
   private var numbers: Set<String> = []
@@ -13,7 +12,7 @@ final class ShortNames {
   /// Takes over the names that the engine has given, so that all traces of a run agree on those.
   init(_ events: [TraceEntry]) {
     for digest in events.compactMap(\.namedDigest)
-    where digest.symbol.count < 12 && name(of: digest.hex) == nil {
+    where digest.symbol.count < 12 && known.name(of: digest.hex) == nil {
       add(digest.hex, as: digest.symbol)
       // Values show a digest of 64 bits as a number.
       if let number = UInt64(digest.hex, radix: 16) { add(String(number), as: digest.symbol) }
@@ -42,9 +41,6 @@ final class ShortNames {
 
   var isEmpty: Bool { used.isEmpty }
 
-  /// Each hash with its name.
-  var all: [(hash: String, name: String)] { known.values.joined().sorted { $0.hash < $1.hash } }
-
   /// Whether a word looks random: hexadecimal, or in base 64.
   static func looksRandom(_ word: some StringProtocol) -> Bool {
     guard word.utf8.count >= 8 else { return false }
@@ -70,41 +66,21 @@ final class ShortNames {
   /// Replaces the hashes that have a name. With a `number`, the others get one in that view or
   /// slot.
   func shortening(_ text: String, naming number: UInt64? = nil) -> String {
-    func short(_ word: String) -> String {
-      if word.utf8.count < 8 { return word }
-      if let name = name(of: word) { return name }
-      if word.utf8.count >= 24, word.allSatisfy({ $0 == "0" }) { return "zero" }
-      guard let number, isHash(word) else { return word }
-      let symbols = (0..<26).compactMap { NamedDigest.symbol(letter: $0, number: number) }
+    func short(_ word: String) -> String? {
+      if let name = known.name(of: word) { return name }
+      if word.utf8.count >= 24, word.utf8.allSatisfy({ $0 == 0x30 }) { return "zero" }
+      guard let number, isHash(word) else { return nil }
+      let symbols = (0..<26).lazy.compactMap { NamedDigest.symbol(letter: $0, number: number) }
       let name = symbols.first { !used.contains($0) } ?? String(word.prefix(8))
       add(word, as: name)
       return name
     }
-    if text.utf8.count < 8 || isHash(text) { return short(text) }
-    var result = ""
-    var word = ""
-    for scalar in text.unicodeScalars {
-      if scalar.isASCII, scalar.properties.isAlphabetic || scalar.properties.isASCIIHexDigit {
-        word.unicodeScalars.append(scalar)
-      } else {
-        result += short(word) + String(scalar)
-        word = ""
-      }
-    }
-    return result + short(word)
-  }
-
-  private func name(of hash: String) -> String? {
-    let digits = hash.trimmingPrefix("0x")
-    return known[digits.prefix(12)]?.first {
-      $0.hash.hasPrefix(digits) || digits.hasPrefix($0.hash)
-    }?
-    .name
+    if text.utf8.count < 8 { return text }
+    return isHash(text) ? short(text) ?? text : text.replacingLongWords(with: short)
   }
 
   private func add(_ hash: String, as name: String) {
-    let digits = hash.trimmingPrefix("0x")
-    known[digits.prefix(12), default: []].append((String(digits), name))
+    known.add(hash, as: name)
     used.insert(name)
   }
 }

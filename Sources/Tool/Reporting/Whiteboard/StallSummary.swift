@@ -6,10 +6,21 @@ struct StallSummary {
   private let events, tail: [TraceEntry]
   private let cast: Cast
   private let messages: MessageWriter
+  private let states: StateWriter
+  /// The state of each node at the end.
+  private let last: [String: TraceValue]
+  /// The correct servers that are up at the end.
+  private let live: [String]
 
-  private static let maxFields = 5
+  private static let maxFields = 6
 
-  init(_ stall: Stall, _ events: [TraceEntry], _ cast: Cast, _ messages: MessageWriter) {
+  init(
+    _ stall: Stall, _ events: [TraceEntry], _ cast: Cast, _ messages: MessageWriter,
+    _ states: StateWriter
+  ) {
+    self.states = states
+    last = events.forEachState { _, _ in }
+    live = cast.servers.filter { !stall.down.contains($0) && !cast.isByzantine($0) }
     self.stall = stall
     self.events = events
     self.cast = cast
@@ -23,10 +34,12 @@ struct StallSummary {
       stall.isQuiet ? "Then nothing happens any more: no timer is set." : "Then the time is up."
     let title = tail.isEmpty ? end : "From \(times[0]) to \(times[1]):"
     func indented(_ texts: [String]) -> [String] {
-      texts.flatMap { Text.wrapped($0, indent: 2, hanging: 6).prefix(3) }
+      texts.flatMap { Text.wrapped($0, indent: 2, hanging: 6).prefix(4) }
     }
     let fields = fields
-    return [title] + indented(habits + stoppedTypes)
+    let centre = StallCentre(stall, events, live: live, cast, messages, states)
+    return [title] + indented(habits + stoppedTypes) + Text.wrapped(centre.title)
+      + indented(centre.sentences)
       + (fields.isEmpty ? [] : ["The state at the end:"] + indented(fields))
   }
 
@@ -47,7 +60,7 @@ struct StallSummary {
     let sends = own.flatMap(\.sends).filter { !$0.isWithheld }
     let sent = sends.map(\.label).withoutDuplicates.map { label in
       let all = sends.filter { $0.label == label }
-      let text = text(of: TracedMessage(all[all.count - 1], from: node))
+      let text = messages.placedText(of: TracedMessage(all[all.count - 1], from: node))
       let isSame = all.allSatisfy {
         ($0.message, $0.view, $0.slot) == (all[0].message, all[0].view, all[0].slot)
       }
@@ -57,20 +70,20 @@ struct StallSummary {
     let ignored = deliveries.map(\.label).withoutDuplicates.filter { label in
       deliveries.allSatisfy { $0.label != label || cast.ignores($0) }
     }
+    // Every protocol ignores some repeats, but one of them may be waiting for an answer.
+    let used = events.filter { $0.node == node && $0.from != nil && !cast.ignores($0) }
+    let names = ignored.sorted().map { label in
+      let isRepeat = deliveries.allSatisfy { late in
+        late.label != label || used.contains { $0.label == label && $0.payload == late.payload }
+      }
+      return (isRepeat ? "repeats of " : "") + label
+    }
     let timers = Set(own.filter { $0.action == "timer" }.map(\.label)).sorted()
     let parts =
       (sent.isEmpty ? ["sending nothing"] : sent)
-      + (ignored.isEmpty ? [] : ["ignoring \(ignored.sorted().joined(separator: ", "))"])
+      + (ignored.isEmpty ? [] : ["ignoring \(names.joined(separator: ", "))"])
       + [timers.isEmpty ? "no timer fires" : "timer \(timers.joined(separator: ", ")) fires"]
     return parts.joined(separator: "; ")
-  }
-
-  private func text(of message: TracedMessage) -> String {
-    let position = message.position
-    let view = position.view > 0 ? ["view \(position.view)"] : []
-    let place = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
-    return messages.text(of: message, number: 0)
-      + (place.isEmpty ? "" : " of " + place.joined(separator: " "))
   }
 
   private var stoppedTypes: [String] {
@@ -88,22 +101,15 @@ struct StallSummary {
 
   /// The fields in which the correct servers differ, and then short ones in which they agree.
   private var fields: [String] {
-    var states: [String: TraceValue] = [:]
-    events.forEachState { states[$0.node] = $1 }
-    let live = cast.servers.filter {
-      states[$0] != nil && !stall.down.contains($0) && !cast.isByzantine($0)
-    }
+    let live = live.filter { last[$0] != nil }
     let writer = ValueWriter(names: messages.names)
-    let tables = live.map { Self.flattened(states[$0]?.fieldsOfNode, writer) }
-    let changed = Set(events.filter { $0.action != "start" }.flatMap(\.changes).flatMap(\.keys))
-    func isSetting(_ path: some StringProtocol) -> Bool {
-      !changed.contains(String(path.split(separator: ".").last ?? ""))
-    }
+    let tables = live.map { StateWriter.fields(of: last[$0]) }
+    let byPath = tables.map { Dictionary($0.map { ($0.key, $0) }) { first, _ in first } }
     var differing: [String] = []
     var equal: [String] = []
     for path in tables.flatMap({ $0.map(\.key) }).withoutDuplicates {
-      let values = tables.map { $0.first { $0.key == path } }
-      if isSetting(path), values.map({ $0?.text }) == live.map({ $0.filter(\.isNumber) }) {
+      let values = byPath.map { $0[path] }
+      if states.isSetting(path), values.map({ $0?.text }) == live.map({ $0.filter(\.isNumber) }) {
         continue
       }
       let (path, texts) = Self.firstDifference(of: values, at: path, writer)
@@ -120,13 +126,13 @@ struct StallSummary {
         differing.append("\(path): " + groups.joined(separator: "; "))
       }
     }
-    equal = equal.failedFirst { isSetting($0.prefix { $0 != " " }) }
+    equal = equal.failedFirst { states.isSetting($0.prefix { $0 != " " }) }
     let shown = differing.sorted { $0.count / 50 < $1.count / 50 }.prefix(Self.maxFields)
     let more =
       differing.count > shown.count
       ? ["… and \(differing.count - shown.count) more that differ"] : []
     return shown + more
-      + (equal.isEmpty ? [] : ["the same at \(cast.list(live)): " + Text.list(equal, within: 150)])
+      + (equal.isEmpty ? [] : ["the same at \(cast.list(live)): " + Text.list(equal, within: 240)])
   }
 
   /// The texts of values. If their short forms hide that they differ, those of the first part that
@@ -134,7 +140,7 @@ struct StallSummary {
   private static func firstDifference(
     of values: [TraceValue?], at path: String, _ writer: ValueWriter
   ) -> (path: String, texts: [String]) {
-    let texts = values.map { $0.map { writer.text(of: $0, room: 70) } ?? "none" }
+    let texts = values.map { $0.map { writer.text(of: $0, room: 100) } ?? "none" }
     guard Set(texts).count == 1, Set(values).count > 1,
       let key = values.flatMap({ $0?.parts ?? [] }).map(\.key).first(where: { key in
         Set(values.map { $0?[key] }).count > 1
@@ -144,17 +150,5 @@ struct StallSummary {
       value?.shape == .set ? value?[key].map { _ in TraceValue(text: "present") } : value?[key]
     }
     return firstDifference(of: parts, at: "\(path).\(writer.short(key))", writer)
-  }
-
-  /// The fields of a state, with their paths as keys. A long record gives its own fields.
-  private static func flattened(_ value: TraceValue?, _ writer: ValueWriter, at path: [String] = [])
-    -> [TraceValue]
-  {
-    guard var value else { return [] }
-    if value.shape == .record, path.isEmpty || path.count < 3 && value.leaves.count > 3 {
-      return value.parts.flatMap { flattened($0, writer, at: path + [$0.key]) }
-    }
-    value.key = path.joined(separator: ".")
-    return [value]
   }
 }

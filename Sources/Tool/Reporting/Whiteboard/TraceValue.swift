@@ -11,6 +11,9 @@ struct TraceValue: Hashable {
 
   var isScalar: Bool { shape == .scalar }
 
+  /// The number of parts at all levels.
+  var partCount: Int { parts.reduce(parts.count) { $0 + $1.partCount } }
+
   /// Whether its keys are names, and not data.
   var hasFields: Bool {
     shape == .record
@@ -151,14 +154,18 @@ extension String {
 }
 
 extension [TraceEntry] {
-  /// Calls `body` with each event, and with its node's state after it. A crash keeps the state.
-  func forEachState(_ body: (TraceEntry, TraceValue?) -> Void) {
+  /// Calls `body` with each event, and with its node's state before it. A crash keeps the state.
+  ///
+  /// - Returns: The states at the end, by node.
+  @discardableResult
+  func forEachState(_ body: (TraceEntry, TraceValue?) -> Void) -> [String: TraceValue] {
     var states: [String: TraceValue] = [:]
     for event in self {
       if let state = TraceValue(event.state) { states[event.node] = state }
-      for change in event.changes { states[event.node]?.apply(change) }
       body(event, states[event.node])
+      for change in event.changes { states[event.node]?.apply(change) }
     }
+    return states
   }
 }
 

@@ -6,16 +6,37 @@ struct ValueWriter {
   /// The view or the slot in which new hashes get their names.
   var number: UInt64 = 0
 
+  private static let maxItems = 16
+
   func short(_ text: String) -> String { names.shortening(text, naming: number) }
 
   /// The value with as many levels as fit in `room` characters.
   func text(of value: TraceValue, room: Int) -> String {
-    for levels in [4, 2, 1] {
+    if value.isScalar { return Text.truncated(text(of: value, levels: 0), to: room) }
+    // Each part takes some characters, so there is no need to try.
+    for levels in [5, 2, 1] where levels < 5 || value.partCount < 2 * room {
+      if levels == 1, let end = end(of: value, room: room) { return end }
       let text = text(of: value, levels: levels)
       if text.count <= room { return text }
     }
     let least = text(of: value, levels: 0)
     return Text.truncated(least == "…" ? text(of: value, levels: 1) : least, to: room)
+  }
+
+  /// The last items of a collection that fit, because a log differs at its end.
+  private func end(of value: TraceValue, room: Int) -> String? {
+    guard value.shape != .record, value.parts.count > 1, hashes(in: value) == nil else {
+      return nil
+    }
+    var part = value
+    for count in (1...min(value.parts.count - 1, Self.maxItems)).reversed() {
+      part.parts = value.parts.suffix(count)
+      guard part.partCount < room else { continue }
+      let items = text(of: part, levels: 5)
+      let text = "\(items.prefix(1))… \(value.parts.count - count) more, \(items.dropFirst())"
+      if text.count <= room { return text }
+    }
+    return nil
   }
 
   /// Such as `view 3`. A field without a name has only its value.
@@ -42,8 +63,9 @@ struct ValueWriter {
   }
 
   /// The fields in which two values differ, such as `justify.view 1 (honest: 4)`.
-  func differences(of value: TraceValue?, from other: TraceValue?, called noun: String) -> [String]
-  {
+  func differences(
+    of value: TraceValue?, from other: TraceValue?, called noun: String, room: Int
+  ) -> [String] {
     func compare(_ one: TraceValue?, _ other: TraceValue?, at path: [String]) -> [String] {
       if one == other { return [] }
       if let one, let other, one.shape == other.shape, !one.isScalar, path.count < 4 {
@@ -56,7 +78,7 @@ struct ValueWriter {
           return changed.flatMap { compare(one[$0], other[$0], at: path + [short($0)]) }
         }
       }
-      let texts = [one, other].map { $0.map { text(of: $0, room: 40) } ?? "none" }
+      let texts = [one, other].map { $0.map { text(of: $0, room: room) } ?? "none" }
       let second = texts[0] == texts[1] ? "another" : texts[1]
       return [labelled("\(texts[0]) (\(noun): \(second))", by: path.joined(separator: "."))]
     }
@@ -64,7 +86,8 @@ struct ValueWriter {
   }
 
   private func labelled(_ text: String, by key: String) -> String {
-    key.allSatisfy(\.isNumber) ? text : text.isEmpty ? short(key) : "\(short(key)) \(text)"
+    if key == "client", let name = names.known.clients[text] { return "client " + name }
+    return key.allSatisfy(\.isNumber) ? text : text.isEmpty ? short(key) : "\(short(key)) \(text)"
   }
 
   private func text(of value: TraceValue, levels: Int) -> String {
@@ -77,7 +100,8 @@ struct ValueWriter {
     if value.parts.isEmpty { return "empty" }
     let isOpaque =
       levels == 1 && value.shape == .list && value.parts.allSatisfy { $0.shape == .record }
-    if levels == 0 || value.parts.count > 16 || isOpaque {
+    if levels == 0 || value.parts.count > Self.maxItems || isOpaque {
+      if levels > 1, let end = end(of: value, room: 60) { return end }
       if let hashes = hashes(in: value) { return hashes }
       return value.shape == .record ? "…" : "[\(value.parts.count, of: "item")]"
     }

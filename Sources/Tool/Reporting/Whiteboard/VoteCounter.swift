@@ -26,11 +26,11 @@ struct VoteCounter {
     fileprivate let size: Int
 
     fileprivate var senders: Set<String> { Set(votes.map { Cast.identity(of: $0.sender) }) }
-    /// Such as `3 VOTE`.
-    var brief: String {
-      "\(votes.count) \(votes[0].message.label)"
-        + (votes.contains(where: \.isOwn) ? " (own included)" : "")
+    /// Such as `VOTE from r0, r1, r2`.
+    func brief(_ cast: Cast) -> String {
+      "\(votes[0].message.label) from \(cast.list(votes.map(\.sender), within: 200))"
     }
+
     var repeatsSender: Bool { senders.count < votes.count }
     /// Whether enough different nodes have sent the same.
     var isFull: Bool {
@@ -38,22 +38,23 @@ struct VoteCounter {
     }
 
     /// Such as `VOTE A from r0, r0 and VOTE B from r2`.
-    func text(_ messages: MessageWriter, _ cast: Cast, number: UInt64) -> String {
+    func text(_ messages: MessageWriter, _ cast: Cast, number: UInt64, isWhole: Bool) -> String {
       let position = votes[0].message.position
       let texts = votes.map { vote in
         let other = vote.message.position
         let place =
           other.view != position.view ? " of view \(other.view)" : " of slot \(other.slot)"
-        return messages.text(of: vote.message, number: number) + (other == position ? "" : place)
+        return messages.text(of: vote.message, number: number, isWhole: isWhole)
+          + (other == position ? "" : place)
       }
       let parts = texts.withoutDuplicates.map { text in
-        "\(text) from \(cast.list(zip(texts, votes).filter { $0.0 == text }.map(\.1.sender)))"
+        let senders = zip(texts, votes).filter { $0.0 == text }.map(\.1.sender)
+        return "\(text) from \(cast.list(senders, within: 200))"
       }
       let label = votes[0].message.label
       let later = parts.dropFirst().map { " and " + $0.trimmingPrefix(label).trimmingPrefix(" ") }
       let whole = parts[0] + later.joined()
-      return parts.count == 1 || whole.count <= 130
-        ? whole : "\(label) from \(cast.list(votes.map(\.sender))), which differ"
+      return parts.count == 1 || whole.count <= 500 ? whole : brief(cast) + ", which differ"
     }
   }
 
@@ -74,6 +75,11 @@ struct VoteCounter {
   mutating func nodeDidAct(hasMessage: Bool) {
     recent = votes.count
     if hasMessage, let last = votes.last(where: { !$0.isOwn }) { answered.append(last.message) }
+  }
+
+  /// Whether the sender's message had arrived before. It must be the latest one.
+  func hasEarlierCopy(of vote: Vote) -> Bool {
+    votes.dropLast().contains { $0.sender == vote.sender && $0.isEqual(to: vote) }
   }
 
   /// Whether the node has acted on a message of this type, in this round or in a later one.

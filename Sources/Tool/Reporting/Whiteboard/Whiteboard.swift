@@ -22,12 +22,16 @@ package struct Whiteboard: Sendable {
   private let brief, whole: [Sentence]
   /// A traceback, or the end of a stall.
   private var ending: [String]
+  /// For the sentences above the story.
+  let names: KnownNames
 
   /// The most events that it reads.
   package static let maxEvents = 1_500
   /// If all details fit in so many lines, they stay.
   private static let comfortableHeight = 18
-  private static let pageHeight = 60
+  private static let pageHeight = 80
+  /// A story of at most so many events has longer messages, and the states at suspect steps.
+  private static let maxShortEvents = 250
 
   /// - Parameters:
   ///   - run: The events with their values, and the violating steps unless it is a stall.
@@ -43,18 +47,30 @@ package struct Whiteboard: Sendable {
     shown.events = earlier + shown.events.suffix(Self.maxEvents)
     guard !shown.events.isEmpty else { return nil }
     let cast = cast.adding(run.events)
-    let messages = MessageWriter(shown.events + (stall?.tail(of: run.events) ?? []), names: names)
-    let actions = ActionReader(shown, of: run.events, cast, messages).actions
-    let layouts = [Action.Weight.minor, .plain].map {
-      let entries = RowOrder.entries(of: actions, lowest: $0, hasViewZero: messages.hasViewZero)
+    names.known.clients = cast.clientNames(in: shown.events)
+    let isShort = shown.events.count <= (height > 20 ? Self.maxShortEvents : 40)
+    let messages = MessageWriter(
+      shown.events + (stall?.tail(of: run.events) ?? []), names: names, room: isShort ? 130 : 72)
+    let states = StateWriter(run.events)
+    let actions = ActionReader(shown, of: run.events, cast, messages, states, isShort: isShort)
+      .actions
+    func layout(_ lowest: Action.Weight) -> Layout {
+      let entries = RowOrder.entries(of: actions, lowest: lowest, hasViewZero: messages.hasViewZero)
       return Layout(entries, cast, last: shown.violatingSteps.last)
     }
+    let outline = layout(.plain)
+    let details = isShort ? [layout(.minor), layout(.detail)] : []
+    func sentences(in height: Int, comfortable: Int) -> [Sentence] {
+      details.first?.fitting(min(comfortable, height)) ?? details.last?.fitting(height)
+        ?? outline.folded(to: height)
+    }
     ending =
-      stall.map { StallSummary($0, run.events, cast, messages).lines }
+      stall.map { StallSummary($0, run.events, cast, messages, states).lines }
       ?? (shown.events.last?.traceback ?? []).map { "  " + $0.printable() }
-    let room = stall == nil ? height : max(height - ending.count, 8)
-    brief = layouts[0].fitting(min(Self.comfortableHeight, room)) ?? layouts[1].folded(to: room)
-    whole = layouts[0].fitting(Self.pageHeight / 2) ?? layouts[1].folded(to: Self.pageHeight)
+    let room = stall == nil ? height : max(height - ending.count, height / 2)
+    brief = sentences(in: room, comfortable: Self.comfortableHeight)
+    whole = sentences(in: Self.pageHeight, comfortable: Self.pageHeight / 2)
+    self.names = names.known
     let start = shown.events[0].step
     let isCut =
       shown.events.contains { event in

@@ -35,6 +35,9 @@ extension Cast {
   init(_ scenario: Scenario, _ schema: SystemSchema) {
     self.init()
     servers = scenario.serverNodes.map(scenario.name)
+    for node in NodeSet(0..<scenario.nodeCount).subtracting(scenario.serverNodes) {
+      clients[Int(node.index)] = scenario.name(of: node)
+    }
     byzantine = scenario.faultPlan.byzantine.map(scenario.name)
     quorum = scenario.cluster.quorum
     messageTypes = schema.messages

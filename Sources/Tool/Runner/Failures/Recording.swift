@@ -123,7 +123,7 @@ struct Recording {
   ///
   /// Of a run with more than `maxSteps` steps, the page keeps the last steps of the violation's
   /// causal past, or those around the end of progress and at the end of the run.
-  func page(of item: CaseReport, maxSteps: Int) -> FailurePage? {
+  func page(of item: CaseReport, maxSteps: Int, isShrunk: Bool) -> FailurePage? {
     guard let journal = first.journal, let summary = item.mainFailure, !isStopped,
       violation?.step == property.result.violation?.step
     else { return nil }
@@ -155,7 +155,7 @@ struct Recording {
       summary, of: item, subject: subject, events: events, omission: omission, stall: stall)
     page.isShort = isShort
     // In a shrunk run every step matters. Of another, only the end is likely to.
-    page.drawWhiteboard(cast, stall: stall, height: scenario.schedule == nil ? 20 : 34)
+    page.drawWhiteboard(cast, stall: stall, height: isShrunk || scenario.schedule != nil ? 48 : 20)
     return page
   }
 }

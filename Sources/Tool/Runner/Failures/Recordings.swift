@@ -25,6 +25,8 @@ package final class Recordings {
   package var savesTraces: Bool = false
   /// The most steps of a page; nil for a number that suits `run`.
   package var pageSteps: Int?
+  /// Whether the run has been shrunk, even if it is no schedule.
+  var isShrunk: Bool = false
   /// After it, nothing more is recorded.
   package var deadline: Deadline = Deadline()
   /// Called every few thousand events.
@@ -138,7 +140,7 @@ package final class Recordings {
     let key: Key = Key(caseName: item.name, seed: seed, property: property.name)
     let recording: Recording? = try? record(property, key, in: scenarioCase)
     paged = nil
-    return recording?.page(of: item, maxSteps: pageSteps(in: scenarioCase))
+    return recording?.page(of: item, maxSteps: pageSteps(in: scenarioCase), isShrunk: isShrunk)
   }
 
   /// A short trace includes the failure.

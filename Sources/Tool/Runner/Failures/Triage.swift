@@ -16,6 +16,8 @@ package struct Triage {
     package let path: String?
     package let isShrunk: Bool
     package var page: FailurePage?
+    /// See `ShrinkReport.absentFaults`.
+    var absentFaults: [String] = []
   }
 
   /// Writes a shrunk file, and records its path in the bug.
@@ -93,7 +95,9 @@ package struct Triage {
     else { return original }
     save(&bug, shrunk.scenario)
     bug.record(shrunk.summary)
-    return Outcome(text: shrunk.scenario, path: bug.saved, isShrunk: true)
+    return Outcome(
+      text: shrunk.scenario, path: bug.saved, isShrunk: true,
+      absentFaults: shrunk.summary.absentFaults)
   }
 
   /// Returns the page of a saved run; nil if it does not fail, or if the deadline passes.
@@ -112,8 +116,17 @@ package struct Triage {
       checksSpecs ? try? load(text, seed: request.seed, path: path, checksSpecs: true) : nil
     let recordings: Recordings = Recordings(of: named ?? plain)
     recordings.pageSteps = Whiteboard.maxEvents
+    recordings.isShrunk = true
     recordings.deadline = deadline
     recordings.onProgress = onProgress
     return recordings.page(of: plain.report(of: run.record, in: plain.cases[0]))
+  }
+}
+
+extension HuntSummary {
+  /// Makes it tell the shrunk runs.
+  package mutating func add(_ outcomes: [String: Triage.Outcome]) {
+    whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
+    absentFaults = outcomes.mapValues(\.absentFaults)
   }
 }

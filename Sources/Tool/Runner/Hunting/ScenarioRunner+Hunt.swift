@@ -88,7 +88,7 @@ extension ScenarioRunner {
       words += ["--strategy", options.strategies.map(\.rawValue).joined(separator: ",")]
     }
     var summary = HuntSummary(report, isVerbose: false, next: CommandLineText.shellLine(words))
-    summary.whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
+    summary.add(outcomes)
     let shrunk = report.violations.compactMap { outcomes[$0.name] }.filter(\.isShrunk)
     throw UnmetHunt(report: report, shrunkScenarios: shrunk.map(\.text), description: summary.text)
   }

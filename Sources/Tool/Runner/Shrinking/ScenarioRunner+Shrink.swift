@@ -80,6 +80,10 @@ extension ScenarioRunner {
       after: shrinker.best.size, candidates: shrinker.candidates,
       ending: shrinker.isFinished ? .finished : rerunner.isStopped() ? .stopped : .budgetUsedUp)
     summary.explanation = shrinker.best.violation.brief
+    summary.absentFaults = shrinker.best.absentFaults.map(\.rawValue)
+    if first.verdict == .violated, !shrinker.best.continuesAfterGST {
+      summary.lastSteps = (first.violation.step, shrinker.best.violation.step)
+    }
     if shrinker.best.outcome.narration != nil {
       summary.events = (
         UInt64(first.scenario.events.count), UInt64(shrinker.best.scenario.events.count)

@@ -58,21 +58,7 @@ struct ShrunkScenario {
   /// A comment on the Byzantine nodes that behave correctly; nil if there are none.
   private var inactiveNodesNote: String? {
     let scenario = run.scenario
-    let plan = scenario.faultPlan
-    let injectedKinds = run.outcome.record.faults.filter { $0.injected > 0 }.map(\.kind)
-    var active = NodeSet(plan.twins.map(\.node)).union(scenario.alteredNodes)
-    for coalition in scenario.byzantine
-    where coalition.behaviours.contains(where: { injectedKinds.contains($0.kind) }) {
-      active = active.union(coalition.nodes)
-    }
-    for entry in run.entries {
-      if case .inject(_, let sender, _, _) = entry.step.action { active.insert(sender) }
-    }
-    for fault in plan.stores
-    where fault.isByzantine && injectedKinds.contains(fault.kind.faultKind.name) {
-      active = active.union(fault.nodes)
-    }
-    let names = plan.byzantine.subtracting(active).map(scenario.name)
+    let names = scenario.faultPlan.byzantine.subtracting(run.misbehavingNodes).map(scenario.name)
     guard let last = names.last else { return nil }
     if names.count == 1 {
       return "\(last) counts as Byzantine, though it does not misbehave in this run."

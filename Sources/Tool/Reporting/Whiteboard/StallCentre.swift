@@ -1,0 +1,117 @@
+import NocturneDeterminism
+import NocturneOutcomes
+
+/// Finds the node at which a run is stuck, and the last things that have happened there.
+struct StallCentre {
+  private let stall: Stall
+  private let events: [TraceEntry]
+  private let cast: Cast
+  private let messages: MessageWriter
+  private let states: StateWriter
+  private let live: [String]
+  /// The nodes that are behind the others; empty if none is.
+  private var stuck: [String] = []
+
+  /// - Parameter live: The correct servers that are up at the end.
+  init(
+    _ stall: Stall, _ events: [TraceEntry], live: [String], _ cast: Cast,
+    _ messages: MessageWriter, _ states: StateWriter
+  ) {
+    self.stall = stall
+    self.events = events
+    self.live = live
+    self.cast = cast
+    self.messages = messages
+    self.states = states
+    stuck = findStuckNodes()
+  }
+
+  var title: String {
+    let others: [String] = live.filter { !stuck.contains($0) }
+    if stuck.isEmpty || others.isEmpty { return live.isEmpty ? "" : "No node makes progress:" }
+    return
+      "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") stuck, unlike \(cast.list(others)):"
+  }
+
+  var sentences: [String] {
+    let nodes: [String] = stuck.isEmpty ? live : stuck
+    let missed: MissedMessages = MissedMessages(in: events, of: stall, cast, messages)
+    return progress(of: nodes) + missed.sentences(stuck: stuck, states) + silentTimers(of: nodes)
+  }
+
+  /// The node that the obligation names, those that have emitted the fewest awaited facts, or else
+  /// those that keep trying while the others are silent.
+  private func findStuckNodes() -> [String] {
+    let named: [String] = live.filter { node in
+      ["node", "replica"].contains { stall.awaitedValues[$0] == node.filter(\.isNumber) }
+    }
+    if !named.isEmpty { return named }
+    let words: [String] = stall.awaited.words
+    let counts: [Int] = live.map { node in
+      let facts = events.lazy.filter { $0.node == node }.flatMap(\.facts)
+      return Set(facts.filter { words.contains(TraceEntry.name(ofFact: $0)) }).count
+    }
+    // Of a longer run only a part is known, and the counts would say nothing.
+    if events.first?.step == 1, counts.min() != counts.max() {
+      return zip(live, counts).filter { $1 == counts.min() }.map(\.0)
+    }
+    let tail: [TraceEntry] = stall.tail(of: events)
+    let trying: [String] = live.filter { node in
+      tail.contains { $0.node == node && !$0.sends.isEmpty }
+    }
+    return trying.count == 1 && live.count > 1 ? trying : []
+  }
+
+  /// The last fact before the tail, or else the last message that has changed a state.
+  private func progress(of nodes: [String]) -> [String] {
+    let steps: [TraceEntry] = stall.story(in: events).filter {
+      nodes.contains($0.node) && $0.microseconds < stall.tailStart
+        && !["start", "crash"].contains($0.action)
+    }
+    guard
+      let last = steps.last(where: { !$0.facts.isEmpty })
+        ?? steps.last(where: { $0.from != nil && !$0.changes.isEmpty })
+    else { return [] }
+    let position: Position = Position(view: last.view, slot: last.slot)
+    let deed: String =
+      last.facts.last.map { messages.text(ofFact: $0, at: last.node, in: position) }
+      ?? "gets \(messages.placedText(of: TracedMessage(deliveredBy: last))) from "
+      + cast.short(last.from ?? "")
+    return ["The last progress is at \(last.time): \(cast.short(last.node)) \(deed)."]
+  }
+
+  /// The timers that these nodes have used, and that no longer fire.
+  private func silentTimers(of nodes: [String]) -> [String] {
+    var texts: [(node: String, text: String)] = []
+    for node in nodes {
+      let own: [TraceEntry] = events.filter { $0.node == node }
+      for timer in own.flatMap(\.timers).withoutDuplicates {
+        guard
+          let last = own.last(where: {
+            $0.timers.contains(timer) || $0.action == "timer" && $0.label == timer
+          }), last.microseconds < stall.tailStart
+        else { continue }
+        let place: String = last.time + (last.from == nil ? "" : ", on " + last.label)
+        let fate: String =
+          if own.contains(where: { $0.action == "start" && $0.step > last.step }) {
+            "is not set after the restart"
+          } else if !last.timers.contains(timer) {
+            "fires at \(place), and is not set again"
+          } else if stall.isQuiet {
+            "is cancelled at \(place), and is not set again"
+          } else {
+            "is last set or cancelled at \(place), and does not fire after that"
+          }
+        texts.append((node, "\(timer) of # \(fate)."))
+      }
+    }
+    return texts.map(\.text).withoutDuplicates.prefix(4).map { text in
+      let nodes: String = cast.list(texts.filter { $0.text == text }.map(\.node))
+      return "The timer " + text.replacing(" of # ", with: " of \(nodes) ")
+    }
+  }
+}
+
+extension TraceEntry {
+  var time: String { durationText(Ticks(microseconds)) }
+}
