@@ -1,7 +1,7 @@
 // A key-value store on etcd's Raft library, for Nocturne. The library is not modified.
 //
 // replica.go drives the library, store.go is the application, operator.go changes members and takes
-// snapshots, and wire.go translates between the library and Nocturne. The guide "etcd's Raft" shows
+// snapshots, and wire.go translates between the library and Nocturne. The guide Programs.md shows
 // what the scenarios find.
 package main
 

@@ -4,7 +4,7 @@ import NocturneTesting
 
 // The calls that the guides name. This file compiles only if all of it is public.
 
-// MARK: Files.md
+// MARK: Programs.md
 
 enum Notes: SystemWithFiles {
   @Canonical @Labelled
@@ -56,7 +56,7 @@ func registration() -> SystemEntry {
   ).reporting(counters: ["retries"], gauges: ["queued jobs"])
 }
 
-// MARK: YourOwnSystem.md
+// MARK: SwiftNodes.md
 
 func settings(of scenario: Scenario) -> [Any] {
   [
@@ -110,7 +110,7 @@ func model(of cluster: MappedCluster<Writer>) throws(SpecRefusal) -> SpecModel {
   return SpecModel(constants: ["Correct": .nodes(cluster.correct)], omissions: ["checkpoints"])
 }
 
-// MARK: Testing.md
+// MARK: SwiftNodes.md, "Scenarios in your tests"
 
 func bugs(_ runner: ScenarioRunner) throws -> [String] {
   var check = CheckOptions(bounds: ["timers": 0])

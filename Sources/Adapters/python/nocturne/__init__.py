@@ -2,7 +2,7 @@
 
 Subclass `Node`, mark its handlers with `@message` and `@timer`, and call `serve`.
 Or give `serve` an `async def main(node)`, which can use asyncio; see `Program`.
-The guide is AnyLanguage.md; `nocturne help` prints the folder of the installed guides.
+The guide is PythonNodes.md; `nocturne help` prints the folder of the installed guides.
 """
 
 from __future__ import annotations

@@ -173,7 +173,7 @@ extension Template {
         ./nocturne hunt {{DASHED}} --case correct      # a minute of further faults and attacks
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
 
-    The guide `AnyLanguage.md` continues from here. `nocturne help` prints the installed guides' folder.
+    The guide `PythonNodes.md` continues from here. `nocturne help` prints the installed guides' folder.
 
     ## On another machine
 
