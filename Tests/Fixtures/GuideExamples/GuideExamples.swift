@@ -70,7 +70,7 @@ func withFormulas(_ blueprint: Blueprint<Writer>) -> Blueprint<Writer> {
   blueprint.withProjection(DirectProjection<Notes.Fact>.self)
 }
 
-// MARK: Linearizability.md
+// MARK: Properties.md
 
 func linearizable() -> Property<Notes.Fact> {
   .linearizable(model: KeyValueModel(initialState: RegisterModel().initialState)) { fact in
@@ -93,7 +93,7 @@ enum Rooms: LedgerApplication {
   }
 }
 
-// MARK: StepChecking.md
+// MARK: TLA.md
 
 func withPBFTSpec(_ node: (some SpecifiedPBFTNode).Type) -> SystemEntry {
   registration().withSpec(.pbft(node))

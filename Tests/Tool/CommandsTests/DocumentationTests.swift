@@ -35,7 +35,7 @@ struct DocumentationTests {
 
   @Test("The guide's formulas have the documented verdicts")
   func formulas() throws {
-    let text = try Self.text(of: "Sources/Guides/Formulas.md")
+    let text = try Self.text(of: "Sources/Guides/Properties.md")
     let part = try #require(text.split(separator: "```yaml\nformulas:", maxSplits: 1).last)
     let formulas = try #require(part.split(separator: "\n```\n", maxSplits: 1).first)
     let folder = try TemporaryFolder()

@@ -29,7 +29,7 @@ struct HistoryCommandTests {
   @Test("The guide shows what the program prints")
   func timeline() throws {
     let answer = try check(Self.staleRead)
-    let guide = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/Linearizability.md"))
+    let guide = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/Properties.md"))
     let evidence = answer.output.drop { $0 != "\n" }
     #expect(answer.exit == .unmet && evidence.contains("<- impossible") && guide.contains(evidence))
   }

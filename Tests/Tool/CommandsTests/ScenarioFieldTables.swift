@@ -10,6 +10,9 @@ struct ScenarioFieldTables {
 
     var title: String { "`" + path.joined(separator: ".") + "`" }
 
+    /// The page explains the distributions once, under "Values".
+    var isDistribution: Bool { fields.contains { $0.name == "lognormal" } }
+
     func covers(_ other: FieldGroup) -> Bool {
       other.fields.allSatisfy { field in
         fields.contains { $0.name == field.name && $0.about == field.about }
@@ -17,34 +20,36 @@ struct ScenarioFieldTables {
     }
   }
 
-  private static let maxExampleLength = 48
-
   private(set) var fieldsWithoutExample: [String] = []
   private var written: [FieldGroup] = []
 
-  /// One table for these top-level fields, and one for each new kind of mapping inside them.
+  /// One table for these top-level fields and the fields inside them. A kind of mapping that has
+  /// been listed already gets a sentence below the table.
   mutating func markdown(for fields: [FieldDocumentation], examples: [YAMLNode]) -> String {
     var queue = [FieldGroup(path: [], fields: fields, examples: examples)]
-    var blocks: [String] = []
+    var rows: [String] = ["| Field | Meaning | Default |", "|---|---|---|"]
+    var notes: [String] = []
     while !queue.isEmpty {
       let group = queue.removeFirst()
+      if group.isDistribution { continue }
       if let earlier = written.first(where: { $0.covers(group) }) {
         let names = Self.codeList(group.fields.map(\.name))
-        blocks.append("\(group.title) takes \(names), as in \(earlier.title).")
+        notes.append("\(group.title) takes \(names), as in \(earlier.title).")
         continue
       }
       written.append(group)
-      if !group.path.isEmpty { blocks.append("In \(group.title):") }
-      var rows = ["| Field | Example | Meaning | Default |", "|---|---|---|---|"]
       for field in group.fields {
         let path = group.path + [field.name]
         let values: [YAMLNode] = group.examples.compactMap { $0[field.name] }
         if values.isEmpty { fieldsWithoutExample.append(path.joined(separator: ".")) }
-        rows.append(Self.row(for: field, values))
-        queue += Self.groups(in: field.shape, at: path, values)
+        let inner: [FieldGroup] = Self.groups(in: field.shape, at: path, values)
+        // The text of a section introduces its only top-level field.
+        let isIntroduced: Bool = group.path.isEmpty && fields.count == 1 && !inner.isEmpty
+        if !isIntroduced { rows.append(Self.row(for: field, at: path)) }
+        queue += inner
       }
-      blocks.append(rows.joined(separator: "\n"))
     }
+    let blocks: [String] = [rows.joined(separator: "\n")] + notes
     return blocks.joined(separator: "\n\n")
   }
 
@@ -65,13 +70,15 @@ struct ScenarioFieldTables {
     if case .sequence(let items) = node.content { items } else { [] }
   }
 
-  private static func row(for field: FieldDocumentation, _ values: [YAMLNode]) -> String {
-    let texts: [String] = values.map { $0.flowText(isExact: false) }
-    let example = texts.first { $0.count <= maxExampleLength }.map { "`\($0)`" } ?? "see above"
+  private static func row(for field: FieldDocumentation, at path: [String]) -> String {
+    let name: String = path.joined(separator: ".")
     let words = keywords(of: field.shape)
     let isExplained = words == ["true", "false"] || words.allSatisfy { field.about.contains($0) }
     let meaning = isExplained ? field.about : "\(field.about) Keywords: \(codeList(words))."
-    let cells: [String] = ["`\(field.name)`", example, meaning, field.absent]
+    // The page says once that a rule inherits from the earlier ones.
+    let own: String = field.absent.replacing("from earlier rules, else ", with: "")
+    let absent: String = own == "must be given" ? "required" : own
+    let cells: [String] = ["`\(name)`", meaning, absent]
     let escaped: [String] = cells.map { $0.replacing("|", with: "\\|") }
     return "| " + escaped.joined(separator: " | ") + " |"
   }

@@ -127,7 +127,7 @@ struct SpecCommandTests {
 
   @Test("The guide's module gives the output that the guide shows")
   func guide() throws {
-    let text = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/CheckingTLA.md"))
+    let text = try fileText(Path.join(ReferenceTests.root, "Sources/Guides/TLA.md"))
     let blocks = text.split(separator: "```").map { $0.drop { $0 != "\n" }.dropFirst() }
     let folder = try TemporaryFolder()
     let module = try folder.file("Lock.tla", String(blocks[1]))

@@ -43,7 +43,7 @@ extension Scenario {
     Field("events", \.events, ClientEvent.list, .described("generated commands"))
       .about(
         "The ledger's events, as a file or as lines under `events: |`. A load with a `rate`",
-        "repeats them. See [Applications](Applications.md)."),
+        "repeats them. See [the ledger](TheLedger.md)."),
     Field(
       "f", \.chosenFaults, replicaCount(atLeast: 0),
       ifNil: "the most that `assumes.resilience` allows, as (n - 1) / 3"

@@ -11,7 +11,7 @@ import NocturneDiagnostics
 /// ```
 ///
 /// The grammar extends that of ``FormulaParser`` with quantifiers, fields, comparisons, aggregates
-/// and time bounds. `Guides/Formulas.md` describes them.
+/// and time bounds. `Guides/Properties.md` describes them.
 struct PropertyParser {
   /// A `define` macro. `body..<end` is the token range of its body.
   struct Definition {
