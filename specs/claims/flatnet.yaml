@@ -1,4 +1,4 @@
-# The claims and flaws of the paper "MTOR FLATNET", in our words. Sources/Guides/Claims.md explains the fields.
+# The claims and flaws of the paper "MTOR FLATNET", in our words. Sources/Guides/ShippedSystems.md explains the fields.
 paper: MTOR FLATNET
 
 claims:

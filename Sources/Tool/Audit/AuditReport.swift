@@ -2,7 +2,7 @@ import NocturneHost
 import NocturneKit
 import Synchronization
 
-/// The checks of an audit. `Audit.md` describes them.
+/// The checks of an audit. `TheLedger.md` describes them.
 package enum AuditCheck: UInt8, CaseIterable, Sendable {
   case a1 = 1
   case a2, a3, a4, a5, a6, a7, a8, a9, a10, a11, a12, a13, a14, a15

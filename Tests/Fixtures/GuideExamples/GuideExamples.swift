@@ -81,7 +81,7 @@ func linearizable() -> Property<Notes.Fact> {
   }
 }
 
-// MARK: Applications.md
+// MARK: TheLedger.md
 
 enum Rooms: LedgerApplication {
   static let name = "rooms"

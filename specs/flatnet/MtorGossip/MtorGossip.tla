@@ -4,7 +4,7 @@
 (* FLATNET: algorithm 3.1 of the paper.                                    *)
 (*                                                                         *)
 (* Claims: MTR-012 to MTR-014, MTR-023; flaws FM-04 and FM-08.             *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: a node logs each received intent, forwards it to every     *)

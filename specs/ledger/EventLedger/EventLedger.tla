@@ -6,7 +6,7 @@
 (*                                                                         *)
 (* Claims: NOC-025, NOC-034, NOC-046, NOC-049, NOC-098; flaws FN-01,       *)
 (* FN-03, FN-17.                                                           *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Consensus is one step, which appends to `log` (XavierPBFT checks that). *)
 (* The primary may be Byzantine: it chooses any time, repeats commands,    *)

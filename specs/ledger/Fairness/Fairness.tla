@@ -5,7 +5,7 @@
 (* command repeatedly. Two commands are rivals if they conflict.           *)
 (*                                                                         *)
 (* Claims: NOC-046, NOC-047, NOC-122, NOC-126; flaw FN-02 (a) to (f).      *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - neverFinalises: commands are submitted but never finalised.           *)

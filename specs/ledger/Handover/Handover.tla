@@ -4,7 +4,7 @@
 (* live blocks: invariant S3 of the Nocturne paper.                        *)
 (*                                                                         *)
 (* Claims: NOC-040, NOC-041; flaw FN-16.                                   *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* A block is represented by its number, and block k extends block k - 1.  *)
 (* The number -k is a forgery of block k, which has no certificate.        *)

@@ -4,7 +4,7 @@
 (* of the Nocturne paper.                                                  *)
 (*                                                                         *)
 (* Claims: NOC-026, NOC-052, NOC-053; flaw FN-14.                          *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* The module covers one slot. A correct replica signs one value in each   *)
 (* view, and follows the rule of the view change. A Byzantine replica      *)

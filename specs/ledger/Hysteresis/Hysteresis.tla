@@ -5,7 +5,7 @@
 (* the Nocturne paper, for one replica.                                    *)
 (*                                                                         *)
 (* Claims: NOC-081 to NOC-083, NOC-086; flaws FN-10, FN-14.                *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Each replica counts time in its own ticks. On a tick it samples its     *)
 (* health, votes, and may change its mode. Only a halt, a RESUME and a     *)

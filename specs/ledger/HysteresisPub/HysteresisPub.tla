@@ -4,7 +4,7 @@
 (* (normal operation), SYNC_FV and DEGRADED.                               *)
 (*                                                                         *)
 (* Claims: NOC-004, NOC-081, NOC-083 to NOC-086; flaws FN-09, FN-10.       *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: the code in section 7.2 of the Nocturne paper. It uses the *)

@@ -4,7 +4,7 @@
 (* Magneto and invariants S4 and I2 of the Nocturne paper.                 *)
 (*                                                                         *)
 (* Claims: NOC-042, NOC-063, NOC-066, NOC-067; flaws FN-06, FN-07.         *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* The state of a domain is the sequence of the slots that changed it. A   *)
 (* state stands for its own digest. A correct replica anchors each slot    *)

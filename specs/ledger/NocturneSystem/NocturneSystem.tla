@@ -6,7 +6,7 @@
 (* takes consensus and finality as given.                                  *)
 (*                                                                         *)
 (* Claims: NOC-002, NOC-025, NOC-034, NOC-046; flaws FN-12, FN-17, FN-23.  *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Xavier and Phoenix are the modules XavierPBFT and PhoenixStore. The     *)
 (* rules of execution are those of EventLedger. Of Hysteresis, only two    *)

@@ -4,7 +4,7 @@
 (* stores: operator Phoenix and invariant S2 of the Nocturne paper.        *)
 (*                                                                         *)
 (* Claims: NOC-021, NOC-038; flaw FN-12.                                   *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* All ledgers are prefixes of one sequence (XavierPBFT checks that), so a *)
 (* ledger is represented by its length. A replica sends an ANCHOR when its *)

@@ -4,7 +4,7 @@
 (* cache.                                                                  *)
 (*                                                                         *)
 (* Claims: NOC-094 to NOC-096, NOC-138; flaw FN-21.                        *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: the loop in section 8.3 of the Nocturne paper. Apply       *)

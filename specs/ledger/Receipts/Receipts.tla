@@ -4,7 +4,7 @@
 (* requests: section 9 of the Nocturne paper.                              *)
 (*                                                                         *)
 (* Claims: NOC-098, NOC-101, NOC-103, NOC-104; flaws FN-17, FN-18.         *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* An outcome is a pair of a command and "event" or "receipt". A correct   *)
 (* replica signs the outcomes that it has stored. A Byzantine replica      *)

@@ -4,7 +4,7 @@
 (* invariant I4 of the Nocturne paper.                                     *)
 (*                                                                         *)
 (* Claims: NOC-025, NOC-073, NOC-075, NOC-076; flaw FN-15.                 *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* More than F replicas are Byzantine, so the ledger can fork. The         *)
 (* HaltProof names all of them (HardHalt checks whom it names). A log      *)

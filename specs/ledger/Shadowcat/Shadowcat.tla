@@ -4,7 +4,7 @@
 (* the Nocturne paper.                                                     *)
 (*                                                                         *)
 (* Claims: NOC-077, NOC-079, NOC-080; flaw FN-24.                          *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Non-interference is a property of two runs. So the module runs two      *)
 (* copies of a replica side by side, with the same inputs at the same      *)

@@ -4,7 +4,7 @@
 (* and invariant I1 of the Nocturne paper.                                 *)
 (*                                                                         *)
 (* Claims: NOC-002, NOC-056 to NOC-061; flaw FN-08 (a) to (g).             *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published: the code in section 6.1, with one step per lock. Read      *)

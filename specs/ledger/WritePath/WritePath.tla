@@ -4,7 +4,7 @@
 (* a command. Can a crash leave a record unsigned, or never broadcast?     *)
 (*                                                                         *)
 (* Claims: NOC-023, NOC-038, NOC-089; flaw FN-11.                          *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Variants:                                                               *)
 (* - published (section 8.1 of the Nocturne paper): validate, persist,     *)

@@ -6,7 +6,7 @@
 (*                                                                         *)
 (* Claims: NOC-003, NOC-044, NOC-045, NOC-069, NOC-072; flaws FN-04 and    *)
 (* FN-05.                                                                  *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* A candidate is represented by its hash. Utilities are small integers,   *)
 (* or the floating-point values NaN and Inf.                               *)

@@ -5,7 +5,7 @@
 (*                                                                         *)
 (* Claims: NOC-003, NOC-010, NOC-017, NOC-018, NOC-125, NOC-126; flaws     *)
 (* FN-20, FN-23, FN-28.                                                    *)
-(* Sources/Guides/Claims.md defines these numbers.                         *)
+(* Sources/Guides/ShippedSystems.md defines these numbers.                 *)
 (*                                                                         *)
 (* Sent messages stay available to all replicas, so a correct replica's    *)
 (* votes and view determine its messages. A batch is ordered when Q        *)

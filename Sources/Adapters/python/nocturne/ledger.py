@@ -1,6 +1,6 @@
 """Write the rules of a ledger in Python, and test them with `nocturne --node 'python3 app.py'`.
 
-Subclass `Application`, write `fold`, and call `serve`. The guide is Applications.md.
+Subclass `Application`, write `fold`, and call `serve`. The guide is TheLedger.md.
 """
 
 from __future__ import annotations

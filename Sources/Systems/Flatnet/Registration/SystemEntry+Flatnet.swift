@@ -18,7 +18,7 @@ extension Flatnet {
   static let propertyFile = PropertyFile<FlatnetProjection>(
     SourceText(name: "Flatnet.properties", bytes: PackageResources.Flatnet_properties))
 
-  /// The names of the counters. `Sources/Guides/Flatnet.md` describes them.
+  /// The names of the counters. `Sources/Guides/ShippedSystems.md` describes them.
   static let counters = [
     "intents", "pushes", "pulled", "stored", "cuts", "effects", "convictions", "view changes",
     "tunnels", "misaddressed", "refused as old",

@@ -1,6 +1,6 @@
 import NocturneKit
 
-/// A record of a ledger's segment file. `Audit.md` describes the format.
+/// A record of a ledger's segment file. `TheLedger.md` describes the format.
 @Canonical
 enum SegmentRecord: Canonical {
   case start(version: UInt32, chain: Digest, segment: UInt32)

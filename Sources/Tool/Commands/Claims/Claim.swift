@@ -157,7 +157,7 @@ enum ClaimDiagnostic: String, DiagnosticCode {
       Explanation(
         "An entry under specs/claims is malformed",
         "A claim has evidence with a prediction, or else the reason why it has none. "
-          + "The guide Claims.md describes the fields.",
+          + "The guide ShippedSystems.md describes the fields.",
         example: "published:\n  predicted: refuted\n  run noc-s1-fork published-two-writers: S1")
     case .dangling:
       Explanation(

@@ -122,7 +122,7 @@ struct ClaimList {
 
   private mutating func text(_ key: String, of node: YAMLNode) -> String {
     if let value = node[key] { return text(of: value) }
-    report(node.range, "'\(key)' is missing", hint: "add it; the guide Claims.md has an example")
+    report(node.range, "'\(key)' is missing", hint: "add it; ShippedSystems.md has an example")
     return ""
   }
 
