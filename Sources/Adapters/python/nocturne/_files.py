@@ -134,7 +134,7 @@ def _integer(value: int) -> int:
 class Files:
     """A node's file system. At first it has two empty folders: the current one, and `/tmp`.
 
-    The guide "Files and power loss" says what a crash keeps.
+    The guide "Real programs and servers" says what a crash keeps.
     """
 
     def __init__(self, ctx: Context, backend: Backend) -> None:

@@ -127,7 +127,7 @@ extension Template {
         ./nocturne check {{DASHED}} --case correct     # every order of messages: no fork
         ./nocturne run {{DASHED}} --spec               # every step must be a step of VoteOnce.tla
 
-    Nocturne's guide "Your own system" continues from here.
+    Nocturne's guide "Nodes in Swift" continues from here.
 
     """
 }

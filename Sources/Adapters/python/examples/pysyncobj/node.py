@@ -1,4 +1,4 @@
-"""A key-value store on the unmodified PySyncObj. The guide "Test your library" explains it."""
+"""A key-value store on the unmodified PySyncObj. The guide "Nodes in Python" explains it."""
 
 from types import SimpleNamespace
 
