@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """usage: .ci/docs/nightly.py PROGRAM
 
-Runs the Slurm jobs of Nightly.md on a cluster of one machine, which it starts on loopback.
+Runs the Slurm jobs of Hunting.md on a cluster of one machine, which it starts on loopback.
 Checks that guide's workflow with actionlint. It needs Slurm, MUNGE and actionlint on the PATH.
 """
 
@@ -19,6 +19,8 @@ from pathlib import Path
 
 from tutorials import ROOT, STEP
 
+# The guide has the jobs, and the transcript has the election that they hunt in.
+PAGES = ["Sources/Guides/Hunting.md", "Tests/Documents/transcripts/SavedBugs.md"]
 CONFIGURATION = """
 ClusterName=nightly
 SlurmctldHost={host}(127.0.0.1)
@@ -125,7 +127,7 @@ def main(program):
     with ExitStack() as stack:
         folder = stack.enter_context(tempfile.TemporaryDirectory())
         os.chdir(folder)
-        for block in STEP.finditer((ROOT / "Sources/Guides/Nightly.md").read_text()):
+        for block in STEP.finditer("".join((ROOT / page).read_text() for page in PAGES)):
             title = re.search(r'title="(.*)"', block["options"])
             if title and block["language"] != "diff":
                 Path(title[1]).write_text(block["body"])

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows the tutorials and guides in an empty folder, and compares the output with theirs.
+"""Follows the guides and transcripts in an empty folder, and compares the output with theirs.
 
 CONTRIBUTING.md describes the blocks that it reads.
 """
@@ -22,6 +22,7 @@ STEP = re.compile(
     re.MULTILINE | re.DOTALL,
 )
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
+NEEDS_EXAMPLES = re.compile(r"^\$ (?:cd|nocturne new) examples", re.MULTILINE)
 # Only a slow machine or a debug build prints such lines.
 PROGRESS = re.compile(r"^(working: |note: this is a slow debug).*\n", re.MULTILINE)
 # A newcomer's first pages show each answer whole, and it fits on a screen, apart from traces.
@@ -167,7 +168,7 @@ def lines_of(text):
 
 def passes(document, options):
     text = document.read_text()
-    if "\n$ cd examples" in text and not options.installed:
+    if NEEDS_EXAMPLES.search(text) and not options.installed:
         print("skipped ", os.path.relpath(document), "(it needs an installed program)")
         return True
     with tempfile.TemporaryDirectory() as scratch:
@@ -194,7 +195,9 @@ def main():
     options = parser.parse_intermixed_args()
     if not options.program.is_file():
         parser.error(f"there is no program {options.program}")
-    pages = [ROOT / "README.md", *sorted((ROOT / "Sources/Guides").rglob("*.md"))]
+    pages = [ROOT / "README.md"]
+    for folder in ["Sources/Guides", "Tests/Documents/transcripts"]:
+        pages += sorted((ROOT / folder).rglob("*.md"))
     documents = options.documents or [page for page in pages if "```console" in page.read_text()]
     failed = [document for document in documents if not passes(document, options)]
     sys.exit(1 if failed or not documents else 0)

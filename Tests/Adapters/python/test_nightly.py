@@ -1,4 +1,4 @@
-"""Hunts that are stopped, merged and repeated, on the election with two bugs from Nightly.md."""
+"""Hunts that are stopped, merged and repeated, on the election with two bugs of SavedBugs.md."""
 
 import json
 import os
@@ -14,7 +14,7 @@ import test_verdicts
 from support import ADAPTER, ROOT, marked, run, slow
 from test_end_to_end import PROGRAM
 
-GUIDE = (ROOT / "Sources/Guides/Nightly.md").read_text()
+GUIDE = (ROOT / "Tests/Documents/transcripts/SavedBugs.md").read_text()
 HUNT = ("hunt", "n.yaml", "--strategy", "swarm", "--budget", "1", "--runs", "90")
 FORGETS = ("self.has_voted = False", 'self.has_voted = bool(ctx.durable("disk"))')
 RECOUNTS = ("len(self.voters)", "len(set(self.voters))")
