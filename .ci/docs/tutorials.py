@@ -22,7 +22,7 @@ STEP = re.compile(
     re.MULTILINE | re.DOTALL,
 )
 COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
-NEEDS_EXAMPLES = re.compile(r"^\$ (?:cd|nocturne new) examples", re.MULTILINE)
+NEEDS_EXAMPLES = re.compile(r"^\$ (?:cd|nocturne new) examples|\$\(nocturne help", re.MULTILINE)
 # Only a slow machine or a debug build prints such lines.
 PROGRESS = re.compile(r"^(working: |note: this is a slow debug).*\n", re.MULTILINE)
 # A newcomer's first pages show each answer whole, and it fits on a screen, apart from traces.
