@@ -4,7 +4,7 @@ import NocturneTesting
 
 // The calls that the guides name. This file compiles only if all of it is public.
 
-// MARK: Files.md
+// MARK: Programs.md
 
 enum Notes: SystemWithFiles {
   @Canonical @Labelled
@@ -56,7 +56,7 @@ func registration() -> SystemEntry {
   ).reporting(counters: ["retries"], gauges: ["queued jobs"])
 }
 
-// MARK: YourOwnSystem.md
+// MARK: SwiftNodes.md
 
 func settings(of scenario: Scenario) -> [Any] {
   [
@@ -70,7 +70,7 @@ func withFormulas(_ blueprint: Blueprint<Writer>) -> Blueprint<Writer> {
   blueprint.withProjection(DirectProjection<Notes.Fact>.self)
 }
 
-// MARK: Linearizability.md
+// MARK: Properties.md
 
 func linearizable() -> Property<Notes.Fact> {
   .linearizable(model: KeyValueModel(initialState: RegisterModel().initialState)) { fact in
@@ -81,7 +81,7 @@ func linearizable() -> Property<Notes.Fact> {
   }
 }
 
-// MARK: Applications.md
+// MARK: TheLedger.md
 
 enum Rooms: LedgerApplication {
   static let name = "rooms"
@@ -93,7 +93,7 @@ enum Rooms: LedgerApplication {
   }
 }
 
-// MARK: StepChecking.md
+// MARK: TLA.md
 
 func withPBFTSpec(_ node: (some SpecifiedPBFTNode).Type) -> SystemEntry {
   registration().withSpec(.pbft(node))
@@ -110,7 +110,7 @@ func model(of cluster: MappedCluster<Writer>) throws(SpecRefusal) -> SpecModel {
   return SpecModel(constants: ["Correct": .nodes(cluster.correct)], omissions: ["checkpoints"])
 }
 
-// MARK: Testing.md
+// MARK: SwiftNodes.md, "Scenarios in your tests"
 
 func bugs(_ runner: ScenarioRunner) throws -> [String] {
   var check = CheckOptions(bounds: ["timers": 0])
