@@ -22,6 +22,9 @@ from typing import NamedTuple
 
 import tomllib
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "results"))
+import data_files
+
 ROOT = Path(__file__).resolve().parents[2]
 TABLES = ROOT / "Tests/HuntBenchmark"
 SCRATCH = tempfile.TemporaryDirectory()
@@ -177,7 +180,7 @@ def hunt_all(options, faults):
     subject = "system" if options.correct else "fault"
     row(subject, "failing runs by seed", "runs", "CPU s", "failing runs per CPU s", "property")
     row("---", *["---:"] * 4, "---")
-    rates, finds = [], []
+    rates, finds, records, origin = [], [], [], data_files.origin()
     for name, fault in faults.items():
         try:
             tallies = [hunt(options, name, fault, seed) for seed in options.seeds.split(",")]
@@ -191,8 +194,25 @@ def hunt_all(options, faults):
         rate = f"{rates[-1]:.3f}" if any(failures) else "**not found**"
         broken = ", ".join(sorted(set().union(*properties)))
         row(name, ", ".join(map(str, failures)), sum(runs), f"{sum(seconds):.1f}", rate, broken)
+        if options.record:
+            records.append(
+                {
+                    "set": fault["table"].parent.name,
+                    "fault": name,
+                    "limit in CPU s": f"{options.seconds:g}",
+                    "failing runs by seed": " ".join(map(str, failures)),
+                    "runs": sum(runs),
+                    "CPU s": f"{sum(seconds):.1f}",
+                    "violated": broken,
+                    **origin,
+                }
+            )
     if len(rates) < len(faults):
         return False
+    if options.record:
+        is_usual = (options.set, options.seeds) == ("all", "1,2,3")
+        is_changed = options.only or options.extra or options.correct
+        data_files.write("hunt-benchmark", records, is_usual and not is_changed)
     row("**geometric mean**", "", "", "", f"**{geometric_mean(rates):.3f}**", "")
     print("\n" + summary(finds, options.seconds))
     return not (options.correct and any(map(any, finds)))
@@ -271,6 +291,7 @@ def parse_options():
     add("--keep", type=Path, metavar="FOLDER", help="copy each saved failure there")
     add = parser.add_mutually_exclusive_group().add_argument
     add("--saved", type=Path, metavar="FOLDER", help="run the failures of --keep on changed nodes")
+    add("--record", action="store_true", help="with --set all, write results/hunt-benchmark.csv")
     add("--strategy", help="only these strategies")
     add("--baseline", action="store_true", help="only seeds, with long-tailed delays")
     add("--witnesses", action="store_true", help="check the witnesses, and do not hunt")

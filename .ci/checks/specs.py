@@ -4,8 +4,12 @@
     .ci/checks/specs.py JAR                  all configurations
     .ci/checks/specs.py JAR Teleport …       those whose names have this prefix (with or without MC)
     .ci/checks/specs.py JAR --write …        replaces the `expect` lines with TLC's results
-    .ci/checks/specs.py JAR --table …        also prints the rows of results/specs.md
+    .ci/checks/specs.py JAR --table …        also writes results/specs.csv; with names, prints its rows
     .ci/checks/specs.py JAR --nocturne PROGRAM …   also runs `PROGRAM spec check`, which must agree with TLC
+
+In specs.csv, "depth or trace" is the depth of the state graph if all properties hold, and otherwise
+the states of a shortest counterexample to a safety property. A violation has no counts of states,
+because they depend on the order of the search. With SYMMETRY, they count equivalence classes.
 
 JAR is tla2tools.jar. specs/README.md explains where to get it, and the format of `expect` lines.
 TLC runs with one worker, so that its search is breadth-first and its traces are shortest.
@@ -21,6 +25,9 @@ import subprocess
 import sys
 import tempfile
 import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "results"))
+import data_files
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SPECS = ROOT / "specs"
@@ -137,7 +144,7 @@ def main():
         "MC",
     )
     configs = [path for path in sorted(SPECS.rglob("MC*.cfg")) if path.name.startswith(prefixes)]
-    differences, rows = 0, []
+    differences, rows, origin = 0, [], data_files.origin()
     for config in configs:
         expected = line_of(config, EXPECT)
         text, figures, seconds = measure(options.jar, config)
@@ -163,13 +170,20 @@ def main():
                 + ("" if native == text else f": {native}"),
                 flush=True,
             )
-        verdict = " ".join(re.findall(r"(?:verdict|violated)=(\S+)", text))
+        fields = dict(field.split("=") for field in text.split())
         rows.append(
-            f"| {module_of(config)[2:-4]} | `{config.name}` | {line_of(config, CLAIMS)} "
-            f"| {verdict} | {' | '.join(figures)} | {seconds:.1f} |"
+            {
+                "configuration": config.relative_to(ROOT),
+                "claims": line_of(config, CLAIMS),
+                "verdict": fields["verdict"],
+                "violated": fields.get("violated", ""),
+                **dict(zip(["distinct states", "generated states", "depth or trace"], figures)),
+                "TLC s": f"{seconds:.1f}",
+                **origin,
+            }
         )
     if options.table:
-        print("\n".join(rows))
+        data_files.write("specs", rows, is_complete=not options.names)
     print(f"{len(configs)} configurations, {differences} differences")
     return 1 if differences or not configs else 0
 

@@ -2,8 +2,9 @@
 
 import sys, tempfile
 
+import data_files
 from mutant_runs import each, mutants, nocturne, options, write
-from proof_page import Bug, Proof, page
+from proof_page import Bug, Proof, records
 
 # Reductions
 
@@ -235,8 +236,9 @@ def pipeline(size=1800):
         ]
         for place, own in PROOFS.items()
     }
+    origin = data_files.origin()
     proofs = each(prove, [place for place, own in tried.items() if own])
-    write("pipeline", page(proofs))
+    write("pipeline", records(proofs, origin))
     bugs = [bug.problem for proof in proofs for bug in proof.bugs]
     problems = bugs + [proof.problem for proof in proofs]
     return "FAILED" not in problems, (

@@ -2,9 +2,10 @@
 
 import argparse, collections, concurrent.futures, json, math, os, signal, subprocess, sys, tempfile
 
+import data_files
+
 # The command line, and the output of `nocturne list`. `mutants.py` fills them.
 options, listing = argparse.Namespace(), {}
-COMMAND = " ".join([".ci/results/mutants.py PROGRAM", *sys.argv[2:]])
 Answer = collections.namedtuple("Answer", "exit json cpu")
 
 
@@ -47,18 +48,5 @@ def mutants(system):
     ]
 
 
-def table(titles, rows):
-    return "\n" + "".join(
-        "| " + " | ".join(map(str, row)) + " |\n" for row in [titles, ["---"] * len(titles), *rows]
-    )
-
-
-def write(page, text):
-    print(
-        text,
-        end="",
-        file=sys.stderr
-        if (options.short or options.only) and not options.page
-        else open(f"results/{page}.md", "w"),
-        flush=True,
-    )
+def write(name, rows):
+    data_files.write(name, rows, options.page or not (options.short or options.only))

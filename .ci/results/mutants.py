@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 """mutants.py PROGRAM MODE [--short N] [--only MUTANT] [--starts N] [--page]: tries the tools on the mutants, and prints the outcome in one line.
 
-`.ci/long` describes the modes. N limits the seeds or the seconds of each part. A short or partial run writes no page,
+`.ci/long` describes the modes. N limits the seeds or the seconds of each part. A short or partial run writes no data file,
 unless --page is given. --starts is the number of hunts for each mutant.
 """
 
-import argparse, collections, re, statistics, sys, tempfile
+import argparse, collections, re, shlex, statistics, sys, tempfile
 
-from hunt_page import Row, Search, System, page, totals
-from mutant_runs import COMMAND, each, listing, mutants, nocturne, options, write
+import data_files
+from hunt_rows import LONGER_HUNT, Row, Search, records
+from mutant_runs import each, listing, mutants, nocturne, options, write
 from mutant_proofs import pipeline, reductions
 
 # Hunting
@@ -50,8 +51,6 @@ OTHER_SCENARIOS = {
     ("compute-market", "trustsClock"): ["rta-one-router"],
     **{("nocturne", name): ["noc-fork-faults"] for name in AFTER_A_FORK},
 }
-# The CPU seconds of a second hunt for a missed mutant.
-LONGER_HUNT = 60
 
 
 def one_hunt(system, seconds, *words, sets=(), scenario=None):
@@ -94,16 +93,15 @@ def hunt(size=10):
     def row(mutant):
         hunted, seeds = (median(mutant, size, *words) for words in ([], ["--strategy", "seeds"]))
         longer = None if hunted.has_found or options.short else median(mutant, LONGER_HUNT)
-        return Row(mutant["name"], hunted, seeds, longer)
+        system, name = mutant["system"], mutant["name"]
+        scenario = shlex.join(OTHER_SCENARIOS.get((system, name), SCENARIOS[system]))
+        return Row(system, name, scenario, hunted, seeds, longer)
 
-    systems = [
-        System(system, " ".join(words[:3]), each(row, mutants(system)))
-        for system, words in SCENARIOS.items()
-        if mutants(system)
-    ]
-    write("hunt", page(systems, COMMAND, options.starts))
-    counts = ((system.name, *totals(system.rows)) for system in systems)
-    return True, "; ".join(f"{name} {found} of {count}" for name, count, found, _ in counts)
+    origin = data_files.origin()
+    rows = each(row, [mutant for system in SCENARIOS for mutant in mutants(system)])
+    write("hunt", records(rows, options.starts, origin))
+    hunted, seeded = sum(r.hunt.has_found for r in rows), sum(r.seeds.has_found for r in rows)
+    return True, f"of {len(rows)} mutants, hunt finds {hunted} and plain seeds {seeded}"
 
 
 def hunt_correct(size=600):

@@ -1,7 +1,9 @@
-"""The figures of the hunt compare at equal cost, and follow from the rows on record."""
+"""The page of measurements follows from its data files, and compares hunts at equal cost."""
 
+import csv
 import json
 import math
+import os
 import re
 import shutil
 import subprocess
@@ -13,7 +15,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / ".ci/results"))
-hunt_page = import_module("hunt_page")
+data_files, hunt_rows, page = map(import_module, ["data_files", "hunt_rows", "page"])
 
 # Logs its CPU limit and its arguments, and finds a bug at once.
 PROGRAM = """#!/usr/bin/env python3
@@ -27,29 +29,42 @@ with open("calls", "a") as calls:
 print(json.dumps({"violations": [{"strategy": "seeds", "property": "Agreement"}]}))
 sys.exit(1)
 """
+# Answers `run noc-four-continents`.
+SIMULATOR = """#!/bin/sh
+echo '{"cases": [{"figures": [{"name": "a.mean", "unit": "us", "value": 1100, "expected": 1000}]}]}'
+"""
 
 
-def tables(page):
-    """The cells of each table, by the heading above it."""
-    found = {}
-    for section in (ROOT / "results" / page).read_text().split("\n## "):
-        lines = re.findall(r"(?m)^\|(.*)\|$", section)[2:]
-        found[section.split("\n")[0]] = [[c.strip() for c in line.split("|")] for line in lines]
-    return found
+class ScriptTests(unittest.TestCase):
+    """Runs the scripts with a fake program, on a copy of the results."""
 
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        for file in [ROOT / "results/measurements.md", *ROOT.glob("results/*.csv")]:
+            shutil.copy(file, self.folder)
 
-class MutantTests(unittest.TestCase):
+    def script(self, name, code, *words):
+        program = self.folder / "program"
+        program.write_text(code)
+        program.chmod(0o755)
+        return subprocess.run(
+            [sys.executable, "-B", ROOT / ".ci/results" / name, program, *words],
+            cwd=self.folder,
+            env={**os.environ, "NOCTURNE_DATA": str(self.folder)},
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+
+    def rows(self, name):
+        return list(csv.DictReader((self.folder / f"{name}.csv").read_text().splitlines()))
+
     @unittest.skipUnless(shutil.which("prlimit"), "needs Linux")
     def test_the_two_searches_differ_only_in_their_strategy(self):
-        with tempfile.TemporaryDirectory() as folder:
-            Path(folder, "results").mkdir()
-            program = Path(folder, "program")
-            program.write_text(PROGRAM)
-            program.chmod(0o755)
-            command = sys.executable, "-B", ROOT / ".ci/results/mutants.py", program, "hunt"
-            subprocess.run(command, cwd=folder, check=True, capture_output=True)
-            calls = list(map(json.loads, Path(folder, "calls").read_text().splitlines()))
-            self.assertIn("| all |  | 3 | 3 | 3 |", Path(folder, "results/hunt.md").read_text())
+        self.script("mutants.py", PROGRAM, "hunt").check_returncode()
+        self.assertIn("| all | 3 | 3 | 3 |", page.mutants(self.rows("hunt")))
+        calls = list(map(json.loads, (self.folder / "calls").read_text().splitlines()))
         flag = " --strategy seeds"
         hunts = [[limit, words] for limit, words in calls if flag not in words]
         seeds = [[limit, words.replace(flag, "")] for limit, words in calls if flag in words]
@@ -57,45 +72,52 @@ class MutantTests(unittest.TestCase):
         self.assertCountEqual(hunts, seeds)
         self.assertFalse([words for _, words in hunts if "--strategy" in words])
 
-    def page(self, *searches):
-        row = hunt_page.Row("noLock", *(hunt_page.Search(*each) for each in searches))
-        return hunt_page.page([hunt_page.System("hotstuff", "hotstuff", [row])], "command", 1)
+    @unittest.skipUnless(sys.platform == "linux", "needs Linux")
+    def test_a_table_is_replaced_and_the_others_keep_their_rows(self):
+        self.script("measure.py", SIMULATOR, "--only", "latencies").check_returncode()
+        kept = [row for row in data_files.read("speed") if row["table"] != "latencies"]
+        (new,) = (row for row in self.rows("speed") if row not in kept)
+        self.assertEqual(len(self.rows("speed")), len(kept) + 1)
+        self.assertEqual((new["work"], new["commit"]), ("a", data_files.commit()))
+        self.assertIn("difference is 10.0 %", (self.folder / "measurements.md").read_text())
+
+    @unittest.skipUnless(sys.platform == "linux", "needs Linux")
+    def test_a_failed_or_short_or_refused_measurement_changes_nothing(self):
+        for code, words, status, text in [
+            ("#!/bin/sh\nexit 3", "--only latencies", 1, "exited with 3"),
+            (SIMULATOR, "--only latencies --short", 0, "latencies,a,"),
+            (SIMULATOR, "--only tlc", 2, "needs --tlc and --examples"),
+        ]:
+            result = self.script("measure.py", code, *words.split())
+            self.assertEqual(result.returncode, status, result.stderr)
+            self.assertIn(text, result.stderr)
+            self.assertEqual(self.rows("speed"), data_files.read("speed"))
+
+
+class MutantTests(unittest.TestCase):
+    def table(self, *searches):
+        found = (hunt_rows.Search(*each) for each in searches)
+        records = hunt_rows.records([hunt_rows.Row("hotstuff", "noLock", "", *found)], 1, {})
+        return page.mutants([{name: str(cell) for name, cell in records[0].items()}])
 
     def test_unequal_limits_are_refused(self):
         with self.assertRaisesRegex(ValueError, "different limits"):
-            self.page((60, 30), (10, math.inf))
+            self.table((60, 30), (10, math.inf))
 
     def test_a_late_find_does_not_count(self):
-        self.assertIn("| all |  | 1 | 0 | 1 |", self.page((10, 10.2), (10, 9), (60, 10.2)))
-
-    def test_the_totals_on_record(self):
-        found = tables("hunt.md")
-        limit = int(re.search(r"the same (\d+) CPU", (ROOT / "results/hunt.md").read_text())[1])
-        for system, _, *totals in found["# Hunting the mutants"][:-1]:
-            counts = [len(found[system])]
-            for column in (1, 2):
-                times = [row[column] for row in found[system] if row[column] != f"> {limit}"]
-                self.assertLessEqual(max(map(float, times), default=0), limit)
-                counts.append(len(times))
-            self.assertEqual(list(map(int, totals)), counts, system)
+        self.assertIn("| all | 1 | 0 | 1 |", self.table((10, 10.2), (10, 9), (60, 10.2)))
 
 
-class BenchmarkTests(unittest.TestCase):
-    def test_the_totals_on_record_and_in_the_readme(self):
-        found = tables("hunt-benchmark.md")
-        sets = [rows for title, rows in found.items() if title.startswith("The faults")]
-        summaries = found["# Hunting in Python and Go"]
-        sets.append([row for rows in sets for row in rows])
-        self.assertEqual(len(summaries), len(sets))
-        for summary, rows in zip(summaries, sets):
-            finds = [[count != "0" for count in row[1].split(", ")] for row in rows]
-            by_seed = ", ".join(str(sum(seed)) for seed in zip(*finds))
-            counts = len(finds), by_seed, sum(map(all, finds)), sum(map(any, finds))
-            self.assertEqual([cell.split(" (")[0] for cell in summary[1:5]], list(map(str, counts)))
-        planted, by_seed, by_all, by_any = (cell.split(" (")[0] for cell in summaries[0][1:5])
-        each = sorted(map(int, by_seed.split(", ")))
-        self.assertRegex(
-            (ROOT / "README.md").read_text(),
-            rf"planted {planted} bugs.*finds {each[0]} to {each[-1]}\b"
-            rf".* {by_all} .* all three.* {by_any} .* at least one",
-        )
+class PageTests(unittest.TestCase):
+    def test_the_page_shows_every_table_as_on_record(self):
+        text = (ROOT / "results/measurements.md").read_text()
+        self.assertCountEqual([part[2] for part in page.PART.finditer(text)], page.PARTS)
+        self.assertEqual(text, page.filled(text), "run .ci/results/measure.py")
+
+    def test_the_readme_counts_the_finds_of_a_single_seed(self):
+        rows = [row for row in data_files.read("hunt-benchmark") if row["set"] == "reported"]
+        finds = [[count != "0" for count in row["failing runs by seed"].split()] for row in rows]
+        counts = sorted(map(sum, zip(*finds)))
+        lines = (ROOT / "README.md").read_text().splitlines()
+        (line,) = (each for each in lines if re.search(rf"\b{len(rows)} (planted )?bugs", each))
+        self.assertRegex(line, rf"\b{counts[0]} to {counts[-1]}\b")

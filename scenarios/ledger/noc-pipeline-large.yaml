@@ -1,7 +1,7 @@
 name: noc-pipeline-large
 about: >-
   The long searches of the pipeline, with four replicas. Each is a proof within its bounds, if it ends.
-  results/pipeline.md says which have ended, and how long they took.
+  results/pipeline.csv says which have ended, and how long they took.
 system: nocturne
 n: 4
 f: 1

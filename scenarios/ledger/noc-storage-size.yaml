@@ -2,8 +2,8 @@ name: noc-storage-size
 about: >-
   The bytes that a replica's ledger store holds, against the paper's 500 B an event and 5 MB for 10,000. An event takes
   162 B and its payload. A slot takes 235 B, mostly for three signatures. So 500 B holds for values of 319 B in full
-  batches. No case compresses. These binary records do not reach the paper's 4:1, but its events are JSON. The guide
-  Audit.md has the measured ratios.
+  batches. No case compresses. These binary records do not reach the paper's 4:1, but its events are JSON.
+  results/measurements.md has the measured ratios.
 system: nocturne
 n: 4
 f: 1

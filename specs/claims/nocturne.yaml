@@ -1129,7 +1129,7 @@ claims:
   NOC-111:
     section: "10.3"
     claim: Ed25519 signs in about 64 µs, and verifies in about 128 µs.
-    untestable: The paper names no machine. Scenarios take both times as inputs, and results/benchmarks.md has libsodium's time on ours.
+    untestable: The paper names no machine. Scenarios take both times as inputs, and results/measurements.md has the time of a verification on ours.
   NOC-112:
     section: "10.3"
     claim: Ed25519 is fast enough for streams with a high throughput.
@@ -1182,7 +1182,7 @@ claims:
     section: "11.3"
     claim: An event takes 500 B, so 10,000 take 5 MB, or 1.25 MB after 4:1 compression.
     nearest: The size before compression only, with values of 319 B that we chose, in full batches. Without batches, an event takes 731 B.
-    note: Nothing here decides 4:1 for the paper's JSON. Our binary records reach 1.2:1 to 1.7:1; see Sources/Guides/Audit.md.
+    note: Nothing here decides 4:1 for the paper's JSON. Our binary records reach 1.2:1 to 1.7:1; see results/measurements.md.
     repaired:
       predicted: holds
       run noc-storage-size paper: [stores.ledger.bytes at least 4950000 B, stores.ledger.bytes at most 5050000 B]

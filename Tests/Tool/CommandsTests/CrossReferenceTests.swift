@@ -22,7 +22,8 @@ struct CrossReferenceTests {
   @Test("No reference in the repository dangles", .needsFullScale)
   func repository() throws {
     let files = try CrossReference.texts(in: ReferenceTests.root)
-    for path in ["README.md", "results/specs.md", "specs/ledger/Teleport/MCTeleport_repaired.cfg"] {
+    let configuration = "specs/ledger/Teleport/MCTeleport_repaired.cfg"
+    for path in ["README.md", "results/specs.csv", configuration] {
       #expect(files.contains { $0.name == path }, "\(path)")
     }
     let references = CrossReference(ClaimList(ClaimList.shippedFiles), citedIn: files, .shipped)

@@ -44,7 +44,7 @@ extension Invocation {
 extension CrossReference {
   /// The sources, guides, specifications, scenarios and reports of a checkout.
   static func texts(in root: String, under path: String = "") throws(FileError) -> [SourceText] {
-    let suffixes = [".swift", ".md", ".tla", ".cfg", ".yaml", ".properties", ".py"]
+    let suffixes = [".swift", ".md", ".tla", ".cfg", ".yaml", ".properties", ".py", ".csv"]
     let tops = [
       "README.md", "Package.swift", "Sources", "Tests", "specs", "scenarios", "results", ".github",
       ".ci",
