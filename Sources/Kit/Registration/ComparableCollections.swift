@@ -64,7 +64,7 @@ extension OrderedMap: ComparableMap where Value: Equatable {
       }
       if let same = next, same.key == entry.key {
         next = others.next()
-        if same.value == entry.value { continue }
+        if haveSameBytes(same.value, entry.value) || same.value == entry.value { continue }
         theirs[same.key] = same.value
       }
       mine[entry.key] = entry.value
@@ -74,5 +74,12 @@ extension OrderedMap: ComparableMap where Value: Equatable {
       next = others.next()
     }
     return (mine, theirs)
+  }
+}
+
+private func haveSameBytes<Value>(_ first: Value, _ second: Value) -> Bool {
+  // The pointers do not outlive the call.
+  unsafe withUnsafeBytes(of: first) { own in
+    unsafe withUnsafeBytes(of: second) { unsafe own.hasSameBytes(in: 0..<own.count, as: $0) }
   }
 }

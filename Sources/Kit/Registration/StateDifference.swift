@@ -33,12 +33,21 @@ struct StateDifference {
   private mutating func compare(
     _ before: Any, _ after: Any, key: String, at path: @autoclosure () -> String
   ) {
-    if Self.areEqual(before, after) { return }
+    // A container finds its changed parts faster than `==` finds that it has any.
+    let isContainer =
+      switch ViewedType.of(after).kind {
+      case .fields, .list: keys.count + 1 < ValueView.maxDepth
+      case .custom: keys.count + 1 < ValueView.maxDepth && after is any ComparableMap
+      default: false
+      }
+    if !isContainer, Self.areEqual(before, after) { return }
     keys.append(key)
     let known = changes.count
     compareUnequal(before, after, at: path())
     // The difference may be beyond the cut of a text. A whole node also has hidden parts.
-    if changes.count == known, before is any Equatable, !path().isEmpty {
+    if changes.count == known, before is any Equatable, !path().isEmpty,
+      !isContainer || !Self.areEqual(before, after)
+    {
       record(path(), before, after)
     }
     keys.removeLast()

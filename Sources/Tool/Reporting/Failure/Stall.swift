@@ -38,9 +38,12 @@ package struct Stall {
 
   /// The values of the awaited facts, by the names of their fields.
   var awaitedValues: [String: String] {
-    let pairs = awaited.split { "(,)".contains($0) }.map { $0.split(separator: ": ") }
-      .filter { $0.count == 2 }.map { (String($0[0].drop { $0 == " " }), String($0[1]).unquoted) }
-    return Dictionary(pairs) { first, _ in first }
+    var values: [String: String] = [:]
+    for field in awaited.split(whereSeparator: "(,)".contains) {
+      let parts: [Substring] = field.trimmingPrefix(" ").split(separator: ": ")
+      if parts.count == 2 { values[String(parts[0])] = String(parts[1]).unquoted }
+    }
+    return values
   }
 
   func story(in events: [TraceEntry]) -> [TraceEntry] { events.filter { $0.step <= endOfStory } }
