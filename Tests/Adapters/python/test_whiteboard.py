@@ -49,6 +49,19 @@ ASKS = """
     @message("ASK")
     def on_ask(self, ctx, sender, body): ctx.emit("good")
 """
+ASKS_ONCE = """
+    def on_start(self, ctx):
+        self.value = None
+        ctx.set_timer("ask", 20_000)
+        if ctx.me == 0: ctx.broadcast("GIVE", 7)
+    @timer("ask")
+    def ask(self, ctx, key):
+        if self.value is None: ctx.send(0, "ASK")
+    @message("ASK")
+    def on_ask(self, ctx, sender, body): ctx.send(sender, "GIVE", 7)
+    @message("GIVE")
+    def on_give(self, ctx, sender, value): self.value = value; ctx.emit("owns", ctx.me)
+"""
 # Each fix stands where the text has `pass`.
 OVERTAKES = """
     def on_start(self, ctx):
@@ -100,6 +113,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
             "r0: repeating BEAT; repeating NOISE; timer beat fires",
             "r1, r2: sending nothing; ignoring NOISE; no timer fires",
             "Never sent: VOTE",
+            "Only r0 keeps trying: r1 ignores NOISE from r0 at 15 ms, and it ignores each repeat.",
             "entries.16: 0 at r0; 1 at r1; 2 at r2",
             "lease: 1734567891234567 at r0; 1734567891234568 at r1",
         ):
@@ -114,6 +128,27 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         self.assertIn("r0: sending nothing; timer t fires", output)
         output = self.told(ASKS, "n: 2\nlinks: {default: {loss: 100 %}}", "F good")
         self.assertIn("r0 sends ASK to r1, which is lost Then nothing happens any more", output)
+
+    def test_a_stall_names_its_node_the_missed_message_and_the_silent_timer(self):
+        fields = "n: 3\nlinks: {default: {delay: 5 ms}}\n"
+        fields += "partitions: [{sides: [[replicas 0..1], [replica 2]], from: 0 s, until: 50 ms}]"
+        output = self.told(ASKS_ONCE, fields, "F owns(node: 2)")
+        for part in (
+            "r2 is stuck:",
+            "r2 never gets GIVE(7) from r0, which is lost at 0 ms.",
+            "The timer ask of r2 fires at 20 ms, and is not set again.",
+            "value: 7 at r0, r1; none at r2",
+        ):
+            self.assertIn(part, output)
+
+    def test_the_deciding_step_has_its_state_and_the_headline_has_words(self):
+        output = self.told(VOTES, "n: 4\n" + LINKS)
+        self.assertIn("in the state (votes 2), bad ← the violation", output)
+        formula = "forall j: G (served(j) -> asked(j))"
+        output = self.told(VOTES.replace('"bad"', '"served", 4'), "n: 4\n" + LINKS, formula)
+        self.assertIn(
+            ": replica 0 emitted served(job: 4), but asked(job: 4) does not hold.", output
+        )
 
     def test_a_quorum_names_a_repeated_sender(self):
         self.assertIn("r0 has VOTE(x) from r1, r1, r2", self.told(VOTES, "n: 4\n" + LINKS))

@@ -39,9 +39,12 @@ extension ActionReader {
     if cast.isByzantine(event.node) { return false }
     guard hasEffect else {
       guard isStall, cast.ignores(event), sender != event.node else { return false }
-      // Every protocol ignores late votes.
-      let isLate: Bool = history.votes.hasActed(on: vote)
-      let isNew: Bool = history.ignored.insert("\(event.label) \(message.position)").inserted
+      // Every protocol ignores late votes. Without rounds, only the content tells them apart.
+      let hasRounds: Bool = messages.positionedTypes.contains(event.label)
+      let content: [TraceValue] = hasRounds || !cast.servers.contains(sender) ? [] : vote.fields
+      let isLate: Bool = history.votes.hasActed(on: vote, inAnyForm: content.isEmpty)
+      let kind: TraceValue = TraceValue(text: "\(event.label) \(message.position)", parts: content)
+      let isNew: Bool = history.ignored.insert(kind).inserted
       addMessage(text(), verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
       return false
     }
@@ -66,10 +69,10 @@ extension ActionReader {
     return copies.first { !actions[$0].reached.contains(event.node) } ?? copies.last
   }
 
-  private mutating func addMessage(_ text: String, verb: (String, String), _ weight: Action.Weight)
-  {
+  mutating func addMessage(_ text: String, verb: (String, String), _ weight: Action.Weight) {
     add(text, verb: verb, weight)
     actions[actions.count - 1].isAboutMessage = messages.positionedTypes.contains(event.label)
+    actions[actions.count - 1].content = messages.fields(of: TracedMessage(deliveredBy: event))
   }
 
   private mutating func read(_ quorum: VoteCounter.Quorum, state: TraceValue?) {

@@ -21,8 +21,8 @@ struct ActionReader {
     var pendingWrites: [TraceEntry.BegunWrite] = []
     /// The step in which it has first sent each message.
     var sent: [[TraceValue]: UInt64] = [:]
-    /// The types and positions of the messages that have had no effect.
-    var ignored: Set<String> = []
+    /// The kinds of the messages that have had no effect.
+    var ignored: Set<TraceValue> = []
     /// The types of message at which its state has been shown since its start.
     var shownTypes: Set<String> = []
   }
@@ -182,7 +182,8 @@ struct ActionReader {
     let changes = StateWriter.text(ofChanges: event, onlyFields: onlyFields, values)
     if !changes.isEmpty, event.step != run.violatingSteps.last {
       if event.from != nil, actions.last?.step != event.step {
-        add("\(event.label) from \(cast.short(event.from ?? ""))", verb: ("gets", "get"), .detail)
+        addMessage(
+          "\(event.label) from \(cast.short(event.from ?? ""))", verb: ("gets", "get"), .detail)
       }
       add(changes, verb: ("sets", "set"), .detail)
     }
@@ -288,8 +289,7 @@ struct ActionReader {
       let rank = TraceEntry.rank(ofFact: fact, in: explanation)
       let data = text.words.dropFirst().filter { $0.first?.isLowercase != true }
       let isEcho =
-        rank == .unrelated && !sentWords.isEmpty && !data.isEmpty
-        && data.allSatisfy(sentWords.contains)
+        rank == .unrelated && !data.isEmpty && Set(sentWords).isSuperset(of: data)
       let isRoutine =
         event.action == "start" && (history.crashed == nil || data.isEmpty)
         || fact.hasPrefix("+invoked(") && !event.sends.isEmpty

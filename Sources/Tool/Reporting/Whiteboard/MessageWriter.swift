@@ -76,6 +76,25 @@ struct MessageWriter {
   /// The hashes under which nodes keep values, such as blocks.
   private var hashes: [[TraceValue]: String] = [:]
 
+  private let written = Written()
+
+  /// The texts so far. A message is written for its sender, its facts and each receiver.
+  private final class Written {
+    struct Key: Hashable {
+      let position: Position
+      let texts: [String]
+      let isWhole: Bool
+
+      init(_ message: TracedMessage, isWhole: Bool) {
+        position = message.position
+        texts = [message.label, message.sender] + message.parts.flatMap { [$0.key, $0.text] }
+        self.isWhole = isWhole
+      }
+    }
+
+    var texts: [Key: String] = [:]
+  }
+
   /// The most characters for the fields of a message or a fact, and for those of evidence.
   private let room: Int
   private static let roomForEvidence = 420
@@ -157,6 +176,14 @@ struct MessageWriter {
   ///
   /// - Parameter number: The view or slot for new names, if the message has none.
   func text(of message: TracedMessage, number: UInt64, isWhole: Bool = false) -> String {
+    let key = Written.Key(message, isWhole: isWhole)
+    if let known = written.texts[key] { return known }
+    let text = newText(of: message, number: number, isWhole: isWhole)
+    written.texts[key] = text
+    return text
+  }
+
+  private func newText(of message: TracedMessage, number: UInt64, isWhole: Bool) -> String {
     let own = message.position.number
     let writer = ValueWriter(names: names, number: own > 0 ? own : number)
     var fields = fields(of: message)
@@ -221,7 +248,9 @@ struct MessageWriter {
     if list.utf8.contains(UInt8(ascii: "\"")) {
       list = list.replacing(/"(\w{8,})"/) { names.isHash($0.1) ? $0.1 : $0.0 }
     }
-    var fields = list.split(separator: ", ").map { $0.replacing(": ", with: " ") }
+    var fields = list.split(separator: ", ").map { field in
+      field.split(separator: ":" as Character, maxSplits: 1).joined()[...]
+    }
     fields.removeAll { field in
       ["node", "replica"].contains { field == "\($0) \(node.filter(\.isNumber))" }
     }

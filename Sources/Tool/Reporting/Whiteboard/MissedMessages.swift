@@ -99,9 +99,11 @@ struct MissedMessages {
     let isForStuck: Bool = stuck.contains(kind.receiver)
     let isFromStuck: Bool = stuck.contains(kind.sender)
     let isUsedByPeer: Bool = cast.servers.contains { isUsed(by: $0, from: kind.sender) }
-    let isRepeated: Bool = arrivals[kind] ?? 0 > 2
+    let isRepeated: Bool = arrivals[kind] ?? 0 > 1
+    // A client may ask all servers, so that only one need answer.
+    if isUsedByPeer, !cast.servers.contains(kind.sender) { return isRepeated ? 3 : Self.unrelated }
     if isForStuck && isUsedByPeer || isFromStuck && isRepeated { return 0 }
-    if isRepeated { return cast.servers.contains(kind.sender) ? 1 : isUsedByPeer ? 3 : 2 }
+    if isRepeated { return cast.servers.contains(kind.sender) ? 1 : 2 }
     // Every protocol ignores a vote that comes after its quorum.
     let isLateVote: Bool = arrivals[kind] != nil && isUsed(by: kind.receiver, from: "")
     if isLateVote { return Self.unrelated }

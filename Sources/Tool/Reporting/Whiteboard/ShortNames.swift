@@ -56,8 +56,9 @@ final class ShortNames {
       }
     }
     if counts.upper > 0 { return word.utf8.count >= 22 && counts.lower > 0 && counts.digits > 1 }
-    let isPaddedNumber = word.utf8.count < 40 && word.contains("00000000")
-    return counts.lower == 0 && counts.digits > 0 && counts.hex > 0 && !isPaddedNumber
+    guard counts.lower == 0, counts.digits > 0, counts.hex > 0 else { return false }
+    // Else it is a number with padding.
+    return word.utf8.count >= 40 || word.utf8.count { $0 == 0x30 } < 8 || !word.contains("00000000")
   }
 
   /// A forger likes these numbers.

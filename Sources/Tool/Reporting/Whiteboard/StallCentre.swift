@@ -9,8 +9,9 @@ struct StallCentre {
   private let messages: MessageWriter
   private let states: StateWriter
   private let live: [String]
-  /// The nodes that are behind the others; empty if none is.
+  /// The nodes that stand out; empty if none does.
   private var stuck: [String] = []
+  private(set) var title: String = ""
 
   /// - Parameter live: The correct servers that are up at the end.
   init(
@@ -23,14 +24,7 @@ struct StallCentre {
     self.cast = cast
     self.messages = messages
     self.states = states
-    stuck = findStuckNodes()
-  }
-
-  var title: String {
-    let others: [String] = live.filter { !stuck.contains($0) }
-    if stuck.isEmpty || others.isEmpty { return live.isEmpty ? "" : "No node makes progress:" }
-    return
-      "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") stuck, unlike \(cast.list(others)):"
+    findStuckNodes()
   }
 
   var sentences: [String] {
@@ -39,27 +33,29 @@ struct StallCentre {
     return progress(of: nodes) + missed.sentences(stuck: stuck, states) + silentTimers(of: nodes)
   }
 
-  /// The node that the obligation names, those that have emitted the fewest awaited facts, or else
-  /// those that keep trying while the others are silent.
-  private func findStuckNodes() -> [String] {
-    let named: [String] = live.filter { node in
-      ["node", "replica"].contains { stall.awaitedValues[$0] == node.filter(\.isNumber) }
-    }
-    if !named.isEmpty { return named }
+  /// Takes the node that the obligation names, those that have emitted the fewest awaited facts, or
+  /// else one that keeps trying while the others are silent.
+  private mutating func findStuckNodes() {
+    let values: [String: String] = stall.awaitedValues
+    stuck = live.filter { [values["node"], values["replica"]].contains($0.filter(\.isNumber)) }
+    if !stuck.isEmpty { return title = "\(cast.list(stuck)) is stuck:" }
     let words: [String] = stall.awaited.words
     let counts: [Int] = live.map { node in
-      let facts = events.lazy.filter { $0.node == node }.flatMap(\.facts)
+      let facts = events.filter { $0.node == node }.flatMap(\.facts)
       return Set(facts.filter { words.contains(TraceEntry.name(ofFact: $0)) }).count
     }
     // Of a longer run only a part is known, and the counts would say nothing.
     if events.first?.step == 1, counts.min() != counts.max() {
-      return zip(live, counts).filter { $1 == counts.min() }.map(\.0)
+      stuck = zip(live, counts).filter { $1 == counts.min() }.map(\.0)
+      let others: String = cast.list(live.filter { !stuck.contains($0) })
+      return title =
+        "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") stuck behind \(others):"
     }
     let tail: [TraceEntry] = stall.tail(of: events)
-    let trying: [String] = live.filter { node in
-      tail.contains { $0.node == node && !$0.sends.isEmpty }
-    }
-    return trying.count == 1 && live.count > 1 ? trying : []
+    stuck = live.filter { node in tail.contains { $0.node == node && !$0.sends.isEmpty } }
+    if stuck.count == 1, live.count > 1 { return title = "Only \(cast.list(stuck)) keeps trying:" }
+    stuck = []
+    title = "No node stands out:"
   }
 
   /// The last fact before the tail, or else the last message that has changed a state.

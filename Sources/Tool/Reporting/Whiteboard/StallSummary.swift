@@ -38,8 +38,9 @@ struct StallSummary {
     }
     let fields = fields
     let centre = StallCentre(stall, events, live: live, cast, messages, states)
-    return [title] + indented(habits + stoppedTypes) + Text.wrapped(centre.title)
-      + indented(centre.sentences)
+    let sentences = indented(centre.sentences)
+    return [title] + indented(habits + stoppedTypes)
+      + (sentences.isEmpty ? [] : Text.wrapped(centre.title) + sentences)
       + (fields.isEmpty ? [] : ["The state at the end:"] + indented(fields))
   }
 
@@ -141,7 +142,8 @@ struct StallSummary {
     of values: [TraceValue?], at path: String, _ writer: ValueWriter
   ) -> (path: String, texts: [String]) {
     let texts = values.map { $0.map { writer.text(of: $0, room: 100) } ?? "none" }
-    guard Set(texts).count == 1, Set(values).count > 1,
+    guard Set(texts).count == 1 || texts.allSatisfy({ $0.dropFirst().first == "…" }),
+      Set(values).count > 1,
       let key = values.flatMap({ $0?.parts ?? [] }).map(\.key).first(where: { key in
         Set(values.map { $0?[key] }).count > 1
       })

@@ -61,7 +61,7 @@ struct VoteCounter {
   private var votes: [Vote] = []
   /// The indices of the votes that have changed the node's state.
   private var counted: [Int] = []
-  private var answered: [TracedMessage] = []
+  private var answered: [Vote] = []
   /// The index of the first vote since the node's last action.
   private var recent = 0
 
@@ -74,7 +74,7 @@ struct VoteCounter {
   /// - Parameter hasMessage: Whether the step was the delivery of a message.
   mutating func nodeDidAct(hasMessage: Bool) {
     recent = votes.count
-    if hasMessage, let last = votes.last(where: { !$0.isOwn }) { answered.append(last.message) }
+    if hasMessage, let last = votes.last(where: { !$0.isOwn }) { answered.append(last) }
   }
 
   /// Whether the sender's message had arrived before. It must be the latest one.
@@ -83,8 +83,11 @@ struct VoteCounter {
   }
 
   /// Whether the node has acted on a message of this type, in this round or in a later one.
-  func hasActed(on vote: Vote) -> Bool {
-    answered.contains { $0.label == vote.message.label && $0.position >= vote.message.position }
+  func hasActed(on vote: Vote, inAnyForm: Bool) -> Bool {
+    answered.contains {
+      $0.message.label == vote.message.label && $0.message.position >= vote.message.position
+        && (inAnyForm || $0.fields == vote.fields)
+    }
   }
 
   /// The messages that equal the last one. If they are fewer than a quorum, it adds the others of
