@@ -50,8 +50,8 @@ struct Module {
     switch layer {
     case "Platform", "Tool": ["FoundationEssentials", "Synchronization", "Darwin", "Glibc", "Musl"]
     case "Engines", "Logic": ["Synchronization"]
-    // The threads of a seed sweep share compiled specifications.
-    case "Kit" where name == "Registration": ["Synchronization"]
+    // The threads of a seed sweep share compiled specifications. Traces read the runtime's tables.
+    case "Kit" where name == "Registration": ["Synchronization", "SwiftShims"]
     default: []
     }
   }

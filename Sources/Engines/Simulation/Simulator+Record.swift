@@ -123,6 +123,7 @@ extension Simulator {
     if plan.settling.goal != .none, [.duration, .quiet].contains(record.ending) {
       var settling = Settling(self, after: record)
       record = settling.decide()
+      recordStateChanges()
     }
     record.measured.skippedSteps = skippedSteps.first.map {
       "\(skippedSteps.count) of the schedule's steps; step \($0.step + 1) \($0.reason)"

@@ -34,11 +34,19 @@ struct StructLayout: Sendable {
       // The runtime fills it in, and the name of a Swift field needs no release.
       var facts: _FieldReflectionMetadata = unsafe _FieldReflectionMetadata()
       let own: Any.Type = unsafe fieldType(in: type, index: index, facts: &facts)
-      guard unsafe facts.isStrong, let name = child.label else { return nil }
+      guard unsafe facts.isStrong, let name = child.label, !Self.mayHaveMetatype(own) else {
+        return nil
+      }
       let start: Int = fieldOffset(in: type, index: index)
       let end: Int = start + _openExistential(own, do: size)
       fields.append(Field(name: name, type: own, bytes: start..<end))
     }
+  }
+
+  /// A struct may store a metatype in no bytes at all, so its size as a value says nothing.
+  private static func mayHaveMetatype(_ type: Any.Type) -> Bool {
+    let name: String = String(reflecting: type)
+    return name.contains(".Type") || name.contains(".Protocol")
   }
 
   var isWrapper: Bool { fields.count == 1 }

@@ -94,6 +94,8 @@ class StoryOrderTests(test_saving.SmallSystemTest):
         actions = [event["action"] for event in trace]
         restarts = actions.count("start") - len({event["node"] for event in trace} - {"network"})
         self.assertEqual("a restart" in needs, restarts > 0)
+        if "no fault" in needs:
+            self.assertNotIn("a duplicate of", answer)
         if "a dead node" in needs:
             self.assertGreater(actions.count("crash"), restarts)
         if "Byzantine" in needs:

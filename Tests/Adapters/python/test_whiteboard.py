@@ -62,6 +62,15 @@ ASKS_ONCE = """
     @message("GIVE")
     def on_give(self, ctx, sender, value): self.value = value; ctx.emit("owns", ctx.me)
 """
+PARTS = """
+    def on_start(self, ctx):
+        if ctx.me == 1: ctx.set_timer("end", 100_000)
+        for part in (1, 2, 3) * (ctx.me == 0): ctx.send(1, "PART", part)
+    @message("PART")
+    def on_part(self, ctx, sender, part): ctx.emit("chose", part)
+    @timer("end")
+    def end(self, ctx, key): ctx.emit("bad")
+"""
 # Each fix stands where the text has `pass`.
 OVERTAKES = """
     def on_start(self, ctx):
@@ -147,8 +156,17 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         formula = "forall j: G (served(j) -> asked(j))"
         output = self.told(VOTES.replace('"bad"', '"served", 4'), "n: 4\n" + LINKS, formula)
         self.assertIn(
-            ": replica 0 emitted served(job: 4), but asked(job: 4) does not hold.", output
+            ": replica 0 emitted served(job: 4), while asked(job: 4) does not hold.", output
         )
+
+    def test_only_the_lost_one_of_several_messages_is_called_lost(self):
+        self.write(PARTS, "n: 2\nlinks: {default: {loss: 40 %}}", "G !bad")
+        for seed in map(str, range(1, 9)):
+            lines = self.nocturne(1, "replay", "n.yaml", "--seed", seed, "--trace", "jsonl")
+            told = self.nocturne(1, "replay", "n.yaml", "--seed", seed)
+            for part in "123":
+                arrives = f"chose(value: {part})" in lines
+                self.assertFalse(arrives and f"PART({part}) to r1, which is lost" in told, told)
 
     def test_a_quorum_names_a_repeated_sender(self):
         self.assertIn("r0 has VOTE(x) from r1, r1, r2", self.told(VOTES, "n: 4\n" + LINKS))

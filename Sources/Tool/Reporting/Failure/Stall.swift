@@ -16,6 +16,8 @@ package struct Stall {
   package var endOfStory = UInt64.max
   /// Whether the run ends because no input is pending.
   package var isQuiet = false
+  /// The step at which a deadline has passed; nil if the wait has none.
+  let overdueStep: UInt64?
   /// The nodes that are down at the end.
   package var down: Set<String> = []
 
@@ -26,6 +28,7 @@ package struct Stall {
       let since = UInt64(match.1)
     else { return nil }
     step = max(since, 1)
+    overdueStep = result.violation?.step
   }
 
   var sentence: String { "Progress ended at step \(step): \(reason)." }

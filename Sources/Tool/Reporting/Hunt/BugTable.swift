@@ -54,8 +54,8 @@ struct BugTable {
 
 extension HuntReport.Violation {
   /// Empty if the hunt could not find out the needs.
-  func needsSentence(without absent: [String]) -> String {
-    seed == nil ? "" : "This run needs \(needs.filter { !absent.contains($0) }.phrase)."
+  func needsSentence(afterShrinking shrunk: [String]?) -> String {
+    seed == nil ? "" : "This run needs \((shrunk ?? needs).phrase)."
   }
 }
 

@@ -8,8 +8,8 @@ package struct HuntSummary {
   private let next: String?
   /// The whiteboards of the shrunk runs, by `HuntReport.Violation.name`.
   package var whiteboards: [String: Whiteboard] = [:]
-  /// The kinds of fault that those runs lack, although the runs before shrinking had them.
-  package var absentFaults: [String: [String]] = [:]
+  /// The needs of those runs. They can be fewer than those of the runs before shrinking.
+  package var needs: [String: [String]] = [:]
 
   /// `next` is the command to go on with.
   package init(_ report: HuntReport, isVerbose: Bool, next: String? = nil) {
@@ -93,7 +93,7 @@ package struct HuntSummary {
       let shown = isVerbose ? nil : ServerLog.startOfPanic(in: stack)
       Block.lines(violation.explanation.laterLines + stack[shown ?? stack.indices])
     }
-    Block.paragraph(violation.needsSentence(without: absentFaults[violation.name] ?? []))
+    Block.paragraph(violation.needsSentence(afterShrinking: needs[violation.name]))
     if violation.keepsOwnFaults {
       Block.paragraph(HuntReport.Violation.keptFaultsSentence(for: violation.property))
     }

@@ -99,7 +99,7 @@ extension HuntReport {
     }
 
     package mutating func recordLackOfPage() {
-      shrinking += " No time was left to draw it; 'replay' of its file does that."
+      shrinking += " The hunt ended before it could tell this run; 'replay' of its file does that."
     }
 
     package init(_ symptom: Symptom, explanation: String) {

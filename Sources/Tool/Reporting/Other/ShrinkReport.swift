@@ -63,8 +63,8 @@ package struct ShrinkReport: Sendable {
   /// The numbers of the violating steps, as charts and pages count them; nil if the run goes on by
   /// itself after its schedule.
   package var lastSteps: (before: UInt64, after: UInt64)?
-  /// The kinds of fault that the shrunk run does not have, as `HuntReport.Violation.needs` has them.
-  package var absentFaults: [String] = []
+  /// The needs of a saved bug, as far as the shrunk run still has them.
+  package var needs: [String]?
   package var faultScope = FaultScope()
   /// See `SpecResult.texts`.
   package var specTexts: [String] = []

@@ -7,11 +7,12 @@ import NocturneOutcomes
 ///
 /// ```text
 /// v = 7: chose(v) holds, by chose(value: 7) at replica 1; exists n: proposed(n, v) fails
-/// replica 1 emitted chose(value: 7), but there is no proposed(n, 7)
+/// replica 1 emitted chose(value: 7), while there is no proposed(n, 7)
 /// ```
 struct ViolationWords {
   private var bindings: [Substring: Substring] = [:]
 
+  private static let maxListedFacts: Int = 6
   private static let irregularPasts: Set<Substring> = [
     "bought", "chose", "found", "gave", "got", "held", "kept", "led", "made", "paid", "read", "saw",
     "sent", "sold", "spent", "took", "won", "wrote",
@@ -25,10 +26,11 @@ struct ViolationWords {
       .map(words.text)
     let known: [String] = clauses.compactMap(\.self).filter { !$0.isEmpty }.withoutDuplicates
     if clauses.contains(nil) || known.isEmpty { return disagreement(in: sentence) ?? sentence }
-    let last: String = known[known.count - 1]
-    let isNegative: Bool = last.hasPrefix("there is no ") || last.hasSuffix(" does not hold")
-    if known.count == 1 { return last }
-    return known.dropLast().joined(separator: ", ") + (isNegative ? ", but " : ", and ") + last
+    func isNegative(_ text: String) -> Bool {
+      text.hasPrefix("there is no ") || text.hasSuffix(" does not hold")
+    }
+    return [known.filter { !isNegative($0) }, known.filter(isNegative)].filter { !$0.isEmpty }
+      .map { $0.joined(separator: " and ") }.joined(separator: ", while ")
   }
 
   /// A headline has the name of a fact as its verb, which is English only in the past tense.
@@ -59,23 +61,26 @@ struct ViolationWords {
   /// Empty for a comparison of variables, because the facts show their values. Nil if the clause
   /// is not about an atom.
   private func text(of clause: Substring) -> String? {
-    if let mark = clause.firstRange(of: " holds, by ") ?? clause.firstRange(of: " fails, by ") {
-      let atom: Substring = clause[..<mark.lowerBound]
-      let isTooFew: Bool = atom.contains(" >") && clause[mark].hasPrefix(" fails")
-      return emitters(of: clause[mark.upperBound...]).map { (isTooFew ? "only " : "") + $0 }
+    if let sums = clause.firstRange(of: " fails, as ") {
+      return "\(bound(clause[..<sums.upperBound]))\(clause[sums.upperBound...]) is false"
     }
-    if clause.contains(" fails, as ") || clause.contains(" holds, as ") { return bound(clause) }
-    guard clause.hasSuffix(" holds") || clause.hasSuffix(" fails") else { return nil }
-    let atom: Substring = clause.dropLast(" holds".count)
+    if clause.contains(" holds, as ") { return bound(clause) }
+    let mark = clause.firstRange(of: " holds, by ") ?? clause.firstRange(of: " fails, by ")
+    let head: Substring = mark.map { clause[..<$0.upperBound].dropLast(", by ".count) } ?? clause
+    let holds: Bool = head.hasSuffix(" holds")
+    guard holds || head.hasSuffix(" fails") else { return nil }
+    let atom: Substring = head.dropLast(" holds".count)
     let name: Substring = atom.prefix { $0 != "(" }
     let isFact: Bool = !name.contains(" ")
-    if !isFact, name == atom { return "" }
-    if clause.hasSuffix(" holds") { return isFact ? String(clause) : bound(clause) }
-    if isFact { return atom + " does not hold" }
-    guard name.hasPrefix("exists "), let colon = atom.firstRange(of: ": ") else {
-      return bound(clause)
+    if !holds, name.hasPrefix("exists "), let colon = atom.firstRange(of: ": ") {
+      return "there is no " + bound(atom[colon.upperBound...])
     }
-    return "there is no " + bound(atom[colon.upperBound...])
+    if let mark {
+      guard let facts = emitters(of: clause[mark.upperBound...]) else { return nil }
+      return isFact && holds ? facts : "\(facts), so \(bound(head))"
+    }
+    if isFact { return atom + (holds ? " holds" : " does not hold") }
+    return name == atom && !name.contains(":") ? "" : bound(head)
   }
 
   /// Turns `a(…) at replica 0 and b(…) at replica 1` around; nil if these are no facts.
@@ -97,11 +102,13 @@ struct ViolationWords {
       previous = node
       pending = ""
     }
-    return pending.isEmpty ? texts.joined(separator: " and ") : nil
+    // The monitor lists no more than these.
+    let rest: String = texts.count == Self.maxListedFacts ? " (and perhaps more)" : ""
+    return pending.isEmpty ? texts.joined(separator: " and ") + rest : nil
   }
 
-  /// The text with values in place of the variables.
+  /// The text with values in place of the variables. Strings, labels and names of facts stay.
   private func bound(_ text: Substring) -> String {
-    String(text).replacing(/\w+/) { bindings[$0.output] ?? $0.output }
+    String(text).replacing(#/"(?:[^"\\]|\\.)*"|\w+[:(]?/#) { bindings[$0.output] ?? $0.output }
   }
 }

@@ -22,6 +22,8 @@ struct Action {
   /// For a message, the other nodes to which it went, and those that got it.
   var receivers: Set<String> = []
   var reached: Set<String> = []
+  /// Those that got it in a step that the story leaves out.
+  var reachedUnseen: Set<String> = []
   /// The word before the nodes that got a Byzantine node's message. Its other receivers do not
   /// matter.
   var preposition: String?
@@ -57,7 +59,8 @@ struct Entry {
     let first = actions[0]
     let verb = actions.count == 1 ? first.verb.one : first.verb.many
     let reached = Set(actions.flatMap(\.reached))
-    let missed = Set(actions.flatMap(\.receivers)).subtracting(reached.map(Cast.identity))
+    let arrived = reached.union(actions.flatMap(\.reachedUnseen))
+    let missed = Set(actions.flatMap(\.receivers)).subtracting(arrived.map(Cast.identity))
     var text = (verb.isEmpty ? "" : verb + " ") + first.text
     if actions.count > 1, text.hasSuffix(" to itself") { text = text.dropLast(6) + "themselves" }
     if let preposition = first.preposition {
@@ -67,9 +70,11 @@ struct Entry {
         && cast.servers.allSatisfy { reached.contains($0) || cast.isByzantine($0) }
       if !isAll || first.weight > .plain { text += " \(preposition) \(cast.list(reached))" }
     } else if missed.contains(where: { !cast.isByzantine($0) }) {
-      let others = reached.subtracting(actions.count == 1 ? [first.node] : [])
-      let list = reached.isEmpty ? "nobody" : others.isEmpty ? "only itself" : cast.list(others)
-      let isAlike = actions.allSatisfy { $0.reached.union([$0.node]).isSuperset(of: reached) }
+      let others = arrived.subtracting(actions.count == 1 ? [first.node] : [])
+      let list = arrived.isEmpty ? "nobody" : others.isEmpty ? "only itself" : cast.list(others)
+      let isAlike = actions.allSatisfy {
+        $0.reached.union($0.reachedUnseen).union([$0.node]).isSuperset(of: arrived)
+      }
       text += " (\(isAlike ? "reaches" : "some reach") \(list))"
     }
     if isOfOlderView { text += " [view \(first.position.view)]" }

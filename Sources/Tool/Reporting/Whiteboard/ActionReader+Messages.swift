@@ -6,7 +6,8 @@ extension ActionReader {
   /// - Returns: Whether the message has completed a quorum.
   mutating func readDelivery(hasEffect: Bool, state: TraceValue?) -> Bool {
     let message: TracedMessage = TracedMessage(deliveredBy: event)
-    let origin: Int? = originOfDelivery
+    let origin: Int? = origin(ofDelivery: event)
+    let isDuplicate: Bool = origin.map { actions[$0].reached.contains(event.node) } ?? false
     let sender: String = origin.map { actions[$0].node } ?? event.from ?? ""
     let number: UInt64 = history.position.number
     let vote: VoteCounter.Vote = VoteCounter.Vote(
@@ -48,9 +49,12 @@ extension ActionReader {
       addMessage(text(), verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
       return false
     }
+    if isDuplicate { addMessage("a duplicate of " + text(), verb: Self.gets, .deviation) }
     let quorum: VoteCounter.Quorum = history.votes.quorum(completedBy: vote, size: cast.quorum)
     if quorum.votes.count > 1 {
       read(quorum, state: state)
+    } else if isDuplicate {
+      addState(state)
     } else if let origin {
       read(message, from: origin, state: state)
     }
@@ -59,8 +63,8 @@ extension ActionReader {
 
   private static let gets: (String, String) = ("gets", "get")
 
-  /// The action that has sent the message of this step.
-  private var originOfDelivery: Int? {
+  /// The action that has sent the message of a step.
+  func origin(ofDelivery event: TraceEntry) -> Int? {
     let copies: [Int] = (sent[event.causes?.origin ?? 0] ?? []).filter {
       !$0.message.isWithheld && $0.message.label == event.label
         && $0.message.to.contains(Cast.identity(of: event.node))
@@ -203,8 +207,10 @@ extension ActionReader {
   }
 
   private mutating func markLosses(of sent: TraceEntry.SentMessage) {
-    let drops = event.dropped.filter { $0.label == sent.label && sent.to.contains($0.to) }
-    let lost = Set(drops.filter { $0.reason != .twin }.map(\.to)).subtracting(dead)
+    let losses = whole.losses(in: event).filter {
+      $0.message.label == sent.label && $0.message.message == sent.message
+    }
+    let lost = Set(losses.map(\.receiver)).intersection(sent.to).subtracting(dead)
       .filter { !cast.isByzantine($0) }
     guard !lost.isEmpty, let last = actions.indices.last else { return }
     actions[last].receivers.subtract(lost)

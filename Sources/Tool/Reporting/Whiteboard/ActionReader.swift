@@ -29,6 +29,7 @@ struct ActionReader {
 
   var actions: [Action] = []
   private let run: ExampleTrace
+  let whole: [TraceEntry]
   let cast: Cast
   let messages: MessageWriter
   private let states: StateWriter
@@ -59,6 +60,7 @@ struct ActionReader {
     _ states: StateWriter, isShort: Bool
   ) {
     self.run = run
+    self.whole = whole
     self.cast = cast
     self.messages = messages
     self.states = states
@@ -89,6 +91,8 @@ struct ActionReader {
       if next.step == rest.first?.step, next.node == rest.first?.node {
         event = rest.removeFirst()
         readEvent(state: state)
+      } else if let origin = origin(ofDelivery: next) {
+        actions[origin].reachedUnseen.insert(next.node)
       }
       if next.action == "crash" { histories[next.node, default: History()].crashed = .some(state) }
     }
@@ -293,7 +297,9 @@ struct ActionReader {
       let isRoutine =
         event.action == "start" && (history.crashed == nil || data.isEmpty)
         || fact.hasPrefix("+invoked(") && !event.sends.isEmpty
-      if isViolating, rank == best, rank < .unrelated || !namesFacts && !isRoutine {
+      // The end of a fact is no conflict, unless it is what breaks the property.
+      let canConflict = isViolating && (fact.first != "-" || event.step == run.violatingSteps.last)
+      if canConflict, rank == best, rank < .unrelated || !namesFacts && !isRoutine {
         add(text + time, .conflict)
       } else {
         let isOver = event.step == run.violatingSteps.last && actions.last?.weight == .conflict

@@ -83,11 +83,13 @@ struct MessageWriter {
     struct Key: Hashable {
       let position: Position
       let texts: [String]
+      let depths: [UInt8]
       let isWhole: Bool
 
       init(_ message: TracedMessage, isWhole: Bool) {
         position = message.position
         texts = [message.label, message.sender] + message.parts.flatMap { [$0.key, $0.text] }
+        depths = message.parts.map(\.depth)
         self.isWhole = isWhole
       }
     }

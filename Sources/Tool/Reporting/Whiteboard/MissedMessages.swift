@@ -22,6 +22,8 @@ struct MissedMessages {
   private let cast: Cast
   private let messages: MessageWriter
   private let awaited: [String: String]
+  /// Whether no step between the first and the last is missing.
+  private let isGapless: Bool
   private var lost: [Miss] = []
   private var ignored: [Miss] = []
   /// The kinds that have had an effect, also without their senders.
@@ -35,14 +37,14 @@ struct MissedMessages {
     self.cast = cast
     self.messages = messages
     awaited = stall.awaitedValues
+    isGapless = zip(events, events.dropFirst()).allSatisfy { $1.step <= $0.step + 1 }
     events.forEachState { event, state in
       if cast.isByzantine(event.node) { return }
       if event.action == "deliver" { readDelivery(event, state: state) }
-      for drop in event.dropped where drop.reason != .twin && !stall.down.contains(drop.to) {
-        let sent = event.sends.first { $0.label == drop.label && $0.to.contains(drop.to) }
-        guard let sent, !cast.isByzantine(drop.to) else { continue }
+      for (sent, receiver) in events.losses(in: event)
+      where !stall.down.contains(receiver) && !cast.isByzantine(receiver) {
         let message: TracedMessage = TracedMessage(sent, from: event.node)
-        let kind: Kind = kind(of: message, from: event.node, to: drop.to)
+        let kind: Kind = kind(of: message, from: event.node, to: receiver)
         lost.append(Miss(kind: kind, message: message, event: event))
       }
     }
@@ -115,12 +117,13 @@ struct MissedMessages {
     let message: String =
       "\(messages.placedText(of: miss.message, isWhole: true)) from \(cast.short(miss.kind.sender))"
     guard let count = arrivals[miss.kind] else {
-      return "\(receiver) never gets \(message), which is lost at \(miss.event.time)."
+      return
+        "\(receiver) \(isGapless ? "never gets" : "misses") \(message), which is lost at \(miss.event.time)."
     }
     let known: String = states.text(
       of: miss.state, readBy: miss.event, ValueWriter(names: messages.names), room: 160)
     return "\(receiver) ignores \(message) at \(miss.event.time)"
       + (known.isEmpty ? "" : ", in the state (\(known))")
-      + (count > 1 ? ", and it ignores each repeat." : ".")
+      + (count > 1 ? ", and it ignores \(isGapless ? "each repeat" : "the last repeats")." : ".")
   }
 }

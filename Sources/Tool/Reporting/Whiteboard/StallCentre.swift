@@ -19,7 +19,7 @@ struct StallCentre {
     _ messages: MessageWriter, _ states: StateWriter
   ) {
     self.stall = stall
-    self.events = events
+    self.events = events.filter { $0.step < stall.overdueStep ?? .max }
     self.live = live
     self.cast = cast
     self.messages = messages
@@ -37,19 +37,24 @@ struct StallCentre {
   /// else one that keeps trying while the others are silent.
   private mutating func findStuckNodes() {
     let values: [String: String] = stall.awaitedValues
-    stuck = live.filter { [values["node"], values["replica"]].contains($0.filter(\.isNumber)) }
-    if !stuck.isEmpty { return title = "\(cast.list(stuck)) is stuck:" }
+    stuck = cast.servers.filter {
+      [values["node"], values["replica"]].contains($0.filter(\.isNumber))
+    }
+    if let node = stuck.first {
+      let state: String = stall.overdueStep == nil ? "is stuck" : "misses the deadline"
+      return title = "\(cast.short(node)) \(stall.down.contains(node) ? "is down" : state):"
+    }
     let words: [String] = stall.awaited.words
     let counts: [Int] = live.map { node in
       let facts = events.filter { $0.node == node }.flatMap(\.facts)
       return Set(facts.filter { words.contains(TraceEntry.name(ofFact: $0)) }).count
     }
-    // Of a longer run only a part is known, and the counts would say nothing.
-    if events.first?.step == 1, counts.min() != counts.max() {
+    // Of a longer run only a part is known. And some facts come only from a leader.
+    let isLeaderAlone: Bool = live.count > 2 && counts.count { $0 > 0 } == 1
+    if events.first?.step == 1, counts.min() != counts.max(), !isLeaderAlone {
       stuck = zip(live, counts).filter { $1 == counts.min() }.map(\.0)
       let others: String = cast.list(live.filter { !stuck.contains($0) })
-      return title =
-        "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") stuck behind \(others):"
+      return title = "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") behind \(others):"
     }
     let tail: [TraceEntry] = stall.tail(of: events)
     stuck = live.filter { node in tail.contains { $0.node == node && !$0.sends.isEmpty } }
@@ -93,10 +98,10 @@ struct StallCentre {
             "is not set after the restart"
           } else if !last.timers.contains(timer) {
             "fires at \(place), and is not set again"
-          } else if stall.isQuiet {
+          } else if stall.isQuiet, stall.overdueStep == nil {
             "is cancelled at \(place), and is not set again"
           } else {
-            "is last set or cancelled at \(place), and does not fire after that"
+            "is last set or cancelled at \(place), and does not fire \(stall.overdueStep == nil ? "after that" : "in time")"
           }
         texts.append((node, "\(timer) of # \(fate)."))
       }

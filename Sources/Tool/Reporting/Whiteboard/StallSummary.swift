@@ -72,10 +72,13 @@ struct StallSummary {
       deliveries.allSatisfy { $0.label != label || cast.ignores($0) }
     }
     // Every protocol ignores some repeats, but one of them may be waiting for an answer.
-    let used = events.filter { $0.node == node && $0.from != nil && !cast.ignores($0) }
+    let used = Set(
+      events.filter { $0.node == node && $0.from != nil && !cast.ignores($0) }.map {
+        "\($0.label) \($0.payload)"
+      })
     let names = ignored.sorted().map { label in
       let isRepeat = deliveries.allSatisfy { late in
-        late.label != label || used.contains { $0.label == label && $0.payload == late.payload }
+        late.label != label || used.contains("\(label) \(late.payload)")
       }
       return (isRepeat ? "repeats of " : "") + label
     }
@@ -108,7 +111,8 @@ struct StallSummary {
     let byPath = tables.map { Dictionary($0.map { ($0.key, $0) }) { first, _ in first } }
     var differing: [String] = []
     var equal: [String] = []
-    for path in tables.flatMap({ $0.map(\.key) }).withoutDuplicates {
+    var seen: Set<String> = []
+    for path in tables.joined().map(\.key) where seen.insert(path).inserted {
       let values = byPath.map { $0[path] }
       if states.isSetting(path), values.map({ $0?.text }) == live.map({ $0.filter(\.isNumber) }) {
         continue

@@ -27,6 +27,9 @@ package struct Whiteboard: Sendable {
 
   /// The most events that it reads.
   package static let maxEvents = 1_500
+  /// The most lines for a run that has not been shrunk, and for one that has.
+  package static let heightOfOutline = 20
+  package static let heightOfShrunkRun = 48
   /// If all details fit in so many lines, they stay.
   private static let comfortableHeight = 18
   private static let pageHeight = 80
@@ -39,7 +42,12 @@ package struct Whiteboard: Sendable {
   /// - Returns: Nil if the run has no events.
   init?(_ run: ExampleTrace, _ cast: Cast, stall: Stall?, names: ShortNames, height: Int) {
     var shown = run
-    shown.events = stall?.story(in: run.events) ?? run.causalPast
+    // In a shrunk run every step matters, even one that causes nothing, such as a timer's expiry.
+    let isShrunk = height > Self.heightOfOutline
+    let isWhole = isShrunk && run.events.count <= Self.maxShortEvents
+    shown.events =
+      stall?.story(in: run.events)
+      ?? (isWhole ? run.events.filter { $0.step <= run.violatingSteps.last ?? 0 } : run.causalPast)
     shown.violatingSteps = stall == nil ? run.violatingSteps : []
     let earlier = shown.events.dropLast(Self.maxEvents).filter {
       run.violatingSteps.contains($0.step)
@@ -48,7 +56,7 @@ package struct Whiteboard: Sendable {
     guard !shown.events.isEmpty else { return nil }
     let cast = cast.adding(run.events)
     names.known.clients = cast.clientNames(in: shown.events)
-    let isShort = shown.events.count <= (height > 20 ? Self.maxShortEvents : 40)
+    let isShort = shown.events.count <= (isShrunk ? Self.maxShortEvents : 40)
     let messages = MessageWriter(
       shown.events + (stall?.tail(of: run.events) ?? []), names: names, room: isShort ? 130 : 72)
     let states = StateWriter(run.events)
@@ -111,19 +119,5 @@ extension [Whiteboard.Sentence] {
   /// Only the first sentence of a row has its label.
   fileprivate var rowLabels: [String] {
     indices.map { $0 > 0 && self[$0 - 1].row == self[$0].row ? "" : self[$0].row }
-  }
-}
-
-extension ExampleTrace {
-  /// The events that happen before the violating steps.
-  fileprivate var causalPast: [TraceEntry] {
-    var wanted = Set(violatingSteps)
-    // A search numbers all starts 0, and does not record all causes.
-    guard steps.isEmpty else { return events }
-    return events.reversed().filter { event in
-      guard wanted.contains(event.step) else { return false }
-      if let causes = event.causes { wanted.formUnion([causes.previous, causes.origin]) }
-      return true
-    }.reversed()
   }
 }

@@ -45,8 +45,9 @@ extension Cast {
       guard case .clock(let skew, let drift) = fault.effect else { continue }
       let offset = "\(durationText(Ticks(skew.magnitude))) \(skew < 0 ? "behind" : "ahead")"
       let errors = (skew == 0 ? [] : [offset]) + (drift == 0 ? [] : [drift < 0 ? "slow" : "fast"])
+      let start = fault.from == .zero ? "" : " from " + durationText(fault.from)
       conditions += fault.nodes.map {
-        (scenario.name(of: $0), "has a clock that is " + errors.joined(separator: " and "))
+        (scenario.name(of: $0), "has a clock that is " + errors.joined(separator: " and ") + start)
       }
     }
   }

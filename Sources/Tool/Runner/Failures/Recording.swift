@@ -155,7 +155,9 @@ struct Recording {
       summary, of: item, subject: subject, events: events, omission: omission, stall: stall)
     page.isShort = isShort
     // In a shrunk run every step matters. Of another, only the end is likely to.
-    page.drawWhiteboard(cast, stall: stall, height: isShrunk || scenario.schedule != nil ? 48 : 20)
+    let isWhole: Bool = isShrunk || scenario.schedule != nil
+    let height: Int = isWhole ? Whiteboard.heightOfShrunkRun : Whiteboard.heightOfOutline
+    page.drawWhiteboard(cast, stall: stall, height: height)
     return page
   }
 }

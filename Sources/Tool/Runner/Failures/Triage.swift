@@ -16,8 +16,8 @@ package struct Triage {
     package let path: String?
     package let isShrunk: Bool
     package var page: FailurePage?
-    /// See `ShrinkReport.absentFaults`.
-    var absentFaults: [String] = []
+    /// See `ShrinkReport.needs`.
+    var needs: [String]?
   }
 
   /// Writes a shrunk file, and records its path in the bug.
@@ -97,7 +97,7 @@ package struct Triage {
     bug.record(shrunk.summary)
     return Outcome(
       text: shrunk.scenario, path: bug.saved, isShrunk: true,
-      absentFaults: shrunk.summary.absentFaults)
+      needs: shrunk.summary.needs)
   }
 
   /// Returns the page of a saved run; nil if it does not fail, or if the deadline passes.
@@ -127,6 +127,6 @@ extension HuntSummary {
   /// Makes it tell the shrunk runs.
   package mutating func add(_ outcomes: [String: Triage.Outcome]) {
     whiteboards = outcomes.compactMapValues { $0.page?.whiteboard }
-    absentFaults = outcomes.mapValues(\.absentFaults)
+    needs = outcomes.compactMapValues(\.needs)
   }
 }

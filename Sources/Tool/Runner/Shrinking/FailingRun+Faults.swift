@@ -21,25 +21,30 @@ extension FailingRun {
     return active
   }
 
-  /// The kinds of fault that this run certainly lacks.
-  var absentFaults: [SavedBug.Need] {
+  /// Returns those of a bug's needs that this run still has, after shrinking.
+  func remaining(of needs: [SavedBug.Need]) -> [String] {
     let listed: [SavedBug.Need] = scenario.kindsOfFault(forProgress: false)
-    let steps: [Schedule.Step] = outcome.journal?.steps.map(\.step) ?? entries.map(\.step)
-    let crashes: Int = steps.count { if case .crash = $0.action { true } else { false } }
-    let restarts: Int = steps.count { if case .restart = $0.action { true } else { false } }
-    return SavedBug.Need.allCases.filter { need in
-      switch need {
-      case .byzantine: misbehavingNodes.isEmpty
-      // A node that is cut off for ever is dead too.
-      case .death: crashes == restarts && !listed.contains(.death)
-      case .restart: crashes == 0 && !listed.contains(.restart)
-      case .store: !scenario.faultPlan.stores.contains { hasInjected($0.kind.faultKind.name) }
-      case .clock, .request: !listed.contains(need)
-      case .duplicate: !steps.contains(where: \.keepsCopy) && !listed.contains(need)
-      // A schedule has these as the order of its steps.
-      case .loss, .delay, .lossOrDelay: false
-      }
+    let all: [Schedule.Step] = outcome.journal?.steps.map(\.step) ?? entries.map(\.step)
+    let crashes: Int = all.count { if case .crash = $0.action { true } else { false } }
+    let restarts: Int = all.count { if case .restart = $0.action { true } else { false } }
+    let kept: [String] = needs.compactMap { need in
+      let isThere: Bool =
+        switch need {
+        case .byzantine: !misbehavingNodes.isEmpty
+        // A node that is cut off for ever is dead too.
+        case .death: crashes > restarts || listed.contains(.death)
+        case .restart: restarts > 0
+        case .store: scenario.faultPlan.stores.contains { hasInjected($0.kind.faultKind.name) }
+        case .clock, .request: listed.contains(need)
+        case .duplicate:
+          hasInjected(FaultKind.duplicate.name) || steps?.contains(where: \.keepsCopy) == true
+        case .loss, .delay, .lossOrDelay: true
+        }
+      return isThere ? need.rawValue : need == .restart && crashes > 0 ? "a crash" : nil
     }
+    // A schedule does without a fault by choosing which messages arrive, and when.
+    let isByOrder: Bool = kept.isEmpty && !needs.isEmpty && steps != nil
+    return isByOrder ? [SavedBug.Need.lossOrDelay.rawValue] : kept
   }
 
   private func hasInjected(_ kind: String) -> Bool {

@@ -80,7 +80,7 @@ extension ScenarioRunner {
       after: shrinker.best.size, candidates: shrinker.candidates,
       ending: shrinker.isFinished ? .finished : rerunner.isStopped() ? .stopped : .budgetUsedUp)
     summary.explanation = shrinker.best.violation.brief
-    summary.absentFaults = shrinker.best.absentFaults.map(\.rawValue)
+    summary.needs = input.bug.map { shrinker.best.remaining(of: $0.needs) }
     if first.verdict == .violated, !shrinker.best.continuesAfterGST {
       summary.lastSteps = (first.violation.step, shrinker.best.violation.step)
     }
