@@ -38,6 +38,9 @@ extension ActionReader {
       addMessage(text(), verb: Self.gets, .plain)
     }
     if cast.isByzantine(event.node) { return false }
+    if isDuplicate, hasEffect || !event.changes.isEmpty {
+      addMessage("a duplicate of " + text(), verb: Self.gets, .deviation)
+    }
     guard hasEffect else {
       guard isStall, cast.ignores(event), sender != event.node else { return false }
       // Every protocol ignores late votes. Without rounds, only the content tells them apart.
@@ -49,7 +52,6 @@ extension ActionReader {
       addMessage(text(), verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
       return false
     }
-    if isDuplicate { addMessage("a duplicate of " + text(), verb: Self.gets, .deviation) }
     let quorum: VoteCounter.Quorum = history.votes.quorum(completedBy: vote, size: cast.quorum)
     if quorum.votes.count > 1 {
       read(quorum, state: state)

@@ -37,7 +37,7 @@ struct ActionReader {
   let isStall: Bool
   /// Whether there is room for more than the outline of the run.
   let isShort: Bool
-  /// Whether a wrong clock or a pause makes the times part of the evidence.
+  /// Whether a deadline, a wrong clock or a pause makes the times part of the evidence.
   private let showsTimes: Bool
   /// Whether the explanation names a fact of the violating steps. If not, it is about all of them.
   private let namesFacts: Bool
@@ -57,7 +57,7 @@ struct ActionReader {
   /// - Precondition: The run has an event.
   init(
     _ run: ExampleTrace, of whole: [TraceEntry], _ cast: Cast, _ messages: MessageWriter,
-    _ states: StateWriter, isShort: Bool
+    _ states: StateWriter, isShort: Bool, isOverdue: Bool
   ) {
     self.run = run
     self.whole = whole
@@ -66,7 +66,8 @@ struct ActionReader {
     self.states = states
     self.isShort = isShort
     isStall = run.violatingSteps.isEmpty
-    showsTimes = !cast.conditions.isEmpty || run.events.contains { $0.action == "pause" }
+    showsTimes =
+      isOverdue || !cast.conditions.isEmpty || run.events.contains { $0.action == "pause" }
     namesFacts = run.events.filter { run.violatingSteps.contains($0.step) }.flatMap(\.facts)
       .contains {
         TraceEntry.rank(ofFact: $0, in: run.explanation ?? "") < .unrelated
@@ -186,8 +187,10 @@ struct ActionReader {
     let changes = StateWriter.text(ofChanges: event, onlyFields: onlyFields, values)
     if !changes.isEmpty, event.step != run.violatingSteps.last {
       if event.from != nil, actions.last?.step != event.step {
+        let text = messages.text(of: TracedMessage(deliveredBy: event), number: 0)
         addMessage(
-          "\(event.label) from \(cast.short(event.from ?? ""))", verb: ("gets", "get"), .detail)
+          "\(text.count <= 30 ? text : event.label) from \(cast.short(event.from ?? ""))",
+          verb: ("gets", "get"), .detail)
       }
       add(changes, verb: ("sets", "set"), .detail)
     }
@@ -304,7 +307,7 @@ struct ActionReader {
       } else {
         let isOver = event.step == run.violatingSteps.last && actions.last?.weight == .conflict
         let isNamed = rank == .quoted || rank == .named && event.action == "start"
-        add(text, isOver || isRoutine && !isNamed ? .hidden : isEcho ? .minor : .plain)
+        add(text + time, isOver || isRoutine && !isNamed ? .hidden : isEcho ? .minor : .plain)
       }
       actions[actions.count - 1].isOfHistory =
         ["invoked", "returned", "answered"].contains(TraceEntry.name(ofFact: fact))

@@ -84,7 +84,7 @@ struct StallCentre {
   /// The timers that these nodes have used, and that no longer fire.
   private func silentTimers(of nodes: [String]) -> [String] {
     var texts: [(node: String, text: String)] = []
-    for node in nodes {
+    for node in nodes where !stall.down.contains(node) {
       let own: [TraceEntry] = events.filter { $0.node == node }
       for timer in own.flatMap(\.timers).withoutDuplicates {
         guard

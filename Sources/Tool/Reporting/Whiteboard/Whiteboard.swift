@@ -60,8 +60,11 @@ package struct Whiteboard: Sendable {
     let messages = MessageWriter(
       shown.events + (stall?.tail(of: run.events) ?? []), names: names, room: isShort ? 130 : 72)
     let states = StateWriter(run.events)
-    let actions = ActionReader(shown, of: run.events, cast, messages, states, isShort: isShort)
-      .actions
+    let actions = ActionReader(
+      shown, of: run.events, cast, messages, states, isShort: isShort,
+      isOverdue: stall?.overdueStep != nil
+    )
+    .actions
     func layout(_ lowest: Action.Weight) -> Layout {
       let entries = RowOrder.entries(of: actions, lowest: lowest, hasViewZero: messages.hasViewZero)
       return Layout(entries, cast, last: shown.violatingSteps.last)
