@@ -144,7 +144,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         output = self.told(ASKS_ONCE, fields, "F owns(node: 2)")
         for part in (
             "r2 is stuck:",
-            "r2 never gets GIVE(7) from r0, which is lost at 0 ms.",
+            "r2 never gets GIVE(7) from r0, which is sent at 0 ms and lost.",
             "The timer ask of r2 fires at 20 ms, and is not set again.",
             "value: 7 at r0, r1; none at r2",
         ):

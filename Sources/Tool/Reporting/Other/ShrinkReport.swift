@@ -91,7 +91,7 @@ package struct ShrinkReport: Sendable {
     (events.map { [("events", $0, $1)] } ?? [])
       + [("nodes", UInt64(before.nodes), UInt64(after.nodes))]
       + (isScripted ? [] : [("faults", before.faults, after.faults)])
-      + [("steps", before.steps, after.steps)]
+      + [("steps", lastSteps?.before ?? before.steps, lastSteps?.after ?? after.steps)]
   }
 
   /// Renders the JSON. `text` is the shrunk scenario, and is included if no file was written.
@@ -127,10 +127,6 @@ package struct ShrinkReport: Sendable {
   @Blocks private var scope: [Block] {
     Table(sizes, [.left("", \.name), .count("before", \.before), .count("after", \.after)])
     Block.paragraph("\(candidates, of: "candidate") tried. \(ending.sentence)")
-    if let last = lastSteps?.after, last != after.steps, !explanation.laterLines.isEmpty {
-      Block.paragraph(
-        "The chart also counts starts and what happens by itself, so it ends at step \(last).")
-    }
     if isTooLongForSchedule {
       Block.paragraph(
         "The run has too many steps for a schedule, so the result is still a timed scenario.")

@@ -94,6 +94,7 @@ struct RowOrder {
       position = action.position
       texts = [
         action.verb.one, action.text, action.ending, action.preposition ?? "", "\(action.weight)",
+        "\(action.isOfHistory)",
       ]
       content = action.content
     }

@@ -103,7 +103,7 @@ extension ActionReader {
     let isLate: Bool = source.node != event.node && source.step < history.lastTurn
     guard showsState || isLate else { return }
     // The row of a forgery has all its fields.
-    let isRepeated: Bool = source.preposition == "for" && !isLate
+    let isRepeated: Bool = source.preposition == "for" && !isLate && !isViolating
     let text: String =
       isRepeated
       ? message.label

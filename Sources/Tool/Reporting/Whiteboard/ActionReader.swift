@@ -154,7 +154,7 @@ struct ActionReader {
 
   /// - Parameter state: The node's state before the step.
   private mutating func readEvent(state: TraceValue?) {
-    let facts = event.facts.filter { !$0.hasSuffix(TraceEntry.heldSuffix) }
+    let facts = event.countedFacts
     let hasEffect = !facts.isEmpty || !event.sends.isEmpty || !event.writes.isEmpty || isViolating
     var hasQuorum = false
     if event.from != nil {
@@ -237,7 +237,8 @@ struct ActionReader {
       history.position = histories.values.map(\.position).max() ?? Position()
       history.causes = histories.values.compactMap(\.lastAction).sorted()
       let time = event.microseconds == 0 ? "here" : "at " + event.time
-      add("The faults end \(time).", .deviation)
+      let rest = cast.byzantine.isEmpty ? "" : ", except those of \(cast.list(cast.byzantine))"
+      add("The faults end \(time)\(rest).", .deviation)
       for node in Set(run.events.map(\.node)) {
         histories[node, default: History()].causes.append(actions.count - 1)
       }

@@ -78,11 +78,13 @@ package struct Cast {
     }
     .map(Self.identity).filter { short($0) != $0 }.map { "\(short($0)) is \($0)" }
     let twins = Set(events.map(\.node).filter { $0.hasSuffix("′") })
-    var text = (examples + (hasHashes ? ["A, B2 are hashes"] : [])).joined(separator: "; ")
+    var parts = examples + (hasHashes ? ["A, B2 are hashes"] : [])
     if !byzantine.isEmpty {
-      text += "; \(list(byzantine)) \(byzantine.count == 1 ? "is" : "are") Byzantine"
+      parts.append(
+        "\(list(byzantine)) \(byzantine.count == 1 ? "is" : "are") Byzantine"
+          + (twins.isEmpty ? "" : ", with the twin \(list(twins))"))
     }
-    return text + (twins.isEmpty ? "" : ", with the twin \(list(twins))")
+    return parts.isEmpty ? "" : " (\(parts.joined(separator: "; ")))"
   }
 
   private static func group(of node: String) -> Substring {

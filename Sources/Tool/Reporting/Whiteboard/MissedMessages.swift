@@ -22,7 +22,9 @@ struct MissedMessages {
   private let cast: Cast
   private let messages: MessageWriter
   private let awaited: [String: String]
-  /// Whether no step between the first and the last is missing.
+  /// The clients that are still asking at the end.
+  private let waiting: Set<String>
+  /// Whether the events are the whole run.
   private let isGapless: Bool
   private var lost: [Miss] = []
   private var ignored: [Miss] = []
@@ -37,7 +39,9 @@ struct MissedMessages {
     self.cast = cast
     self.messages = messages
     awaited = stall.awaitedValues
-    isGapless = zip(events, events.dropFirst()).allSatisfy { $1.step <= $0.step + 1 }
+    waiting = Set(stall.tail(of: events).filter { !$0.sends.isEmpty }.map(\.node))
+      .subtracting(cast.servers)
+    isGapless = events.isGapless && stall.overdueStep == nil
     events.forEachState { event, state in
       if cast.isByzantine(event.node) { return }
       if event.action == "deliver" { readDelivery(event, state: state) }
@@ -92,6 +96,7 @@ struct MissedMessages {
       $0.isScalar && $0.key != "node" && awaited[$0.key] ?? $0.text != $0.text
     }
     if isAboutOther { return Self.unrelated }
+    if waiting.contains(kind.receiver), arrivals[kind] == nil { return 0 }
     func isUsed(by node: String, from sender: String) -> Bool {
       var other: Kind = kind
       other.receiver = node
@@ -118,7 +123,7 @@ struct MissedMessages {
       "\(messages.placedText(of: miss.message, isWhole: true)) from \(cast.short(miss.kind.sender))"
     guard let count = arrivals[miss.kind] else {
       return
-        "\(receiver) \(isGapless ? "never gets" : "misses") \(message), which is lost at \(miss.event.time)."
+        "\(receiver) \(isGapless ? "never gets" : "misses") \(message), which is sent at \(miss.event.time) and lost."
     }
     let known: String = states.text(
       of: miss.state, readBy: miss.event, ValueWriter(names: messages.names), room: 160)

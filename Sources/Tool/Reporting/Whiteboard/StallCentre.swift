@@ -1,4 +1,3 @@
-import NocturneDeterminism
 import NocturneOutcomes
 
 /// Finds the node at which a run is stuck, and the last things that have happened there.
@@ -46,12 +45,12 @@ struct StallCentre {
     }
     let words: [String] = stall.awaited.words
     let counts: [Int] = live.map { node in
-      let facts = events.filter { $0.node == node }.flatMap(\.facts)
+      let facts = events.filter { $0.node == node }.flatMap(\.countedFacts)
       return Set(facts.filter { words.contains(TraceEntry.name(ofFact: $0)) }).count
     }
     // Of a longer run only a part is known. And some facts come only from a leader.
     let isLeaderAlone: Bool = live.count > 2 && counts.count { $0 > 0 } == 1
-    if events.first?.step == 1, counts.min() != counts.max(), !isLeaderAlone {
+    if events.isGapless, counts.min() != counts.max(), !isLeaderAlone {
       stuck = zip(live, counts).filter { $1 == counts.min() }.map(\.0)
       let others: String = cast.list(live.filter { !stuck.contains($0) })
       return title = "\(cast.list(stuck)) \(stuck.count == 1 ? "is" : "are") behind \(others):"
@@ -60,22 +59,22 @@ struct StallCentre {
     stuck = live.filter { node in tail.contains { $0.node == node && !$0.sends.isEmpty } }
     if stuck.count == 1, live.count > 1 { return title = "Only \(cast.list(stuck)) keeps trying:" }
     stuck = []
-    title = "No node stands out:"
+    title = "No server stands out:"
   }
 
-  /// The last fact before the tail, or else the last message that has changed a state.
+  /// The last fact, or else the last message that has changed a state; nothing if those go on.
   private func progress(of nodes: [String]) -> [String] {
-    let steps: [TraceEntry] = stall.story(in: events).filter {
-      nodes.contains($0.node) && $0.microseconds < stall.tailStart
-        && !["start", "crash"].contains($0.action)
+    let steps: [TraceEntry] = events.filter {
+      nodes.contains($0.node) && !["start", "crash"].contains($0.action)
     }
     guard
-      let last = steps.last(where: { !$0.facts.isEmpty })
-        ?? steps.last(where: { $0.from != nil && !$0.changes.isEmpty })
+      let last = steps.last(where: { !$0.countedFacts.isEmpty })
+        ?? steps.last(where: { $0.from != nil && !$0.changes.isEmpty }),
+      last.microseconds < stall.tailStart, last.step <= stall.endOfStory || events.isGapless
     else { return [] }
     let position: Position = Position(view: last.view, slot: last.slot)
     let deed: String =
-      last.facts.last.map { messages.text(ofFact: $0, at: last.node, in: position) }
+      last.countedFacts.last.map { messages.text(ofFact: $0, at: last.node, in: position) }
       ?? "gets \(messages.placedText(of: TracedMessage(deliveredBy: last))) from "
       + cast.short(last.from ?? "")
     return ["The last progress is at \(last.time): \(cast.short(last.node)) \(deed)."]
@@ -111,8 +110,4 @@ struct StallCentre {
       return "The timer " + text.replacing(" of # ", with: " of \(nodes) ")
     }
   }
-}
-
-extension TraceEntry {
-  var time: String { durationText(Ticks(microseconds)) }
 }

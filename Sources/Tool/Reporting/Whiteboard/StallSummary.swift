@@ -31,10 +31,11 @@ struct StallSummary {
   var lines: [String] {
     let times = [stall.tailStart, events.last?.microseconds ?? 0].map(NumberFormat.seconds)
     let end =
-      stall.isQuiet ? "Then nothing happens any more: no timer is set." : "Then the time is up."
+      stall.isQuiet
+      ? "Then nothing happens any more, and in the end no timer is set." : "Then the time is up."
     let title = tail.isEmpty ? end : "From \(times[0]) to \(times[1]):"
     func indented(_ texts: [String]) -> [String] {
-      texts.flatMap { Text.wrapped($0, indent: 2, hanging: 6).prefix(4) }
+      texts.flatMap { Text.wrapped(Text.truncated($0, to: 650), indent: 2, hanging: 6) }
     }
     let fields = fields
     let centre = StallCentre(stall, events, live: live, cast, messages, states)
@@ -51,9 +52,10 @@ struct StallSummary {
   /// One sentence for each group of nodes that do the same.
   private var habits: [String] {
     let texts = nodes.map { stall.down.contains($0) ? "down" : tail.isEmpty ? "" : habit(of: $0) }
-    return texts.withoutDuplicates.filter { !$0.isEmpty }.prefix(6).map { text in
+    let groups = texts.withoutDuplicates.filter { !$0.isEmpty }.map { text in
       "\(cast.list(zip(nodes, texts).filter { $1 == text }.map(\.0))): \(text)"
     }
+    return groups.prefix(6) + (groups.count > 6 ? ["… and \(groups.count - 6) more"] : [])
   }
 
   private func habit(of node: String) -> String {
@@ -64,6 +66,9 @@ struct StallSummary {
       let text = messages.placedText(of: TracedMessage(all[all.count - 1], from: node))
       let isSame = all.allSatisfy {
         ($0.message, $0.view, $0.slot) == (all[0].message, all[0].view, all[0].slot)
+      }
+      if own.count(where: { $0.sends.contains { $0.label == label } }) < 2 {
+        return "sending \(text)"
       }
       return isSame ? "repeating \(text)" : "sending new \(text)"
     }

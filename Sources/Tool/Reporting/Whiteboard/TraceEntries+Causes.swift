@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneOutcomes
 
 // Finds the steps that lead to a violation, and the messages that were lost on the way.
@@ -25,7 +26,17 @@ extension ExampleTrace {
   }
 }
 
+extension TraceEntry {
+  var time: String { durationText(Ticks(microseconds)) }
+
+  /// Its facts, without those that still wait for a write.
+  var countedFacts: [String] { facts.filter { !$0.hasSuffix(Self.heldSuffix) } }
+}
+
 extension [TraceEntry] {
+  /// Whether these are all events of the run, up to the last of them.
+  var isGapless: Bool { last?.step ?? 0 <= count }
+
   /// The messages of a step that are known to be lost, each with its receiver.
   ///
   /// A drop has only a type and a receiver. Of several such messages, the deliveries show which.

@@ -78,7 +78,9 @@ extension TraceValue {
       value.shape = .set
       value.parts = parts.map { Self(key: $0.key.unquoted, text: "") }
     }
-    if value.shape == .set { value.parts.sort { ($0.key.count, $0.key) < ($1.key.count, $1.key) } }
+    if value.shape == .set || value.shape == .map && !value.hasFields {
+      value.parts.sort { ($0.key.utf8.count, $0.key) < ($1.key.utf8.count, $1.key) }
+    }
     if value.hasFields {
       value.shape = .record
       value.parts = value.parts.flatMap { $0.isEnvelope ? $0.parts : [$0] }

@@ -49,11 +49,12 @@ struct ValueWriter {
     if value.isScalar { return names.isHash(value.text) ? short(value.text) : nil }
     if value.shape == .record {
       // Without its name, a client's key would pass for the hash of its command.
-      return value.parts.failedFirst { !ShortNames.namesHash($0.key) }.lazy.compactMap { part in
-        hashes(in: part).map {
-          part.isScalar && !ShortNames.namesHash(part.key) ? labelled($0, by: part.key) : $0
-        }
-      }.first
+      for part in value.parts.failedFirst(isMet: { !ShortNames.namesHash($0.key) }) {
+        guard let hash = hashes(in: part) else { continue }
+        return part.isScalar && !ShortNames.namesHash(part.key)
+          ? labelled(hash, by: part.key) : hash
+      }
+      return nil
     }
     let found = value.parts.suffix(8).compactMap {
       names.isHash($0.key) ? short($0.key) : hashes(in: $0)

@@ -89,7 +89,7 @@ package struct Whiteboard: Sendable {
       } || !earlier.isEmpty
     heading =
       (isCut ? "The end of the run" : "The run")
-      + " (\(cast.legend(of: shown.events, hasHashes: !names.isEmpty))):"
+      + cast.legend(of: shown.events, hasHashes: !names.isEmpty) + ":"
   }
 
   /// The text for a terminal.

@@ -40,6 +40,9 @@ extension FailingRun {
           hasInjected(FaultKind.duplicate.name) || steps?.contains(where: \.keepsCopy) == true
         case .loss, .delay, .lossOrDelay: true
         }
+      if need == .loss, outcome.record.measured.messages.dropped == 0 {
+        return SavedBug.Need.lossOrDelay.rawValue
+      }
       return isThere ? need.rawValue : need == .restart && crashes > 0 ? "a crash" : nil
     }
     // A schedule does without a fault by choosing which messages arrive, and when.
