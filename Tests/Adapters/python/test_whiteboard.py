@@ -122,7 +122,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
             "r0: repeating BEAT; repeating NOISE; timer beat fires",
             "r1, r2: sending nothing; ignoring NOISE; no timer fires",
             "Never sent: VOTE",
-            "Only r0 keeps trying: r1 ignores NOISE from r0 at 15 ms, and it ignores each repeat.",
+            "Only r0 keeps trying: r1 ignores NOISE from r0 at 15 ms, and it ignores the last",
             "entries.16: 0 at r0; 1 at r1; 2 at r2",
             "lease: 1734567891234567 at r0; 1734567891234568 at r1",
         ):
@@ -156,7 +156,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         formula = "forall j: G (served(j) -> asked(j))"
         output = self.told(VOTES.replace('"bad"', '"served", 4'), "n: 4\n" + LINKS, formula)
         self.assertIn(
-            ": replica 0 emitted served(job: 4), while asked(job: 4) does not hold.", output
+            ": served(job: 4) holds, while asked(job: 4) does not hold.", output
         )
 
     def test_only_the_lost_one_of_several_messages_is_called_lost(self):
