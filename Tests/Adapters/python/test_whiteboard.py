@@ -155,9 +155,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         self.assertIn("in the state (votes 2), bad ← the violation", output)
         formula = "forall j: G (served(j) -> asked(j))"
         output = self.told(VOTES.replace('"bad"', '"served", 4'), "n: 4\n" + LINKS, formula)
-        self.assertIn(
-            ": served(job: 4) holds, while asked(job: 4) does not hold.", output
-        )
+        self.assertIn(": served(job: 4) holds, while asked(job: 4) does not hold.", output)
 
     def test_only_the_lost_one_of_several_messages_is_called_lost(self):
         self.write(PARTS, "n: 2\nlinks: {default: {loss: 40 %}}", "G !bad")

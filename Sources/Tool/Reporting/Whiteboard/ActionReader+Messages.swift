@@ -49,7 +49,9 @@ extension ActionReader {
       let isLate: Bool = history.votes.hasActed(on: vote, inAnyForm: content.isEmpty)
       let kind: TraceValue = TraceValue(text: "\(event.label) \(message.position)", parts: content)
       let isNew: Bool = history.ignored.insert(kind).inserted
-      addMessage(text(), verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
+      let kindOfCopy: String = history.votes.hasEarlierCopy(of: vote) ? "a repeat of " : ""
+      addMessage(
+        kindOfCopy + text(), verb: ("ignores", "ignore"), isLate || !isNew ? .hidden : .plain)
       return false
     }
     let quorum: VoteCounter.Quorum = history.votes.quorum(completedBy: vote, size: cast.quorum)
@@ -63,6 +65,8 @@ extension ActionReader {
     return quorum.votes.count > 1
   }
 
+  /// The fields of a message are repeated at its receiver if they take no more characters.
+  static let shortMessage: Int = 30
   private static let gets: (String, String) = ("gets", "get")
 
   /// The action that has sent the message of a step.
@@ -102,12 +106,12 @@ extension ActionReader {
       isViolating || isShort && isSuspect && history.shownTypes.insert(message.label).inserted
     let isLate: Bool = source.node != event.node && source.step < history.lastTurn
     guard showsState || isLate else { return }
+    var text: String = messages.text(
+      of: message, number: history.position.number, isWhole: showsState)
     // The row of a forgery has all its fields.
-    let isRepeated: Bool = source.preposition == "for" && !isLate && !isViolating
-    let text: String =
-      isRepeated
-      ? message.label
-      : messages.text(of: message, number: history.position.number, isWhole: showsState)
+    if source.preposition == "for", !isLate, !isViolating, text.count > Self.shortMessage {
+      text = message.label
+    }
     addMessage(
       "\(text) from \(cast.short(source.node))", verb: Self.gets,
       showsState || isShort ? .plain : .minor)

@@ -189,7 +189,7 @@ struct ActionReader {
       if event.from != nil, actions.last?.step != event.step {
         let text = messages.text(of: TracedMessage(deliveredBy: event), number: 0)
         addMessage(
-          "\(text.count <= 30 ? text : event.label) from \(cast.short(event.from ?? ""))",
+          "\(text.count <= Self.shortMessage ? text : event.label) from \(cast.short(event.from ?? ""))",
           verb: ("gets", "get"), .detail)
       }
       add(changes, verb: ("sets", "set"), .detail)

@@ -46,7 +46,8 @@ struct MissedMessages {
       if cast.isByzantine(event.node) { return }
       if event.action == "deliver" { readDelivery(event, state: state) }
       for (sent, receiver) in events.losses(in: event)
-      where !stall.down.contains(receiver) && !cast.isByzantine(receiver) {
+      where receiver != event.node && !stall.down.contains(receiver) && !cast.isByzantine(receiver)
+      {
         let message: TracedMessage = TracedMessage(sent, from: event.node)
         let kind: Kind = kind(of: message, from: event.node, to: receiver)
         lost.append(Miss(kind: kind, message: message, event: event))

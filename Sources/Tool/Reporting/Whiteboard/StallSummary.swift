@@ -70,7 +70,7 @@ struct StallSummary {
       if own.count(where: { $0.sends.contains { $0.label == label } }) < 2 {
         return "sending \(text)"
       }
-      return isSame ? "repeating \(text)" : "sending new \(text)"
+      return isSame ? "repeating \(text)" : "sending \(text) and others"
     }
     let deliveries = own.filter { $0.from != nil && $0.from != node }
     let ignored = deliveries.map(\.label).withoutDuplicates.filter { label in
@@ -118,7 +118,7 @@ struct StallSummary {
     var equal: [String] = []
     var seen: Set<String> = []
     for path in tables.joined().map(\.key) where seen.insert(path).inserted {
-      let values = byPath.map { $0[path] }
+      let values = byPath.map { $0[path]?.withSortedFields }
       if states.isSetting(path), values.map({ $0?.text }) == live.map({ $0.filter(\.isNumber) }) {
         continue
       }

@@ -21,6 +21,14 @@ struct TraceValue: Hashable {
         && parts.allSatisfy { $0.key.first?.isLetter == true && !ShortNames.looksRandom($0.key) }
   }
 
+  /// The same value in the form in which equal dictionaries are equal.
+  var withSortedFields: TraceValue {
+    var value = self
+    value.parts = parts.map(\.withSortedFields)
+    if shape == .record { value.parts.sort { $0.key < $1.key } }
+    return value
+  }
+
   /// All scalars, each with the keys that lead to it.
   var leaves: [(path: [String], text: String)] {
     isScalar ? [([], text)] : parts.flatMap { part in part.leaves.map { ([part.key] + $0, $1) } }
