@@ -145,7 +145,9 @@ struct ActionReader {
 
   /// Adds to the last action what its node knew.
   mutating func addState(_ state: TraceValue?) {
-    guard cast.servers.contains(event.node) || cast.servers.isEmpty else { return }
+    guard cast.servers.contains(event.node) || cast.servers.isEmpty,
+      isShort || event.step == run.violatingSteps.last
+    else { return }
     let text = states.text(of: state, readBy: event, values, room: 220)
     if !text.isEmpty { actions[actions.count - 1].ending += ", in the state (\(text))" }
   }

@@ -33,7 +33,7 @@ package struct Whiteboard: Sendable {
   /// If all details fit in so many lines, they stay.
   private static let comfortableHeight = 18
   private static let pageHeight = 80
-  /// A story of at most so many events has longer messages, and the states at suspect steps.
+  /// A shrunk run of at most so many events has longer messages, and the states at suspect steps.
   private static let maxShortEvents = 250
 
   /// - Parameters:
@@ -56,7 +56,7 @@ package struct Whiteboard: Sendable {
     guard !shown.events.isEmpty else { return nil }
     let cast = cast.adding(run.events)
     names.known.clients = cast.clientNames(in: shown.events)
-    let isShort = shown.events.count <= (isShrunk ? Self.maxShortEvents : 40)
+    let isShort = isShrunk && shown.events.count <= Self.maxShortEvents
     let messages = MessageWriter(
       shown.events + (stall?.tail(of: run.events) ?? []), names: names, room: isShort ? 130 : 72)
     let states = StateWriter(run.events)
@@ -70,9 +70,10 @@ package struct Whiteboard: Sendable {
       return Layout(entries, cast, last: shown.violatingSteps.last)
     }
     let outline = layout(.plain)
-    let details = isShort ? [layout(.minor), layout(.detail)] : []
+    let full = shown.events.count <= Self.maxShortEvents ? layout(.minor) : nil
+    let detailed = isShort ? layout(.detail) : nil
     func sentences(in height: Int, comfortable: Int) -> [Sentence] {
-      details.first?.fitting(min(comfortable, height)) ?? details.last?.fitting(height)
+      full?.fitting(min(comfortable, height)) ?? detailed?.fitting(height)
         ?? outline.folded(to: height)
     }
     ending =
