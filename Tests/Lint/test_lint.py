@@ -131,7 +131,7 @@ class LintTests(unittest.TestCase):
         )
 
     def test_a_file_without_a_linter(self):
-        self.write({"Tests/Baselines/pbft.cpp": "", "guide.md": "", ".build/ignored.rb": ""})
+        self.write({".ci/packaging/old-glibc.c": "", "guide.md": "", ".build/ignored.rb": ""})
         self.expect()
         self.write({"new.rb": "", "script": "#!/usr/bin/perl\n", "sourced": "echo $1\n"})
         self.expect(*((f"{name}:1", "not-linted") for name in ("new.rb", "script", "sourced")))

@@ -1,4 +1,4 @@
-"""The size of a page of 10,000 steps, and the time in which it opens. `.ci/benchmarks/bench page` runs it."""
+"""The size of a page of 10,000 steps, and the time in which it opens. `.ci/checks/pages PROGRAM --bench` runs it."""
 
 import os
 import re

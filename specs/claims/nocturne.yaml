@@ -1129,7 +1129,7 @@ claims:
   NOC-111:
     section: "10.3"
     claim: Ed25519 signs in about 64 µs, and verifies in about 128 µs.
-    untestable: The paper names no machine. Scenarios take both times as inputs, and results/measurements.md has the time of a verification on ours.
+    untestable: The paper names no machine. Scenarios take both times as inputs, and results/measurements.md has the speed of an audit on ours.
   NOC-112:
     section: "10.3"
     claim: Ed25519 is fast enough for streams with a high throughput.

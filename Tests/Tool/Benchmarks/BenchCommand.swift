@@ -6,22 +6,18 @@ import NocturneReporting
 import NocturneRunner
 
 /// The rows that run when none is named, in the order of the report.
-private let standardBenchmarks: [Benchmark] =
-  EventQueueBenchmark.rows + SimulatorBenchmarks.rows + ScenarioBenchmarks.ledgerRows
-  + CommandBenchmarks.rows + ScenarioBenchmarks.scaleRows
-  + [AuditBenchmarks.quick, MonitorBenchmark.row] + ModelBenchmarks.rows
-  + SimulatorBenchmarks.overheadRows
+private let standardBenchmarks: [Benchmark] = ModelBenchmarks.rows
 
 /// The action of `nocturne-bench bench`.
 package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
   let arguments = call.arguments
   let console = call.console
-  let known = standardBenchmarks + AuditBenchmarks.long + SpecBenchmarks.long
+  let known = standardBenchmarks + SpecBenchmarks.long
   let names = known.map(\.name)
   var chosen: [Benchmark] = []
   var diagnostics: [Diagnostic] = []
   for (index, word) in arguments.operands.enumerated() {
-    // A prefix such as `engine-phold` selects all its rows.
+    // A prefix such as `spec-check` selects all its rows.
     let rows = known.filter { $0.name == word || $0.name.hasPrefix(word + "-") }
     chosen += rows
     if rows.isEmpty {
@@ -30,14 +26,6 @@ package func runBenchmarks(_ call: Invocation) throws(RunFailure) -> ExitCode {
           UsageDiagnostic.unknownWord, at: index + 1, "there is no benchmark '\(word)'",
           hint: DidYouMean.hint(for: word, among: names, kind: "benchmarks")))
     }
-  }
-  if let folder = arguments.stringValue(.peers),
-    ["phold", "pbft"].contains(where: { FileSystem.kind(of: Path.join(folder, $0)) != .file })
-  {
-    diagnostics.append(
-      CommandLineText(["bench", "--peers", folder]).diagnostic(
-        UsageDiagnostic.unknownWord, at: 2, "'\(folder)' lacks the program 'phold' or 'pbft'",
-        hint: "'.ci/benchmarks/bench' builds them"))
   }
   if !diagnostics.isEmpty { throw .diagnostics(diagnostics) }
   guard BuildInfo.configuration == "release" else {

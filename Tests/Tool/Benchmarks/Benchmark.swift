@@ -35,25 +35,6 @@ struct Benchmark: Sendable {
   var baseline: Baseline?
   /// Runs the workload once. Returns picoseconds per item, items per second or bytes.
   let run: @Sendable () -> UInt64
-
-  /// A row that must reach a number of items per CPU second.
-  static func rate(
-    _ name: String, unit: String, atLeast limit: UInt64, run: @escaping @Sendable () -> UInt64
-  ) -> Self {
-    Self(
-      name: name, unit: unit, measure: .perSecond, gateMilli: 1_000, baseline: .limit(limit),
-      run: run)
-  }
-
-  /// A row that limits the peak memory of the whole process, once it has done some work.
-  static func memory(_ name: String, atMost limit: UInt64, work: @escaping @Sendable () -> Void)
-    -> Self
-  {
-    Self(name: name, unit: "process", measure: .bytes, gateMilli: 1_000, baseline: .limit(limit)) {
-      work()
-      return ProcessClock.peakBytes
-    }
-  }
 }
 
 /// Measures the process's CPU time since the stopwatch was created.
@@ -64,7 +45,6 @@ struct CPUStopwatch {
   var microseconds: UInt64 { max(ProcessClock.cpuMicroseconds - start, 1) }
 
   func picoseconds(per items: UInt64) -> UInt64 { microseconds * 1_000_000 / max(items, 1) }
-  func ratePerSecond(of items: UInt64) -> UInt64 { items * 1_000_000 / microseconds }
 }
 
 /// Returns a value that a benchmark cannot do without, and traps on an error.

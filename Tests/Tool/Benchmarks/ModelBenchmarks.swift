@@ -4,7 +4,7 @@ import NocturneHost
 import NocturneModelChecking
 import NocturneOutcomes
 
-/// Benchmarks of the model checker: against SPIN, and two workers against one.
+/// Benchmarks of the model checker against SPIN.
 enum ModelBenchmarks {
   static let rows = [
     Benchmark(
@@ -30,19 +30,7 @@ enum ModelBenchmarks {
         measureCheck(
           "philosophers", "weak", 12, property: "SomebodyEats", states: philosopherStates)
       }),
-    // Two workers may take 1.15 times the CPU time of one.
-    Benchmark(
-      name: "check-two-workers", unit: "distinct state", gateMilli: 870,
-      baseline: .kernel("one worker", { measureTwoPhaseCommit(workers: 1) }),
-      run: { measureTwoPhaseCommit(workers: 2) }),
   ]
-
-  /// Returns picoseconds per state for two-phase commit with nine managers.
-  private static func measureTwoPhaseCommit(workers: Int) -> UInt64 {
-    measureCheck(
-      "two-phase-commit", "fair", 9, property: "Consistent", states: 10_340_352,
-      workers: workers)
-  }
 
   /// SPIN on two-phase commit with seven managers.
   private static let commitBaseline = SpinBaseline(
@@ -57,16 +45,14 @@ enum ModelBenchmarks {
 
   /// Checks one property exhaustively, and returns picoseconds per state.
   private static func measureCheck(
-    _ name: String, _ variant: String, _ size: Int..., property: String, states: UInt64,
-    workers: Int = 1
+    _ name: String, _ variant: String, _ size: Int..., property: String, states: UInt64
   ) -> UInt64 {
     guard let entry = Models.all[named: name] else {
       preconditionFailure("there is no model \(name)")
     }
-    var request = ModelCheckRequest(
+    let request = ModelCheckRequest(
       variant: variant, bounds: size, properties: [property],
       walks: RandomWalks(seed: .standard, walks: 0, steps: 0))
-    if workers > 1 { request.options.workers = ThreadPool(count: workers) }
     let clock = CPUStopwatch()
     let record = try? entry.run(request)
     let figure = clock.picoseconds(per: states)
