@@ -19,15 +19,12 @@ from pathlib import Path
 import data_files
 import page
 import speed
-from timing import OtherLoad, WrongAnswer, timed
+from timing import OtherLoad, WrongAnswer, existing_path, timed
+from workloads import ROWS
 
 
 def parse_options() -> argparse.Namespace:
-    def path(text: str) -> Path:
-        if not Path(text).exists():
-            raise argparse.ArgumentTypeError(f"{text} does not exist")
-        return Path(text).resolve()
-
+    path = existing_path
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
     add("program", nargs="?", type=path, metavar="PROGRAM", help="a release build of this commit")
@@ -90,7 +87,7 @@ def tables(options: argparse.Namespace) -> dict[str, Callable[[], None]]:
         return words.split() if options.short else []
 
     program, rounds = options.program, 1 if options.short else 3
-    engines = dict(islice(speed.ROWS["engines"].items(), 1 if options.short else None))
+    engines = dict(islice(ROWS["engines"].items(), 1 if options.short else None))
     figures = {
         "latencies": speed.latencies(program),
         "sizes": speed.sizes(program),
@@ -98,7 +95,7 @@ def tables(options: argparse.Namespace) -> dict[str, Callable[[], None]]:
         "porcupine": speed.porcupine(program, options.porcupine, rounds),
         "tlc": speed.tlc(program, options.tlc, options.examples),
         "engines": speed.bench(options.bench, rounds, engines),
-        "tlc-own": speed.bench(options.bench, 1, speed.ROWS["tlc-own"]),
+        "tlc-own": speed.bench(options.bench, 1, ROWS["tlc-own"]),
     }
     mutants = partial(script, ".ci/results/mutants.py", program)
     planted = partial(script, ".ci/benchmarks/hunt-benchmark.py", program, "--record")

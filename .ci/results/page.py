@@ -49,12 +49,13 @@ def grouped(rows: Sequence[Row], column: str) -> dict[str, list[Row]]:
 
 
 def commands(rows: list[Row]) -> str:
-    def line(row: Row) -> list[str]:
-        rate = f"{number(int(row['amount']) / float(row['ours']))} {row['counted']}"
-        memory = f"{float(row['ours_mb']):.0f}"
-        return [row["work"], f"`{row['command']}`", number(row["ours"]), memory, rate]
+    def line(work: str, pair: list[Row]) -> list[str]:
+        large = f"{int(pair[-1]['amount']):,} {pair[-1]['counted']}"
+        times = ", ".join(f"{float(row['ours']):.2f}" for row in pair)
+        return [work, large, times, ", ".join(f"{float(row['ours_mb']):.0f}" for row in pair)]
 
-    return table(["work", "arguments", "CPU s", "MB", "per CPU second"], map(line, rows))
+    titles = ["work", "large input", "CPU s: small, large", "MB: small, large"]
+    return table(titles, (line(*each) for each in grouped(rows, "work").items()))
 
 
 def comparison(rows: list[Row]) -> str:

@@ -9,13 +9,12 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from statistics import median_low
+from typing import NamedTuple
 
-import tomllib
 from data_files import ROOT, Row
 from timing import Usage, WrongAnswer, median, timed
-
-ROWS = tomllib.loads((ROOT / ".ci/benchmarks/rows.toml").read_text())
+from workloads import COMMANDS, ROWS, filled, value_at, workspace
 
 
 class Figure(NamedTuple):
@@ -46,32 +45,14 @@ def compared(work: str, command: str, ours: Usage, peer: str, theirs: Usage) -> 
     return Figure(work, command, "s", *ours[:2], peer, *theirs[:2])
 
 
-def value_at(path: str, answer: Any) -> Any:
-    for key in path.split("."):
-        answer = answer[int(key) if key.isdigit() else key]
-    return answer
-
-
-def command(program: Path, row: dict[str, Any], rounds: int) -> Figure:
-    with tempfile.TemporaryDirectory() as scratch:
-        folder, words = ROOT, [*shlex.split(row["run"]), "--json"]
-        exits = [row.get("exit", 0)]
-        if "language" in row:
-            timed([program, "new", "system", "Vote", "--language", row["language"]], Path(scratch))
-            folder = Path(scratch, "Vote")
-            program = folder / "nocturne"
-            # The first call compiles the nodes.
-            timed([program, "list"], folder)
-        usage = median([timed([program, *words], folder, exits) for _ in range(rounds)])
-    if not (count := value_at(row["count"], usage.answer)):
-        raise WrongAnswer(f"{row['run']} has made no {row['unit']}")
-    return Figure(row["work"], row["run"], "s", *usage[:2], amount=count, counted=row["unit"])
-
-
 def commands(program: Path, rounds: int) -> Iterator[Figure]:
-    os.environ["NOCTURNE"] = str(program)
-    for row in ROWS["commands"]:
-        yield command(program, row, rounds)
+    """Two figures for each row: that of the small input, and that of the large one."""
+    with workspace(program) as space:
+        for row in COMMANDS.values():
+            for size in row.sizes:
+                cost = median_low(space.run(row, size) for _ in range(rounds))
+                figure = Figure(row.work, filled(row.run, size), "s", cost.seconds, cost.megabytes)
+                yield figure._replace(amount=cost.amount, counted=row.unit)
 
 
 def bench(program: Path, rounds: int, titles: dict[str, str]) -> Iterator[Figure]:

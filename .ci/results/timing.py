@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import json
 import os
 import resource
@@ -10,7 +11,7 @@ import statistics
 import subprocess
 import tempfile
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -25,28 +26,43 @@ class Usage(NamedTuple):
     seconds: float
     megabytes: float
     output: str
+    elapsed: float
 
     @property
     def answer(self) -> Any:
         return json.loads(self.output)
 
 
-def timed(words: Sequence[str | Path], folder: Path = Path(), exits: Sequence[int] = (0,)) -> Usage:
+def existing_path(text: str) -> Path:
+    """The type of an option that names a program, a file or a folder."""
+    if not Path(text).exists():
+        raise argparse.ArgumentTypeError(f"{text} does not exist")
+    return Path(text).resolve()
+
+
+def timed(
+    words: Sequence[str | Path],
+    folder: Path = Path(),
+    exits: Sequence[int] = (0,),
+    variables: Mapping[str, str] | None = None,
+) -> Usage:
     with tempfile.TemporaryDirectory() as results, tempfile.TemporaryFile("w+") as errors:
-        variables = {**os.environ, "NOCTURNE_RESULTS": results}
+        variables = {**os.environ, "NOCTURNE_RESULTS": results, **(variables or {})}
+        start = time.monotonic()
         with subprocess.Popen(
             words, cwd=folder, env=variables, stdout=subprocess.PIPE, stderr=errors, text=True
         ) as child:
             assert child.stdout
             output = child.stdout.read()
             _, status, used = os.wait4(child.pid, 0)
+            elapsed = time.monotonic() - start
             child.returncode = os.waitstatus_to_exitcode(status)
         if child.returncode not in exits:
             errors.seek(0)
             details = (output[-1000:] + errors.read()[-1000:]).strip()
             command = shlex.join(map(str, words))
             raise WrongAnswer(f"{command} exited with {child.returncode}\n{details}")
-    return Usage(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6, output)
+    return Usage(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6, output, elapsed)
 
 
 def median(usages: Sequence[Usage]) -> Usage:

@@ -46,6 +46,7 @@ jobs:
           # Further tasks.
           - witnesses
           - versions
+          - growth
           - instructions
           - reference
           - specs

@@ -5,7 +5,7 @@ import NocturneTemporalLogic
 /// The model checker's searches, compiled for the type of one model.
 ///
 /// The initialiser is inlinable so that the model's own module specialises them. Unspecialised,
-/// they are four times slower; `.ci/benchmarks/instructions.py` guards against that.
+/// they are four times slower; `.ci/long instructions` guards against that.
 @usableFromInline
 struct ModelSearchFunctions {
   @usableFromInline let model: any CompiledModel

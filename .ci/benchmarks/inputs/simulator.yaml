@@ -1,8 +1,8 @@
 name: simulator
-about: A kernel of .ci/benchmarks/instructions.py, in which the simulator does most of the work.
+about: The nodes do almost nothing, so the simulator does most of the work.
 system: three-phase
 n: 16
 crypto: ideal
 parameters: {slots: 1000, signed: false}
 links: {default: {delay: {lognormal: {median: 20 ms, sigma: 0.4}}}}
-duration: 10 min
+duration: 10 h
