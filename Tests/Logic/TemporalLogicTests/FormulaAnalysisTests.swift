@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
 @testable import NocturneTemporalLogic
@@ -13,16 +14,57 @@ struct FormulaAnalysisTests {
 
   // The automata of such conjunctions have an edge for each set of operands.
   @Test(
-    "With very many edges, the class is decided syntactically or not at all",
+    "With very many edges, the class comes from the syntax, from the clauses or not at all",
     arguments: [
       ((1...11).map { "G F a\($0)" }.joined(separator: " & "), PropertyClass.recurrence),
       ((1...11).map { "F G a\($0)" }.joined(separator: " | "), .persistence),
-      ("b & " + (1...11).map { "G F a\($0)" }.joined(separator: " & "), nil),
+      ("b & " + (1...11).map { "G F a\($0)" }.joined(separator: " & "), .recurrence),
+      ("b | " + (1...11).map { "G F a\($0)" }.joined(separator: " & "), nil),
     ])
   func manyEdges(text: String, expected: PropertyClass?) throws {
     let check = try Self.check(text)
     #expect(check.isSatisfiable && !check.isValid)
     #expect(check.propertyClass == expected)
+  }
+
+  @Test(
+    "Classifies thirty clauses without their automaton",
+    arguments: [
+      ("G (rI -> F gI)", PropertyClass.recurrence), ("G (aI -> F aJ)", .recurrence),
+      ("G (!rI -> F gI) & G (sI -> F !hI) & G !(gI & gJ)", .recurrence),
+      ("F G aI & bI", .persistence),
+      ("G (rI -> F gI) & F G aI", .reactivity), ("aI U bI", .guarantee), ("aI W aJ", .safety),
+    ])
+  func longConjunctions(clause: String, expected: PropertyClass) throws {
+    let clauses: [String] = (0..<30).map {
+      "(" + clause.replacing("I", with: "\($0)").replacing("J", with: "\(($0 + 1) % 30)") + ")"
+    }
+    #expect(try Self.check(clauses.joined(separator: " & ")).propertyClass == expected)
+  }
+
+  @Test("The bounds on the class of a conjunction agree with its automata")
+  func conjunctions() throws {
+    var seen: [PropertyClass] = []
+    for seed in 1...TestScale.count(3_000, quick: 300) as ClosedRange<UInt64> {
+      var random: RandomFormulas = RandomFormulas(seed: seed)
+      let clauses: [String] = (0..<4).map { _ in
+        let clause: FormulaID = random.formula(size: 2 + random.below(4), past: seed % 4 == 0)
+        let text: String =
+          ["", "", "G ", "F "][random.below(4)] + "(\(random.store.formatFormula(clause)))"
+        return text.replacing("a", with: "p\(random.below(4))").replacing(
+          "b", with: "p\(random.below(4))")
+      }
+      var store: FormulaStore = FormulaStore()
+      let text: String = clauses.joined(separator: " & ")
+      let formula: FormulaID = try Vectors.formula(
+        seed % 7 == 0 ? "G (\(text))" : text, into: &store)
+      guard let found = store.classOfConjunction(formula) else { continue }
+      let exact: FormulaAnalysis = try #require(FormulaAnalysis(byAutomata: formula, in: store))
+      #expect(
+        exact.isSatisfiable && !exact.isValid && exact.propertyClass ?? found == found, "\(text)")
+      seen += [exact.propertyClass].compactMap(\.self)
+    }
+    #expect(PropertyClass.allCases.filter(seen.contains).count >= 5, "\(seen)")
   }
 
   @Test(

@@ -13,10 +13,28 @@ package struct FormulaAnalysis: Sendable {
   /// Whether both the class and stutter invariance were decided.
   package var isComplete: Bool { propertyClass != nil && isStutterInvariant != nil }
 
-  /// Analyses a formula. Fails if its automaton, or that of its negation, is too large.
+  /// Analyses a formula. Fails if it needs an automaton that is too large.
   ///
   /// - Complexity: Up to doubly exponential in the formula, but capped by size limits.
   package init?(_ formula: FormulaID, in store: FormulaStore) {
+    let known: PropertyClass? = store.classOfConjunction(formula)
+    guard let known, !store.mayBeStutterSensitive(formula) else {
+      self.init(byAutomata: formula, in: store, knownClass: known)
+      return
+    }
+    self.init(ofStutterInvariantClass: known)
+  }
+
+  private init(ofStutterInvariantClass known: PropertyClass) {
+    isSatisfiable = true
+    isValid = false
+    propertyClass = known
+    isStutterInvariant = true
+    stutterWitness = nil
+  }
+
+  /// Analyses a formula through the automata of the whole formula and of its negation.
+  init?(byAutomata formula: FormulaID, in store: FormulaStore, knownClass: PropertyClass? = nil) {
     var store = store
     let negated = store.make(.not, formula)
     guard let holds = Automaton.translate(formula, in: store),
@@ -30,7 +48,8 @@ package struct FormulaAnalysis: Sendable {
       stutterWitness = nil
       return
     }
-    propertyClass = store.classIfPrefixIndependent(formula) ?? holds.propertyClass(negation: fails)
+    propertyClass =
+      knownClass ?? store.classIfPrefixIndependent(formula) ?? holds.propertyClass(negation: fails)
     switch store.mayBeStutterSensitive(formula)
       ? holds.checkStutterInvariance(negation: fails) : .invariant
     {
