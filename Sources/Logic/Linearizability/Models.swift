@@ -28,7 +28,7 @@ public struct RegisterModel: SequentialModel, Sendable {
       case (.empty, .empty): true
       case (.integer(let left), .integer(let right)): left == right
       case (.text(let left), .text(let right)), (.other(let left), .other(let right)):
-        left.utf8.elementsEqual(right.utf8)
+        left.hasSameBytes(as: right)
       default: false
       }
     }
@@ -141,5 +141,16 @@ extension RegisterModel.Operation {
       }
     let arguments = [key].compactMap(\.self) + values.map(\.description)
     return "\(name)(\(arguments.joined(separator: ", ")))"
+  }
+}
+
+extension String {
+  fileprivate func hasSameBytes(as other: String) -> Bool {
+    guard utf8.count == other.utf8.count else { return false }
+    let (mine, theirs) = (utf8, other.utf8)
+    let left: Span<UInt8> = mine.span
+    let right: Span<UInt8> = theirs.span
+    for index in left.indices where left[index] != right[index] { return false }
+    return true
   }
 }

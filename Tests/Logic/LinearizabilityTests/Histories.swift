@@ -9,8 +9,10 @@ struct History {
   var events: [Event] = []
 
   func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck {
-    HistoryCheck(
-      events.enumerated().map { ($1, 0, UInt64($0 + 1)) }, model: KeyValueModel(), limit: limit)
+    let entries = events.enumerated().map { (event: $1, client: 0, position: UInt64($0 + 1)) }
+    return HistoryCheck(
+      parts: [(model: KeyValueModel(), events: entries)],
+      operations: events.count { if case .invoke = $0 { true } else { false } }, limit: limit)
   }
 
   func monitor(limit: (Int, Int) = (50_000_000, 10_000)) -> MonitorResult {
@@ -79,17 +81,20 @@ struct HistoryGenerator {
   var lostPercent = 0
   var wrongPercent = 0
   var random: SplitMix64
+  /// Whether the values are texts, and half of the operations are appends.
+  var onlyTexts: Bool = false
 
   mutating func draw(_ count: Int) -> Int { Int(random.next() % UInt64(count)) }
 
   private mutating func value(near latest: Int) -> RegisterModel.Value {
-    .integer(Int64(values.map { draw($0) } ?? latest))
+    let number: Int = values.map { draw($0) } ?? latest
+    return onlyTexts ? .text(["1", "01"][number % 2]) : .integer(Int64(number))
   }
 
   private mutating func action(_ number: Int, current: RegisterModel.Value)
     -> RegisterModel.Operation
   {
-    switch draw(appends ? 6 : 5) {
+    switch draw(onlyTexts ? 10 : appends ? 6 : 5) {
     case 0, 1: .read
     case 2, 3: .write(value(near: number))
     case 4: .compareAndSet(draw(2) == 0 ? current : value(near: number - 1), value(near: number))

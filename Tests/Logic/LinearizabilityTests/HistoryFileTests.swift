@@ -45,7 +45,7 @@ import Testing
       file.events.map(\.event) == [
         .invoke(id: 0, .init(key: "", .compareAndSet(.empty, 3))),
         .invoke(id: 1, .init(key: "", .write(4))), .fail(id: 1),
-        .invoke(id: 3, .init(key: "", .read)), .complete(id: 3, .value(3)),
+        .invoke(id: 2, .init(key: "", .read)), .complete(id: 2, .value(3)),
       ])
     #expect(file.events.last?.position == UInt64(text.utf8.count { $0 == 10 } + 1))
     #expect(file.check()?.verdict == .holds)

@@ -7,11 +7,7 @@ import NocturneTemporalLogic
 /// As in Jepsen, `fail` means that the operation had no effect, and `info` that this is unknown.
 package struct HistoryFile {
   /// The events, each with its process and line.
-  package private(set) var events:
-    [(
-      event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>, client: Int,
-      position: UInt64
-    )] = []
+  package private(set) var events: RecordedEvents = RecordedEvents()
   /// The first error in the file.
   package private(set) var error: Diagnostic?
   /// The first time that contradicts the order of the file. It is an error if the order matters.
@@ -29,32 +25,32 @@ package struct HistoryFile {
   }
 
   private struct Invocation {
-    var id: UInt64
-    var function: String
-    var operation: KeyValueModel.Operation
+    var id: Int
+    var function: Keyword
     /// Whether the argument is a keyword or string, like the reason for a failure.
     var hasName: Bool
     var time: Stamp?
   }
 
   /// An index or a time, with its line.
-  private typealias Stamp = (number: Numeral, line: UInt64)
-
-  static let types = ["invoke", "ok", "fail", "info"]
-  static let functions = ["read", "write", "cas", "get", "put", "append"]
+  private typealias Stamp = (number: Instant, line: Int)
 
   var reader: EDNReader
   var skippedLines = 0
   private var firstDisorder: HistoryError?
   /// The times of the events that have one.
-  private var times: [Numeral] = []
+  private var times: [Instant] = []
   /// The indices of the events in which a `read` returns nil.
   private var nilReads: [Int] = []
   private let hasKeys: Bool
   private var initial: RegisterModel.Value
   private var isInitialInFile = false
   /// The last offset whose line was needed, and that line.
-  private var place: (offset: Int, line: UInt64) = (0, 1)
+  private var place: (offset: Int, line: Int) = (0, 1)
+  /// The number of each key, by the fingerprint of its bytes in the file.
+  private var keyNumbers: LookupTable<Fingerprint128, Int32> = LookupTable()
+  /// The last index or time that was a string.
+  private var lastDate: (text: Range<Int>, instant: Instant)?
   /// The running operation of each process.
   private var running = LookupTable<UInt64, Invocation>()
   /// The greatest index so far, and the greatest times of an `invoke` and of an `ok`.
@@ -68,8 +64,13 @@ package struct HistoryFile {
     self.hasKeys = hasKeys
     self.initial = initial
     reader = EDNReader(bytes)
+    if !hasKeys { _ = events.keys.number(of: "") }
     error = Diagnostic(wideEncodingOf: bytes, in: name, code: HistoryDiagnostic.syntax)
     guard error == nil else { return }
+    // A growing array leaves its old copies behind, but unused capacity takes no memory.
+    let expected: Int = min(bytes.count / 32, 1 << 22)
+    events.reserveCapacity(expected)
+    times.reserveCapacity(expected)
     func diagnostic(_ error: HistoryError) -> Diagnostic {
       Diagnostic(
         in: SourceText(name: name, bytes: bytes, isQuotable: isQuotable), at: error.range,
@@ -78,7 +79,8 @@ package struct HistoryFile {
     }
     do throws(HistoryError) {
       // A crash can leave zeros in the place of whole lines.
-      if let zero = bytes.firstIndex(of: 0) { throw reader.syntax(zero, "this byte is zero") }
+      let zero: Int = bytes.find("\0", in: bytes.indices)
+      if zero < bytes.count { throw reader.syntax(zero, "this byte is zero") }
       switch try reader.peek() {
       case "#" where bytes[reader.offset...].starts(with: "# ".utf8): try readLog()
       case "{", "#": try readMaps(until: nil)
@@ -104,11 +106,10 @@ package struct HistoryFile {
   /// Checks the history; nil if the file has an error, or if its ``disorder`` changes the verdict.
   package func check(limit: Int = HistoryCheck.defaultLimit) -> HistoryCheck? {
     guard error == nil else { return nil }
-    var check = HistoryCheck(events, model: KeyValueModel(initialState: initial), limit: limit)
+    var check = events.check(events.indices, from: initial, limit: limit)
     if disorder != nil {
       guard let order = orderByTime else { return nil }
-      let other = HistoryCheck(
-        order.map { events[$0] }, model: KeyValueModel(initialState: initial), limit: limit)
+      let other = events.check(order, from: initial, limit: limit)
       if other.verdict == .inconclusive { check = other }
       guard check.verdict == other.verdict || check.verdict == .inconclusive else { return nil }
     }
@@ -122,10 +123,9 @@ package struct HistoryFile {
 
   /// The verdict if the results of those reads are unknown.
   private func verdictWithoutNilReads(limit: Int) -> Verdict {
-    var isKept = events.map { _ in true }
+    var isKept: [Bool] = Array(repeating: true, count: events.count)
     for index in nilReads { isKept[index] = false }
-    let kept = zip(events, isKept).compactMap { $1 ? $0 : nil }
-    return HistoryCheck(kept, model: KeyValueModel(initialState: initial), limit: limit).verdict
+    return events.check(events.indices.filter { isKept[$0] }, from: initial, limit: limit).verdict
   }
 
   /// The indices of the events; nil if one has no time, or if the time of a process goes back.
@@ -142,31 +142,9 @@ package struct HistoryFile {
     let start = reader.offset
     if closing != nil { reader.offset += 1 }
     while let next = try reader.peek(), next != closing {
-      var entry = try reader.read()
-      if case .tagged(_, let record) = entry.content { entry = record }
-      guard case .map(let items) = entry.content else {
-        throw reader.syntax(entry.range.lowerBound, "an entry must be a map")
-      }
-      let keys = items.map(\.key)
-      let names = try keys.map { key throws(HistoryError) in
-        if let name = key.name { name } else { try key.value().description }
-      }
-      _ = try Datum.order(names, keys)
-      func field(_ name: String) -> Datum? { names.firstIndex(of: name).map { items[$0].value } }
-      guard let process = field("process"), let type = field("type"), let function = field("f")
-      else {
-        throw HistoryError(
-          range: entry.range, message: "this entry is incomplete",
-          hint: "it needs the fields 'process', 'type' and 'f'")
-      }
-      if process.name == "nemesis" {
-        skippedLines += 1 + reader.bytes[entry.range].count { $0 == UInt8(ascii: "\n") }
-        continue
-      }
-      try add(
-        Entry(
-          process: process, type: type, function: function, key: field("key"),
-          value: field("value"), index: field("index"), time: field("time")))
+      reader.forgetValues()
+      let entry: Datum = try reader.read()
+      try readFields(of: reader.pair(entry, of: .tagged)?.1 ?? entry)
     }
     if closing == nil { return }
     guard try reader.peek() != nil else { throw reader.syntax(start, "this bracket is not closed") }
@@ -174,18 +152,55 @@ package struct HistoryFile {
     if try reader.peek() != nil { throw reader.syntax(reader.offset, "text follows the history") }
   }
 
+  private mutating func readFields(of map: Datum) throws(HistoryError) {
+    guard map.kind == .map else {
+      throw reader.syntax(map.range.lowerBound, "an entry must be a map")
+    }
+    try reader.checkNames(of: map)
+    var process, type, function, key, value, index, time: Datum?
+    for item in stride(from: map.content.lowerBound, to: map.content.upperBound, by: 2) {
+      switch reader.items[item].keyword {
+      case .process: process = reader.items[item + 1]
+      case .type: type = reader.items[item + 1]
+      case .f: function = reader.items[item + 1]
+      case .key: key = reader.items[item + 1]
+      case .value: value = reader.items[item + 1]
+      case .index: index = reader.items[item + 1]
+      case .time: time = reader.items[item + 1]
+      default: break
+      }
+    }
+    guard let process, let type, let function else {
+      throw HistoryError(
+        range: map.range, message: "this entry is incomplete",
+        hint: "it needs the fields 'process', 'type' and 'f'")
+    }
+    if process.keyword == .nemesis {
+      return skippedLines += 1 + reader.bytes.newlines(in: map.range)
+    }
+    try add(
+      Entry(
+        process: process, type: type, function: function, key: key, value: value, index: index,
+        time: time))
+  }
+
   // MARK: Entries
 
   mutating func add(_ entry: Entry) throws(HistoryError) {
-    guard case .integer(let client) = entry.process.content, client >= 0 else {
+    let client: Int64 = entry.process.number
+    guard entry.process.kind == .integer, client >= 0 else {
       throw HistoryError(
         range: entry.process.range, message: "this is not a process",
         hint: "write a number or 'nemesis'")
     }
-    let kind = try word(entry.type, "type", among: Self.types)
-    let name = try word(entry.function, "function", among: Self.functions)
+    guard let kind = entry.type.keyword, kind.isType else {
+      throw unknown(entry.type, "type", among: Keyword.types)
+    }
+    guard let name = entry.function.keyword, name.isFunction else {
+      throw unknown(entry.function, "function", among: Keyword.functions)
+    }
     let offset = entry.process.range.lowerBound
-    place.line += UInt64(reader.bytes[place.offset..<offset].count { $0 == UInt8(ascii: "\n") })
+    place.line += reader.bytes.newlines(in: place.offset..<offset)
     place.offset = offset
     func disorder(_ problem: String) -> HistoryError {
       HistoryError(
@@ -194,49 +209,47 @@ package struct HistoryFile {
     }
     let earlier = running.remove(UInt64(client))
     let time = try checkOrder(of: entry, kind: kind, invoked: earlier?.time)
-    func append(_ event: HistoryEvent<KeyValueModel.Operation, KeyValueModel.Result>) {
-      events.append((event, Int(client), place.line))
-      if let time { times.append(time.number) }
-    }
-    let isRead = name == "read" || name == "get"
-    if entry.value == nil, kind == (isRead ? "ok" : "invoke") {
+    if let time, kind != .info { times.append(time.number) }
+    let isRead = name == .read || name == .get
+    if entry.value == nil, kind == (isRead ? .ok : .invoke) {
       throw HistoryError(
         range: entry.function.range, message: "this '\(name)' has no value",
         hint: "add the field 'value', also for nil")
     }
-    let value = entry.value ?? Datum(content: .null, range: entry.function.range)
-    if kind == "invoke" {
+    let value = entry.value ?? Datum(kind: .null, range: entry.function.range)
+    if kind == .invoke {
       guard earlier == nil else { throw disorder("still runs an operation") }
       let (key, argument) = try split(entry.key, value)
-      let invocation = Invocation(
-        id: UInt64(events.count), function: name,
-        operation: .init(key: key, try operation(name, argument)), hasName: argument.name != nil,
-        time: time)
-      running.insert(UInt64(client), invocation)
-      return append(.invoke(id: invocation.id, invocation.operation))
+      let action: RegisterModel.Operation = try operation(name, argument)
+      let id: Int = events.invoke(
+        .init(action: action, key: key, client: Int(client)), line: place.line)
+      running.insert(
+        UInt64(client), Invocation(id: id, function: name, hasName: argument.hasName, time: time))
+      return
     }
     guard let earlier, earlier.function == name else { throw disorder("has not invoked '\(name)'") }
-    let omitsKey = entry.key == nil && (kind == "ok" ? !isRead && value.isNull : value.pair == nil)
-    let (key, result) = omitsKey ? (earlier.operation.key, value) : try split(entry.key, value)
-    guard key.utf8.elementsEqual(earlier.operation.key.utf8) else {
-      throw disorder("has asked for another key")
-    }
+    let asked: RecordedEvents.Request = events.requests[earlier.id]
+    let omitsKey =
+      entry.key == nil && (kind == .ok ? !isRead && value.isNull : reader.pair(value) == nil)
+    let (key, result) = omitsKey ? (asked.key, value) : try split(entry.key, value)
+    guard key == asked.key else { throw disorder("has asked for another key") }
     // A reason such as `:timed-out` may replace the value.
-    let isReason = result.name != nil && (kind == "info" || kind == "fail" && !earlier.hasName)
-    if !isRead, !result.isNull, !isReason, try operation(name, result) != earlier.operation.action {
+    let isReason = result.hasName && (kind == .info || kind == .fail && !earlier.hasName)
+    if !isRead, !result.isNull, !isReason, try operation(name, result) != asked.action {
       throw disorder("has invoked '\(name)' with other values")
     }
-    if kind == "fail" { append(.fail(id: earlier.id)) }
-    guard kind == "ok" else { return }
-    if name == "read", result.isNull { nilReads.append(events.count) }
-    append(.complete(id: earlier.id, isRead ? .value(try content(result, of: name)) : .ok))
+    if kind == .fail { events.fail(earlier.id, line: place.line) }
+    guard kind == .ok else { return }
+    if name == .read, result.isNull { nilReads.append(events.count) }
+    let seen: RegisterModel.Value? = isRead ? try content(result, of: name) : nil
+    events.complete(earlier.id, with: seen, line: place.line)
   }
 
   /// Refuses an index that contradicts the order of the file, notes such a time, and returns it.
   ///
   /// Jepsen's threads read the clock before they record an entry, so times can be out of order.
   /// Only the order of an `ok` and an `invoke` decides which operations overlap.
-  private mutating func checkOrder(of entry: Entry, kind: String, invoked: Stamp?)
+  private mutating func checkOrder(of entry: Entry, kind: Keyword, invoked: Stamp?)
     throws(HistoryError) -> Stamp?
   {
     func disorder(_ datum: Datum, _ what: String, _ other: Stamp) -> HistoryError {
@@ -252,98 +265,85 @@ package struct HistoryFile {
       latest.index = index
     }
     guard let datum = entry.time, let time = try stamp(datum) else { return nil }
-    let bound = kind == "invoke" ? latest.ok : kind == "ok" ? latest.invoke : invoked
+    let bound = kind == .invoke ? latest.ok : kind == .ok ? latest.invoke : invoked
     if let bound, firstDisorder == nil, time.number.precedes(bound.number) {
       firstDisorder = disorder(datum, "time", bound)
     }
     func later(_ old: Stamp?) -> Stamp? { old?.number.precedes(time.number) == false ? old : time }
-    if kind == "invoke" { latest.invoke = later(latest.invoke) }
-    if kind == "ok" { latest.ok = later(latest.ok) }
+    if kind == .invoke { latest.invoke = later(latest.invoke) }
+    if kind == .ok { latest.ok = later(latest.ok) }
     return time
   }
 
-  /// Nil for `nil` and -1, which Jepsen writes for an unknown index or time.
-  private func stamp(_ datum: Datum) throws(HistoryError) -> Stamp? {
-    var text = datum.name ?? ""
-    switch datum.content {
-    case .null, .integer(-1): return nil
-    case .integer(let number): text = "\(number)"
-    case .tagged("#inst", let date): return try stamp(date)
-    case .string(let date) where date.contains(":"): text = Self.seconds(of: date)
-    default: break
+  private mutating func stamp(_ datum: Datum) throws(HistoryError) -> Stamp? {
+    // A log has the same date in many lines.
+    let isDate: Bool = datum.kind == .string && !datum.isDecoded
+    if isDate, let lastDate, reader.bytes.hasSameBytes(in: datum.content, and: lastDate.text) {
+      return (lastDate.instant, place.line)
     }
-    if let number = Numeral(text) { return (number, place.line) }
-    throw HistoryError(
-      code: .clock, range: datum.range, message: "this is not an index or a time",
-      hint: "write a number, or a date such as \"2020-01-01T10:00:00Z\"")
+    guard let instant = try reader.instant(of: datum) else { return nil }
+    if isDate { lastDate = (datum.content, instant) }
+    return (instant, place.line)
   }
 
-  /// A date of ISO 8601 as a decimal number that grows with time, in any time zone.
-  private static func seconds(of date: String) -> String {
-    let zone = date.dropFirst(11).drop { !"+-".contains($0) }
-    let parts = date.dropLast(zone.count).split { !$0.isNumber }
-    let fields = parts.prefix(6).compactMap { Int32($0).map(Int.init) }
-    // The digits of other dates are at least in the order of the dates.
-    guard fields.count == 6 else { return "0." + date.filter(\.isNumber) }
-    let year = fields[0] - (fields[1] < 3 ? 1 : 0)
-    let month = (fields[1] + 9) % 12
-    let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + fields[2]
-    let offset = Int((zone.filter(\.isNumber) + "0000").prefix(4)) ?? 0
-    let minutes = fields[4] - (zone.first == "-" ? -1 : 1) * (offset / 100 * 60 + offset % 100)
-    return
-      "\(((days * 24 + fields[3]) * 60 + minutes) * 60 + fields[5]).\(parts.dropFirst(6).first ?? "0")"
-  }
-
-  private func word(_ datum: Datum, _ what: String, among known: [String]) throws(HistoryError)
-    -> String
-  {
-    if let name = datum.name, known.contains(name) { return name }
-    throw HistoryError(
+  private func unknown(_ datum: Datum, _ what: String, among known: [Keyword]) -> HistoryError {
+    HistoryError(
       range: datum.range, message: "unknown \(what)",
-      hint: DidYouMean.hint(for: datum.name ?? "", among: known, kind: what + "s"))
+      hint: DidYouMean.hint(
+        for: reader.name(of: datum) ?? "", among: known.map(\.rawValue), kind: what + "s"))
   }
 
   /// Separates the key from the value. Jepsen's independent keys are tuples `[key value]`.
-  private func split(_ field: Datum?, _ value: Datum) throws(HistoryError) -> (String, Datum) {
+  private mutating func split(_ field: Datum?, _ value: Datum) throws(HistoryError) -> (
+    Int32, Datum
+  ) {
     guard hasKeys else {
-      guard let field else { return ("", value) }
+      guard let field else { return (0, value) }
       throw HistoryError(
         range: field.range, message: "a register has no key", hint: "use --model kv")
     }
-    guard let (key, rest) = field.map({ ($0, value) }) ?? value.pair else {
+    guard let (key, rest) = field.map({ ($0, value) }) ?? reader.pair(value) else {
       throw HistoryError(
         range: value.range, message: "this operation has no key",
         hint: "write [key value], or a field 'key'; for a single register use --model register")
     }
-    return (try key.value().description, rest)
+    // Safe: an array of bytes has no uninitialised padding.
+    let written: Fingerprint128 = unsafe Fingerprint.hash128(
+      reader.bytes.span.extracting(key.range).bytes)
+    // The same bytes can have another meaning in JSON.
+    let fingerprint = Fingerprint128(high: written.high ^ (reader.isJSON ? 1 : 0), low: written.low)
+    if let known = keyNumbers[fingerprint] { return (known, rest) }
+    let number: Int32 = events.keys.number(of: try reader.spelling(of: key))
+    keyNumbers.insert(fingerprint, number)
+    return (number, rest)
   }
 
-  private mutating func operation(_ function: String, _ argument: Datum) throws(HistoryError)
+  private mutating func operation(_ function: Keyword, _ argument: Datum) throws(HistoryError)
     -> RegisterModel.Operation
   {
-    switch (function, argument.content) {
-    case ("read", _), ("get", _):
-      guard !hasKeys, argument.pair?.1.isNull == true else { return .read }
+    switch (function, reader.pair(argument)) {
+    case (.read, let pair), (.get, let pair):
+      guard !hasKeys, pair?.1.isNull == true else { return .read }
       throw HistoryError(
         range: argument.range, message: "a register has no key",
         hint: "for tuples [key value] use --model kv")
-    case ("write", _), ("put", _): return .write(try content(argument, of: function))
-    case ("append", .string(let suffix)): return .append(suffix)
-    case ("cas", .list(let values)) where values.count == 2:
-      return .compareAndSet(try content(values[0], of: "cas"), try content(values[1], of: "cas"))
+    case (.write, _), (.put, _): return .write(try content(argument, of: function))
+    case (.append, _) where argument.kind == .string: return .append(reader.text(of: argument))
+    case (.cas, let (old, new)?):
+      return .compareAndSet(try content(old, of: .cas), try content(new, of: .cas))
     default:
       throw HistoryError(
         range: argument.range, message: "this is not an argument of '\(function)'",
-        hint: function == "cas" ? "write [old new]" : "write a string")
+        hint: function == .cas ? "write [old new]" : "write a string")
     }
   }
 
-  private mutating func content(_ datum: Datum, of function: String) throws(HistoryError)
+  private mutating func content(_ datum: Datum, of function: Keyword) throws(HistoryError)
     -> RegisterModel.Value
   {
-    let value = try datum.value()
+    let value = try reader.value(of: datum)
     if value == initial { isInitialInFile = true }
-    guard function == "get" || function == "put" else { return value }
+    guard function == .get || function == .put else { return value }
     // A store of strings answers "" for a key that was never written.
     if initial == .text("") { initial = .empty }
     return value == .text("") ? .empty : value
