@@ -137,7 +137,8 @@ package struct TLASystem: TransitionSystem {
     let evaluator = evaluator
     var failure: SpecError?
     do { try evaluator.findSolutions(from: row) } catch { failure = error }
-    let isPlain = stepAtoms.isEmpty && witnessAtoms.isEmpty && !isConstrained
+    let hasPulses: Bool = !stepAtoms.isEmpty || !witnessAtoms.isEmpty
+    let isPlain = !hasPulses && !isConstrained
     for index in 0..<evaluator.solutionCount {
       let (action, count) = evaluator.solution(index, into: &successor)
       var pulses: UInt64 = 0
@@ -147,11 +148,13 @@ package struct TLASystem: TransitionSystem {
         let isInside = try isInsideConstraints(successor.span, from: row, evaluator)
         if isForLiveness && !isInside { continue }
         if specification.hasSearchWord, !isInside { successor[width - 1] |= 1 }
-        evaluator.load(successor.span, next: successor.span)
-        if isInside { pulses = try witnesses(areActions: false, evaluator) }
-        if !row.isEmpty { evaluator.load(row, next: Span()) }
-        if isInside, !row.isEmpty { pulses |= try witnesses(areActions: true, evaluator) }
-        pulses |= try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
+        if hasPulses {
+          evaluator.load(successor.span, next: successor.span)
+          if isInside { pulses = try witnesses(areActions: false, evaluator) }
+          if !row.isEmpty { evaluator.load(row, next: Span()) }
+          if isInside, !row.isEmpty { pulses |= try witnesses(areActions: true, evaluator) }
+          pulses |= try Self.letter(of: row.isEmpty ? initialAtoms : stepAtoms, evaluator)
+        }
       }
       for _ in 0..<count { visit(successor.span, action, pulses) }
     }
@@ -209,6 +212,8 @@ package struct TLASystem: TransitionSystem {
   /// The propositions of a state. It also throws if the state's `VIEW` has no value.
   mutating func letter(in row: Span<UInt32>) throws(SpecError) -> UInt64 {
     let evaluator = evaluator
+    evaluator.enter()
+    defer { evaluator.leave() }
     if specification.hasView { _ = try evaluator.fingerprint(of: row, usesView: usesView) }
     evaluator.load(row, next: Span())
     return try Self.letter(of: stateAtoms, evaluator)

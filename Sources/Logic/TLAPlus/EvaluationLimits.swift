@@ -12,7 +12,7 @@ package struct EvaluationLimits: Sendable {
   package var stackBytes = 3 << 20
   /// The number of operations after all definitions are expanded.
   package var nodes = 4_000_000
-  /// Whether results are cached. Tests switch it off, to check the caches.
+  /// Whether results are cached and formulas unrolled. Tests switch it off, to check both.
   package var usesCaches = true
 
   package init() {}

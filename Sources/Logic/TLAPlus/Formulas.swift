@@ -3,6 +3,8 @@ package struct SpecPredicate: @unchecked Sendable {
   // Sendable is unchecked, because a node is a pointer into an immutable program.
   let node: Node
   let bindings: [(register: Int, value: Value)]
+  /// The ``Unroller``'s copy of the node, if it has one.
+  var unrolled: Node?
 
   /// Whether it is about a step, and not about one state.
   package var isAction: Bool { node.level == .action }
@@ -91,7 +93,7 @@ extension Evaluator {
   func boxedAction(_ formula: SpecPredicate) -> SpecPredicate? {
     let node = formula.node.uncached
     let isBoxed =
-      node.operation == .always && program[node[0].uncached].isSubscripted
+      node.operation == .always && node[0].uncached.isSubscripted
       && node[0].uncached.operation == .or
     return isBoxed ? part(0, of: formula) : nil
   }
@@ -121,7 +123,7 @@ extension Evaluator {
         try temporal(part, isInside: isInside)
       }
     }
-    if program[node].isSubscripted {
+    if node.isSubscripted {
       // `[A]_v` is `~<<~A>>_v`.
       return node.operation == .and ? .step(formula) : .not(.step(negated(formula)))
     }

@@ -10,6 +10,8 @@ package struct Specification: @unchecked Sendable {
   let collector: GarbageCollector
   /// Nil if the configuration has no behaviour, and only the assumptions are checked.
   private(set) var behaviour: (initial: Node, next: Node)?
+  /// The ``Unroller``'s copy of the next-state relation.
+  private(set) var unrolledNext: Node?
   private(set) var view: Node?
   private(set) var alias: Node?
   /// The symmetry group without the identity. Each permutation is a function on model values.
@@ -121,7 +123,24 @@ package struct Specification: @unchecked Sendable {
     }
     try compiler.checkReplacements()
     warnings = modules.warnings + compiler.warnings
+    unroll(Unroller(compiler))
     program.store.pinEverything()
+  }
+
+  /// Unrolls the formulas that a search for safety evaluates in each state.
+  private mutating func unroll(_ unroller: Unroller) {
+    func unroll(_ predicates: inout [SpecPredicate]) {
+      for index in predicates.indices {
+        predicates[index].unrolled = unroller.unroll(predicates[index].node)
+      }
+    }
+    unrolledNext = behaviour.map { unroller.unroll($0.next) }
+    unroll(&constraints)
+    unroll(&actionConstraints)
+    for index in properties.indices {
+      unroll(&properties[index].invariants)
+      unroll(&properties[index].steps)
+    }
   }
 
   private mutating func addAssumptions(_ compiler: Compiler) throws(SpecError) {

@@ -9,6 +9,7 @@ package final class StateEvaluator {
   private let specification: Specification
   private let evaluator: Evaluator
   private let permuter: Permuter?
+  private let depthRegister: Int32?
   private var stride: Int { evaluator.variableCount &+ 3 }
   /// The search word of the solutions; see ``Specification/hasSearchWord``.
   private var searchWord: UInt32?
@@ -20,14 +21,15 @@ package final class StateEvaluator {
     self.specification = specification
     evaluator = Evaluator(specification.program)
     permuter = specification.hasSymmetry ? Permuter() : nil
+    depthRegister = specification.program.depthRegister
     permit = specification.collector.makePermit()
   }
 
   deinit { specification.collector.discard(permit) }
 
-  /// Keeps the temporary values alive until `leave`.
+  /// Keeps the temporary values alive until `leave`. Around several tests, it saves their locks.
   @inline(__always)
-  private func enter() {
+  package func enter() {
     entries &+= 1
     guard entries == 1, specification.collector.enter(permit) else { return }
     evaluator.clearCaches()
@@ -35,7 +37,7 @@ package final class StateEvaluator {
   }
 
   @inline(__always)
-  private func leave() {
+  package func leave() {
     entries &-= 1
     if entries == 0 { permit.leave() }
   }
@@ -44,7 +46,7 @@ package final class StateEvaluator {
   private func loadVariables(_ state: Span<UInt32>) {
     evaluator.begin()
     if !state.isEmpty { evaluator.load(state) }
-    guard let register = evaluator.program.depthRegister else { return }
+    guard let register = depthRegister else { return }
     evaluator.registers[Int(register)] = Value(small: Self.level(of: state))
   }
 
@@ -59,7 +61,9 @@ package final class StateEvaluator {
   /// After an error, ``solutionCount`` counts the states that were found before it.
   package func findSolutions(from state: Span<UInt32>) throws(SpecError) {
     guard let (initial, next) = specification.behaviour else { return }
-    let node = state.isEmpty ? initial : next
+    // The labels need the bound names.
+    let unrolled: Node? = evaluator.actionLabels == nil ? specification.unrolledNext : nil
+    let node = state.isEmpty ? initial : unrolled ?? next
     enter()
     defer {
       pinSolutions()
@@ -80,7 +84,8 @@ package final class StateEvaluator {
         store.pin(evaluator.solutions.storage[solution &* stride &+ variable])
       }
     }
-    for word in evaluator.incompleteSuccessor ?? [] { store.pin(Value(word: word)) }
+    guard let incomplete = evaluator.incompleteSuccessor else { return }
+    for word in incomplete { store.pin(Value(word: word)) }
   }
 
   package var solutionCount: Int { evaluator.solutions.count / stride }
@@ -129,24 +134,28 @@ package final class StateEvaluator {
   package func test(_ predicates: [SpecPredicate]) throws(SpecError) -> Bool {
     enter()
     defer { leave() }
-    for index in predicates.indices where !(try test(predicates[index])) { return false }
+    for index in predicates.indices where !(try holds(predicates[index])) { return false }
     return true
   }
 
   package func test(_ predicate: SpecPredicate) throws(SpecError) -> Bool {
     enter()
     defer { leave() }
-    let node = predicate.node.uncached
+    return try holds(predicate)
+  }
+
+  @inline(__always)
+  private func holds(_ predicate: borrowing SpecPredicate) throws(SpecError) -> Bool {
+    let formula: Node = predicate.unrolled ?? predicate.node
+    let node = formula.uncached
     for (register, value) in predicate.bindings { evaluator.registers[register] = value }
     do {
       // For `[A]_v` and `<<A>>_v`, the subscript often decides, and is far cheaper.
-      if node.operands.count == 2, evaluator.program.details[Int(node.fields.detail)].isSubscripted,
-        node.operation != .not
-      {
+      if node.isSubscripted {
         let isOr = node.operation == .or
         return try evaluator.test(node[1]) == isOr ? isOr : try evaluator.test(node[0])
       }
-      return try evaluator.test(predicate.node)
+      return try evaluator.test(formula)
     } catch { throw failure(at: node) }
   }
 

@@ -231,6 +231,6 @@ extension Compiler {
     if operation == .and { frame = try make(.not, [frame], at: span) }
     let body = try compile(action, context)
     if body.level == .temporal { throw error("expected an action", at: action.span, .level) }
-    return try make(operation, [body, frame], at: span) { $0.isSubscripted = true }
+    return try make(operation, [body, frame], at: span, index: 1)
   }
 }

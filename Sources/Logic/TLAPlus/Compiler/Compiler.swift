@@ -93,31 +93,50 @@ final class Compiler {
     return try make(.unsupported, [], at: span, index: program.unsupportedMessages.count - 1)
   }
 
-  /// Builds a node. A costly operand gets a cache if it reads fewer registers than the node.
+  /// Builds a node.
   func make(
     _ operation: Operation, _ operands: [Node], at span: SourceSpan, index: Int = 0,
     value: Value = .unset, adjust: (inout NodeDetail) -> Void = { _ in }
   ) throws(SpecError) -> Node {
-    var detail = NodeDetail(span: span)
-    detail.hasEffects =
-      [.print, .getRegister, .setRegister].contains(operation)
-      || operands.contains { program[$0].hasEffects }
-    detail.depth = 1 + (operands.map { program[$0].depth }.max() ?? 0)
-    detail.reads = Self.merged(operands.flatMap { program[$0].reads })
-    try spend(detail.depth > 1_000 ? .max / 2 : 1 + detail.reads.count / 8, at: span)
-    let readCount = detail.reads.count
-    let operands = operands.map {
-      program[$0].reads.count < readCount ? cached($0, minimumCost: 20) : $0
-    }
-    let costs = operands.reduce(operation.cost) { $0 + program[$1].cost }
-    detail.cost = min(operation.isLoop ? 4 * costs : costs, 1 << 30)
-    adjustReads(&detail.reads, of: operation, index: index)
+    var operands: [Node] = operands
+    var detail: NodeDetail = try describe(operation, &operands, at: span, index: index)
     adjust(&detail)
     var fields = Node.Fields(operation: operation, index: Int32(index), value: value)
     fields.level = try level(of: operation, operands, detail)
     fields.isSymbolic = operation.isSymbolic(given: operands)
     fields.forks = operation.forks(given: operands)
+    if fields.isSymbolic, operation.hasCostlyMembers, program.limits.usesCaches,
+      detail.reads.isEmpty, !detail.hasEffects
+    {
+      let register: Int = program.memberRegister ?? program.addRegister("")
+      program.memberRegister = register
+      fields.index = ~Int32(program.addCaches(key: [Int32(register)], cost: 20 + detail.cost))
+    }
     return program.add(fields, operands, detail)
+  }
+
+  /// The details of a new node. A costly operand gets a cache if it reads less than the node.
+  func describe(_ operation: Operation, _ operands: inout [Node], at span: SourceSpan, index: Int)
+    throws(SpecError) -> NodeDetail
+  {
+    var detail = NodeDetail(span: span)
+    detail.hasEffects =
+      [.print, .getRegister, .setRegister].contains(operation)
+      || operands.contains { program[$0].hasEffects }
+    detail.mayWarn =
+      [.except, .call].contains(operation) || operands.contains { program[$0].mayWarn }
+    detail.depth = 1 + (operands.map { program[$0].depth }.max() ?? 0)
+    detail.reads = program.coarsened(Self.merged(operands.flatMap { program[$0].reads }))
+    try spend(detail.depth > 1_000 ? .max / 2 : 1 + detail.reads.count / 8, at: span)
+    operands = operands.map {
+      let isAlike: Bool = program[$0].reads == detail.reads || program[$0].hasActions
+      return isAlike ? $0 : cached($0, minimumCost: 20)
+    }
+    detail.hasActions = operation == .action || operands.contains { program[$0].hasActions }
+    let costs = operands.reduce(operation.cost) { $0 + program[$1].cost }
+    detail.cost = min(operation.isLoop ? 4 * costs : costs, 1 << 30)
+    adjustReads(&detail.reads, of: operation, index: index)
+    return detail
   }
 
   static func merged(_ registers: [Int32]) -> [Int32] {
@@ -160,7 +179,7 @@ final class Compiler {
   /// The key is the content of every register that the node reads, so an entry is never stale.
   func cached(_ node: Node, minimumCost: Int) -> Node {
     var detail = program[node]
-    let cheap: [Operation] = [.literal, .register, .once, .cached, .unsupported]
+    let cheap: [Operation] = [.literal, .register, .part, .once, .cached, .unsupported]
     guard !cheap.contains(node.operation), node.level != .temporal,
       detail.reads.isEmpty || detail.cost >= minimumCost
     else { return node }
@@ -172,7 +191,7 @@ final class Compiler {
       fields.index = Int32(program.addRegister(""))
       detail.cost = 1
     } else {
-      let cache = program.addCaches(key: isUsed ? detail.reads : [])
+      let cache = program.addCaches(key: isUsed ? detail.reads : [], cost: detail.cost)
       fields.operation = .cached
       fields.index = Int32(cache)
       detail.cost = min(detail.cost, 12 + detail.cost / 4)
@@ -195,10 +214,16 @@ extension Operation {
       .contains(self)
   }
 
+  /// Whether `\in` looks into the value, or tries several sets.
+  fileprivate var hasCostlyMembers: Bool {
+    [.sequences, .powerSet, .functionSet, .recordSet, .union].contains(self)
+  }
+
   /// The time for the operation itself, where reading a register takes 1.
   fileprivate var cost: Int {
     switch self {
     case .call, .enabled, .flatten, .powerSet, .functionSet, .recordSet, .permutations, .merge: 24
+    case .guards: 24
     case .elements, .image, .reverse: 8
     case .union, .intersection, .difference, .except, .append, .concatenate, .sequences: 8
     case .set, .tuple, .record, .mapping, .tail, .subsequence, .range, .map, .function, .filter: 5
@@ -221,7 +246,7 @@ extension Operation {
 
   fileprivate func forks(given operands: [Node]) -> Bool {
     switch self {
-    case .or, .exists, .call: true
+    case .or, .exists, .call, .select: true
     case .function, .applyBody: operands[1].fields.forks
     case .and, .forAll, .implies, .conditional, .cases, .action:
       operands.contains { $0.fields.forks }

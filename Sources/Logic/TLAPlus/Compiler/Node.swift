@@ -16,6 +16,8 @@ enum Operation: UInt8 {
   case register
   /// Evaluates a constant operand once, and keeps it in the register `index`.
   case once
+  /// Reads the ``Part`` in the register `index`. The operand gives the error if there is none.
+  case part
   /// Caches its operand's results in the table `index`.
   case cached
   /// Calls the recursive operator `index`.
@@ -33,6 +35,10 @@ enum Operation: UInt8 {
   case conditional
   /// Guards and values in turn, then the `OTHER` value if there is one.
   case cases
+  /// A `guards` node and a disjunction. A search tries only the disjuncts whose bits are set.
+  case select
+  /// An integer with a bit for each operand that is true or has no value.
+  case guards
   /// The variables, unprimed.
   case unchanged
   /// With `index` 1, it is evaluated in the next state.
@@ -66,7 +72,7 @@ enum Operation: UInt8 {
   /// `TLCGet` and `TLCSet`.
   case getRegister, setRegister
 
-  // These sets can answer `\in` without being enumerated.
+  // These sets can answer `\in` without being enumerated. See ``Node/memberCache``.
   case naturals, integers, strings, anything, sequences
   case range, powerSet, functionSet, recordSet
 
@@ -109,6 +115,14 @@ struct Node {
   @inline(__always) var operands: RawArray<Node> { fields.operands }
   @inline(__always) subscript(operand: Int) -> Node { fields.operands[operand] }
 
+  /// Whether it is `[A]_v` or `<<A>>_v`. The operands are the action and the test of `v`.
+  @inline(__always) var isSubscripted: Bool {
+    index == 1 && (operation == .or || operation == .and)
+  }
+
+  /// For a symbolic set, the table that caches which values are its elements.
+  @inline(__always) var memberCache: Int? { index < 0 ? ~index : nil }
+
   /// The node without its cache.
   @inline(__always) var uncached: Node {
     operation == .cached || operation == .once ? self[0] : self
@@ -135,8 +149,15 @@ struct NodeDetail {
   var depth = 1
   /// Whether it prints, or uses `TLCGet` or `TLCSet`. Such a node cannot be cached.
   var hasEffects = false
-  /// Whether it is `[A]_v` or `<<A>>_v`.
-  var isSubscripted = false
+  /// Whether it may meet an `EXCEPT`, whose missing key gives a warning.
+  var mayWarn: Bool = false
+  /// Whether an unrolled formula contains `action` nodes. A cache would skip them.
+  var hasActions: Bool = false
+  /// Whether it is a literal that stands for a bound name.
+  var isName: Bool = false
   /// The definitions that expand to this node, outermost first.
   var uses: [Use] = []
+
+  /// Whether nobody can tell if it was evaluated.
+  var isSilent: Bool { !hasEffects && !mayWarn }
 }

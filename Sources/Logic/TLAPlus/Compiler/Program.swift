@@ -25,12 +25,16 @@ final class Program: @unchecked Sendable {
   var registerNames: [String] = []
   var details: [NodeDetail] = []
   var recursiveOperators: [RecursiveOperator] = []
-  /// The registers that form the key of each cache.
-  var cacheKeys: [RawArray<Int32>] = []
+  var caches: [ResultCache.Plan] = []
   var unsupportedMessages: [(message: String, hint: String?)] = []
   /// The register that holds `TLCGet("level")`; nil if no formula reads it.
   var depthRegister: Int32?
   var setsRegisters = false
+  /// The parts, in the order of their registers, and the first of these.
+  var parts: [Part] = []
+  var firstPart: Int = 0
+  /// The register that holds a value while a cache is asked whether it is in a set.
+  var memberRegister: Int?
   /// The registers of `TLCGet` and `TLCSet`. Their keys and values are pinned.
   let userRegisters = Mutex<[(key: Value, value: Value)]>([])
   /// The places at which an `EXCEPT` has met a key outside the domain, each with one such key.
@@ -63,9 +67,9 @@ final class Program: @unchecked Sendable {
   }
 
   /// Adds two caches with this key, for values and for fork counts. Returns the first one's index.
-  func addCaches(key: [Int32]) -> Int {
-    cacheKeys += repeatElement(keys.add(key), count: 2)
-    return cacheKeys.count - 2
+  func addCaches(key: [Int32], cost: Int) -> Int {
+    caches += repeatElement((key: keys.add(key), cost: cost), count: 2)
+    return caches.count - 2
   }
 
   func addRegister(_ name: String) -> Int {

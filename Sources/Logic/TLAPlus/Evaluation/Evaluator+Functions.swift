@@ -23,7 +23,8 @@ extension Evaluator {
   private func recordMissingKey(_ key: Value, at node: Node) {
     if isExplaining || placesWithMissingKeys.contains(node.fields.detail) { return }
     placesWithMissingKeys.append(node.fields.detail)
-    let entry = (program[node].span, node.operation == .literal ? shortText(key) : "this key")
+    let isWritten: Bool = node.operation == .literal && !program[node].isName
+    let entry = (program[node].span, isWritten ? shortText(key) : "this key")
     program.missingKeys.withLock { $0.append(entry) }
   }
 

@@ -98,8 +98,9 @@ extension Evaluator {
       switch node.operation {
       case .and: return try satisfyConjuncts(node, from: 0, rest)
       case .or:
-        for part in node.operands where try satisfy(part, rest) { return true }
+        for part in node.operands where try satisfyDisjunct(part, rest) { return true }
         return false
+      case .select: return try satisfySelected(node, rest)
       case .exists:
         for element in try enumerate(candidates(in: node[0]))
         where try satisfy(node[1], with: node.index, as: element, rest) { return true }
@@ -119,10 +120,7 @@ extension Evaluator {
       case .conditional: return try satisfy(try test(node[0]) ? node[1] : node[2], rest)
       case .cases: return try satisfy(try arm(of: node), rest)
       case .implies: return try test(node[0]) ? satisfy(node[1], rest) : proceed(rest)
-      case .action:
-        search.action = node
-        if actionLabels != nil { labelAction(node) }
-        return try satisfy(node[0], rest)
+      case .action: return try satisfyAction(node, rest)
       case .applyBody: return try satisfy(node[1], with: node.index, as: try key(of: node), rest)
       case .call: return try satisfyCall(node, rest)
       default: return try test(formula) ? proceed(rest) : false
@@ -130,11 +128,44 @@ extension Evaluator {
     } catch { throw locate(error, at: node) }
   }
 
+  @inline(__always)
+  private func satisfySelected(_ node: Node, _ rest: Continuation.Link) throws(Failed) -> Bool {
+    var bits: Int = try evaluate(node[0]).small
+    while bits != 0 {
+      if try satisfyDisjunct(node[1].uncached[bits.trailingZeroBitCount], rest) { return true }
+      bits &= bits &- 1
+    }
+    return false
+  }
+
+  /// Most disjuncts are actions whose first conjunct is false. This gets there without a call.
+  @inline(__always)
+  private func satisfyDisjunct(_ node: Node, _ rest: Continuation.Link) throws(Failed) -> Bool {
+    let isAction: Bool = node.operation == .action && node.level >= search.level
+    return isAction ? try satisfyAction(node, rest) : try satisfy(node, rest)
+  }
+
+  @inline(__always)
+  private func satisfyAction(_ node: Node, _ rest: Continuation.Link) throws(Failed) -> Bool {
+    search.action = node
+    if actionLabels != nil { labelAction(node) }
+    let body: Node = node[0].uncached
+    if body.operation != .and { return try satisfy(node[0], rest) }
+    let hasGuard: Bool =
+      !body.operands.isEmpty && body[0].level < search.level && !body[0].fields.forks
+    if hasGuard, !(try testOperand(body[0])) { return false }
+    do { return try satisfyConjuncts(body, from: hasGuard ? 1 : 0, rest) } catch {
+      throw locate(error, at: body)
+    }
+  }
+
   /// Tests a formula that assigns nothing, and multiplies the weight by its forks.
   @inline(__always)
   private func admits(_ node: Node) throws(Failed) -> Bool {
     // Once every variable has a value, TLC no longer forks.
-    if !node.fields.forks || search.unassigned == 0 || search.stopsAtFirst { return try test(node) }
+    if !node.fields.forks || search.unassigned == 0 || search.stopsAtFirst {
+      return try testOperand(node)
+    }
     search.weight = min(search.weight &* (try forks(of: node)), Self.maxForks)
     return search.weight > 0
   }
@@ -148,12 +179,9 @@ extension Evaluator {
   private func assign(_ value: Value, to register: Int, _ rest: Continuation.Link) throws(Failed)
     -> Bool
   {
-    registers[register] = value
-    search.unassigned = search.unassigned &- 1
-    defer {
-      registers[register] = .unset
-      search.unassigned = search.unassigned &+ 1
-    }
+    let (unassigned, mark): (Int, Int) = (search.unassigned, scratch.count)
+    defer { undoAssignments(at: mark, until: unassigned) }
+    assign(value, to: register)
     return try proceed(rest)
   }
 
@@ -192,14 +220,30 @@ extension Evaluator {
   private func satisfyConjuncts(_ node: Node, from start: Int, _ rest: Continuation.Link)
     throws(Failed) -> Bool
   {
-    let weight = search.weight
-    defer { search.weight = weight }
+    let (weight, unassigned, mark): (Int, Int, Int) = (
+      search.weight, search.unassigned, scratch.count
+    )
+    defer {
+      search.weight = weight
+      undoAssignments(at: mark, until: unassigned)
+    }
     for index in start..<node.operands.count {
       let part = node[index]
       if part.level < search.level || search.unassigned == 0 {
         if try admits(part) { continue }
         return false
       }
+      let inner: Node = part.uncached
+      do throws(Failed) {
+        if inner.operation == .unchanged {
+          if try assignUnchanged(inner) { continue }
+          return false
+        }
+        if inner.operation == .equal, isUnassigned(inner[0]), !triesAllOutcomes(of: inner[1]) {
+          assign(try evaluate(inner[1]), to: inner[0].index)
+          continue
+        }
+      } catch { throw locate(error, at: inner) }
       if index &+ 1 == node.operands.count { return try satisfy(part, rest) }
       return try Continuation(kind: .conjuncts, node: node, position: index &+ 1, rest: rest)
         .withLink { link throws(Failed) in try satisfy(part, link) }
@@ -232,26 +276,9 @@ extension Evaluator {
   private func satisfyUnchanged(_ node: Node, _ rest: Continuation.Link)
     throws(Failed) -> Bool
   {
-    let mark = scratch.count
-    let unassigned = search.unassigned
-    defer {
-      for register in scratch.storage.part(from: mark, count: unassigned &- search.unassigned) {
-        registers[register.small] = .unset
-      }
-      scratch.count = mark
-      search.unassigned = unassigned
-    }
-    for variable in node.operands {
-      let primed = variableCount &+ variable.index
-      if registers[primed] == .unset {
-        registers[primed] = try evaluate(variable)
-        scratch.push(Value(small: primed))
-        search.unassigned &-= 1
-      } else if !(try areEqual(registers[primed], registers[variable.index])) {
-        return false
-      }
-    }
-    return try proceed(rest)
+    let (unassigned, mark): (Int, Int) = (search.unassigned, scratch.count)
+    defer { undoAssignments(at: mark, until: unassigned) }
+    return try assignUnchanged(node) ? proceed(rest) : false
   }
 
   // MARK: Bound names
@@ -340,49 +367,5 @@ extension Evaluator {
     defer { scratch.count = mark }
     let arguments = use.arguments.map { $0.flatMap { try? evaluate($0) }.map(shortText) ?? "_" }
     return arguments.isEmpty ? use.name : "\(use.name)(\(arguments.joined(separator: ", ")))"
-  }
-
-  // MARK: Forks
-
-  private static var maxForks: Int { 1 << 29 }
-
-  /// The number of ways in which TLC satisfies a formula that assigns nothing; 0 if it is false.
-  @inline(never)
-  func forks(of node: Node) throws(Failed) -> Int {
-    if !node.fields.forks { return try test(node) ? 1 : 0 }
-    var total = node.operation == .and || node.operation == .forAll ? 1 : 0
-    do {
-      switch node.operation {
-      case .cached: return try lookUp(node, countsForks: true).small
-      case .or: for part in node.operands { total &+= try forks(of: part) }
-      case .and:
-        for part in node.operands where total > 0 {
-          total = min(total &* (try forks(of: part)), Self.maxForks)
-        }
-      case .exists, .forAll:
-        let elements = try enumerate(node[0])
-        let outer = registers[node.index]
-        defer { registers[node.index] = outer }
-        for element in elements {
-          registers[node.index] = element
-          let count = try forks(of: node[1])
-          total = min(node.operation == .exists ? total &+ count : total &* count, Self.maxForks)
-          if total == 0 && node.operation == .forAll { break }
-        }
-      case .implies: return try test(node[0]) ? try forks(of: node[1]) : 1
-      case .conditional: return try forks(of: try test(node[0]) ? node[1] : node[2])
-      case .cases: return try forks(of: try arm(of: node))
-      case .call: return try call(node) { body throws(Failed) in try forks(of: body) }
-      case .applyBody:
-        return try binding(node.index, to: try key(of: node)) { () throws(Failed) in
-          try forks(of: node[1])
-        }
-      case .function: return try test(node) ? 1 : 0
-      default:
-        try spend(1)
-        return try forks(of: node[0])
-      }
-    } catch { throw locate(error, at: node) }
-    return min(total, Self.maxForks)
   }
 }

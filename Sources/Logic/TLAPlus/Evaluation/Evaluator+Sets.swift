@@ -109,8 +109,22 @@ extension Evaluator {
 
   @inline(__always)
   func contains(_ set: Node, _ value: Value) throws(Failed) -> Bool {
-    if set.fields.isSymbolic { return try containsSymbolically(set, value) }
-    return try position(of: value, in: try elements(ofSet: try evaluate(set))) != nil
+    guard set.fields.isSymbolic else {
+      return try position(of: value, in: try elements(ofSet: try evaluate(set))) != nil
+    }
+    guard let cache = set.uncached.memberCache else { return try containsSymbolically(set, value) }
+    registers[memberRegister] = value
+    if let known = result(in: cache) { return known == .true }
+    return try decideAndCache(set, value, in: cache)
+  }
+
+  @inline(never)
+  private func decideAndCache(_ set: Node, _ value: Value, in cache: Int) throws(Failed) -> Bool {
+    let before: Int = fuel
+    let isMember: Bool = try containsSymbolically(set, value)
+    registers[memberRegister] = value
+    remember(Value(isMember), in: cache, work: before &- fuel)
+    return isMember
   }
 
   /// Decides `\in` from the form of the set, which may be huge or infinite.

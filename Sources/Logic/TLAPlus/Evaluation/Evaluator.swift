@@ -8,6 +8,9 @@ final class Evaluator: Workspace {
   let registers: RawArray<Value>
   let caches: RawArray<ResultCache>
   let recursiveOperators: RawArray<Program.RecursiveOperator>
+  let parts: RawArray<Part>
+  let firstPart: Int
+  let memberRegister: Int
   /// The memory that the caches may still take, in words.
   var cacheBudget = 1 << 24
   var search = SolutionSearch()
@@ -33,12 +36,16 @@ final class Evaluator: Workspace {
     self.program = program
     variableCount = program.variables.count
     registers = RawArray(repeating: .unset, count: program.registerNames.count)
-    caches = RawArray(capacity: program.cacheKeys.count)
-    for index in caches.indices { caches[index] = ResultCache(key: program.cacheKeys[index]) }
+    caches = RawArray(capacity: program.caches.count)
+    for index in caches.indices { caches[index] = ResultCache(program.caches[index]) }
     recursiveOperators = RawArray(capacity: program.recursiveOperators.count)
     for index in recursiveOperators.indices {
       recursiveOperators[index] = program.recursiveOperators[index]
     }
+    parts = RawArray(capacity: program.parts.count)
+    for index in parts.indices { parts[index] = program.parts[index] }
+    firstPart = program.firstPart
+    memberRegister = program.memberRegister ?? 0
     workLimit = program.limits.work
     super.init(program.store, rankedLimit: program.rankedLimit, program.limits)
     if let depth = program.depthRegister { registers[Int(depth)] = Value(small: 0) }
@@ -48,6 +55,7 @@ final class Evaluator: Workspace {
     for cache in caches { cache.entries.free() }
     caches.free()
     registers.free()
+    parts.free()
     recursiveOperators.free()
     solutions.storage.free()
   }
@@ -68,6 +76,7 @@ final class Evaluator: Workspace {
   func load(_ state: Span<UInt32>, primed: Bool = false) {
     let first = primed ? variableCount : 0
     for index in 0..<variableCount { registers[first &+ index].word = state[index] }
+    if !primed { registers.part(from: firstPart, count: parts.count).fill(.unset) }
   }
 
   /// Runs an evaluation, and turns its failure into a diagnostic.
@@ -111,7 +120,7 @@ final class Evaluator: Workspace {
   @inline(__always)
   func evaluate(_ node: Node) throws(Failed) -> Value {
     if node.operation == .literal { return node.value }
-    if node.operation == .register || node.operation == .once {
+    if node.operation == .register || node.operation == .once || node.operation == .part {
       let value = registers[node.index]
       if value != .unset { return value }
     }
@@ -150,13 +159,16 @@ final class Evaluator: Workspace {
     do {
       switch node.operation {
       case .apply: return try apply(try evaluate(node[0]), to: try evaluate(node[1]))
+      case .part:
+        let value: Value = content(of: node.index)
+        return value != .unset ? value : try evaluate(node[0])
       case .cached: return try lookUp(node, countsForks: false)
       case .conditional: return try evaluate(try test(node[0]) ? node[1] : node[2])
       case .add: return try makeInteger(try integer(node[0]) &+ integer(node[1]))
       case .subtract: return try makeInteger(try integer(node[0]) &- integer(node[1]))
       case .except: return try update(try evaluate(node[0]), node, step: 1)
       case .and, .or, .not, .implies, .equivalent, .equal, .member, .less, .lessOrEqual, .forAll,
-        .exists, .unchanged, .enabled, .action:
+        .exists, .unchanged, .enabled, .action, .select:
         return Value(try test(node))
       case .set, .tuple, .record, .map, .function: return try construct(node)
       case .union, .intersection, .difference, .filter, .choose, .cardinality, .range:
@@ -173,7 +185,7 @@ final class Evaluator: Workspace {
       case .cases: return try evaluate(try arm(of: node))
       case .call: return try call(node) { body throws(Failed) in try evaluate(body) }
       case .literal, .register, .once, .unsupported, .print, .assert, .toString, .always,
-        .eventually, .fairness, .fails, .getRegister, .setRegister:
+        .eventually, .fairness, .fails, .getRegister, .setRegister, .guards:
         return try computeOther(node)
       }
     } catch { throw locate(error, at: node) }
@@ -211,6 +223,14 @@ final class Evaluator: Workspace {
       if failure.code == .unsupported || failure.code == .tooLarge { throw Failed() }
       scratch.count = mark
       return .true
+    case .guards:
+      let mark: Int = scratch.count
+      var bits: Int = 0
+      for index in node.operands.indices {
+        if (try? test(node[index])) != false { bits |= 1 << index }
+        scratch.count = mark
+      }
+      return Value(small: bits)
     case .getRegister: return try userRegister(try evaluate(node[0]))
     case .setRegister:
       let key = try evaluate(node[0])
@@ -273,15 +293,15 @@ final class Evaluator: Workspace {
     do {
       switch node.operation {
       case .and:
-        for part in node.operands where !(try test(part)) { return false }
+        for part in node.operands where !(try testOperand(part)) { return false }
         return true
       case .or:
-        for part in node.operands where try test(part) { return true }
+        for part in node.operands where try testOperand(part) { return true }
         return false
       case .not: return !(try test(node[0]))
-      case .implies: return try test(node[0]) ? test(node[1]) : true
+      case .implies: return try testOperand(node[0]) ? test(node[1]) : true
       case .equivalent: return try test(node[0]) == test(node[1])
-      case .equal: return try areEqual(try evaluate(node[0]), try evaluate(node[1]))
+      case .equal: return try testEquality(node)
       case .member: return try contains(node[1], try evaluate(node[0]))
       case .less: return try integer(node[0]) < integer(node[1])
       case .lessOrEqual: return try integer(node[0]) <= integer(node[1])
@@ -290,12 +310,27 @@ final class Evaluator: Workspace {
       case .cached: return try boolean(try lookUp(node, countsForks: false))
       case .unchanged: return try isUnchanged(node)
       case .enabled: return try isEnabled(node)
+      case .select: return try test(node[1])
       case .action:
         search.action = node
         return try test(node[0])
       default: return try boolean(try evaluate(node))
       }
     } catch { throw locate(error, at: node) }
+  }
+
+  /// Like ``test(_:)``, but `=` and `#` take no call.
+  @inline(__always)
+  func testOperand(_ node: Node) throws(Failed) -> Bool {
+    let isNegated: Bool = node.operation == .not
+    let inner: Node = isNegated ? node[0] : node
+    if inner.operation != .equal { return try test(inner) != isNegated }
+    do { return try testEquality(inner) != isNegated } catch { throw locate(error, at: inner) }
+  }
+
+  @inline(__always)
+  private func testEquality(_ node: Node) throws(Failed) -> Bool {
+    try areEqual(try evaluate(node[0]), try evaluate(node[1]))
   }
 
   /// The first element of a binder's set for which its body has the given truth value.

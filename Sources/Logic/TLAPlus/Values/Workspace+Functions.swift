@@ -48,9 +48,19 @@ extension Workspace {
         ? key.small &- 1 : nil
     case .function:
       let items = heap.items(function)
-      return try position(of: key, in: heap.items(items[items.count &- 1]))
+      let domain: Value = items[items.count &- 1]
+      let slot: Int = Int(((domain.word &* 31 &+ key.word) &* 0x9E37_79B9) &>> 24)
+      let isKnown: Bool = positions[slot].domain == domain && positions[slot].key == key
+      return isKnown ? Int(positions[slot].position) : try find(key, in: domain, slot: slot)
     default: throw fail(expected: "a function", found: function)
     }
+  }
+
+  @inline(never)
+  private func find(_ key: Value, in domain: Value, slot: Int) throws(Failed) -> Int? {
+    guard let found = try position(of: key, in: heap.items(domain)) else { return nil }
+    positions[slot] = (domain, key, Int32(found))
+    return found
   }
 
   @inline(__always)

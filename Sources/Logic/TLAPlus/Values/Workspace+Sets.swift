@@ -61,6 +61,8 @@ extension Workspace {
     var small = try elements(ofSet: right)
     let larger = large.count < small.count ? right : left
     if large.count < small.count { swap(&large, &small) }
+    // Comparing words is faster than a binary search by content.
+    if small.count == 1 && large.count <= 64 && large.contains(small[0]) { return larger }
     let mark = scratch.count
     let size = large.count
     for element in small {

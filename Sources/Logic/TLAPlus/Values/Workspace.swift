@@ -27,6 +27,9 @@ class Workspace {
   final var incomparable = (Value.unset, Value.unset)
   /// The sets `1..n` for small `n`; `unset` until used.
   final let ranges = RawArray(repeating: Value.unset, count: 256)
+  /// The positions at which keys were recently found in domains.
+  final let positions: RawArray<(domain: Value, key: Value, position: Int32)> = RawArray(
+    repeating: (.unset, .unset, 0), count: 256)
 
   init(_ store: ValueStore, rankedLimit: UInt32, _ limits: EvaluationLimits) {
     self.store = store
@@ -39,6 +42,7 @@ class Workspace {
   deinit {
     scratch.storage.free()
     ranges.free()
+    positions.free()
   }
 }
 
@@ -244,6 +248,8 @@ extension Workspace {
   func areEqual(_ left: Value, _ right: Value) throws(Failed) -> Bool {
     if left == right { return true }
     if left.isSmall && right.isSmall { return false }
+    let kind: Value.Kind = heap.kind(left)
+    if kind == heap.kind(right) && kind.rawValue <= Value.Kind.model.rawValue { return false }
     _ = compare(left, right)
     try checkComparable()
     return false
