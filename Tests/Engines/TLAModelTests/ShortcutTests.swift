@@ -138,6 +138,12 @@ private struct ModuleGenerator {
     #expect([nil, .invariant, .evaluation].allSatisfy(kinds.contains))
   }
 
+  @Test func aVariableWithoutAnInitialValueIsReportedAtTheLastAssignment() throws {
+    let result: SpecCheck = try check(
+      "VARIABLES x, y\nInit == TRUE /\\ x = 0 /\\ TRUE\nNext == UNCHANGED <<x, y>>")
+    #expect(result.kind == .evaluation && result.diagnostics.first?.column == 17)
+  }
+
   @Test func aFormulaThatIsTooLargeToUnrollIsStillChecked() throws {
     let parts: String = (1...300).map { "x[1] + a + b # \(100 + $0)" }.joined(separator: " /\\ ")
     let result: SpecCheck = try check(

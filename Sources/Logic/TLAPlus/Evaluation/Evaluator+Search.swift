@@ -227,6 +227,8 @@ extension Evaluator {
       search.weight = weight
       undoAssignments(at: mark, until: unassigned)
     }
+    // The place of an error in the solution itself, such as a variable without a value.
+    var latest: Node?
     for index in start..<node.operands.count {
       let part = node[index]
       if part.level < search.level || search.unassigned == 0 {
@@ -234,6 +236,7 @@ extension Evaluator {
         return false
       }
       let inner: Node = part.uncached
+      latest = inner
       do throws(Failed) {
         if inner.operation == .unchanged {
           if try assignUnchanged(inner) { continue }
@@ -248,7 +251,7 @@ extension Evaluator {
       return try Continuation(kind: .conjuncts, node: node, position: index &+ 1, rest: rest)
         .withLink { link throws(Failed) in try satisfy(part, link) }
     }
-    return try proceed(rest)
+    do { return try proceed(rest) } catch { throw latest.map { locate(error, at: $0) } ?? error }
   }
 
   @inline(never)
