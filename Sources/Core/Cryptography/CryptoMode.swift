@@ -5,7 +5,8 @@
 public enum CryptoMode: String, CaseIterable, Sendable {
   /// A keyed fingerprint replaces the signature. Takes tens of nanoseconds.
   case ideal
-  /// Ed25519, where each distinct (message, signature, key) is verified once.
+  /// Ed25519. A signature that the run has itself made for the same key and message is valid. Any
+  /// other (message, signature, key) is verified once.
   case memo
   /// Ed25519 without caching.
   case full

@@ -202,7 +202,8 @@ public final class CryptoProvider {
   /// Verifies an Ed25519 signature of the bytes in `scratch`.
   @usableFromInline
   func verifyEd25519(_ signature: Signature, by key: PublicKey) -> Bool {
-    var fingerprint = cacheKeyHasher(for: key)
+    let ofMessage = cacheKeyHasher(for: key)
+    var fingerprint = ofMessage
     fingerprint.absorb(signature.head)
     fingerprint.absorb(signature.tail)
     let words = fingerprint.words
@@ -211,9 +212,11 @@ public final class CryptoProvider {
       counts.hits += 1
       return known
     }
-    // Safe: the pointer does not outlive the call.
-    let isValid = unsafe scratch.withUnsafeBytes {
-      unsafe Ed25519.verify(signature, of: $0, by: key)
+    // libsodium has made this very signature, for this key and these bytes. Only `memo` keeps them.
+    var isValid = signatureCache[ofMessage.words] == signature
+    if !isValid {
+      // Safe: the pointer does not outlive the call.
+      isValid = unsafe scratch.withUnsafeBytes { unsafe Ed25519.verify(signature, of: $0, by: key) }
     }
     counts.verifies += 1
     if known == nil {

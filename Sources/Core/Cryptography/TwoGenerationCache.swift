@@ -22,6 +22,12 @@ struct TwoGenerationCache<Value: Sendable> {
   /// The number of entries. An entry in both generations counts twice.
   var count: Int { young.count + old.count }
 
+  /// The cached value. Reading it does not keep it for longer.
+  subscript(key: (high: UInt64, low: UInt64)) -> Value? {
+    let fingerprint = Fingerprint128(high: key.high, low: key.low)
+    return young[fingerprint] ?? old[fingerprint]
+  }
+
   /// Returns the cached value, and promotes it to the young generation.
   mutating func lookUpAndPromote(_ key: (high: UInt64, low: UInt64)) -> Value? {
     let fingerprint = Fingerprint128(high: key.high, low: key.low)

@@ -55,7 +55,8 @@ extension Option {
     "Override a field of the scenario, such as 'links.default.loss=0.5 %'")
   package static let crypto = valueOption(
     "crypto", "MODE", .word(["ideal", "memo", "full"]), [.hunt, .run, .capacity, .replay, .shrink],
-    "Use ideal signatures, or real ones that are verified once (memo) or every time (full)")
+    "Use ideal signatures, real ones with a cache (memo), or real ones that are always verified (full)"
+  )
   package static let spec = flag(
     "spec", [.hunt, .run, .replay, .shrink, .check],
     "Check that the system's TLA+ modules allow every step of the nodes")
