@@ -1,6 +1,7 @@
 /// A map stored as a sorted array. Use it instead of `Dictionary` for deterministic iteration.
 ///
-/// Lookup is O(log n) and insertion is O(n), which suits up to a few thousand entries.
+/// Lookup is O(log n) and insertion is O(n), which suits up to a few thousand entries. For more,
+/// use a ``PagedMap``.
 @frozen
 public struct OrderedMap<Key: Comparable, Value> {
   /// A key-value pair.

@@ -77,9 +77,8 @@ extension OrderedMap: ComparableMap where Value: Equatable {
   }
 }
 
-private func haveSameBytes<Value>(_ first: Value, _ second: Value) -> Bool {
-  // The pointers do not outlive the call.
-  unsafe withUnsafeBytes(of: first) { own in
-    unsafe withUnsafeBytes(of: second) { unsafe own.hasSameBytes(in: 0..<own.count, as: $0) }
+extension PagedMap: ComparableMap where Value: Equatable {
+  func withoutEntries(equalIn other: Any) -> (own: Any, other: Any)? {
+    (other as? Self).flatMap { ordered.withoutEntries(equalIn: $0.ordered) }
   }
 }

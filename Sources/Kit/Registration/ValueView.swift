@@ -12,6 +12,10 @@ extension OrderedMap: CustomValueView {
   }
 }
 
+extension PagedMap: CustomValueView {
+  package var valueView: ValueView { ordered.valueView }
+}
+
 private protocol UntypedOptional {
   var content: Any? { get }
 }

@@ -18,9 +18,9 @@ struct Replica: Node {
   /// The certificate of the highest view: the paper's `qc_high`.
   var highest = Certificate(.genesis)
 
-  var blocks = OrderedMap<Digest, Block>()
+  var blocks = PagedMap<Digest, Block>()
   /// The heights of the committed blocks.
-  var heights = OrderedMap<Digest, UInt64>()
+  var heights = PagedMap<Digest, UInt64>()
   /// The missing blocks that this replica has asked for in this view.
   var fetching: [Digest] = []
   /// The proposal of each leader that still waits for its parent, its view or its requests.
@@ -159,7 +159,7 @@ struct Replica: Node {
       ancestor = block.parent
     }
     for (digest, block) in chain.reversed() {
-      let height = heights[block.parent.block, default: 0] + 1
+      let height = (heights[block.parent.block] ?? 0) + 1
       heights[digest] = height
       context.observe(.committed(height: height, block: digest))
       pacemaker.lastProgress = max(pacemaker.lastProgress, block.view)
