@@ -53,6 +53,7 @@ public struct Blueprint<N: Node>: Sendable {
   /// Each run starts with a copy of it.
   package var narrator: (any FailureNarrator<N.S.Fact>)?
   private let nodes: Nodes
+  let searchDriver: SearchDriver<N>
 
   /// Describes how a scenario becomes a cluster whose nodes can be Byzantine.
   ///
@@ -71,9 +72,9 @@ public struct Blueprint<N: Node>: Sendable {
     views: (@Sendable (Cluster<N>) -> ViewStructure<N>)? = nil,
     cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) where N: Forging {
-    // The driver is made in the system's own module, so the compiler specialises it.
+    // The drivers are made in the system's own module, so the compiler specialises them.
     let nodes = Nodes(behaviours, views: views, driver: NodeDriver())
-    self.init(properties, formulas ?? properties, requestTimer, nodes, cluster)
+    self.init(properties, formulas ?? properties, requestTimer, nodes, SearchDriver(), cluster)
   }
 
   /// Describes a cluster without Byzantine behaviours.
@@ -82,19 +83,21 @@ public struct Blueprint<N: Node>: Sendable {
     properties: [Property<N.S.Fact>], requestTimer: N.S.Timer? = nil,
     cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) {
-    self.init(properties, properties, requestTimer, Nodes(driver: NodeDriver()), cluster)
+    let nodes = Nodes(driver: NodeDriver())
+    self.init(properties, properties, requestTimer, nodes, SearchDriver(), cluster)
   }
 
   @usableFromInline
   init(
     _ properties: [Property<N.S.Fact>], _ formulas: [Property<N.S.Fact>],
-    _ requestTimer: N.S.Timer?, _ nodes: Nodes,
+    _ requestTimer: N.S.Timer?, _ nodes: Nodes, _ searchDriver: SearchDriver<N>,
     _ cluster: @escaping @Sendable (Scenario, CryptoProvider) -> Cluster<N>
   ) {
     self.properties = properties
     self.formulas = formulas
     self.requestTimer = requestTimer
     self.nodes = nodes
+    self.searchDriver = searchDriver
     self.cluster = cluster
   }
 

@@ -75,6 +75,7 @@ struct SearchSetup<N: Node> {
     var setting = ClusterSetting(cluster, cryptographer, check.bounds) {
       NodeStatePrinter.singleLineText(of: unwrap($0))
     }
+    setting.driver = blueprint.searchDriver as? SearchDriver<Wrapped>
     setting.differences = { StateDifference.changedFields(unwrap($0), unwrap($1)) }
     setting.describe = { NodeStatePrinter.parts(of: ($0 as? Wrapped).map(unwrap) ?? $0) }
     if blueprint.projection?.keepsNames == false { setting.tracedProjection = blueprint.projection }

@@ -26,7 +26,8 @@ final class TypedCode {
     goals = nodes.goals
     monitors = nodes.monitors
     stepMonitor = nodes.stepMonitor
-    runStep = { nodes.run($0, at: $1, tick: $2) }
+    let driver = nodes.values.setting.driver ?? SearchDriver()
+    runStep = { driver.runStep(nodes, $0, $1, $2) }
     observeFacts = {
       nodes.stepMonitor?.state(after: $0, in: $1) ?? nodes.monitors.stateAfterFactBatch($0, in: $1)
     }

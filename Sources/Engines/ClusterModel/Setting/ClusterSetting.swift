@@ -38,6 +38,8 @@ package struct ClusterSetting<N: Node> {
   /// The cryptographer that created the nodes' keys. The search needs exclusive use of it.
   package var cryptographer: CryptoProvider
   package var bounds: ClusterBounds
+  /// Nil if the search is made where the node type is known, or need not be fast.
+  package var driver: SearchDriver<N>?
   /// The Byzantine nodes. Properties ignore their facts, and fairness does not apply to them.
   package var byzantineNodes = NodeSet()
   /// The clients whose answers ``SearchRecord/hasAnswer`` reports.
