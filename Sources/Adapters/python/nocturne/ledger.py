@@ -238,8 +238,10 @@ def _memory(application: Application) -> dict[str, str]:
     }
 
 
-def _perform(application: Application, given: Mapping[str, Any], state: State) -> dict[str, Any]:
-    sys.setprofile(_call.watch)
+def _perform(
+    application: Application, given: Mapping[str, Any], state: State, is_watched: bool
+) -> dict[str, Any]:
+    sys.setprofile(_call.watch if is_watched else None)
     try:
         if given["in"] == "views":
             return {"views": dict(application.views(state))}
@@ -272,18 +274,20 @@ def _describe(error: BaseException | None) -> str:
     return "\n".join(lines)
 
 
-def _reply(application: Application, given: Mapping[str, Any], state: State) -> str:
+def _reply(
+    application: Application, given: Mapping[str, Any], state: State, memory: dict[str, str] | None
+) -> str:
+    """`memory` is that of the start, which no call may change; None if the call is not watched."""
     global _call
-    _call, before = _Call(given.get("mutant")), _memory(application)
+    _call = _Call(given.get("mutant"))
     try:
-        reply = _encode(_perform(application, given, state))
+        reply = _encode(_perform(application, given, state, memory is not None))
         reply.encode()
     except Exception as error:  # noqa: BLE001
         reply = _encode({"panic": panic_of(error, _describe(error))})
-    for name, text in _memory(application).items():
-        if before.get(name) != text:
-            _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
-            break
+    if memory is not None and (now := _memory(application)) != memory:
+        name = next(each for each in [*now, *memory] if now.get(each) != memory.get(each))
+        _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
     return _encode({"nondeterministic": _call.impurity}) if _call.impurity else reply
 
 
@@ -308,11 +312,14 @@ def serve(application: type[Application], name: str) -> None:
         "properties": [each._asdict() for each in instance.properties],
         "mutants": [each._asdict() for each in instance.mutants],
     }
+    # Another process has already watched each call that this one repeats.
+    repeats = os.environ.pop("NOCTURNE_REPEATS", None)
     _wrap_calendars()
     set_variables(USER_VARIABLES)
+    memory = None if repeats else _memory(instance)
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():
-            write(_reply(instance, json.loads(line), State(read_state)))
+            write(_reply(instance, json.loads(line), State(read_state), memory))
     except BrokenPipeError:
         pass  # Nocturne has ended, and says why.

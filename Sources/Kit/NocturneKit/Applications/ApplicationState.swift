@@ -46,6 +46,7 @@ public struct ApplicationState {
     -> ApplicationEffect
   {
     let first = fold(event, application)
+    if application is any SelfRepeatingApplication.Type { return first }
     if first == fold(event, application) { return first }
     return ApplicationEffect(
       panic: Panic("it is not deterministic: the same event and state gave two results"), on: event)

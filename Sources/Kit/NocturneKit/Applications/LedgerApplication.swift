@@ -32,6 +32,9 @@ extension LedgerApplication {
   public static func views(of state: ApplicationState) -> [Named<JSON>] { [] }
 }
 
+/// An application that repeats each new call by itself, and answers a known one from a cache.
+package protocol SelfRepeatingApplication: LedgerApplication {}
+
 /// An event in the order that the replicas have agreed on.
 @Canonical
 public struct ApplicationEvent: Canonical {
@@ -85,7 +88,7 @@ public struct ApplicationProperty: Sendable {
     let errors = (alone.diagnostics + file.diagnostics).filter { $0.severity == .error }
     guard errors.isEmpty, file.names == [name] else {
       throw ApplicationError(
-        "in the property \(name), \(errors.first?.message ?? "this is no formula")",
+        "in the property \(name), \(errors.first?.message ?? "this is not a formula")",
         hint: errors.first?.hint)
     }
     return file.property(name)

@@ -17,7 +17,7 @@ package final class ApplicationProgram: NodeHost {
     var verifier: Child?
     var calls = 0
     /// The child's reply to each sequence of inputs, by the hash of that sequence.
-    var replies: [Digest: ApplicationReply] = [:]
+    var replies = LookupTable<Fingerprint128, ApplicationReply>()
     var replyBytes = 0
     var failure: ChildFailure?
   }
@@ -76,9 +76,9 @@ package final class ApplicationProgram: NodeHost {
   /// Returns the child's result. After the child has failed once, every call fails.
   func call(_ input: JSON, _ rows: ApplicationState) throws(ApplicationError) -> ApplicationReply {
     var line = Array(input.bytes)
-    var key = Digest.zero
+    var key = Fingerprint128(high: 0, low: 0)
     while true {
-      key = Hashing.blake2b(key.bytes + line)
+      key = Self.key(of: line, after: key)
       guard let reply = state.withLock({ [key] in $0.replies[key] }) else { break }
       guard let answer = reply.answer(from: rows) else { return reply }
       line = answer
@@ -102,6 +102,10 @@ package final class ApplicationProgram: NodeHost {
     }
   }
 
+  private static func key(of line: [UInt8], after earlier: Fingerprint128) -> Fingerprint128 {
+    Fingerprint.hash128([earlier.high, earlier.low].canonicalBytes + line)
+  }
+
   private func converse(_ input: [UInt8], _ rows: ApplicationState, _ state: inout State)
     throws(ChildFailure) -> ApplicationReply
   {
@@ -113,11 +117,11 @@ package final class ApplicationProgram: NodeHost {
     state.child = child
     state.verifier = verifier
     if state.replyBytes > Self.maxReplyBytes {
-      state.replies = [:]
+      state.replies = LookupTable()
       state.replyBytes = 0
     }
     var line = input
-    var key = Digest.zero
+    var key = Fingerprint128(high: 0, low: 0)
     var tape: [(input: [UInt8], reply: [UInt8])] = []
     while true {
       let first = try child.exchange(line) { false }
@@ -131,8 +135,8 @@ package final class ApplicationProgram: NodeHost {
           details: [cause, "input: " + excerpt(input)])
       }
       tape.append((line, first))
-      key = Hashing.blake2b(key.bytes + line)
-      state.replies[key] = reply
+      key = Self.key(of: line, after: key)
+      state.replies.insert(key, reply)
       state.replyBytes += first.count + 200
       guard let answer = reply.answer(from: rows) else {
         // The second time, a child that remembers the event gives another result.
@@ -158,7 +162,10 @@ package final class ApplicationProgram: NodeHost {
 
   /// Real replicas do not share the order in which Python iterates over a set.
   private func start(hashSeed: Int) throws(ChildFailure) -> Child {
-    try Child(command.setting("PYTHONHASHSEED=\(hashSeed)"))
+    // The first child has watched the call, so a verifier needs only to repeat it.
+    try Child(
+      command.setting("PYTHONHASHSEED=\(hashSeed)"),
+      environment: hashSeed == 0 ? [:] : ["NOCTURNE_REPEATS": "1"])
   }
 
   // MARK: Runs and searches

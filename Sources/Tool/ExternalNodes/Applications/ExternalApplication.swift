@@ -1,7 +1,7 @@
 import NocturneKit
 
 /// The ledger's application in the child of `--node`.
-enum ExternalApplication: LedgerApplication {
+enum ExternalApplication: SelfRepeatingApplication {
   static var name: String { ApplicationProgram.current.hello.name }
   static var facts: [Proposition] { ApplicationProgram.current.hello.facts }
   static var mutants: [SystemSchema.Mutant] { ApplicationProgram.current.hello.declared.mutants }
@@ -27,7 +27,7 @@ enum ExternalApplication: LedgerApplication {
     case .accept(let rows, let facts):
       for row in rows { state[row.key] = row.value }
       for fact in facts { state.emit(fact.name, fact.value) }
-    default: throw ApplicationError("this is no reply to \"fold\"")
+    default: throw ApplicationError("this is not a reply to \"fold\"")
     }
   }
 
@@ -35,7 +35,7 @@ enum ExternalApplication: LedgerApplication {
     switch try ApplicationProgram.current.call(JSON(object: [("in", JSON("views"))]), state) {
     case .views(let views): return views
     case .panic(let panic): throw ApplicationError(panic)
-    default: throw ApplicationError("this is no reply to \"views\"")
+    default: throw ApplicationError("this is not a reply to \"views\"")
     }
   }
 }
