@@ -38,19 +38,21 @@ package enum AtomicFile {
     existing: OverwritePolicy = .replace
   ) throws(FileError) {
     try withTemporaryFile(for: folder, isFolder: true, existing) { unfinished throws(FileError) in
+      var parents = Set<String>()
       for file in files {
         // A node chooses the names of its files. The system would end a path at a null byte.
         let names = Array(file.path.utf8).split(separator: UInt8(ascii: "/"))
         if names.contains(where: { $0.elementsEqual("..".utf8) || $0.contains(0) }) {
-          throw FileError("write", folder, reason: "'\(file.path)' is no path inside it")
+          throw FileError("write", folder, reason: "'\(file.path)' is not a path inside it")
         }
         let path = Path.join(unfinished.path, file.path)
         let isFolder = path.hasSuffix("/")
         try FileSystem.makeFolders(isFolder ? String(path.dropLast()) : Path.parent(of: path))
         if isFolder { continue }
         try createAndSyncFile(path, holding: file.bytes, named: Path.join(folder, file.path))
-        try FileSystem.synchronise(folder: Path.parent(of: path))
+        parents.insert(Path.parent(of: path))
       }
+      for parent in parents.sorted() { try FileSystem.synchronise(folder: parent) }
       try replaceFolder(unfinished.path, folder)
     }
   }

@@ -1,4 +1,5 @@
 import NocturneCPlatform
+import Synchronization
 
 /// A temporary file or folder that is renamed when it is complete.
 ///
@@ -14,6 +15,8 @@ struct TemporaryFile {
   /// The suffix of an old folder while it is being replaced.
   static let former = "-former"
   private static let marker = ".nocturne.writing-"
+  /// The large folders that this process has cleaned. To list one for each write is quadratic.
+  private static let cleanedFolders = Mutex<Set<String>>([])
 
   init(for target: String, isFolder: Bool) throws(FileError) {
     self.target = target
@@ -47,7 +50,10 @@ struct TemporaryFile {
 
   /// Removes the temporary files that killed processes of this machine left in `folder`.
   private static func removeAbandoned(in folder: String) throws(FileError) {
-    for name in try FileSystem.entryNames(in: folder) where isTemporaryName(name) {
+    if cleanedFolders.withLock({ $0.contains(folder) }) { return }
+    let names = try FileSystem.entryNames(in: folder)
+    if names.count > 100 { _ = cleanedFolders.withLock { $0.insert(folder) } }
+    for name in names where isTemporaryName(name) {
       let state = ProcessIdentity(name.dropFirst(marker.count))?.state
       guard state == .ended || state == .inOtherContainer else { continue }
       let path = Path.join(folder, name)

@@ -40,7 +40,7 @@ struct RunCommand {
   private var exit = ExitCode.met
   /// The path of each scenario, by name.
   private var files: [String: String] = [:]
-  /// By the folder that an operand names.
+  /// By the folder that an operand names, or that holds its file.
   private var knownBugs: [String: [KnownBug]] = [:]
   /// The number of scenarios that the operands name.
   private var plannedCount = 0
@@ -101,16 +101,27 @@ struct RunCommand {
         return try enqueueScenario(input)
       }
       let jobs = max(arguments.intValue(.jobs) ?? processorCount, 1)
-      if let folder, knownBugs[folder] == nil {
-        knownBugs[folder] = BugFolder(around: input, in: folder).knownBugs(
-          jobs: jobs, auditor: auditor)
-      }
       let (chosen, retest) = input.retested(
-        among: folder.flatMap { knownBugs[$0] }, jobs: jobs, auditor: auditor)
+        among: sharedKnownBugs(of: input, in: folder, jobs: jobs), jobs: jobs, auditor: auditor)
       try enqueueScenario(chosen, retest: retest)
     } catch {
       printAndRecordFailure(error)
     }
+  }
+
+  /// Runs the known bugs of each folder only once. Returns nil if no other file shares them.
+  private mutating func sharedKnownBugs(of input: LoadedScenario, in folder: String?, jobs: Int)
+    -> [KnownBug]?
+  {
+    guard folder != nil || input.bug != nil && BugFolder.isSeenByNeighbours(input.path) else {
+      return nil
+    }
+    // A named folder includes the folders inside it, so the two kinds of key must differ.
+    let key = folder.map { "in " + $0 } ?? "beside " + Path.parent(of: input.path)
+    if knownBugs[key] == nil {
+      knownBugs[key] = BugFolder(around: input, in: folder).knownBugs(jobs: jobs, auditor: auditor)
+    }
+    return knownBugs[key]
   }
 
   /// Writes a scenario's plan and queues its run. `merge` passes the shards' results as `sums`.

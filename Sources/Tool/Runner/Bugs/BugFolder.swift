@@ -76,14 +76,13 @@ package struct BugFolder: Sendable {
       if let folder {
         try? Self.paths(in: folder, input.systems)
       } else {
-        try? FileSystem.entryNames(in: own).filter { $0.contains(/^[^.].*\.ya?ml$/) }
-          .map { Path.join(own, $0) }
+        try? FileSystem.entryNames(in: own).map { Path.join(own, $0) }
       }
     let others = (paths ?? []).compactMap { file -> (LoadedScenario, SavedBug)? in
       var selection = ScenarioSelection(file)
       selection.settings = input.settings
       // Loading costs much more than reading.
-      guard FileSystem.kind(of: file, followsLink: false) == .file,
+      guard folder != nil || Self.isSeenByNeighbours(file),
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
         String(decoding: text, as: UTF8.self).contains(/known.?: *(?!false)\w/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
@@ -92,6 +91,12 @@ package struct BugFolder: Sendable {
       return other.currentBug.map { (other, $0) }
     }
     files = (input.currentBug.map { [(input, $0)] } ?? []) + others
+  }
+
+  /// Whether the saved failures beside this file find it. All such files have the same known bugs.
+  package static func isSeenByNeighbours(_ file: String) -> Bool {
+    file.contains(/(?:^|\/)[^.\/][^\/]*\.ya?ml$/)
+      && FileSystem.kind(of: file, followsLink: false) == .file
   }
 
   /// Changes whenever the content of a file does.
@@ -139,7 +144,7 @@ extension LoadedScenario {
   package func requireBug() throws(RunFailure) -> SavedBug {
     if let bug { return bug }
     throw refusal(
-      "this is no saved failure, which has one seed, one case and a section 'bug:'",
+      "this is not a saved failure, which has one seed, one case and a section 'bug:'",
       hint:
         "a folder holds copies of a hunt's '*\(BugFolder.originalSuffix)'; name other scenarios one by one"
     )
