@@ -60,15 +60,6 @@ func measureMedians(
       if Interrupt.isRequested { break }
       ours[index].append(benchmark.run())
       switch benchmark.baseline {
-      case .limit(let limit): theirs[index].append(limit)
-      case .program(let peer):
-        if let peers, let figure = peer.measurePicosecondsPerItem(in: peers) {
-          theirs[index].append(figure)
-        } else if peers != nil {
-          console.writeErrorLine("error: \(benchmark.name): the peer '\(peer.program)' failed")
-          hasFailedPeer = true
-        }
-      case .kernel(_, let run): theirs[index].append(run())
       case .spin(let peer):
         func warn(_ text: String) { console.writeErrorLine("\(benchmark.name): \(text)") }
         if let figure = peer.measurePicosecondsPerItem(warn) { theirs[index].append(figure) }

@@ -10,9 +10,7 @@ struct BenchmarkResult: Sendable {
   let peer: UInt64?
 
   /// The ratio in thousandths; nil if the baseline did not run. Above 1,000, Nocturne is better.
-  var ratioMilli: UInt64? {
-    peer.map { benchmark.measure == .perSecond ? ours * 1_000 / $0 : $0 * 1_000 / max(ours, 1) }
-  }
+  var ratioMilli: UInt64? { peer.map { $0 * 1_000 / max(ours, 1) } }
 
   /// Whether the ratio reaches its minimum; nil if either is missing.
   var isMet: Bool? {
@@ -31,16 +29,13 @@ struct BenchmarkResult: Sendable {
   private var unit: String {
     switch benchmark.measure {
     case .nanoseconds: "ps a \(benchmark.unit)"
-    case .perSecond: "\(benchmark.unit)s a CPU second"
     case .bytes: "bytes a \(benchmark.unit)"
     }
   }
 
   private var peerName: String {
     switch benchmark.baseline {
-    case .limit, nil: "limit"
-    case .program(let peer): peer.name
-    case .kernel(let name, _): name
+    case nil: "none"
     case .spin: "SPIN"
     case .tlc: "TLC"
     }
@@ -74,7 +69,6 @@ struct BenchmarkResult: Sendable {
     case .nanoseconds:
       // Converts picoseconds to nanoseconds with one decimal.
       "\((value + 50) / 1_000).\((value + 50) % 1_000 / 100) ns"
-    case .perSecond: "\(commas: value)/s"
     case .bytes: "\(value / 1_000_000) MB"
     }
   }

@@ -82,9 +82,8 @@ struct CheckOmissionTests {
 
   @Test("A benchmark reports a peer that fails", arguments: [nil, "/usr/bin"])
   func failedPeer(folder: String?) {
-    let peer = ProgramBaseline(program: "false", arguments: [], name: "peer")
     let row = Benchmark(
-      name: "row", unit: "item", measure: .nanoseconds, gateMilli: nil, baseline: .program(peer)
+      name: "row", unit: "item", measure: .nanoseconds, gateMilli: nil, baseline: .tlc { _ in 1 }
     ) { 1 }
     let measured = measureMedians([row], rounds: 1, peers: folder, CapturedConsole())
     #expect(measured.hasFailedPeer == (folder != nil))
