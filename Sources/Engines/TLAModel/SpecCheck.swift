@@ -236,6 +236,11 @@ package struct SpecCheck: Sendable {
     if record.search == "random" { markSkippedByWalks(in: specification) }
     // An error in an evaluation is a failure too, so even a model without properties can end open.
     if record.properties.isEmpty { add("Evaluation", evidence.verdict) }
+    guard evidence.verdict == .holds, !specification.constraintNames.isEmpty else { return }
+    let constraints = specification.constraintNames.joined(separator: " and ")
+    for index in record.properties.indices {
+      record.properties[index].addPremise("every run stays within the constraint \(constraints)")
+    }
   }
 
   /// A finite walk cannot violate liveness, nor show that something never happens.

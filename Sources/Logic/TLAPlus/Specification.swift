@@ -28,6 +28,7 @@ package struct Specification: @unchecked Sendable {
   package private(set) var possibilities: [(name: String, formula: SpecPredicate)] = []
   package private(set) var constraints: [SpecPredicate] = []
   package private(set) var actionConstraints: [SpecPredicate] = []
+  package private(set) var constraintNames: [String] = []
   package private(set) var fairness: [FairnessCondition] = []
   /// The specification's temporal conjuncts other than `[][Next]_v`, `WF` and `SF`.
   package private(set) var temporalAssumptions: [TemporalFormula] = []
@@ -99,6 +100,7 @@ package struct Specification: @unchecked Sendable {
     try addAssumptions(compiler)
     constraints = try formulas(configuration.constraints, upTo: .state)
     actionConstraints = try formulas(configuration.actionConstraints, upTo: .action)
+    constraintNames = (configuration.constraints + configuration.actionConstraints).map(\.text)
     view = try node(configuration.view, upTo: .state)
     alias = try node(configuration.alias, upTo: .action)
     for name in configuration.invariants {

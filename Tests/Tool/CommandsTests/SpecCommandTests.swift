@@ -93,6 +93,13 @@ struct SpecCommandTests {
     #expect(nocturne(["spec", "check", root, "--library", root]).exit == .badInput)
   }
 
+  @Test("A proof names the constraint that has cut its runs")
+  func constraint() throws {
+    let text = try check("INIT Init NEXT Endless INVARIANT Small CONSTRAINT Tiny").output
+    #expect(text.contains("every run stays within the constraint Tiny"), "\(text)")
+    #expect(try !check("SPECIFICATION Spec INVARIANT Small").output.contains("constraint"))
+  }
+
   @Test("--simulate proves nothing, and --no-deadlock allows a last state")
   func options() throws {
     let walks = { try check("SPECIFICATION Spec INVARIANT Tiny", "--simulate", "--depth", $0).exit }
