@@ -135,12 +135,13 @@ def proofs(rows: list[Row]) -> str:
     def line(question: str, own: list[Row]) -> list[object]:
         proved = sum(row["result"] == "proved" for row in own)
         states, seconds = (sum(int(row[each]) for row in own) for each in ("states", "CPU s"))
-        return [question, f"{proved} of {len(own)}", f"{states:,}", seconds or "<1"]
+        answer = own[0]["answer"].partition(". ")[0].rstrip(".") + "."
+        return [question, answer, f"{proved} of {len(own)}", f"{states:,}", seconds or "<1"]
 
     lines = (line(*each) for each in grouped(rows, "question").items())
     caught = sum(row["planted bugs"].count(" violates ") for row in rows)
     text = f"With bugs planted in these cases, {caught} searches found a counterexample."
-    return f"{table(['question', 'cases proved', 'states', 'CPU s'], lines)}\n{text}\n"
+    return f"{table(['question', 'answer', 'cases proved', 'states', 'CPU s'], lines)}\n{text}\n"
 
 
 def claims(rows: list[Row]) -> str:

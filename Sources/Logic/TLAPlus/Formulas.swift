@@ -114,7 +114,7 @@ extension Evaluator {
     let node = formula.node.uncached
     if node.level <= .state { return .state(formula) }
     if node.level == .action, !isInside {
-      let message = "an action is no temporal formula: it would speak only of the first step"
+      let message = "an action is not a temporal formula: it would speak only of the first step"
       throw locate(fail(message, .level, hint: "write [][A]_v, or <><<A>>_v"), at: node)
     }
     func translateParts() throws(Failed) -> [TemporalFormula] {

@@ -158,9 +158,9 @@ class ProgramTests(test_verdicts.NodeTest):
         for mode in ("waits", "greets"):
             words = ("run", "n.yaml", TWIN, f"--set=roles.node.environment.MODE={mode}")
             text = self.unchecked("the twin of replica 0 never took part", *words)
-            self.assertIn("twin 0 of 1 had an effect", text)
+            self.assertIn("twin had an effect 0 of 1 times", text)
             text = self.text(0, *words, "--set=roles.app.environment.JOINS=8")
-            self.assertIn("twin 1 of 1 had an effect", text)
+            self.assertIn("twin had an effect 1 of 1 times", text)
 
     def test_a_hunt_whose_twins_miss_their_set_up_is_inconclusive(self):
         self.unchecked("no twin ever took part", "hunt", "n.yaml", "--strategy=twins", "--runs=6")

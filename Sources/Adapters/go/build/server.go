@@ -64,7 +64,7 @@ func serverFiles(arguments []string) (map[string]string, error) {
 	} else if found.Error != nil {
 		return nil, errors.New(found.Error.Err)
 	} else if found.Name != "main" {
-		return nil, errors.New(name + " is no main package")
+		return nil, errors.New(name + " is not a main package")
 	}
 	for _, each := range found.Deps {
 		if each == "nocturne" {

@@ -54,7 +54,7 @@ class _SavedFailure(pytest.File):
     def collect(self) -> Iterator[pytest.Item]:
         def test(tmp_path: Path) -> None:
             if not re.search(rb"^bug:", self.path.read_bytes(), re.MULTILINE):
-                pytest.fail("this is no saved failure: it has no section 'bug:'", pytrace=False)
+                pytest.fail("this is not a saved failure: it has no section 'bug:'", pytrace=False)
             try:
                 output = Simulator(self.node, out=tmp_path).run(self.path)
             except AssertionError as error:

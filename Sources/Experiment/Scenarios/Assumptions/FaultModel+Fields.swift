@@ -18,7 +18,7 @@ extension FaultModel {
       Field("fifo", \.isFIFO, .boolean, .described(declared))
         .about("Whether every link keeps the order of its messages.")
       Field("timing", \.timing, .enumKeyword("timing model"), .described(declared))
-        .about("Whether the scenario's delays hold never, in the end, or always.")
+        .about("When the scenario's delays are upper bounds: never, eventually, or always.")
       Field("clockError", \.clockError, durationOrAny, .described(declared))
         .about("The largest difference between a wall clock and the true time.")
       Field("resilience", \.resilience, resilience, ifNil: declared)
@@ -54,7 +54,7 @@ extension FaultModel {
     parse: { (text, _) throws(ScalarParseError) in
       guard let resilience = Resilience(parsing: text) else {
         throw ScalarParseError(
-          .badValue, "'\(text.prefix(60))' is no resilience",
+          .badValue, "'\(text.prefix(60))' is not a resilience",
           hint: "write the fewest replicas for f faults, such as '5f + 1'")
       }
       return resilience
@@ -100,7 +100,7 @@ extension FaultModel.Role {
       if text == "all" { return .all }
       guard let count = Decimal.wholeNumber(text[...]), count <= UInt16.max else {
         throw ScalarParseError(
-          .badValue, "'\(text.prefix(60))' is no number of nodes",
+          .badValue, "'\(text.prefix(60))' is not a number of nodes",
           hint: "write a number, 'f' or 'all'")
       }
       return .count(Int(count))
@@ -125,7 +125,7 @@ extension SystemSchema {
     guard let model, !context.hasErrors else {
       let error = context.diagnostics.first
       throw InvalidScenario(
-        (error?.message ?? "this is no fault model") + (error?.hint.map { "; " + $0 } ?? ""))
+        (error?.message ?? "this is not a fault model") + (error?.hint.map { "; " + $0 } ?? ""))
     }
     faultModel = model
   }

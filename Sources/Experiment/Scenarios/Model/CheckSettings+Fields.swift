@@ -135,7 +135,7 @@ private struct ClockSteps: Equatable {
   static let type = FieldType.mapping("a clock", Self()) {
     Field("step", \.step, .duration, .required)
       .about("The time between two readings. A timer's delay is rounded up to a multiple of it.")
-    Field("until", \.until, .duration, .required).about("The end of time.")
+    Field("until", \.until, .duration, .required).about("The time at which the clock stops.")
   } check: { clock, section in
     guard !clock.isValid, section.has(\.step), section.has(\.until) else { return }
     section.report(

@@ -38,7 +38,7 @@ package struct ClientEvent: Equatable, Sendable {
       self.time = Ticks(UInt64(try QuantityKind.duration.parse(duration)))
     } catch {
       throw time.error(
-        "this is no time",
+        "this is not a time",
         hint: #"write the seconds since the start, as in 0.25, or a duration, as in "250 ms""#)
     }
     self.client = try Self.readClient(client, after: first)

@@ -40,7 +40,7 @@ struct PrefixItem: Equatable, Sendable {
     Field("lose", \.lose, .mapping("a loss", Messages()) { selection }, ifNil: "no loss")
       .about("Loses messages that are in flight.")
     Field("forge", \.forge, .mapping("a forgery", Messages()) { selection }, ifNil: "no forgery")
-      .about("Gives the receivers one forged message. Each one that changes them all is tried.")
+      .about("Sends the receivers a forgery. Each forgery that changes them all is tried.")
   } check: {
     if $1.has(\.run) { $1.reject([\.lose, \.forge], "together with 'run'") }
     if $1.has(\.lose) { $1.reject([\.forge], "together with 'lose'") }
@@ -96,7 +96,7 @@ struct PrefixItem: Equatable, Sendable {
         name: "until", SourceText(name: "until", text: never), facts)
       if formula != nil { return never }
       throw ScalarParseError(
-        .badValue, diagnostics.first?.message ?? "this is no condition",
+        .badValue, diagnostics.first?.message ?? "this is not a condition",
         hint: diagnostics.first?.hint)
     }, write: { $0 })
 }

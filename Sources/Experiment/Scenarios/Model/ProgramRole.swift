@@ -31,8 +31,8 @@ package struct ProgramRole: Hashable, Sendable {
       .about("Whether its nodes are the clients. Those of the other roles are the replicas.")
     Field("byzantine", \.isByzantine, .boolean)
       .about(
-        "Whether its program is an altered build. Its nodes are Byzantine, and go on with the",
-        "host names and the settings of the servers before them.")
+        "Whether its program is an altered build. Its nodes are Byzantine. They inherit the",
+        "settings of the preceding role, and continue its host names.")
     Field("args", \.arguments, .list(of: text, maxCount: 1_000)).about("The program's arguments.")
     Field("environment", \.environment, .dictionary(from: "names of variables", to: text))
       .about("Its environment variables.")
@@ -52,9 +52,9 @@ package struct ProgramRole: Hashable, Sendable {
     )
     .about("The program starts when some node has emitted this fact.")
     Field("restart", \.restartDelay, .positiveDuration, ifNil: "never")
-      .about("The program starts again so long after an exit that is no failure.")
+      .about("After an allowed exit, the program starts again after this delay.")
     Field("exitCodes", \.exitCodes, .list(of: .integerInRange(0...255)))
-      .about("An exit with one of these codes is no failure.")
+      .about("The exit codes that do not count as a failure.")
   } check: { role, section in
     if role.isClient { section.reject([\.isByzantine], "in a client") }
   }
@@ -99,7 +99,7 @@ extension ScenarioValidator {
     let isUsed = !scenario.roles.isEmpty || scenario.disks != nil
     if !isUsed || context.hasErrors || context.system.isUnknown { return }
     guard context.system.implements.contains(.roles) else {
-      let reason = "in \(context.system.title), whose nodes are no programs"
+      let reason = "in \(context.system.title), whose nodes are not programs"
       return section.reject([\.roles, \.disks], reason)
     }
     for group in scenario.groups where !scenario.roles.isEmpty {

@@ -60,11 +60,11 @@ package struct SavedBug: Hashable, Sendable {
     Field("needs", \.needs, .list(of: .enumKeyword("kind of fault")))
       .about("The kinds of fault that it needs.")
     Field("keeps", \.keptFaults, .list(of: .textWithMaxLength(200)))
-      .about("The faults on which the property relies. No milder run leaves them out.")
+      .about("The faults that the property needs. Shrinking never removes them.")
     Field("furtherSeeds", \.furtherSeeds, .integerInRange(0...1_000_000))
       .about("How many seeds are tried after the file's own.")
     Field("version", \.version, .textWithMaxLength(40), .described("one before 0.3.0"))
-      .about("The version of Nocturne that has saved it, by whose rules `panic` is read.")
+      .about("The version of Nocturne that saved it. It decides how `panic` is read.")
     // The last line of a saved file. Because it is required, a file that is cut off is refused.
     Field("known", \.isKnown, .boolean, .required)
       .about("Whether you have accepted the bug, so that it does not fail the build.")

@@ -62,7 +62,7 @@ extension Scenario {
     }
     .about("Overrides parts of the fault model: the faults that the protocol must tolerate."),
     Field("spares", \.spares, .nodes, .described("none"))
-      .about("The servers that are no members at first, in a system that can add members."),
+      .about("The servers that are not yet members at first, in a system that can add members."),
     Field("let", \.variables, variablesType)
       .about("Variables. Use `$name` in any field; `sweep:` and `--set` can override them."),
     Field("parameters", \.parameters, Parameters.ofSystem, .text("{}"))
@@ -158,7 +158,7 @@ extension Scenario {
     Field("seeds", \.seeds, .seeds).about("The seeds to run if the command line names none."),
     Field("crypto", \.chosenCrypto, .enumKeyword("crypto mode"), ifNil: "memo")
       .about(
-        "`ideal` signatures, or real ones verified once (`memo`) or always (`full`). By",
+        "`ideal` signatures, or real ones with a cache (`memo`) or without (`full`). By",
         "default, a seed sweep uses `ideal` and repeats its first seed with `memo`."),
     Field("formulas", \.writtenFormulas, FormulaFields.formulas)
       .about(

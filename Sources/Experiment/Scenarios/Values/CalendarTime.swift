@@ -56,7 +56,7 @@ extension CalendarTime {
       parse: { (text, _) throws(ScalarParseError) -> Self in
         if let time = Self(parsing: text) { return time }
         throw ScalarParseError(
-          .badValue, "'\(text.prefix(60))' is no date from 1980 to 2199",
+          .badValue, "'\(text.prefix(60))' is not a date from 1980 to 2199",
           hint: "write 2027-03-01, or 2027-03-01T12:00:00Z")
       }, write: \.text)
   }

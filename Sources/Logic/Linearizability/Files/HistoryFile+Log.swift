@@ -76,7 +76,7 @@ extension HistoryFile {
       throw HistoryError(
         range: message, message: "this operation cannot be read",
         hint: "write 'PROCESS :TYPE :FUNCTION VALUE', alone or after the logger jepsen.util; "
-          + "or ';' before a line that is no operation")
+          + "or ';' before a line that is not an operation")
     }
     isInMessage = isInMessage || hasLogger
     skippedLines += 1

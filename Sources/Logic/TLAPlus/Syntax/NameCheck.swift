@@ -143,7 +143,7 @@ struct NameCheck {
         report(.duplicate, name.span, "'\(name.text)' is replaced twice", hint: "remove one")
       } else {
         report(
-          .unknownName, name.span, "'\(name.text)' is no constant or variable of \(module.text)",
+          .unknownName, name.span, "'\(name.text)' is not a constant or variable of \(module.text)",
           hint: DidYouMean.hint(for: name.text, among: declared.keys, kind: "names"))
       }
     }

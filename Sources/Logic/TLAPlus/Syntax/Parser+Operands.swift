@@ -30,7 +30,7 @@ extension Parser {
     case .number(let value):
       let text = advance().text
       return value.map { .number($0) }
-        ?? .unsupported("the number \(text), which is no 32-bit integer")
+        ?? .unsupported("the number \(text), which is not a 32-bit integer")
     case .string:
       strings.append(next.text)
       return .string(advance().text)

@@ -332,7 +332,7 @@ struct PropertyParser {
   func unexpectedTokenError(_ expected: String) -> ParseError {
     if text.bytes[token.range].elementsEqual("\\".utf8) {
       let hint = #"a string has the escapes of JSON, such as \n, \u001B, \" and \\"#
-      return makeError(token.range, "this is no valid escape", hint, .badFormula)
+      return makeError(token.range, "this is not a valid escape", hint, .badFormula)
     }
     return makeError(token.range, token.mismatch(expected, in: text), nil, .badFormula)
   }

@@ -120,7 +120,7 @@ extension LedgerFeature {
       "'threshold' is above the \(governors) governors", hint: "raise 'governors'")
     refuse(
       "parameters.threshold", if: threshold > 0 && 2 * threshold <= governors,
-      "\(threshold) of \(governors) governors are no majority", hint: "raise 'threshold'")
+      "\(threshold) of \(governors) governors are not a majority", hint: "raise 'threshold'")
     refuse(
       "parameters.retention", if: governors > 0 && given.count("retention") != 0,
       "'retention' deletes the slots that a resurrection needs",

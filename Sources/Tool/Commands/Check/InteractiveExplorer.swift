@@ -93,7 +93,7 @@ struct InteractiveExplorer {
         console.writeLine("  \(variable.name) = \(variable.value)")
       }
       let holds = walk.truePropositions(inState: last.row)
-      if !holds.isEmpty { console.writeLine("  holds: \(holds.joined(separator: ", "))") }
+      if !holds.isEmpty { console.writeLine("  true here: \(holds.joined(separator: ", "))") }
     }
     let choices = choices
     if choices.isEmpty { console.writeLine("no step leaves this state") }

@@ -120,7 +120,7 @@ struct LTLBatchCommand {
       guard letters.allSatisfy({ $0 != nil }), letters[letters.count - 1]?.isEmpty == false else {
         let diagnostic = Diagnostic(
           in: cell("word", values.dropFirst().joined(separator: ",")), at: 0..<1,
-          code: LogicDiagnostic.badTable, message: "this is no word", hint: LTLAnswer.wordHint)
+          code: LogicDiagnostic.badTable, message: "this is not a word", hint: LTLAnswer.wordHint)
         return (nil, [diagnostic])
       }
       let word = Word(prefix: letters[0] ?? [], cycle: task == .finite ? [] : letters[1] ?? [])

@@ -16,7 +16,8 @@ struct HelpText {
     let rows = program.commands.map { ($0.usage(in: program), $0.subcommand(in: program).summary) }
     let notes = """
       Exit codes: 0 passed, 1 failed, 2 inconclusive, 64 bad \
-      command line, 65 bad input, 70 internal error, 74 a file could not be read or written.
+      command line, 65 bad input, 70 a run is not deterministic, or an internal error, 74 a file \
+      could not be read or written.
       'nocturne help COMMAND' lists the options of a command; 'nocturne explain WORD' explains \
       a word of the output, or the code in brackets that ends a diagnostic.
       """

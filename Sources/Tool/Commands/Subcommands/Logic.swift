@@ -110,7 +110,7 @@ extension Invocation {
     func parseLetters(_ option: Option) throws(RunFailure) -> [[String]] {
       let text = arguments.stringValue(option) ?? ""
       if let letters = Word.parseLetters(text, among: names) { return letters }
-      throw error("'\(text)' of '--\(option.name)' is no word")
+      throw error("'\(text)' of '--\(option.name)' is not a word")
     }
     let finite = try parseLetters(.finite)
     let prefix = try parseLetters(.prefix)

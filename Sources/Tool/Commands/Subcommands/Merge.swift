@@ -91,7 +91,7 @@ extension Invocation {
     if let number = missing.first {
       throw .storedResultError(
         Path.parent(of: folder),
-        "of \(first.part.count) shards these are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
+        "these of the \(first.part.count) shards are missing: \(missing.prefix(20).map { "\($0)" }.joined(separator: ", "))",
         hint: ShellQuoting.commandLine(plan.command + ["--shard", "\(number)/\(first.part.count)"]))
     }
     let input = try LoadedScenario(plan, in: folder, program.systems)

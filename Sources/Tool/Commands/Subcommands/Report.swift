@@ -11,8 +11,8 @@ extension Subcommand {
       RESULT is a folder with the results of any commands, or the name of a scenario, which means \
       results/<scenario>. The page is written to report.html, or to the file that --out names. \
       Other formats go to standard output by default.
-      The exit code is the worst one among the results. It is at least 2 if planned runs are \
-      missing or a result cannot be read. With --compare, it is also 1 if RESULT is slower than \
+      The exit code is 1 if any result has failed. Otherwise it is 2 if a result is \
+      inconclusive, missing or damaged. With --compare, it is also 1 if RESULT is slower than \
       the baseline, and 2 if the comparison is inconclusive.
       """,
     operands: Operands("RESULT…", count: 1...Operands.many),

@@ -38,7 +38,7 @@ extension Template {
       .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
     guard bytes.count <= ScenarioFile.maxBytes,
       let index = lines.firstIndex(where: { $0.hasPrefix("name:") })
-    else { throw error("'\(path)' is no scenario with a line 'name:'", hint: "copy it by hand") }
+    else { throw error("'\(path)' is not a scenario with a line 'name:'", hint: "copy it by hand") }
     lines[index] = "name: {{NAME}}"
     return Template(files: [("scenarios/{{NAME}}.yaml", lines.joined(separator: "\n"))])
   }

@@ -129,6 +129,7 @@ package struct ModelCheckReport: Sendable {
   }
 
   private var noViolationSentence: String {
+    if record.properties.isEmpty { return "There is no property to check." }
     if record.properties.allSatisfy({ $0.verdict == .vacuous }) {
       return "Every property is vacuous."
     }
@@ -250,7 +251,7 @@ extension ModelCheckResult.CheckedProperty {
     }
     if verdict == .violated, example == nil, isAboutRuns { text += ": no such state is reachable" }
     return about.isEmpty
-      ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")"
+      ? text + "." : "\(text). It requires: \(about)\(about.hasSuffix(".") ? "" : ".")".reworded
   }
 
   /// The property's meaning, unless ``verdictSentence`` has it.

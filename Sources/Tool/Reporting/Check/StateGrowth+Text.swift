@@ -52,8 +52,8 @@ extension StateGrowth {
         + advice(field)
     case .groups:
       if let ordered = orderedProperties.first {
-        return "The states in a group grow: each fact is a step, because \(ordered) is no "
-          + "invariant over latched facts. Try to check only invariants, with --property."
+        return "The states in a group grow: each fact is a step, because \(ordered) is not "
+          + "an invariant over latched facts. Try to check only invariants, with --property."
       }
       return "The states in a group grow: \(commas: size.states) states have "
         + "\(size.groups, of: "set") of sent messages"

@@ -70,7 +70,7 @@ package struct HuntSummary {
     case .unmet:
       "\(count, of: "bug") found in \(work)" + (known > 0 ? ", besides \(known) known" : "")
         + (report.unsavedFailures > 0 ? unsaved : "")
-    case .met where known > 0: "only \(known, of: "known bug") found in \(work)" + scope
+    case .met where known > 0: "no new bug in \(work), only \(known, of: "known bug")" + scope
     case .met: "no violation found in \(work)\(scope); this is not a proof"
     case .inconclusive: "after \(work), \(report.unchecked.first?.reason ?? "")"
     }
@@ -169,7 +169,7 @@ package struct HuntSummary {
     } else {
       Block.rows("not covered", [Self.hiddenBugs] + describeLacks(report.lacks))
     }
-    Block.list("not checked", uncheckedReasons, separator: "; ")
+    Block.list("not checked", uncheckedReasons.map { "because " + $0 }, separator: "; ")
     Block.row("ignored", report.ignoredFacts ?? "")
     replaced
     Block.texts(report.specTexts)
@@ -189,7 +189,10 @@ package struct HuntSummary {
 
   private var limits: [String] {
     let counts = [
-      (report.strategies.reduce(0) { $0 + $1.reachedLimit }, "ended at a limit"),
+      (
+        report.strategies.reduce(0) { $0 + $1.reachedLimit },
+        "stopped early, at one of the scenario's 'limits'"
+      ),
       (
         report.strategies.reduce(0) { $0 + $1.refused },
         "could not start, because the system refused the faults"

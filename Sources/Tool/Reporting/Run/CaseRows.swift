@@ -35,12 +35,11 @@ extension CaseReport {
   }
 
   var faultsRow: Block {
-    var counts = measured.faults.map {
-      "\($0.kind) \(commas: $0.effective) of \(commas: $0.injected)"
+    let counts = measured.faults.enumerated().map { index, fault in
+      let share = "\(commas: fault.effective) of \(commas: fault.injected)"
+      return index == 0 ? "\(fault.kind) had an effect \(share) times" : "\(fault.kind) \(share)"
     }
-    if counts.isEmpty { return .row("faults", "none") }
-    counts[0] += " had an effect"
-    return .list("faults", counts)
+    return counts.isEmpty ? .row("faults", "none") : .list("faults", counts)
   }
 
   /// The longest phases of a request. If the system names none, the use of the hardware.

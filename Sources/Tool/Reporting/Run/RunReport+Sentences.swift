@@ -6,7 +6,8 @@ extension RunReport {
   /// The first sentence of a report without violations. It says so if the runs showed nothing.
   var noViolationText: String {
     let verdicts = cases.flatMap { $0.properties.map(\.verdict) }
-    if !verdicts.isEmpty, verdicts.allSatisfy({ $0 == .vacuous }) {
+    if verdicts.isEmpty { return "No property was checked, because the scenario has none." }
+    if verdicts.allSatisfy({ $0 == .vacuous }) {
       return "Every property is vacuous, so this shows nothing about them."
     }
     let names = cases.filter(\.checksOnlySafety).map(\.name)

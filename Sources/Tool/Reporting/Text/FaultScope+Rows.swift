@@ -11,11 +11,11 @@ extension [FaultScope] {
   /// The fault model in so many lines, and the faults beyond it.
   @Blocks func rows(assumingIn lines: Int) -> [Block] {
     let models = map(\.assumes).withoutDuplicates
-    let text = (models.count > 1 ? "in the first case: " : "") + (models.first ?? "")
+    let text = (models.count > 1 ? "in the first case: " : "") + (models.first?.reworded ?? "")
     Block.list(
       "assumes", text.split(separator: "; ").map(String.init), separator: "; ", lines: lines)
     let excess = flatMap(\.beyond).withoutDuplicates.joined(separator: ", ")
-    Block.row("beyond that", excess.isEmpty ? "" : "the scenario also has " + excess)
+    Block.row("beyond that", excess.isEmpty ? "" : "the scenario has " + excess.reworded)
   }
 
   /// The faults that the model allows, and that no case has.

@@ -65,7 +65,7 @@ extension PropertySummary {
 extension Block {
   /// Says what a property means; nothing if that is not known.
   static func meaning(_ text: String, of property: String) -> Block {
-    .paragraph(text.isEmpty ? "" : "\(property) requires: \(text)")
+    .paragraph(text.isEmpty ? "" : "\(property) requires: \(text)".reworded)
   }
 }
 

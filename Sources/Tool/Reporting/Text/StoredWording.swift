@@ -23,6 +23,13 @@ private let printedPhrases: [(stored: String, printed: String)] = [
     "a limit ended a run before the formula was decided"
   ),
   ("a sample of merged states agrees", "a sample of merged states confirms this"),
+  // The meaning of a property.
+  ("requires: A lemma: ", "requires: "),
+  // The fault model.
+  (": any Byzantine", ": any number Byzantine"),
+  (": any dead", ": any number dead"),
+  ("more Byzantine ", "too many Byzantine "),
+  ("more dead ", "too many dead "),
   // The cause of a stall.
   ("without the death of", "without the permanent crash of"),
   ("is no bug, a formula can excuse it by", "is acceptable, your formula can allow for it with"),

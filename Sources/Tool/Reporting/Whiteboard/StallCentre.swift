@@ -59,7 +59,7 @@ struct StallCentre {
     stuck = live.filter { node in tail.contains { $0.node == node && !$0.sends.isEmpty } }
     if stuck.count == 1, live.count > 1 { return title = "Only \(cast.list(stuck)) keeps trying:" }
     stuck = []
-    title = "No server stands out:"
+    title = "No single server seems to be the cause:"
   }
 
   /// The last fact, or else the last message that has changed a state; nothing if those go on.

@@ -33,14 +33,16 @@ struct StallSummary {
     let end =
       stall.isQuiet
       ? "Then nothing happens any more, and in the end no timer is set." : "Then the time is up."
-    let title = tail.isEmpty ? end : "From \(times[0]) to \(times[1]):"
+    // After a missed deadline, the end of the run explains nothing.
+    let title =
+      tail.isEmpty ? (stall.overdueStep == nil ? [end] : []) : ["From \(times[0]) to \(times[1]):"]
     func indented(_ texts: [String]) -> [String] {
       texts.flatMap { Text.wrapped(Text.truncated($0, to: 650), indent: 2, hanging: 6) }
     }
     let fields = fields
     let centre = StallCentre(stall, events, live: live, cast, messages, states)
     let sentences = indented(centre.sentences)
-    return [title] + indented(habits + stoppedTypes)
+    return title + indented(habits + stoppedTypes)
       + (sentences.isEmpty ? [] : Text.wrapped(centre.title) + sentences)
       + (fields.isEmpty ? [] : ["The state at the end:"] + indented(fields))
   }
