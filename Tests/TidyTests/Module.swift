@@ -52,8 +52,6 @@ struct Module {
     case "Engines", "Logic": ["Synchronization"]
     // The threads of a seed sweep share compiled specifications. Traces read the runtime's tables.
     case "Kit" where name == "Registration": ["Synchronization", "SwiftShims"]
-    // For `memcmp`.
-    case "Core" where name == "Determinism": ["SwiftShims"]
     default: []
     }
   }

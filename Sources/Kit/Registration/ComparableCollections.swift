@@ -82,3 +82,10 @@ extension PagedMap: ComparableMap where Value: Equatable {
     (other as? Self).flatMap { ordered.withoutEntries(equalIn: $0.ordered) }
   }
 }
+
+private func haveSameBytes<Value>(_ first: Value, _ second: Value) -> Bool {
+  // The pointers do not outlive the call.
+  unsafe withUnsafeBytes(of: first) { own in
+    unsafe withUnsafeBytes(of: second) { unsafe own.hasSameBytes(in: 0..<own.count, as: $0) }
+  }
+}

@@ -90,3 +90,14 @@ struct StructLayout: Sendable {
     return _openExistential(field.type, do: open)
   }
 }
+
+extension UnsafeRawBufferPointer {
+  /// - Precondition: Both buffers contain the range.
+  func hasSameBytes(in range: Range<Int>, as other: Self) -> Bool {
+    // Both buffers contain the range.
+    guard let own = baseAddress, let theirs = other.baseAddress else { return true }
+    return unsafe _swift_stdlib_memcmp(
+      own + range.lowerBound, theirs + range.lowerBound, range.count)
+      == 0
+  }
+}

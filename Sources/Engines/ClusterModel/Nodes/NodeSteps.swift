@@ -119,9 +119,7 @@ final class NodeSteps<N: Node>: AnyNodeSteps, StepTableUser {
     var context = runner.makeContext(
       as: node, at: rules.bounds.time(ofTick: tick), nextTicket: scratchTicket)
     scratch?.step(input, &context)
-    guard context.count == 0, context.alternatives.isEmpty,
-      haveSameBytes(scratch, original) || scratch == original
-    else {
+    guard context.count == 0, context.alternatives.isEmpty, scratch == original else {
       scratch = original
       let isWithheld =
         context.count == 0 && context.alternatives.isEmpty
