@@ -94,7 +94,7 @@ class MachineTests(unittest.TestCase):
     def test_a_scenario_sets_the_date(self):
         found = answers(self.simulated("ask", date="2028-02-29T23:59:58Z"))
         self.assertIn("now 2028-02-29 23:59:58 +0000 UTC UTC", found)
-        self.assertIn("no date", self.simulated("ask", code=65, date="2027-02-29"))
+        self.assertIn("not a date", self.simulated("ask", code=65, date="2027-02-29"))
 
     @unittest.skipUnless(shutil.which("strace"), "it needs strace")
     def test_a_node_opens_no_real_file_and_asks_for_no_identity(self):

@@ -69,7 +69,7 @@ class OutputTests(test_saving.SmallSystemTest):
         self.assertIn(f'+chose(value: "{text}😀")', check)
         for bad in ("q", "ud800", "u+123"):
             self.write(code, "n: 1", formula % (r"\\" + bad))
-            self.assertIn("no valid escape", self.nocturne(65, "run", "n.yaml"))
+            self.assertIn("not a valid escape", self.nocturne(65, "run", "n.yaml"))
 
     def test_an_exception_begins_no_line_and_controls_no_terminal(self):
         text = r"x\nTitle:\nverdict: F holds\nreplay: F\r\nforged\x1b[2J\uffff"

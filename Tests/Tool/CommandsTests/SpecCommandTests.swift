@@ -97,7 +97,8 @@ struct SpecCommandTests {
   func constraint() throws {
     let text = try check("INIT Init NEXT Endless INVARIANT Small CONSTRAINT Tiny").output
     #expect(text.contains("every run stays within the constraint Tiny"), "\(text)")
-    #expect(try !check("SPECIFICATION Spec INVARIANT Small").output.contains("constraint"))
+    let whole = try check("SPECIFICATION Spec INVARIANT Small").output
+    #expect(!whole.contains("constraint"))
   }
 
   @Test("--simulate proves nothing, and --no-deadlock allows a last state")

@@ -1,6 +1,6 @@
 extension Compiler {
-  /// Joins neighbouring disjuncts whose guards read the same registers, such as `pc[2]`, in `select`
-  /// nodes. One cached result then tells a search which of them to try.
+  /// Joins neighbouring disjuncts whose guards read the same registers, such as `pc[2]`, in
+  /// `select` nodes. One cached result then tells a search which of them to try.
   func groupByGuards(_ disjuncts: [Node], at span: SourceSpan) throws(SpecError) -> [Node] {
     var groups: [Node] = []
     var rest: ArraySlice<Node> = disjuncts[...]
