@@ -78,7 +78,7 @@ class StoryOrderTests(test_saving.SmallSystemTest):
                 self.check_summary(" ".join(answer.split()), trace)
 
     def check_order(self, places, trace):
-        self.assertGreater(len(places), 2)
+        self.assertGreaterEqual(len(places), 2, "an order needs two steps")
         pasts = {0: set()}
         for event in trace:
             direct = {event.get("origin", 0), event.get("previous", 0)}
