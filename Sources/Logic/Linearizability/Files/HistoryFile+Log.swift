@@ -59,7 +59,8 @@ extension HistoryFile {
       keyword(second) != nil || reader.text(in: second).hasPrefix(":")
     {
       reader.forgetValues()
-      (reader.offset, reader.end) = (message.lowerBound, message.upperBound)
+      reader.offset = message.lowerBound
+      reader.end = message.upperBound
       try readOperation(time: time(in: line.lowerBound..<message.lowerBound))
       // The reason for a failure can be a stack trace.
       isInMessage = hasLogger && (keyword(second) == .fail || keyword(second) == .info)

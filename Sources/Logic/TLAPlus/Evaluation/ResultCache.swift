@@ -44,7 +44,9 @@ struct ResultCache {
     entries.free()
     entries = RawArray(repeating: .unset, count: capacity * (key.count + 1))
     self.capacity = capacity
-    (hits, misses, work) = (0, 0, 0)
+    hits = 0
+    misses = 0
+    work = 0
   }
 
   @inline(__always)
