@@ -23,16 +23,6 @@ public enum ReplicaOrClient<Replica: Forging, W: Workload>: Node where Replica.S
     }
   }
 
-  /// Written by hand, because a search compares nodes often, and a derived `==` is not specialised.
-  @inlinable
-  public static func == (left: Self, right: Self) -> Bool {
-    switch (left, right) {
-    case (.replica(let own), .replica(let other)): own == other
-    case (.client(let own), .client(let other)): own == other
-    default: false
-    }
-  }
-
   public var factsWhenStopped: [S.Fact] {
     if case .client(let client) = self { client.factsWhenStopped } else { [] }
   }

@@ -41,31 +41,27 @@ public struct WriteBarrier<S: System>: Canonical {
   public mutating func beginStep(
     _ input: Input<S>, retryTimer: S.Timer, _ context: inout Context<S>
   ) -> Bool {
-    if !held.isEmpty, handleWhileBlocked(input, retryTimer: retryTimer, &context) { return true }
+    if case .write(_, _, let awaited) = held.first?.effect {
+      switch input {
+      case .stored(awaited):
+        held.removeFirst()
+        let free = held.prefix { !$0.isBlocking }.count
+        for next in held.prefix(free + 1) { context.perform(next.effect) }
+        held.removeFirst(free)
+        return true
+      case .storeFailed(awaited):
+        context.setTimer(retryTimer, after: Self.retryDelay)
+        return true
+      case .timerFired(retryTimer):
+        context.perform(held[0].effect)
+        return true
+      case .received(let message, let peer) where message == S.message(for: .connected):
+        dropMessages(to: peer)
+      default: break
+      }
+    }
     mark = context.count
     return false
-  }
-
-  /// Most steps find no write in progress, and must not pay for this generic code.
-  @inline(never)
-  private mutating func handleWhileBlocked(
-    _ input: Input<S>, retryTimer: S.Timer, _ context: inout Context<S>
-  ) -> Bool {
-    guard case .write(_, _, let awaited) = held.first?.effect else { return false }
-    switch input {
-    case .stored(awaited):
-      held.removeFirst()
-      let free = held.prefix { !$0.isBlocking }.count
-      for next in held.prefix(free + 1) { context.perform(next.effect) }
-      held.removeFirst(free)
-    case .storeFailed(awaited): context.setTimer(retryTimer, after: Self.retryDelay)
-    case .timerFired(retryTimer): context.perform(held[0].effect)
-    case .received(let message, let peer) where message == S.message(for: .connected):
-      dropMessages(to: peer)
-      return false
-    default: return false
-    }
-    return true
   }
 
   /// Writes a record. No `stored` or `storeFailed` follows for its ticket.
@@ -73,7 +69,7 @@ public struct WriteBarrier<S: System>: Canonical {
   public mutating func write(_ record: S.Record, to store: StoreID, _ context: inout Context<S>)
     -> WriteTicket
   {
-    if !held.isEmpty { holdEffects(&context) }
+    holdEffects(&context)
     let ticket = context.write(record, to: store)
     if !held.isEmpty { _ = context.removeEffects(since: mark) }
     held.append(Held(effect: .write(record, to: store, ticket: ticket), isBlocking: true))
@@ -83,13 +79,12 @@ public struct WriteBarrier<S: System>: Canonical {
 
   /// Call this last in each step that ``beginStep(_:retryTimer:_:)`` has left to the node.
   public mutating func endStep(_ context: inout Context<S>) {
-    if !held.isEmpty { holdEffects(&context) }
+    holdEffects(&context)
     mark = 0
   }
 
-  @inline(never)
   private mutating func holdEffects(_ context: inout Context<S>) {
-    for effect in context.removeEffects(since: mark) {
+    for effect in held.isEmpty ? [] : context.removeEffects(since: mark) {
       switch effect {
       case .setTimer, .cancelTimer, .byzantine: context.perform(effect)
       case .observe(let fact, let change):
@@ -138,9 +133,7 @@ public struct WriteBarrier<S: System>: Canonical {
     }
   }
 
-  public static func == (left: Self, right: Self) -> Bool {
-    left.held.isEmpty && right.held.isEmpty || left.encoded == right.encoded
-  }
+  public static func == (left: Self, right: Self) -> Bool { left.encoded == right.encoded }
 
   public static var untrustedType: Any.Type? { nil }
 

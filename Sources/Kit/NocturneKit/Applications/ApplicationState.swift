@@ -22,19 +22,16 @@ public struct ApplicationState {
 
   /// The value of a key; nil removes it.
   public subscript(key: String) -> JSON? {
-    get { if let row = changes[Self.order(key)] { row.value } else { storedValue(key) } }
-    set { changes[Self.order(key)] = ApplicationRow(key: key, value: newValue) }
+    get { if let row = changes[RowTree.path(of: key)] { row.value } else { storedValue(key) } }
+    set { changes[RowTree.path(of: key)] = ApplicationRow(key: key, value: newValue) }
   }
 
   /// All keys with their values, in the order of the keys' bytes. It reads the whole state.
   public var rows: [(key: String, value: JSON)] {
-    (storedRows().filter { changes[Self.order($0.key)] == nil } + changes.map(\.value))
+    (storedRows().filter { changes[RowTree.path(of: $0.key)] == nil } + changes.map(\.value))
       .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
       .compactMap { row in row.value.map { (row.key, $0) } }
   }
-
-  /// Swift takes some strings with different bytes as equal. Other languages do not.
-  private static func order(_ key: String) -> Digest { Hashing.sha256(Array(key.utf8)) }
 
   /// Emits a declared fact.
   public mutating func emit(_ fact: String, _ values: [FactDatum] = []) {

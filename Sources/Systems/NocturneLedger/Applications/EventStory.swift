@@ -139,16 +139,16 @@ struct EventStory {
 /// The state of an application, outside the ledger.
 @Canonical
 struct ApplicationRows: Canonical {
-  private var rows = OrderedMap<DomainKey, ApplicationRow>()
+  private var rows = RowTree()
 
   init(after events: ArraySlice<FoldedEvent> = []) { for event in events { apply(event) } }
 
-  subscript(key: String) -> JSON? { rows[.row(key)]?.value }
+  subscript(key: String) -> JSON? { rows[key] }
 
-  var sorted: [ApplicationRow] { rows.values.sorted { $0.key < $1.key } }
+  var sorted: [ApplicationRow] { rows.rows.sorted { $0.key < $1.key } }
 
   mutating func apply(_ event: FoldedEvent) {
-    for row in event.writes { rows[.row(row.key)] = row.value == nil ? nil : row }
+    for row in event.writes { rows[row.key] = row.value }
   }
 }
 

@@ -71,13 +71,6 @@ package struct FoldedEvent: Canonical {
   }
 }
 
-extension DomainKey {
-  /// An application's key can be any text, so its hash names the entry.
-  static func row(_ key: String) -> Self {
-    Self(kind: .row, scope: Name(known: Hashing.sha256(Array(key.utf8)).hex), item: nil)
-  }
-}
-
 extension LedgerState {
   /// Rule 9 for a user's own event. The application's state is in the first domain.
   mutating func fold(
@@ -93,28 +86,15 @@ extension LedgerState {
     let event = ApplicationEvent(
       time: position.time, client: client, session: command.session.text, type: body.type.text,
       payload: body.payload)
-    guard let folded = callApplication(on: event, setup.application) else { return }
+    let state = domains[0].rows
+    guard let folded = setup.application.fold(event, value: { state[$0] }, rows: { state.rows })
+    else { return }
     effects.append(folded)
     switch folded.effect.result {
     case .discarded(let note):
       throw RuleViolation(reason: .discarded, rule: 9, attempted: attempted, note: note)
     case .accepted(let rows):
-      for row in rows { domains[0].entries[.row(row.key)] = row.value.map { .row(row.key, $0) } }
+      for row in rows { domains[0].rows[row.key] = row.value }
     }
-  }
-
-  private func callApplication(on event: ApplicationEvent, _ setup: ApplicationSetup)
-    -> FoldedEvent?
-  {
-    let entries = domains[0].entries
-    return setup.fold(
-      event, value: { entries[.row($0)]?.applicationRow?.value },
-      rows: { entries.values.compactMap(\.applicationRow) })
-  }
-}
-
-extension DomainValue {
-  fileprivate var applicationRow: ApplicationRow? {
-    if case .row(let key, let value) = self { ApplicationRow(key: key, value: value) } else { nil }
   }
 }

@@ -17,7 +17,7 @@ package struct Genesis: Canonical {
   /// The domains, ascending by name.
   package var domains: [GenesisDomain]
   package var parameters: GenesisParameters
-  /// Set in version 2 of the encoding, and nil in version 1.
+  /// Set in version 3 of the encoding, and nil in version 1.
   package var application: GenesisApplication?
 
   /// The chain identifier: SHA-256 of the canonical bytes.
@@ -26,7 +26,7 @@ package struct Genesis: Canonical {
   package static var untrustedType: Any.Type? { nil }
 
   package func encode(into writer: inout CanonicalWriter) {
-    writer.put(UInt32(application == nil ? 1 : 2))
+    writer.put(UInt32(application == nil ? 1 : 3))
     writer.put(replicas)
     writer.put(faults)
     writer.encode(replicaKeys)
@@ -44,7 +44,7 @@ extension Genesis {
   /// - Throws: `CanonicalError`, also for another version or unsorted names.
   package init(decoding reader: inout CanonicalReader) throws(CanonicalError) {
     let version: UInt32 = try reader.take()
-    guard version == 1 || version == 2 else {
+    guard version == 1 || version == 3 else {
       throw .unknownTag(UInt64(version), at: reader.offset - 4)
     }
     replicas = try reader.take()
@@ -60,7 +60,7 @@ extension Genesis {
       domains.isStrictlyAscending(by: \.name)
     else { throw .notCanonical("names out of order", at: start) }
     parameters = try reader.decode()
-    if version == 2 { application = try reader.decode(GenesisApplication.self) }
+    if version == 3 { application = try reader.decode(GenesisApplication.self) }
   }
 }
 

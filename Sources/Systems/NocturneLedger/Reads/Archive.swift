@@ -46,7 +46,7 @@ struct Archive: Canonical {
     else { return nil }
     context.work(.viewLookup)
     let tree = state.merkleTree(setup: setup, crypto: &context)
-    let root = state.domains[domain].entries.computeRootHash(&context, empty: setup.emptyTree)
+    let root = state.domains[domain].computeRootHash(&context, empty: setup.emptyTree)
     let entries = state.domains[domain].entries
     let proof = StateProof(
       entryPath: entries.inclusionProof(at: position), domainRoot: root,

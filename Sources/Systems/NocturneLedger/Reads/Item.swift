@@ -64,7 +64,7 @@ extension LedgerState {
         case .value: items[Item(kind: .value, scope: key.scope, name: name)] = value
         case .counter: items[Item(kind: .counter, scope: key.scope, name: name)] = value
         case .placement: items[Item(kind: .object, scope: domain.name, name: name)] = value
-        case .header, .session, .row: break
+        case .header, .session, .rows: break
         }
       }
     }

@@ -27,6 +27,21 @@ struct DomainState: Canonical {
     if case .counter(let value) = entries[.counter(session, key)] { value } else { 0 }
   }
 
+  /// The state of the application, which only the first domain has.
+  var rows: RowTree {
+    get { if case .rows(let rows) = entries[.rows] { rows } else { RowTree() } }
+    set { entries[.rows] = newValue.root == nil ? nil : .rows(newValue) }
+  }
+
+  /// The Merkle root of the entries. The application's state counts as a value with its own root.
+  mutating func computeRootHash(_ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest)
+    -> Digest
+  {
+    entries.computeRootHash(&crypto, empty: empty) { value in
+      if case .rows(let rows) = value { .value(rows.root?.bytes ?? []) } else { value }
+    }
+  }
+
   func validate() throws(InvalidValue) {
     guard zip(entries.keys, entries.values).allSatisfy({ key, value in key.kind == value.kind }),
       entries.keys.first == .header(name)
@@ -37,7 +52,7 @@ struct DomainState: Canonical {
 /// The key of an entry in a domain's map. Keys sort by kind, then by name.
 struct DomainKey: Hashable, Comparable, Canonical {
   enum Kind: UInt8, Canonical {
-    case header, session, value, counter, placement, row
+    case header, session, value, counter, placement, rows
   }
 
   let kind: Kind
@@ -53,6 +68,7 @@ struct DomainKey: Hashable, Comparable, Canonical {
     Self(kind: .counter, scope: session, item: key)
   }
   static func placement(_ object: Name) -> Self { Self(kind: .placement, scope: object, item: nil) }
+  static let rows = Self(kind: .rows, scope: Name(known: "rows"), item: nil)
 
   static func < (left: Self, right: Self) -> Bool {
     if left.kind != right.kind { return left.kind.rawValue < right.kind.rawValue }
@@ -75,7 +91,7 @@ extension DomainKey {
     kind = try reader.decode()
     scope = try reader.decode()
     switch kind {
-    case .header, .session, .placement, .row: item = nil
+    case .header, .session, .placement, .rows: item = nil
     case .value, .counter: item = try reader.decode(Name.self)
     }
   }
@@ -89,8 +105,8 @@ enum DomainValue: Hashable, Canonical {
   case value([UInt8])
   case counter(Int64)
   case placement(ObjectPlacement)
-  /// A key of the application's state, and its value.
-  case row(String, JSON)
+  /// The application's state. It is never empty.
+  case rows(RowTree)
 
   var kind: DomainKey.Kind {
     switch self {
@@ -99,7 +115,7 @@ enum DomainValue: Hashable, Canonical {
     case .value: .value
     case .counter: .counter
     case .placement: .placement
-    case .row: .row
+    case .rows: .rows
     }
   }
 }

@@ -76,7 +76,7 @@ package struct LedgerState: Canonical {
     var parts: [Digest] = []
     parts.reserveCapacity(domains.count + Self.partsAfterDomains)
     for index in domains.indices {
-      parts.append(domains[index].entries.computeRootHash(&crypto, empty: empty))
+      parts.append(domains[index].computeRootHash(&crypto, empty: empty))
     }
     parts.append(keys.computeRootHash(&crypto, empty: empty))
     parts.append(lanes.computeRootHash(&crypto, empty: empty))

@@ -75,13 +75,16 @@ struct MerkleMap<Key: Canonical & Comparable, Value: Canonical>: Canonical {
   var cachedRootHash: Digest? { levels.last?.first }
 
   /// The Merkle root over the entries; `empty` if there are none.
+  ///
+  /// - Parameter hashed: Returns what stands for a value in its leaf.
   mutating func computeRootHash(
-    _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest
+    _ crypto: inout some CryptoVerifier & ~Copyable, empty: Digest,
+    hashed: (Value) -> Value = { $0 }
   ) -> Digest {
     var scratch = CanonicalWriter()
     let cache = crypto.hashCache
     for position in keys.indices where levels[0][position] == .zero {
-      let entry = MapEntry(key: keys[position], value: values[position])
+      let entry = MapEntry(key: keys[position], value: hashed(values[position]))
       levels[0][position] = MerkleTree.leafHash(crypto.hash(entry, .entry), &scratch, cache)
     }
     var level = 0

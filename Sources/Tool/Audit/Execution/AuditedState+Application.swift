@@ -15,21 +15,13 @@ struct AuditedApplication {
   var results: ArraySlice<ApplicationEffect.Result> = []
   /// Why the latest event fails the check A15.
   var defect: String?
+  var rows = RowTree()
 }
 
 extension AuditedState {
   var applicationState: ApplicationState {
-    let entries = domains.first ?? StateMap()
-    func row(_ entry: EntryValue?) -> ApplicationRow? {
-      if case .row(let key, let value) = entry {
-        ApplicationRow(key: key, value: value)
-      } else {
-        nil
-      }
-    }
-    return ApplicationState(
-      mutant: nil, value: { row(entries[.row(Identifier(hashing: $0))])?.value },
-      rows: { entries.values.compactMap(row) })
+    let rows = application.rows
+    return ApplicationState(mutant: nil, value: { rows[$0] }, rows: { rows.rows })
   }
 
   /// Rule 9 for a user's own event.
@@ -63,10 +55,17 @@ extension AuditedState {
       note = reason
       return .discarded
     case .accepted(let rows):
-      for row in rows {
-        domains[0][.row(Identifier(hashing: row.key))] = row.value.map { .row(row.key, $0) }
-      }
+      for row in rows { store(row) }
       return nil
+    }
+  }
+
+  private mutating func store(_ row: ApplicationRow) {
+    application.rows[row.key] = row.value
+    if genesis.version == 2 {
+      domains[0][.row(Identifier(hashing: row.key))] = row.value.map { .row(row.key, $0) }
+    } else {
+      domains[0][.row(Identifier(text: "rows"))] = application.rows.root.map { .value($0.bytes) }
     }
   }
 }

@@ -7,7 +7,9 @@ import NocturneMachine
 struct Identifier: Hashable, Comparable, Canonical {
   let text: String
 
-  /// The name of the entry for a key of the application.
+  init(text: String) { self.text = text }
+
+  /// The name of the entry for a key of the application, in version 2.
   init(hashing key: String) { text = Hashing.sha256(Array(key.utf8)).hex }
 
   static func == (left: Self, right: Self) -> Bool { left.text.utf8.elementsEqual(right.text.utf8) }

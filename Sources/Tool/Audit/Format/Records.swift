@@ -51,7 +51,7 @@ struct GenesisFile {
   let lanes: UInt16
   let receiptLimit: UInt16
   let clockTolerance: UInt64
-  /// Only version 2 has it.
+  /// Nil in version 1.
   let application: Application?
 
   /// Nil if the key may not submit events to the application.
@@ -64,7 +64,7 @@ struct GenesisFile {
 
   /// The reason why no ledger can have this genesis; nil if there is none.
   var defect: String? {
-    if version != 1, version != 2 { return "has the unknown version \(version)" }
+    if !(1...3).contains(version) { return "has the unknown version \(version)" }
     if checkpointInterval == 0 { return "has a checkpoint interval of 0" }
     if replicaKeys.count != replicas || Set(replicaKeys).count != replicas {
       return "does not have one distinct key for each replica"
@@ -91,7 +91,7 @@ extension GenesisFile: Canonical {
     lanes = try reader.take()
     receiptLimit = try reader.take()
     clockTolerance = try reader.take()
-    application = version == 2 ? try reader.decode(Application.self) : nil
+    application = (2...3).contains(version) ? try reader.decode(Application.self) : nil
   }
 
   func encode(into writer: inout CanonicalWriter) {
