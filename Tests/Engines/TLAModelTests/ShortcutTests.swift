@@ -82,14 +82,20 @@ private struct ModuleGenerator {
   /// Disjuncts whose guards read the same value.
   private mutating func choice(on value: String) -> String {
     let arms: [String] = (0..<3).map { _ in
-      "(\(value) # \(below(3)) /\\ 2 \\div (\(below(12) + 1) - \(value)) < 2 /\\ \(action(0)))"
+      let quotient: String = "2 \\div (\(below(12) + 1) - \(value)) < 2"
+      let first: String = pick(
+        "\(value) # \(below(3))", "(\(value) < 3 \\/ \(quotient))",
+        "(\\E d \\in {5, \(below(12) + 6) - 5} : 2 \\div (d - \(value)) < 2)",
+        "Assert(\(value) # \(below(30)), \"guard\")")
+      return "(\(first) /\\ \(value) # \(below(3)) /\\ \(quotient) /\\ \(action(0)))"
     }
     return "(\(arms.joined(separator: " \\/ ")))"
   }
 
   mutating func module() -> (body: String, configuration: String) {
     names = ["p"]
-    let (first, second): (String, String) = (action(2), action(2))
+    let first: String = action(2)
+    let second: String = action(2)
     names = []
     let body: String = """
       ---- MODULE M ----
@@ -114,7 +120,7 @@ private struct ModuleGenerator {
 @Suite struct ShortcutTests {
   private static let inner: String = "---- MODULE Inner ----\nVARIABLE h\nAt(k) == h[k]\n===="
 
-  /// The oracle evaluates the formulas as they are written, without any cache.
+  /// The oracle neither unrolls formulas nor caches their results.
   @Test func unrollingAndCachesChangeNoResult() throws {
     var kinds: [SpecCheck.Kind?] = []
     for seed in 0..<TestScale.count(UInt64(1_000), quick: 30) {
@@ -136,6 +142,18 @@ private struct ModuleGenerator {
       #expect(results[0] == results[1], "seed \(seed)")
     }
     #expect([nil, .invariant, .evaluation].allSatisfy(kinds.contains))
+  }
+
+  @Test func anErrorInALaterDisjunctOfAGuardIsReported() throws {
+    let result: SpecCheck = try check(
+      """
+      VARIABLE x
+      Init == x = 0
+      Down == (x = 0 \\/ 1 \\div x = 1) /\\ x > 0 /\\ x' = 0
+      Up == x = 0 /\\ x' = 1
+      Next == Down \\/ Up
+      """)
+    #expect(result.kind == .evaluation)
   }
 
   @Test func aVariableWithoutAnInitialValueIsReportedAtTheLastAssignment() throws {

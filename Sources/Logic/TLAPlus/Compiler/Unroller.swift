@@ -38,6 +38,7 @@ final class Unroller {
       if let node = try? copy(formula, [], instances: instances) { return node }
       indices.removeAll()
     }
+    nodesLeft = before
     return formula
   }
 
@@ -114,7 +115,10 @@ final class Unroller {
     nodesLeft -= parts.count
     if nodesLeft < 0 { throw compiler.error("the copy is too large", at: old.span, .tooLarge) }
     var fields: Node.Fields = original.fields
-    if operation != original.operation { (fields.operation, fields.index) = (operation, 0) }
+    if operation != original.operation {
+      fields.operation = operation
+      fields.index = 0
+    }
     var detail: NodeDetail = try compiler.describe(
       operation, &operands, at: old.span, index: original.index)
     detail.hasEffects = old.hasEffects

@@ -179,7 +179,8 @@ extension Evaluator {
   private func assign(_ value: Value, to register: Int, _ rest: Continuation.Link) throws(Failed)
     -> Bool
   {
-    let (unassigned, mark): (Int, Int) = (search.unassigned, scratch.count)
+    let unassigned: Int = search.unassigned
+    let mark: Int = scratch.count
     defer { undoAssignments(at: mark, until: unassigned) }
     assign(value, to: register)
     return try proceed(rest)
@@ -220,9 +221,9 @@ extension Evaluator {
   private func satisfyConjuncts(_ node: Node, from start: Int, _ rest: Continuation.Link)
     throws(Failed) -> Bool
   {
-    let (weight, unassigned, mark): (Int, Int, Int) = (
-      search.weight, search.unassigned, scratch.count
-    )
+    let weight: Int = search.weight
+    let unassigned: Int = search.unassigned
+    let mark: Int = scratch.count
     defer {
       search.weight = weight
       undoAssignments(at: mark, until: unassigned)
@@ -279,7 +280,8 @@ extension Evaluator {
   private func satisfyUnchanged(_ node: Node, _ rest: Continuation.Link)
     throws(Failed) -> Bool
   {
-    let (unassigned, mark): (Int, Int) = (search.unassigned, scratch.count)
+    let unassigned: Int = search.unassigned
+    let mark: Int = scratch.count
     defer { undoAssignments(at: mark, until: unassigned) }
     return try assignUnchanged(node) ? proceed(rest) : false
   }

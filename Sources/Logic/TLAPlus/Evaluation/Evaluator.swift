@@ -227,7 +227,8 @@ final class Evaluator: Workspace {
       let mark: Int = scratch.count
       var bits: Int = 0
       for index in node.operands.indices {
-        if (try? test(node[index])) != false { bits |= 1 << index }
+        // The search evaluates every disjunct of a guard, and must still meet their errors.
+        if (try? forks(of: node[index])) != 0 { bits |= 1 << index }
         scratch.count = mark
       }
       return Value(small: bits)
