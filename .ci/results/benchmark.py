@@ -119,8 +119,7 @@ def make_task(options: argparse.Namespace, spaces: Sequence[Workspace]) -> Task:
     if options.task == "record":
         return partial(record, space, toolchain)
     if not (counts := instructions.recorded(toolchain)):
-        print(f"SKIPPED: no counts are on record for {toolchain}; add them with the task 'record'")
-        sys.exit(0)
+        sys.exit(f"no counts are on record for {toolchain}; add them with the task 'record'")
     return partial(check_instructions, space, counts)
 
 

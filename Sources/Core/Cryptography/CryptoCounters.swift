@@ -3,7 +3,7 @@
 public struct CryptoCounters: Hashable, Sendable {
   /// The number of signatures computed, excluding cache hits.
   public var signs: UInt64 = 0
-  /// The number of verifications computed, excluding cache hits.
+  /// The number of verifications, excluding the repeats that a cache answers.
   public var verifies: UInt64 = 0
   /// The number of distinct (message, signature, key) triples verified; 0 in ideal mode. A triple
   /// evicted from the cache may count again.

@@ -147,7 +147,8 @@ extension RegisterModel.Operation {
 extension String {
   fileprivate func hasSameBytes(as other: String) -> Bool {
     guard utf8.count == other.utf8.count else { return false }
-    let (mine, theirs) = (utf8, other.utf8)
+    let mine = utf8
+    let theirs = other.utf8
     let left: Span<UInt8> = mine.span
     let right: Span<UInt8> = theirs.span
     for index in left.indices where left[index] != right[index] { return false }

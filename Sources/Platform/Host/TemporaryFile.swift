@@ -15,8 +15,8 @@ struct TemporaryFile {
   /// The suffix of an old folder while it is being replaced.
   static let former = "-former"
   private static let marker = ".nocturne.writing-"
-  /// The large folders that this process has cleaned. To list one for each write is quadratic.
-  private static let cleanedFolders = Mutex<Set<String>>([])
+  /// For each folder, the writes that need not clean it. The larger it is, the more there are.
+  private static let writesUntilCleaning = Mutex<[String: Int]>([:])
 
   init(for target: String, isFolder: Bool) throws(FileError) {
     self.target = target
@@ -50,9 +50,13 @@ struct TemporaryFile {
 
   /// Removes the temporary files that killed processes of this machine left in `folder`.
   private static func removeAbandoned(in folder: String) throws(FileError) {
-    if cleanedFolders.withLock({ $0.contains(folder) }) { return }
+    let writesLeft = writesUntilCleaning.withLock { writes in
+      defer { writes[folder]? -= 1 }
+      return writes[folder] ?? 0
+    }
+    if writesLeft > 0 { return }
     let names = try FileSystem.entryNames(in: folder)
-    if names.count > 100 { _ = cleanedFolders.withLock { $0.insert(folder) } }
+    writesUntilCleaning.withLock { $0[folder] = names.count / 100 }
     for name in names where isTemporaryName(name) {
       let state = ProcessIdentity(name.dropFirst(marker.count))?.state
       guard state == .ended || state == .inOtherContainer else { continue }

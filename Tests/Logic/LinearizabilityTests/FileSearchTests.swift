@@ -74,7 +74,8 @@ import Testing
       return (try #require(try reader.instant(of: datum)), try #require(Numeral(text)))
     }
     for _ in 0..<1_000 {
-      let (one, other) = (try draw(), try draw())
+      let one = try draw()
+      let other = try draw()
       #expect(one.instant.precedes(other.instant) == one.numeral.precedes(other.numeral))
     }
   }

@@ -313,7 +313,7 @@ def serve(application: type[Application], name: str) -> None:
         "mutants": [each._asdict() for each in instance.mutants],
     }
     # Another process has already watched each call that this one repeats.
-    repeats = os.environ.pop("NOCTURNE_REPEATS", None)
+    repeats = os.environ.pop("NOCTURNE_VERIFIER", None)
     _wrap_calendars()
     set_variables(USER_VARIABLES)
     memory = None if repeats else _memory(instance)

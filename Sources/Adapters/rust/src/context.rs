@@ -98,7 +98,7 @@ impl Context {
         self.settings.neighbours.clone().expect("the system does not implement `topology`")
     }
 
-    /// The replicas that are not yet members at first. The system must implement `spares`.
+    /// The replicas that are not members at the start. The system must implement `spares`.
     pub fn spares(&self) -> Vec<usize> {
         self.settings.spares.clone()
     }

@@ -62,7 +62,7 @@ extension Scenario {
     }
     .about("Overrides parts of the fault model: the faults that the protocol must tolerate."),
     Field("spares", \.spares, .nodes, .described("none"))
-      .about("The servers that are not yet members at first, in a system that can add members."),
+      .about("The servers that are not members at the start, in a system that can add members."),
     Field("let", \.variables, variablesType)
       .about("Variables. Use `$name` in any field; `sweep:` and `--set` can override them."),
     Field("parameters", \.parameters, Parameters.ofSystem, .text("{}"))

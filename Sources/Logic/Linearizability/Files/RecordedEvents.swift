@@ -111,29 +111,16 @@ package struct RecordedEvents: RandomAccessCollection {
     -> HistoryCheck
   {
     let parts: [[Int32]] = splitByKey(order)
-    guard hasAppends else { return check(parts, from: initial, merges: false, limit: limit) }
-    let merged: HistoryCheck = check(parts, from: initial, merges: true, limit: limit)
-    if merged.verdict == .holds || merged.verdict == .vacuous { return merged }
-    // Merging could change which conflict is shown, so the plain search has the first say.
-    let plain: HistoryCheck = check(parts, from: initial, merges: false, limit: limit)
-    return plain.verdict == .inconclusive && merged.verdict == .violated ? merged : plain
-  }
-
-  private func check(
-    _ parts: [[Int32]], from initial: RegisterModel.Value, merges: Bool, limit: Int
-  )
-    -> HistoryCheck
-  {
     var numbers: [Int32] = Array(repeating: 0, count: requests.count)
     let models = parts.lazy.map { part in
       let events: RecordedEvents = copy(part, numbers: &numbers)
       var model: RecordedRegister = RecordedRegister(initialState: initial)
-      if merges, events.hasAppends { model.mergeTexts(unseenBy: events) }
+      if events.hasAppends { model.mergeTexts(unseenBy: events) }
       return (model: model, events: events)
     }
     // Most merged keys end in one long turn, and so free their memory.
     return HistoryCheck(
       parts: models, operations: requests.count,
-      turn: merges ? 1_000_000 : HistoryCheck.defaultTurn, limit: limit)
+      turn: hasAppends ? 1_000_000 : HistoryCheck.defaultTurn, limit: limit)
   }
 }

@@ -165,7 +165,7 @@ package final class ApplicationProgram: NodeHost {
     // The first child has watched the call, so a verifier needs only to repeat it.
     try Child(
       command.setting("PYTHONHASHSEED=\(hashSeed)"),
-      environment: hashSeed == 0 ? [:] : ["NOCTURNE_REPEATS": "1"])
+      environment: hashSeed == 0 ? [:] : ["NOCTURNE_VERIFIER": "1"])
   }
 
   // MARK: Runs and searches

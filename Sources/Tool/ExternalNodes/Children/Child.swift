@@ -12,7 +12,7 @@ package struct NodeCommand: Sendable {
 
   /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.
   ///
-  /// - Returns: Nil if there is not a word, or if a quote does not end.
+  /// - Returns: Nil if there is no word, or if a quote does not end.
   package init?(_ text: String, timeoutMilliseconds: UInt64) {
     var words = [String]()
     var word = nil as String?

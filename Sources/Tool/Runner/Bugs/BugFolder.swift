@@ -81,10 +81,12 @@ package struct BugFolder: Sendable {
     let others = (paths ?? []).compactMap { file -> (LoadedScenario, SavedBug)? in
       var selection = ScenarioSelection(file)
       selection.settings = input.settings
+      selection.crypto = input.source.crypto.flatMap(CryptoMode.init)
+      selection.checksSpecs = input.source.checksSpecs
       // Loading costs much more than reading.
       guard folder != nil || Self.isSeenByNeighbours(file),
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
-        String(decoding: text, as: UTF8.self).contains(/known.?: *(?!false)\w/),
+        String(decoding: text, as: UTF8.self).contains(/known.?:\s*(?!false)\w/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
         other.bug?.isKnown == true
       else { return nil }
