@@ -103,6 +103,16 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.plant("0:wrong:repeat", "1:panic:always")
         self.assertIn("Right0 violated", self.text(1, "run", fixed))
 
+    def test_the_order_of_named_files_changes_no_verdict(self):
+        (fixed, *_) = self.save("0:wrong:always", "fixed", is_known=False)
+        text = (self.folder / fixed).read_text()
+        for spelling in ('known: "true"', "known : true"):
+            (self.folder / "bugs/known.yaml").write_text(
+                text.replace("known: false", spelling).replace("name: ", "name: known-", 1)
+            )
+            self.text(0, "run", "bugs/known.yaml", fixed)
+            self.text(0, "run", fixed, "bugs/known.yaml")
+
     def test_a_known_file_that_shows_no_bug_excuses_none(self):
         self.save("0:wrong:always", "known", is_known=True)
         self.text(0, *HUNT, "--bugs", "bugs")

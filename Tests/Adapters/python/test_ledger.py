@@ -108,6 +108,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "state['k'] = random.random() < 1e-9",
             "state['k'] = list(set('abcdefgh'))",
             "random.Random().random()",
+            "os.environ['PYTHONHASHSEED'] != '0' and random.random()",
             "time.strftime('%Y')",
             "stamp('%Y')",
             "clocks[0]()",

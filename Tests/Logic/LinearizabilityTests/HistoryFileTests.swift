@@ -290,6 +290,17 @@ import Testing
     #expect(file.check()?.verdict == (holds ? .holds : .violated))
   }
 
+  @Test(arguments: ["\n", "\r\n", "\r"])
+  func aCommentEndsWithItsLine(end: String) {
+    let lines = [
+      "{:process 0 :type :invoke :f :write :value 1}", "{:process 0 :type :ok :f :write :value 1}",
+      "; a wrong read", "{:process 0 :type :invoke :f :read :value nil}",
+      "{:process 0 :type :ok :f :read :value 2}",
+    ]
+    let bytes = Array(lines.joined(separator: end).utf8)
+    #expect(HistoryFile(name: "h", bytes: bytes, hasKeys: false).check()?.verdict == .violated)
+  }
+
   @Test(arguments: [":ok :write :key 2", ":fail :write :key 2", ":info :write :value [2 1]"])
   func anAnswerHasTheKeyOfItsInvocation(answer: String) {
     let fields = answer.replacing(":write", with: ":f :write")

@@ -238,10 +238,8 @@ def _memory(application: Application) -> dict[str, str]:
     }
 
 
-def _perform(
-    application: Application, given: Mapping[str, Any], state: State, is_watched: bool
-) -> dict[str, Any]:
-    sys.setprofile(_call.watch if is_watched else None)
+def _perform(application: Application, given: Mapping[str, Any], state: State) -> dict[str, Any]:
+    sys.setprofile(_call.watch)
     try:
         if given["in"] == "views":
             return {"views": dict(application.views(state))}
@@ -275,17 +273,17 @@ def _describe(error: BaseException | None) -> str:
 
 
 def _reply(
-    application: Application, given: Mapping[str, Any], state: State, memory: dict[str, str] | None
+    application: Application, given: Mapping[str, Any], state: State, memory: dict[str, str]
 ) -> str:
-    """`memory` is that of the start, which no call may change; None if the call is not watched."""
+    """`memory` is that of the start, which no call may change."""
     global _call
     _call = _Call(given.get("mutant"))
     try:
-        reply = _encode(_perform(application, given, state, memory is not None))
+        reply = _encode(_perform(application, given, state))
         reply.encode()
     except Exception as error:  # noqa: BLE001
         reply = _encode({"panic": panic_of(error, _describe(error))})
-    if memory is not None and (now := _memory(application)) != memory:
+    if (now := _memory(application)) != memory:
         name = next(each for each in [*now, *memory] if now.get(each) != memory.get(each))
         _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
     return _encode({"nondeterministic": _call.impurity}) if _call.impurity else reply
@@ -312,11 +310,9 @@ def serve(application: type[Application], name: str) -> None:
         "properties": [each._asdict() for each in instance.properties],
         "mutants": [each._asdict() for each in instance.mutants],
     }
-    # Another process has already watched each call that this one repeats.
-    repeats = os.environ.pop("NOCTURNE_VERIFIER", None)
     _wrap_calendars()
     set_variables(USER_VARIABLES)
-    memory = None if repeats else _memory(instance)
+    memory = _memory(instance)
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():

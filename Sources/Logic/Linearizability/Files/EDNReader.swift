@@ -43,7 +43,7 @@ struct EDNReader {
       if character <= " " || character == "," {
         offset += 1
       } else if character == ";" {
-        offset = bytes.find("\n", in: offset..<end)
+        offset = bytes.find(in: offset..<end) { $0.marks(of: "\n") | $0.marks(of: "\r") }
       } else if character == "#", bytes[offset..<end].starts(with: "#_".utf8) {
         offset += 2
         _ = try read(depth: depth + 1)

@@ -162,10 +162,7 @@ package final class ApplicationProgram: NodeHost {
 
   /// Real replicas do not share the order in which Python iterates over a set.
   private func start(hashSeed: Int) throws(ChildFailure) -> Child {
-    // The first child has watched the call, so a verifier needs only to repeat it.
-    try Child(
-      command.setting("PYTHONHASHSEED=\(hashSeed)"),
-      environment: hashSeed == 0 ? [:] : ["NOCTURNE_VERIFIER": "1"])
+    try Child(command.setting("PYTHONHASHSEED=\(hashSeed)"))
   }
 
   // MARK: Runs and searches

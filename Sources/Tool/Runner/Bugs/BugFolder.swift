@@ -86,7 +86,7 @@ package struct BugFolder: Sendable {
       // Loading costs much more than reading.
       guard folder != nil || Self.isSeenByNeighbours(file),
         let text = try? ScenarioLocator.read(file).bytes, text != input.source.text,
-        String(decoding: text, as: UTF8.self).contains(/known.?:\s*(?!false)\w/),
+        String(decoding: text, as: UTF8.self).contains(/known(?!: false)/),
         let other = try? LoadedScenario(selection, input.systems, command: "replay"),
         other.bug?.isKnown == true
       else { return nil }
