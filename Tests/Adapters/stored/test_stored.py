@@ -213,6 +213,10 @@ class FirstRelease(Release, ProgramTest):
 class SecondRelease(Release, ProgramTest):
     version = "0.2.0"
 
+    def test_the_ledger_of_an_application_opens(self):
+        shutil.unpack_archive(SAMPLES / "application-ledger-0.2.0.tar.gz", self.folder)
+        self.assertIn("state: 88e823b4b64a7ba4", self.nocturne(0, "audit", "application-ledger"))
+
     def test_a_panic_that_an_older_python_has_saved_stays_known(self):
         self.edit("known-python-panic", "Replica.on_put", "on_put")
         self.assertIn("1 known", self.nocturne(0, "run", "known-python-panic", *python("panic")))

@@ -156,6 +156,18 @@ private struct ModuleGenerator {
     #expect(result.kind == .evaluation)
   }
 
+  @Test func enabledStopsAtTheFirstWitnessOfAGuard() throws {
+    let result: SpecCheck = try check(
+      """
+      VARIABLE x
+      Guard(k) == \\E a, b, c \\in 1..2000 : a + b + c > x + k
+      Init == x = 0
+      Next == x' = 1 - x
+      Inv == ENABLED ((Guard(1) /\\ x' = 1) \\/ (Guard(2) /\\ x' = 0))
+      """, "INIT Init NEXT Next INVARIANT Inv")
+    #expect(result.kind == nil && result.record.isComplete)
+  }
+
   @Test func aVariableWithoutAnInitialValueIsReportedAtTheLastAssignment() throws {
     let result: SpecCheck = try check(
       "VARIABLES x, y\nInit == TRUE /\\ x = 0 /\\ TRUE\nNext == UNCHANGED <<x, y>>")

@@ -100,6 +100,8 @@ extension Evaluator {
       case .or:
         for part in node.operands where try satisfyDisjunct(part, rest) { return true }
         return false
+      // `ENABLED` stops at its first witness, and the cached guards count all of them.
+      case .select where search.stopsAtFirst: return try satisfy(node[1], rest)
       case .select: return try satisfySelected(node, rest)
       case .exists:
         for element in try enumerate(candidates(in: node[0]))
