@@ -91,7 +91,7 @@ extension GenesisFile: Canonical {
     lanes = try reader.take()
     receiptLimit = try reader.take()
     clockTolerance = try reader.take()
-    application = (2...3).contains(version) ? try reader.decode(Application.self) : nil
+    application = version > 1 ? try reader.decode(Application.self) : nil
   }
 
   func encode(into writer: inout CanonicalWriter) {
