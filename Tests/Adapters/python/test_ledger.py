@@ -12,16 +12,25 @@ from support import EXAMPLES
 from test_end_to_end import PROGRAM
 
 APPLICATION = """
-import os, random, time
+import os, random, time, rules
 from nocturne.ledger import *
 from time import strftime as stamp, gmtime
-seen, clocks = set(), [gmtime]
+seen, clocks, dice = set(), [gmtime], random.Random(1)
 class A(Application):
     facts = [Fact("owns", "who")]
     def fold(self, state, event):
 %s
     def views(self, state): return {"keys": list(state)}
 serve(A, "a")
+"""
+RULES = """
+import dataclasses, enum, functools
+count = 0
+class Right(enum.Flag): READ, WRITE = 1, 2
+@dataclasses.dataclass
+class Fee: sum: int = 3
+@functools.lru_cache
+def fee(kind): return Fee().sum + (Right.READ | Right.WRITE).value
 """
 BANK = """
 account = state.setdefault(event.payload["name"], {"sums": []})
@@ -43,6 +52,8 @@ class LedgerTests(test_end_to_end.ProgramTest):
 
     def write(self, fold, events=None, fields=""):
         (self.folder / "a.py").write_text(APPLICATION % textwrap.indent(fold, " " * 8))
+        (self.folder / "rules.py").write_text(RULES)
+        (self.folder / "late.py").write_text("seen = []")
         (self.folder / "a.jsonl").write_text(events or line(0) + line(1, "bob") + line(2))
         (self.folder / "a.yaml").write_text(
             "name: a\nsystem: a\nevents: a.jsonl\nduration: 20 s\n" + fields
@@ -116,6 +127,10 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "time.localtime(None)",
             "self.last = event.client",
             "seen.add(event.client)",
+            "dice.random()",
+            "rules.count += 1",
+            "rules.Fee.sum = 4",
+            "import late; late.seen.append(1)",
             "os.n = state['k'] = getattr(os, 'n', 0) + 1",
         ):
             self.write(fold)
@@ -124,7 +139,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
     def test_a_seeded_generator_and_a_log_are_deterministic(self):
         self.write(
             "import logging; logging.error(stamp('%Y', gmtime(0)))\n"
-            "state['k'] = random.Random(1).random()"
+            "import late; state['k'] = random.Random(1).random() + rules.fee(event.type)"
         )
         self.nocturne(0, "run", "a.yaml")
 

@@ -30,6 +30,7 @@ __all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "Sta
 _encode = json.JSONEncoder(separators=(",", ":"), ensure_ascii=False, allow_nan=False).encode
 # These functions of `time` read the clock only if they get fewer arguments, or None.
 _CALENDARS = {"localtime": 1, "gmtime": 1, "ctime": 1, "asctime": 1, "strftime": 2}
+_STANDARD = os.path.dirname(os.__file__)
 
 
 class Event(NamedTuple):
@@ -174,12 +175,18 @@ class _Call:
         self.mutant = mutant
         self.facts: list[list[Any]] = []
         self.impurity: str | None = None
+        # Only a generator that this call has seeded draws the same numbers at every replica.
+        self._seeded: list[object] = []
 
     def watch(self, frame: FrameType | None, kind: str, called: Any) -> None:
         if kind != "c_call" or self.impurity or not frame:
             return
         name = called.__qualname__
-        is_unseeded = name == "Random.seed" and frame.f_locals.get("a", 0) is None
+        if name == "Random.seed" and frame.f_locals.get("a", 0) is not None:
+            self._seeded.append(called.__self__)
+        is_unseeded = isinstance(called.__self__, random.Random) and (
+            called.__self__ not in self._seeded
+        )
         # Only `_with_clock` can see whether such a call has a time.
         is_unseen = name in _CALENDARS and frame.f_code is not _with_clock.__code__
         if not (
@@ -187,16 +194,14 @@ class _Call:
             or (called.__module__ == "time" and (is_unseen or self._CLOCKS.fullmatch(name)))
             or self._OTHERS.fullmatch(name)
             or name in self._MACHINE
-            or called.__self__ is vars(random)["_inst"]
         ):
             return
         frames = [each for each, _ in traceback.walk_stack(frame)]
         packages = {each.f_globals.get("__name__", "").partition(".")[0] for each in frames}
         # A log line and an import may read the clock, and change no result.
         if not packages & {"logging", "importlib", "_frozen_importlib"}:
-            standard = os.path.dirname(os.__file__)
             own = next(
-                (f for f in frames if not f.f_code.co_filename.startswith(standard)), frames[0]
+                (f for f in frames if not f.f_code.co_filename.startswith(_STANDARD)), frames[0]
             )
             place = f"{os.path.basename(own.f_code.co_filename)}:{own.f_lineno}"
             self.impurity = f"it calls {name}() at {place}; use only the event and the state"
@@ -223,19 +228,57 @@ def _wrap_calendars() -> None:
                 setattr(module, name, wrappers[id(value)])
 
 
-def _memory(application: Application) -> dict[str, str]:
-    """The variables in which an application could remember an event, as text."""
-    module = type(application).__module__
-    owners = {"self.": application, "": sys.modules[module]}
-    owners.update({f"{each.__name__}.": each for each in type(application).__mro__[:-2]})
-    plain = (module, "builtins", "collections", "itertools")
-    return {
-        prefix + name: repr((value, getattr(value, "__dict__", None)))
-        for prefix, owner in owners.items()
-        for name, value in vars(owner).items()
-        if type(value).__module__ in plain
-        and not (name.startswith("__") or callable(value) or isinstance(value, type(sys)))
-    }
+class _Memory:
+    """The variables in which an application could remember an event. No call may change them."""
+
+    def __init__(self, application: Application) -> None:
+        self._package = type(application).__module__.partition(".")[0]
+        self._owners: dict[str, object] = {"self.": application}
+        self._owners.update({f"{each.__name__}.": each for each in type(application).__mro__[:-2]})
+        self._plain = {"builtins", "collections", "itertools"}
+        self._seen: set[str] = set()
+        self._add_modules()
+        self._start = self._texts()
+
+    def _is_users(self, name: str, module: object) -> bool:
+        path = getattr(module, "__dict__", {}).get("__file__") or _STANDARD
+        is_installed = path.startswith(_STANDARD) or re.search("(site|dist)-packages", path)
+        package = name.partition(".")[0]
+        return package == self._package or not (is_installed or package == __package__)
+
+    def _add_modules(self) -> None:
+        """Watches the user's modules that are new, and their classes."""
+        for name, module in list(sys.modules.items()):
+            if name in self._seen or not self._is_users(name, module):
+                continue
+            self._plain.add(name)
+            prefix = "" if name == "__main__" else f"{name}."
+            self._owners[prefix] = module
+            for each in vars(module).values():
+                if isinstance(each, type) and each.__module__ == name:
+                    self._owners[f"{prefix}{each.__name__}."] = each
+        self._seen = set(sys.modules)
+
+    def _texts(self) -> dict[str, str]:
+        return {
+            prefix + name: repr((value, getattr(value, "__dict__", None)))
+            for prefix, owner in self._owners.items()
+            for name, value in vars(owner).items()
+            if type(value).__module__ in self._plain
+            and not (name.startswith("__") or callable(value) or isinstance(value, type(sys)))
+            # An enumeration keeps its own caches under such names.
+            and not (name.startswith("_") and name.endswith("_"))
+        }
+
+    def changed_variable(self) -> str | None:
+        """Looks after a call. A module that the call has imported is watched from then on."""
+        now = self._texts()
+        if now != self._start:
+            return next(n for n in [*now, *self._start] if now.get(n) != self._start.get(n))
+        if len(sys.modules) != len(self._seen):
+            self._add_modules()
+            self._start = self._texts()
+        return None
 
 
 def _perform(application: Application, given: Mapping[str, Any], state: State) -> dict[str, Any]:
@@ -273,9 +316,8 @@ def _describe(error: BaseException | None) -> str:
 
 
 def _reply(
-    application: Application, given: Mapping[str, Any], state: State, memory: dict[str, str]
+    application: Application, given: Mapping[str, Any], state: State, memory: _Memory
 ) -> str:
-    """`memory` is that of the start, which no call may change."""
     global _call
     _call = _Call(given.get("mutant"))
     try:
@@ -283,8 +325,7 @@ def _reply(
         reply.encode()
     except Exception as error:  # noqa: BLE001
         reply = _encode({"panic": panic_of(error, _describe(error))})
-    if (now := _memory(application)) != memory:
-        name = next(each for each in [*now, *memory] if now.get(each) != memory.get(each))
+    if name := memory.changed_variable():
         _call.impurity = f"it changes {name}, which a replica loses; keep that in the state"
     return _encode({"nondeterministic": _call.impurity}) if _call.impurity else reply
 
@@ -312,7 +353,7 @@ def serve(application: type[Application], name: str) -> None:
     }
     _wrap_calendars()
     set_variables(USER_VARIABLES)
-    memory = _memory(instance)
+    memory = _Memory(instance)
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():

@@ -177,7 +177,7 @@ extension Option {
     "Use a reduction to explore fewer states (default: check.reduce, or sets for a large scenario)")
   package static let workers = valueOption(
     "workers", "N", .integer(1...256), [.check, .spec],
-    "Search breadth first with N threads; the result does not depend on N (default: one for each processor)"
+    "Search breadth first with N threads, unless reduced by por or sets; the result does not depend on N (default: one for each processor)"
   )
   package static let walks = valueOption(
     "walks", "N", .integer(1...1_000_000_000), [.check, .spec],
