@@ -21,8 +21,9 @@ public struct Histogram: Hashable, Sendable {
   /// The bucket counts, in pages. An unused page is an empty array. The last page is never unused.
   private var pages: [[UInt64]] = []
 
-  private static let pageBits = 9
-  private static let pageSize = 1 << pageBits
+  /// A coarse histogram has small pages, because a series over time holds many of them.
+  private var pageBits: Int { Swift.min(layout.magnitude - 2, 9) }
+  private var pageSize: Int { 1 << pageBits }
 
   public init(digits: SignificantDigits = .three) {
     self.digits = digits
@@ -42,9 +43,9 @@ public struct Histogram: Hashable, Sendable {
     guard times > 0 else { return }
     let value = Swift.min(value, Self.maxTrackableValue)
     let index = layout.bucketIndex(of: value)
-    let page = index >> Self.pageBits
+    let page = index >> pageBits
     if page >= pages.count || pages[page].isEmpty { allocatePage(page) }
-    pages[page][index & (Self.pageSize - 1)] += times
+    pages[page][index & (pageSize - 1)] += times
     count += times
     let product = value.multipliedFullWidth(by: times)
     sum += UInt128(_low: product.low, _high: product.high)
@@ -73,7 +74,7 @@ public struct Histogram: Hashable, Sendable {
 
   private mutating func allocatePage(_ page: Int) {
     while pages.count <= page { pages.append([]) }
-    pages[page] = [UInt64](repeating: 0, count: Self.pageSize)
+    pages[page] = [UInt64](repeating: 0, count: pageSize)
   }
 }
 
@@ -88,11 +89,27 @@ extension Histogram {
     guard !isEmpty else { return nil }
     if percentile.numerator == 0 { return minRecorded }
     var missing = percentile.rank(among: count)
-    for bucket in self {
-      if bucket.count >= missing { return Swift.min(bucket.highest, maxRecorded) }
-      missing -= bucket.count
+    for (number, page) in pages.enumerated() {
+      let total = page.reduce(0, &+)
+      guard total >= missing else {
+        missing -= total
+        continue
+      }
+      for (offset, count) in page.enumerated() {
+        if count >= missing {
+          return Swift.min(bucket(at: number << pageBits + offset).highest, maxRecorded)
+        }
+        missing -= count
+      }
     }
     return maxRecorded
+  }
+
+  private func bucket(at index: Int) -> Bucket {
+    let lowest = layout.lowerBound(at: index)
+    return Bucket(
+      lowest: lowest, highest: layout.highestValueInSameBucket(lowest),
+      count: pages[index >> pageBits][index & (pageSize - 1)])
   }
 
   /// The number of samples that rank above a percentile. With few samples, it is unreliable.
@@ -118,19 +135,15 @@ extension Histogram: Sequence {
     var index = 0
 
     public mutating func next() -> Bucket? {
-      while index >> Histogram.pageBits < histogram.pages.count {
-        let page = histogram.pages[index >> Histogram.pageBits]
-        if page.isEmpty {
-          index += Histogram.pageSize
-          continue
+      let bits = histogram.pageBits
+      while index >> bits < histogram.pages.count {
+        let start = (index >> bits) << bits
+        let rest = histogram.pages[index >> bits].dropFirst(index - start)
+        if let offset = rest.firstIndex(where: { $0 > 0 }) {
+          index = start + offset + 1
+          return histogram.bucket(at: start + offset)
         }
-        let count = page[index & (Histogram.pageSize - 1)]
-        defer { index += 1 }
-        if count > 0 {
-          let lowest = histogram.layout.lowerBound(at: index)
-          let highest = histogram.layout.highestValueInSameBucket(lowest)
-          return Bucket(lowest: lowest, highest: highest, count: count)
-        }
+        index = start + histogram.pageSize
       }
       return nil
     }

@@ -160,6 +160,8 @@ public enum Metric: Equatable, Sendable {
   case decided(slot: UInt64)
   /// A request made progress, such as being sent or answered. Properties do not see this event.
   case milestone(RequestMilestone, slot: UInt64 = 0)
+  /// A request is of this kind, an index into the schema's `requestKinds`.
+  case kind(Int, ofRequest: UInt64)
   /// An operation that is not a request, such as a read, has begun or ended. Reports give its
   /// latency under this name. The ID is unique at the node; a repeated beginning is ignored.
   case operation(String, id: UInt32, hasEnded: Bool)

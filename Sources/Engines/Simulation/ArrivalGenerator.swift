@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneOutcomes
 
 /// Generates the arrival times of one client's open-loop requests.
 struct ArrivalGenerator {
@@ -8,6 +9,8 @@ struct ArrivalGenerator {
   var scheduledCount: UInt64 = 0
   /// The rounding remainder of the last Poisson interval, carried into the next.
   var remainder: UInt64 = 0
+  /// The amount of a curve between the first request and the latest.
+  var amount: UInt128 = 0
 
   /// Returns the time between the last request and the next, in microseconds.
   ///
@@ -28,6 +31,11 @@ struct ArrivalGenerator {
       return drawn / count
     case .listed(let times):
       return (times[Int(scheduledCount)] - times[Int(scheduledCount) - 1]).microseconds
+    case .curve(let curve, let first, let size, let isPoisson):
+      guard scheduledCount % size == 0 else { return 0 }
+      let latest = curve.time(exceeding: first + amount)
+      amount += isPoisson ? LoadCurve.drawGap(from: &stream) : LoadCurve.request
+      return (curve.time(exceeding: first + amount) - latest).microseconds
     case .bursts(let size, let count, let span):
       guard scheduledCount % size == 0 else { return 0 }
       return Self.dueTime(scheduledCount / size, count, span)

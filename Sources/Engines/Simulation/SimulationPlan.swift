@@ -70,8 +70,6 @@ public struct SimulationPlan: Sendable {
   package var measurement = MeasurementPlan()
   /// The faults after which the time to recover is measured.
   package var faultWindows: [FaultWindow] = []
-  /// The regions whose client latency is reported separately.
-  public var regions: [(name: String, clients: NodeSet)] = []
   /// Receives trace entries in batches, to bound memory. The last batch stays in
   /// ``Simulator/captured``.
   package var stream: (@Sendable ([TraceEntry]) -> Void)?
@@ -106,6 +104,8 @@ package struct LoadPlan: Sendable {
     case bursts(of: UInt64, UInt64, per: Ticks)
     /// Requests with the distances of these ascending times.
     case listed([Ticks])
+    /// Bursts at the rate of a curve. The first is due when the curve has the amount `first`.
+    case curve(LoadCurve, first: UInt128, burst: UInt64, isPoisson: Bool)
 
     /// Whether the rate is zero.
     var isNever: Bool {
@@ -113,6 +113,7 @@ package struct LoadPlan: Sendable {
       case .steady(let count, _), .poisson(let count, _): count == 0
       case .bursts(let size, let count, _): size == 0 || count == 0
       case .listed(let times): times.isEmpty
+      case .curve: false
       }
     }
   }

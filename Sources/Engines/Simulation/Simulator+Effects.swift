@@ -168,6 +168,7 @@ extension Simulator {
       return meter.recordMetric(metric, host: host, isCorrect: isCorrect, due: due, now: now)
     }
     guard isCorrect else { return }
+    readResourcesIfDue()
     meter.recordMilestone(milestone, slot: slot, host: host, due: due, now: now)
     // The backlog of an overloaded system must not exhaust the memory.
     if meter.open.count > plan.requestLimit { stopAtMemoryLimit() }

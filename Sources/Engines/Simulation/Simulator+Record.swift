@@ -10,21 +10,9 @@ extension Simulator {
     meter.plan = plan.measurement
     meter.tracker.tailStart = plan.duration.microseconds / 4 * 3
     meter.recoveries = plan.faultWindows.map(RecoveryTracker.init)
-    meter.regions = plan.regions.map {
-      ($0.clients, LatencyRecord(stage: $0.name, histogram: Histogram(digits: .four)))
-    }
-  }
-
-  private func recordBusiestStore() {
-    for (host, devices) in stores.enumerated() {
-      for (index, device) in devices.enumerated()
-      where device.busyTime.total(until: now) > meter.busiestStore.time {
-        let store = storeName(UInt16(index), ofHost: host)
-        meter.busiestStore = (
-          "'\(store)' of \(name(ofHost: host))", device.busyTime.total(until: now)
-        )
-      }
-    }
+    meter.availability = AvailabilityTracker(from: plan.measurement.from)
+    meter.parts = plan.measurement.parts.map { PartMeter($0, measuredFrom: plan.measurement.from) }
+    meter.nextReading = plan.measurement.readingTimes.first ?? .max
   }
 
   /// Returns the verdicts, digests and measurements of a run that has ended.
@@ -39,13 +27,12 @@ extension Simulator {
     let members = (0..<hostCount).map {
       (name(ofHost: $0), Int(hosts[$0].cores), hosts[$0].isCorrect)
     }
-    meter.busiestLink = bandwidth.busiestQueue(at: .init(Ticks(now)), names: members.map(\.0))
-    recordBusiestStore()
     // A quiescent system stays idle for the rest of the planned duration.
     let isIdleUntilEnd = ending == .quiet && plan.duration != .never
     let end = isIdleUntilEnd ? max(now, plan.duration.microseconds) : now
     record.measured = meter.finishMeasurements(
-      at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members)
+      at: meter.load.offered > 0 || meter.hasUnsentCommands ? end : now, hosts: members.map(\.0))
+    writeResourceUse(of: &record.measured)
     record.measured.virtualUs = now
     meter.writeModes(of: &record, until: end, hosts: members)
     meter.tracker.write(to: &record, until: end)

@@ -197,7 +197,7 @@ public final class Simulator {
       plan.bandwidth, hosts: members.indices.map(NodeID.init) + plan.faults.twins.map(\.node))
     timers = TimerTable(hosts: count)
     recorder = TraceRecorder(isOn: plan.computesDigest)
-    meter = PerformanceMeter(stages: system.stages.count, phases: system.phases.count, hosts: count)
+    meter = PerformanceMeter(stages: system.stages, phases: system.phases.count, hosts: count)
     let byzantine = plan.faults.byzantine
     for host in 0..<count {
       let identity =

@@ -2,10 +2,15 @@
 package struct Bottleneck: Equatable, Sendable {
   /// The resource that stands for the clients' own congestion control.
   package static let throttle = "congestion"
+  static let hardware = ["cores", "link", "store"]
 
   package let resource: String
   package let node: String
   package let percent: UInt64
+  /// The part at whose peak the share was measured; nil for the whole run.
+  package var part: RunPart?
+
+  var isHardware: Bool { Self.hardware.contains(resource) }
 }
 
 extension Measurements {
@@ -19,7 +24,7 @@ extension Measurements {
 
   /// The use of cores, links and stores, busiest first.
   package var hardwareUse: [Bottleneck] {
-    ["cores", "link", "store"].compactMap(saturation).sorted { $0.percent > $1.percent }
+    Bottleneck.hardware.compactMap(saturation).sorted { $0.percent > $1.percent }
   }
 
   /// Returns the resource that limits the system, if one stands out.
@@ -59,7 +64,43 @@ extension CaseReport {
   package var isTooSlow: Bool { latencyBounds.contains { !$0.isMet && !$0.isUndecided } }
 
   /// The resource that limits the case; nil if it keeps up with its load and its latency bounds.
-  package var bottleneck: Bottleneck? { measured.bottleneck(isTooSlow: isTooSlow) }
+  ///
+  /// The whole run averages a spike away, and a backlog from saturated hardware also fills the
+  /// queues before it. So a stage or a group of the load can decide.
+  package var bottleneck: Bottleneck? {
+    let whole = measured.bottleneck(isTooSlow: isTooSlow)
+    if let whole, whole.resource == "faults" || whole.isHardware && whole.percent >= 90 {
+      return whole
+    }
+    func tail(_ part: RunPart) -> UInt64 {
+      measured.latency(named: part.name)?.all.value(at: .p90) ?? 0
+    }
+    let ofLoad = measured.parts.filter { $0.kind == .stage || $0.kind == .group }
+      .sorted { tail($0) > tail($1) }.compactMap(bottleneck(in:))
+    return ofLoad.first(where: \.isHardware) ?? whole ?? ofLoad.first
+  }
+
+  /// The resource that has slowed a part down; nil if its requests were about as fast as any.
+  package func bottleneck(in part: RunPart) -> Bottleneck? {
+    guard let samples = measured.latency(named: part.name)?.all, part.peak > .zero else {
+      return nil
+    }
+    let isTooSlow = latencyBounds.contains {
+      $0.name.hasPrefix(part.name + ".") && !$0.isMet && !$0.isUndecided
+    }
+    var peak = Measurements()
+    peak.busy = part.busy
+    peak.activeUs = part.peak.microseconds
+    peak.load = measured.load
+    peak.clientResources = measured.clientResources
+    guard var found = peak.bottleneck(isTooSlow: isTooSlow) else { return nil }
+    found.part = part
+    // Among many clients, one always has a full queue for a moment. So queues need more evidence.
+    let (percentile, factor): (Percentile, UInt64) =
+      found.isHardware || found.resource == "faults" ? (.p99, 2) : (.p90, FaultWindow.stallFactor)
+    let fastest = Ticks(measured.clientLatency?.histogram.min ?? 0)
+    return isTooSlow || Ticks(samples.value(at: percentile) ?? 0) > fastest * factor ? found : nil
+  }
 }
 
 extension LatencyRecord {

@@ -15,6 +15,7 @@ package struct CaseAggregator: Sendable {
   /// `open` for open-loop load, `closed` for closed-loop load.
   package var loadModel = "open"
   package var faultScope = FaultScope()
+  package var setup: CaseSetup?
   /// See ``CaseReport/defaults``.
   package var defaults: [ScenarioFieldValue] = []
   package var point = SweepPoint()
@@ -90,6 +91,7 @@ package struct CaseAggregator: Sendable {
     var report = CaseReport(name: name, parameters: parameters)
     report.loadModel = loadModel
     report.faultScope = faultScope
+    report.setup = setup
     report.point = point
     report.leadsWithMismatch = leadsWithMismatch
     report.runs = UInt64(seeds.count)

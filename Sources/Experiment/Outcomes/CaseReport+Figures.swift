@@ -8,6 +8,7 @@ extension CaseReport {
   ///   value, unless all samples are equal.
   /// - The counts of ``Measurements/total(of:)``, also with the suffix `.mean`: the mean per run.
   /// - `throughput` (or `perSecond`): completed requests per 1,000 s of the measurement window.
+  /// - `<part>.throughput`, and the figures of a latency: see ``RunPart``.
   /// - `queue.longest`, `memory.peak`, `memory.quarter1` to `4`, `memory.history`,
   ///   `stores.<name>.bytes`: the maximum over all runs.
   /// - `runs`, `digest.distinct`: the number of runs, and of distinct trace digests.
@@ -22,8 +23,11 @@ extension CaseReport {
       return runs == 0 ? nil : MetricValue(total.unit, total.numerator, over: runs)
     }
     let parts = name.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
-    if let stage = (measured.latencies + measured.details).first(where: { $0.stage == parts[0] }),
-      parts.count == 2
+    if parts.count == 2, parts[1] == "throughput", let part = measured.part(named: parts[0]) {
+      return part.perSecondMilli.map { MetricValue(.perSecondMilli, $0) }
+    }
+    if parts.count == 2, LatencyRecord.figureNames.contains(parts[1]),
+      let stage = measured.latency(named: parts[0])
     {
       return stage.metricValue(parts[1])
     }
@@ -41,6 +45,9 @@ extension CaseReport {
     func addNames(_ prefix: String, _ parts: [String]) { names += parts.map { prefix + $0 } }
     for latency in measured.latencies + measured.details {
       addNames("\(latency.stage).", LatencyRecord.figureNames)
+    }
+    for part in measured.parts {
+      addNames("\(part.name).", ["throughput", "censored", "rejected"])
     }
     addNames(
       "", ["offered", "admitted", "completed", "rejected", "censored", "missed", "throughput"])
@@ -124,8 +131,9 @@ extension Measurements {
       case (2, "crypto", "signs"): crypto.signs
       case (2, "crypto", "verifies"): crypto.verifies
       case (2, "crypto", "distinct"): crypto.distinct
-      case (2, let stage, "count"):
-        (latencies + details).first { $0.stage == stage }?.histogram.count
+      case (2, let stage, "count"): latency(named: stage)?.histogram.count
+      case (2, let name, "censored"): latency(named: name)?.unfinished.count
+      case (2, let name, "rejected"): part(named: name)?.rejected
       case (3, "messages", "sent"): type?.sent ?? 0
       case (3, "messages", "delivered"): type?.delivered ?? 0
       case (3, "messages", "bytes"): type?.bytes ?? 0

@@ -33,6 +33,8 @@ public struct CaseReport: HasMeasurements, HasRequirements, Canonical {
   /// `open` for open-loop load, `closed` for closed-loop load.
   public var loadModel = "open"
   package var faultScope = FaultScope()
+  /// Nil in the results of 0.2.0.
+  package var setup: CaseSetup?
   package var measured = Measurements()
   /// The scenario fields that were drawn at random. Empty unless there is exactly one run.
   package var drawn: [ScenarioFieldValue] = []

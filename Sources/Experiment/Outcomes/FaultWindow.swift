@@ -23,6 +23,13 @@ package struct FaultWindow: Canonical {
   package var longestGap: Ticks?
   /// Whether a client was still waiting when a run ended, so that ``longestGap`` is a lower bound.
   package var isGapOpen = false
+  /// The longest such wait of all clients together; nil unless it is a stall.
+  package var outage: Ticks?
+  /// Whether a run ended during an outage.
+  package var isOutageOpen = false
+
+  /// A wait is a stall if it takes over so many times the shortest latency of its run.
+  package static let stallFactor: UInt64 = 4
 
   /// Whether the fault is active for the whole run.
   package var isConstant: Bool { from == .zero && until == .never }
@@ -34,19 +41,19 @@ package struct FaultWindow: Canonical {
     self.until = until
   }
 
+  func isSameFault(as other: Self) -> Bool {
+    (kind, nodes, from, until) == (other.kind, other.nodes, other.from, other.until)
+  }
+
   /// Returns the windows that occur in both lists, each with the worse of the two measurements.
   static func intersection(_ windows: [Self], _ others: [Self]) -> [Self] {
     windows.compactMap { window in
-      guard
-        var other = others.first(where: {
-          ($0.kind, $0.nodes, $0.from, $0.until) == (
-            window.kind, window.nodes, window.from, window.until
-          )
-        })
-      else { return nil }
+      guard var other = others.first(where: window.isSameFault) else { return nil }
       other.recovery = [window.recovery, other.recovery].compactMap(\.self).max()
       other.longestGap = [window.longestGap, other.longestGap].compactMap(\.self).max()
       other.isGapOpen = window.isGapOpen || other.isGapOpen
+      other.outage = [window.outage, other.outage].compactMap(\.self).max()
+      other.isOutageOpen = window.isOutageOpen || other.isOutageOpen
       return other
     }
   }

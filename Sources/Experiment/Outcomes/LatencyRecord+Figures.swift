@@ -45,7 +45,7 @@ extension LatencyRecord {
   static let figureNames = ["count", "min", "mean"] + percentiles.map(\.name) + ["max"]
 
   func metricValue(_ name: String) -> MetricValue? {
-    guard let minimum = histogram.min else { return nil }
+    let minimum = histogram.min ?? .max
     switch name {
     case "min": return makeLatencyMetric(all.min, atMost: minimum)
     case "mean": return makeLatencyMetric(mean, atMost: .max)

@@ -7,14 +7,19 @@ extension Measurements {
   package var isWellFormed: Bool {
     latencies.allSatisfy { $0.histogram.isMergeable(.five) && $0.unfinished.isMergeable(.five) }
       && details.allSatisfy { $0.histogram.isMergeable(.four) && $0.unfinished.isMergeable(.four) }
-      && (0...42).contains { TimeSeries().widthUs << $0 == series.widthUs }
-      && series.windows.count <= TimeSeries.maxWindows
-      && series.windows.allSatisfy { $0.latency.isMergeable(.two) }
+      && series.isWellFormed && timelines.allSatisfy(\.series.isWellFormed)
       && messages.drops.count == MessageStatistics.DropReason.allCases.count
       && memory.quarters.count == 4 && ranges.allSatisfy { $0.lowest <= $0.highest }
       && (history.map { $0.counters + $0.gauges } ?? []).allSatisfy {
         $0.windows.count <= TimeSeries.maxWindows
       }
+  }
+}
+
+extension TimeSeries {
+  fileprivate var isWellFormed: Bool {
+    (0...42).contains { TimeSeries().widthUs << $0 == widthUs }
+      && windows.count <= Self.maxWindows && windows.allSatisfy { $0.latency.isMergeable(.two) }
   }
 }
 

@@ -46,7 +46,7 @@ package struct Measurements: Canonical {
   package var activeUs: UInt64 = 0
   /// The position in ``latencies`` of the stage that completes a request.
   package var completingStage: UInt64 = 0
-  /// Additional latencies: that of consensus, then those of each region and each client group.
+  /// Additional latencies: that of consensus, those of ``parts``, and those that nodes measure.
   package var details: [LatencyRecord] = []
   /// The name of the latency from proposal to decision, if the system reports it.
   package var decisionStage: String?
@@ -71,6 +71,8 @@ package struct Measurements: Canonical {
   package var modes: ModeHistory?
   /// The counters and gauges over time, in the lowest seed that reported any.
   package var history: MetricHistory?
+  package var parts: [RunPart] = []
+  package var timelines: [LatencyTimeline] = []
 
   package init() {}
 
@@ -123,6 +125,9 @@ package struct Measurements: Canonical {
     details.sort { [decisionStage] in
       ($0.stage == decisionStage ? "" : $0.stage) < ($1.stage == decisionStage ? "" : $1.stage)
     }
+    RunPart.merge(other.parts, into: &parts)
+    timelines.merge(other.timelines, by: \.name) { $0.series.merge($1.series) }
+    timelines.sort { $0.name < $1.name }
     clientResources += other.clientResources.filter { !clientResources.contains($0) }
     clientResources.sort()
     phases.merge(other.phases, by: \.name) { $0.value &+= $1.value }

@@ -18,8 +18,10 @@ package struct TimeSeries: Canonical {
     package var dropped: UInt64 = 0
     /// Crashes, pauses and partitions that began.
     package var faults: UInt64 = 0
+    /// See ``LatencyTimeline/series``.
+    package var unfinished: UInt64 = 0
 
-    package var completed: UInt64 { latency.count }
+    package var completed: UInt64 { latency.count - min(unfinished, latency.count) }
 
     mutating func merge(_ other: Self) {
       offered &+= other.offered
@@ -27,6 +29,7 @@ package struct TimeSeries: Canonical {
       longestQueue = max(longestQueue, other.longestQueue)
       dropped &+= other.dropped
       faults &+= other.faults
+      unfinished &+= other.unfinished
     }
   }
 

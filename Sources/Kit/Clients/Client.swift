@@ -91,6 +91,7 @@ public struct Client<W: Workload>: Node, LoadGenerator {
       S.wrap(.retry(lane: UInt16(lane))),
       after: congestion?.firstRetry ?? configuration.retry.initial)
     context.measure(.milestone(.admitted(request: request)))
+    if configuration.mix.count > 1 { context.measure(.kind(kind, ofRequest: request)) }
   }
 
   private mutating func retryRequest(lane: Int, _ context: inout Context<S>) {

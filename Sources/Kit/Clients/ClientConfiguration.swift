@@ -63,7 +63,11 @@ public struct ClientConfiguration: Canonical {
     return [
       .init(
         field, "the clients of '\(scenario.system)' keep no log, so they cannot restart",
-        hint: field == "check.crashing" ? "write 'crashing: replicas'" : "pause the client instead")
+        hint: field == "check.crashing"
+          ? "write 'crashing: replicas'"
+          : "pause the client instead"
+            + (scenario.regions.first.map { ", or name only replicas: 'replicas in \($0.name)'" }
+              ?? ""))
     ]
   }
 

@@ -2,6 +2,7 @@ import NocturneCryptography
 import NocturneDeterminism
 import NocturneFaults
 import NocturneMachine
+import NocturneOutcomes
 import NocturneScenarios
 import NocturneSimulation
 
@@ -60,17 +61,19 @@ extension SimulationPlan {
     if let due {
       loads = groups.flatMap { Self.openLoopLoadPlans(of: $0, scenario, seed: seed, due: due) }
     }
-    regions = scenario.regions.map { ($0.name, $0.value.intersection(clients)) }
-      .filter { !$0.1.isEmpty }
-    regions += groups.compactMap { group in group.name.map { ($0, group.nodes) } }
     measurement = MeasurementPlan(
       start: groups.map(\.load.start).min() ?? .zero, warmup: scenario.warmup,
       end: loads.isEmpty ? nil : scenario.loadEnd)
     measurement.clients = clients
+    measurement.mixes = groups.map { ($0.nodes, $0.mix) }
+    measurement.setParts(scenario.parts(around: faultWindows), duration: duration)
     measurement.closedLoads = groups.filter { $0.load.model == .closed }.map {
       ($0.nodes.subtracting(scenario.byzantineNodes), $0.load.commands ?? .max)
     }
-    isLoadEndless = groups.contains { $0.load.commands == nil && $0.load.drainTime == nil }
+    isLoadEndless = groups.contains {
+      $0.load.commands == nil && $0.load.drainTime == nil
+        && $0.load.start + ($0.load.curve?.length ?? .never) >= scenario.duration
+    }
   }
 
   /// Sets the cores and costs of all nodes, and those of each class.
@@ -148,13 +151,26 @@ extension SimulationPlan {
     }
     let spread = slack.flatMap { $0 > .zero ? min(interval, $0.microseconds) : nil } ?? interval
     let offset = scenario.clientGroups.prefix { $0.name != group.name }.reduce(0) { $0 + $1.count }
+    let commands = load.commands.map(UInt64.init) ?? .max
+    let end = load.drainTime.map { scenario.duration - $0 } ?? .never
+    let curve = load.curve
     return group.nodes.enumerated().map { position, client in
       var stream = RandomStream(seed: seed, name: "phase", index: UInt64(offset + position))
+      if let curve {
+        let isPoisson = load.pattern == .poisson
+        let step = isSpread ? LoadCurve.request / UInt128(group.count) : 0
+        let first = isPoisson ? LoadCurve.drawGap(from: &stream) : step * UInt128(position)
+        return LoadPlan(
+          node: client, timer: due,
+          arrivals: .curve(
+            curve, first: first, burst: UInt64(load.batchSize), isPoisson: isPoisson),
+          first: load.start + curve.time(exceeding: first), count: commands,
+          until: min(end, load.start + curve.length))
+      }
       let phase = Ticks(gap?.draw(from: &stream) ?? spread / UInt64(group.count) * UInt64(position))
       return LoadPlan(
-        node: client, timer: due, arrivals: arrivals, first: load.start + phase,
-        count: load.commands.map(UInt64.init) ?? .max,
-        until: load.drainTime.map { scenario.duration - $0 } ?? .never)
+        node: client, timer: due, arrivals: arrivals, first: load.start + phase, count: commands,
+        until: end)
     }
   }
 }

@@ -65,7 +65,9 @@ struct Buyer: LoadGenerator, Canonical {
     if idleLanes.popLast() == nil {
       lanes.append(Lane(task: TaskID(Int(load.client) * rules.roles.lanesPerClient + lane)))
     }
-    lanes[lane].realm = Realm.allCases[context.choose(weights: mix)]
+    let kind = context.choose(weights: mix)
+    context.measure(.kind(kind, ofRequest: request))
+    lanes[lane].realm = Realm.allCases[kind]
     lanes[lane].request = request
     context.measure(.milestone(.admitted(request: request)))
     submit(lane, &context)

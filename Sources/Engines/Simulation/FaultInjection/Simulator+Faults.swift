@@ -76,6 +76,7 @@ extension Simulator {
   func scheduleNextRequest(_ entry: EventQueue.Entry) {
     let index = Int(entry.slot)
     let host = Int(entry.to)
+    readResourcesIfDue()
     if hosts[host].isCorrect { meter.recordOpenLoopArrival(at: entry.time, host: host) }
     if meter.nodes[host].unreported.count + meter.missed.count > InputQueue.limit {
       stopAtMemoryLimit()

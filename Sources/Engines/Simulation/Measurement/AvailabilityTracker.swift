@@ -3,9 +3,11 @@ import NocturneOutcomes
 
 /// Counts the seconds in which a request completed, and those in which clients waited in vain.
 ///
-/// A second without demand is neither. All times count from the start of the measurement.
+/// A second without demand is neither. Seconds count from the start of the measurement.
 struct AvailabilityTracker {
   private static let second: UInt64 = 1_000_000
+  private let from: Ticks
+  private let until: Ticks
   private var served: UInt64 = 0
   private var unserved: UInt64 = 0
   /// The first second that is not counted yet.
@@ -13,9 +15,20 @@ struct AvailabilityTracker {
   /// Only a completion ends a wait, so that a system which refuses every request is unavailable.
   private var waitingSince: Ticks?
 
-  mutating func recordRequest(at time: Ticks) { waitingSince = waitingSince ?? time }
+  init(from: Ticks = .zero, until: Ticks = .never) {
+    self.from = from
+    self.until = until
+  }
 
-  mutating func recordCompletion(at time: Ticks, othersWait: Bool) {
+  mutating func recordRequest(at time: Ticks) { waitingSince = waitingSince ?? time - from }
+
+  mutating func recordCompletion(at instant: Ticks, othersWait: Bool) {
+    guard instant < until else { return }
+    guard instant >= from else {
+      if !othersWait { waitingSince = nil }
+      return
+    }
+    let time = instant - from
     let current = time.microseconds / Self.second
     if current >= next {
       unserved += secondsWaited(until: time)
@@ -31,7 +44,7 @@ struct AvailabilityTracker {
   func result(end: Ticks, hasUnsentCommands: Bool) -> FigureRange? {
     var tracker = self
     if hasUnsentCommands { tracker.recordRequest(at: .zero) }
-    let seconds = served + unserved + tracker.secondsWaited(until: end)
+    let seconds = served + unserved + tracker.secondsWaited(until: min(end, until) - from)
     return seconds > 0 ? FigureRange("availability", served, of: seconds) : nil
   }
 

@@ -21,8 +21,10 @@ struct NodeMetrics {
     var total: UInt64 = 0
     var since: UInt64?
 
+    func total(until now: UInt64) -> UInt64 { total + now - (since ?? now) }
+
     mutating func setSaturated(_ isFull: Bool, now: UInt64) {
-      total += now - (since ?? now)
+      total = total(until: now)
       since = isFull ? now : nil
     }
   }
@@ -40,13 +42,14 @@ struct OperationTimes {
   /// The start times of the unfinished operations, by host and ID.
   var open = LookupTable<UInt64, UInt64>()
   var latencies = Histogram(digits: .four)
+  var timeline = LatencyTimeline(name: "")
 }
 
 extension Metric {
   /// Whether reports include the metric if a Byzantine node measures it.
   fileprivate var countsAtByzantineNodes: Bool {
     switch self {
-    case .count, .gauge, .latency, .operation, .milestone, .errorAnswer, .programEnded: false
+    case .count, .gauge, .latency, .operation, .milestone, .kind, .errorAnswer, .programEnded: false
     case .refused, .saturated, .mode, .phase, .phaseBeforeStep, .decided, .taskPaused: true
     }
   }
@@ -68,19 +71,19 @@ extension PerformanceMeter {
       tracker.count(name, by: step, at: now)
     case .gauge(let name, let value): tracker.setGauge(name, to: value, host: host, at: now)
     case .latency(let name, let time):
-      let time = min(time.microseconds, Sampler.maxDuration)
-      guard isInMeasurementWindow(now - min(time, now), now) else { return }
-      operations[name, default: .init()].latencies.record(time)
+      recordOwnLatency(name, min(time.microseconds, Sampler.maxDuration), at: now)
+    case .kind(let kind, let request):
+      guard var start = open[request] else { return }
+      start.kind = UInt16(exactly: kind)
+      open.insert(request, start)
     case .errorAnswer: load.errors += 1
     case .refused(let reason): refusals[reason, default: 0] += 1
     case .operation(let name, let id, let hasEnded):
       let key = UInt64(host) << 32 | UInt64(id)
       if !hasEnded {
         _ = operations[name, default: .init()].open.getOrInsert(key, now)
-      } else if let start = operations[name, default: .init()].open.remove(key),
-        isInMeasurementWindow(start, now)
-      {
-        operations[name, default: .init()].latencies.record(now - start)
+      } else if let start = operations[name, default: .init()].open.remove(key) {
+        recordOwnLatency(name, now - start, at: now)
       }
     case .mode(let name): nodes[host].modes.enter(name, at: now)
     case .saturated(let name, let isFull):
@@ -105,6 +108,15 @@ extension PerformanceMeter {
     }
   }
 
+  private mutating func recordOwnLatency(_ name: String, _ time: UInt64, at now: UInt64) {
+    let start = now - min(time, now)
+    guard isInMeasurementWindow(start, now) else { return }
+    let place = placeInTimeline(start)
+    operations[name, default: .init()].timeline.record(time, from: place)
+    if let stage = stages.firstIndex(of: name) { return histograms[stage].record(time) }
+    operations[name, default: .init()].latencies.record(time)
+  }
+
   /// Divides the latency of a request among the phases.
   mutating func recordPhaseLatencies(from due: UInt64, to now: UInt64, slot: UInt64) {
     if phaseTimes.isEmpty { return }
@@ -116,7 +128,7 @@ extension PerformanceMeter {
     phaseTimes[phaseTimes.count - 1] &+= now - time
   }
 
-  /// Marks all resources of a node as available, after a crash or at the end of the run.
+  /// Marks all resources of a node as available, after a crash.
   mutating func endResourceSaturation(host: Int, now: UInt64) {
     for name in nodes[host].resources.keys {
       nodes[host].resources[name]?.setSaturated(false, now: now)
@@ -127,28 +139,21 @@ extension PerformanceMeter {
   /// age, even if it began during the warm-up.
   @inline(never)
   func writeLatencyHistograms(of measured: inout Measurements, for system: any System.Type) {
-    let stages = system.stages
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
-    measured.details = regions.map(\.latency)
     measured.phases = zip(system.phases, phaseTimes).map { NamedCount($0, $1) }
-    let unreported = nodes.indices.flatMap { host in
-      nodes[host].unreported.map { Request(due: $0, sent: $0, host: UInt16(host)) }
-    }
-    for request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
-      for stage in stages.indices.dropFirst(Int(request.stages)) {
-        measured.latencies[stage].unfinished.record(end - request.due)
-      }
-      for index in regions.indices
-      where !request.isAnswered && regions[index].clients.contains(NodeID(Int(request.host))) {
-        measured.details[index].unfinished.record(end - request.due)
-      }
-    }
+    writeRequestLatencies(of: &measured)
     for operation in operations {
       var record = LatencyRecord(stage: operation.key, histogram: operation.value.latencies)
+      var timeline = operation.value.timeline
+      timeline.name = operation.key
+      let stage = stages.firstIndex(of: operation.key)
+      if let stage { record = measured.latencies[stage] }
       for (_, start) in operation.value.open.sorted() where start <= end {
         record.unfinished.record(end - start)
+        timeline.record(end - start, from: placeInTimeline(start), isUnfinished: true)
       }
-      measured.details.append(record)
+      if let stage { measured.latencies[stage] = record } else { measured.details.append(record) }
+      measured.timelines.append(timeline)
     }
     guard let decisionStage = system.decisionStage else { return }
     measured.decisionStage = decisionStage
@@ -159,11 +164,41 @@ extension PerformanceMeter {
     }
   }
 
-  var hasUnsentCommands: Bool {
-    plan.closedLoads.contains { load in
-      load.clients.contains { nodes[Int($0.index)].offered < load.commands }
+  /// Adds the unfinished requests to the stages, and writes the timeline and the parts' latencies.
+  private func writeRequestLatencies(of measured: inout Measurements) {
+    measured.details = parts.map(\.latency)
+    var timeline = timeline
+    let unreported = nodes.indices.flatMap { host in
+      nodes[host].unreported.map { Request(due: $0, sent: $0, host: UInt16(host)) }
     }
+    var unsent: UInt64 = 0
+    for var request in open.sorted().map(\.value) + unreported + missed where request.due <= end {
+      let age = end - request.due
+      for stage in stages.indices.dropFirst(Int(request.stages)) {
+        measured.latencies[stage].unfinished.record(age)
+      }
+      if request.isAnswered { continue }
+      timeline.record(age, from: placeInTimeline(request.due), isUnfinished: true)
+      if !request.isAdmitted {
+        request.kind = plan.kind(ofUnsent: unsent, at: Int(request.host))
+        unsent += 1
+      }
+      for index in parts.indices where parts[index].includes(request, at: end) {
+        measured.details[index].unfinished.record(age)
+      }
+    }
+    measured.timelines = timeline.series.windows.isEmpty ? [] : [timeline]
   }
+
+  /// The closed-loop clients that have not sent all their commands.
+  private var unfinishedClients: NodeSet {
+    NodeSet(
+      plan.closedLoads.flatMap { load in
+        load.clients.filter { nodes[Int($0.index)].offered < load.commands }
+      })
+  }
+
+  var hasUnsentCommands: Bool { !unfinishedClients.isEmpty }
 
   private var throughput: Throughput {
     var result = Throughput()
@@ -191,20 +226,20 @@ extension PerformanceMeter {
   private func figureRanges(counters: [NamedCount]) -> [FigureRange] {
     var sums = OrderedMap<String, UInt64>()
     for counter in counters { sums[counter.name, default: 0] += counter.value }
-    let share = availability.result(
-      end: Ticks(end) - plan.from, hasUnsentCommands: hasUnsentCommands)
+    let share = availability.result(end: Ticks(end), hasUnsentCommands: hasUnsentCommands)
     return [share].compactMap(\.self)
       + sums.map { FigureRange("counters." + FigureRange.hyphenated($0.key), $0.value) }
   }
+
+  private var longestOrdinaryWait: Ticks { (minLatency ?? .zero) * FaultWindow.stallFactor }
 
   /// Accounts for the clients that still wait for a reply at the end of the run.
   ///
   /// - Returns: The time for which faults stalled the cluster or a client, and the worst fault's
   ///   kind.
   private mutating func recordUnansweredClients() -> (time: UInt64, fault: String)? {
-    // Only a wait that is much longer than the minimum latency counts as a stall.
-    let stall = (minLatency ?? .zero) * 4
-    if wait.open > 0 { recordServiceGap(until: end) }
+    let stall = longestOrdinaryWait
+    if wait.open > 0 { recordServiceGap(until: end, isOpen: true) }
     for node in nodes where node.wait.open > 0 {
       for index in recoveries.indices {
         recoveries[index].recordUnfinishedWait(node.wait, end: end, stall: stall)
@@ -219,20 +254,23 @@ extension PerformanceMeter {
     return (max(total, longest).microseconds, worst.window.kind)
   }
 
-  /// Whether a full queue, such as a window or a client's only lane, has kept writes from
-  /// overlapping. A slow store fills the clients' lanes too, so those must be full for longer.
-  private var isStoreBehindQueue: Bool {
-    nodes.enumerated().contains { host, node in
-      let isClient = plan.clients.contains { $0.index == host }
-      return node.resources.values.contains { $0.total > busiestStore.time / (isClient ? 1 : 2) }
+  /// The time for which the worst fault has stalled a client in a stretch; empty if none has.
+  func stall(within time: Range<Ticks>) -> [NamedCount] {
+    let stalls = recoveries.map { $0.result(stall: longestOrdinaryWait) }.compactMap {
+      window -> NamedCount? in
+      guard let gap = window.longestGap, gap > longestOrdinaryWait else { return nil }
+      let recovered =
+        (window.until == .never ? window.from : window.until) + (window.recovery ?? .zero)
+      let overlap = min(recovered, time.upperBound) - max(window.from, time.lowerBound)
+      return overlap == .zero
+        ? nil : NamedCount("faults", min(overlap, gap).microseconds, at: window.kind)
     }
+    return stalls.max { $0.value < $1.value }.map { [$0] } ?? []
   }
 
-  /// Returns the load, recovery and utilisation statistics of a finished run.
+  /// Returns the load and recovery statistics of a finished run. `hosts` has the nodes' names.
   @inline(never)
-  mutating func finishMeasurements(
-    at now: UInt64, hosts: [(name: String, cores: Int, isCorrect: Bool)]
-  ) -> Measurements {
+  mutating func finishMeasurements(at now: UInt64, hosts: [String]) -> Measurements {
     var measured = Measurements()
     end = now
     measured.decisions = decisions
@@ -250,30 +288,17 @@ extension PerformanceMeter {
     measured.series.mergeTrailingWindows(keeping: Int((max(now, 1) - 1) / series.widthUs) + 1)
     measured.longestQueue = series.windows.map(\.longestQueue).max() ?? 0
     measured.refusals = refusals.map { NamedCount($0.key, $0.value) }
-    var busiest = OrderedMap<String, NamedCount>()
-    func recordBusyTime(_ resource: String, _ time: UInt64, at node: @autoclosure () -> String) {
-      guard min(time, span) > busiest[resource]?.value ?? 0 else { return }
-      busiest[resource] = NamedCount(resource, min(time, span), at: node())
-    }
-    for (host, (name, cores, _)) in hosts.enumerated() {
-      endResourceSaturation(host: host, now: now)
+    for (host, name) in hosts.enumerated() {
       measured.counters += nodes[host].counters.map { NamedCount($0.key, $0.value, at: name) }
-      recordBusyTime("cores", nodes[host].work.microseconds / UInt64(max(cores, 1)), at: name)
-      for timer in nodes[host].resources { recordBusyTime(timer.key, timer.value.total, at: name) }
     }
-    recordBusyTime("link", busiestLink.time, at: busiestLink.name)
-    if !isStoreBehindQueue {
-      recordBusyTime("store", busiestStore.time, at: busiestStore.name)
+    if let stall = recordUnansweredClients(), span > 0 {
+      measured.busy = [NamedCount("faults", min(stall.time, span), at: stall.fault)]
     }
-    if let stall = recordUnansweredClients() {
-      recordBusyTime("faults", stall.time, at: stall.fault)
-    }
-    measured.windows = recoveries.map(\.result)
+    measured.windows = recoveries.map { $0.result(stall: longestOrdinaryWait) }
     measured.ranges = figureRanges(counters: measured.counters)
-    measured.busy = busiest.values
-    measured.clientResources = busiest.keys.filter { resource in
-      plan.clients.contains { nodes[Int($0.index)].resources[resource] != nil }
-    }
+    if load.offered == 0 { parts = [] }
+    let stopped = unfinishedClients
+    for part in parts { part.write(to: &measured, end: end, stopped: stopped) }
     return measured
   }
 }

@@ -31,16 +31,18 @@ struct PerformanceMeter {
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
   var recoveries: [RecoveryTracker] = []
-  /// The completion latency of each region's clients.
-  var regions: [(clients: NodeSet, latency: LatencyRecord)] = []
+  var parts: [PartMeter] = []
+  var timeline = LatencyTimeline(name: "")
+  let stages: [String]
   var operations = OrderedMap<String, OperationTimes>()
   var nodes: [NodeMetrics]
   var tracker = MetricTracker()
   var refusals = OrderedMap<String, UInt64>()
-  /// The link or network interface that was busy for longest, and that time in microseconds.
-  var busiestLink: (name: String, time: UInt64) = ("", 0)
-  /// The same for the stores; see ``SerialWriteTimer``.
-  var busiestStore: (name: String, time: UInt64) = ("", 0)
+  var readings: [ResourceUse] = []
+  /// The time of the next reading, in microseconds.
+  var nextReading = UInt64.max
+  /// See ``ResourceUse/backlog``.
+  var largestBacklog = 0
   var slots = LookupTable<UInt64, SlotPhaseTimes>()
   var decisions: UInt64 = 0
   var highestDecided: UInt64?
@@ -59,14 +61,16 @@ struct PerformanceMeter {
     var stages: UInt8 = 0
     var isAdmitted = false
     var isAnswered = false
+    var kind: UInt16?
   }
 
-  init(stages: Int, phases: Int, hosts: Int) {
+  init(stages: [String], phases: Int, hosts: Int) {
+    self.stages = stages
     nodes = Array(repeating: NodeMetrics(), count: hosts)
-    completingStage = max(stages - 1, 0)
+    completingStage = max(stages.count - 1, 0)
     phaseTimes = Array(repeating: 0, count: phases)
     // Five digits: every latency below 262 ms is exact to the microsecond.
-    histograms = (0..<stages).map { _ in Histogram(digits: .five) }
+    histograms = stages.map { _ in Histogram(digits: .five) }
   }
 
   @inline(never)
@@ -122,6 +126,7 @@ struct PerformanceMeter {
       guard let start = open.remove(request), !start.isAnswered else { return }
       load.rejected += 1
       if plan.windowContains(now) { inWindow.rejected += 1 }
+      for index in parts.indices { parts[index].recordRefusal(of: start, at: now) }
       recordReply(start, at: now)
     }
   }
@@ -129,6 +134,11 @@ struct PerformanceMeter {
   /// Whether to record a latency. Requests within the warm-up or after the end are excluded.
   func isInMeasurementWindow(_ start: UInt64, _ now: UInt64) -> Bool {
     start <= end && (!plan.hasWarmup || Ticks(start) >= plan.from || Ticks(now) > plan.from)
+  }
+
+  /// A sample that began in the warm-up counts at the start of the measurement.
+  func placeInTimeline(_ start: UInt64) -> UInt64 {
+    plan.hasWarmup ? max(start, plan.from.microseconds) : start
   }
 
   /// Counts an open-loop request as offered, even if its client is busy or down.
@@ -145,6 +155,7 @@ struct PerformanceMeter {
         missed.append(Request(due: due, sent: due, host: UInt16(host)))
       }
       load.missed += 1
+      for index in parts.indices { parts[index].recordMissedRequest(of: host) }
       for index in recoveries.indices {
         recoveries[index].recordMissedRequest(due: due)
         recoveries[index].recordClientWait(nodes[host].wait.since, now)
@@ -174,21 +185,21 @@ struct PerformanceMeter {
     load.completed += 1
     if plan.windowContains(now) { inWindow.completed += 1 }
     recordReply(request, at: now)
-    if Ticks(now) >= plan.from {
-      availability.recordCompletion(at: Ticks(now) - plan.from, othersWait: wait.open > 0)
-    } else if wait.open == 0 {
-      availability = AvailabilityTracker()
-    }
+    availability.recordCompletion(at: Ticks(now), othersWait: wait.open > 0)
     series[at: now].latency.record(now - request.due)
     if Ticks(now - request.sent) < minLatency ?? .never,
       !recoveries.contains(where: { $0.faultBeginsOrEnds(request.sent, now) })
     {
       minLatency = Ticks(now - request.sent)
     }
-    guard isInMeasurementWindow(request.due, now) else { return }
-    for index in regions.indices where regions[index].clients.contains(NodeID(Int(request.host))) {
-      regions[index].latency.histogram.record(now - request.due)
+    let isSample = isInMeasurementWindow(request.due, now)
+    let isInWindow = plan.windowContains(now)
+    for index in parts.indices {
+      parts[index].recordCompletion(
+        of: request, at: now, isSample: isSample, isInWindow: isInWindow)
     }
+    guard isSample else { return }
+    timeline.record(now - request.due, from: placeInTimeline(request.due))
     recordPhaseLatencies(from: request.due, to: now, slot: slot)
   }
 
@@ -203,9 +214,11 @@ struct PerformanceMeter {
     nodes[Int(request.host)].wait.recordReply(at: now)
   }
 
-  mutating func recordServiceGap(until now: UInt64) {
-    if recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) {
-      gaps.record(now - wait.since)
+  mutating func recordServiceGap(until now: UInt64, isOpen: Bool = false) {
+    guard recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) else { return }
+    gaps.record(now - wait.since)
+    for index in recoveries.indices {
+      recoveries[index].recordOutage(wait.since, now, isOpen: isOpen)
     }
   }
 
@@ -215,7 +228,9 @@ struct PerformanceMeter {
     if plan.windowContains(instant) { inWindow.offered += 1 }
     dueTimes = (dueTimes?.first ?? instant, instant)
     wait.recordRequest(at: instant)
-    availability.recordRequest(at: Ticks(instant) - plan.from)
+    largestBacklog = max(largestBacklog, wait.open)
+    availability.recordRequest(at: Ticks(instant))
+    for index in parts.indices { parts[index].recordRequest(of: host, at: instant) }
     nodes[host].wait.recordRequest(at: instant)
     series[at: instant].offered += 1
     for index in recoveries.indices { recoveries[index].recordOfferedRequest(due: instant) }

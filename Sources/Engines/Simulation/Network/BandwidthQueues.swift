@@ -132,15 +132,18 @@ struct BandwidthQueues {
     }
   }
 
-  /// Returns the name of the busiest queue, and its busy time in microseconds.
-  func busiestQueue(at now: Time, names: [String]) -> (name: String, time: UInt64) {
-    var past = self
-    past.reset(at: now)
-    guard let (queue, _, busy) = past.usage.max(by: { $0.busy < $1.busy }) else { return ("", 0) }
-    let ends = [queue.sender, queue.receiver].compactMap { $0.map { names[$0] } }
+  /// The busy time of each queue in microseconds, without what is reserved for later.
+  func busyTimes(at now: Time) -> [UInt64] {
+    usage.map { ($0.busy - min($0.busy, max($0.freeAt, now) - now)).microseconds }
+  }
+
+  /// Takes an index into ``busyTimes(at:)``.
+  func name(ofQueue index: Int, _ nameOfHost: (Int) -> String) -> String {
+    let queue = usage[index].queue
+    let ends = [queue.sender, queue.receiver].compactMap { $0.map(nameOfHost) }
     let side = queue.sender == nil ? "inbound" : "outbound"
     let kind = ends.count == 2 ? "" : "the \(side) bandwidth of "
-    return (kind + ends.joined(separator: " → "), busy.microseconds)
+    return kind + ends.joined(separator: " → ")
   }
 
   private func nextFreeInterval(

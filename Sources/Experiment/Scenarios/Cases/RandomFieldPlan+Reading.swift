@@ -46,8 +46,10 @@ extension RandomFieldPlan {
       ? self.tree.removingKeys(unaffected).references(at: []) : []
     // A schedule numbers its twins by `byzantine:`.
     let defaults = context.system.defaults.compactMap { FieldPath.components($0.name) }
+    // Other fields may name a region, and so depend on its nodes.
+    let movesNodes = (rules.map(\.path) + references.map(\.path)).contains { $0[0] == "regions" }
     canEditValues =
-      scenario.script == nil
+      scenario.script == nil && !movesNodes
       && rules.indices.allSatisfy { index in
         let rule = rules[index]
         let holdsDisabled = tree.descendant(rule.path[...])?.containsDisabledField == true

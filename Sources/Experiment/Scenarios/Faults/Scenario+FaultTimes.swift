@@ -14,16 +14,21 @@ extension Scenario {
   }
 
   /// The intervals of the planned faults, sorted by start time and limited in number.
-  package var faultWindows: [FaultWindow] {
+  package var faultWindows: [FaultWindow] { plannedFaults.map(\.window) }
+
+  /// A window with the fault that it stands for; that is nil for a rule of links.
+  typealias PlannedFault = (window: FaultWindow, fault: Fault?, sides: [String])
+
+  var plannedFaults: [PlannedFault] {
     // A link rule with times has one window, whatever it changes.
     let ofLinks = linkEntries.map(\.value).filter(\.isTimed).compactMap {
       window($0.holds ? "hold" : "links", [$0.from, $0.to], from: $0.since, until: $0.until)
     }
     let all = faults.flatMap(windows) + ofLinks
-    return Array(all.sorted { $0.from < $1.from }.prefix(FaultWindow.maxPerRun))
+    return Array(all.sorted { $0.window.from < $1.window.from }.prefix(FaultWindow.maxPerRun))
   }
 
-  private func windows(of fault: Fault) -> [FaultWindow] {
+  private func windows(of fault: Fault) -> [PlannedFault] {
     guard fault.times != nil, let kind = kind(of: fault) else { return [] }
     return (0..<UInt64(fault.period == .never ? 1 : FaultWindow.maxPerRun)).compactMap {
       let shift = $0 == 0 ? .zero : fault.period * $0
@@ -34,7 +39,7 @@ extension Scenario {
 
   private func window(
     _ kind: String, _ sides: [NodeSet], from: Ticks, until: Ticks, of fault: Fault? = nil
-  ) -> FaultWindow? {
+  ) -> PlannedFault? {
     var until = until
     // A liveness phase ends the faults of its core and of the clients. The others stay.
     if let phase = liveness, let start = phase.after, kind != "Byzantine", until > start {
@@ -45,8 +50,10 @@ extension Scenario {
     if kind == "partition" || kind == "hold" { until = min(until, gst) }
     if until >= duration { until = .never }
     guard from < min(until, duration) else { return nil }
-    let names = sides.map { groups.withTwins.compactNodeNames(of: $0).joined(separator: ", ") }
-    return FaultWindow(kind, names.joined(separator: " | "), from: from, until: until)
+    let texts = currentNames.describe(sides, areSides: kind == "partition")
+    return (
+      FaultWindow(kind, texts.joined(separator: " | "), from: from, until: until), fault, texts
+    )
   }
 
   private func kind(of fault: Fault) -> String? {

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneOutcomes
 
 /// Clients that share one load and one request mix.
 public struct ClientGroup: Hashable, Sendable {
@@ -124,10 +125,11 @@ extension Scenario {
       load.eventTimes.map { ($0.joined().max() ?? .zero) + Ticks(1) }
       ?? load.commands.map { commands in
         let rounds = UInt128((commands + load.batchSize - 1) / load.batchSize)
+        if let curve = load.curve { return curve.time(exceeding: rounds * LoadCurve.request) }
         return Ticks(
           UInt64(clamping: rounds * UInt128(load.rate.span.microseconds) / UInt128(load.rate.count))
         )
-      }
+      } ?? load.curve?.length
     return min(load.start + (length ?? .never), duration - (load.drainTime ?? .zero))
   }
 }

@@ -24,6 +24,7 @@ public struct ClientLoadSettings: Hashable, Sendable {
   var chosenRate: Rate?
   /// The field `every`, if it is written in place of `rate`.
   public internal(set) var interval: Ticks?
+  var stages: [Named<LoadStage>] = []
   /// The number of commands in a burst.
   public var burst = 10
   /// The number of commands that a closed-loop client keeps in flight.
@@ -43,14 +44,14 @@ public struct ClientLoadSettings: Hashable, Sendable {
 
   /// Whether the load itself says when commands are due.
   var hasOwnTiming: Bool {
-    model == .closed || chosenRate != nil || interval != nil
+    model == .closed || chosenRate != nil || interval != nil || !stages.isEmpty
   }
 
-  /// The rate of one client's commands, or of its bursts.
-  package var rate: Rate { chosenRate ?? Rate(1, per: interval ?? .seconds(1)) }
+  /// The rate of one client's commands, or of its bursts. With stages, the highest.
+  package var rate: Rate { chosenRate ?? peakRate ?? Rate(1, per: interval ?? .seconds(1)) }
 
   /// The number of open-loop commands that become due simultaneously.
-  var batchSize: Int { pattern == .burst ? burst : 1 }
+  package var batchSize: Int { pattern == .burst ? burst : 1 }
 
   static let type = FieldType.mapping("a load", Self()) {
     Field("model", \.model, .enumKeyword("load model"))
@@ -61,6 +62,8 @@ public struct ClientLoadSettings: Hashable, Sendable {
       .about("How often one client sends, or how often a burst comes.")
     Field("every", \.interval, .positiveDuration, ifNil: "see rate")
       .about("The interval between commands or bursts; in place of `rate`.")
+    Field("stages", \.stages, LoadStage.all, .described("none"))
+      .about("Named stages, which follow each other from `start` on; in place of `rate`.")
     Field("burst", \.burst, .integerInRange(1...1_000_000))
       .about("How many commands one burst has.")
     Field("outstanding", \.outstanding, .integerInRange(1...65_535))
@@ -90,13 +93,14 @@ public struct ClientLoadSettings: Hashable, Sendable {
     // Avoid follow-up errors after a misspelt model or pattern.
     if section.context.hasErrors { return }
     let ofOpen: [PartialKeyPath<Self>] = [
-      \.pattern, \.chosenRate, \.interval, \.burst, \.start, \.isInPhase, \.drainTime,
+      \.pattern, \.chosenRate, \.interval, \.stages, \.burst, \.start, \.isInPhase, \.drainTime,
     ]
     if model == .closed {
       section.rejectAndHide(ofOpen, "with 'model: closed'")
       section.reject([\.model], unless: .closedLoad)
       section.reject([\.thinkTime], unless: .think)
     } else {
+      checkStages(section)
       section.rejectAndHide([\.outstanding, \.thinkTime], "without 'model: closed'")
       if pattern != .burst { section.rejectAndHide([\.burst], "without 'pattern: burst'") }
       if pattern == .poisson { section.rejectAndHide([\.isInPhase], "with 'pattern: poisson'") }

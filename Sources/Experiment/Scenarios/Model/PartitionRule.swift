@@ -52,9 +52,10 @@ struct PartitionRule: Equatable, Sendable {
       .about(
         "For `flapping`: the length of a cycle, half closed and half open; or `closed` and",
         "`open` separately.")
-    Field("sides", \.sides, .list(of: .side, maxCount: 256), .required)
+    Field("sides", \.sides, .sides, .required)
       .about(
-        "The groups of nodes that cannot reach each other; other nodes are not affected. `twin 0`",
+        "The groups of nodes that cannot reach each other; other nodes are not affected. One",
+        "side can be `others`: all nodes that no side names. `twin 0`",
         "is the second copy of `replica 0`; if it is not named, it is on the side of the first.")
   } check: { rule, section in
     section.checkInterval(\.from, \.until)
@@ -103,7 +104,7 @@ extension ParseContext {
       if side.isEmpty { report(.outOfRange, item, "this side has no nodes") }
       let twice = seen.intersection(side)
       if !twice.isEmpty {
-        let names = groups.withTwins.compactNodeNames(of: twice).joined(separator: ", ")
+        let names = names.describe([twice], areSides: false)[0]
         report(
           .overlappingSides, item, "\(names) already on another side",
           hint: "a node is on one side of a partition at most")

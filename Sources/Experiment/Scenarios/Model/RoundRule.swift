@@ -50,7 +50,7 @@ struct RoundRule: Equatable, Sendable {
       .about("The rounds. The round of a message is its view.")
     Field("leader", \.leader, .node, ifNil: "the protocol's")
       .about("The leader of these rounds. Both copies of a Twins node lead.")
-    Field("sides", \.sides, .list(of: .side, maxCount: 256))
+    Field("sides", \.sides, .sides)
       .about(
         "The groups of nodes that get no message of these rounds from each other. `twin 0`",
         "is the second copy of `replica 0`; if it is not named, it is on the side of the first.")

@@ -102,6 +102,13 @@ public struct Scenario: Equatable, Sendable {
   /// A scripted order of events, if any.
   public internal(set) var schedule: Schedule?
 
+  /// The names, without the regions that an edit has removed.
+  var currentNames: ScenarioNames {
+    var current = names
+    current.regions = regions
+    return current
+  }
+
   public var groups: [NodeGroup] { names.groups }
   /// The protocol variant: as published, or repaired.
   public var variant: ProtocolVariantChoice {

@@ -26,7 +26,12 @@ extension SystemSchema {
     stages.flatMap { stage in
       metrics("\(stage).", Self.latencyFigures, .microseconds) + metrics("\(stage).", ["count"])
     } + Self.commonFigures + behaviourFigures + modeFigures + figures
-      + counterFigures + gaugeFigures + storeFigures
+      + counterFigures + gaugeFigures + storeFigures + partFigures
+  }
+
+  private var partFigures: [MetricDefinition] {
+    parts.flatMap { part in RunPart.figures.map { MetricDefinition("\(part).\($0.name)", $0.unit) }
+    }
   }
 
   /// Each counter, and the ratio of each pair of counters.

@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneFaults
+import NocturneOutcomes
 
 /// The names that the fields of a scenario may use.
 ///
@@ -18,6 +19,11 @@ struct ScenarioNames: Equatable, Sendable {
 
   private var schemas: Schemas
   var groups: [NodeGroup] = []
+  var regions: [Named<NodeSet>] = []
+  /// The name of the part of each kind of request; empty if the system has only one kind.
+  private(set) var requestParts: [String] = []
+  /// The parts around faults that have a bound. Only validation knows whether they exist.
+  private(set) var boundedFaultParts: [Named<SourceRange>] = []
   /// The nodes that run as two copies.
   var twins: [NodeID] = []
   /// The variables `n` and `f`, for expressions.
@@ -30,7 +36,7 @@ struct ScenarioNames: Equatable, Sendable {
 
   /// The schema as the system declares it.
   var declared: SystemSchema { schemas.declared }
-  /// The same, with the scenario's formulas as properties, and its regions and groups as stages.
+  /// The same, with the scenario's formulas as properties, and the parts of its runs as stages.
   var system: SystemSchema { schemas.extended }
 
   static func == (left: Self, right: Self) -> Bool {
@@ -50,7 +56,9 @@ struct ScenarioNames: Equatable, Sendable {
     }
     peek("n", "f", "clients", "assumes")
     context.names.groups = makeGroups(outline, tree, context)
-    peek("byzantine", "regions")
+    peek("regions")
+    context.names.regions = outline.regions
+    peek("byzantine")
     context.names.twins = outline.byzantine.flatMap(\.twins).map(\.node)
     if system.hasNodeGroup(.replicas) {
       let size = outline.completedCluster(of: system)
@@ -58,7 +66,15 @@ struct ScenarioNames: Equatable, Sendable {
         Named("n", "\(size.replicas)"), Named("f", "\(size.faults)"),
       ]
     }
-    system.stages += outline.clients.groups.map(\.name) + outline.regions.map(\.name)
+    let loads = [outline.clients] + outline.clients.groups.map(\.value)
+    system.parts =
+      outline.clients.groups.map(\.name) + outline.regions.map(\.name)
+      + loads.flatMap { $0.load.stages.map(\.name) }.withoutDuplicates
+    context.names.requestParts = system.namesOfRequestParts
+    system.parts += context.names.requestParts
+    context.names.boundedFaultParts = system.faultParts(boundedIn: tree, context)
+    system.parts += context.names.boundedFaultParts.map(\.name)
+    system.stages += system.parts
     // A formula has its name even if it is invalid, to avoid follow-up errors.
     let formulas = context.withoutReporting { tree["formulas"].flatMap(context.resolveReference) }
     system.properties += (formulas?.entries ?? []).map(\.key).filter {

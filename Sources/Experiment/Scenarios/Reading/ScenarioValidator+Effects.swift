@@ -20,6 +20,17 @@ extension ScenarioValidator {
     }
     // Warn once for the file, not for each seed.
     guard context.warnsOfIdleFields else { return }
+    for group in scenario.activeClientGroups where scenario.schedule == nil {
+      let end = scenario.duration - (group.load.drainTime ?? .zero)
+      guard let cut = group.load.timedStages.first(where: { $0.time.upperBound > end }) else {
+        continue
+      }
+      reportIneffectiveField(
+        group.path.split(separator: ".").map(String.init) + ["load", "stages", cut.name],
+        "the stage '\(cut.name)' lasts until \(durationText(cut.time.upperBound)), "
+          + "but the load ends at \(durationText(end))",
+        hint: "raise 'duration', or shorten the stages")
+    }
     checkOverriddenLinks()
     checkOverriddenBandwidth()
     let costs = scenario.costs + scenario.classes.flatMap(\.value.costs)

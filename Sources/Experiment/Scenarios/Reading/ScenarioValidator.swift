@@ -14,7 +14,7 @@ struct ScenarioValidator {
     checkClusterSize()
     checkTopology()
     checkNodeClasses()
-    checkClientGroupNames()
+    checkNamesOfParts()
     checkEvents()
     checkRoles()
     checkWarmup()
@@ -26,6 +26,7 @@ struct ScenarioValidator {
     checkInjectedMessages()
     checkOperation()
     validateExpectedProperties()
+    checkBoundedFaultParts()
     reportUnsupportedFeatures()
     reportIneffectiveFields()
     if !context.hasErrors, !context.system.isUnknown { runSystemValidation() }
@@ -61,19 +62,6 @@ struct ScenarioValidator {
           .noEffect, location, severity: .warning, "the class '\(named.name)' changes nothing",
           hint: "it needs nodes, and 'cores', 'costs' or 'bandwidth'")
       }
-    }
-  }
-
-  /// A group's name is a prefix of metrics such as `writers.p99`, so it must be unambiguous.
-  private func checkClientGroupNames() {
-    let written = section.node.descendant(["clients", "groups"])?.entries ?? []
-    for name in scenario.clients.groups.map(\.name)
-    where context.system.stages.count(where: { $0 == name }) > 1
-      || SystemSchema.commonFigures.contains(where: { $0.name.hasPrefix(name + ".") })
-    {
-      context.report(
-        .badName, written.first { $0.key == name }?.location ?? section.location(of: \.clients),
-        "'\(name)' already names a stage, region or figure", hint: "rename the group")
     }
   }
 

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneDiagnostics
 
 extension FieldType where Value == NodeID {
   /// Accepts exactly one node, such as `replica 0`.
@@ -24,7 +25,7 @@ extension FieldType where Value == NodeID {
 }
 
 extension FieldType where Value == NodeSet {
-  /// Accepts `all`, a group, a node, a range such as `replicas 0..2`, or a list of these.
+  /// Accepts `all`, a group, a node, a range such as `replicas 0..2`, a region, or a list of these.
   static var nodes: FieldType {
     FieldType(
       shape: .either([
@@ -33,7 +34,7 @@ extension FieldType where Value == NodeSet {
       ]),
       read: readNodes,
       write: { nodes, context in
-        let names = context.groups.compactNodeNames(of: nodes).map(YAMLNode.scalar)
+        let names = context.names.shortNames(of: nodes).map(YAMLNode.scalar)
         return names.count == 1 ? names[0] : context.asOneSetting(.sequence(names))
       })
   }
@@ -64,8 +65,8 @@ extension FieldType where Value == NodeSet {
 }
 
 extension ParseContext {
-  /// Parses `all`, `replicas`, `replica 0`, `replicas 0..2`, or a bare index into the first group.
-  /// Returns nil after reporting an error.
+  /// Parses `all`, `replicas`, `replica 0`, `replicas 0..2`, a bare index into the first group, a
+  /// region, or `replicas in REGION`. Returns nil after reporting an error.
   fileprivate func nodes(named text: String, at location: SourceRange) -> NodeSet? {
     guard !system.isUnknown else { return NodeSet() }
     if text == "all" { return groups.reduce(NodeSet()) { $0.union($1.nodes) } }
@@ -73,9 +74,10 @@ extension ParseContext {
     if words.count == 1, let index = Self.parseIndex(text), let group = groups.first {
       return nodeRange(of: group, from: index, to: index, text: text, at: location)
     }
-    guard let name = words.first, words.count <= 2,
-      let group = groups.first(where: { $0.singular == name || $0.plural == name })
-    else { return reportUnknownNode(text, at: location) }
+    let name = words.first ?? ""
+    guard words.count <= 2, let group = group(named: name) else {
+      return nodes(inRegion: words, text, at: location)
+    }
     guard words.count == 2 else {
       if group.plural == name || group.count == 1 { return group.nodes }
       return reportUnknownNode(text, at: location)
@@ -85,6 +87,34 @@ extension ParseContext {
       let last = Self.parseIndex(ends[ends.count - 1]), first <= last
     else { return reportUnknownNode(text, at: location) }
     return nodeRange(of: group, from: first, to: last, text: text, at: location)
+  }
+
+  private func group(named name: String) -> NodeGroup? {
+    groups.first { $0.singular == name || $0.plural == name }
+  }
+
+  private func nodes(inRegion words: [String], _ text: String, at location: SourceRange) -> NodeSet?
+  {
+    if let region = names.region(named: text) { return region.value }
+    let group = words.count > 2 && words[1] == "in" ? group(named: words[0]) : nil
+    guard group != nil || words.count > 1 && words[0] == "region" else {
+      return reportUnknownNode(text, at: location)
+    }
+    let name = words.dropFirst(group == nil ? 1 : 2).joined(separator: " ")
+    guard let region = names.region(named: name) else {
+      let known = names.regions.map(\.name)
+      return refuse(
+        .unknownNode, location, "no node is in the region '\(name.prefix(60))'",
+        hint: known.isEmpty
+          ? "place the nodes under 'regions:'"
+          : DidYouMean.hint(for: name, among: known, kind: "regions"))
+    }
+    guard let group else { return region.value }
+    let nodes = region.value.intersection(group.nodes)
+    guard nodes.isEmpty else { return nodes }
+    return refuse(
+      .unknownNode, location, "there are no \(group.plural) in \(region.name)",
+      hint: "the \(group.plural) take their regions from 'regions.\(group.plural)', in turn")
   }
 
   private func nodeRange(
@@ -105,7 +135,9 @@ extension ParseContext {
   }
 
   private func reportUnknownNode(_ text: String, at location: SourceRange) -> NodeSet? {
-    let known = ["all"] + groups.map(\.plural) + groups.map { "\($0.singular) 0" }
+    let known =
+      [path.last == "sides" ? ScenarioNames.others : "all"] + groups.map(\.plural)
+      + groups.map { "\($0.singular) 0" } + names.regions.map(\.name)
     reportUnknownName(text, location, noun: "node", known: known, code: .unknownNode)
     return nil
   }

@@ -73,6 +73,8 @@ public struct SystemSchema: Sendable {
   public var mutants: [Mutant] = []
   /// The stages of a request whose latency is measured, such as `visible` and `final`.
   public var stages: [String] = []
+  /// The names in ``stages`` that a scenario has added for the parts of its runs.
+  var parts: [String] = []
   /// The modes that nodes report by `Metric.mode`. Expectations can name only these.
   public var modes: [String] = []
   /// The counters that nodes report by `Metric.count`. Expectations can name only these.

@@ -42,7 +42,7 @@ extension Scenario {
   }
 
   func written(listsSettings: Bool = false) -> YAMLNode {
-    let context = ParseContext(names)
+    let context = ParseContext(currentNames)
     context.listsSettings = listsSettings
     // A reader looks for `n`, and only a limit that is written may narrow a proof.
     context.statedPaths =
@@ -119,7 +119,7 @@ extension Scenario {
 }
 
 extension ClientLoadSettings {
-  fileprivate mutating func stateRate() { if interval == nil { chosenRate = rate } }
+  fileprivate mutating func stateRate() { if interval == nil, stages.isEmpty { chosenRate = rate } }
 }
 
 extension YAMLNode {

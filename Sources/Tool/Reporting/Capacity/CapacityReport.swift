@@ -72,7 +72,10 @@ package struct CapacityReport: HasRequirements {
       Block.gap
       scope
       Block.page {
-        Block.columns { for item in cases.prefix(FullReport.maxCases) { item.plot } }
+        Block.columns {
+          Block.stack { reports.setupBlocks(withLoad: false) }
+          for item in cases.prefix(FullReport.maxCases) { item.plot }
+        }
         Block.paragraph(outline.about, hanging: 0)
       }
     }
@@ -107,7 +110,7 @@ extension CaseCapacity: JSONRecord {
 
   private var boundsText: String {
     (reports.first?.latencyBounds ?? []).map {
-      "\($0.name) \($0.expectedText.replacing(".000 ms", with: " ms"))"
+      "\($0.name) \($0.shortExpectedText)"
     }.joined(separator: " and ")
   }
 

@@ -12,6 +12,10 @@ struct Plot: Figure {
     var highlightedIndex: Int?
     /// Whether the line is computed for comparison. It is then grey, and has no dots.
     var isReference = false
+    /// Whether it is a reference that values must stay under. Its name stands on it.
+    var isBound = false
+    /// The indices of the points that include unfinished requests.
+    var unfinished: [Int] = []
   }
 
   var title: String
@@ -38,7 +42,7 @@ struct Plot: Figure {
       x = Axis(logTicksAt: points.map(\.x))
       y = Axis(logAround: points.map(\.y))
     }
-    func percentage(_ fraction: Double) -> String { Axis.format(fraction * 100, decimals: 2) }
+    let percentage = Axis.percentage
     var svg = renderShadedIntervals(x)
     for (value, text) in y.ticks {
       let height = percentage(1 - y.relativePosition(value))
@@ -53,27 +57,14 @@ struct Plot: Figure {
     }
     var legend: Markup = ""
     for (number, line) in lines.enumerated() {
-      var path = ""
-      var dots = [Markup]()
-      for (index, point) in line.points.enumerated() {
-        guard let point else { continue }
-        let left = percentage(x.relativePosition(point.x))
-        let top = percentage(1 - y.relativePosition(point.y))
-        let starts = index == 0 || line.points[index - 1] == nil
-        let ends = index == line.points.count - 1 || line.points[index + 1] == nil
-        path += "\(starts ? "M" : "L")\(left) \(top)"
-        if !line.isReference, line.points.count <= 16 || starts && ends {
-          dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
-        }
-        if index == line.highlightedIndex {
-          dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")
-        }
-      }
-      let style = line.isReference ? 6 : number % 7
-      svg +=
-        "<g class='s\(style)'><svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)</g>"
+      let style = line.isBound ? "bound" : "s\(line.isReference ? 6 : number % 7)"
+      svg += "<g class='\(style)'>\(render(line, x, y))</g>"
+      if line.isBound { continue }
       legend =
-        "\(legend)<span><svg class='s\(style)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
+        "\(legend)<span><svg class='\(style)' width='26' height='8'><path d='M0 4H26'/></svg> \(line.name)</span> "
+    }
+    if lines.contains(where: { !$0.unfinished.isEmpty }) {
+      legend = "\(legend)<span>× unfinished at the end</span> "
     }
     if let (text, time) = violation {
       let left = percentage(x.relativePosition(time))
@@ -82,7 +73,33 @@ struct Plot: Figure {
     }
     let scale = isLogLog ? ", log-log" : y.isLogarithmic ? ", log scale" : ""
     return
-      "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg></div></figure>"
+      "<figure><figcaption><b>\(title)\(scale)</b> \(legend)</figcaption><div class='plot'><svg role='img' aria-label='\(title)'>\(svg)</svg>\(tips(along: x))</div></figure>"
+  }
+
+  private func render(_ line: Line, _ x: Axis, _ y: Axis) -> Markup {
+    var path = ""
+    var dots = [Markup]()
+    for (index, point) in line.points.enumerated() {
+      guard let point else { continue }
+      let left = Axis.percentage(x.relativePosition(point.x))
+      let top = Axis.percentage(1 - y.relativePosition(point.y))
+      let starts = index == 0 || line.points[index - 1] == nil
+      let ends = index == line.points.count - 1 || line.points[index + 1] == nil
+      path += "\(starts ? "M" : "L")\(left) \(top)"
+      if line.unfinished.contains(index) {
+        dots.append("<text class='open' x='\(left)%' y='\(top)%' dy='5'>×</text>")
+      } else if !line.isReference, line.points.count <= 16 || starts && ends {
+        dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
+      }
+      if line.isBound, ends {
+        let anchor = x.relativePosition(point.x) < 0.4 ? "x" : "y"
+        dots.append("<text class='\(anchor)' x='\(left)%' y='\(top)%' dy='-4'>\(line.name)</text>")
+      }
+      if index == line.highlightedIndex {
+        dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")
+      }
+    }
+    return "<svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)"
   }
 
   /// Renders the numbers and the title below the x axis.
@@ -187,6 +204,8 @@ struct Axis {
       ? Self.naturalLogarithm(value / low) / Self.naturalLogarithm(high / low)
       : (value - low) / (high - low)
   }
+
+  static func percentage(_ fraction: Double) -> String { format(fraction * 100, decimals: 2) }
 
   /// Formats a number without trailing zeros.
   static func format(_ value: Double, decimals: Int = 3) -> String {

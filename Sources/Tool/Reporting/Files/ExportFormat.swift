@@ -18,25 +18,55 @@ package enum ExportFormat: String, CaseIterable, Sendable {
 
 /// HdrHistogram's log format 1.3, with histograms in encoding V2.
 enum HistogramLog {
-  /// Renders one line per case and stage, tagged `case/stage`. The end-to-end latency is also
-  /// written without a tag.
+  /// The samples of a stretch of time, with an optional tag.
+  private typealias Interval = (tag: String?, from: Ticks, until: Ticks, samples: Histogram)
+
+  /// Renders the main latency in many intervals without a tag. Each stage and each part also has
+  /// one interval, at full precision, with the tag `case/stage`.
   static func render(_ cases: [CaseReport], comments: [String]) -> String {
     var text = "#[Histogram log format version 1.3]\n#[Values are microseconds of virtual time]\n"
-    for comment in comments { text += "#[\(comment.printable())]\n" }
+    let seeds = cases.filter { $0.runs > 1 }.map {
+      "Each interval holds the samples of \($0.runs) seeds"
+    }
+    for comment in comments + seeds.withoutDuplicates { text += "#[\(comment.printable())]\n" }
     text +=
       "\"StartTimestamp\",\"Interval_Length\",\"Interval_Max\",\"Interval_Compressed_Histogram\"\n"
-    for item in cases {
-      for latency in item.latencies + item.details where !latency.all.isEmpty {
-        let numbers = [0, item.virtualUs / 1_000, latency.all.max ?? 0].map {
-          NumberFormat.milliTo3Decimals($0).filter { $0 != "," }
-        }
-        let line = (numbers + [encodeHistogram(latency.all).base64]).joined(separator: ",") + "\n"
-        if latency.stage == item.measured.clientLatency?.stage { text += line }
-        text +=
-          "Tag=\(String("\(item.name)/\(latency.stage)".map { $0 == "," || $0.isWhitespace ? "_" : $0 })),\(line)"
+    // A reader stops at the first interval after its range.
+    for (tag, from, until, samples) in cases.flatMap(intervals).sorted(by: { $0.from < $1.from }) {
+      let start = from.microseconds / 1_000
+      let numbers = [start, until.microseconds / 1_000 - start, samples.max ?? 0].map {
+        NumberFormat.milliTo3Decimals($0).filter { $0 != "," }
       }
+      let label = tag.map { "Tag=" + String($0.map { $0 == "," || $0.isWhitespace ? "_" : $0 }) }
+      let fields = [label].compactMap(\.self) + numbers + [encodeHistogram(samples).base64]
+      text += fields.joined(separator: ",") + "\n"
     }
     return text
+  }
+
+  /// All intervals are within the measured time. A sample counts where it began.
+  private static func intervals(of item: CaseReport) -> [Interval] {
+    let hasRequests = item.load.offered > 0
+    let end = hasRequests ? item.throughput.until : Ticks(item.virtualUs / max(item.runs, 1))
+    let start = min(item.throughput.from, end)
+    let tagged = (item.latencies + item.details).filter { !$0.all.isEmpty }.map { latency in
+      let part = item.measured.part(named: latency.stage)
+      let from = min(max(part?.from ?? start, start), end)
+      let until = max(min(part?.until ?? end, end), from)
+      return Interval("\(item.name)/\(latency.stage)", from, until, latency.all)
+    }
+    guard let main = item.measured.mainLatency, !main.all.isEmpty else { return tagged }
+    guard var series = item.measured.timeline(of: main) else {
+      return [(nil, start, end, main.all)] + tagged
+    }
+    let last = series.appendWindows(through: max(end.microseconds, 1) - 1)
+    series.mergeTrailingWindows(keeping: last + 1)
+    let width = Ticks(series.widthUs)
+    let untagged = series.windows.enumerated().map { index, window in
+      let until = min(width * UInt64(index + 1), end)
+      return Interval(nil, min(max(width * UInt64(index), start), until), until, window.latency)
+    }
+    return untagged.filter { $0.from < $0.until || !$0.samples.isEmpty } + tagged
   }
 
   private static func encodeHistogram(_ histogram: Histogram) -> [UInt8] {

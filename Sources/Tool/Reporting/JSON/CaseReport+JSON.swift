@@ -30,7 +30,10 @@ extension CaseReport: JSONRecord {
       "standstill": measured.standstill.unlessNil, "faultModel": faultScope,
       "skippedSteps": measured.skippedSteps.unlessNil,
       "excusedPanic": measured.excusedPanic.unlessNil,
-      "progress": measured.progress.map(\.json).unlessNil,
+      "progress": measured.progress.map(\.json).unlessNil, "setup": setup.unlessNil,
+      "cause": causeSentence(isAlways: false).unlessNil,
+      "parts": measured.parts.map(json(of:)).unlessEmpty,
+      "timelines": measured.timelines.map(json(of:)).unlessEmpty,
     ]
   }
 
@@ -47,6 +50,7 @@ extension CaseReport: JSONRecord {
       "completed": load.completed, "rejected": load.rejected, "censored": load.unfinished,
       "perSecondMilli": perSecondMilli, "activeUs": measured.activeUs,
       "activePerSecondMilli": perSecondMilli, "limitedBy": bottleneck?.resource,
+      "limitedIn": (bottleneck?.part?.name).unlessNil,
       "window": window, "missed": load.missed, "errors": load.errors,
     ]
   }
@@ -186,7 +190,7 @@ extension FaultWindow: JSONRecord {
     return [
       "kind": kind, "nodes": nodes, "fromUs": from.microseconds, "untilUs": times[0],
       "recovered": recovery != .never, "recoveryUs": times[1],
-      "longestGapUs": longestGap?.microseconds,
+      "longestGapUs": longestGap?.microseconds, "outageUs": outage?.microseconds,
     ]
   }
 }

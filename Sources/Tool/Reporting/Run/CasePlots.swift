@@ -48,16 +48,6 @@ extension CaseTopics {
 }
 
 extension CaseReport {
-  /// The median and the highest latency over time.
-  var waitPlot: Plot {
-    timeSeriesPlot(
-      "Latency in ms, by time of completion", allowsLogScale: true,
-      [
-        ("median", { window, _ in window.latency.value(at: .p50) }),
-        ("slowest", { window, _ in window.latency.max }),
-      ])
-  }
-
   var ratePlot: Plot {
     timeSeriesPlot(
       "Requests per second",
@@ -86,7 +76,7 @@ extension CaseReport {
 
   /// Plots values, given in thousandths, over virtual time. Faults are shaded.
   private func timeSeriesPlot(
-    _ title: String, allowsLogScale: Bool = false,
+    _ title: String,
     _ lines: [(String, (TimeSeries.Window, _ microsecondsOfAllRuns: UInt64) -> UInt64?)]
   ) -> Plot {
     let series = activeSeries
@@ -106,11 +96,11 @@ extension CaseReport {
             }
           })
       }, end: max(Double(measured.idleFrom.microseconds) / 1e6, width),
-      bands: faultBands, allowsLogScale: allowsLogScale, violation: violationMark)
+      bands: faultBands, violation: violationMark)
   }
 
   /// The most important violation, with its time in seconds.
-  private var violationMark: (text: String, time: Double)? {
+  var violationMark: (text: String, time: Double)? {
     guard let property = mainViolation, let violation = property.result.violation else {
       return nil
     }
@@ -119,7 +109,7 @@ extension CaseReport {
   }
 
   /// The times of the faults, in seconds.
-  private var faultBands: [(name: String, from: Double, until: Double)] {
+  var faultBands: [(name: String, from: Double, until: Double)] {
     (measured.windows ?? []).filter { !$0.isConstant }.map {
       ($0.kind, Double($0.from.microseconds) / 1e6, Double($0.until.microseconds) / 1e6)
     }
@@ -142,7 +132,8 @@ extension CaseReport {
         confidenceInterval(ofPercentile: position).map {
           (Double(position), Double($0.lowerBound) / 1_000, Double($0.upperBound) / 1_000)
         }
-      }, allowsLogScale: true)
+      }, allowsLogScale: true
+    ).withBounds(on: LatencyRecord.percentiles.map(\.name), of: [self])
   }
 
   fileprivate func plot(_ curve: MetricHistory.Curve, until: Ticks, isGauge: Bool) -> Plot {

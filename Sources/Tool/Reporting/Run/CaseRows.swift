@@ -8,7 +8,7 @@ extension CaseReport {
     if !traps.isEmpty { Block.row("seeds", "\(runs) ran to the end, \(traps.count) trapped") }
     faultsRow
     if measured.load.offered > 0 { Block.row("requests", requestsText) }
-    let client = measured.clientLatency.flatMap { $0.all.isEmpty ? nil : $0 }
+    let client = measured.mainLatency.flatMap { $0.all.isEmpty ? nil : $0 }
     if let client {
       // A latency must not be shown without the defaults behind it.
       Block.stack {
@@ -16,19 +16,22 @@ extension CaseReport {
         timeRow
         [self].defaultsRow
       }
+    }
+    if client != nil, measured.load.offered > 0 {
       Block.row(
         "throughput", "\(NumberFormat.milliTo1Decimal(perSecondMilli)) requests/s \(windowText)")
     }
-    Block.row("limited by", bottleneckText ?? "")
+    Block.rows("limited by", [bottleneckText, overloadText].compactMap(\.self))
     if rangeOverSeeds("availability")?.values.lowerBound != 1_000_000_000 {
       Block.row("available", availabilityText ?? "")
     }
     Block.row("longest gap", longestGapText ?? "")
     Block.row("messages", messagesText).brief
+    partRows(aroundFaults: true)
     Block.row("modes", modesText ?? "").brief
     Block.row("counters", counterTotalsText).brief
     gaugeTexts.prefix(2).map { Block.row("gauge", $0) }
-    let others = (measured.latencies + measured.details).filter {
+    let others = measured.wholeLatencies.filter {
       $0.stage != client?.stage && !$0.all.isEmpty
     }
     Block.rows("stages", others.map(\.summary))

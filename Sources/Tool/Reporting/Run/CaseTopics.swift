@@ -88,22 +88,35 @@ struct CaseTopics {
   @Blocks var latency: [Block] {
     let client = item.load.completed > 0 ? item.measured.clientLatency : nil
     Block.page {
-      if client == nil {
-        Block.note(item.load.offered == 0 ? "No request was made." : "No request completed.")
-      } else {
-        Block.columns {
-          item.waitPlot
-          // The chapter on modes draws the rate under its bands.
-          if item.modes?.bands.contains(where: { !$0.spans.isEmpty }) != true { item.ratePlot }
+      if client == nil, item.load.offered > 0 { Block.note("No request completed.") }
+      Block.columns {
+        // The first screen of a single case has the plot of its main latency.
+        if !isOnlyCase, let plot = item.waitPlot { plot }
+        // The chapter on modes draws the rate under its bands.
+        if item.load.offered > 0, item.modes?.bands.contains(where: { !$0.spans.isEmpty }) != true {
+          item.ratePlot
+        }
+        if isOnlyCase, let client, let plot = item.percentilePlot(client) { plot }
+        for own in item.furtherLatencies {
+          if let plot = LatencyOverTime(own, in: item)?.plot { plot }
         }
       }
     }
-    if !item.latencies.isEmpty {
-      Block.section("Latency in ms, from the instant when the request was due", isOpen: isOnlyCase)
-      {
+    if !item.measured.wholeLatencies.isEmpty {
+      let start = item.load.offered > 0 ? ", from the instant when the request was due" : ""
+      Block.section("Latency in ms" + start) {
         percentileTable
         if let client { latencyDetails(client) }
       }
+    }
+    parts
+  }
+
+  /// The figures of each part of the run.
+  @Blocks var parts: [Block] {
+    if !item.parts.isEmpty {
+      let title = "The parts of the run" + (isOnlyCase ? "" : ", in case \(item.name)")
+      Block.section(title, isOpen: item.parts.count <= 30) { item.partTable(path: path) }
     }
   }
 
@@ -112,7 +125,10 @@ struct CaseTopics {
       -> Table.Column<LatencyRecord>
     {
       .init(title: title) { stage in
-        value(stage).map { .milli($0, prefix: stage.lowerBoundPrefix, key: key) }
+        value(stage).map {
+          item.bounded(
+            .milli($0, prefix: stage.lowerBoundPrefix, key: key), "\(stage.stage).\(key)")
+        }
       }
     }
     var columns: [Table.Column<LatencyRecord>] = [
@@ -122,7 +138,11 @@ struct CaseTopics {
       time(title, name) { $0.percentileIfEnoughSamples(percentile) }
     }
     columns += [time("max", "max", \.all.max), time("mean", "mean", \.mean)]
-    return Table(item.latencies + item.details, path: { path("latencyUs/\($1.stage)") }, columns)
+    // Nodes that only measure their own latencies have no use for the stages of a request.
+    let rows = item.measured.wholeLatencies.filter {
+      item.load.offered > 0 || item.measured.mainLatency == nil || !$0.all.isEmpty
+    }
+    return Table(rows, path: { path("latencyUs/\($1.stage)") }, columns)
       .whenTooWide(.transpose)
   }
 
@@ -137,7 +157,7 @@ struct CaseTopics {
       item.confidenceInterval(ofPercentile: index).map { (of: percentile, ends: $0) }
     }
     Block.columns {
-      Block.page { if let plot = item.percentilePlot(client) { plot } }
+      Block.page { if !isOnlyCase, let plot = item.percentilePlot(client) { plot } }
       Block.stack {
         Block.gap
         phaseTable(requests: max(client.histogram.count, 1))
@@ -224,6 +244,7 @@ struct CaseTopics {
   @Blocks var faults: [Block] {
     Block.gap
     Block.note(item.faults.isEmpty ? "Faults: none" : "Faults")
+    Block.paragraph(item.stallSentence ?? "")
     Block.columns {
       Table(
         item.faults, path: { index, _ in path("faults/\(index)") },
@@ -250,6 +271,7 @@ struct CaseTopics {
     let crypto = item.crypto
     let memory = item.memory
     Block.row("with", item.parameters.map { "\($0.name) = \($0.value)" }.joined(separator: ", "))
+    [item].setupRows()
     Block.row(
       item.runs == 1 ? "run" : "runs",
       """

@@ -44,11 +44,14 @@ package struct FullReport {
     let bounds = [("held back", spins), ("progress", report.cases.progressText)]
     let overview =
       [report.cases.overview()] + bounds.filter { !$1.isEmpty }.map { Block.row($0, $1) }
-    return [title] + headlines + overview + paperFigures
+    let causes = report.cases.causes(atMost: 4) { $0.causeSentence(isAlways: false) }
+    let parts = cases.prefix(cases.count <= 4 ? 4 : 0).flatMap(\.parts)
+    return [title] + headlines + causes.map { Block.paragraph($0) } + overview + parts
+      + paperFigures
   }
 
   @Blocks private var byCase: [Block] {
-    opening(listsCases: true)
+    opening
     comparisons
     for topics in cases {
       let all = topics.verdicts + topics.latency + topics.throughput + topics.faults + topics.runs
@@ -64,10 +67,18 @@ package struct FullReport {
     let hasTimelines =
       cases.count > 4 && SweepPlot(report.cases) == nil && SystemComparison(report.cases) == nil
       && cases.contains { $0.item.load.completed > 0 }
-    opening(listsCases: !hasTimelines)
-    if hasTimelines {
-      Block.chapter("time", "Over time") { timelines }
-      Block.chapter("cases", "Cases") { report.cases.overview(isOpen: cases.count <= 12) }
+    Block.chapter("answer", "") {
+      Block.title(report.subject)
+      FirstScreen(report: report).verdict
+      doubts
+      FirstScreen(report: report).figures
+      if cases.count > 1 { SpecResult.totals(of: report.cases.map(\.specs)).coverageRows }
+    }
+    if let overlay = CaseOverlay(report.cases) {
+      Block.chapter("time", "The cases together") {
+        overlay.blocks
+        if hasTimelines { timelines }
+      }
     }
     comparisons
     let modes = report.modeNames
@@ -76,7 +87,7 @@ package struct FullReport {
     }
     Block.chapter("latency", "Latency") {
       if SystemComparison(report.cases) == nil, let sweep = SweepPlot(report.cases) { sweep.blocks }
-      if report.cases.allSatisfy({ $0.load.offered == 0 }) {
+      if report.cases.allSatisfy({ $0.measured.mainLatency == nil }) {
         Block.note("No request was made.")
       } else {
         eachCase(\.latency)
@@ -91,7 +102,16 @@ package struct FullReport {
       }
     }
     Block.chapter("faults", "Faults") { faults }
-    Block.chapter("verdicts", "Verdicts") { eachCase(\.verdicts) }
+    Block.chapter("verdicts", "Verdicts") {
+      Block.paragraph(report.isMet ? "All expectations are met: \(expectations)." : "")
+      if cases.count == 1 { cases[0].item.headlines.blocks(atMost: Self.maxListLength) }
+      eachCase(\.verdicts)
+      if cases.count > 1, !report.isMet {
+        Block.section("Everything that is not as expected", isOpen: false) {
+          report.headlines(withAllFailures: true).blocks(atMost: Self.maxListLength)
+        }
+      }
+    }
     Block.chapter("diagram", "Space-time diagram") { diagramBlocks }
     Block.chapter("again", "Reproduce") {
       Block.lines(Array(commands.prefix(Self.maxCases)))
@@ -121,23 +141,24 @@ package struct FullReport {
     for item in served.prefix(Self.maxPlottedCases) {
       Block.paragraph(item.name + (item.isMet ? "" : ": not as expected"), .strong)
       Block.columns {
-        item.waitPlot
+        if let plot = item.waitPlot { plot }
         item.ratePlot
       }
     }
     Block.more(served.count - Self.maxPlottedCases, " cases, under Latency.")
   }
 
-  private func opening(listsCases: Bool) -> Block {
+  private var opening: Block {
     Block.chapter("answer", "") {
       Block.title(report.subject)
-      // Above the plots of a passing report, an expected failure would hide what they show.
-      answer(withHeadlines: listsCases || !report.isMet)
+      answer
+      doubts
       Block.gap
       Block.paragraph(report.about, hanging: 0)
-      Block.page { if let comparison = SystemComparison(report.cases) { comparison.blocks } }
-      if cases.count > 1, listsCases { report.cases.overview(isOpen: cases.count <= 12) }
-      if cases.count > 1 { SpecResult.totals(of: report.cases.map(\.specs)).coverageRows }
+      if cases.count > 1 {
+        report.cases.overview()
+        SpecResult.totals(of: report.cases.map(\.specs)).coverageRows
+      }
     }
   }
 
@@ -148,27 +169,23 @@ package struct FullReport {
     if !report.scaling.isEmpty { Block.chapter("scaling", "Scaling") { report.scaling.blocks } }
   }
 
-  @Blocks private func answer(withHeadlines: Bool) -> [Block] {
+  @Blocks private var answer: [Block] {
     let headlines = report.headlines(withAllFailures: true)
     if report.isMet {
       Block.paragraph("\(report.word). All expectations are met: \(expectations).", .strong)
     } else {
       Block.paragraph(report.outcomeText + (headlines.isEmpty ? "." : ":"), .strong)
     }
+    if headlines.isEmpty, report.isMet { Block.paragraph(report.noViolationText) }
+    // With several cases, each case repeats its own headlines.
+    headlines.blocks(atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength)
+  }
+
+  /// What makes the answer more or less trustworthy.
+  @Blocks private var doubts: [Block] {
     if report.mismatches > 0 {
       let warning = "the second run of some seeds differs from the first; do not trust the figures."
       Block.paragraph("NOT DETERMINISTIC: " + warning, .bad)
-    }
-    if headlines.isEmpty, report.isMet { Block.paragraph(report.noViolationText, .met) }
-    // With several cases, each case repeats its own headlines.
-    if withHeadlines {
-      headlines.blocks(
-        atMost: report.isMet && cases.count > 1 ? 1 : Self.maxListLength,
-        first: report.isMet ? .met : .unmet)
-    }
-    Block.page {
-      Block.paragraph(report.performanceSummary)
-      report.cases.defaultsRow
     }
     report.canaries.map(describe)
     if report.hasFailedFast {
@@ -271,52 +288,4 @@ package struct FullReport {
 extension Array {
   /// The elements that miss their expectations, and then the others.
   func failedFirst(isMet: (Element) -> Bool) -> Self { filter { !isMet($0) } + filter(isMet) }
-}
-
-extension [CaseReport] {
-  /// A table with one row per case, under its title.
-  func overview(isOpen: Bool = true) -> Block {
-    let stage = first { $0.load.offered > 0 }?.measured.clientLatency?.stage
-    let columns: [Table.Column<CaseReport>] = [
-      .left("case", \.name), .left("result") { $0.isMet ? "passed" : $0.outcome.word },
-      .count("hold") { $0.properties.count { $0.verdict == .holds } },
-      .left("violated", \.violatedNamesText),
-      .right("req/s") {
-        $0.load.offered == 0 ? nil : NumberFormat.milliTo1Decimal($0.perSecondMilli)
-      },
-      .right("p50") { $0.latencyText(.p50) }, .right("p99") { $0.latencyText(.p99) },
-      .right("max") { $0.latencyText(nil) }, .right("gap") { $0.windowsByGap.first?.gapText },
-      .right("dropped") { $0.messages.dropped == 0 ? nil : "\(commas: $0.messages.dropped)" },
-      .left("limited by") { $0.bottleneck?.resource },
-    ]
-    let filled = columns.filter { column in contains { column.cell($0) != nil } }
-    return .section(
-      stage.map { "Cases, with the latency of '\($0)' in ms" } ?? "Cases", isOpen: isOpen
-    ) {
-      Table(self, filled).whenTooWide(.dropColumns)
-    }
-  }
-}
-
-extension CaseReport {
-  /// A percentile of the client latency in milliseconds. Nil asks for the maximum.
-  func latencyText(_ percentile: Percentile?) -> String? {
-    guard let record = measured.clientLatency else { return nil }
-    return (percentile.map(record.percentileIfEnoughSamples) ?? record.all.max).map {
-      record.lowerBoundPrefix + NumberFormat.milliTo1Decimal($0)
-    }
-  }
-
-  fileprivate var violatedNamesText: String? {
-    let names = notable.filter { [.violated, .presumablyViolated].contains($0.verdict) }.map(\.name)
-    return names.first.map {
-      Text.truncated($0, to: 18) + (names.count > 1 ? " +\(names.count - 1)" : "")
-    }
-  }
-}
-
-extension FaultWindow {
-  fileprivate var gapText: String? {
-    longestGap.map { lowerBoundPrefix + NumberFormat.milliTo1Decimal($0.microseconds) }
-  }
 }

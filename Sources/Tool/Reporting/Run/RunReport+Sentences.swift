@@ -69,17 +69,10 @@ extension RunReport {
     MissedExpectations(cases.map { ($0.name, $0.requirements) })
   }
 
-  /// The first scaling law, or else the systems side by side, or else the first case's figures.
+  /// The first scaling law, or else the systems side by side; empty if there is neither.
   var performanceSummary: String {
-    if let curve = scaling.first(where: { $0.status == .met }) { return curve.sentence + "." }
-    if let comparison = SystemComparison(cases) { return comparison.summary }
-    guard let item = cases.first(where: { $0.load.completed > 0 }),
-      let latency = item.measured.clientLatency, let mean = latency.mean
-    else { return "" }
-    let bound = latency.unfinished.isEmpty ? "" : "at least "
-    return (cases.count > 1 ? "In case \(item.name), a" : "A")
-      + " client waits \(bound)\(NumberFormat.milliTo1Decimal(mean)) ms on average, at "
-      + "\(NumberFormat.milliTo1Decimal(item.perSecondMilli)) requests a second."
+    scaling.first { $0.status == .met }.map { $0.sentence + "." }
+      ?? SystemComparison(cases)?.summary ?? ""
   }
 
   /// The modes that nodes reported, earliest first. So a mode has the same colour in all cases.

@@ -74,6 +74,10 @@ package struct RunSummary: Sendable {
     {
       Block.paragraph(naming("Case \(item.name): ") + text).brief
     }
+    // The story of a failure says more than the length of its outage.
+    report.cases.causes(atMost: report.explainedCase == nil ? 1 : 0) {
+      $0.mainFailure == nil ? $0.stallSentence : nil
+    }.map { Block.paragraph($0).brief }
     if report.hasFailedFast {
       Block.line("The command ENDED EARLY, because \(report.earlyEndReason).")
     }
@@ -103,7 +107,7 @@ package struct RunSummary: Sendable {
       let notes = [
         .gap, .expectedFailures(planted.map { $0.notable.map(\.name) }), cases.defaultsRow,
       ]
-      return caseTable(rows: max(room - notes.height - 3, 1)) + notes + paper
+      return caseTable + notes + paper
     }
     // The speed of a run that is wrong would only distract.
     if cases[0].mainFailure != nil, !evidence.isEmpty { return [cases[0].faultsRow] + paper }
@@ -111,7 +115,8 @@ package struct RunSummary: Sendable {
     return
       ([.list("holds", holding, lines: 1)] + cases[0].figureRows + [
         .row("signatures", cases[0].crypto.signs > 0 ? report.signaturesText : "")
-      ]).fitting(cases[0].mainViolation == nil ? max(room, 11) : room) + paper
+      ]).fitting(cases[0].mainViolation == nil ? max(room, 11) : room)
+      + (cases[0].mainViolation == nil ? cases[0].partRows(aroundFaults: false) : []) + paper
   }
 
   /// The properties that have this verdict wherever they are checked. Expected ones come first.
@@ -156,14 +161,16 @@ package struct RunSummary: Sendable {
     return nil
   }
 
-  /// A table of at most `rows` cases. Failed cases have priority, and expected failures the least.
-  @Blocks private func caseTable(rows: Int) -> [Block] {
+  /// A table of the cases. Of very many, failed ones have priority, and expected failures the least.
+  @Blocks private var caseTable: [Block] {
     let cases = report.cases
-    Array(cases.indices).failedFirst { cases[$0].mainFailure != nil }.failedFirst {
+    let ranked = Array(cases.indices).failedFirst { cases[$0].mainFailure != nil }.failedFirst {
       cases[$0].isMet
-    }.prefix(rows).sorted().map { cases[$0] }
-      .overview()
-    Block.indented { Block.more(cases.count - rows, " cases") }
+    }
+    ranked.prefix(FullReport.maxCases).sorted().map { cases[$0] }.overview()
+    let words = ranked.dropFirst(FullReport.maxCases).map { cases[$0].resultWord }
+    let counts = words.withoutDuplicates.map { word in "\(words.count { $0 == word }) \(word)" }
+    Block.indented { Block.more(words.count, " cases: " + counts.joined(separator: ", ")) }
   }
 
   /// The marks of the paper's figures and the fits, in about `height` lines.

@@ -12,7 +12,7 @@ struct SweepPlot {
 
   /// Nil if no numeric field is swept.
   init?(_ all: [CaseReport]) {
-    let cases = all.filter { $0.measured.clientLatency?.histogram.isEmpty == false }
+    let cases = all.filter { $0.measured.mainLatency?.histogram.isEmpty == false }
     let candidates = (cases.first?.parameters ?? []).map(\.name).compactMap {
       SweepPlot(cases, field: $0)
     }
@@ -69,7 +69,7 @@ struct SweepPlot {
   private static func throughputAndLatency(_ item: CaseReport) -> (x: Double, y: Double) {
     (
       Double(item.perSecondMilli) / 1_000,
-      Double(item.measured.clientLatency?.mean ?? 0) / 1_000
+      Double(item.measured.mainLatency?.mean ?? 0) / 1_000
     )
   }
 
@@ -108,15 +108,19 @@ struct SweepPlot {
 
   private var shown: ArraySlice<(name: String, cases: [CaseReport])> { groups.prefix(7) }
 
-  @Blocks var blocks: [Block] {
+  private var plots: [Block] {
     let figures = shown.flatMap(\.cases).plottedLatencies.filter { $0 != "mean" }
     let plots =
       groups.count == 1
       ? [plot("Percentiles of latency in ms", figures)]
       : figures.map { plot("\($0) latency in ms", [$0]) }
-    Block.columns {
-      for plot in (plots + [plot("Mean latency in ms", ["mean"])]).compactMap(\.self) { plot }
-    }
+    return (plots + [plot("Mean latency in ms", ["mean"])]).compactMap { $0.map(Block.figure) }
+  }
+
+  var firstPlot: [Block] { Array(plots.prefix(1)) }
+
+  @Blocks var blocks: [Block] {
+    Block.columns { plots }
     if shown.flatMap(\.cases).contains(where: { $0.milliseconds(of: "p99") == nil }) {
       Block.note("A percentile is left out where fewer than ten samples are above it.")
     }
@@ -124,7 +128,7 @@ struct SweepPlot {
       Block.note("The first \(shown.count) of \(groups.count) curves.")
     }
     if shown.flatMap(\.cases).contains(where: {
-      $0.measured.clientLatency?.unfinished.isEmpty == false
+      $0.measured.mainLatency?.unfinished.isEmpty == false
     }) {
       Block.note("Some cases have unfinished requests. Their latencies are lower bounds.")
     }

@@ -68,16 +68,11 @@ struct SystemComparison {
     ].compactMap(\.self).joined(separator: " ")
   }
 
-  var blocks: Block {
-    .columns {
-      Block.stack {
-        table
-        Block.note(
-          "The message counts include the clients' messages. Recovery from a permanent fault ends when service resumes, "
-            + "and the table shows the slowest seed.")
-      }
-      Block.stack { for plot in plots { plot } }
-    }
+  @Blocks var blocks: [Block] {
+    table
+    Block.note(
+      "The message counts include the clients' messages. Recovery from a permanent fault ends when service resumes, "
+        + "and the table shows the slowest seed.")
   }
 
   private var table: Table {
@@ -145,7 +140,7 @@ struct SystemComparison {
       title: "Served requests per second", xTitle: "offered requests per second", lines: lines)
   }
 
-  private var plots: [Plot] {
+  var plots: [Plot] {
     func overLoad(_ title: String, _ value: (CaseReport) -> Double?) -> Plot {
       let lines = columns.prefix(7).map { column in
         Plot.Line(
@@ -170,10 +165,10 @@ struct SystemComparison {
       })
     let timelines = columns.prefix(7).map { $0.disturbed.first?.waitPlot }
     if var timeline = timelines.compactMap(\.self).first {
-      timeline.title = "Slowest request in ms"
+      timeline.title = "p99 latency in ms, with the fault"
       timeline.end = timelines.compactMap { $0?.end }.max()
       timeline.lines = zip(columns, timelines).map {
-        Plot.Line(name: $0.title, points: $1?.lines.last?.points.compactMap(\.self) ?? [])
+        Plot.Line(name: $0.title, points: $1?.lines[1].points.compactMap(\.self) ?? [])
       }
       plots.append(timeline)
     }

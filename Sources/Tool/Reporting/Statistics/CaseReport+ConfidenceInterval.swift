@@ -31,6 +31,8 @@ extension CaseReport {
       let error = Sectioning.error(of: whole, groups: seedGroupPercentiles.map { $0[index] })
     else { return nil }
     let half = UInt64(min(error, 9e18).rounded(.up))
-    return (whole - min(half, whole))...(whole + min(half, .max - whole))
+    // No percentile is below the fastest request.
+    let fastest = min(measured.clientLatency?.all.min ?? 0, whole)
+    return max(whole - min(half, whole), fastest)...(whole + min(half, .max - whole))
   }
 }

@@ -8,10 +8,20 @@ extension CaseReport {
       ? "an unknown cause: answers fell behind, but no resource was saturated" : nil
   }
 
+  /// If a fault is the limit of the whole run, a resource that has limited a part of the load.
+  var overloadText: String? {
+    guard bottleneck?.resource == "faults" else { return nil }
+    let effects = ["faults"] + measured.clientResources
+    return measured.parts.filter { $0.kind == .stage || $0.kind == .group }
+      .compactMap(bottleneck(in:)).first { !effects.contains($0.resource) }.map(describe)
+  }
+
   func describe(_ bottleneck: Bottleneck) -> String {
     let resource = bottleneck.resource
     let node = bottleneck.node
-    let share = (bottleneck.percent == 0 ? "under 1" : "\(bottleneck.percent)") + " % of the time"
+    let share =
+      (bottleneck.percent == 0 ? "under 1" : "\(bottleneck.percent)") + " % of the time"
+      + (bottleneck.part.map { " at the peak of '\($0.name)'" } ?? "")
     return switch resource {
     case "cores": "the cores: \(node) was busy \(share)"
     case "faults": "a fault (\(node)): a client got no answer for \(share)"

@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneOutcomes
 
 extension PaperFigure.Mark {
@@ -41,6 +42,15 @@ extension MetricCheckResult {
 
   var expectedText: String { limit.text(unit: unit) }
 
+  /// The same without trailing zeros, such as `≤ 500 ms`.
+  var shortExpectedText: String {
+    limit.text {
+      unit == MetricUnit.microseconds.rawValue
+        ? durationText(Ticks($0))
+        : NumberFormat.withUnit($0, unit: unit).replacing(".000/s", with: "/s")
+    }
+  }
+
   /// The unmet expectation in a sentence, with advice if it is undecided.
   var missedSentence: String {
     let advice =
@@ -72,11 +82,13 @@ extension [MetricCheckResult] {
 }
 
 extension MetricBound {
-  func text(unit: String) -> String {
-    let value = NumberFormat.withUnit(expected, unit: unit)
+  func text(unit: String) -> String { text { NumberFormat.withUnit($0, unit: unit) } }
+
+  fileprivate func text(_ format: (UInt64) -> String) -> String {
+    let value = format(expected)
     return switch self {
     case .equal(_, 0): value
-    case .equal(_, let tolerance): "\(value) ± \(NumberFormat.withUnit(tolerance, unit: unit))"
+    case .equal(_, let tolerance): "\(value) ± \(format(tolerance))"
     case .atLeast: "≥ \(value)"
     case .atMost: "≤ \(value)"
     case .above: "> \(value)"

@@ -1,3 +1,4 @@
+import NocturneDeterminism
 import NocturneDiagnostics
 
 /// Formats numbers for reports, independently of the locale.
@@ -36,6 +37,14 @@ package enum NumberFormat {
   /// Microseconds as seconds, without trailing zeros: `2.5 s`.
   static func seconds(_ microseconds: UInt64) -> String {
     Axis.format(Double(microseconds) / 1e6) + " s"
+  }
+
+  /// A time for prose: `215.6 ms`, `1.35 s` or `24.7 s`.
+  static func readable(_ time: Ticks) -> String {
+    let count = time.microseconds
+    if count < 1_000_000 { return milliTo1Decimal(count) + " ms" }
+    if count < 10_000_000 { return seconds((count + 5_000) / 10_000 * 10_000) }
+    return milliTo1Decimal(count / 1_000) + " s"
   }
 
   /// Parts per billion in percent, with at most three decimals: `99.9 %`. Only 0 prints as `0 %`.

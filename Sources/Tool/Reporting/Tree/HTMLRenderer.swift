@@ -92,9 +92,10 @@ private enum HTMLRenderer {
 
   private static func render(_ cell: Table.Cell) -> Markup {
     if let bar = cell.bar { return "<span class='bar' style='width:\(Int(bar * 120))px'></span>" }
-    if let path = cell.jsonPath { return "<span data-json='\(path)'>\(cell.text)</span>" }
-    return cell.emphasis == .none
-      ? "\(cell.text)" : "<span class='\(cell.emphasis.rawValue)'>\(cell.text)</span>"
+    var html: Markup = "\(cell.text)"
+    if let path = cell.jsonPath { html = "<span data-json='\(path)'>\(html)</span>" }
+    if let note = cell.note { html = "\(html) <small>\(note)</small>" }
+    return cell.emphasis == .none ? html : "<span class='\(cell.emphasis.rawValue)'>\(html)</span>"
   }
 
   /// Uses the colour-blind-safe Okabe–Ito palette. No meaning depends on colour alone.
@@ -127,7 +128,18 @@ private enum HTMLRenderer {
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
     #modes .plot{padding-left:76px}#modes .clip{overflow:hidden}#modes text.in{fill:#000;font-size:11px;pointer-events:none}
     .m0{fill:#56b4e9}.m1{fill:#f08040}.m2{fill:#3cc39b}.m3{fill:#dd9cc1}.m4{fill:#f0e442}.m5{fill:#b9a6f5}.down{fill:#a3abb5}.mixed{fill:#c9b08a}
+    .bound{color:var(--ink)}.bound path{stroke-width:1}.bound text{fill:var(--ink);font-size:11px}text.open{fill:currentColor;text-anchor:middle;font-size:15px;stroke-dasharray:none}
+    .plot{position:relative}.tips{position:absolute;inset:24px 22px 46px 52px}#modes .tips{left:76px}.tips i{position:absolute;height:100%}
+    .tips i:hover{background:#8883}.tips b{display:none;position:absolute;z-index:1;top:0;left:100%;padding:4px 8px;font:12px/1.4 system-ui,sans-serif;white-space:nowrap;background:var(--paper);border:1px solid var(--dim);pointer-events:none}
+    .tips i:hover b{display:block}.tips .late b{left:auto;right:100%}
+    small{font-size:12px;color:var(--dim)}.bad small{color:inherit;font-weight:600}.right small{display:block}
+    .lane{font-size:13px;margin-top:4px}.track{position:relative;height:9px;background:var(--tint);print-color-adjust:exact}
+    .track i{position:absolute;height:100%;background:#e69f00;box-sizing:border-box}.track.load i{background:var(--blue);border-right:2px solid var(--paper)}
+    .ticks{position:relative;height:20px;font-size:12px;color:var(--dim)}.ticks i{position:absolute;font-style:normal;transform:translateX(-50%);white-space:nowrap}.lanes{padding:0 14px 0 8px}
+    #answer h1{margin:0 0 8px}#answer p{margin:6px 0}#answer .rows td{padding-block:2px}.rows td:first-child{vertical-align:top;color:var(--dim)}
     @media (max-width:900px){.clip{display:none}}
-    @media print{pre{white-space:pre-wrap}nav{display:none}.scroll{overflow:visible}.st{min-width:0}h2,summary{break-after:avoid}}
+    @media (max-width:600px){#answer td,#answer th{white-space:normal;padding-right:8px;font-size:13px}#answer small{display:block}.met,.unmet{font-size:17px}}
+    @media print{body{font-size:13px;padding:0}pre{white-space:pre-wrap}nav,.tips{display:none}.scroll{overflow:visible}.st{min-width:0}h2,summary{break-after:avoid}
+    table{font-size:11px}th,td{padding-right:8px;white-space:normal}small{font-size:10px;white-space:nowrap}tr{break-inside:avoid}.pair{grid-template-columns:1fr 1fr;gap:0 16px}.met,.unmet{font-size:16px;print-color-adjust:exact}}
     """
 }

@@ -10,6 +10,8 @@ package struct Table {
     var jsonPath: String?
     /// The length of a bar that a page draws in place of the text, from 0 to 1.
     var bar: Double?
+    /// A remark after the text, such as its bound. Only a page shows it.
+    var note: String?
 
     /// A number of thousandths, such as microseconds shown as milliseconds.
     static func milli(_ value: UInt64, prefix: String = "", key: String? = nil) -> Cell {
@@ -44,6 +46,8 @@ package struct Table {
     case keep, transpose
     /// The last columns are left out. The first stays whole, because commands need its names.
     case dropColumns
+    /// The last columns follow in a further table, which repeats the first.
+    case split
   }
 
   var header: [(title: String, isRightAligned: Bool)]
@@ -95,9 +99,15 @@ extension Table {
       return (lines, indent + widths.reduce(0, +) + 2 * (widths.count - 1))
     }
     var result = layOut(all, isRight)
-    while result.width > width, overflow == .dropColumns, isRight.count > 2 {
+    while result.width > width, [.dropColumns, .split].contains(overflow), isRight.count > 2 {
       isRight.removeLast()
       result = layOut(all, isRight)
+    }
+    if overflow == .split, isRight.count < header.count {
+      var rest = self
+      rest.header.removeSubrange(1..<isRight.count)
+      for row in rows.indices { rest.rows[row].removeSubrange(1..<isRight.count) }
+      return result.lines + [""] + rest.renderLines(indent: indent, width: width)
     }
     guard result.width > width, overflow == .transpose else { return result.lines }
     let turned = layOut(

@@ -212,6 +212,10 @@ extension RecordFormat {
       details:[LatencyRecord] decisionStage:String? phases:[NamedCount] decisions:UInt64
       refusals:[NamedCount] counters:[NamedCount] busy:[NamedCount] clientResources:[String]
       windows:[FaultWindow]? ranges:[FigureRange] modes:ModeHistory? history:MetricHistory?
+    struct FaultWindow kind:String nodes:String from:Ticks until:Ticks recovery:Ticks?
+      longestGap:Ticks? isGapOpen:Bool
+    struct TimeSeries.Window offered:UInt64 latency:Histogram longestQueue:UInt64 dropped:UInt64
+      faults:UInt64
     """
 
   static let layout11 = """

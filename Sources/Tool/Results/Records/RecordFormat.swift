@@ -17,16 +17,17 @@ struct RecordFormat: Sendable {
   /// Moves the fields that have another name or place today.
   var upgrade: @Sendable (_ type: Substring, _ fields: inout [String: Value]) -> Void = { _, _ in }
 
-  static let current = 14
+  static let current = 15
 
   /// The formats of earlier releases, the latest first.
   static let released = [
     RecordFormat(
       number: 12, version: "0.2.0", differences: layout12,
-      lacks: "whether only safety was checked"),
+      lacks: "whether only safety was checked, or the setup and the parts of a run"),
     RecordFormat(
       number: 11, version: "0.1.0", differences: layout11,
-      lacks: "whether only safety was checked, which calls a program's machine lacked, "
+      lacks: "whether only safety was checked, the setup and the parts of a run, "
+        + "which calls a program's machine lacked, "
         + "or how many runs of a hunt used a smaller scenario",
       upgrade: { type, fields in
         if type == "HuntReport" { upgradeHunt(&fields) }

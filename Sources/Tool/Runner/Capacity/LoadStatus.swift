@@ -48,7 +48,7 @@ extension CaseReport {
   private func samples(of bound: MetricCheckResult) -> (Histogram, Percentile?) {
     let name = LatencyRecord.split(figure: bound.name)
     return (
-      (measured.latencies + measured.details).first { $0.stage == name?.stage }?.all ?? Histogram(),
+      measured.latency(named: name?.stage ?? "")?.all ?? Histogram(),
       LatencyRecord.percentiles.first { $0.name == name?.statistic }?.percentile
     )
   }

@@ -93,6 +93,12 @@ struct VariableLoad {
         "has a closed load, which has no rate", "add --set '\(closed.path).load={rate: 10/s}'"
       )
     }
+    if let staged = groups.first(where: { $0.load.curve != nil }) {
+      return (
+        "has a load in stages, which has no single rate",
+        "add --set '\(staged.path).load={pattern: poisson, rate: 10/s}'"
+      )
+    }
     if scenario.schedule != nil { return ("follows a schedule", "remove 'schedule:'") }
     if let longestBound {
       let least = max(min(longestBound, .seconds(1)), .milliseconds(1))

@@ -127,6 +127,9 @@ struct ScenarioSimplifications {
       for lanes in Self.candidateSizes(below: group.lanes) {
         set(path.appending(path: \.lanes), to: lanes)
       }
+      for count in 0..<group.load.stageCount {
+        all.append { $0[keyPath: path].load.keepStages(count) }
+      }
       for commands in Self.candidateSizes(below: group.load.commands ?? 1 << 20) {
         set(path.appending(path: \.load.commands), to: commands)
       }

@@ -35,6 +35,7 @@ extension CaseAggregator {
     }
     loadModel = scenarioCase.scenario.loadModelName
     faultScope = scenarioCase.scenario.faultScope
+    setup = scenarioCase.scenario.setup
     defaults = scenarioCase.defaultTimes.map { ScenarioFieldValue(path: $0.name, value: $0.value) }
     point = scenarioCase.point
     leadsWithMismatch = !system.checkedSpecs(for: scenarioCase.scenario, expectations: []).isEmpty

@@ -1,0 +1,84 @@
+import NocturneDeterminism
+import NocturneOutcomes
+
+/// Measures the requests of one ``RunPart``. Times are in microseconds.
+struct PartMeter {
+  typealias Request = PerformanceMeter.Request
+
+  private var plan: PartPlan
+  private(set) var latency: LatencyRecord
+  private var availability: AvailabilityTracker
+  /// The open requests of the part's clients, of all times and kinds.
+  private var open = 0
+
+  /// - Parameter start: When the measurement of the run begins.
+  init(_ plan: PartPlan, measuredFrom start: Ticks) {
+    self.plan = plan
+    latency = LatencyRecord(stage: plan.part.name, histogram: Histogram(digits: .four))
+    availability = AvailabilityTracker(from: max(plan.part.from, start), until: plan.part.until)
+  }
+
+  private func hasClient(_ host: Int) -> Bool { plan.clients?.contains(NodeID(host)) ?? true }
+
+  private func hasKind(of request: Request) -> Bool {
+    plan.requestKind == nil || plan.requestKind == request.kind.map(Int.init)
+  }
+
+  /// Whether a request that has ended at this time, or is still open then, belongs to the part.
+  func includes(_ request: Request, at end: UInt64) -> Bool {
+    let from: UInt64 = plan.part.from.microseconds
+    let until: UInt64 = plan.part.until.microseconds
+    return switch plan.part.kind {
+    case .before, .after: from <= request.due && end < until
+    case .during: request.due < until && from <= end
+    case .stage: from <= request.due && request.due < until
+    case .group, .region: hasClient(Int(request.host))
+    case .request: hasKind(of: request)
+    }
+  }
+
+  mutating func recordRequest(of host: Int, at due: UInt64) {
+    guard hasClient(host) else { return }
+    open += 1
+    availability.recordRequest(at: Ticks(due))
+  }
+
+  /// The client was down, and so never made the request.
+  mutating func recordMissedRequest(of host: Int) { if hasClient(host) { open -= 1 } }
+
+  mutating func recordRefusal(of request: Request, at now: UInt64) {
+    guard hasClient(Int(request.host)) else { return }
+    open -= 1
+    if includes(request, at: now) { plan.part.rejected += 1 }
+  }
+
+  /// The flags say whether the whole run counts it for its latency, and for its throughput.
+  mutating func recordCompletion(
+    of request: Request, at now: UInt64, isSample: Bool, isInWindow: Bool
+  ) {
+    guard hasClient(Int(request.host)), hasKind(of: request) else { return }
+    open -= 1
+    availability.recordCompletion(at: Ticks(now), othersWait: open > 0)
+    if isSample, includes(request, at: now) { latency.histogram.record(now - request.due) }
+    if isInWindow, plan.part.from <= Ticks(now), Ticks(now) < plan.part.until {
+      plan.part.completed += 1
+    }
+  }
+
+  /// Adds the part and its availability to the measurements, which must have their throughput.
+  ///
+  /// - Parameter stopped: The clients that have stopped before their last command.
+  func write(to measured: inout Measurements, end: UInt64, stopped: NodeSet) {
+    var part: RunPart = plan.part
+    part.time =
+      min(part.until, measured.throughput.until) - max(part.from, measured.throughput.from)
+    measured.parts.append(part)
+    // A request has no kind before it is sent, so nobody knows which kind was in demand.
+    guard plan.requestKind == nil,
+      var share = availability.result(
+        end: Ticks(end), hasUnsentCommands: !stopped.intersection(plan.clients ?? stopped).isEmpty)
+    else { return }
+    share.name = "\(part.name).\(share.name)"
+    measured.ranges.append(share)
+  }
+}

@@ -1,0 +1,77 @@
+import NocturneDeterminism
+
+/// What a case has simulated, for a reader who does not have its scenario.
+@Canonical
+package struct CaseSetup: Canonical {
+  /// The nodes of one role, in all or in one region.
+  @Canonical
+  package struct Nodes: Canonical {
+    package var singular: String
+    package var plural: String
+    package var count: Int
+
+    package init(_ count: Int, singular: String, plural: String) {
+      self.singular = singular
+      self.plural = plural
+      self.count = count
+    }
+  }
+
+  @Canonical
+  package struct Region: Canonical {
+    package var name: String
+    package var nodes: [Nodes]
+
+    package init(_ name: String, _ nodes: [Nodes]) {
+      self.name = name
+      self.nodes = nodes
+    }
+  }
+
+  /// A fault with fixed times, and what follows from it alone.
+  @Canonical
+  package struct PlannedFault: Canonical {
+    /// It has no measurements.
+    package var window: FaultWindow
+    /// The name in its parts, such as `partition-2`; empty if it has none.
+    package var name = ""
+    /// A clause such as `eu-west-1 was cut off from the others`.
+    package var text: String
+    /// The fewest replicas that could reach each other while it lasted; nil if that is not known.
+    package var connectedReplicas: Int?
+    /// For how much of its time these were no quorum.
+    package var timeWithoutQuorum = Ticks.zero
+    /// The most clients that were down, or cut off from all replicas that had a quorum.
+    package var isolatedClients = 0
+
+    package init(_ window: FaultWindow, text: String) {
+      self.window = window
+      self.text = text
+    }
+  }
+
+  package var system = ""
+  package var nodes: [Nodes] = []
+  package var regions: [Region] = []
+  /// Both are 0 in a system without replicas.
+  package var replicas = 0
+  package var quorum = 0
+  package var clients = 0
+  /// One phrase for each group of clients.
+  package var loads: [String] = []
+  /// A phrase about the delays of the links.
+  package var network = ""
+  package var duration = Ticks.zero
+  package var warmup = Ticks.zero
+  package var faults: [PlannedFault] = []
+  /// The faults without fixed times, each as a noun phrase.
+  package var otherFaults: [String] = []
+  /// The fields that each seed draws. The other values here are those of the file.
+  package var drawn: [String] = []
+
+  package init() {}
+
+  package func fault(in window: FaultWindow) -> PlannedFault? {
+    faults.first { $0.window.isSameFault(as: window) }
+  }
+}

@@ -1,0 +1,158 @@
+import NocturneDeterminism
+import NocturneFaults
+import NocturneOutcomes
+
+// What a scenario simulates, in the words of a report.
+extension Scenario {
+  package var setup: CaseSetup {
+    var setup = CaseSetup()
+    setup.system = system
+    setup.nodes = countByRole(NodeSet(0..<nodeCount))
+    setup.regions = regions.map { CaseSetup.Region($0.name, countByRole($0.value)) }
+    setup.replicas = cluster.replicas
+    setup.quorum = cluster.replicas == 0 ? 0 : cluster.quorum
+    setup.clients = clientNodes.count
+    setup.loads = activeClientGroups.map(describe)
+    setup.network = networkText
+    setup.duration = duration
+    setup.warmup = warmup
+    setup.drawn = draw.map(\.name)
+    let planned: [PlannedFault] = plannedFaults
+    setup.faults = zip(planned, partNames(of: planned.map(\.window))).map { each, name in
+      var fault = CaseSetup.PlannedFault(each.window, text: Self.describe(each))
+      fault.name = name
+      if knowsWhoIsConnected { addConnections(to: &fault, among: planned) }
+      return fault
+    }
+    setup.otherFaults = faults.compactMap(describeUnplanned).withoutDuplicates
+    return setup
+  }
+
+  private func countByRole(_ nodes: NodeSet) -> [CaseSetup.Nodes] {
+    groups.map {
+      CaseSetup.Nodes($0.nodes.intersection(nodes).count, singular: $0.singular, plural: $0.plural)
+    }.filter { $0.count > 0 }
+  }
+
+  private var networkText: String {
+    let own: Int = linkEntries.count { $0.name != "default" && !$0.value.isTimed }
+    let rules: String = own == 0 ? "" : ", with \(own) further \(own == 1 ? "rule" : "rules")"
+    guard regions.isEmpty else { return "delays from the round trips between regions" + rules }
+    let delay: Delay = defaultLink.delay ?? .none
+    let text: String = FieldType<Delay>.delay.write(delay, ParseContext()).flowText
+    return "a one-way delay of \(text.count > 60 ? "several values" : text)" + rules
+  }
+
+  private func describe(_ group: ClientGroup) -> String {
+    let load: ClientLoadSettings = group.load
+    let each: String = group.count == 1 ? "" : " for each client"
+    var text: String
+    if let times = load.eventTimes {
+      text = "\(times.joined().count) events at their own times"
+    } else if load.model == .closed {
+      text = "\(load.outstanding) in flight\(each), with a new request after each answer"
+    } else {
+      let stages: [String] = load.timedStages.map {
+        $0.first == $0.last
+          ? "\($0.name) at \($0.first.text)" : "\($0.name) from \($0.first.text) to \($0.last.text)"
+      }
+      let what: String =
+        switch load.pattern {
+        case .constant: "evenly spaced requests"
+        case .poisson: "requests at random times"
+        case .burst: "bursts of \(load.burst) requests"
+        }
+      text =
+        stages.isEmpty
+        ? "\(what), \(load.rate)\(each)" : "\(what)\(each): " + stages.joined(separator: ", ")
+      if load.start > .zero { text += ", from \(durationText(load.start)) on" }
+    }
+    if let commands = load.commands, load.eventTimes == nil {
+      text += ", \(commands) in all\(each)"
+    }
+    return group.name.map { "\($0) (\(group.count)): \(text)" } ?? text
+  }
+
+  private static func describe(_ planned: PlannedFault) -> String {
+    let nodes: String = planned.sides[0] == "all" ? "all nodes" : planned.sides[0]
+    let others: String = planned.sides.dropFirst().joined(separator: " and ")
+    guard let fault = planned.fault else {
+      let change = planned.window.kind == "hold" ? "held their messages" : "had other settings"
+      return "the links from \(nodes) to \(others) \(change)"
+    }
+    // A region and a single node are singular.
+    let isOne: Bool = fault.nodes.count == 1 || !nodes.contains(" ") && nodes.last != "s"
+    let subject = "\(nodes) \(isOne ? "was" : "were")"
+    return switch fault.effect {
+    case .crash: "\(subject) down"
+    case .pause(let task): task == nil ? "\(subject) paused" : "a task of \(nodes) was paused"
+    case .partition(let separation) where separation.shape == .oneWay:
+      "no message passed from \(nodes) to \(others)"
+    case .partition(let separation):
+      "\(subject) cut off from \(others)" + (separation.shape == .symmetric ? "" : ", off and on")
+    case .byzantine(let behaviours):
+      "\(subject) Byzantine"
+        + (behaviours.isEmpty ? "" : " (\(behaviours.map(\.kind).joined(separator: ", ")))")
+    case .clock: "the clock was wrong at \(nodes)"
+    case .store, .link: "a store had the fault '\(planned.window.kind)' at \(nodes)"
+    }
+  }
+
+  private func describeUnplanned(_ fault: Fault) -> String? {
+    if fault.trigger != nil { return "faults that follow an event" }
+    if fault.rounds != nil { return "partitions of single rounds" }
+    return switch fault.linkEffect {
+    case .loss(let chance) where chance != .never: "\(chance.percentText) lost messages"
+    case .duplicate(let chance) where chance != .never: "\(chance.percentText) duplicated messages"
+    case .corrupt(let chance) where chance != .never: "\(chance.percentText) corrupted messages"
+    case .reorder: "reordered messages"
+    default: nil
+    }
+  }
+
+  // MARK: Quorums
+
+  /// False if only a run shows who is a member, or which of the planned faults happen.
+  private var knowsWhoIsConnected: Bool {
+    cluster.replicas > 0 && draw.isEmpty && schedule == nil && spares.isEmpty
+      && operatorRules.isEmpty && allowances.allSatisfy { $0.down == nil }
+  }
+
+  /// Counts the replicas that reach each other, with all planned faults that overlap this one.
+  private func addConnections(to fault: inout CaseSetup.PlannedFault, among all: [PlannedFault]) {
+    let from: Ticks = fault.window.from
+    let until: Ticks = min(fault.window.until, duration)
+    let changes: [Ticks] = all.flatMap { [$0.window.from, $0.window.until] }
+    let times: [Ticks] = ([from, until] + changes.filter { from < $0 && $0 < until })
+      .withoutDuplicates.sorted()
+    for (start, end) in zip(times, times.dropFirst()) {
+      let active: [Fault] = all.filter { $0.window.from <= start && start < $0.window.until }
+        .compactMap(\.fault)
+      let (replicas, isolated) = connections(despite: active)
+      fault.connectedReplicas = min(fault.connectedReplicas ?? replicas, replicas)
+      fault.isolatedClients = max(fault.isolatedClients, isolated)
+      if replicas < cluster.quorum {
+        fault.timeWithoutQuorum = fault.timeWithoutQuorum + (end - start)
+      }
+    }
+  }
+
+  /// An upper bound on the replicas that all reach each other, and the clients without a quorum.
+  private func connections(despite active: [Fault]) -> (replicas: Int, isolatedClients: Int) {
+    let stopped = active.filter { $0.effect == .crash || $0.effect == .pause() }
+    let down: NodeSet = stopped.reduce([]) { $0.union($1.nodes) }
+    let running: NodeSet = serverNodes.subtracting(down)
+    var replicas: Int = running.count
+    var isolated: NodeSet = down
+    for partition in active where [.symmetric, .oneWay].contains(partition.separation?.shape) {
+      // A replica on no side reaches every side.
+      let unaffected: Int = partition.sides.reduce(running) { $0.subtracting($1) }.count
+      let counts: [Int] = partition.sides.map { $0.intersection(running).count + unaffected }
+      replicas = min(replicas, counts.max() ?? 0)
+      for (side, count) in zip(partition.sides, counts) where count < cluster.quorum {
+        isolated = isolated.union(side)
+      }
+    }
+    return (replicas, isolated.intersection(clientNodes).count)
+  }
+}
