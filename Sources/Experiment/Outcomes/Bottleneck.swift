@@ -2,7 +2,7 @@
 package struct Bottleneck: Equatable, Sendable {
   /// The resource that stands for the clients' own congestion control.
   package static let throttle = "congestion"
-  static let hardware = ["cores", "link", "store"]
+  package static let hardware = ["cores", "link", "store"]
 
   package let resource: String
   package let node: String
@@ -72,12 +72,19 @@ extension CaseReport {
     if let whole, whole.resource == "faults" || whole.isHardware && whole.percent >= 90 {
       return whole
     }
-    func tail(_ part: RunPart) -> UInt64 {
-      measured.latency(named: part.name)?.all.value(at: .p90) ?? 0
-    }
-    let ofLoad = measured.parts.filter { $0.kind == .stage || $0.kind == .group }
-      .sorted { tail($0) > tail($1) }.compactMap(bottleneck(in:))
+    let ofLoad = bottlenecksOfLoad
     return ofLoad.first(where: \.isHardware) ?? whole ?? ofLoad.first
+  }
+
+  /// The limits of the load's stages and groups, from the slowest of these on.
+  package var bottlenecksOfLoad: [Bottleneck] {
+    let found = measured.parts.filter { $0.kind == .stage || $0.kind == .group }.compactMap {
+      part in
+      bottleneck(in: part).map {
+        ($0, measured.latency(named: part.name)?.all.value(at: .p90) ?? 0)
+      }
+    }
+    return found.sorted { $0.1 > $1.1 }.map(\.0)
   }
 
   /// The resource that has slowed a part down; nil if its requests were about as fast as any.
@@ -93,13 +100,18 @@ extension CaseReport {
     peak.activeUs = part.peak.microseconds
     peak.load = measured.load
     peak.clientResources = measured.clientResources
-    guard var found = peak.bottleneck(isTooSlow: isTooSlow) else { return nil }
-    found.part = part
+    var found = peak.bottleneck(isTooSlow: isTooSlow)
+    // Busy hardware fills the clients' queues long before it is saturated.
+    if found.map({ measured.clientResources.contains($0.resource) }) ?? true,
+      let busiest = peak.hardwareUse.first, busiest.percent >= 75
+    {
+      found = busiest
+    }
+    found?.part = part
     // Among many clients, one always has a full queue for a moment. So queues need more evidence.
-    let (percentile, factor): (Percentile, UInt64) =
-      found.isHardware || found.resource == "faults" ? (.p99, 2) : (.p90, FaultWindow.stallFactor)
-    let fastest = Ticks(measured.clientLatency?.histogram.min ?? 0)
-    return isTooSlow || Ticks(samples.value(at: percentile) ?? 0) > fastest * factor ? found : nil
+    let isQueue = found?.isHardware == false && found?.resource != "faults"
+    let tail = Ticks(samples.value(at: isQueue ? .p90 : .p99) ?? 0)
+    return isTooSlow || tail > measured.ordinaryWait ? found : nil
   }
 }
 

@@ -132,8 +132,7 @@ extension Measurements {
       case (2, "crypto", "verifies"): crypto.verifies
       case (2, "crypto", "distinct"): crypto.distinct
       case (2, let stage, "count"): latency(named: stage)?.histogram.count
-      case (2, let name, "censored"): latency(named: name)?.unfinished.count
-      case (2, let name, "rejected"): part(named: name)?.rejected
+      case (2, let name, "censored"), (2, let name, "rejected"): count(last, inPart: name)
       case (3, "messages", "sent"): type?.sent ?? 0
       case (3, "messages", "delivered"): type?.delivered ?? 0
       case (3, "messages", "bytes"): type?.bytes ?? 0
@@ -144,6 +143,15 @@ extension Measurements {
       }
     let isTime = parts.count == 1 && last.hasPrefix("virtual")
     return total.map { MetricValue(last == "bytes" ? .bytes : isTime ? .microseconds : .count, $0) }
+  }
+
+  /// Nil for a part without requests, because a count of 0 would show nothing.
+  private func count(_ outcome: Substring, inPart name: Substring) -> UInt64? {
+    guard let part = part(named: name), let latency = latency(named: name),
+      part.rejected > 0 || !latency.histogram.isEmpty || !latency.unfinished.isEmpty
+    else { return nil }
+    if outcome == "rejected" { return part.rejected }
+    return part.canHaveUnfinished ? latency.unfinished.count : nil
   }
 
   /// Returns the total for a name such as `completed.mean`; nil for other names.

@@ -23,13 +23,6 @@ package struct FaultWindow: Canonical {
   package var longestGap: Ticks?
   /// Whether a client was still waiting when a run ended, so that ``longestGap`` is a lower bound.
   package var isGapOpen = false
-  /// The longest such wait of all clients together; nil unless it is a stall.
-  package var outage: Ticks?
-  /// Whether a run ended during an outage.
-  package var isOutageOpen = false
-
-  /// A wait is a stall if it takes over so many times the shortest latency of its run.
-  package static let stallFactor: UInt64 = 4
 
   /// Whether the fault is active for the whole run.
   package var isConstant: Bool { from == .zero && until == .never }
@@ -52,8 +45,6 @@ package struct FaultWindow: Canonical {
       other.recovery = [window.recovery, other.recovery].compactMap(\.self).max()
       other.longestGap = [window.longestGap, other.longestGap].compactMap(\.self).max()
       other.isGapOpen = window.isGapOpen || other.isGapOpen
-      other.outage = [window.outage, other.outage].compactMap(\.self).max()
-      other.isOutageOpen = window.isOutageOpen || other.isOutageOpen
       return other
     }
   }

@@ -55,6 +55,7 @@ extension CaseReport {
   /// Returns the values that a figure has in the seeds; nil if it has no value in some seed.
   ///
   /// - `availability`: the share of the seconds with demand in which a request completed.
+  /// - `outage`: the length of the longest ``Outage``.
   /// - `counters.<name>`, `modes.changes`: the sum over the correct nodes.
   /// - `gauges.<name>.<statistic>`: see ``GaugeStatistic``.
   /// - `modes.<mode>.share`: the share of the time that correct nodes spent in any mode.
@@ -74,7 +75,7 @@ extension CaseReport {
     } else if name.hasPrefix("modes.") {
       unit = name.hasSuffix(".first") ? .microseconds : .count
     } else {
-      unit = .partsPerBillion
+      unit = name == Outage.figure ? .microseconds : .partsPerBillion
     }
     if let range, range.runs == runs { return (unit, range.lowest...range.highest) }
     return isZeroIfAbsent ? (unit, 0...(range?.highest ?? 0)) : nil

@@ -71,6 +71,8 @@ package struct Measurements: Canonical {
   package var modes: ModeHistory?
   /// The counters and gauges over time, in the lowest seed that reported any.
   package var history: MetricHistory?
+  /// The longest of any run, however short it is.
+  package var outage: Outage?
   package var parts: [RunPart] = []
   package var timelines: [LatencyTimeline] = []
 
@@ -125,6 +127,7 @@ package struct Measurements: Canonical {
     details.sort { [decisionStage] in
       ($0.stage == decisionStage ? "" : $0.stage) < ($1.stage == decisionStage ? "" : $1.stage)
     }
+    outage = [outage, other.outage].compactMap(\.self).max()
     RunPart.merge(other.parts, into: &parts)
     timelines.merge(other.timelines, by: \.name) { $0.series.merge($1.series) }
     timelines.sort { $0.name < $1.name }

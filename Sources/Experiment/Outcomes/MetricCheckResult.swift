@@ -17,7 +17,7 @@ package struct MetricCheckResult: Canonical {
   /// few, or a resource limit stopped the run.
   package var isUndecided = false
   /// Whether the metric is a percentile with too few samples. It is then only known to be between
-  /// the minimum and the maximum.
+  /// the highest percentile that has enough, and the maximum.
   package var hasFewSamples = false
   /// For a count that some seed misses: the lowest such seed. ``value`` is then that seed's.
   package var seed: UInt64?
@@ -46,7 +46,7 @@ package struct MetricCheckResult: Canonical {
     isUndecided = figure?.isUndecided(against: limit) ?? false
     let parts = name.split(separator: ".").map(String.init)
     if figure == nil, parts.count == 2, LatencyRecord.figureNames.contains(parts[1]),
-      var range = report.metricValue(parts[0] + ".min"),
+      var range = report.highestKnownPercentile(of: parts[0]),
       let maximum = report.metricValue(parts[0] + ".max")
     {
       range.upperBound = maximum.upperBound ?? maximum.value
@@ -59,5 +59,13 @@ package struct MetricCheckResult: Canonical {
       isMet = false
       isUndecided = true
     }
+  }
+}
+
+extension CaseReport {
+  /// The highest percentile of a latency that has enough samples, or else its minimum.
+  package func highestKnownPercentile(of stage: String) -> MetricValue? {
+    (LatencyRecord.percentiles.map(\.name).reversed() + ["min"]).lazy
+      .compactMap { metricValue("\(stage).\($0)") }.first
   }
 }

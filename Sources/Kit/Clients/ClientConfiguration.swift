@@ -66,8 +66,7 @@ public struct ClientConfiguration: Canonical {
         hint: field == "check.crashing"
           ? "write 'crashing: replicas'"
           : "pause the client instead"
-            + (scenario.regions.first.map { ", or name only replicas: 'replicas in \($0.name)'" }
-              ?? ""))
+            + (scenario.regions.isEmpty ? "" : ", or leave it out, as in 'replicas in REGION'"))
     ]
   }
 

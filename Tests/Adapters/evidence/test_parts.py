@@ -98,15 +98,19 @@ def parts_of(scenario):
     return parts | {name: (0, math.inf, None) for name in [*REGIONS, "read", "write"]}
 
 
-def availability(requests, start, stop):
-    """A second with a completion is served. One without is unserved if a request waits through it."""
+def availability(requests, start, stop, is_fault):
+    """A second with a completion is served. One without is unserved if requests wait through it."""
     served = unserved = 0
+    times = sorted((each["due"], each["end"] or math.inf) for each in requests)
     for second in range(start, min(stop, 8 * SECOND), SECOND):
-        ends = [each["end"] or math.inf for each in requests]
-        if any(second <= end < min(second + SECOND, stop) for end in ends):
+        last = min(second + SECOND, stop)
+        if any(second <= end < last and (due >= start or not is_fault) for due, end in times):
             served += 1
-        elif second + SECOND <= min(stop, 8 * SECOND):
-            unserved += any(r["due"] <= second <= end for r, end in zip(requests, ends))
+        elif last <= 8 * SECOND and last - second >= SECOND // 2:
+            waited_until = second
+            for due, end in times:
+                waited_until = max(waited_until, end) if due <= waited_until else waited_until
+            unserved += waited_until >= last
     return served * 10**9 // (served + unserved) if served + unserved else None
 
 
@@ -147,7 +151,8 @@ class PartTests(ScenarioTest):
         time = max(min(stop, case["load"]["window"]["untilUs"]) - start, 0)
         self.assertEqual(part["perSecondMilli"], completed * 10**9 // time if time else None)
         if part["kind"] != "request":
-            self.assertEqual(part["availability"], availability(pool, start, stop))
+            share = availability(pool, start, stop, part["kind"] == "during")
+            self.assertEqual(part["availability"], share)
 
     def test_requests_that_were_never_sent_count_for_their_kinds(self):
         scenario = {

@@ -128,6 +128,7 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "self.last = event.client",
             "seen.add(event.client)",
             "dice.random()",
+            "own = random.Random(1); own.seed(); own.random()",
             "rules.count += 1",
             "rules.Fee.sum = 4",
             "import late; late.seen.append(1)",

@@ -96,8 +96,9 @@ struct ClientTests {
       """
     }
     let record = try Echo.run(fields(0))
-    #expect(record.measured.details.map(\.stage) == ["readers", "writers"])
-    #expect(record.measured.details.map(milliseconds) == [[20, 20, 20, 20], [20, 35, 50]])
+    #expect(record.measured.details.map(\.stage) == ["readers", "writers", "read", "write"])
+    let latencies = record.measured.details.map(milliseconds)
+    #expect(latencies == [[20, 20, 20, 20], [20, 35, 50], [20, 20, 20, 20], [20, 35, 50]])
     #expect(received("read", in: record) == 4 * 4 && received("write", in: record) == 3 * 4)
     #expect(try Echo.run(fields(100)).messages.bytes == record.messages.bytes + 3 * 4 * 100)
     #expect(try Echo.scenario(fields(0)).loadModelName == "mixed")

@@ -62,7 +62,7 @@ final class CapacityTests {
     #expect(abs(try rate(answer) / highest - 1) <= 0.05)
     #expect(answer.output.contains("the cores"))
     for page in [try page(sweep), try page(answer)] {
-      #expect(["> p50<", "> p90<", "bound on p90: 400 ms"].allSatisfy(page.contains))
+      #expect(["> p50<", "> p90<", "bound on p90: ≤ 400 ms"].allSatisfy(page.contains))
     }
   }
 

@@ -45,7 +45,8 @@ struct DeploymentTests {
         .firstMatch(of: /digest: (\w{64})/)?.1
     }
     let listed = "[[1, 4, client 1, client 4], [0, 2, 3, 5, 6, client 0, clients 2..3, client 5]]"
-    #expect(try #require(try digest(text)) == digest(listed))
+    let found = try digest(text)
+    #expect(try found != nil && found == digest(listed))
   }
 
   @Test(
@@ -66,7 +67,20 @@ struct DeploymentTests {
       ("crashes: [{node: replica 0, at: 1 s}]", "although 6 of 7 replicas are still a quorum"),
       (
         "crashes: [{node: replicas in eu-west-1, at: 0.5 s}, {node: 6, at: 1 s, restart: 3 s}]",
-        "replica 6 was down from 1 s to 3 s, and 4 of 7 replicas are no quorum"
+        "replica 6 in us-east-1 was down from 1 s to 3 s, and 4 of 7 replicas are no quorum"
+      ),
+      (
+        "partitions: [{from: 1 s, until: 3 s, sides: [0, replicas 1..6]}, "
+          + "{from: 1 s, until: 3 s, sides: [replicas 1..2, [0, replicas 3..6]]}]",
+        "4 of 7 replicas are no quorum"
+      ),
+      (
+        "crashes: [{node: 0, at: 1 s}]\nclocks: {late: {nodes: 3, skew: 1 ms, from: 1.2 s}}",
+        "while replica 0 in us-east-1 was down from 1 s on, and the clock was wrong at replica 3"
+      ),
+      (
+        "crashes: [{node: us-east-1, at: 1 s, restart: 4 s}]\ndraw: {crashes.0.at: {between: [1 s, 2 s]}}",
+        "No client got an answer for"
       ),
     ])
   func cause(fault: String, sentence: String) throws {
@@ -80,6 +94,7 @@ struct DeploymentTests {
       ("crashes: [{node: replicas in sa-east-1, at: 1 s}]", "no node is in the region 'sa-east-1'"),
       ("partitions: [{sides: [others, all]}]", "two sides have all the other nodes"),
       ("partitions: [{sides: [[replicas, clients], others]}]", "this side has no nodes"),
+      ("expect: {p99: 1 s}", "as in 'visible.p99'"),
       ("expect: {during-crash.p50: 1 s}", "the run has no part 'during-crash'"),
       ("cases: [{name: a, set: {clients.load.stages: {a: {duration: 1 s}}}}]", "no stage sends"),
       (
@@ -105,6 +120,44 @@ struct DeploymentTests {
         expect: {up.count: 20, flat.count: 20, idle.count: 0, down.count: 8, offered: 48}
         """)
     #expect(answer.hasPrefix("PASSED"), "\(answer)")
+  }
+
+  @Test(
+    "A bound on a part does not pass by what lies outside it",
+    arguments: [
+      "during-pause.availability: at least 1 %", "before-pause.censored: 0",
+      "spike.p50: at most 50 ms",
+      "outage: at most 1 s", "during-pause.p99: at most 500 ms",
+    ])
+  func evidence(bound: String) throws {
+    let answer = try words(
+      Self.single + """
+        clients:
+          groups:
+            steady: {lanes: 99, load: {rate: 40/s}}
+            far: {load: {stages: {spike: {duration: 1 s, rate: 2/s}}}}
+        pauses: [{node: replicas, at: 2006 ms, until: 3900 ms}]
+        classes: {slow: {nodes: client 1, costs: {sign.cmd: 100 ms}}}
+        duration: 5 s
+        expect: {\(bound)}
+        """)
+    #expect(answer.hasPrefix("FAILED"), "\(answer)")
+  }
+
+  @Test("A comparison has a page with the plots of both results")
+  func comparison() throws {
+    let folder = try TemporaryFolder()
+    let scenario = Self.single + "clients: {load: {rate: 20/s, commands: 30}}\nseeds: 1..8"
+    _ = try folder.run(scenario, "--out", folder.path + "/a")
+    _ = try folder.run(scenario, "--out", folder.path + "/b", "--set", "links.default.delay=9 ms")
+    let page = folder.path + "/page.html"
+    let answer = nocturne([
+      "report", folder.path + "/b", "--compare", folder.path + "/a", "--out", page,
+    ])
+    #expect(answer.exit == .unmet)
+    for text in ["class='unmet'>slower", "a one-way delay of 5 or 9 ms", "</svg> baseline"] {
+      #expect(try fileText(page).contains(text), "\(text)")
+    }
   }
 
   @Test("The end of a ramp overloads the cores, and the clients are not blamed")
@@ -134,8 +187,8 @@ struct DeploymentTests {
     let page = try fileText(folder.path + "/trial/report.html")
     let first = try #require(page.firstRange(of: "<nav>").map { page[..<$0.lowerBound] })
     for text in [
-      "FAILED. It misses 1 of 2 bounds, in case cut", "7 replicas (a quorum is 5) and 6 clients",
-      "us-east-1: 3 replicas, 2 clients", "meets ≤ 1 s", "MISSES ≤ 1 s", "are no quorum",
+      "It misses 1 of 2 bounds, in case cut", "7 replicas (a quorum is 5) and 6 clients",
+      "us-east-1: 3 replicas, 2 clients", "meets ≤ 1 s", "MISSED, needs ≤ 1 s", "are no quorum",
       "class='track'", "&lt;script&gt;",
     ] {
       #expect(first.contains(text), "\(text)")
@@ -143,7 +196,7 @@ struct DeploymentTests {
     for text in ["bound on max: ≤ 1 s", "× unfinished", "class='tips'", "during-partition"] {
       #expect(page.contains(text), "\(text)")
     }
-    #expect(!page.contains("<script") && !page.contains("http"))
+    #expect(!page.contains("<script") && !page.contains("src="))
   }
 
   @Test("The intervals of the histogram log follow each other, and cover the measured time")

@@ -7,7 +7,7 @@ import Testing
 @Suite("One screen")
 struct ScreenTests {
   @Test(
-    "A run answers on 25 lines, apart from its whiteboard",
+    "A run answers on 25 lines, apart from its whiteboard and its cases",
     arguments: TestScale.sample(
       ["noc-quorum-fork", "noc-partition-heal", "noc-write-pbft-sweep"], quick: 1))
   func height(name: String) throws {
@@ -15,13 +15,15 @@ struct ScreenTests {
     let answer = nocturne(["run", name, "--out", folder.path])
     let word = name == "noc-quorum-fork" ? "EXPECTED FAILURE" : "PASSED"
     #expect(answer.exit == .met && answer.output.hasPrefix("\(word) \(name)"), "\(answer)")
-    let rest = answer.output.split(separator: "\n\n").filter { !$0.hasPrefix("The run") }
+    let rest = answer.output.split(separator: "\n\n").filter {
+      !$0.hasPrefix("The run") && !$0.hasPrefix("Cases")
+    }
     #expect(rest.joined(separator: "\n\n").count { $0 == "\n" } <= 25)
   }
 
-  @Test("Of more cases than lines, the one that fails is on the screen")
+  @Test("Of very many cases, the one that fails is listed, and the others have their result")
   func manyCases() throws {
-    let last = TestScale.count(100, quick: 30)
+    let last = TestScale.count(100, quick: 45)
     let folder = try TemporaryFolder()
     let file = try folder.file(
       "many.yaml",
@@ -35,7 +37,7 @@ struct ScreenTests {
       expect: {messages.dropped: below \(last) - $k}
       """)
     let answer = nocturne(["run", file, "--out", folder.path])
-    #expect(answer.exit == .unmet && answer.output.count { $0 == "\n" } <= 25)
+    #expect(answer.exit == .unmet && answer.output.contains("more cases: \(last - 40) passed"))
     #expect(answer.output.contains("k=\(last)  FAILED"), "\(answer)")
   }
 

@@ -128,7 +128,7 @@ final class SeedSweepTests {
       decoding: FileSystem.content(
         of: Path.join(folder.path, "results/swarm/main/default/2/run.txt")), as: UTF8.self)
     let delay = try #require(
-      text.split(separator: "\n").first { $0.contains("links.leader.delay") })
+      text.split(separator: "\n").first { $0.contains("  links.leader.delay ") })
     let value = try #require(delay.split(separator: " ").dropFirst().first)
     #expect(settings.contains("links.leader.delay = \(value) ms"))
   }

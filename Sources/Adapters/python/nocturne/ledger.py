@@ -182,8 +182,9 @@ class _Call:
         if kind != "c_call" or self.impurity or not frame:
             return
         name = called.__qualname__
-        if name == "Random.seed" and frame.f_locals.get("a", 0) is not None:
-            self._seeded.append(called.__self__)
+        if name == "Random.seed":
+            has_seed = frame.f_locals.get("a", 0) is not None
+            self._seeded = [*self._seeded, called.__self__] if has_seed else []
         is_unseeded = isinstance(called.__self__, random.Random) and (
             called.__self__ not in self._seeded
         )

@@ -20,12 +20,13 @@ struct AvailabilityTracker {
     self.until = until
   }
 
-  mutating func recordRequest(at time: Ticks) { waitingSince = waitingSince ?? time - from }
+  mutating func recordRequest(at time: Ticks) {
+    if time < until { waitingSince = waitingSince ?? time - from }
+  }
 
   mutating func recordCompletion(at instant: Ticks, othersWait: Bool) {
-    guard instant < until else { return }
-    guard instant >= from else {
-      if !othersWait { waitingSince = nil }
+    guard from <= instant, instant < until else {
+      if !othersWait { endWait(at: instant) }
       return
     }
     let time = instant - from
@@ -38,13 +39,24 @@ struct AvailabilityTracker {
     waitingSince = othersWait ? time : nil
   }
 
+  /// No request waits any longer, although none has counted as served.
+  mutating func endWait(at instant: Ticks) {
+    guard instant < until else { return }
+    let time = instant - from
+    unserved += secondsWaited(until: time)
+    next = max(next, time.microseconds / Self.second)
+    waitingSince = nil
+  }
+
   /// The share of the served seconds; nil if no second had demand.
   ///
   /// - Parameter hasUnsentCommands: Whether a client has stopped before its last command.
   func result(end: Ticks, hasUnsentCommands: Bool) -> FigureRange? {
     var tracker = self
     if hasUnsentCommands { tracker.recordRequest(at: .zero) }
-    let seconds = served + unserved + tracker.secondsWaited(until: min(end, until) - from)
+    // Of a stretch that ends before the run, a last half of a second counts as a whole one.
+    let length = until <= end ? until - from + Ticks(Self.second / 2) : end - from
+    let seconds = served + unserved + tracker.secondsWaited(until: length)
     return seconds > 0 ? FigureRange("availability", served, of: seconds) : nil
   }
 

@@ -41,7 +41,7 @@ package struct MeasurementPlan: Sendable {
       } + times.suffix(1)
   }
 
-  /// Deals a kind to the `number`-th request that was never sent, in proportion to its client's mix.
+  /// Deals a kind to the `number`-th unsent request, in proportion to its client's mix.
   func kind(ofUnsent number: UInt64, at host: Int) -> UInt16? {
     guard let weights = mixes.first(where: { $0.clients.contains(NodeID(host)) })?.weights else {
       return nil

@@ -31,7 +31,7 @@ struct PartMeter {
     return switch plan.part.kind {
     case .before, .after: from <= request.due && end < until
     case .during: request.due < until && from <= end
-    case .stage: from <= request.due && request.due < until
+    case .stage: from <= request.due && request.due < until && hasClient(Int(request.host))
     case .group, .region: hasClient(Int(request.host))
     case .request: hasKind(of: request)
     }
@@ -58,7 +58,12 @@ struct PartMeter {
   ) {
     guard hasClient(Int(request.host)), hasKind(of: request) else { return }
     open -= 1
-    availability.recordCompletion(at: Ticks(now), othersWait: open > 0)
+    if plan.part.kind == .during, Ticks(request.due) < plan.part.from {
+      // An answer that was already on its way is no service during the fault.
+      if open == 0 { availability.endWait(at: Ticks(now)) }
+    } else {
+      availability.recordCompletion(at: Ticks(now), othersWait: open > 0)
+    }
     if isSample, includes(request, at: now) { latency.histogram.record(now - request.due) }
     if isInWindow, plan.part.from <= Ticks(now), Ticks(now) < plan.part.until {
       plan.part.completed += 1

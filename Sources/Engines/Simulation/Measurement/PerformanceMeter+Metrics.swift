@@ -143,9 +143,11 @@ extension PerformanceMeter {
     measured.phases = zip(system.phases, phaseTimes).map { NamedCount($0, $1) }
     writeRequestLatencies(of: &measured)
     for operation in operations {
-      var record = LatencyRecord(stage: operation.key, histogram: operation.value.latencies)
+      // A scenario cannot know a name that its system does not declare.
+      let isTaken = parts.contains { $0.latency.stage == operation.key }
       var timeline = operation.value.timeline
-      timeline.name = operation.key
+      timeline.name = operation.key + (isTaken ? "-measured" : "")
+      var record = LatencyRecord(stage: timeline.name, histogram: operation.value.latencies)
       let stage = stages.firstIndex(of: operation.key)
       if let stage { record = measured.latencies[stage] }
       for (_, start) in operation.value.open.sorted() where start <= end {
@@ -231,7 +233,7 @@ extension PerformanceMeter {
       + sums.map { FigureRange("counters." + FigureRange.hyphenated($0.key), $0.value) }
   }
 
-  private var longestOrdinaryWait: Ticks { (minLatency ?? .zero) * FaultWindow.stallFactor }
+  var longestOrdinaryWait: Ticks { (minLatency ?? .zero) * Outage.stallFactor }
 
   /// Accounts for the clients that still wait for a reply at the end of the run.
   ///
@@ -256,7 +258,7 @@ extension PerformanceMeter {
 
   /// The time for which the worst fault has stalled a client in a stretch; empty if none has.
   func stall(within time: Range<Ticks>) -> [NamedCount] {
-    let stalls = recoveries.map { $0.result(stall: longestOrdinaryWait) }.compactMap {
+    let stalls = recoveries.map(\.result).compactMap {
       window -> NamedCount? in
       guard let gap = window.longestGap, gap > longestOrdinaryWait else { return nil }
       let recovered =
@@ -294,8 +296,10 @@ extension PerformanceMeter {
     if let stall = recordUnansweredClients(), span > 0 {
       measured.busy = [NamedCount("faults", min(stall.time, span), at: stall.fault)]
     }
-    measured.windows = recoveries.map { $0.result(stall: longestOrdinaryWait) }
+    measured.windows = recoveries.map(\.result)
     measured.ranges = figureRanges(counters: measured.counters)
+    measured.outage = outage
+    if let outage { measured.ranges.append(FigureRange(Outage.figure, outage.length.microseconds)) }
     if load.offered == 0 { parts = [] }
     let stopped = unfinishedClients
     for part in parts { part.write(to: &measured, end: end, stopped: stopped) }

@@ -30,6 +30,7 @@ struct PerformanceMeter {
   var availability = AvailabilityTracker()
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
+  var outage: Outage?
   var recoveries: [RecoveryTracker] = []
   var parts: [PartMeter] = []
   var timeline = LatencyTimeline(name: "")
@@ -215,10 +216,12 @@ struct PerformanceMeter {
   }
 
   mutating func recordServiceGap(until now: UInt64, isOpen: Bool = false) {
-    guard recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) else { return }
-    gaps.record(now - wait.since)
-    for index in recoveries.indices {
-      recoveries[index].recordOutage(wait.since, now, isOpen: isOpen)
+    if Ticks(now) > plan.from {
+      let gap = Outage(from: Ticks(wait.since), until: Ticks(now), isOpen: isOpen)
+      outage = max(outage ?? gap, gap)
+    }
+    if recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) {
+      gaps.record(now - wait.since)
     }
   }
 

@@ -46,13 +46,6 @@ struct RecoveryTracker {
     }
   }
 
-  /// Records an interval in which requests waited, and no client got a reply.
-  mutating func recordOutage(_ since: UInt64, _ now: UInt64, isOpen: Bool) {
-    guard overlapsFault(since, now), Ticks(now - since) > window.outage ?? .zero else { return }
-    window.outage = Ticks(now - since)
-    window.isOutageOpen = isOpen
-  }
-
   /// Records a client that still waits at the end of the run. If its wait exceeds `stall` and all
   /// earlier gaps, the system has not recovered.
   mutating func recordUnfinishedWait(_ client: ReplyWait, end: UInt64, stall: Ticks) {
@@ -67,14 +60,8 @@ struct RecoveryTracker {
   }
 
   /// The fault's recovery measurements at the end of the run.
-  ///
-  /// - Parameter stall: The longest wait that is no stall.
-  func result(stall: Ticks) -> FaultWindow {
+  var result: FaultWindow {
     var window = window
-    if window.outage ?? .zero <= stall {
-      window.outage = nil
-      window.isOutageOpen = false
-    }
     if open > 0, !isPermanent || window.recovery == nil { window.recovery = .never }
     if isPermanent, let gap = window.longestGap {
       window.recovery = max(window.recovery ?? gap, gap)

@@ -25,7 +25,7 @@ extension Simulator {
       use.cores.append(meter.nodes[host].work.microseconds / UInt64(max(hosts[host].cores, 1)))
       for timer in meter.nodes[host].resources {
         use.queues[timer.key, default: Array(repeating: 0, count: hostCount)][host] =
-          timer.value.total(until: now)
+          timer.value.total(until: meter.end == .max ? now : meter.end)
       }
       for device in stores[host] { use.stores.append(device.busyTime.total(until: now)) }
     }
@@ -104,20 +104,40 @@ extension Simulator {
       meter.plan.clients.contains { meter.nodes[Int($0.index)].resources[resource] != nil }
     }
     for (index, part) in measured.parts.enumerated() where part.isTimed {
-      guard let (first, last) = Self.peak(of: part, in: readings) else { continue }
-      let time: Range<Ticks> = Ticks(first.time)..<Ticks(last.time)
-      measured.parts[index].peak = time.upperBound - time.lowerBound
-      measured.parts[index].busy =
-        busiestPlaces(from: first, to: last, span: last.time - first.time)
-        + meter.stall(within: time)
+      guard let (start, first, last) = Self.peak(of: part, in: readings) else { continue }
+      let time: Range<Ticks> = Ticks(readings[first].time)..<Ticks(readings[last].time)
+      let span: UInt64 = readings[last].time - readings[first].time
+      var busy: [NamedCount] = busiestPlaces(from: readings[first], to: readings[last], span: span)
+      for reading in start..<last {
+        raiseHardware(in: &busy, over: span, toUseFrom: readings[reading], readings[reading + 1])
+      }
+      measured.parts[index].peak = Ticks(span)
+      measured.parts[index].busy = busy + meter.stall(within: time)
     }
   }
 
-  /// The readings around the part's largest backlog, as far as it is at least half as large.
+  /// An overloaded system may stall with idle hardware. So hardware counts where it was busiest on
+  /// the way to the peak.
+  private func raiseHardware(
+    in busy: inout [NamedCount], over span: UInt64, toUseFrom earlier: ResourceUse,
+    _ later: ResourceUse
+  ) {
+    let length: UInt64 = later.time - earlier.time
+    guard Ticks(length) > meter.longestOrdinaryWait else { return }
+    for var place in busiestPlaces(from: earlier, to: later, span: length)
+    where Bottleneck.hardware.contains(place.name) {
+      place.value = UInt64(UInt128(place.value) * UInt128(span) / UInt128(length))
+      guard place.value > busy.first(where: { $0.name == place.name })?.value ?? 0 else { continue }
+      busy = busy.filter { $0.name != place.name } + [place]
+    }
+  }
+
+  /// The index of the part's first reading, and those of the two that enclose its largest backlog,
+  /// as far as that is at least half as large.
   private static func peak(of part: RunPart, in readings: [ResourceUse])
-    -> (ResourceUse, ResourceUse)?
+    -> (start: Int, first: Int, last: Int)?
   {
-    // A reading stands for the time since the one before.
+    // A reading's backlog is that of the time since the one before.
     let own: [Int] = readings.indices.dropFirst().filter {
       let start = Ticks(readings[$0 - 1].time)
       return part.from <= start && start < part.until
@@ -129,6 +149,6 @@ extension Simulator {
     let least: Int = (readings[first].backlog + 1) / 2
     while first > own[0], readings[first - 1].backlog >= least { first -= 1 }
     while last < own[own.count - 1], readings[last + 1].backlog >= least { last += 1 }
-    return (readings[first - 1], readings[last])
+    return (own[0] - 1, first - 1, last)
   }
 }

@@ -33,20 +33,38 @@ package struct CaseSetup: Canonical {
   package struct PlannedFault: Canonical {
     /// It has no measurements.
     package var window: FaultWindow
-    /// The name in its parts, such as `partition-2`; empty if it has none.
-    package var name = ""
     /// A clause such as `eu-west-1 was cut off from the others`.
     package var text: String
-    /// The fewest replicas that could reach each other while it lasted; nil if that is not known.
+    /// While it lasted, at times no more replicas than these reached each other; nil if not known.
     package var connectedReplicas: Int?
+    /// Whether it is the only reason for that number, so that so many did reach each other.
+    package var isAlone = false
     /// For how much of its time these were no quorum.
     package var timeWithoutQuorum = Ticks.zero
+    /// Whether it stops or separates replicas.
+    package var hitsReplicas = false
     /// The most clients that were down, or cut off from all replicas that had a quorum.
     package var isolatedClients = 0
 
     package init(_ window: FaultWindow, text: String) {
       self.window = window
       self.text = text
+    }
+  }
+
+  /// A stage of the load. Its rates are those of ``LoadCurve``, for all clients that have it.
+  @Canonical
+  package struct Stage: Canonical {
+    package var name: String
+    package var from: Ticks
+    package var until: Ticks
+    package var first: UInt64 = 0
+    package var last: UInt64 = 0
+
+    package init(_ name: String, from: Ticks, until: Ticks) {
+      self.name = name
+      self.from = from
+      self.until = until
     }
   }
 
@@ -59,6 +77,9 @@ package struct CaseSetup: Canonical {
   package var clients = 0
   /// One phrase for each group of clients.
   package var loads: [String] = []
+  package var stages: [Stage] = []
+  /// A phrase about the cores, costs and bandwidth that the scenario sets; may be empty.
+  package var hardware = ""
   /// A phrase about the delays of the links.
   package var network = ""
   package var duration = Ticks.zero

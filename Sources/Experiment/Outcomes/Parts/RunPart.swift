@@ -15,7 +15,7 @@ package struct RunPart: Canonical {
     case during
     /// It began and ended between this fault and the next one.
     case after
-    /// It was due in a stage of the load.
+    /// It was due in a stage of its client's load.
     case stage
     /// Its client is in a group, or in a region.
     case group, region
@@ -31,6 +31,8 @@ package struct RunPart: Canonical {
   /// The part's time. If the runs differ, it encloses that of each.
   package var from = Ticks.zero
   package var until = Ticks.never
+  /// The number of runs that have the part. A draw can remove its fault.
+  package var runs: UInt64 = 1
   /// The measured share of that time, summed over the runs.
   package var time = Ticks.zero
   /// The requests of the part's clients and kind that completed in that time.
@@ -51,6 +53,9 @@ package struct RunPart: Canonical {
   /// Whether it stands for less than the whole run.
   package var isTimed: Bool { from > .zero || until != .never }
 
+  /// A request that is still open when the next fault begins belongs to that fault's part.
+  var canHaveUnfinished: Bool { until == .never || kind != .before && kind != .after }
+
   /// Completed requests per thousand seconds; nil if none of its time was measured.
   package var perSecondMilli: UInt64? {
     time == .zero ? nil : Measurements.ratePerThousandSeconds(completed, in: time.microseconds)
@@ -67,6 +72,7 @@ package struct RunPart: Canonical {
     parts.merge(others, by: \.name) { part, other in
       part.from = min(part.from, other.from)
       part.until = max(part.until, other.until)
+      part.runs &+= other.runs
       part.time = part.time + other.time
       part.completed &+= other.completed
       part.rejected &+= other.rejected

@@ -24,8 +24,14 @@ extension Scenario {
     let ofLinks = linkEntries.map(\.value).filter(\.isTimed).compactMap {
       window($0.holds ? "hold" : "links", [$0.from, $0.to], from: $0.since, until: $0.until)
     }
-    let all = faults.flatMap(windows) + ofLinks
-    return Array(all.sorted { $0.window.from < $1.window.from }.prefix(FaultWindow.maxPerRun))
+    // Repetitions come last, so that they do not crowd out a later fault.
+    let all = (faults.map(windows) + ofLinks.map { [$0] }).flatMap { $0.enumerated() }
+    let kept = all.sorted {
+      ($0.offset, $0.element.window.from) < ($1.offset, $1.element.window.from)
+    }
+    return kept.prefix(FaultWindow.maxPerRun).map(\.element).sorted {
+      $0.window.from < $1.window.from
+    }
   }
 
   private func windows(of fault: Fault) -> [PlannedFault] {

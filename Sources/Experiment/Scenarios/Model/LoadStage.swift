@@ -36,7 +36,18 @@ struct LoadStage: Hashable, Sendable {
   var rate: Level?
   var target: Level?
 
-  static let all: FieldType<[Named<Self>]> = .dictionary(
+  static var all: FieldType<[Named<Self>]> {
+    var type: FieldType<[Named<Self>]> = byName
+    type.read = { node, context in
+      if case .mapping = node.content { return byName.read(node, context) }
+      return context.refuse(
+        .wrongShape, node.location, "expected stages with names, found \(node.noun)",
+        hint: "write 'stages: {ramp: {duration: 5 s, rampTo: 10/s}, plateau: {duration: 20 s}}'")
+    }
+    return type
+  }
+
+  private static let byName: FieldType<[Named<Self>]> = .dictionary(
     from: "names of stages",
     to: .mapping("a stage of a load", Self()) {
       Field("duration", \.duration, .positiveDuration, .required).about("How long the stage lasts.")

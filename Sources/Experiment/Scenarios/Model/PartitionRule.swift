@@ -97,7 +97,7 @@ extension ParseContext {
     if sides.count < 2 {
       report(
         .outOfRange, location, "a partition has at least two sides, not \(sides.count)",
-        hint: "write 'sides: [replicas 0..1, replicas 2..3]'")
+        hint: "write 'sides: [replicas 0..1, replicas 2..3]', or 'sides: [replica 0, others]'")
     }
     var seen = NodeSet()
     for (side, item) in zip(sides, items) {

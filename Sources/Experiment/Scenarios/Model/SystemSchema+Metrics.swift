@@ -8,6 +8,7 @@ extension SystemSchema {
       "", ["offered", "admitted", "completed", "rejected", "censored", "missed", "events"])
     figures.append(MetricDefinition("throughput", .perSecondMilli))
     figures.append(MetricDefinition("availability", .partsPerBillion))
+    figures.append(MetricDefinition(Outage.figure, .microseconds))
     figures.append(MetricDefinition("virtualTime", .microseconds))
     figures += metrics("messages.", ["sent", "delivered", "dropped", "duplicated"])
     figures.append(MetricDefinition("messages.bytes", .bytes))

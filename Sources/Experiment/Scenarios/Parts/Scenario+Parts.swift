@@ -21,7 +21,7 @@ extension Scenario {
   }
 
   /// The name of each fault in its parts, such as `crash` and `crash-2`. Empty if it has none.
-  func partNames(of windows: [FaultWindow]) -> [String] {
+  private func partNames(of windows: [FaultWindow]) -> [String] {
     windows.indices.map { index in
       let kind: String = windows[index].kind
       let earlier: Int = windows[..<index].count { $0.kind == kind && !$0.isConstant }
@@ -42,15 +42,22 @@ extension Scenario {
     }
   }
 
-  /// Groups that share the name of a stage also share its times.
+  /// Groups that share the name of a stage also share its times, and its part.
   private var stageParts: [PartPlan] {
-    var parts: [RunPart] = []
-    for stage in activeClientGroups.flatMap(\.load.timedStages)
-    where stage.time.lowerBound < duration && !parts.contains(where: { $0.name == stage.name }) {
-      parts.append(
-        RunPart(stage.name, .stage, from: stage.time.lowerBound, until: stage.time.upperBound))
+    var plans: [PartPlan] = []
+    for group in activeClientGroups {
+      for stage in group.load.timedStages
+      where stage.time.lowerBound < duration && warmup < stage.time.upperBound {
+        let index: Int = plans.firstIndex { $0.part.name == stage.name } ?? plans.count
+        if index == plans.count {
+          let time: Range<Ticks> = stage.time
+          plans.append(
+            PartPlan(RunPart(stage.name, .stage, from: time.lowerBound, until: time.upperBound)))
+        }
+        plans[index].clients = group.nodes.union(plans[index].clients ?? [])
+      }
     }
-    return parts.map { PartPlan($0) }
+    return plans
   }
 
   /// A group has times only if it sends for less than the whole load.
@@ -85,8 +92,8 @@ extension SystemSchema {
     }
   }
 
-  /// Finds names such as `during-crash` in the fields that name figures.
-  func faultParts(boundedIn tree: YAMLNode, _ context: ParseContext) -> [Named<SourceRange>] {
+  /// Finds the declared parts, and names such as `during-crash`, in the fields that name figures.
+  func parts(boundedIn tree: YAMLNode, _ context: ParseContext) -> [Named<SourceRange>] {
     func keys(_ node: YAMLNode?, depth: Int) -> [YAMLEntry] {
       let entries = context.withoutReporting { node.flatMap(context.resolveReference) }?.entries
       return (entries ?? []).flatMap { [$0] + (depth > 1 ? keys($0.value, depth: depth - 1) : []) }
@@ -94,8 +101,10 @@ extension SystemSchema {
     var found: [Named<SourceRange>] = []
     for entry in ["expect", "paper", "scaling"].flatMap({ keys(tree[$0], depth: 2) }) {
       let name = String(entry.key.prefix { $0 != "." })
-      guard RunPart.Kind.aroundFault.contains(where: { name.hasPrefix($0.rawValue + "-") }),
-        name != entry.key, !hasFigures(under: name), !found.contains(where: { $0.name == name })
+      let isOfFault: Bool = RunPart.Kind.aroundFault.contains { name.hasPrefix($0.rawValue + "-") }
+      let isPart: Bool = parts.contains(name) || isOfFault && !hasFigures(under: name)
+      guard isPart, !stages.contains(name), name != entry.key,
+        !found.contains(where: { $0.name == name })
       else { continue }
       found.append(Named(name, entry.location))
     }
@@ -134,18 +143,24 @@ extension ScenarioValidator {
     }
   }
 
-  /// Refuses a bound on a part around a fault that the case does not have.
-  func checkBoundedFaultParts() {
-    // A hunt or a draw may remove the fault, so only the file is held to this.
-    guard context.warnsOfIdleFields, !context.hasErrors, !context.names.boundedFaultParts.isEmpty
+  /// Refuses a bound on a part that the case does not have.
+  func checkBoundedParts() {
+    // A hunt or a draw may remove a fault or a client, so only the file is held to this.
+    guard context.warnsOfIdleFields, !context.hasErrors, !context.names.boundedParts.isEmpty
     else { return }
-    let known: [String] = scenario.parts(around: scenario.faultWindows).map(\.part)
-      .filter { RunPart.Kind.aroundFault.contains($0.kind) }.map(\.name)
-    for part in context.names.boundedFaultParts where !known.contains(part.name) {
+    let known: [String] = scenario.parts(around: scenario.faultWindows).map(\.part.name)
+    for part in context.names.boundedParts where !known.contains(part.name) {
+      let isOfFault: Bool = RunPart.Kind.aroundFault.contains { part.name.hasPrefix("\($0)-") }
+      // A draw may add the clients or the kind that the file lacks.
+      guard isOfFault || scenario.draw.isEmpty else { continue }
+      let reason: String =
+        isOfFault
+        ? "it needs such a fault with fixed times in this case"
+        : "it has no requests after the warm-up"
       context.report(
-        .unknownExpectation, part.value, "the run has no part '\(part.name.prefix(60))'",
+        .unknownExpectation, part.value, "the run has no part '\(part.name.prefix(60))': \(reason)",
         hint: known.isEmpty
-          ? "it has no fault that begins or ends at a fixed time; put the bound in a case that has"
+          ? "put the bound under 'expect' of a case that has this part"
           : DidYouMean.hint(for: part.name, among: known, kind: "parts"))
     }
   }

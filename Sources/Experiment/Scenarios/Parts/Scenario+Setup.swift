@@ -1,3 +1,4 @@
+import NocturneCryptography
 import NocturneDeterminism
 import NocturneFaults
 import NocturneOutcomes
@@ -13,16 +14,16 @@ extension Scenario {
     setup.quorum = cluster.replicas == 0 ? 0 : cluster.quorum
     setup.clients = clientNodes.count
     setup.loads = activeClientGroups.map(describe)
+    setup.stages = stagesOfAllClients
+    setup.hardware = hardwareText
     setup.network = networkText
     setup.duration = duration
     setup.warmup = warmup
     setup.drawn = draw.map(\.name)
     let planned: [PlannedFault] = plannedFaults
-    setup.faults = zip(planned, partNames(of: planned.map(\.window))).map { each, name in
-      var fault = CaseSetup.PlannedFault(each.window, text: Self.describe(each))
-      fault.name = name
-      if knowsWhoIsConnected { addConnections(to: &fault, among: planned) }
-      return fault
+    setup.faults = planned.map { CaseSetup.PlannedFault($0.window, text: describe($0)) }
+    for index in planned.indices where knowsWhoIsConnected {
+      addConnections(to: &setup.faults[index], of: index, among: planned)
     }
     setup.otherFaults = faults.compactMap(describeUnplanned).withoutDuplicates
     return setup
@@ -32,6 +33,41 @@ extension Scenario {
     groups.map {
       CaseSetup.Nodes($0.nodes.intersection(nodes).count, singular: $0.singular, plural: $0.plural)
     }.filter { $0.count > 0 }
+  }
+
+  private var stagesOfAllClients: [CaseSetup.Stage] {
+    var all: [CaseSetup.Stage] = []
+    for group in activeClientGroups {
+      let share: UInt64 = UInt64(group.count * group.load.batchSize)
+      for stage in group.load.timedStages {
+        let index: Int = all.firstIndex { $0.name == stage.name } ?? all.count
+        if index == all.count {
+          all.append(.init(stage.name, from: stage.time.lowerBound, until: stage.time.upperBound))
+        }
+        for (sum, level) in [(\CaseSetup.Stage.first, stage.first), (\.last, stage.last)] {
+          let rate: UInt128 = UInt128(level.steps) * UInt128(share)
+          all[index][keyPath: sum] = UInt64(clamping: UInt128(all[index][keyPath: sum]) + rate)
+        }
+      }
+    }
+    return all
+  }
+
+  private var hardwareText: String {
+    let prices: [String] = costs.filter { $0.value != .zero }.map {
+      "\($0.name) \(FieldType<CPUTime>.cpuTime.write($0.value, ParseContext()).flowText)"
+    }
+    let more: [String] = prices.count > 3 ? ["and \(prices.count - 3) more"] : []
+    let parts: [String?] = [
+      prices.isEmpty
+        ? nil
+        : "\(cores) \(cores == 1 ? "core" : "cores") a node, with the costs "
+          + (prices.prefix(3) + more).joined(separator: ", "),
+      classes.isEmpty ? nil : "some nodes have hardware of their own",
+      bandwidth.isEmpty && links.allSatisfy { $0.bytesPerSecond ?? 0 == 0 }
+        ? nil : "limited bandwidth",
+    ]
+    return parts.compactMap(\.self).joined(separator: "; ")
   }
 
   private var networkText: String {
@@ -70,10 +106,16 @@ extension Scenario {
     if let commands = load.commands, load.eventTimes == nil {
       text += ", \(commands) in all\(each)"
     }
+    let kinds = zip(names.declared.requestKinds, group.mix).filter { $1 > 0 }
+    if group.mix.count > 1 {
+      let total: Int = kinds.reduce(0) { $0 + $1.1 }
+      let shares: [String] = kinds.prefix(6).map { "\(($1 * 200 / total + 1) / 2) % \($0)" }
+      text += " (\(shares.joined(separator: ", "))\(kinds.count > 6 ? ", …" : ""))"
+    }
     return group.name.map { "\($0) (\(group.count)): \(text)" } ?? text
   }
 
-  private static func describe(_ planned: PlannedFault) -> String {
+  private func describe(_ planned: PlannedFault) -> String {
     let nodes: String = planned.sides[0] == "all" ? "all nodes" : planned.sides[0]
     let others: String = planned.sides.dropFirst().joined(separator: " and ")
     guard let fault = planned.fault else {
@@ -81,7 +123,8 @@ extension Scenario {
       return "the links from \(nodes) to \(others) \(change)"
     }
     // A region and a single node are singular.
-    let isOne: Bool = fault.nodes.count == 1 || !nodes.contains(" ") && nodes.last != "s"
+    let isOne: Bool =
+      fault.nodes.count == 1 || regions.count > 1 && regions.contains { $0.value == fault.nodes }
     let subject = "\(nodes) \(isOne ? "was" : "were")"
     return switch fault.effect {
     case .crash: "\(subject) down"
@@ -114,14 +157,21 @@ extension Scenario {
 
   /// False if only a run shows who is a member, or which of the planned faults happen.
   private var knowsWhoIsConnected: Bool {
-    cluster.replicas > 0 && draw.isEmpty && schedule == nil && spares.isEmpty
+    cluster.replicas > 0 && draw.isEmpty && schedule == nil && spares.isEmpty && names.twins.isEmpty
       && operatorRules.isEmpty && allowances.allSatisfy { $0.down == nil }
   }
 
   /// Counts the replicas that reach each other, with all planned faults that overlap this one.
-  private func addConnections(to fault: inout CaseSetup.PlannedFault, among all: [PlannedFault]) {
+  private func addConnections(
+    to fault: inout CaseSetup.PlannedFault, of index: Int, among all: [PlannedFault]
+  ) {
     let from: Ticks = fault.window.from
     let until: Ticks = min(fault.window.until, duration)
+    let own: [Fault] = [all[index].fault].compactMap(\.self)
+    fault.hitsReplicas = connections(despite: own).replicas < cluster.replicas
+    fault.isAlone =
+      all.count < FaultWindow.maxPerRun && faults.allSatisfy { describeUnplanned($0) == nil }
+      && all.count { $0.window.from < until && from < $0.window.until } == 1
     let changes: [Ticks] = all.flatMap { [$0.window.from, $0.window.until] }
     let times: [Ticks] = ([from, until] + changes.filter { from < $0 && $0 < until })
       .withoutDuplicates.sorted()
@@ -142,17 +192,21 @@ extension Scenario {
     let stopped = active.filter { $0.effect == .crash || $0.effect == .pause() }
     let down: NodeSet = stopped.reduce([]) { $0.union($1.nodes) }
     let running: NodeSet = serverNodes.subtracting(down)
-    var replicas: Int = running.count
+    // The sets of replicas that no partition divides.
+    var cliques: [NodeSet] = [running]
     var isolated: NodeSet = down
     for partition in active where [.symmetric, .oneWay].contains(partition.separation?.shape) {
       // A replica on no side reaches every side.
-      let unaffected: Int = partition.sides.reduce(running) { $0.subtracting($1) }.count
-      let counts: [Int] = partition.sides.map { $0.intersection(running).count + unaffected }
-      replicas = min(replicas, counts.max() ?? 0)
-      for (side, count) in zip(partition.sides, counts) where count < cluster.quorum {
+      let listed: NodeSet = partition.sides.reduce([]) { $0.union($1) }
+      let hidden: [NodeSet] = partition.sides.map(listed.subtracting)
+      for (side, others) in zip(partition.sides, hidden)
+      where running.subtracting(others).count < cluster.quorum {
         isolated = isolated.union(side)
       }
+      // Past this number, ignoring a partition keeps the bound.
+      guard cliques.count * hidden.count <= 4_096 else { continue }
+      cliques = cliques.flatMap { hidden.map($0.subtracting) }
     }
-    return (replicas, isolated.intersection(clientNodes).count)
+    return (cliques.map(\.count).max() ?? 0, isolated.intersection(clientNodes).count)
   }
 }

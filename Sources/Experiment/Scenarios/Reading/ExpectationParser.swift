@@ -1,3 +1,4 @@
+import NocturneDiagnostics
 import NocturneOutcomes
 import NocturneTemporalLogic
 
@@ -44,6 +45,20 @@ enum ExpectationParser {
       return parseBound(value, figure.unit, context).map {
         ScenarioExpectation(subject: entry.key, content: .figure(figure.unit, $0))
       }
+    }
+    // Of a latency's name, the statistic is rarely the wrong part.
+    let words = entry.key.split(separator: ".").map(String.init)
+    let latencies = figures.map(\.name).filter { $0.hasSuffix(".p50") }.map {
+      String($0.dropLast(4))
+    }
+    if let first = latencies.first, let last = words.last, words.count <= 2,
+      LatencyRecord.percentiles.contains(where: { $0.name == last })
+    {
+      return context.refuse(
+        .unknownExpectation, entry.location, "unknown property or figure '\(entry.key.prefix(60))'",
+        hint: words.count == 1
+          ? "name the latency too, as in '\(first).\(last)'"
+          : DidYouMean.hint(for: words[0], among: latencies, kind: "latencies"))
     }
     let known = properties + figures.map(\.name)
     context.reportUnknownName(

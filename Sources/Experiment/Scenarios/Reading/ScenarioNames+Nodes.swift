@@ -47,15 +47,19 @@ extension ScenarioNames {
     return lengths.max().flatMap { $0 > 1 ? lengths.lastIndex(of: $0) : nil }
   }
 
-  /// One text for each set, for an answer. A whole region always has its name.
+  /// One text for each set, for an answer. It names the region if the set has only one.
   func describe(_ sets: [NodeSet], areSides: Bool) -> [String] {
     var names: Self = self
     names.groups = groups.withTwins
     let others: Int? = areSides ? names.sideOfOthers(in: sets) : nil
     return sets.enumerated().map { index, nodes in
       if index == others { return "the others" }
-      let region = regions.count > 1 ? regions.first { $0.value == nodes } : nil
-      return region?.name ?? names.shortNames(of: nodes).joined(separator: ", ")
+      let text: String = names.shortNames(of: nodes).joined(separator: ", ")
+      guard regions.count > 1, !nodes.isEmpty,
+        let region = regions.first(where: { nodes.subtracting($0.value).isEmpty })
+      else { return text }
+      if region.value == nodes { return spelling(of: region.name) }
+      return text.contains(" in \(region.name)") ? text : "\(text) in \(region.name)"
     }
   }
 

@@ -22,8 +22,8 @@ struct ScenarioNames: Equatable, Sendable {
   var regions: [Named<NodeSet>] = []
   /// The name of the part of each kind of request; empty if the system has only one kind.
   private(set) var requestParts: [String] = []
-  /// The parts around faults that have a bound. Only validation knows whether they exist.
-  private(set) var boundedFaultParts: [Named<SourceRange>] = []
+  /// The parts that have a bound. Only validation knows whether the runs have them.
+  private(set) var boundedParts: [Named<SourceRange>] = []
   /// The nodes that run as two copies.
   var twins: [NodeID] = []
   /// The variables `n` and `f`, for expressions.
@@ -72,8 +72,8 @@ struct ScenarioNames: Equatable, Sendable {
       + loads.flatMap { $0.load.stages.map(\.name) }.withoutDuplicates
     context.names.requestParts = system.namesOfRequestParts
     system.parts += context.names.requestParts
-    context.names.boundedFaultParts = system.faultParts(boundedIn: tree, context)
-    system.parts += context.names.boundedFaultParts.map(\.name)
+    context.names.boundedParts = system.parts(boundedIn: tree, context)
+    system.parts += context.names.boundedParts.map(\.name).filter { !system.parts.contains($0) }
     system.stages += system.parts
     // A formula has its name even if it is invalid, to avoid follow-up errors.
     let formulas = context.withoutReporting { tree["formulas"].flatMap(context.resolveReference) }

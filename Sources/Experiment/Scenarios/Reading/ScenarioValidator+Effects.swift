@@ -29,7 +29,7 @@ extension ScenarioValidator {
         group.path.split(separator: ".").map(String.init) + ["load", "stages", cut.name],
         "the stage '\(cut.name)' lasts until \(durationText(cut.time.upperBound)), "
           + "but the load ends at \(durationText(end))",
-        hint: "raise 'duration', or shorten the stages")
+        hint: "raise 'duration', or shorten the stages; a later stage would never begin")
     }
     checkOverriddenLinks()
     checkOverriddenBandwidth()

@@ -26,7 +26,7 @@ struct ScenarioValidator {
     checkInjectedMessages()
     checkOperation()
     validateExpectedProperties()
-    checkBoundedFaultParts()
+    checkBoundedParts()
     reportUnsupportedFeatures()
     reportIneffectiveFields()
     if !context.hasErrors, !context.system.isUnknown { runSystemValidation() }

@@ -40,12 +40,16 @@ extension Invocation {
   private func report(as form: String, to file: ReportFile?) throws(RunFailure) -> ExitCode {
     let results = try ResultSet(arguments.operands, console.writeErrorLine)
     if let name = arguments.stringValue(.compare) {
-      let (comparison, exit) = try results.compare(
-        with: ResultSet([name], console.writeErrorLine), arguments, console)
+      let baseline = try ResultSet([name], console.writeErrorLine)
+      let (comparison, exit) = try results.compare(with: baseline, arguments, console)
       let text =
-        form == "json"
-        ? comparison.json(exit: Int(exit.rawValue)) + "\n"
-        : comparison.renderText(of: results.name, against: name)
+        switch form {
+        case "json": comparison.json(exit: Int(exit.rawValue)) + "\n"
+        case "html":
+          comparison.html(
+            of: (results.name, results.document.run), against: (name, baseline.document.run))
+        default: comparison.renderText(of: results.name, against: name)
+        }
       try deliver(text, to: file)
       return exit
     }
@@ -65,7 +69,7 @@ extension Invocation {
   /// Returns the output format. The options and the file's extension must agree.
   private func outputFormat() throws(RunFailure) -> String {
     let all = ["html", "json"] + ExportFormat.allCases.map(\.rawValue)
-    let forms = arguments.has(.compare) ? ["txt", "json"] : all
+    let forms = arguments.has(.compare) ? ["txt", "json", "html"] : all
     let chosen = arguments.has(.json) ? "json" : arguments.stringValue(.format)
     let parts = Path.name(of: arguments.stringValue(.out) ?? "").lowercased().split(separator: ".")
     guard let suffix = parts.dropFirst().last.map(String.init) else { return chosen ?? forms[0] }

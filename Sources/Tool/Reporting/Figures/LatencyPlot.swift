@@ -32,7 +32,8 @@ extension [CaseReport] {
   var plottedLatencies: [String] {
     let bounded = flatMap { item in item.latencyBounds.map { item.shortName(of: $0.name) } }
     let own = flatMap(\.furtherLatencies).flatMap { [$0.stage + ".p50", $0.stage + ".p99"] }
-    return (["p50", "p99"] + bounded + own).withoutDuplicates.filter { figure in
+    let usual = LatencyRecord.statistics.filter((["p50", "p99"] + bounded).contains)
+    return (usual + bounded + own).withoutDuplicates.filter { figure in
       contains { $0.milliseconds(of: figure) != nil }
     }
   }
@@ -40,10 +41,11 @@ extension [CaseReport] {
 
 extension Plot.Line {
   /// A level line at a bound on a latency.
-  init(_ bound: MetricCheckResult, on figure: String, over span: ClosedRange<Double>) {
+  init(_ bound: MetricCheckResult, on figure: String, over span: ClosedRange<Double>, isBrief: Bool)
+  {
     let height = Double(bound.limit.expected) / 1_000
     self.init(
-      name: (figure.isEmpty ? "" : "bound on \(figure): ") + bound.shortExpectedText,
+      name: (isBrief ? "\(figure) " : "bound on \(figure): ") + bound.shortExpectedText,
       points: [(span.lowerBound, height), (span.upperBound, height)], isReference: true,
       isBound: true)
   }
@@ -61,7 +63,7 @@ extension Plot {
         let title = LatencyRecord.percentiles.first { $0.name == name }?.title ?? name
         let place = categories.firstIndex(of: title).map { (Double($0) - 0.3)...(Double($0) + 0.3) }
         guard let span = categories.isEmpty ? 0...(end ?? last) : place else { continue }
-        let line = Line(bound, on: categories.isEmpty ? name : "", over: span)
+        let line = Line(bound, on: name, over: span, isBrief: !categories.isEmpty)
         if !plot.lines.contains(where: {
           $0.name == line.name && $0.points[0]?.x == span.lowerBound
         }) {

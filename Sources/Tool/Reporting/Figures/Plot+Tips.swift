@@ -19,7 +19,7 @@ extension Plot {
       let side: Markup = edges[index + 1] > 0.55 ? " class='late'" : ""
       let left: String = Axis.percentage(edges[index])
       let width: String = Axis.percentage(edges[index + 1] - edges[index])
-      return "<i\(side) style='left:\(left)%;width:\(width)%'><b>\(title)\(values[x] ?? [])</b></i>"
+      return "<i\(side) style='left:\(left)%;width:\(width)%'><span>\(title)\(values[x] ?? [])</span></i>"
     }
     return "<div class='tips' aria-hidden='true'>\(strips)</div>"
   }

@@ -91,9 +91,12 @@ struct Plot: Figure {
       } else if !line.isReference, line.points.count <= 16 || starts && ends {
         dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
       }
-      if line.isBound, ends {
-        let anchor = x.relativePosition(point.x) < 0.4 ? "x" : "y"
-        dots.append("<text class='\(anchor)' x='\(left)%' y='\(top)%' dy='-4'>\(line.name)</text>")
+      // The name stands at the end that has room for it.
+      let isLeft = x.relativePosition(line.points.last??.x ?? 0) < 0.45
+      if line.isBound, isLeft ? starts : ends {
+        dots.append(
+          "<text\(isLeft ? "" : " class='y'" as Markup) x='\(left)%' y='\(top)%' dy='-4'>\(line.name)</text>"
+        )
       }
       if index == line.highlightedIndex {
         dots.append("<circle class='ring' cx='\(left)%' cy='\(top)%' r='8'/>")

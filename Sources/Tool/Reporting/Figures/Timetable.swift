@@ -5,8 +5,8 @@ import NocturneOutcomes
 struct Timetable: Figure {
   private struct Lane {
     let text: String
-    let times: [Range<Ticks>]
-    let isLoad: Bool
+    var faults: [FaultWindow] = []
+    var stages: [CaseSetup.Stage] = []
     var cases: [String] = []
   }
 
@@ -35,35 +35,44 @@ struct Timetable: Figure {
     let windows: [FaultWindow] = item.windows ?? []
     let faults: [Lane] = windows.map(item.describe(fault:)).withoutDuplicates.map { text in
       let own: [FaultWindow] = windows.filter { item.describe(fault: $0) == text }
-      let more: String = own.count > 1 ? ", and \(own.count - 1, of: "more time")" : ""
-      return Lane(
-        text: "\(text) \(own[0].periodText)\(more)", times: own.map { $0.from..<$0.until },
-        isLoad: false)
+      let more: String = own.count > 2 ? ", and repeatedly" : own.count > 1 ? ", and once more" : ""
+      return Lane(text: "\(text) \(own[0].periodText)\(more)", faults: own)
     }
-    let stages: [RunPart] = item.parts.filter { $0.kind == .stage }
-    if stages.isEmpty { return faults }
-    let texts: [String] = stages.map { "\($0.name) \($0.timeText)" }
-    let load = Lane(
-      text: "load: " + texts.joined(separator: ", "), times: stages.map { $0.from..<$0.until },
-      isLoad: true)
-    return faults + [load]
+    guard let stages = item.setup?.stages, !stages.isEmpty else { return faults }
+    let text: String = "the load: " + stages.map(\.name).joined(separator: ", ")
+    return faults + [Lane(text: text, stages: stages)]
+  }
+
+  /// A bar for each fault, and a shape for each stage. Its height is the rate.
+  private func bars(of lane: Lane, _ axis: Axis) -> [Markup] {
+    func place(_ from: Ticks, _ until: Ticks) -> String {
+      let left: Double = axis.relativePosition(from.inSeconds)
+      let width: Double = max(axis.relativePosition(until.inSeconds) - left, 0.004)
+      return "left:\(Axis.percentage(left))%;width:\(Axis.percentage(width))%"
+    }
+    let peak = Double(max(lane.stages.flatMap { [$0.first, $0.last] }.max() ?? 1, 1))
+    return lane.faults.map { "<i style='\(place($0.from, $0.until))'></i>" }
+      + lane.stages.map { stage in
+        let tops: [String] = [stage.first, stage.last].map {
+          Axis.percentage(1 - Double($0) / peak)
+        }
+        let shape = "polygon(0 100%,0 \(tops[0])%,100% \(tops[1])%,100% 100%)"
+        return
+          "<i title='\(stage.name)' style='\(place(stage.from, stage.until));clip-path:\(shape)'></i>"
+      }
   }
 
   var markup: Markup {
     let axis = Axis([], end: end.inSeconds)
     var html: Markup = ""
     for lane in lanes.prefix(Self.maxLanes) {
-      let bars: [Markup] = lane.times.map { time in
-        let left: Double = axis.relativePosition(time.lowerBound.inSeconds)
-        let width: Double = max(axis.relativePosition(time.upperBound.inSeconds) - left, 0.004)
-        return "<i style='left:\(Axis.percentage(left))%;width:\(Axis.percentage(width))%'></i>"
-      }
       let list: String = lane.cases.joined(separator: ", ")
       let cases: String =
         lane.cases.count > 1 && list.count > 40 ? "\(lane.cases.count) of \(caseCount) cases" : list
       let owner: Markup = lane.cases.count == caseCount ? "" : "<b>\(cases):</b> "
       html += "<div class='lane'>\(owner)\(lane.text)</div>"
-      html += "<div class='track\(lane.isLoad ? " load" : "")'>\(bars)</div>"
+      html +=
+        "<div class='track\(lane.stages.isEmpty ? "" : " load")'>\(bars(of: lane, axis))</div>"
     }
     let ticks: [Markup] = axis.ticks.map {
       "<i style='left:\(Axis.percentage(axis.relativePosition($0.value)))%'>\($0.text) s</i>"

@@ -31,7 +31,7 @@ extension CaseReport: JSONRecord {
       "skippedSteps": measured.skippedSteps.unlessNil,
       "excusedPanic": measured.excusedPanic.unlessNil,
       "progress": measured.progress.map(\.json).unlessNil, "setup": setup.unlessNil,
-      "cause": causeSentence(isAlways: false).unlessNil,
+      "outage": measured.outage.unlessNil, "cause": causeSentence(isAlways: false).unlessNil,
       "parts": measured.parts.map(json(of:)).unlessEmpty,
       "timelines": measured.timelines.map(json(of:)).unlessEmpty,
     ]
@@ -190,7 +190,7 @@ extension FaultWindow: JSONRecord {
     return [
       "kind": kind, "nodes": nodes, "fromUs": from.microseconds, "untilUs": times[0],
       "recovered": recovery != .never, "recoveryUs": times[1],
-      "longestGapUs": longestGap?.microseconds, "outageUs": outage?.microseconds,
+      "longestGapUs": longestGap?.microseconds,
     ]
   }
 }

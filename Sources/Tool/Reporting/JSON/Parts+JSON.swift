@@ -7,7 +7,8 @@ extension CaseReport {
     let until: UInt64? = part.until == .never ? nil : part.until.microseconds
     return [
       "name": part.name, "kind": part.kind.rawValue, "fromUs": part.from.microseconds,
-      "untilUs": until, "totalUs": part.time.microseconds, "completed": part.completed,
+      "untilUs": until, "totalUs": part.time.microseconds, "runs": part.runs,
+      "completedInItsTime": part.completed,
       "perSecondMilli": part.perSecondMilli, "rejected": part.rejected,
       "availability": rangeOverSeeds(part.name + ".availability")?.values.lowerBound,
       "limitedBy": bottleneck(in: part)?.resource,
@@ -23,6 +24,12 @@ extension CaseReport {
       "windowUs": timeline.series.widthUs, "unfinished": windows.map(\.unfinished),
     ]
     return head + JSONObject(columns) { ($0.name, windows.map($0.value)) }
+  }
+}
+
+extension Outage: JSONRecord {
+  package var json: JSONObject {
+    ["fromUs": from.microseconds, "untilUs": until.microseconds, "open": isOpen]
   }
 }
 

@@ -106,17 +106,25 @@ struct CaseTopics {
       let start = item.load.offered > 0 ? ", from the instant when the request was due" : ""
       Block.section("Latency in ms" + start) {
         percentileTable
-        if let client { latencyDetails(client) }
+        if let client { latencyNote(client) }
       }
     }
     parts
+    if let client { latencyDetails(client) }
   }
 
   /// The figures of each part of the run.
   @Blocks var parts: [Block] {
     if !item.parts.isEmpty {
       let title = "The parts of the run" + (isOnlyCase ? "" : ", in case \(item.name)")
-      Block.section(title, isOpen: item.parts.count <= 30) { item.partTable(path: path) }
+      Block.section(title, isOpen: item.parts.count <= 30) {
+        item.partTable
+        Block.indented {
+          Block.note(
+            "A part's requests count whenever they complete. Only req/s counts what completed in the part's time."
+          )
+        }
+      }
     }
   }
 
@@ -146,13 +154,16 @@ struct CaseTopics {
       .whenTooWide(.transpose)
   }
 
-  @Blocks private func latencyDetails(_ client: LatencyRecord) -> [Block] {
+  private func latencyNote(_ client: LatencyRecord) -> Block {
     let bound = " Unfinished requests count with the time waited so far, so these are lower bounds."
-    Block.indented {
+    return Block.indented {
       Block.note(
         "A client waits for '\(client.stage)'. A dash means that fewer than ten samples are above the percentile."
           + (client.unfinished.isEmpty ? "" : bound))
     }
+  }
+
+  @Blocks private func latencyDetails(_ client: LatencyRecord) -> [Block] {
     let intervals = LatencyRecord.percentiles.enumerated().compactMap { index, percentile in
       item.confidenceInterval(ofPercentile: index).map { (of: percentile, ends: $0) }
     }

@@ -3,13 +3,13 @@ import NocturneOutcomes
 
 /// The top of the page of `run`, for a reader who sees nothing else.
 struct FirstScreen {
-  private static let maxCauses = 3
-
   let report: RunReport
 
-  /// The verdict, and the failures that the table of key figures does not show.
+  /// The verdict, its causes, and the failures that the table of key figures does not show.
   @Blocks var verdict: [Block] {
+    Block.note(report.about)
     Block.paragraph(verdictText, report.isMet ? .met : .unmet)
+    causes.enumerated().map { Block.paragraph($1, $0 == 0 ? .strong : .none) }
     let headlines: [Headline] = withoutFigures.headlines(withAllFailures: true)
     if report.isMet, report.cases.count > 1 {
       headlines.prefix(1).map { Block.paragraph(Text.abbreviatingHashes($0.sentence)) }
@@ -18,15 +18,19 @@ struct FirstScreen {
     }
   }
 
-  /// The causes, what was simulated, and the key figures.
+  /// Many cases need the room for their table.
+  private var causes: [String] {
+    let count: Int = report.cases.count
+    return report.cases.causes(atMost: count > KeyFigures.maxCaseColumns ? 1 : 3) {
+      $0.causeSentence(isAlways: count == 1)
+    }
+  }
+
+  /// What was simulated, and the key figures.
   @Blocks var figures: [Block] {
     let cases: [CaseReport] = report.cases
     let comparison = SystemComparison(cases)
-    let causes: [String] = cases.causes(atMost: comparison == nil ? Self.maxCauses : 1) {
-      $0.causeSentence(isAlways: cases.count == 1)
-    }
     Block.paragraph(report.performanceSummary)
-    causes.enumerated().map { Block.paragraph($1, $0 == 0 ? .strong : .none) }
     if let comparison {
       Block.columns {
         Block.stack { comparison.blocks }
@@ -46,7 +50,6 @@ struct FirstScreen {
       }
       keyFigures
     }
-    Block.note(report.about)
   }
 
   @Blocks private var setup: [Block] {
@@ -86,15 +89,22 @@ struct FirstScreen {
         (item, item.shortName(of: $0.name))
       }
     }
-    if missed.isEmpty { return report.outcomeText + "." }
+    let broken: [String] = report.cases.flatMap(\.properties).filter {
+      $0.hasFailed && !$0.isExpected
+    }
+    .map(\.name).withoutDuplicates
+    let start: String =
+      report.outcomeText + "."
+      + (broken.isEmpty ? "" : " It does not meet \(Text.list(broken, within: 60)).")
+    if missed.isEmpty { return start }
     let titles: [String] = missed.map(\.name).withoutDuplicates.map(report.cases.title(ofFigure:))
     let names: [String] = missed.map(\.item.name).withoutDuplicates
     let place: String =
       report.cases.count == 1
-      ? "" : ", in \(names.count == 1 ? "case" : "cases") \(Text.list(names, within: 50))"
+      ? "" : ", in \(Text.cases(names, within: 50))"
     let isSafe: Bool = report.cases.allSatisfy { $0.notable.isEmpty && $0.traps.isEmpty }
     return
-      "\(report.outcomeText). It misses \(missed.count) of \(bounds.count, of: "bound")\(place): "
+      "\(start) It misses \(missed.count) of \(bounds.count, of: "bound")\(place): "
       + "\(Text.list(titles, within: 90)).\(isSafe ? " " + report.noViolationText : "")"
   }
 }

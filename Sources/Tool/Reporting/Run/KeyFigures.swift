@@ -6,7 +6,7 @@ struct KeyFigures {
   private typealias Row = (title: String, cell: (CaseReport) -> Table.Cell?)
 
   /// With more cases, each has a row and no longer a column.
-  private static let maxCaseColumns = 5
+  static let maxCaseColumns = 5
 
   private let cases: [CaseReport]
   /// The figures that are always shown, and those that have a bound, by their short names.
@@ -26,7 +26,9 @@ struct KeyFigures {
       + own.withoutDuplicates.prefix(4)
     self.usual = usual
     bounded = cases.flatMap { item in item.figures.map { (item.shortName(of: $0.name), $0.isMet) } }
-      .failedFirst(isMet: \.1).map(\.0).withoutDuplicates.filter { !usual.contains($0) }
+      .failedFirst(isMet: \.1).map(\.0).withoutDuplicates.filter {
+        !(usual + [Outage.figure, "censored"]).contains($0)
+      }
   }
 
   private var hasCaseColumns: Bool { cases.count <= Self.maxCaseColumns }
@@ -42,9 +44,13 @@ struct KeyFigures {
     let result: Row = (
       "result", { Table.Cell(text: $0.resultWord, emphasis: $0.isMet ? .none : .bad) }
     )
+    let waits: [Row] =
+      [("longest outage", \.outageCell), text("longest wait of a client", \.longestWaitText)]
+      + (cases.contains { $0.load.unfinished > 0 || $0.check(of: "censored") != nil }
+        ? [row("censored")] : [])
     let all: [Row] =
       (cases.count > 1 ? [result, text("violated", \.violatedNamesText)] : []) + usual.map(row)
-      + [text("longest outage", \.outageLengthText)] + bounded.prefix(maxBounded).map(row)
+      + waits + bounded.prefix(maxBounded).map(row)
       + (hasCaseColumns ? [] : [text("limited by") { $0.bottleneck?.resource }])
     return all.filter { row in cases.contains { row.cell($0) != nil } }
   }
@@ -70,17 +76,49 @@ struct KeyFigures {
 extension CaseReport {
   var resultWord: String { isMet ? "passed" : outcome.word }
 
+  fileprivate func check(of figure: String) -> MetricCheckResult? {
+    figures.first { $0.name == figure }
+  }
+
+  /// Nil if there was no stall, and the scenario does not ask.
+  fileprivate var outageCell: Table.Cell? {
+    guard let outage = check(of: Outage.figure) == nil ? notableOutage : measured.outage else {
+      return check(of: Outage.figure).map { bounded(Table.Cell(text: "none"), $0.name) }
+    }
+    let text: String = (outage.isOpen ? "≥ " : "") + NumberFormat.readable(outage.length)
+    return bounded(Table.Cell(text: text), Outage.figure)
+  }
+
+  /// Nil unless a client has waited much longer during a fault than all clients together.
+  fileprivate var longestWaitText: String? {
+    guard let window = windowsByGap.first, let gap = window.longestGap,
+      gap > max(measured.ordinaryWait, (measured.outage?.length ?? .zero) * 2)
+    else { return nil }
+    return window.lowerBoundPrefix + NumberFormat.readable(gap)
+  }
+
+  /// What is known of a percentile with too few samples: the side that decides its bound.
+  private func rangeText(of check: MetricCheckResult) -> String {
+    let stage = String(check.name.prefix { $0 != "." })
+    guard check.hasFewSamples, let low = highestKnownPercentile(of: stage)?.value,
+      let high = metricValue(stage + ".max")?.value
+    else { return "none" }
+    if check.isUndecided { return "too few samples" }
+    return check.isMet == check.limit.isUpper
+      ? "≤ " + NumberFormat.readable(Ticks(high)) : "≥ " + NumberFormat.readable(Ticks(low))
+  }
+
   /// A figure with its unit and its bound; nil if it has neither a value nor a bound.
   fileprivate func cell(ofFigure shortName: String) -> Table.Cell? {
     let isStatistic: Bool = LatencyRecord.statistics.contains(shortName)
     let name: String = isStatistic ? clientFigure(shortName) : shortName
-    let check: MetricCheckResult? = figures.first { $0.name == name }
+    let check: MetricCheckResult? = check(of: name)
     // Without requests, there is no throughput to speak of.
     guard check != nil || name != "throughput" || measured.load.offered > 0 else { return nil }
     let shown = check ?? MetricCheckResult(name: name, unit: "", limit: .atLeast(0), in: self)
     guard let value = shown.value else {
       return check.map {
-        bounded(Table.Cell(text: $0.hasFewSamples ? "too few samples" : "none"), name)
+        bounded(Table.Cell(text: rangeText(of: $0)), name)
       }
     }
     let text: String =
@@ -96,9 +134,10 @@ extension CaseReport {
 
   /// Adds the bound that the scenario puts on a figure, if any.
   func bounded(_ cell: Table.Cell, _ figure: String) -> Table.Cell {
-    guard let check = figures.first(where: { $0.name == figure }) else { return cell }
+    guard let check = check(of: figure) else { return cell }
     var cell: Table.Cell = cell
-    let word: String = check.isMet ? "meets" : check.isUndecided ? "undecided:" : "MISSES"
+    let word: String =
+      check.isMet ? "meets" : check.isUndecided ? "undecided, needs" : "MISSED, needs"
     let relation: String = check.shortExpectedText.first?.isNumber == true ? "= " : ""
     cell.note = "\(word) \(relation)\(check.shortExpectedText)"
     if !check.isMet { cell.emphasis = .bad }
@@ -117,6 +156,7 @@ extension [CaseReport] {
       case "max": "longest latency"
       case "min": "shortest latency"
       case "throughput", "availability": last
+      case Outage.figure: "longest outage"
       case "censored": "unfinished requests"
       case "completed", "offered", "rejected": "\(last) requests"
       case "mean" where words.count == 2 && LatencyRecord.split(figure: shortName) == nil: nil

@@ -89,7 +89,7 @@ extension CaseReport {
         let part = measured.part(named: name), part.isTimed, part.kind != .group
       else { return nil }
       let span: ClosedRange<Double> = part.from.inSeconds...max(part.until, part.from).inSeconds
-      return Plot.Line(bound, on: bound.name, over: span)
+      return Plot.Line(bound, on: bound.name, over: span, isBrief: true)
     }
   }
 }

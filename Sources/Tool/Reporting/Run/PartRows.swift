@@ -65,8 +65,7 @@ extension CaseReport {
     }
   }
 
-  /// The figures of each part. `path` gives a place in the case's JSON.
-  func partTable(path: @escaping (String) -> String) -> Table {
+  var partTable: Table {
     func column(_ title: String, _ figure: String, _ cell: @escaping (Part) -> Table.Cell?)
       -> Table.Column<Part>
     {
@@ -84,10 +83,12 @@ extension CaseReport {
       }
     }
     let columns: [Table.Column<Part>] = [
-      .left("part", \.part.name), .left("when") { $0.part.isTimed ? $0.part.timeText : nil },
-      column("completed", "count") {
-        .init(text: "\(commas: $0.latency.histogram.count)", jsonPath: "count")
+      .left("part", \.part.name),
+      .left("when") {
+        let share: String = $0.part.runs == runs ? "" : ", in \($0.part.runs, of: "seed")"
+        return $0.part.isTimed ? $0.part.timeText + share : nil
       },
+      .right("requests") { "\(commas: $0.latency.all.count + $0.part.rejected)" },
       column("req/s", "throughput") {
         $0.part.perSecondMilli.map { .init(text: NumberFormat.milliTo1Decimal($0)) }
       },
@@ -109,7 +110,7 @@ extension CaseReport {
     ]
     let rows: [Part] = partsWithLatency
     let filled = columns.filter { column in rows.contains { column.cell($0) != nil } }
-    return Table(rows, path: { path("latencyUs/\($1.part.name)") }, filled).whenTooWide(
+    return Table(rows, filled).whenTooWide(
       .split)
   }
 }

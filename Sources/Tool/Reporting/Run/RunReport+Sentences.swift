@@ -99,6 +99,6 @@ extension RunReport {
 extension String {
   /// This sentence as the second part of another. A property's name keeps its capital letter.
   fileprivate var asClause: String {
-    hasPrefix("The ") || hasPrefix("Not ") ? prefix(1).lowercased() + dropFirst() : self
+    hasPrefix("The ") || hasPrefix("Not ") ? withSmallInitial : self
   }
 }

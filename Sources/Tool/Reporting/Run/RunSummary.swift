@@ -45,8 +45,7 @@ package struct RunSummary: Sendable {
       if report.cases.contains(where: { $0.measured.skippedSteps != nil }) {
         return "but steps were SKIPPED, so the bug may remain"
       }
-      let text = report.noViolationText.dropLast()
-      return text.prefix(1).lowercased() + text.dropFirst()
+      return String(report.noViolationText.withSmallInitial.dropLast())
     }
     if report.cases.count > 1 { return "each case ends as the scenario expects" }
     return report.showsKnownBug ? "the only failure is a bug that is marked as known" : ""
@@ -74,9 +73,10 @@ package struct RunSummary: Sendable {
     {
       Block.paragraph(naming("Case \(item.name): ") + text).brief
     }
-    // The story of a failure says more than the length of its outage.
-    report.cases.causes(atMost: report.explainedCase == nil ? 1 : 0) {
-      $0.mainFailure == nil ? $0.stallSentence : nil
+    // An outage says nothing about a violation, or about the case that a story is not about.
+    let explained = report.explainedCase?.name
+    report.cases.causes(atMost: 1) {
+      $0.mainViolation == nil && $0.name == explained ?? $0.name ? $0.stallSentence : nil
     }.map { Block.paragraph($0).brief }
     if report.hasFailedFast {
       Block.line("The command ENDED EARLY, because \(report.earlyEndReason).")
@@ -161,7 +161,7 @@ package struct RunSummary: Sendable {
     return nil
   }
 
-  /// A table of the cases. Of very many, failed ones have priority, and expected failures the least.
+  /// A table of the cases. Of very many, failed ones are kept first, and expected failures last.
   @Blocks private var caseTable: [Block] {
     let cases = report.cases
     let ranked = Array(cases.indices).failedFirst { cases[$0].mainFailure != nil }.failedFirst {

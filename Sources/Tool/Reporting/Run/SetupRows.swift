@@ -16,6 +16,7 @@ extension [CaseReport] {
     row("system") { "\($0.system), with \($0.nodesText)" }
     row("regions", \.regionsText)
     row("network", \.network)
+    row("hardware", \.hardware)
     if withLoad {
       row("load", ending: offeredText) { $0.loads.joined(separator: "; ") }
       row("duration") { setup in
@@ -66,10 +67,10 @@ extension [CaseReport] {
       return merged.joined(separator: " ")
     }
     let shown: [String] = texts.prefix(3).map { text in
-      "\(text) (\(Text.list(own.filter { $0.text == text }.map(\.name), within: 30)))"
+      "\(text), in \(Text.cases(own.filter { $0.text == text }.map(\.name), within: 30))"
     }
     let more: [String] = texts.count > 3 ? ["and \(texts.count - 3) more"] : []
-    return (shown + more).joined(separator: "; ")
+    return (shown + more).joined(separator: " · ")
   }
 }
 

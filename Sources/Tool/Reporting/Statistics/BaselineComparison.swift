@@ -121,6 +121,39 @@ package struct BaselineComparison: Sendable {
 
   /// Renders the overall result, then a table with one row per metric.
   package func renderText(of subject: String, against baseline: String) -> String {
+    let (title, reason, table) = parts(of: subject, against: baseline)
+    return [Block.title(title), .lines(reason), .gap, .table(table)].text
+  }
+
+  /// The same as a page, with what was simulated and with plots of both results.
+  package func html(of subject: (String, RunReport?), against baseline: (String, RunReport?))
+    -> String
+  {
+    let (title, reason, table) = parts(of: subject.0, against: baseline.0)
+    let sides = [("baseline", baseline.1), ("new", subject.1)].map { name, run in
+      (run?.cases ?? []).map { item in
+        var item = item
+        item.name = run?.cases.count == 1 ? name : "\(name): \(item.name)"
+        return item
+      }
+    }
+    let isGood = overridingAnswer == nil && [.faster, .noDifference].contains(answer)
+    let first = Block.chapter("answer", "") {
+      Block.title(subject.1?.subject ?? subject.0)
+      Block.paragraph(title + ".", isGood ? .met : .unmet)
+      reason.map { Block.paragraph($0) }
+      table
+      Block.note(
+        "A ratio is the new figure divided by the baseline's. Runs with one seed are paired.")
+      (sides[0] + sides[1]).setupBlocks()
+    }
+    let plots = Block.chapter("time", "Both results together") {
+      for (old, new) in zip(sides[0], sides[1]).prefix(8) { CaseOverlay([old, new])?.blocks ?? [] }
+    }
+    return [first, plots].html(title: title)
+  }
+
+  private func parts(of subject: String, against baseline: String) -> (String, [String], Table) {
     func column(_ title: String, _ values: @escaping (MetricComparison) -> [Double])
       -> Table.Column<MetricComparison>
     {
@@ -145,7 +178,7 @@ package struct BaselineComparison: Sendable {
       ]
     }
     let reason = overridingAnswer.map { [$0.reason] } ?? advice ?? []
-    return [Block.title(title), .lines(reason), .gap, .table(table)].text
+    return (title, reason, table)
   }
 
   private var seedsNeeded: Int? {

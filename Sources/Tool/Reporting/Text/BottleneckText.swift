@@ -12,8 +12,7 @@ extension CaseReport {
   var overloadText: String? {
     guard bottleneck?.resource == "faults" else { return nil }
     let effects = ["faults"] + measured.clientResources
-    return measured.parts.filter { $0.kind == .stage || $0.kind == .group }
-      .compactMap(bottleneck(in:)).first { !effects.contains($0.resource) }.map(describe)
+    return bottlenecksOfLoad.first { !effects.contains($0.resource) }.map(describe)
   }
 
   func describe(_ bottleneck: Bottleneck) -> String {

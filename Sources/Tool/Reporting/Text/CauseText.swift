@@ -8,72 +8,114 @@ extension CaseReport {
     setup?.fault(in: window)?.text ?? "\(window.nodes) had a fault (\(window.kind))"
   }
 
-  /// The fault that overlaps the longest outage. Of several, one that takes the quorum away.
-  var worstOutage: FaultWindow? {
-    func rank(_ window: FaultWindow) -> (Ticks, Ticks, Ticks) {
-      let lack: Ticks = setup?.fault(in: window)?.timeWithoutQuorum ?? .zero
-      return (window.outage ?? .zero, lack, window.isConstant ? .zero : window.from + Ticks(1))
+  /// The longest outage, if it is a stall. Away from the start of a fault, it must last a second.
+  var notableOutage: Outage? {
+    guard let outage = measured.outage, outage.length > measured.ordinaryWait else { return nil }
+    let followsFault: Bool = faults(during: outage).contains {
+      !$0.isConstant && outage.from <= $0.from + outage.length
     }
-    return (measured.windows ?? []).filter { $0.outage != nil }.max { rank($0) < rank($1) }
+    return followsFault || outage.length >= .seconds(1) ? outage : nil
   }
 
-  /// The length of the longest outage, such as `24.7 s`.
-  var outageLengthText: String? {
-    worstOutage.flatMap { window in
-      window.outage.map { (window.isOutageOpen ? "≥ " : "") + NumberFormat.readable($0) }
-    }
+  private func faults(during outage: Outage) -> [FaultWindow] {
+    (measured.windows ?? []).filter { $0.from < outage.until && outage.from < $0.until }
   }
 
-  /// A sentence about the longest time without answers; nil if no fault has stalled a client.
+  /// Says who got no answer for a long time, and why if that follows; nil if nobody stalled.
   var stallSentence: String? {
+    let isolation: (gap: Ticks, sentence: String)? = isolation
+    guard let outage = notableOutage else { return isolation?.sentence }
     let seed: String = runs > 1 ? " in the worst seed" : ""
-    if let window = worstOutage, let outage = window.outage {
-      let end: String = window.isOutageOpen ? ", until the end of the run" : ""
-      return "No client got an answer for \(NumberFormat.readable(outage))\(seed)\(end): "
-        + "\(describe(fault: window)) \(window.periodText)\(quorumClause(window, outage))."
+    let end: String = outage.isOpen ? ", until the end of the run" : ""
+    let start = "No client got an answer for \(NumberFormat.readable(outage.length))\(seed)\(end)"
+    if let reason = reason(for: outage) {
+      return "\(start): \(reason)." + (isolation.map { " " + $0.sentence } ?? "")
     }
-    let ordinary = Ticks(measured.clientLatency?.histogram.min ?? 0) * FaultWindow.stallFactor
-    guard let window = windowsByGap.first, let gap = window.longestGap, gap > ordinary, let setup
+    // While some clients are cut off, a pause between the others' requests looks like an outage.
+    if let isolation, isolation.gap > outage.length { return isolation.sentence }
+    return start + circumstances(of: outage) + "."
+  }
+
+  /// The longest wait during a fault that has cut some clients off from a quorum that existed.
+  private var isolation: (gap: Ticks, sentence: String)? {
+    guard let setup else { return nil }
+    for window in windowsByGap {
+      guard let gap = window.longestGap, gap > measured.ordinaryWait,
+        let fault = setup.fault(in: window), fault.timeWithoutQuorum == .zero,
+        (1..<max(setup.clients, 1)).contains(fault.isolatedClients)
+      else { continue }
+      let time: String = NumberFormat.readable(gap) + (window.isGapOpen ? " or more" : "")
+      return (
+        gap,
+        "Some clients got no answer for \(time): \(list([window])), so "
+          + "\(commas: fault.isolatedClients) of \(setup.clients, of: "client") could not reach a quorum."
+      )
+    }
+    return nil
+  }
+
+  /// Nil unless the planned faults rule out any answer, and the outage lasts half that time.
+  private func reason(for outage: Outage) -> String? {
+    guard let setup else { return nil }
+    let planned: [CaseSetup.PlannedFault] = faults(during: outage).compactMap(setup.fault(in:))
+    let fatal: [CaseSetup.PlannedFault] = planned.filter {
+      $0.hitsReplicas && $0.timeWithoutQuorum > .zero
+        && (outage.isOpen || outage.length * 2 >= $0.timeWithoutQuorum)
+    }
+    if let connected = fatal.compactMap(\.connectedReplicas).min() {
+      return "\(list(fatal.map(\.window))), and \(setup.share(connected)) no quorum "
+        + "(it takes \(setup.quorum))"
+    }
+    guard setup.clients > 0,
+      let cut = planned.first(where: {
+        $0.isolatedClients == setup.clients && $0.timeWithoutQuorum == .zero
+      })
     else { return nil }
-    let isolated: Int = setup.fault(in: window)?.isolatedClients ?? 0
-    let reason: String =
-      isolated == 0
-      ? "" : ", so \(commas: isolated) of \(setup.clients, of: "client") could not reach a quorum"
-    return "The service went on, but some clients got no answer for up to "
-      + "\(NumberFormat.readable(gap))\(window.isGapOpen ? " or more" : ""): "
-      + "\(describe(fault: window)) \(window.periodText)\(reason)."
+    return "\(list([cut.window])), so no client could reach a quorum"
   }
 
-  /// Blames the quorum only if the outage is at least half as long as the time without one.
-  private func quorumClause(_ window: FaultWindow, _ outage: Ticks) -> String {
-    guard let setup, let fault = setup.fault(in: window), let connected = fault.connectedReplicas
-    else { return "" }
-    let share = "\(connected) of \(setup.replicas, of: "replica") \(connected == 1 ? "is" : "are")"
-    let lack: Ticks = fault.timeWithoutQuorum
-    if lack > .zero {
-      guard outage * 2 >= lack || window.isOutageOpen else { return "" }
-      let isWhole: Bool = lack == min(window.until, setup.duration) - window.from
-      let time: String =
-        isWhole ? "" : "for \(NumberFormat.readable(lack)) together with other faults, "
-      return ", and \(time)\(share) no quorum (it takes \(setup.quorum))"
+  /// The time of an outage and the faults at that time. It blames none of them.
+  private func circumstances(of outage: Outage) -> String {
+    let planned: [FaultWindow] = faults(during: outage)
+    let others: [String] =
+      (setup?.otherFaults ?? []) + (setup?.drawn.isEmpty == false ? ["what the seed drew"] : [])
+    let also: String =
+      others.isEmpty ? "" : "; the run also had " + others.prefix(2).joined(separator: " and ")
+    if planned.isEmpty {
+      return ", from \(NumberFormat.readable(outage.from)) on" + also
     }
-    if fault.isolatedClients == setup.clients, setup.clients > 0 {
-      return ", so no client could reach a quorum"
-    }
-    return connected == setup.replicas ? "" : ", although \(share) still a quorum"
+    guard let setup, let fault = setup.fault(in: planned[0]), fault.isAlone, fault.hitsReplicas,
+      fault.timeWithoutQuorum == .zero, let connected = fault.connectedReplicas
+    else { return " while \(list(planned))\(also)" }
+    return " while \(list(planned)), although \(setup.share(connected)) still a quorum"
   }
 
-  /// What stopped or limited the system. With `isAlways`, also says that nothing did.
+  /// The first two faults with their times, and the number of the others.
+  private func list(_ windows: [FaultWindow]) -> String {
+    func isMild(_ window: FaultWindow) -> Bool { setup?.fault(in: window)?.hitsReplicas != true }
+    let texts: [String] = windows.failedFirst(isMet: isMild).map {
+      "\(describe(fault: $0)) \($0.periodText)"
+    }
+    let more: String = texts.count > 2 ? ", with \(texts.count - 2, of: "further fault")" : ""
+    return texts.prefix(2).joined(separator: ", and ") + more
+  }
+
+  /// What stopped or limited the system. With `isAlways`, also says if it kept up.
   func causeSentence(isAlways: Bool) -> String? {
-    let isOwn: Bool = bottleneck?.resource != "faults" || stallSentence == nil
-    let limit: String? = (isOwn ? bottleneckText : overloadText).map {
-      "The system was limited by \($0)."
-    }
-    let sentences: [String] = [stallSentence, limit].compactMap(\.self)
-    guard sentences.isEmpty else { return sentences.joined(separator: " ") }
-    guard isAlways, measured.throughput.keepsUp == true else { return nil }
-    return "The system kept up with its load, and "
-      + (measured.windows?.isEmpty == false ? "no fault stopped it." : "nothing stopped it.")
+    let stall: String? = stallSentence
+    let limit: String? =
+      stall != nil && bottleneck?.resource == "faults" ? overloadText : bottleneckText
+    let sentences: [String?] = [stall, limit.map { "The system was limited by \($0)." }]
+    if stall != nil || limit != nil { return sentences.compactMap(\.self).joined(separator: " ") }
+    return isAlways && measured.throughput.keepsUp == true
+      ? "The system kept up with its load." : nil
+  }
+}
+
+extension CaseSetup {
+  /// Such as `4 of 7 replicas are`.
+  fileprivate func share(_ count: Int) -> String {
+    "\(count) of \(replicas, of: "replica") \(count == 1 ? "is" : "are")"
   }
 }
 
@@ -82,7 +124,7 @@ extension [CaseReport] {
   func causes(atMost count: Int, _ sentence: (CaseReport) -> String?) -> [String] {
     let ranked = enumerated().sorted { left, right in
       func rank(_ each: (offset: Int, element: CaseReport)) -> (Int, Ticks, Int) {
-        (each.element.isMet ? 0 : 1, each.element.worstOutage?.outage ?? .zero, -each.offset)
+        (each.element.isMet ? 0 : 1, each.element.notableOutage?.length ?? .zero, -each.offset)
       }
       return rank(left) > rank(right)
     }

@@ -56,9 +56,12 @@ extension MetricCheckResult {
     let advice =
       switch (hasFewSamples, isUndecided) {
       case (true, true): " Send more requests, or run more seeds."
-      case (true, false): " No sample meets that."
+      case (true, false):
+        limit.isUpper ? " Even a lower percentile misses that." : " No sample meets that."
       case (false, true):
         " Unfinished requests leave that inconclusive: let the run last longer than the load."
+      case (false, false) where limit == .equal(limit.expected, tolerance: 0) && unit == "us":
+        value ?? .max < limit.expected ? " For an upper bound, write 'at most'." : ""
       case (false, false): ""
       }
     let place = seed.map { " in seed \($0)" } ?? ""
@@ -75,7 +78,7 @@ extension [MetricCheckResult] {
     let columns: [Table.Column<Element>] = [
       .left("figure", \.name), .right("value") { isUnknown($0) ? "not known" : $0.valueText },
       .right("expected", \.expectedText),
-      .left("met") { isUnknown($0) ? nil : $0.isMet ? "yes" : "NO" },
+      .left("met") { isUnknown($0) ? nil : $0.isMet ? "yes" : $0.isUndecided ? "undecided" : "NO" },
     ]
     return isEmpty ? [] : [.section(title, isOpen: !allSatisfy(\.isMet)) { Table(self, columns) }]
   }

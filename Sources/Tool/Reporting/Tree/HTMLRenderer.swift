@@ -86,7 +86,7 @@ private enum HTMLRenderer {
     let rows = table.rows.map { row -> Markup in
       "<tr>\(zip(sides, row).map { "<td\($0)>\(render($1))</td>" as Markup })</tr>\n"
     }
-    let header: Markup = table.hasHeader ? "<tr>\(titles)</tr>" : ""
+    let header: Markup = table.hasHeader ? "<thead><tr>\(titles)</tr></thead>" : ""
     return "<div class='scroll'><table>\(header)\(rows)</table></div>\n"
   }
 
@@ -128,18 +128,18 @@ private enum HTMLRenderer {
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
     #modes .plot{padding-left:76px}#modes .clip{overflow:hidden}#modes text.in{fill:#000;font-size:11px;pointer-events:none}
     .m0{fill:#56b4e9}.m1{fill:#f08040}.m2{fill:#3cc39b}.m3{fill:#dd9cc1}.m4{fill:#f0e442}.m5{fill:#b9a6f5}.down{fill:#a3abb5}.mixed{fill:#c9b08a}
-    .bound{color:var(--ink)}.bound path{stroke-width:1}.bound text{fill:var(--ink);font-size:11px}text.open{fill:currentColor;text-anchor:middle;font-size:15px;stroke-dasharray:none}
+    .bound{color:var(--ink)}.bound path{stroke-width:1}.bound text{fill:var(--ink);font-size:11px;paint-order:stroke;stroke:var(--paper);stroke-width:3px}text.open{fill:currentColor;text-anchor:middle;font-size:15px;stroke-dasharray:none}
     .plot{position:relative}.tips{position:absolute;inset:24px 22px 46px 52px}#modes .tips{left:76px}.tips i{position:absolute;height:100%}
-    .tips i:hover{background:#8883}.tips b{display:none;position:absolute;z-index:1;top:0;left:100%;padding:4px 8px;font:12px/1.4 system-ui,sans-serif;white-space:nowrap;background:var(--paper);border:1px solid var(--dim);pointer-events:none}
-    .tips i:hover b{display:block}.tips .late b{left:auto;right:100%}
+    .tips i:hover{background:#8883}.tips span{display:none;position:absolute;z-index:1;top:0;left:100%;padding:4px 8px;font:12px/1.4 system-ui,sans-serif;white-space:nowrap;background:var(--paper);border:1px solid var(--dim);pointer-events:none}
+    .tips i:hover span{display:block}.tips .late span{left:auto;right:100%}
     small{font-size:12px;color:var(--dim)}.bad small{color:inherit;font-weight:600}.right small{display:block}
     .lane{font-size:13px;margin-top:4px}.track{position:relative;height:9px;background:var(--tint);print-color-adjust:exact}
-    .track i{position:absolute;height:100%;background:#e69f00;box-sizing:border-box}.track.load i{background:var(--blue);border-right:2px solid var(--paper)}
+    .track i{position:absolute;height:100%;background:#e69f00;box-sizing:border-box}.track.load{height:30px}.track.load i{background:var(--blue);border-right:1px solid var(--paper)}
     .ticks{position:relative;height:20px;font-size:12px;color:var(--dim)}.ticks i{position:absolute;font-style:normal;transform:translateX(-50%);white-space:nowrap}.lanes{padding:0 14px 0 8px}
     #answer h1{margin:0 0 8px}#answer p{margin:6px 0}#answer .rows td{padding-block:2px}.rows td:first-child{vertical-align:top;color:var(--dim)}
     @media (max-width:900px){.clip{display:none}}
-    @media (max-width:600px){#answer td,#answer th{white-space:normal;padding-right:8px;font-size:13px}#answer small{display:block}.met,.unmet{font-size:17px}}
+    @media (max-width:600px){td:first-child{white-space:normal}th,td{padding-right:8px;font-size:13px}#answer small{display:block}.met,.unmet{font-size:17px}}
     @media print{body{font-size:13px;padding:0}pre{white-space:pre-wrap}nav,.tips{display:none}.scroll{overflow:visible}.st{min-width:0}h2,summary{break-after:avoid}
-    table{font-size:11px}th,td{padding-right:8px;white-space:normal}small{font-size:10px;white-space:nowrap}tr{break-inside:avoid}.pair{grid-template-columns:1fr 1fr;gap:0 16px}.met,.unmet{font-size:16px;print-color-adjust:exact}}
+    table{font-size:11px}th,td{padding-right:8px}td:first-child{white-space:normal}small{font-size:10px;display:block}tr{break-inside:avoid}#diagram{break-before:page}.pair{grid-template-columns:1fr 1fr;gap:0 16px}.met,.unmet{font-size:16px;print-color-adjust:exact}}
     """
 }

@@ -9,11 +9,20 @@ extension RecordFormat {
       samples:[SeedPerformance] seedGroupPercentiles:[[UInt64]] runs:UInt64
       endings:[CaseReport.EndReasonCount] properties:[PropertySummary] specs:[SpecResult]
       figures:[MetricCheckResult] paper:[PaperFigureResult] loadModel:String faultScope:FaultScope
-      measured:Measurements drawn:[ScenarioFieldValue] computed:[ScenarioFieldValue]
-      defaults:[ScenarioFieldValue] listedSeeds:[SeedSummary] distinctDigests:UInt64 digest:String
-      replay:String traps:[RuntimeFailure] agreesWithRealSignatures:Bool? gaps:[Requirement]
-      checksOnlySafety:Bool leadsWithMismatch:Bool isUnconfirmed:Bool
+      setup:CaseSetup? measured:Measurements drawn:[ScenarioFieldValue]
+      computed:[ScenarioFieldValue] defaults:[ScenarioFieldValue] listedSeeds:[SeedSummary]
+      distinctDigests:UInt64 digest:String replay:String traps:[RuntimeFailure]
+      agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool isUnconfirmed:Bool
     struct CaseReport.EndReasonCount ending:RunRecord.EndReason runs:UInt64
+    struct CaseSetup system:String nodes:[CaseSetup.Nodes] regions:[CaseSetup.Region] replicas:Int
+      quorum:Int clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String network:String
+      duration:Ticks warmup:Ticks faults:[CaseSetup.PlannedFault] otherFaults:[String]
+      drawn:[String]
+    struct CaseSetup.Nodes singular:String plural:String count:Int
+    struct CaseSetup.PlannedFault window:FaultWindow text:String connectedReplicas:Int? isAlone:Bool
+      timeWithoutQuorum:Ticks hitsReplicas:Bool isolatedClients:Int
+    struct CaseSetup.Region name:String nodes:[CaseSetup.Nodes]
+    struct CaseSetup.Stage name:String from:Ticks until:Ticks first:UInt64 last:UInt64
     struct CaseTotals traps:[RuntimeFailure] agreesWithRealSignatures:Bool? measured:Measurements
       account:CaseAccount tallies:[VerdictAccumulator] specs:[SpecResult] seeds:[SeedSummary]
       excusedSeeds:[UInt64] missedCounts:[MissedCount] seedGroupLatencies:[Histogram]
@@ -54,6 +63,7 @@ extension RecordFormat {
     struct HuntState report:HuntReport next:UInt64 milliseconds:UInt64 work:WorkShares.Counts
       failedRuns:UInt64 accounts:[CaseAccount] doubts:[Requirement] undecided:[String]
     struct LatencyRecord stage:String histogram:Histogram unfinished:Histogram
+    struct LatencyTimeline name:String series:TimeSeries
     struct ListedFault name:String kind:String path:String isInjected:Bool hasActed:Bool runs:UInt64
     struct Measurements events:UInt64 virtualUs:UInt64 latencies:[LatencyRecord] load:RequestCounts
       faults:[FaultStatistics] ignoredNodes:[String] spinPlaces:[String] lacks:[String]
@@ -63,6 +73,7 @@ extension RecordFormat {
       details:[LatencyRecord] decisionStage:String? phases:[NamedCount] decisions:UInt64
       refusals:[NamedCount] counters:[NamedCount] busy:[NamedCount] clientResources:[String]
       windows:[FaultWindow]? ranges:[FigureRange] modes:ModeHistory? history:MetricHistory?
+      outage:Outage? parts:[RunPart] timelines:[LatencyTimeline]
     struct MemoryUsage peak:UInt64 quarters:[UInt64] history:UInt64 stores:OrderedMap<String+UInt64>
     struct MessageStatistics sent:UInt64 delivered:UInt64 drops:[UInt64] duplicated:UInt64
       bytes:UInt64 byType:[MessageStatistics.MessageTypeCounts]
@@ -88,6 +99,7 @@ extension RecordFormat {
     struct NamedDigest hex:String noun:String symbol:String
     struct OrderedMap<String+UInt64> storage:[OrderedMap<String+UInt64>.Element]
     struct OrderedMap<String+UInt64>.Element key:String value:UInt64
+    struct Outage from:Ticks until:Ticks isOpen:Bool
     enum OverallResult met inconclusive unmet
     struct PaperFigure name:String unit:String says:MetricBound source:String quote:String?
       mark:PaperFigure.Mark why:String
@@ -105,6 +117,9 @@ extension RecordFormat {
     struct Requirement subject:String result:OverallResult reason:String path:String?
     struct ResultRecord content:ResultRecord.Content plan:RunPlan
     enum ResultRecord.Content plan:[String],[String]? result:RunReport shard:Shard hunt:HuntRecord
+    struct RunPart name:String kind:RunPart.Kind from:Ticks until:Ticks runs:UInt64 time:Ticks
+      completed:UInt64 rejected:UInt64 peak:Ticks busy:[NamedCount]
+    enum RunPart.Kind before during after stage group region request
     struct RunPlan source:ScenarioSource outline:RunReport caseCount:Int
     enum RunRecord.EndReason quiet duration schedule eventLimit timeLimit memoryLimit nodeFailure
       violation
@@ -151,7 +166,7 @@ extension RecordFormat {
     struct Ticks microseconds:UInt64
     struct TimeSeries widthUs:UInt64 windows:[TimeSeries.Window]
     struct TimeSeries.Window offered:UInt64 latency:Histogram longestQueue:UInt64 dropped:UInt64
-      faults:UInt64
+      faults:UInt64 unfinished:UInt64
     struct TraceEntry step:UInt64 microseconds:UInt64 action:String node:String from:String?
       label:String view:UInt32 slot:UInt64 length:UInt32 payload:UInt64 forged:String?
       facts:[String] changes:[StateChange] state:[ValuePart] message:[ValuePart]
@@ -212,8 +227,6 @@ extension RecordFormat {
       details:[LatencyRecord] decisionStage:String? phases:[NamedCount] decisions:UInt64
       refusals:[NamedCount] counters:[NamedCount] busy:[NamedCount] clientResources:[String]
       windows:[FaultWindow]? ranges:[FigureRange] modes:ModeHistory? history:MetricHistory?
-    struct FaultWindow kind:String nodes:String from:Ticks until:Ticks recovery:Ticks?
-      longestGap:Ticks? isGapOpen:Bool
     struct TimeSeries.Window offered:UInt64 latency:Histogram longestQueue:UInt64 dropped:UInt64
       faults:UInt64
     """
