@@ -1,7 +1,7 @@
 name: noc-deployment
 about: >-
-  A ledger for 200 editors, with seven replicas in Virginia, Ireland and Oregon. It survives the loss of Ireland's two
-  replicas, and a silent primary. It does not survive the loss of Virginia's three, so that case has bounds of its own.
+  A ledger for 200 editors, with seven replicas in Virginia (us-east-1), Ireland (eu-west-1) and Oregon (us-west-2).
+  It goes on without Ireland, and after a silent primary. Without Virginia it must wait, so that case has looser bounds.
 system: nocturne
 n: 7
 regions:
@@ -12,7 +12,7 @@ clients:
   count: 200
   load: {pattern: poisson, rate: 6/min, rest: 2 s}
 duration: 60 s
-expect: {final.p50: at most 300 ms, final.p99: at most 1500 ms, availability: at least 95 %}
+expect: {final.p50: at most 300 ms, final.p99: at most 1500 ms, availability: at least 95 %, outage: at most 2 s}
 cases:
   - name: healthy
   - name: ireland-down
@@ -20,6 +20,6 @@ cases:
     expect: {during-crash.p90: at most 400 ms}
   - name: virginia-cut-off
     set: {partitions: [{from: 20 s, until: 40 s, sides: [us-east-1, others]}]}
-    expect: {final.p99: at most 30 s, availability: at least 55 %, after-partition.p50: at most 400 ms}
+    expect: {final.p99: at most 30 s, availability: at least 55 %, outage: at most 30 s}
   - name: silent-primary
     set: {byzantine: [{nodes: replica 0, behaviours: [silent], from: 20 s}]}

@@ -11,6 +11,7 @@ extension Simulator {
     meter.tracker.tailStart = plan.duration.microseconds / 4 * 3
     meter.recoveries = plan.faultWindows.map(RecoveryTracker.init)
     meter.availability = AvailabilityTracker(from: plan.measurement.from)
+    meter.outages.from = plan.measurement.from
     meter.parts = plan.measurement.parts.map { PartMeter($0, measuredFrom: plan.measurement.from) }
     meter.nextReading = plan.measurement.readingTimes.first ?? .max
   }
@@ -38,6 +39,10 @@ extension Simulator {
     meter.tracker.write(to: &record, until: end)
     record.measured.series.appendWindows(through: max(now, record.idleFrom.microseconds, 1) - 1)
     meter.writeLatencyHistograms(of: &record.measured, for: system)
+    for (index, part) in record.parts.enumerated() {
+      record.parts[index].unfinished =
+        record.measured.latency(named: part.name)?.unfinished.count ?? 0
+    }
     recorder.finish(into: &record)
     record.ending = ending
     record.factCounts = (0..<factTypeCount).map { tally.emitted[$0] }

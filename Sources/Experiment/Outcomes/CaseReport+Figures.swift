@@ -18,7 +18,10 @@ extension CaseReport {
     if name.hasPrefix("counters."), name.contains("/") {
       return counterRatio(name.dropFirst("counters.".count).split(separator: "/"))
     }
-    if let worst = worstValueOverSeeds(name, against: limit) { return worst }
+    if var worst = worstValueOverSeeds(name, against: limit) {
+      if name == Outage.figure, measured.endsInOutage { worst.upperBound = .max }
+      return worst
+    }
     if let total = measured.total(of: name) ?? measured.total(ofMean: name) {
       return runs == 0 ? nil : MetricValue(total.unit, total.numerator, over: runs)
     }
@@ -151,7 +154,7 @@ extension Measurements {
       part.rejected > 0 || !latency.histogram.isEmpty || !latency.unfinished.isEmpty
     else { return nil }
     if outcome == "rejected" { return part.rejected }
-    return part.canHaveUnfinished ? latency.unfinished.count : nil
+    return part.canHaveUnfinished ? part.unfinished : nil
   }
 
   /// Returns the total for a name such as `completed.mean`; nil for other names.

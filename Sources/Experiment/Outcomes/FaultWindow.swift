@@ -34,7 +34,7 @@ package struct FaultWindow: Canonical {
     self.until = until
   }
 
-  func isSameFault(as other: Self) -> Bool {
+  package func isSameFault(as other: Self) -> Bool {
     (kind, nodes, from, until) == (other.kind, other.nodes, other.from, other.until)
   }
 

@@ -73,6 +73,8 @@ package struct Measurements: Canonical {
   package var history: MetricHistory?
   /// The longest of any run, however short it is.
   package var outage: Outage?
+  /// Whether any run has ended in one, which might have become the longest.
+  package var endsInOutage = false
   package var parts: [RunPart] = []
   package var timelines: [LatencyTimeline] = []
 
@@ -128,6 +130,7 @@ package struct Measurements: Canonical {
       ($0.stage == decisionStage ? "" : $0.stage) < ($1.stage == decisionStage ? "" : $1.stage)
     }
     outage = [outage, other.outage].compactMap(\.self).max()
+    endsInOutage = endsInOutage || other.endsInOutage
     RunPart.merge(other.parts, into: &parts)
     timelines.merge(other.timelines, by: \.name) { $0.series.merge($1.series) }
     timelines.sort { $0.name < $1.name }

@@ -53,6 +53,10 @@ package struct MetricCheckResult: Canonical {
       isMet = range.meets(limit)
       isUndecided = range.isUndecided(against: limit)
       hasFewSamples = true
+      if limit.isUpper, !isMet, !isUndecided {
+        value = range.value
+        isLowerBound = true
+      }
     }
     // If a limit stopped the run, counts are lower bounds, and other metrics could rise or fall.
     if report.limit != nil, figure?.unit != .count || !limit.isMet(by: .max) {

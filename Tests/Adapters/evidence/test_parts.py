@@ -114,6 +114,15 @@ def availability(requests, start, stop, is_fault):
     return served * 10**9 // (served + unserved) if served + unserved else None
 
 
+def outage(requests):
+    """The longest time from a completion, or else from a request, to the next completion."""
+    ends = sorted({each["end"] or 8 * SECOND for each in requests})
+    return max(
+        end - max(before, min(r["due"] for r in requests if (r["end"] or math.inf) >= end))
+        for before, end in zip([0, *ends], ends)
+    )
+
+
 class PartTests(ScenarioTest):
     def setUp(self):
         super().setUp()
@@ -129,6 +138,7 @@ class PartTests(ScenarioTest):
             (case,) = json.loads(self.output("run", file, "--json"))["cases"]
             requests = requests_in(self.output("replay", file, "--trace", "jsonl").split("\n\n")[0])
             self.assertEqual(len(requests), case["load"]["offered"], seed)
+            self.assertEqual(case["outage"]["untilUs"] - case["outage"]["fromUs"], outage(requests))
             expected = parts_of(scenario)
             self.assertEqual(sorted(expected), sorted(part["name"] for part in case["parts"]), seed)
             for part in case["parts"]:
@@ -142,6 +152,7 @@ class PartTests(ScenarioTest):
         times = sorted((each["end"] or run_end) - each["due"] for each in own)
         latency = case["latencyUs"][name]
         self.assertEqual(latency["unfinished"], sum(each["end"] is None for each in own))
+        self.assertEqual(part["censored"], latency["unfinished"])
         self.assertEqual(latency["count"] + latency["unfinished"], len(own))
         self.assertEqual([latency["min"], latency["max"]], times[:1] + times[-1:] or [None, None])
         if len(times) >= 20:

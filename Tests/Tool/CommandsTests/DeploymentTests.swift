@@ -54,7 +54,7 @@ struct DeploymentTests {
     arguments: [
       (
         "partitions: [{from: 1 s, until: 3 s, sides: [us-east-1, others]}]",
-        "us-east-1 was cut off from the others from 1 s to 3 s, and 4 of 7 replicas are no quorum"
+        "us-east-1 was cut off from the others from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
       ),
       (
         "partitions: [{from: 1 s, until: 3 s, sides: [eu-west-1, others]}]",
@@ -64,10 +64,15 @@ struct DeploymentTests {
         "partitions: [{from: 1 s, until: 3 s, sides: [clients, replicas]}]",
         "so no client could reach a quorum"
       ),
+      (
+        "partitions: [{from: 1 s, until: 4 s, sides: [clients, replicas]}]\n"
+          + "crashes: [{node: 6, at: 0.1 s}, {node: replicas 4..5, at: 0.2 s, restart: 0.3 s}]",
+        "s: clients were cut off from replicas from 1 s to 4 s, so no client could reach a quorum"
+      ),
       ("crashes: [{node: replica 0, at: 1 s}]", "although 6 of 7 replicas are still a quorum"),
       (
         "crashes: [{node: replicas in eu-west-1, at: 0.5 s}, {node: 6, at: 1 s, restart: 3 s}]",
-        "replica 6 in us-east-1 was down from 1 s to 3 s, and 4 of 7 replicas are no quorum"
+        "replica 6 in us-east-1 was down from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
       ),
       (
         "partitions: [{from: 1 s, until: 3 s, sides: [0, replicas 1..6]}, "
@@ -76,7 +81,7 @@ struct DeploymentTests {
       ),
       (
         "crashes: [{node: 0, at: 1 s}]\nclocks: {late: {nodes: 3, skew: 1 ms, from: 1.2 s}}",
-        "while replica 0 in us-east-1 was down from 1 s on, and the clock was wrong at replica 3"
+        "while replica 0 in us-east-1 was down from 1 s on and the clock was wrong at replica 3"
       ),
       (
         "crashes: [{node: us-east-1, at: 1 s, restart: 4 s}]\ndraw: {crashes.0.at: {between: [1 s, 2 s]}}",
@@ -94,6 +99,9 @@ struct DeploymentTests {
       ("crashes: [{node: replicas in sa-east-1, at: 1 s}]", "no node is in the region 'sa-east-1'"),
       ("partitions: [{sides: [others, all]}]", "two sides have all the other nodes"),
       ("partitions: [{sides: [[replicas, clients], others]}]", "this side has no nodes"),
+      (
+        "pauses: [{node: 1, at: 1 s, until: 2 s}]\nexpect: {before-pause.censored: 0}", "next fault"
+      ),
       ("expect: {p99: 1 s}", "as in 'visible.p99'"),
       ("expect: {during-crash.p50: 1 s}", "the run has no part 'during-crash'"),
       ("cases: [{name: a, set: {clients.load.stages: {a: {duration: 1 s}}}}]", "no stage sends"),
@@ -125,7 +133,7 @@ struct DeploymentTests {
   @Test(
     "A bound on a part does not pass by what lies outside it",
     arguments: [
-      "during-pause.availability: at least 1 %", "before-pause.censored: 0",
+      "during-pause.availability: at least 1 %",
       "spike.p50: at most 50 ms",
       "outage: at most 1 s", "during-pause.p99: at most 500 ms",
     ])
@@ -142,6 +150,22 @@ struct DeploymentTests {
         expect: {\(bound)}
         """)
     #expect(answer.hasPrefix("FAILED"), "\(answer)")
+  }
+
+  @Test(
+    "What is still open at the end does not pass",
+    arguments: [
+      (
+        "crashes: [{node: replicas, at: 1.9 s, restart: 3 s}]\nexpect: {outage: at most 1 s}",
+        "INCONCLUSIVE"
+      ),
+      ("costs: {verify.cmd: 70 ms}\nexpect: {w.censored: 0}", "FAILED"),
+      ("expect: {outage: at most 100 ms}", "PASSED"),
+    ])
+  func end(fields: String, word: String) throws {
+    let load = "clients: {groups: {w: {lanes: 99, load: {rate: 20/s}}}}\nduration: 2 s\n"
+    let answer = try words(Self.single + load + fields)
+    #expect(answer.hasPrefix(word), "\(answer)")
   }
 
   @Test("A comparison has a page with the plots of both results")
@@ -189,7 +213,7 @@ struct DeploymentTests {
     for text in [
       "It misses 1 of 2 bounds, in case cut", "7 replicas (a quorum is 5) and 6 clients",
       "us-east-1: 3 replicas, 2 clients", "meets ≤ 1 s", "MISSED, needs ≤ 1 s", "are no quorum",
-      "class='track'", "&lt;script&gt;",
+      "class='track outage'", "&lt;script&gt;",
     ] {
       #expect(first.contains(text), "\(text)")
     }

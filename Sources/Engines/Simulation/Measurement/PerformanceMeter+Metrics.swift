@@ -135,13 +135,14 @@ extension PerformanceMeter {
     }
   }
 
-  /// Writes the latency histograms of a finished run. An unfinished request is recorded with its
+  /// Writes the latencies and the outage of a finished run. An unfinished request counts with its
   /// age, even if it began during the warm-up.
   @inline(never)
   func writeLatencyHistograms(of measured: inout Measurements, for system: any System.Type) {
     measured.latencies = zip(stages, histograms).map(LatencyRecord.init)
     measured.phases = zip(system.phases, phaseTimes).map { NamedCount($0, $1) }
     writeRequestLatencies(of: &measured)
+    outages.write(to: &measured, waitingSince: wait.open > 0 ? Ticks(wait.since) : nil)
     for operation in operations {
       // A scenario cannot know a name that its system does not declare.
       let isTaken = parts.contains { $0.latency.stage == operation.key }
@@ -241,7 +242,7 @@ extension PerformanceMeter {
   ///   kind.
   private mutating func recordUnansweredClients() -> (time: UInt64, fault: String)? {
     let stall = longestOrdinaryWait
-    if wait.open > 0 { recordServiceGap(until: end, isOpen: true) }
+    if wait.open > 0 { recordServiceGap(until: end) }
     for node in nodes where node.wait.open > 0 {
       for index in recoveries.indices {
         recoveries[index].recordUnfinishedWait(node.wait, end: end, stall: stall)
@@ -275,6 +276,7 @@ extension PerformanceMeter {
   mutating func finishMeasurements(at now: UInt64, hosts: [String]) -> Measurements {
     var measured = Measurements()
     end = now
+    outages.end = Ticks(now)
     measured.decisions = decisions
     measured.load = load
     measured.load.unfinished = UInt64(wait.open)
@@ -298,8 +300,6 @@ extension PerformanceMeter {
     }
     measured.windows = recoveries.map(\.result)
     measured.ranges = figureRanges(counters: measured.counters)
-    measured.outage = outage
-    if let outage { measured.ranges.append(FigureRange(Outage.figure, outage.length.microseconds)) }
     if load.offered == 0 { parts = [] }
     let stopped = unfinishedClients
     for part in parts { part.write(to: &measured, end: end, stopped: stopped) }

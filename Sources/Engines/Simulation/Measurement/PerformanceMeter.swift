@@ -30,7 +30,7 @@ struct PerformanceMeter {
   var availability = AvailabilityTracker()
   /// The lengths of the intervals during faults in which requests waited and none was answered.
   var gaps = Histogram(digits: .two)
-  var outage: Outage?
+  var outages = OutageTracker()
   var recoveries: [RecoveryTracker] = []
   var parts: [PartMeter] = []
   var timeline = LatencyTimeline(name: "")
@@ -128,6 +128,7 @@ struct PerformanceMeter {
       load.rejected += 1
       if plan.windowContains(now) { inWindow.rejected += 1 }
       for index in parts.indices { parts[index].recordRefusal(of: start, at: now) }
+      outages.recordReply(waitedSince: Ticks(wait.since), at: Ticks(now), isRefusal: true)
       recordReply(start, at: now)
     }
   }
@@ -163,7 +164,9 @@ struct PerformanceMeter {
       }
       nodes[host].wait.open -= 1
       wait.open -= 1
-      if wait.open == 0 { recordServiceGap(until: now) }
+      guard wait.open == 0 else { continue }
+      outages.recordReply(waitedSince: Ticks(wait.since), at: Ticks(now), isRefusal: false)
+      recordServiceGap(until: now)
     }
   }
 
@@ -185,6 +188,7 @@ struct PerformanceMeter {
   private mutating func recordCompletion(_ request: Request, slot: UInt64, at now: UInt64) {
     load.completed += 1
     if plan.windowContains(now) { inWindow.completed += 1 }
+    outages.recordReply(waitedSince: Ticks(wait.since), at: Ticks(now), isRefusal: false)
     recordReply(request, at: now)
     availability.recordCompletion(at: Ticks(now), othersWait: wait.open > 0)
     series[at: now].latency.record(now - request.due)
@@ -215,11 +219,7 @@ struct PerformanceMeter {
     nodes[Int(request.host)].wait.recordReply(at: now)
   }
 
-  mutating func recordServiceGap(until now: UInt64, isOpen: Bool = false) {
-    if Ticks(now) > plan.from {
-      let gap = Outage(from: Ticks(wait.since), until: Ticks(now), isOpen: isOpen)
-      outage = max(outage ?? gap, gap)
-    }
+  mutating func recordServiceGap(until now: UInt64) {
     if recoveries.contains(where: { $0.overlapsFault(wait.since, now) }) {
       gaps.record(now - wait.since)
     }

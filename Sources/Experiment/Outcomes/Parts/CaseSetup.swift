@@ -28,27 +28,36 @@ package struct CaseSetup: Canonical {
     }
   }
 
-  /// A fault with fixed times, and what follows from it alone.
+  /// A fault with fixed times.
   @Canonical
   package struct PlannedFault: Canonical {
     /// It has no measurements.
     package var window: FaultWindow
     /// A clause such as `eu-west-1 was cut off from the others`.
     package var text: String
-    /// While it lasted, at times no more replicas than these reached each other; nil if not known.
-    package var connectedReplicas: Int?
-    /// Whether it is the only reason for that number, so that so many did reach each other.
-    package var isAlone = false
-    /// For how much of its time these were no quorum.
-    package var timeWithoutQuorum = Ticks.zero
-    /// Whether it stops or separates replicas.
-    package var hitsReplicas = false
-    /// The most clients that were down, or cut off from all replicas that had a quorum.
-    package var isolatedClients = 0
 
     package init(_ window: FaultWindow, text: String) {
       self.window = window
       self.text = text
+    }
+  }
+
+  /// A time in which no planned fault begins or ends, and who could reach whom in it.
+  @Canonical
+  package struct Stretch: Canonical {
+    package var from: Ticks
+    package var until: Ticks
+    /// No more replicas than these all reached each other. Other faults can make them fewer.
+    package var connectedReplicas = 0
+    /// The faults that stop or separate replicas.
+    package var faultsOfReplicas: [FaultWindow] = []
+    /// The clients on a side that has no quorum, and the partitions that have put them there.
+    package var isolatedClients = 0
+    package var faultsOfClients: [FaultWindow] = []
+
+    package init(from: Ticks, until: Ticks) {
+      self.from = from
+      self.until = until
     }
   }
 
@@ -85,6 +94,8 @@ package struct CaseSetup: Canonical {
   package var duration = Ticks.zero
   package var warmup = Ticks.zero
   package var faults: [PlannedFault] = []
+  /// Empty if only a run shows who is a member, or which faults happen.
+  package var stretches: [Stretch] = []
   /// The faults without fixed times, each as a noun phrase.
   package var otherFaults: [String] = []
   /// The fields that each seed draws. The other values here are those of the file.

@@ -1,6 +1,6 @@
 import NocturneDeterminism
 
-/// A time in which requests waited, and no client got an answer.
+/// A time in which requests waited, and none was served.
 @Canonical
 package struct Outage: Comparable, Canonical {
   /// The name of its length under `expect:`.

@@ -38,6 +38,8 @@ package struct RunPart: Canonical {
   /// The requests of the part's clients and kind that completed in that time.
   package var completed: UInt64 = 0
   package var rejected: UInt64 = 0
+  /// Its requests without an answer at the end of the duration. The latency may have waited longer.
+  package var unfinished: UInt64 = 0
   /// The time for which the part's backlog was at least half of its largest, summed over the runs.
   package var peak = Ticks.zero
   /// The same as ``Measurements/busy``, for that time.
@@ -54,7 +56,7 @@ package struct RunPart: Canonical {
   package var isTimed: Bool { from > .zero || until != .never }
 
   /// A request that is still open when the next fault begins belongs to that fault's part.
-  var canHaveUnfinished: Bool { until == .never || kind != .before && kind != .after }
+  package var canHaveUnfinished: Bool { until == .never || kind != .before && kind != .after }
 
   /// Completed requests per thousand seconds; nil if none of its time was measured.
   package var perSecondMilli: UInt64? {
@@ -76,6 +78,7 @@ package struct RunPart: Canonical {
       part.time = part.time + other.time
       part.completed &+= other.completed
       part.rejected &+= other.rejected
+      part.unfinished &+= other.unfinished
       part.peak = part.peak + other.peak
       part.busy += other.busy
     }

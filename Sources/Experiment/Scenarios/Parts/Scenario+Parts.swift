@@ -92,7 +92,7 @@ extension SystemSchema {
     }
   }
 
-  /// Finds the declared parts, and names such as `during-crash`, in the fields that name figures.
+  /// Finds the figures of the declared parts, and of those with names such as `during-crash`.
   func parts(boundedIn tree: YAMLNode, _ context: ParseContext) -> [Named<SourceRange>] {
     func keys(_ node: YAMLNode?, depth: Int) -> [YAMLEntry] {
       let entries = context.withoutReporting { node.flatMap(context.resolveReference) }?.entries
@@ -103,10 +103,9 @@ extension SystemSchema {
       let name = String(entry.key.prefix { $0 != "." })
       let isOfFault: Bool = RunPart.Kind.aroundFault.contains { name.hasPrefix($0.rawValue + "-") }
       let isPart: Bool = parts.contains(name) || isOfFault && !hasFigures(under: name)
-      guard isPart, !stages.contains(name), name != entry.key,
-        !found.contains(where: { $0.name == name })
-      else { continue }
-      found.append(Named(name, entry.location))
+      if isPart, !stages.contains(name), name != entry.key {
+        found.append(Named(entry.key, entry.location))
+      }
     }
     return found
   }
@@ -148,8 +147,17 @@ extension ScenarioValidator {
     // A hunt or a draw may remove a fault or a client, so only the file is held to this.
     guard context.warnsOfIdleFields, !context.hasErrors, !context.names.boundedParts.isEmpty
     else { return }
-    let known: [String] = scenario.parts(around: scenario.faultWindows).map(\.part.name)
-    for part in context.names.boundedParts where !known.contains(part.name) {
+    let parts: [RunPart] = scenario.parts(around: scenario.faultWindows).map(\.part)
+    let known: [String] = parts.map(\.name)
+    for figure in context.names.boundedParts {
+      let part = Named(String(figure.name.prefix { $0 != "." }), figure.value)
+      if let found = parts.first(where: { $0.name == part.name }) {
+        guard figure.name.hasSuffix(".censored"), !found.canHaveUnfinished else { continue }
+        context.report(
+          .noEffect, part.value, "'\(part.name)' has only requests that end before the next fault",
+          hint: "bound the unfinished requests during that fault, or those of the whole run")
+        continue
+      }
       let isOfFault: Bool = RunPart.Kind.aroundFault.contains { part.name.hasPrefix("\($0)-") }
       // A draw may add the clients or the kind that the file lacks.
       guard isOfFault || scenario.draw.isEmpty else { continue }

@@ -22,9 +22,7 @@ extension Scenario {
     setup.drawn = draw.map(\.name)
     let planned: [PlannedFault] = plannedFaults
     setup.faults = planned.map { CaseSetup.PlannedFault($0.window, text: describe($0)) }
-    for index in planned.indices where knowsWhoIsConnected {
-      addConnections(to: &setup.faults[index], of: index, among: planned)
-    }
+    if knowsWhoIsConnected { setup.stretches = stretches(of: planned) }
     setup.otherFaults = faults.compactMap(describeUnplanned).withoutDuplicates
     return setup
   }
@@ -132,7 +130,7 @@ extension Scenario {
     case .partition(let separation) where separation.shape == .oneWay:
       "no message passed from \(nodes) to \(others)"
     case .partition(let separation):
-      "\(subject) cut off from \(others)" + (separation.shape == .symmetric ? "" : ", off and on")
+      "\(subject) \(separation.shape == .symmetric ? "" : "repeatedly ")cut off from \(others)"
     case .byzantine(let behaviours):
       "\(subject) Byzantine"
         + (behaviours.isEmpty ? "" : " (\(behaviours.map(\.kind).joined(separator: ", ")))")
@@ -153,60 +151,4 @@ extension Scenario {
     }
   }
 
-  // MARK: Quorums
-
-  /// False if only a run shows who is a member, or which of the planned faults happen.
-  private var knowsWhoIsConnected: Bool {
-    cluster.replicas > 0 && draw.isEmpty && schedule == nil && spares.isEmpty && names.twins.isEmpty
-      && operatorRules.isEmpty && allowances.allSatisfy { $0.down == nil }
-  }
-
-  /// Counts the replicas that reach each other, with all planned faults that overlap this one.
-  private func addConnections(
-    to fault: inout CaseSetup.PlannedFault, of index: Int, among all: [PlannedFault]
-  ) {
-    let from: Ticks = fault.window.from
-    let until: Ticks = min(fault.window.until, duration)
-    let own: [Fault] = [all[index].fault].compactMap(\.self)
-    fault.hitsReplicas = connections(despite: own).replicas < cluster.replicas
-    fault.isAlone =
-      all.count < FaultWindow.maxPerRun && faults.allSatisfy { describeUnplanned($0) == nil }
-      && all.count { $0.window.from < until && from < $0.window.until } == 1
-    let changes: [Ticks] = all.flatMap { [$0.window.from, $0.window.until] }
-    let times: [Ticks] = ([from, until] + changes.filter { from < $0 && $0 < until })
-      .withoutDuplicates.sorted()
-    for (start, end) in zip(times, times.dropFirst()) {
-      let active: [Fault] = all.filter { $0.window.from <= start && start < $0.window.until }
-        .compactMap(\.fault)
-      let (replicas, isolated) = connections(despite: active)
-      fault.connectedReplicas = min(fault.connectedReplicas ?? replicas, replicas)
-      fault.isolatedClients = max(fault.isolatedClients, isolated)
-      if replicas < cluster.quorum {
-        fault.timeWithoutQuorum = fault.timeWithoutQuorum + (end - start)
-      }
-    }
-  }
-
-  /// An upper bound on the replicas that all reach each other, and the clients without a quorum.
-  private func connections(despite active: [Fault]) -> (replicas: Int, isolatedClients: Int) {
-    let stopped = active.filter { $0.effect == .crash || $0.effect == .pause() }
-    let down: NodeSet = stopped.reduce([]) { $0.union($1.nodes) }
-    let running: NodeSet = serverNodes.subtracting(down)
-    // The sets of replicas that no partition divides.
-    var cliques: [NodeSet] = [running]
-    var isolated: NodeSet = down
-    for partition in active where [.symmetric, .oneWay].contains(partition.separation?.shape) {
-      // A replica on no side reaches every side.
-      let listed: NodeSet = partition.sides.reduce([]) { $0.union($1) }
-      let hidden: [NodeSet] = partition.sides.map(listed.subtracting)
-      for (side, others) in zip(partition.sides, hidden)
-      where running.subtracting(others).count < cluster.quorum {
-        isolated = isolated.union(side)
-      }
-      // Past this number, ignoring a partition keeps the bound.
-      guard cliques.count * hidden.count <= 4_096 else { continue }
-      cliques = cliques.flatMap { hidden.map($0.subtracting) }
-    }
-    return (cliques.map(\.count).max() ?? 0, isolated.intersection(clientNodes).count)
-  }
 }

@@ -22,7 +22,7 @@ struct ScenarioNames: Equatable, Sendable {
   var regions: [Named<NodeSet>] = []
   /// The name of the part of each kind of request; empty if the system has only one kind.
   private(set) var requestParts: [String] = []
-  /// The parts that have a bound. Only validation knows whether the runs have them.
+  /// The figures of parts that the file names. Only validation knows whether the parts exist.
   private(set) var boundedParts: [Named<SourceRange>] = []
   /// The nodes that run as two copies.
   var twins: [NodeID] = []
@@ -73,7 +73,8 @@ struct ScenarioNames: Equatable, Sendable {
     context.names.requestParts = system.namesOfRequestParts
     system.parts += context.names.requestParts
     context.names.boundedParts = system.parts(boundedIn: tree, context)
-    system.parts += context.names.boundedParts.map(\.name).filter { !system.parts.contains($0) }
+    let bounded = context.names.boundedParts.map { String($0.name.prefix { $0 != "." }) }
+    system.parts += bounded.withoutDuplicates.filter { !system.parts.contains($0) }
     system.stages += system.parts
     // A formula has its name even if it is invalid, to avoid follow-up errors.
     let formulas = context.withoutReporting { tree["formulas"].flatMap(context.resolveReference) }

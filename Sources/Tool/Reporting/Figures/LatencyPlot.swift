@@ -32,7 +32,9 @@ extension [CaseReport] {
   var plottedLatencies: [String] {
     let bounded = flatMap { item in item.latencyBounds.map { item.shortName(of: $0.name) } }
     let own = flatMap(\.furtherLatencies).flatMap { [$0.stage + ".p50", $0.stage + ".p99"] }
-    let usual = LatencyRecord.statistics.filter((["p50", "p99"] + bounded).contains)
+    // A percentile with too few samples lies between these two.
+    let around = flatMap(\.latencyBounds).contains(where: \.hasFewSamples) ? ["p90", "max"] : []
+    let usual = LatencyRecord.statistics.filter((["p50", "p99"] + bounded + around).contains)
     return (usual + bounded + own).withoutDuplicates.filter { figure in
       contains { $0.milliseconds(of: figure) != nil }
     }

@@ -154,7 +154,10 @@ struct Axis {
     var marks: [Double]
     if allowsLogScale, minimum >= 0.001, maximum > 20 * minimum {
       isLogarithmic = true
-      marks = powers.filter { $0 * 10 > minimum && $0 < maximum }
+      let steps: [Double] = maximum > 1_000 * minimum ? [1] : [1, 3]
+      let round = powers.flatMap { power in steps.map { $0 * power } }
+      let first = round.last { $0 <= minimum } ?? minimum
+      marks = round.filter { $0 >= first && $0 < maximum * 1.2 }
       low = marks[0]
       high = maximum * 1.2
     } else {

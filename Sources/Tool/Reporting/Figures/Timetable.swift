@@ -1,11 +1,13 @@
 import NocturneDeterminism
 import NocturneOutcomes
 
-/// The planned faults and the stages of the load on one time axis, each with its words.
+/// The planned faults, the stages of the load and the longest outage, on one time axis.
 struct Timetable: Figure {
   private struct Lane {
     let text: String
-    var faults: [FaultWindow] = []
+    /// The class of its track.
+    var style = "fault"
+    var times: [ClosedRange<Ticks>] = []
     var stages: [CaseSetup.Stage] = []
     var cases: [String] = []
   }
@@ -22,12 +24,21 @@ struct Timetable: Figure {
     end = cases.map { $0.setup?.duration ?? $0.idleFrom }.max() ?? .zero
     for item in cases {
       for lane in Self.lanes(of: item) {
-        let index: Int = lanes.firstIndex { $0.text == lane.text } ?? lanes.count
+        let index: Int =
+          lanes.firstIndex {
+            ($0.text, $0.times, $0.stages) == (lane.text, lane.times, lane.stages)
+          } ?? lanes.count
         if index == lanes.count { lanes.append(lane) }
         lanes[index].cases.append(item.name)
       }
     }
     if lanes.isEmpty || end == .zero { return nil }
+    let outages = cases.compactMap { item in item.notableOutage.map { (item.name, $0) } }
+    guard let (name, longest) = outages.max(by: { $0.1 < $1.1 }) else { return }
+    let lane = Lane(
+      text: "the longest outage, \(NumberFormat.readable(longest.length))", style: "outage",
+      times: [longest.from...max(longest.from, longest.until)], cases: [name])
+    lanes.insert(lane, at: min(lanes.count, Self.maxLanes - 1))
   }
 
   /// The repetitions of a fault share a lane.
@@ -36,11 +47,19 @@ struct Timetable: Figure {
     let faults: [Lane] = windows.map(item.describe(fault:)).withoutDuplicates.map { text in
       let own: [FaultWindow] = windows.filter { item.describe(fault: $0) == text }
       let more: String = own.count > 2 ? ", and repeatedly" : own.count > 1 ? ", and once more" : ""
-      return Lane(text: "\(text) \(own[0].periodText)\(more)", faults: own)
+      return Lane(
+        text: "\(text) \(own[0].periodText)\(more)",
+        times: own.map { $0.from...max($0.from, $0.until) })
     }
     guard let stages = item.setup?.stages, !stages.isEmpty else { return faults }
-    let text: String = "the load: " + stages.map(\.name).joined(separator: ", ")
-    return faults + [Lane(text: text, stages: stages)]
+    let peak: Double = peak(of: stages) / LoadCurve.period.inSeconds
+    let names: String = stages.map(\.name).joined(separator: ", ")
+    let text = "the load: \(names); up to \(Axis.format(peak))/s"
+    return faults + [Lane(text: text, style: "load", stages: stages)]
+  }
+
+  private static func peak(of stages: [CaseSetup.Stage]) -> Double {
+    Double(max(stages.flatMap { [$0.first, $0.last] }.max() ?? 1, 1))
   }
 
   /// A bar for each fault, and a shape for each stage. Its height is the rate.
@@ -50,8 +69,8 @@ struct Timetable: Figure {
       let width: Double = max(axis.relativePosition(until.inSeconds) - left, 0.004)
       return "left:\(Axis.percentage(left))%;width:\(Axis.percentage(width))%"
     }
-    let peak = Double(max(lane.stages.flatMap { [$0.first, $0.last] }.max() ?? 1, 1))
-    return lane.faults.map { "<i style='\(place($0.from, $0.until))'></i>" }
+    let peak: Double = Self.peak(of: lane.stages)
+    return lane.times.map { "<i style='\(place($0.lowerBound, $0.upperBound))'></i>" }
       + lane.stages.map { stage in
         let tops: [String] = [stage.first, stage.last].map {
           Axis.percentage(1 - Double($0) / peak)
@@ -72,7 +91,7 @@ struct Timetable: Figure {
       let owner: Markup = lane.cases.count == caseCount ? "" : "<b>\(cases):</b> "
       html += "<div class='lane'>\(owner)\(lane.text)</div>"
       html +=
-        "<div class='track\(lane.stages.isEmpty ? "" : " load")'>\(bars(of: lane, axis))</div>"
+        "<div class='track \(lane.style)'>\(bars(of: lane, axis))</div>"
     }
     let ticks: [Markup] = axis.ticks.map {
       "<i style='left:\(Axis.percentage(axis.relativePosition($0.value)))%'>\($0.text) s</i>"

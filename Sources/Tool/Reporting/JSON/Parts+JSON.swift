@@ -9,7 +9,7 @@ extension CaseReport {
       "name": part.name, "kind": part.kind.rawValue, "fromUs": part.from.microseconds,
       "untilUs": until, "totalUs": part.time.microseconds, "runs": part.runs,
       "completedInItsTime": part.completed,
-      "perSecondMilli": part.perSecondMilli, "rejected": part.rejected,
+      "perSecondMilli": part.perSecondMilli, "rejected": part.rejected, "censored": part.unfinished,
       "availability": rangeOverSeeds(part.name + ".availability")?.values.lowerBound,
       "limitedBy": bottleneck(in: part)?.resource,
     ]

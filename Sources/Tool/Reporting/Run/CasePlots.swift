@@ -65,7 +65,7 @@ extension CaseReport {
         Int(clamping: measured.idleFrom.microseconds / max(series.widthUs, 1)), series.windows.count
       )
     }
-    while whole > 12, measured.load.offered / max(runs, 1) < 2 * whole {
+    while whole > 64 || whole > 12 && measured.load.offered / max(runs, 1) < 2 * whole {
       series.doubleWindowWidth()
     }
     // Merge an incomplete last time window into the previous one: it is too short for a rate.

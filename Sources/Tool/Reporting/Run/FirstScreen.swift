@@ -82,7 +82,10 @@ struct FirstScreen {
         ? ""
         : bounds.count == 1 ? " The bound is met." : " All \(commas: bounds.count) bounds are met."
       let properties: String = hasFailure ? "Each verdict is as expected." : report.noViolationText
-      return "\(report.word).\(met) \(properties)"
+      let varies: Bool = bounds.contains { one in
+        bounds.contains { $0.name == one.name && $0.limit != one.limit }
+      }
+      return "\(report.word).\(met)\(varies ? " They differ by case." : "") \(properties)"
     }
     let missed: [(item: CaseReport, name: String)] = report.cases.flatMap { item in
       item.figures.filter { !$0.isMet && !$0.isUndecided }.map {
@@ -102,9 +105,13 @@ struct FirstScreen {
     let place: String =
       report.cases.count == 1
       ? "" : ", in \(Text.cases(names, within: 50))"
+    let undecided: Int = bounds.count(where: \.isUndecided)
+    let open: String =
+      undecided == 0
+      ? "" : " \(NumberFormat.pluralised(undecided, "more is", "more are")) undecided."
     let isSafe: Bool = report.cases.allSatisfy { $0.notable.isEmpty && $0.traps.isEmpty }
     return
       "\(start) It misses \(missed.count) of \(bounds.count, of: "bound")\(place): "
-      + "\(Text.list(titles, within: 90)).\(isSafe ? " " + report.noViolationText : "")"
+      + "\(Text.list(titles, within: 90)).\(open)\(isSafe ? " " + report.noViolationText : "")"
   }
 }

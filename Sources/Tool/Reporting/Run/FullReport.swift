@@ -120,12 +120,13 @@ package struct FullReport {
     }
   }
 
-  /// One section for each case, failed cases first. More than four cases start folded.
+  /// One section for each case, failed cases first. Of over four, all but one start folded.
   private func eachCase(_ topic: (CaseTopics) -> [Block]) -> [Block] {
     if cases.count == 1 { return topic(cases[0]) }
     let shown = cases.failedFirst(isMet: \.item.isMet).prefix(Self.maxCases).map { topics in
       let title = topics.item.name + (topics.item.isMet ? "" : ": not as expected")
-      return Block.section(title, isOpen: cases.count <= 4) { topic(topics) }
+      let isFirstFailure = topics.index == cases.firstIndex { !$0.item.isMet }
+      return Block.section(title, isOpen: cases.count <= 4 || isFirstFailure) { topic(topics) }
     }
     if cases.count <= 4 { return shown }
     let share = shown.count == cases.count ? "Each" : "\(shown.count)"

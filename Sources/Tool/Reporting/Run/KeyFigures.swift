@@ -6,7 +6,7 @@ struct KeyFigures {
   private typealias Row = (title: String, cell: (CaseReport) -> Table.Cell?)
 
   /// With more cases, each has a row and no longer a column.
-  static let maxCaseColumns = 5
+  static let maxCaseColumns = 4
 
   private let cases: [CaseReport]
   /// The figures that are always shown, and those that have a bound, by their short names.
@@ -76,7 +76,7 @@ struct KeyFigures {
 extension CaseReport {
   var resultWord: String { isMet ? "passed" : outcome.word }
 
-  fileprivate func check(of figure: String) -> MetricCheckResult? {
+  func check(of figure: String) -> MetricCheckResult? {
     figures.first { $0.name == figure }
   }
 
@@ -85,7 +85,9 @@ extension CaseReport {
     guard let outage = check(of: Outage.figure) == nil ? notableOutage : measured.outage else {
       return check(of: Outage.figure).map { bounded(Table.Cell(text: "none"), $0.name) }
     }
-    let text: String = (outage.isOpen ? "≥ " : "") + NumberFormat.readable(outage.length)
+    let text: String =
+      (outage.isOpen || check(of: Outage.figure)?.isLowerBound == true ? "≥ " : "")
+      + NumberFormat.readable(outage.length)
     return bounded(Table.Cell(text: text), Outage.figure)
   }
 
@@ -98,12 +100,12 @@ extension CaseReport {
   }
 
   /// What is known of a percentile with too few samples: the side that decides its bound.
-  private func rangeText(of check: MetricCheckResult) -> String {
+  func rangeText(of check: MetricCheckResult) -> String {
     let stage = String(check.name.prefix { $0 != "." })
     guard check.hasFewSamples, let low = highestKnownPercentile(of: stage)?.value,
       let high = metricValue(stage + ".max")?.value
     else { return "none" }
-    if check.isUndecided { return "too few samples" }
+    if check.isUndecided { return "≥ " + NumberFormat.readable(Ticks(low)) }
     return check.isMet == check.limit.isUpper
       ? "≤ " + NumberFormat.readable(Ticks(high)) : "≥ " + NumberFormat.readable(Ticks(low))
   }

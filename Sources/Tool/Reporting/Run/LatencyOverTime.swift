@@ -26,7 +26,7 @@ struct LatencyOverTime {
       item.load.offered > 0 ? item.idleFrom : Ticks(item.virtualUs / max(item.runs, 1)), last)
     let samples: UInt64 = latency.all.count / max(item.runs, 1)
     while series.widthUs < width || series.windows.count > Self.maxWindows
-      || series.windows.count > 12 && samples < 2 * series.windows.count
+      || series.windows.count > 12 && (samples < 2 * series.windows.count || series.gapCount > 4)
     {
       series.doubleWindowWidth()
     }
@@ -70,6 +70,13 @@ struct LatencyOverTime {
     ).withBounds(on: figures, of: [item])
     if isMain { plot.lines += item.boundsOfTimedParts }
     return plot
+  }
+}
+
+extension TimeSeries {
+  /// How often a line through the latencies would break.
+  fileprivate var gapCount: Int {
+    zip(windows, windows.dropFirst()).count { !$0.latency.isEmpty && $1.latency.isEmpty }
   }
 }
 

@@ -71,8 +71,9 @@ extension CaseReport {
     {
       .init(title: title) { each in
         let name = "\(each.part.name).\(figure)"
-        let isBounded: Bool = figures.contains { $0.name == name }
-        return (cell(each) ?? (isBounded ? .init(text: "-") : nil)).map { bounded($0, name) }
+        let known: Table.Cell? =
+          cell(each) ?? check(of: name).map { .init(text: rangeText(of: $0)) }
+        return known.map { bounded($0, name) }
       }
     }
     func time(_ key: String, _ value: @escaping (LatencyRecord) -> UInt64?) -> Table.Column<Part> {
@@ -97,7 +98,8 @@ extension CaseReport {
       time("p99") { $0.percentileIfEnoughSamples(.p99) }, time("max", \.all.max),
       .left("limited by") { bottleneck(in: $0.part)?.resource },
       column("unfinished", "censored") {
-        $0.latency.unfinished.isEmpty ? nil : .init(text: "\(commas: $0.latency.unfinished.count)")
+        $0.part.unfinished == 0 && check(of: $0.part.name + ".censored") == nil
+          ? nil : .init(text: "\(commas: $0.part.unfinished)")
       },
       column("available", "availability") { each in
         rangeOverSeeds(each.part.name + ".availability").map {
@@ -105,7 +107,8 @@ extension CaseReport {
         }
       },
       column("refused", "rejected") {
-        $0.part.rejected == 0 ? nil : .init(text: "\(commas: $0.part.rejected)")
+        $0.part.rejected == 0 && check(of: $0.part.name + ".rejected") == nil
+          ? nil : .init(text: "\(commas: $0.part.rejected)")
       },
     ]
     let rows: [Part] = partsWithLatency

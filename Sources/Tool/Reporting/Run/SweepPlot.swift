@@ -108,19 +108,22 @@ struct SweepPlot {
 
   private var shown: ArraySlice<(name: String, cases: [CaseReport])> { groups.prefix(7) }
 
-  private var plots: [Block] {
+  private var plots: [Plot] {
     let figures = shown.flatMap(\.cases).plottedLatencies.filter { $0 != "mean" }
     let plots =
       groups.count == 1
       ? [plot("Percentiles of latency in ms", figures)]
       : figures.map { plot("\($0) latency in ms", [$0]) }
-    return (plots + [plot("Mean latency in ms", ["mean"])]).compactMap { $0.map(Block.figure) }
+    return (plots + [plot("Mean latency in ms", ["mean"])]).compactMap(\.self)
   }
 
-  var firstPlot: [Block] { Array(plots.prefix(1)) }
+  /// The first plot that has a bound, or else the first.
+  var firstPlot: [Block] {
+    plots.failedFirst { !$0.lines.contains(where: \.isBound) }.prefix(1).map(Block.figure)
+  }
 
   @Blocks var blocks: [Block] {
-    Block.columns { plots }
+    Block.columns { plots.map(Block.figure) }
     if shown.flatMap(\.cases).contains(where: { $0.milliseconds(of: "p99") == nil }) {
       Block.note("A percentile is left out where fewer than ten samples are above it.")
     }

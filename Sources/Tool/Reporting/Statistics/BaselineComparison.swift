@@ -130,25 +130,40 @@ package struct BaselineComparison: Sendable {
     -> String
   {
     let (title, reason, table) = parts(of: subject.0, against: baseline.0)
-    let sides = [("baseline", baseline.1), ("new", subject.1)].map { name, run in
-      (run?.cases ?? []).map { item in
-        var item = item
-        item.name = run?.cases.count == 1 ? name : "\(name): \(item.name)"
-        return item
+    let olds = baseline.1?.cases ?? []
+    let news = subject.1?.cases ?? []
+    let isSingle = olds.count == 1 && news.count == 1
+    let pairs: [[CaseReport]] = news.compactMap { new in
+      olds.first { isSingle || $0.name == new.name }.map { old in
+        [("baseline", old), ("new", new)].map { side, item in
+          var item = item
+          item.name = isSingle ? side : "\(side): \(item.name)"
+          return item
+        }
       }
+    }
+    let changes = rows.filter { [.slower, .faster].contains($0.answer) }.prefix(3).map {
+      "\($0.figure) is \(Axis.format($0.ratio, decimals: 2)) times that of the baseline"
+        + (isSingle ? "" : " in case \($0.name)")
     }
     let isGood = overridingAnswer == nil && [.faster, .noDifference].contains(answer)
     let first = Block.chapter("answer", "") {
       Block.title(subject.1?.subject ?? subject.0)
       Block.paragraph(title + ".", isGood ? .met : .unmet)
+      Block.paragraph(
+        changes.isEmpty ? "" : "Now " + changes.joined(separator: "; ") + ".", .strong)
       reason.map { Block.paragraph($0) }
+      Block.columns {
+        Block.stack { Array(pairs.joined()).setupBlocks() }
+        Block.stack { KeyFigures(Array(pairs.joined())).blocks }
+      }
       table
       Block.note(
-        "A ratio is the new figure divided by the baseline's. Runs with one seed are paired.")
-      (sides[0] + sides[1]).setupBlocks()
+        "A ratio is the new figure over the baseline's. Runs with the same seed are paired.")
     }
     let plots = Block.chapter("time", "Both results together") {
-      for (old, new) in zip(sides[0], sides[1]).prefix(8) { CaseOverlay([old, new])?.blocks ?? [] }
+      for pair in pairs.prefix(8) { CaseOverlay(pair)?.blocks ?? [] }
+      Block.more(pairs.count - 8, " cases")
     }
     return [first, plots].html(title: title)
   }

@@ -25,79 +25,90 @@ extension CaseReport {
   var stallSentence: String? {
     let isolation: (gap: Ticks, sentence: String)? = isolation
     guard let outage = notableOutage else { return isolation?.sentence }
+    let subject = measured.load.rejected > 0 ? "No request was served" : "No client got an answer"
     let seed: String = runs > 1 ? " in the worst seed" : ""
     let end: String = outage.isOpen ? ", until the end of the run" : ""
-    let start = "No client got an answer for \(NumberFormat.readable(outage.length))\(seed)\(end)"
+    let start = "\(subject) for \(NumberFormat.readable(outage.length))\(seed)\(end)"
     if let reason = reason(for: outage) {
-      return "\(start): \(reason)." + (isolation.map { " " + $0.sentence } ?? "")
+      return "\(start): \(reason)" + (isolation.map { " " + $0.sentence } ?? "")
     }
     // While some clients are cut off, a pause between the others' requests looks like an outage.
     if let isolation, isolation.gap > outage.length { return isolation.sentence }
     return start + circumstances(of: outage) + "."
   }
 
-  /// The longest wait during a fault that has cut some clients off from a quorum that existed.
+  /// The longest wait during a partition that has cut some clients off from a quorum that existed.
   private var isolation: (gap: Ticks, sentence: String)? {
     guard let setup else { return nil }
     for window in windowsByGap {
-      guard let gap = window.longestGap, gap > measured.ordinaryWait,
-        let fault = setup.fault(in: window), fault.timeWithoutQuorum == .zero,
-        (1..<max(setup.clients, 1)).contains(fault.isolatedClients)
+      let own: [CaseSetup.Stretch] = setup.stretches.filter {
+        $0.faultsOfClients.contains(where: window.isSameFault)
+          && $0.connectedReplicas >= setup.quorum && $0.isolatedClients < setup.clients
+      }
+      guard let gap = window.longestGap, gap > measured.ordinaryWait, gap * 2 >= own.length,
+        let count = own.map(\.isolatedClients).min()
       else { continue }
       let time: String = NumberFormat.readable(gap) + (window.isGapOpen ? " or more" : "")
-      return (
-        gap,
-        "Some clients got no answer for \(time): \(list([window])), so "
-          + "\(commas: fault.isolatedClients) of \(setup.clients, of: "client") could not reach a quorum."
-      )
+      let share = "\(commas: count) of \(setup.clients, of: "client")"
+      let cause = "\(list(own.flatMap(\.faultsOfClients))), so \(share) could not reach a quorum"
+      return (gap, "Some clients got no answer for \(time): \(cause).")
     }
     return nil
   }
 
-  /// Nil unless the planned faults rule out any answer, and the outage lasts half that time.
+  /// Nil unless the planned faults have left the clients without a quorum for much of the outage.
   private func reason(for outage: Outage) -> String? {
     guard let setup else { return nil }
-    let planned: [CaseSetup.PlannedFault] = faults(during: outage).compactMap(setup.fault(in:))
-    let fatal: [CaseSetup.PlannedFault] = planned.filter {
-      $0.hitsReplicas && $0.timeWithoutQuorum > .zero
-        && (outage.isOpen || outage.length * 2 >= $0.timeWithoutQuorum)
+    // Retries can make an outage several times as long as its cause. But a system that has served
+    // for most of that time did not depend on it.
+    func explaining(_ isFatal: (CaseSetup.Stretch) -> Bool) -> [CaseSetup.Stretch] {
+      let own: [CaseSetup.Stretch] = setup.stretches(during: outage).filter(isFatal)
+      let overlap: Ticks = own.reduce(.zero) {
+        $0 + (min($1.until, outage.until) - max($1.from, outage.from))
+      }
+      return overlap * 3 >= outage.length && overlap * 2 >= own.length ? own : []
     }
-    if let connected = fatal.compactMap(\.connectedReplicas).min() {
-      return "\(list(fatal.map(\.window))), and \(setup.share(connected)) no quorum "
-        + "(it takes \(setup.quorum))"
+    func ending(after stretches: [CaseSetup.Stretch]) -> String {
+      let delay: Ticks = outage.until - (stretches.last?.until ?? .never)
+      return outage.isOpen || delay * 10 < outage.length
+        ? "." : ". Answers came back \(NumberFormat.readable(delay)) later."
     }
-    guard setup.clients > 0,
-      let cut = planned.first(where: {
-        $0.isolatedClients == setup.clients && $0.timeWithoutQuorum == .zero
-      })
-    else { return nil }
-    return "\(list([cut.window])), so no client could reach a quorum"
+    let lacking: [CaseSetup.Stretch] = explaining { $0.connectedReplicas < setup.quorum }
+    if let connected = lacking.map(\.connectedReplicas).max() {
+      return "\(list(lacking.flatMap(\.faultsOfReplicas))), and the remaining "
+        + "\(setup.share(connected)) no quorum (it takes \(setup.quorum))\(ending(after: lacking))"
+    }
+    let cut: [CaseSetup.Stretch] = explaining { $0.isolatedClients == max(setup.clients, 1) }
+    if cut.isEmpty { return nil }
+    return "\(list(cut.flatMap(\.faultsOfClients))), so no client could reach a quorum"
+      + ending(after: cut)
   }
 
   /// The time of an outage and the faults at that time. It blames none of them.
   private func circumstances(of outage: Outage) -> String {
     let planned: [FaultWindow] = faults(during: outage)
-    let others: [String] =
-      (setup?.otherFaults ?? []) + (setup?.drawn.isEmpty == false ? ["what the seed drew"] : [])
+    let drawn: [String] = setup?.drawn.isEmpty == false ? ["values that its seed drew"] : []
+    let others: [String] = (setup?.otherFaults ?? []) + drawn
     let also: String =
       others.isEmpty ? "" : "; the run also had " + others.prefix(2).joined(separator: " and ")
-    if planned.isEmpty {
-      return ", from \(NumberFormat.readable(outage.from)) on" + also
-    }
-    guard let setup, let fault = setup.fault(in: planned[0]), fault.isAlone, fault.hitsReplicas,
-      fault.timeWithoutQuorum == .zero, let connected = fault.connectedReplicas
+    if planned.isEmpty { return ", from \(NumberFormat.readable(outage.from)) on" + also }
+    // Only with a single fault is the number of connected replicas exact.
+    guard let setup, planned.count == 1, others.isEmpty,
+      setup.faults.count < FaultWindow.maxPerRun,
+      let connected = setup.stretches(during: outage).map(\.connectedReplicas).min(),
+      setup.quorum <= connected, connected < setup.replicas
     else { return " while \(list(planned))\(also)" }
     return " while \(list(planned)), although \(setup.share(connected)) still a quorum"
   }
 
   /// The first two faults with their times, and the number of the others.
   private func list(_ windows: [FaultWindow]) -> String {
-    func isMild(_ window: FaultWindow) -> Bool { setup?.fault(in: window)?.hitsReplicas != true }
-    let texts: [String] = windows.failedFirst(isMet: isMild).map {
+    let severe: [FaultWindow] = setup?.stretches.flatMap(\.faultsOfReplicas) ?? []
+    let texts: [String] = windows.failedFirst { !severe.contains(where: $0.isSameFault) }.map {
       "\(describe(fault: $0)) \($0.periodText)"
-    }
+    }.withoutDuplicates
     let more: String = texts.count > 2 ? ", with \(texts.count - 2, of: "further fault")" : ""
-    return texts.prefix(2).joined(separator: ", and ") + more
+    return texts.prefix(2).joined(separator: " and ") + more
   }
 
   /// What stopped or limited the system. With `isAlways`, also says if it kept up.
@@ -112,7 +123,15 @@ extension CaseReport {
   }
 }
 
+extension [CaseSetup.Stretch] {
+  fileprivate var length: Ticks { reduce(.zero) { $0 + ($1.until - $1.from) } }
+}
+
 extension CaseSetup {
+  fileprivate func stretches(during outage: Outage) -> [Stretch] {
+    stretches.filter { $0.from < outage.until && outage.from < $0.until }
+  }
+
   /// Such as `4 of 7 replicas are`.
   fileprivate func share(_ count: Int) -> String {
     "\(count) of \(replicas, of: "replica") \(count == 1 ? "is" : "are")"

@@ -60,6 +60,8 @@ extension MetricCheckResult {
         limit.isUpper ? " Even a lower percentile misses that." : " No sample meets that."
       case (false, true):
         " Unfinished requests leave that inconclusive: let the run last longer than the load."
+      case (false, false) where value == nil && name.hasSuffix("availability"):
+        " It counts seconds, and there were requests for less than one."
       case (false, false) where limit == .equal(limit.expected, tolerance: 0) && unit == "us":
         value ?? .max < limit.expected ? " For an upper bound, write 'at most'." : ""
       case (false, false): ""

@@ -132,9 +132,9 @@ private enum HTMLRenderer {
     .plot{position:relative}.tips{position:absolute;inset:24px 22px 46px 52px}#modes .tips{left:76px}.tips i{position:absolute;height:100%}
     .tips i:hover{background:#8883}.tips span{display:none;position:absolute;z-index:1;top:0;left:100%;padding:4px 8px;font:12px/1.4 system-ui,sans-serif;white-space:nowrap;background:var(--paper);border:1px solid var(--dim);pointer-events:none}
     .tips i:hover span{display:block}.tips .late span{left:auto;right:100%}
-    small{font-size:12px;color:var(--dim)}.bad small{color:inherit;font-weight:600}.right small{display:block}
+    small{font-size:12px;color:var(--dim)}.bad small{color:inherit;font-weight:600;display:block}.right small{display:block}
     .lane{font-size:13px;margin-top:4px}.track{position:relative;height:9px;background:var(--tint);print-color-adjust:exact}
-    .track i{position:absolute;height:100%;background:#e69f00;box-sizing:border-box}.track.load{height:30px}.track.load i{background:var(--blue);border-right:1px solid var(--paper)}
+    .track i{position:absolute;height:100%;background:#e69f00;box-sizing:border-box}.track.outage i{background:var(--bad)}.track.load{height:30px}.track.load i{background:var(--blue);border-right:1px solid var(--paper)}
     .ticks{position:relative;height:20px;font-size:12px;color:var(--dim)}.ticks i{position:absolute;font-style:normal;transform:translateX(-50%);white-space:nowrap}.lanes{padding:0 14px 0 8px}
     #answer h1{margin:0 0 8px}#answer p{margin:6px 0}#answer .rows td{padding-block:2px}.rows td:first-child{vertical-align:top;color:var(--dim)}
     @media (max-width:900px){.clip{display:none}}

@@ -12,17 +12,19 @@ extension RecordFormat {
       setup:CaseSetup? measured:Measurements drawn:[ScenarioFieldValue]
       computed:[ScenarioFieldValue] defaults:[ScenarioFieldValue] listedSeeds:[SeedSummary]
       distinctDigests:UInt64 digest:String replay:String traps:[RuntimeFailure]
-      agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool isUnconfirmed:Bool
+      agreesWithRealSignatures:Bool? gaps:[Requirement] checksOnlySafety:Bool leadsWithMismatch:Bool
+      isUnconfirmed:Bool
     struct CaseReport.EndReasonCount ending:RunRecord.EndReason runs:UInt64
     struct CaseSetup system:String nodes:[CaseSetup.Nodes] regions:[CaseSetup.Region] replicas:Int
       quorum:Int clients:Int loads:[String] stages:[CaseSetup.Stage] hardware:String network:String
-      duration:Ticks warmup:Ticks faults:[CaseSetup.PlannedFault] otherFaults:[String]
-      drawn:[String]
+      duration:Ticks warmup:Ticks faults:[CaseSetup.PlannedFault] stretches:[CaseSetup.Stretch]
+      otherFaults:[String] drawn:[String]
     struct CaseSetup.Nodes singular:String plural:String count:Int
-    struct CaseSetup.PlannedFault window:FaultWindow text:String connectedReplicas:Int? isAlone:Bool
-      timeWithoutQuorum:Ticks hitsReplicas:Bool isolatedClients:Int
+    struct CaseSetup.PlannedFault window:FaultWindow text:String
     struct CaseSetup.Region name:String nodes:[CaseSetup.Nodes]
     struct CaseSetup.Stage name:String from:Ticks until:Ticks first:UInt64 last:UInt64
+    struct CaseSetup.Stretch from:Ticks until:Ticks connectedReplicas:Int
+      faultsOfReplicas:[FaultWindow] isolatedClients:Int faultsOfClients:[FaultWindow]
     struct CaseTotals traps:[RuntimeFailure] agreesWithRealSignatures:Bool? measured:Measurements
       account:CaseAccount tallies:[VerdictAccumulator] specs:[SpecResult] seeds:[SeedSummary]
       excusedSeeds:[UInt64] missedCounts:[MissedCount] seedGroupLatencies:[Histogram]
@@ -73,7 +75,7 @@ extension RecordFormat {
       details:[LatencyRecord] decisionStage:String? phases:[NamedCount] decisions:UInt64
       refusals:[NamedCount] counters:[NamedCount] busy:[NamedCount] clientResources:[String]
       windows:[FaultWindow]? ranges:[FigureRange] modes:ModeHistory? history:MetricHistory?
-      outage:Outage? parts:[RunPart] timelines:[LatencyTimeline]
+      outage:Outage? endsInOutage:Bool parts:[RunPart] timelines:[LatencyTimeline]
     struct MemoryUsage peak:UInt64 quarters:[UInt64] history:UInt64 stores:OrderedMap<String+UInt64>
     struct MessageStatistics sent:UInt64 delivered:UInt64 drops:[UInt64] duplicated:UInt64
       bytes:UInt64 byType:[MessageStatistics.MessageTypeCounts]
@@ -118,7 +120,7 @@ extension RecordFormat {
     struct ResultRecord content:ResultRecord.Content plan:RunPlan
     enum ResultRecord.Content plan:[String],[String]? result:RunReport shard:Shard hunt:HuntRecord
     struct RunPart name:String kind:RunPart.Kind from:Ticks until:Ticks runs:UInt64 time:Ticks
-      completed:UInt64 rejected:UInt64 peak:Ticks busy:[NamedCount]
+      completed:UInt64 rejected:UInt64 unfinished:UInt64 peak:Ticks busy:[NamedCount]
     enum RunPart.Kind before during after stage group region request
     struct RunPlan source:ScenarioSource outline:RunReport caseCount:Int
     enum RunRecord.EndReason quiet duration schedule eventLimit timeLimit memoryLimit nodeFailure
