@@ -53,6 +53,11 @@ struct FieldEffectTests {
     ),
     ("", "links.wal.corrupt=50 %; links.wal.bandwidth=1 Mbit/s"),
     ("clients.load.rate=off", "clients.load.model=closed; clients.load.every=9 ms"),
+    (
+      "clients.load={commands: 2, stages: {wal: {duration: 20 ms, rate: 100/s}}}",
+      "clients.load.stages.wal.duration=5 ms; clients.load.stages.wal.rate=200/s; "
+        + "clients.load.stages.wal.rampTo=900/s"
+    ),
     ("clients.load.pattern=burst", "clients.load.burst=1"),
     ("clients.count=2", "clients.load.together=true"),
     ("", "clients.mix={add: 1}"),

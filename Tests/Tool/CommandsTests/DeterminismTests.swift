@@ -71,7 +71,8 @@ private enum RepeatedRuns {
   /// These are left to `.ci/long verify`.
   static let huge =
     [
-      "cold-replay", "halt-dos", "mutants-operators", "soak", "storage-size", "throughput",
+      "cold-replay", "deployment", "halt-dos", "mutants-operators", "soak", "storage-size",
+      "throughput",
       "throughput-10k",
     ].map { "ledger/noc-\($0).yaml" }
     + ["examples/side-by-side.yaml", "examples/overload.yaml", "hotstuff/hotstuff-measured.yaml"]

@@ -273,7 +273,7 @@ final class StatusTests {
     try run(sound)
     call("report @/r --out @/x.json")
     #expect(try fileText(folder.path + "/x.json").hasPrefix("{"))
-    for options in ["x.pdf", "x.csv --format junit", "x.html --compare @/r"] {
+    for options in ["x.pdf", "x.csv --format junit", "x.csv --compare @/r"] {
       #expect(call("report @/r --out @/\(options)").exit == .usage)
     }
     try ChecksummedFile.write(sound, to: folder.path + "/small.yaml")

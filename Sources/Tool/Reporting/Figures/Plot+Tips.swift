@@ -14,12 +14,14 @@ extension Plot {
     let centres: [Double] = places.map(axis.relativePosition)
     let edges: [Double] = [0] + zip(centres, centres.dropFirst()).map { ($0 + $1) / 2 } + [1]
     let strips: [Markup] = places.enumerated().map { index, x in
-      let title: String =
-        categories.isEmpty ? "\(xTitle): \(Self.rounded(x))" : categories[Int(x)]
+      let place: String =
+        xUnit.map { "\(Self.rounded(x)) \($0)" } ?? "\(xTitle): \(Self.rounded(x))"
+      let title: String = categories.isEmpty ? place : categories[Int(x)]
       let side: Markup = edges[index + 1] > 0.55 ? " class='late'" : ""
       let left: String = Axis.percentage(edges[index])
       let width: String = Axis.percentage(edges[index + 1] - edges[index])
-      return "<i\(side) style='left:\(left)%;width:\(width)%'><span>\(title)\(values[x] ?? [])</span></i>"
+      return
+        "<i\(side) style='left:\(left)%;width:\(width)%'><span>\(title)\(values[x] ?? [])</span></i>"
     }
     return "<div class='tips' aria-hidden='true'>\(strips)</div>"
   }

@@ -20,6 +20,8 @@ struct Plot: Figure {
 
   var title: String
   var xTitle: String
+  /// The unit after a value of x where the plot is pointed at; nil to use ``xTitle`` there.
+  var xUnit: String?
   var lines: [Line]
   /// The maximum of the x axis; nil to derive it from the data.
   var end: Double?
@@ -92,7 +94,7 @@ struct Plot: Figure {
         dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
       }
       // The name stands at the end that has room for it.
-      let isLeft = x.relativePosition(line.points.last??.x ?? 0) < 0.45
+      let isLeft = x.relativePosition(line.points.first??.x ?? 0) < 0.55
       if line.isBound, isLeft ? starts : ends {
         dots.append(
           "<text\(isLeft ? "" : " class='y'" as Markup) x='\(left)%' y='\(top)%' dy='-4'>\(line.name)</text>"

@@ -82,7 +82,7 @@ extension CaseReport {
     let series = activeSeries
     let width = Double(series.widthUs) / 1e6
     return Plot(
-      title: title, xTitle: "virtual time in s",
+      title: title, xTitle: "virtual time in s", xUnit: "s",
       lines: lines.map { name, value in
         Plot.Line(
           name: name,
@@ -150,7 +150,7 @@ extension CaseReport {
       return Plot.Line(name: name, points: points + rest)
     }
     return Plot(
-      title: curve.name, xTitle: "virtual time in s",
+      title: curve.name, xTitle: "virtual time in s", xUnit: "s",
       lines: isGauge
         ? [line("highest", \.highest), line("lowest", \.lowest)] : [line("total", \.highest)],
       end: end, bands: faultBands, violation: violationMark)

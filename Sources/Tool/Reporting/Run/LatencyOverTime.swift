@@ -53,7 +53,7 @@ struct LatencyOverTime {
     let time: String = isByCompletion ? "completed" : isOwn ? "began" : "was due"
     return Plot(
       title: "\(subject) in ms",
-      xTitle: "time in s at which \(isOwn ? "it" : "the request") \(time)",
+      xTitle: "time in s at which \(isOwn ? "it" : "the request") \(time)", xUnit: "s",
       lines: lines, end: max(end, Ticks(1)).inSeconds, bands: item.faultBands, allowsLogScale: true,
       violation: item.violationMark)
   }

@@ -143,7 +143,7 @@ package struct BaselineComparison: Sendable {
       }
     }
     let changes = rows.filter { [.slower, .faster].contains($0.answer) }.prefix(3).map {
-      "\($0.figure) is \(Axis.format($0.ratio, decimals: 2)) times that of the baseline"
+      "\($0.figure) is \(Axis.format($0.ratio + 0.005, decimals: 2)) times that of the baseline"
         + (isSingle ? "" : " in case \($0.name)")
     }
     let isGood = overridingAnswer == nil && [.faster, .noDifference].contains(answer)
@@ -159,7 +159,7 @@ package struct BaselineComparison: Sendable {
       }
       table
       Block.note(
-        "A ratio is the new figure over the baseline's. Runs with the same seed are paired.")
+        "This table has means over the seeds. A ratio is the new figure over the baseline's.")
     }
     let plots = Block.chapter("time", "Both results together") {
       for pair in pairs.prefix(8) { CaseOverlay(pair)?.blocks ?? [] }
