@@ -89,7 +89,8 @@ struct Plot: Figure {
       let ends = index == line.points.count - 1 || line.points[index + 1] == nil
       path += "\(starts ? "M" : "L")\(left) \(top)"
       if line.unfinished.contains(index) {
-        dots.append("<text class='open' x='\(left)%' y='\(top)%' dy='5'>×</text>")
+        dots.append(
+          "<svg class='open' x='\(left)%' y='\(top)%'><path d='M-3-3L3 3M-3 3L3-3'/></svg>")
       } else if !line.isReference, line.points.count <= 16 || starts && ends {
         dots.append("<circle cx='\(left)%' cy='\(top)%' r='3'/>")
       }
@@ -97,7 +98,7 @@ struct Plot: Figure {
       let isLeft = x.relativePosition(line.points.first??.x ?? 0) < 0.55
       if line.isBound, isLeft ? starts : ends {
         dots.append(
-          "<text\(isLeft ? "" : " class='y'" as Markup) x='\(left)%' y='\(top)%' dy='-4'>\(line.name)</text>"
+          "<text\(isLeft ? "" : " class='y'" as Markup) x='\(left)%' y='\(top)%' dy='\(hasRoomAbove(point.y, y) ? -4 : 12)'>\(line.name)</text>"
         )
       }
       if index == line.highlightedIndex {
@@ -105,6 +106,12 @@ struct Plot: Figure {
       }
     }
     return "<svg viewBox='0 0 100 100' preserveAspectRatio='none'><path d='\(path)'/></svg>\(dots)"
+  }
+
+  /// Whether the name of a bound fits between it and the next bound, or the top of the plot.
+  private func hasRoomAbove(_ value: Double, _ axis: Axis) -> Bool {
+    let higher = lines.filter(\.isBound).compactMap { $0.points[0]?.y }.filter { $0 > value }
+    return (higher.min().map(axis.relativePosition) ?? 1) - axis.relativePosition(value) > 0.12
   }
 
   /// Renders the numbers and the title below the x axis.

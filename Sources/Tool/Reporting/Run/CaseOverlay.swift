@@ -77,10 +77,10 @@ struct CaseOverlay {
   }
 
   private var byPercentile: Plot? {
-    let statistics = [("min", "min")] + LatencyRecord.percentiles.map { ($0.name, $0.title) }
-    let known = (statistics + [("max", "max")]).filter { name, _ in
-      cases.contains { $0.milliseconds(of: name) != nil }
-    }
+    let statistics = LatencyRecord.percentiles.map { ($0.name, $0.title) } + [("max", "max")]
+    let all = statistics.filter { name, _ in cases.contains { $0.milliseconds(of: name) != nil } }
+    // A narrow screen has room for six labels.
+    let known = Array(all.prefix(6))
     let lines: [Plot.Line] = cases.map { item in
       let points: [(x: Double, y: Double)] = known.enumerated().compactMap { index, statistic in
         item.milliseconds(of: statistic.0).map { (Double(index), $0) }

@@ -128,7 +128,7 @@ private enum HTMLRenderer {
     .s3{color:#cc79a7;stroke-dasharray:9 3 2 3}.s4{color:#e69f00;stroke-dasharray:12 4}.s5{color:var(--ink);stroke-dasharray:4 6}.s6{color:var(--dim)}
     #modes .plot{padding-left:76px}#modes .clip{overflow:hidden}#modes text.in{fill:#000;font-size:11px;pointer-events:none}
     .m0{fill:#56b4e9}.m1{fill:#f08040}.m2{fill:#3cc39b}.m3{fill:#dd9cc1}.m4{fill:#f0e442}.m5{fill:#b9a6f5}.down{fill:#a3abb5}.mixed{fill:#c9b08a}
-    .bound{color:var(--ink)}.bound path{stroke-width:1}.bound text{fill:var(--ink);font-size:11px;paint-order:stroke;stroke:var(--paper);stroke-width:3px}text.open{fill:currentColor;text-anchor:middle;font-size:15px;stroke-dasharray:none}
+    .bound{color:var(--ink)}.bound path{stroke-width:1}.bound text{fill:var(--ink);font-size:11px;paint-order:stroke;stroke:var(--paper);stroke-width:3px}.open{stroke-dasharray:none}
     .plot{position:relative}.tips{position:absolute;inset:24px 22px 46px 52px}#modes .tips{left:76px}.tips i{position:absolute;height:100%}
     .tips i:hover{background:#8883}.tips span{display:none;position:absolute;z-index:1;top:0;left:100%;padding:4px 8px;font:12px/1.4 system-ui,sans-serif;white-space:nowrap;background:var(--paper);border:1px solid var(--dim);pointer-events:none}
     .tips i:hover span{display:block}.tips .late span{left:auto;right:100%}
