@@ -234,7 +234,7 @@ extension PerformanceMeter {
       + sums.map { FigureRange("counters." + FigureRange.hyphenated($0.key), $0.value) }
   }
 
-  var longestOrdinaryWait: Ticks { (minLatency ?? .zero) * Outage.stallFactor }
+  var longestOrdinaryWait: Ticks { Outage.ordinaryWait(shortest: minLatency ?? .zero) }
 
   /// Accounts for the clients that still wait for a reply at the end of the run.
   ///

@@ -5,8 +5,6 @@ import NocturneDeterminism
 package struct Outage: Comparable, Canonical {
   /// The name of its length under `expect:`.
   package static let figure = "outage"
-  /// A wait is a stall if it takes over so many times the shortest latency.
-  package static let stallFactor: UInt64 = 4
 
   package var from: Ticks
   package var until: Ticks
@@ -21,6 +19,9 @@ package struct Outage: Comparable, Canonical {
 
   package var length: Ticks { until - from }
 
+  /// The longest wait that is no stall, where the quickest request takes this time.
+  package static func ordinaryWait(shortest latency: Ticks) -> Ticks { latency * 4 }
+
   /// The longer one is greater, and then an open one, and then the earlier one.
   package static func < (left: Self, right: Self) -> Bool {
     (left.length, left.isOpen ? 1 : 0, right.from) < (right.length, right.isOpen ? 1 : 0, left.from)
@@ -29,5 +30,7 @@ package struct Outage: Comparable, Canonical {
 
 extension Measurements {
   /// The longest wait that is no stall.
-  package var ordinaryWait: Ticks { Ticks(clientLatency?.histogram.min ?? 0) * Outage.stallFactor }
+  package var ordinaryWait: Ticks {
+    Outage.ordinaryWait(shortest: Ticks(clientLatency?.histogram.min ?? 0))
+  }
 }
