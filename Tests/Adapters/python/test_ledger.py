@@ -8,6 +8,7 @@ import sys
 import textwrap
 
 import test_end_to_end
+from nocturne._set_order import can_see_order
 from support import EXAMPLES
 from test_end_to_end import PROGRAM
 
@@ -136,6 +137,27 @@ class LedgerTests(test_end_to_end.ProgramTest):
         ):
             self.write(fold)
             self.assertIn("not deterministic", self.nocturne(70, "run", "a.yaml"), fold)
+
+    def test_the_order_of_two_elements_is_caught_in_a_single_call(self):
+        for pair in ("'a', 'b'", "'ada', 'bob'", "'x', 'y'", "'in', 'out'"):
+            self.write(f"state['k'] = list({{{pair}}})", line(0), "n: 1")
+            self.assertIn("not deterministic", self.nocturne(70, "run", "a.yaml"), pair)
+
+    def test_only_a_visible_order_needs_further_processes(self):
+        blind = ["x in {1, 2}", "sorted(set(x) - {1})", "s = set(); s.add(1); len(s)", "a - b"]
+        visible = [
+            "for each in {1, 2}: pass",
+            "s = set(x); t = s | y; t.pop()",
+            "list(a.keys() & b)",
+            "max(set(x), key=len)",
+            "'%s' % {1, 2}",
+            "defaultdict(set)",
+            "a, b = {1, 2}",
+            "def f(): import late",
+        ]
+        for source in blind + visible:
+            (self.folder / "m.py").write_text(source)
+            self.assertEqual(can_see_order([self.folder / "m.py"]), source in visible, source)
 
     def test_a_seeded_generator_and_a_log_are_deterministic(self):
         self.write(

@@ -23,6 +23,7 @@ from ._machine_calls import MACHINE_CALLS
 from ._panics import cause_of, panic_of
 from ._release import HELLO_HEAD
 from ._serve import _code_digest, _take_standard_streams
+from ._set_order import can_see_order
 from ._system import Fact
 
 __all__ = ["Application", "Discard", "Event", "Fact", "Mutant", "Property", "State", "serve"]
@@ -238,6 +239,7 @@ class _Memory:
         self._owners.update({f"{each.__name__}.": each for each in type(application).__mro__[:-2]})
         self._plain = {"builtins", "collections", "itertools"}
         self._seen: set[str] = set()
+        self.paths: list[str] = []
         self._add_modules()
         self._start = self._texts()
 
@@ -253,6 +255,7 @@ class _Memory:
             if name in self._seen or not self._is_users(name, module):
                 continue
             self._plain.add(name)
+            self.paths += filter(None, [vars(module).get("__file__")])
             prefix = "" if name == "__main__" else f"{name}."
             self._owners[prefix] = module
             for each in vars(module).values():
@@ -355,6 +358,8 @@ def serve(application: type[Application], name: str) -> None:
     _wrap_calendars()
     set_variables(USER_VARIABLES)
     memory = _Memory(instance)
+    if can_see_order(memory.paths):
+        hello["unordered"] = True
     try:
         write(_encode(hello) + (" " + _code_digest() if os.getenv("NOCTURNE_IDENTIFY") else ""))
         while line := read():

@@ -15,6 +15,8 @@ package final class ApplicationProgram: NodeHost {
     var child: Child?
     /// The process that repeats every call.
     var verifier: Child?
+    /// The processes that repeat every call with further orders of sets.
+    var reorderers: [Child] = []
     var calls = 0
     /// The child's reply to each sequence of inputs, by the hash of that sequence.
     var replies = LookupTable<Fingerprint128, ApplicationReply>()
@@ -23,6 +25,8 @@ package final class ApplicationProgram: NodeHost {
   }
 
   private static let maxReplyBytes = 64 << 20
+  /// With the verifier, they miss the order of two elements once in 1,024 sets.
+  private static let reordererCount: Int = 9
   private static let registered = Mutex<ApplicationProgram?>(nil)
 
   /// An application is a type, so a process can have only one such program.
@@ -92,6 +96,7 @@ package final class ApplicationProgram: NodeHost {
           if isRepeat {
             state.child = nil
             state.verifier = nil
+            state.reorderers = []
           }
           return try converse(Array(input.bytes), rows, &state)
         }
@@ -116,6 +121,9 @@ package final class ApplicationProgram: NodeHost {
     let verifier = if let old = state.verifier { old } else { try start(hashSeed: state.calls) }
     state.child = child
     state.verifier = verifier
+    while hello.isUnordered, state.reorderers.count < Self.reordererCount {
+      state.reorderers.append(try start(hashSeed: Int(UInt32.max) - state.reorderers.count))
+    }
     if state.replyBytes > Self.maxReplyBytes {
       state.replies = LookupTable()
       state.replyBytes = 0
@@ -141,6 +149,7 @@ package final class ApplicationProgram: NodeHost {
       guard let answer = reply.answer(from: rows) else {
         // The second time, a child that remembers the event gives another result.
         try play(tape + tape, in: verifier)
+        for other in state.reorderers { try play(tape, in: other) }
         return reply
       }
       line = answer
@@ -174,7 +183,10 @@ package final class ApplicationProgram: NodeHost {
   package var lostProcesses: Int { LostProcesses.count }
 
   package func endChildren() -> [Requirement] {
-    let children = state.withLock { [$0.child.take(), $0.verifier.take()] }.compactMap(\.self)
+    let children = state.withLock { state in
+      defer { state.reorderers = [] }
+      return [state.child.take(), state.verifier.take()].compactMap(\.self) + state.reorderers
+    }
     for child in children { child.closeInput() }
     guard failure == nil else { return [] }
     return children.compactMap { $0.failureAtExit() }.prefix(1).map {

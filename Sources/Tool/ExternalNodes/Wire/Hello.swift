@@ -23,11 +23,11 @@ final class Hello: Sendable {
     case stores, facts, parameters, clients, connections, `operator`, files
     case resigns, program, seeded, implements, properties, mutants, costs
     case counters, gauges, stages, phases, deadline, tuning, spec
-    case notation, assumes
+    case notation, assumes, unordered
   }
 
   private enum ApplicationKey: String, CaseIterable {
-    case nocturne, release, application, facts, properties, mutants
+    case nocturne, release, application, facts, properties, mutants, unordered
   }
 
   static let version: UInt64 = 1
@@ -42,6 +42,8 @@ final class Hello: Sendable {
   let about: String
   /// Whether the child is a ledger's application, and has no nodes.
   let isApplication: Bool
+  /// Whether the application may see an order that depends on the seed of its process's hashes.
+  let isUnordered: Bool
   let faultModel: FaultModel
   /// The child's own names. The clients' names follow them in the labels.
   let messages: [String]
@@ -94,6 +96,10 @@ final class Hello: Sendable {
       _ = try json.fields("an application's hello", ApplicationKey.self)
     }
     let field = try json.fields("the hello", Key.self)
+    isUnordered = try field[.unordered]?.flag() ?? false
+    if !isApplication, let flag = field[.unordered] {
+      throw flag.error("only an application has \"unordered\"")
+    }
     let nameField = field[.application] ?? field[.name] ?? json
     name = try nameField.string("the system's name")
     guard !name.isEmpty,
