@@ -11,10 +11,11 @@ ROOT = Path(__file__).resolve().parents[2]
 PLACES = {
     "Sources/Guides": "guides",
     "Sources/Adapters/python/examples": "examples",
-    # The Go examples need the adapter and the script beside them.
+    # The examples need the Go adapter and the scripts beside them.
     **{
         f"Sources/Adapters/{name}": f"examples/{name}"
         for name in ["etcd-raft", "etcd", "nats", "bft", "hashicorp-raft", "go", "debian-go.sh"]
+        + ["dqlite", "garage", "valkey", "zookeeper", "launcher.sh"]
     },
     ".github": "project",
     ".ci": "project/ci",

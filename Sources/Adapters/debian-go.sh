@@ -1,15 +1,7 @@
 # Shared by the examples that take Go and a library from Debian's packages.
 # The first call unpacks those into `.build/etcd`, in the checkout or beside this file. That needs no root.
-set -euo pipefail
-here=$(cd "$(dirname "$0")" && pwd)
-root=$(cd "$here/../../.." && pwd)
-[ "$here/.." -ef "$root/Sources/Adapters" ] || root=$(dirname "$here")
+source "$(dirname "${BASH_SOURCE[0]}")/launcher.sh"
 build=$root/.build/etcd
-
-fail() {
-  echo "error: $*" >&2
-  exit 69
-}
 
 # unpack NAME PACKAGES…: puts the files of the packages, without their dependencies, into $build/NAME.
 unpack() {
@@ -33,17 +25,8 @@ find_packages() {
   apt-get "${apt[@]}" update >"$build/apt.log" 2>&1 || fail "$(cat "$build/apt.log")"
 }
 
-find_program() {
-  local program
-  for program in "$root/.build/release/nocturne" "$root/.build/debug/nocturne" "$(command -v nocturne)"; do
-    if [ -x "$program" ] && ! [ "$program" -ef "$0" ]; then echo "$program" && return; fi
-  done
-  fail "the program 'nocturne' is missing: install it, or set NOCTURNE"
-}
-
 # use_library NAME PACKAGES…: makes Go, the adapter and these packages ready for a build.
 use_library() {
-  program=${NOCTURNE:-$(find_program)}
   mkdir -p "$build/gopath/src"
   PATH=$PATH:$build/bin
   if ! command -v go >/dev/null || [ ! -d "$build/$1" ]; then
@@ -74,13 +57,4 @@ use_server() {
   [ -f "$build/$1-server" ] || echo "building $1; the first time takes a few minutes" >&2
   "$program" build "$3" --out "$build/$1-server" -- -ldflags=-w >/dev/null
   (cd "$here" && "$program" build . --out "$build/$1-client" -- -ldflags=-w >/dev/null)
-}
-
-# `--node` and `--role` split their values into words as a shell does.
-quoted() { echo "'${1//\'/\'\\\'\'}'"; }
-
-# run_with NODE ARGUMENTS…: becomes Nocturne, with this program as its nodes.
-run_with() {
-  export NOCTURNE_PROGRAM=$0
-  exec "$program" --node "$(quoted "$1")" "${@:2}"
 }

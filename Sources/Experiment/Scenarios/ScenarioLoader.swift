@@ -45,6 +45,20 @@ struct ScenarioLoader {
       diagnostics: sorted.map(\.diagnostic), canonicalText: canonicalText)
   }
 
+  /// Returns the tree of each case, without reading its fields.
+  mutating func caseTrees(_ overrides: [CommandLineOverride]) -> [YAMLNode] {
+    texts += overrides.map(\.source)
+    guard var tree = YAMLParser.parse(texts[0], textIndex: 0).0 else { return [] }
+    let values: [FieldOverride] = applyOverrides(overrides, to: &tree)
+    let context: ParseContext = ParseContext(tree, texts: texts, systems: systems)
+    guard VariableExpansionCheck.countAddedNodes(in: tree, context) != nil else { return [] }
+    let expansion: CaseExpansion = CaseExpansion(tree, overrides: values, context: context)
+    var trees: [YAMLNode] = [tree]
+    guard expansion.checkCaseCount(at: tree.location) else { return trees }
+    expansion.forEachCase { _, expand in trees += expand().map { [$0.tree] } ?? [] }
+    return trees
+  }
+
   private mutating func readCases(_ overrides: [CommandLineOverride], only names: [String])
     -> [ScenarioCase]
   {

@@ -2,18 +2,18 @@
 ///
 /// A byte that is not UTF-8 is written as one of the last 128 characters of Unicode, which are for
 /// private use. If a name has such a character itself, each of its four bytes is written so.
-enum FileName {
+package enum FileName {
   private static let byteOffset: UInt32 = 0x10_FF00
   private static let firstByte: Unicode.Scalar = "\u{10FF80}"
 
-  static func bytes(of text: String) -> [UInt8] {
+  package static func bytes(of text: String) -> [UInt8] {
     if !text.utf8.contains(0xF4) { return Array(text.utf8) }
     return text.unicodeScalars.flatMap {
       $0 < firstByte ? Array($0.utf8) : [UInt8($0.value - byteOffset)]
     }
   }
 
-  static func text(of bytes: [UInt8]) -> String {
+  package static func text(of bytes: [UInt8]) -> String {
     if !bytes.contains(0xF4), let text = String(validating: bytes, as: UTF8.self) { return text }
     var text = ""
     var rest = bytes[...]

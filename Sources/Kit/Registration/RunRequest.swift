@@ -37,6 +37,8 @@ package struct RunRequest: Sendable {
   package var known: [Symptom] = []
   /// Whether the nodes of `--node` need a process that has made no other run.
   package var needsNewProcess = false
+  /// If set, gdb gets a binary's process after this event. Without a node, it is the event's.
+  package var debugStop: (step: UInt64, node: NodeID?)?
   /// Whether a slow step of a child counts as a hang at once, if such a step has hung before.
   package var cutsKnownHangsShort = false
   /// Replaces the scenario's schedule.
@@ -89,6 +91,8 @@ package struct RunOutcome: Sendable {
   package var lastNewFacts = OrderedMap<String, RunPosition>()
   /// The signature of the first panic, abort or hang of a child process, at any node.
   package var panic: String?
+  /// The digest of each real file that a binary has loaded, by its path.
+  package var loadedFiles: [Named<String>] = []
   /// Whether there were panics, and all were in Byzantine nodes.
   package var hasOnlyByzantinePanics = false
   /// The failure of ``RunRequest/property`` in the system's own terms, such as a ledger's events.

@@ -26,6 +26,7 @@
 #include <mach-o/dyld.h>
 #else
 #include <sched.h>
+#include <sys/prctl.h>
 #endif
 
 extern char **environ;
@@ -183,6 +184,8 @@ int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
 }
 
 #ifdef __linux__
+void nocturne_adopt_orphans(void) { prctl(PR_SET_CHILD_SUBREAPER, 1); }
+
 static _Thread_local cpu_set_t own_processors;
 static _Thread_local bool is_bound;
 
@@ -202,6 +205,7 @@ void nocturne_release_processor(void) {
   is_bound = false;
 }
 #else
+void nocturne_adopt_orphans(void) {}
 void nocturne_share_processor(pid_t child) { (void)child; }
 void nocturne_release_processor(void) {}
 #endif

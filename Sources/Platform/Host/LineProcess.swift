@@ -101,7 +101,8 @@ package final class LineProcess {
       kill(child, SIGKILL)  // It may have left the group.
       exitCode = Int(Subprocess.wait(for: child) ?? 0)
     }
-    _ = Subprocess.wait(for: keeper)
+    // Besides the keeper, these are the child's orphans, if this process has adopted them.
+    while Subprocess.wait(for: -keeper) != nil {}
     keeper = 0
   }
 

@@ -61,7 +61,7 @@ package struct Subprocess: Sendable {
   }
 
   /// Waits for a child, and returns its exit code or 128 plus its signal; nil after an error.
-  static func wait(for child: pid_t) -> CInt? {
+  package static func wait(for child: pid_t) -> CInt? {
     var status: CInt = 0
     // Safe: waitpid writes only to `status`.
     while unsafe waitpid(child, &status, 0) < 0 {
@@ -71,7 +71,7 @@ package struct Subprocess: Sendable {
   }
 
   /// Starts the process. By default it inherits the standard streams.
-  func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
+  package func spawn(output: CInt = -1, errors: CInt = -1) throws(FileError) -> pid_t {
     // Safe: this `argv` is null-terminated, and its strings are freed only on return.
     var words = unsafe ([executable] + arguments).map { unsafe strdup($0) } + [nil]
     defer { unsafe words.forEach { unsafe free($0) } }  // Safe: each string came from strdup.

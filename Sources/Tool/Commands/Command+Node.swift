@@ -5,7 +5,7 @@ import NocturneOutcomes
 import NocturneRunner
 
 extension Command {
-  /// Moves a leading `--node` with its `--role`s and `--disks` after the subcommand, or drops them
+  /// Moves a leading `--node` or `--binary` and their options after the subcommand, or drops them
   /// if that has no such option. So a launcher script can always put them first.
   static func movingLeadingNodeOption(_ words: [String]) -> [String] {
     let end = leadingNodeWords(of: words)
@@ -19,7 +19,9 @@ extension Command {
   private static func leadingNodeWords(of words: [String]) -> Int {
     var end = 0
     while end + 1 < words.count,
-      (end == 0 ? [Option.node] : [.role, .disks]).contains(where: { words[end] == "--" + $0.name })
+      (end == 0 ? [Option.node, .binary] : Option.ofPrograms).contains(where: {
+        words[end] == "--" + $0.name
+      })
     {
       end += 2
     }
@@ -31,7 +33,7 @@ extension Command {
     let typed = Array(CommandLine.arguments.dropFirst())
     let ofLauncher =
       CommandLineText.program == "nocturne" ? [] : Array(typed[..<leadingNodeWords(of: typed)])
-    let given = [Option.node, .role, .disks].flatMap { option in
+    let given = Option.ofPrograms.flatMap { option in
       arguments.stringValues(option).map { ["--" + option.name, $0] }
     }
     // The user may add a role to those of the launcher.
@@ -83,11 +85,7 @@ extension Command {
     hosted.hasOwnProcess = program.hasOwnProcess
     let exit = perform(arguments, console, hosted)
     let gaps = external.endChildren()
-    if external.lostProcesses > 0 {
-      console.writeErrorLine(
-        "note: the machine has killed or frozen \(external.lostProcesses) of your program's processes; they were replaced"
-      )
-    }
+    printNotes(of: external, console)
     guard exit == .met else { return exit }
     // A run whose result was optional, such as one for a diagram, must not hide a broken child.
     if let failure = external.failure,
@@ -101,39 +99,17 @@ extension Command {
     }
     return gaps.isEmpty ? .met : .inconclusive
   }
-}
 
-extension NodeCommand {
-  fileprivate init(_ arguments: ParsedArguments, isOwnCommandLine: Bool) throws(RunFailure) {
-    let timeout = arguments.uint64Value(.nodeTimeout) ?? 10_000
-    guard isOwnCommandLine,
-      let command = NodeCommand(arguments.stringValue(.node) ?? "", timeoutMilliseconds: timeout)
-    else {
-      throw .optionError(
-        .node, arguments, OptionDiagnostic.badValue,
-        isOwnCommandLine
-          ? "the command is empty, or a quote does not end"
-          : "only a command line can start a program",
-        hint: "write, for example, --node 'python3 protocol.py'")
+  private static func printNotes(of external: any NodeHost, _ console: any Console) {
+    if external.lostProcesses > 0 {
+      console.writeErrorLine(
+        "note: the machine has killed or frozen \(external.lostProcesses) of your program's processes; they were replaced"
+      )
     }
-    self = command
-    for text in arguments.stringValues(.role) {
-      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2, !roles.contains(where: { $0.name == parts[0] }),
-        let own = NodeCommand(parts[1], timeoutMilliseconds: timeout)
-      else {
-        throw .optionError(
-          .role, arguments, OptionDiagnostic.badValue, "each role needs its name and one command",
-          hint: "write, for example, --role etcd=./etcd")
-      }
-      roles.append((parts[0], own))
-    }
-    guard let folder = arguments.stringValue(.disks) else { return }
-    do { disks = try NodeDisks(reading: folder) } catch {
-      let failure = RunFailure.optionError(
-        .disks, arguments, OptionDiagnostic.badValue, "'\(error.path)': \(error.reason)",
-        hint: "name a folder that has one folder for each node, such as 'node0' and 'node1'")
-      throw .diagnostics(failure.diagnostics)
+    if let files = (external as? ExternalProgram)?.changedFiles, !files.isEmpty {
+      console.writeErrorLine(
+        "note: this run was saved with another build of \(files.joined(separator: ", ")), so its seed may give another run"
+      )
     }
   }
 }

@@ -16,6 +16,8 @@ package final class ExternalProgram: NodeHost {
     var hangs: Set<String> = []
     /// The first error with which a child has ended after its last input.
     var failureAtExit: String?
+    /// The loaded files whose digests are not those of a saved run.
+    var changedFiles: Set<String> = []
   }
 
   /// A second process repeats only this many bytes of a search's conversation.
@@ -67,6 +69,8 @@ package final class ExternalProgram: NodeHost {
   }
 
   package var failure: RuntimeFailure? { state.withLock(\.failure) }
+
+  package var changedFiles: [String] { state.withLock(\.changedFiles).sorted() }
 
   package var lostProcesses: Int { LostProcesses.count }
 
@@ -168,8 +172,15 @@ package final class ExternalProgram: NodeHost {
     conversation.shouldStop = { [unowned conversation] in hangs.contains(conversation.kindOfHang)
     }
     let result = conversation.sharingProcessor {
-      Result { () throws(RunError) in try declared.run(scenario, request, in: session) }
+      session.debugging(request) { request in
+        Result { () throws(RunError) in try declared.run(scenario, request, in: session) }
+      }
     }
+    if request.debugStop != nil { conversation.finish()?.awaitDebugger() }
+    let changed: [Named<String>] = scenario.loadedFiles.filter { old in
+      (try? result.get())?.loadedFiles.contains { $0.name == old.name && $0 != old } == true
+    }
+    state.withLock { $0.changedFiles.formUnion(changed.map(\.name)) }
     return RunAttempt(conversation: conversation, session: session, result: result)
   }
 
@@ -178,7 +189,9 @@ package final class ExternalProgram: NodeHost {
     -> RunAttempt
   {
     // The events that have been passed on cannot be taken back.
-    if request.stream != nil || request.onEvent != nil { return try attempt(scenario, request) }
+    if request.stream != nil || request.onEvent != nil || request.debugStop != nil {
+      return try attempt(scenario, request)
+    }
     var again = request
     again.needsNewProcess = true
     again.progress = nil
@@ -203,6 +216,8 @@ package final class ExternalProgram: NodeHost {
     if session.hasAborted {
       let kind = conversation.kindOfHang
       if conversation.failure?.kind == .timedOut { state.withLock { _ = $0.hangs.insert(kind) } }
+    } else if request.debugStop != nil, conversation.failure == nil {
+      // The person may have changed the program's memory, so no second process repeats this run.
     } else if let (index, failure) = finish(
       conversation, hasViolation: hasViolation == true, isHunted: request.cutsKnownHangsShort)
     {
@@ -221,7 +236,7 @@ package final class ExternalProgram: NodeHost {
     var outcome = try result.get()
     outcome.panic = panic.signature
     outcome.hasOnlyByzantinePanics = session.hasOnlyByzantinePanics
-    if let reason = Self.excuse(for: panic.text, in: session, conversation.failure, scenario) {
+    if let reason = last.excuse(for: panic.text, scenario) {
       outcome.record.leavePanicUndecided(reason)
       return outcome
     }
@@ -235,20 +250,6 @@ package final class ExternalProgram: NodeHost {
       outcome.record.addEvidence(of: abort)
     }
     return outcome
-  }
-
-  /// Says why a panic may show no bug; nil if it does show one.
-  private static func excuse(
-    for panic: String, in session: Session, _ failure: ChildFailure?, _ scenario: Scenario
-  ) -> String? {
-    // The honest code inside an attacker has perhaps met a forgery with its own signature.
-    if session.hasOnlyByzantinePanics, scenario.makesUpMessages {
-      return "a Byzantine node has panicked, so its attack is incomplete: \(panic)"
-    }
-    guard let node = session.busyWaitingNode else { return nil }
-    let place = NodeProcesses.placeOfBusyLoop(panic, failure?.details ?? [])
-    return "\(scenario.name(of: node)) is in a busy loop\(place), "
-      + "which may only wait for its paused task"
   }
 
   /// Repeats a run with the recorded replies, to find the event of an exchange.

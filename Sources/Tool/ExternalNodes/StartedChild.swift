@@ -16,16 +16,32 @@ package struct StartedChild {
   package init(_ command: NodeCommand) throws(ChildFailure) {
     let start = ProcessClock.elapsedMicroseconds
     self.command = command
+    if !command.binaryRoles.isEmpty { try LinuxBinary.prepareMachine() }
     child = try Child(command)
     microseconds = ProcessClock.elapsedMicroseconds - start
     do { hello = try Hello(child.hello) } catch {
+      if command.onlyDeclares {
+        throw ChildFailure(
+          .invalid, "your program's roles have an invalid fact or field: \(error.message)",
+          details: [
+            "name: " + excerpt(Array(child.hello[error.range.clamped(to: child.hello.indices)]))
+          ])
+      }
       AdapterAge.noteSymptom()
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
+    let option: String = command.binaryRoles.isEmpty ? "--role" : "--binary"
     if !command.roles.isEmpty, !hello.isProgram {
       throw child.process.terminate(
         after: ChildFailure(
-          .invalid, "'--role' needs programs, but '--node' has step functions"))
+          .invalid, "'\(option)' needs programs, but '--node' has step functions"))
+    }
+    if !command.binaryRoles.isEmpty, !hello.hasFiles {
+      throw child.process.terminate(
+        after: ChildFailure(
+          .invalid, "'--binary' needs a system with files",
+          details: ["hint: declare them in the program of '--node', as with 'files=True' in Python"]
+        ))
     }
   }
 }
@@ -43,6 +59,7 @@ extension NodeCommand {
   /// Paths differ between machines. So a file counts by its content, and an argument that is a
   /// path counts by its last part: it may be a plain word that some file has as its name.
   func identifyCode() throws(ChildFailure) -> [UInt8] {
+    if let binary { return (try? FileSystem.content(of: binary.target, limit: 1 << 32)) ?? [] }
     let parts = words.enumerated().flatMap { index, word -> [[UInt8]] in
       guard let kind = FileSystem.kind(of: word) else { return [Array(word.utf8)] }
       let name = index == 0 ? "" : word.split(separator: "/").last ?? ""

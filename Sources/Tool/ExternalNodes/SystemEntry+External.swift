@@ -6,6 +6,7 @@ import NocturneSimulation
 struct ExternalSystem: Sendable {
   let schema: SystemSchema
   let disks: NodeDisks
+  let binaryRoles: [String]
   /// The properties of the hello.
   private let properties: [Property<External.Fact>]
   private let panicFormula = PanicMonitor.formula
@@ -14,6 +15,7 @@ struct ExternalSystem: Sendable {
   /// - Precondition: The hello is the current one.
   init(_ hello: Hello, command: NodeCommand? = nil) throws(WireError) {
     disks = command?.disks ?? NodeDisks()
+    binaryRoles = command?.binaryRoles ?? []
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.usesLivenessPhase).map(\.name) + [RequestWaits.property]
@@ -57,7 +59,10 @@ struct ExternalSystem: Sendable {
     let entry = entry(session)
     var outcome = try (request.specs.isEmpty ? entry : entry.checkingSpecs()).run(scenario, request)
     session.complete(&outcome.record, of: scenario)
-    if let reason = session.pausedTasks.hiddenLoop ?? session.logDoubt, session.firstPanic == nil {
+    outcome.loadedFiles = session.binaryWatch.loadedFiles
+    let loop: String? =
+      session.pausedTasks.hiddenLoop ?? session.binaryWatch.lastingSpin(in: scenario)
+    if let reason = loop ?? session.logDoubt, session.firstPanic == nil {
       outcome.record.leavePanicUndecided(reason)
     }
     return outcome

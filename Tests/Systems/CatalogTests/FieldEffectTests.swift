@@ -24,7 +24,8 @@ struct FieldEffectTests {
 
   /// No shipped system has these fields. The adapters' tests show their effect.
   private static let ofChildren = [
-    "spares", "roles", "disks", "date", "operator", "pauses.0.task", "triggers.0.task",
+    "spares", "roles", "disks", "loaded", "date", "operator", "pauses.0.task",
+    "triggers.0.task",
   ]
 
   /// Each probe has prerequisite settings, and values to try. `wal` is the key in every map.

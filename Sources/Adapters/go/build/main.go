@@ -86,7 +86,7 @@ func build(arguments []string) error {
 	if command.Run() == nil {
 		return nil
 	} else if name := packageWithC(arguments[len(arguments)-1:], messages.String()); name != "" {
-		return errors.New("the build has failed, because " + name + " needs cgo: C code cannot be simulated")
+		return errors.New("the build has failed, because " + name + " needs cgo; give an ordinary build to '--binary'")
 	}
 	return errors.New("the build has failed")
 }

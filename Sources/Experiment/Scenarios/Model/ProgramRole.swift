@@ -96,11 +96,11 @@ extension Scenario {
 
 extension ScenarioValidator {
   func checkRoles() {
-    let isUsed = !scenario.roles.isEmpty || scenario.disks != nil
+    let isUsed = !scenario.roles.isEmpty || scenario.disks != nil || !scenario.loadedFiles.isEmpty
     if !isUsed || context.hasErrors || context.system.isUnknown { return }
     guard context.system.implements.contains(.roles) else {
       let reason = "in \(context.system.title), whose nodes are not programs"
-      return section.reject([\.roles, \.disks], reason)
+      return section.reject([\.roles, \.disks, \.loadedFiles], reason)
     }
     for group in scenario.groups where !scenario.roles.isEmpty {
       let count = scenario.roles.nodeCount(ofClients: group.role != .replicas)

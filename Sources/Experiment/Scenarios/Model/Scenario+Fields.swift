@@ -72,6 +72,12 @@ extension Scenario {
     Field("disks", \.disks, DiskStamp.type, ifNil: "any folder")
       .about(
         "The folder that `--disks` must name. Nocturne writes it into each run that it saves."),
+    Field(
+      "loaded", \.loadedFiles,
+      .dictionary(from: "paths", to: .textWithMaxLength(64)) { _, _ in true }, .described("none")
+    )
+    .about(
+      "The digests of the code that `--binary` has loaded. Nocturne writes and compares them."),
     Field("date", \.date, CalendarTime.type)
       .about("The date and time at the start of a run, for nodes that read the system's clock."),
     Field("clients", \.clients, ClientGroup.type)

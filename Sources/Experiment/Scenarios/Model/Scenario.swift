@@ -29,6 +29,8 @@ public struct Scenario: Equatable, Sendable {
   public package(set) var parameters = Parameters()
   package var roles: [Named<ProgramRole>] = []
   package var disks: DiskStamp?
+  /// The digest of each real file that the binaries of a saved run have loaded, by its path.
+  package var loadedFiles: [Named<String>] = []
   /// The date at which the wall clocks of programs begin.
   package var date = CalendarTime.standard
   package var clients = ClientGroup()

@@ -18,7 +18,11 @@ extension JSON {
 
   private init(_ opening: String, _ parts: [ArraySlice<UInt8>], _ closing: String) {
     var bytes = Array(opening.utf8)
-    bytes += parts.joined(separator: ",".utf8)
+    // `joined` would copy byte by byte.
+    for (index, part) in parts.enumerated() {
+      if index > 0 { bytes.append(UInt8(ascii: ",")) }
+      bytes += part
+    }
     bytes += closing.utf8
     self.init(trusting: bytes[...])
   }

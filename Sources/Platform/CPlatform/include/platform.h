@@ -46,6 +46,8 @@ int nocturne_spawn(const char *path, char *const arguments[], int output, int er
 /// a new one if that is 0.
 int nocturne_spawn_in_group(char *const arguments[], char *const environment[],
                             const int streams[3], pid_t group, pid_t *child);
+/// Makes this process the parent of its descendants' orphans. Only Linux does that.
+void nocturne_adopt_orphans(void);
 /// Binds this thread and a child's main thread to the current processor. Only Linux does that.
 void nocturne_share_processor(pid_t child);
 /// Lets this thread use all its processors again.

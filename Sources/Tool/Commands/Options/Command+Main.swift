@@ -4,6 +4,7 @@ import NocturneRegistration
 import NocturneReporting
 import NocturneRunner
 import NocturneScenarios
+import NocturneTracing
 import Synchronization
 
 extension Command {
@@ -30,6 +31,7 @@ extension Command {
   package static func main(hasShippedSystems: Bool = false, _ program: @autoclosure () -> Program)
     -> ExitCode
   {
+    KernelProcess.runIfAsked(by: Array(CommandLine.arguments.dropFirst()))
     ScenarioLocator.offersShipped.store(hasShippedSystems, ordering: .relaxed)
     if let process = SecondProcess() { return repeatRuns(in: process, program()) }
     let words = movingLeadingNodeOption(Array(CommandLine.arguments.dropFirst()))
@@ -44,7 +46,7 @@ extension Command {
   ) -> ExitCode {
     do throws(ArgumentParser.Failure) {
       let arguments = try ArgumentParser.parse(words, for: program)
-      if isOwnCommandLine, arguments.has(.node) { recordNodeOptions(of: arguments) }
+      if isOwnCommandLine, arguments.hasPrograms { recordNodeOptions(of: arguments) }
       let unfinished = UnfinishedCommand(arguments)
       unfinished?.begin()
       defer { unfinished?.end() }
@@ -55,7 +57,7 @@ extension Command {
           return RunFailure.file(error).printError(arguments, console)
         }
       }
-      if arguments.has(.node) {
+      if arguments.hasPrograms {
         return runWithChild(arguments, console, program, isOwnCommandLine: isOwnCommandLine)
       }
       return perform(arguments, console, program)

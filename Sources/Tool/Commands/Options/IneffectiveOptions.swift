@@ -13,14 +13,15 @@ enum IneffectiveOptions {
       line.settings.contains { $0.key == key || $0.key.hasPrefix(key + ".") }
     }
     let common: [Rule] = [
-      (!line.has(.node), [.role, .disks, .nodeTimeout], "it belongs to '--node'"),
+      (!line.hasPrograms, [.role, .disks, .nodeTimeout], "it belongs to '--node'"),
+      (!line.has(.binary), [.real, .gdb], "it belongs to '--binary'"),
       (line.has(.files), [.json, .trace, .only], "'--files' only writes the files of all nodes"),
       (
-        line.has(.node) && line.stringValue(.crypto) != "ideal", [.crypto],
+        line.hasPrograms && line.stringValue(.crypto) != "ideal", [.crypto],
         "nodes in a child process sign for themselves"
       ),
       (
-        line.has(.node), [.checkpoint, .resume],
+        line.hasPrograms, [.checkpoint, .resume],
         "the states of nodes in a child process cannot be saved"
       ),
       (line.has(.json), [.verbose], "the JSON document is always complete"),
@@ -68,7 +69,7 @@ enum IneffectiveOptions {
   private static func replayCommandRules(_ line: ParsedArguments) -> [Rule] {
     [
       (line.has(.json), [.trace], "'--json' prints one document and no trace"),
-      (!line.has(.until), [.only], "it belongs to '--until'"),
+      (!line.has(.until) && !line.has(.gdb), [.only], "it belongs to '--until'"),
       (line.has(.until), [.verbose], "'--until' prints states and no report"),
       ([.trace, .until].contains(where: line.has), [.out], "no page is written then"),
     ]
@@ -95,7 +96,7 @@ enum IneffectiveOptions {
   private static func exclusiveModeRule(
     _ mode: Option, takes: [Option], _ line: ParsedArguments, _ why: String
   ) -> Rule {
-    let names = (takes + [mode, .node, .role, .disks, .nodeTimeout]).map(\.name)
+    let names = (takes + [mode, .nodeTimeout] + Option.ofPrograms).map(\.name)
     return (
       line.has(mode), (OptionTable.all + line.exports).filter { !names.contains($0.name) }, why
     )
@@ -104,7 +105,7 @@ enum IneffectiveOptions {
   private static func checkCommandRules(_ line: ParsedArguments, _ models: Registry<ModelEntry>)
     -> [Rule]
   {
-    let isModel = models.names.contains(line.operands[0]) && !line.has(.node)
+    let isModel = models.names.contains(line.operands[0]) && !line.hasPrograms
     let search = line.stringValue(.search) ?? "bfs"
     let reductions = line.stringValue(.reduce)?.split(separator: ",") ?? []
     let subject: [Option] = [.variant, .case, .set, .bounds] + (isModel ? [] : [.property])

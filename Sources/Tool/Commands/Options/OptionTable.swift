@@ -14,8 +14,8 @@ package enum OptionTable {
     .set,
     .crypto,
     .spec,
-    .node, .role, .disks, .nodeTimeout, .verify, .each, .explain,
-    .until, .only, .files, .trace, .property, .budget, .out, .emit, .peers, .rounds,
+    .node, .role, .binary, .real, .disks, .nodeTimeout, .verify, .each, .explain,
+    .until, .only, .gdb, .files, .trace, .property, .budget, .out, .emit, .peers, .rounds,
     .bounds, .search, .reduce, .workers, .walks, .steps, .states, .memory, .time, .depth,
     .spill, .checkpoint, .resume, .checkpointEvery, .noExpect, .graph, .save, .explore,
     .config, .library, .simulate, .noDeadlock, .model, .initial, .limit,
@@ -72,13 +72,21 @@ extension Option {
   package static let role = repeatableOption(
     "role", "NAME=COMMAND", .text, nodeCommands,
     "With --node: the command for one role of the scenario (default: the command of --node)")
+  package static let binary = repeatableOption(
+    "binary", "ROLE=PATH", .text, nodeCommands,
+    "Run one role of the scenario from an unmodified Linux executable or script")
+  package static let real = repeatableOption(
+    "real", "PATH", .path, nodeCommands,
+    "With --binary: let the programs read this real folder, besides /usr, /lib, /bin and /opt")
   package static let disks = valueOption(
     "disks", "DIR", .path, nodeCommands,
-    "With --node: the nodes' initial files, in one folder for each host name, as '--files' writes them"
+    "With --node or --binary: the nodes' initial files, in one folder for each host name, as '--files' writes them"
   )
   package static let nodeTimeout = valueOption(
     "node-timeout", "DURATION", .amount(.time), nodeCommands,
-    "With --node: how long the program may take for one reply (default: 10 s)")
+    "With --node or --binary: how long the program may take for one reply (default: 10 s)")
+  /// The options that name a user's programs and their files.
+  static let ofPrograms: [Option] = [.node, .role, .binary, .real, .disks]
 
   // MARK: Run output
 
@@ -93,7 +101,10 @@ extension Option {
     "until", "STEP", .integer(0...(1 << 53)), [.replay], "Stop after this step and show the state")
   package static let only = repeatableOption(
     "only", "NODE", .text, [.replay],
-    "With --until: show the state of this node only, such as 'replica 1'")
+    "With --until or --gdb: show or debug this node only, such as 'replica 1'")
+  package static let gdb = flag(
+    "gdb", [.replay], excludes: ["json", "trace", "files"],
+    "With --binary: start gdb on a node at its failure, or after the step of --until")
   package static let files = valueOption(
     "files", "DIR", .path, [.replay],
     "Write the nodes' files, at the end or after --until, to a new folder")

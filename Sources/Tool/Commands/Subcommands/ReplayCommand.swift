@@ -17,6 +17,8 @@ extension Subcommand {
       the events as JSON, and nothing else on standard output. --until STEP stops after that event \
       and shows the nodes' states; add --only NODE to choose the nodes. --verbose prints the whole \
       causal history of each violation.
+      With --binary, --gdb starts gdb on the node that fails, at its failure. With --until STEP, \
+      it stops the node that has run last, or that of --only, and 'continue' lets the run go on.
       """,
     operands: Operands("SCENARIO-OR-RESULT", count: 1...1, kind: .scenario)
   ) { call throws(RunFailure) in try ReplayCommand(call).replayAndPrint() }
@@ -41,7 +43,7 @@ private struct ReplayCommand {
         try LoadedScenario(arguments.operands[0], arguments, call.program.systems)
       }
     // A run of all cases prints this command for each, with the same options.
-    if arguments.has(.node), input.host == nil { input.sharesProgram = input.hasCaseWithProgram }
+    if arguments.hasPrograms, input.host == nil { input.sharesProgram = input.hasCaseWithProgram }
     self.input = input
     console.writeError(input.warnings.rendered)
   }
@@ -54,10 +56,9 @@ private struct ReplayCommand {
       arguments.uint64Value(.seed) ?? record?.chooseSeed(console)
       ?? scenarioCase.scenario.seeds.first
     if arguments.has(.files) { return try writeFiles(seed: seed) }
-    let step = arguments.uint64Value(.until)
+    let step = arguments.has(.gdb) ? nil : arguments.uint64Value(.until)
     let writer = Mutex(TraceWriter(form ?? .text))
-    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
-    request.until = step
+    var request = try makeRequest(scenarioCase, seed: seed, until: step)
     if let form {
       request.trace(for: form) { [console] entries in
         console.write(writer.withLock { $0.renderNextEvents(entries) })
@@ -65,7 +66,7 @@ private struct ReplayCommand {
     }
     let (whole, trap) = try input.runUpToTrap(scenarioCase, request)
     var outcome = whole
-    outcome.states = try selectedNodeStates(outcome.states)
+    if step != nil { outcome.states = try selectedNodeStates(outcome.states) }
     let item = try makeReport(of: outcome.record, trap: trap, scenarioCase)
     var report = RunReport(input, SeedRange(seed, seed), [item])
     // One seed has nothing to say about the growth over a sweep.
@@ -105,6 +106,17 @@ private struct ReplayCommand {
       input.save(page, of: scenarioCase, item, arguments, console)
     }
     return exit
+  }
+
+  private func makeRequest(_ scenarioCase: ScenarioCase, seed: UInt64, until step: UInt64?)
+    throws(RunFailure) -> RunRequest
+  {
+    var request = RunRequest(seed: seed, crypto: input.cryptoMode(of: scenarioCase.scenario))
+    request.until = step
+    if arguments.has(.gdb) {
+      request.debugStop = try input.debugStop(in: scenarioCase, request, call)
+    }
+    return request
   }
 
   /// Adds the causal histories to the report, and returns its page.
@@ -155,11 +167,7 @@ private struct ReplayCommand {
   )] {
     let chosen = arguments.stringValues(.only)
     let known = states.map(\.node)
-    if let name = chosen.first(where: { !known.contains($0) }) {
-      throw CommandLineText(["replay", input.reference, "--only", name]).inputError(
-        ScenarioDiagnostic.unknownNode, at: 3, "there is no node '\(name)'",
-        hint: DidYouMean.hint(for: name, among: known, kind: "nodes"))
-    }
+    for name in chosen { try input.requireNode(name, among: known) }
     return states.filter { chosen.isEmpty || chosen.contains($0.node) }
   }
 
@@ -168,7 +176,7 @@ private struct ReplayCommand {
     -> String
   {
     var text = ""
-    if arguments.has(.until) {
+    if arguments.has(.until), !arguments.has(.gdb) {
       text += "after event \(outcome.record.events), at \(Ticks(outcome.record.virtualUs)):\n"
       for state in outcome.states { text += "\n\(state.node)\n\(state.text)" }
       if report.cases[0].hasDefinitelyFailed, let name = report.cases[0].mainViolation?.name {

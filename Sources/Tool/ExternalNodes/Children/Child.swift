@@ -8,7 +8,16 @@ package struct NodeCommand: Sendable {
   /// The commands of `--role`. The other roles run this command.
   package var roles: [(name: String, command: NodeCommand)] = []
   package var disks = NodeDisks()
+  /// Nil unless the command starts a kernel.
+  var binary: LinuxBinary?
+  /// Whether it has no nodes of its own.
+  var onlyDeclares: Bool = false
   let timeoutMilliseconds: UInt64
+
+  init(words: [String], timeoutMilliseconds: UInt64) {
+    self.words = words
+    self.timeoutMilliseconds = timeoutMilliseconds
+  }
 
   /// Splits a command into words, with quotes and backslashes as in a shell. Expands nothing.
   ///
@@ -100,7 +109,8 @@ final class Child: @unchecked Sendable {
   private let nodes: NodeProcesses?
   private let isSpawned: Bool
   let isProgram: Bool
-  private let timeoutMilliseconds: UInt64
+  private var timeoutMilliseconds: UInt64
+  private var gdb: GDBSession?
 
   init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
     timeoutMilliseconds = command.timeoutMilliseconds
@@ -115,6 +125,12 @@ final class Child: @unchecked Sendable {
 
   /// The process that has got the latest input.
   var process: LineProcess { nodes?.current ?? firstProcess }
+
+  /// The runtimes for Go and asyncio have fewer system calls than the kernel for binaries.
+  var hintAfterRefusal: [String] {
+    guard isProgram, nodes?.isCurrentKernel != true else { return [] }
+    return ["hint: '--binary ROLE=PATH' runs an ordinary build of a server, on a fuller machine"]
+  }
 
   /// Frees instances that will get no more inputs.
   func drop(_ instances: [Int]) {
@@ -141,6 +157,10 @@ final class Child: @unchecked Sendable {
       if let reply = nodes?.reply(after: error) { return reply }
       if isProgram, case .timedOut = error { process.quit() }
       var failure = process.describe(error)
+      if failure.kind == .exited, nodes?.isCurrentKernel == true {
+        failure.kind = .invalid
+        failure.summary = "your program's kernel has failed, which is a bug in Nocturne"
+      }
       if failure.kind == .timedOut, isProgram {
         failure.details[0] = "hint: time stands still until the program waits; look for a busy loop"
       }
@@ -148,6 +168,20 @@ final class Child: @unchecked Sendable {
       throw failure
     }
   }
+
+  /// Gives a binary's process to gdb, and returns when that lets it go on.
+  func debug(_ instance: Int?) throws(ChildFailure) {
+    guard let kernel = instance.flatMap({ nodes?.process(of: $0) }) else {
+      throw ChildFailure(
+        .invalid, "your program has no process of '--binary' at that step",
+        details: ["hint: take a later step, or another node"])
+    }
+    timeoutMilliseconds = GDBSession.timeoutMilliseconds
+    gdb = try GDBSession(kernel)
+  }
+
+  /// Waits for the end of gdb, if that has been started. End the nodes first.
+  func awaitDebugger() { gdb?.awaitEnd() }
 
   /// Asks the child to end.
   func closeInput() {

@@ -15,6 +15,7 @@ final class Conversation {
   enum Key: String, CaseIterable {
     case seq, `do`, state, choose, panic, result, operation
     case readClock, undescribed, abstraction, file, after, sockets, refused, exit
+    case loaded, spins
   }
 
   /// The last line of a step. Its values point into `line`.
@@ -32,6 +33,9 @@ final class Conversation {
     let readsClock: Bool
     /// Nil unless the program has ended itself.
     var exitCode: Int?
+    /// Only the kernel of a binary has these; see ``BinaryWatch``.
+    var loaded: JSON?
+    var spins: JSON?
   }
 
   private static let maxQuestions = 100_000
@@ -123,6 +127,12 @@ final class Conversation {
     if let child { child.process.sharingProcessor(body) } else { body() }
   }
 
+  /// Gives an instance to gdb, unless the conversation has failed.
+  func debug(_ instance: Int?) {
+    guard failure == nil else { return }
+    do { try child?.debug(instance) } catch { failure = error }
+  }
+
   func makeInstance() -> Int {
     instanceCount += 1
     liveInstances.insert(instanceCount)
@@ -181,8 +191,8 @@ final class Conversation {
             "the reply must have \"seq\":\(sequenceNumber)", hint: "write one reply for each input")
         }
         if let refusal = try field[.refused]?.string("\"refused\"") {
-          fail(
-            ChildFailure(.invalid, "your program uses what Nocturne cannot simulate: \(refusal)"))
+          let summary: String = "your program uses what Nocturne cannot simulate: \(refusal)"
+          fail(ChildFailure(.invalid, summary, details: child?.hintAfterRefusal ?? []))
           return nil
         }
         guard let question = try Question(field) else { return try reply(field, in: line) }
@@ -221,7 +231,7 @@ final class Conversation {
       line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
       panic: panic, result: field[.result], operation: field[.operation],
       abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
-      exitCode: field[.exit]?.intValue)
+      exitCode: field[.exit]?.intValue, loaded: field[.loaded], spins: field[.spins])
   }
 
   private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {

@@ -14,4 +14,21 @@ struct RunAttempt {
     }
     return (session.firstPanic?.report.text).flatMap { LostProcesses.reportsKill($0) ? $0 : nil }
   }
+
+  /// Says why a panic may show no bug; nil if it does show one.
+  func excuse(for panic: String, _ scenario: Scenario) -> String? {
+    // The honest code inside an attacker has perhaps met a forgery with its own signature.
+    if session.hasOnlyByzantinePanics, scenario.makesUpMessages {
+      return "a Byzantine node has panicked, so its attack is incomplete: \(panic)"
+    }
+    guard let node = session.busyWaitingNode else { return nil }
+    let details: [String] = conversation.failure?.details ?? []
+    if session.binaryWatch.contains(node) {
+      let places = details.flatMap { $0.split(separator: LinuxBinary.busyLoopPrefix).dropFirst() }
+      return BinaryWatch.busyLoop(of: scenario.name(of: node), in: places.last.map(String.init))
+    }
+    let place = NodeProcesses.placeOfBusyLoop(panic, details)
+    return "\(scenario.name(of: node)) is in a busy loop\(place), "
+      + "which may only wait for its paused task"
+  }
 }

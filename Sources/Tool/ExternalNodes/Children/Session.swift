@@ -60,6 +60,7 @@ final class Session: @unchecked Sendable {
   private var lacks: [String] = []
   private var aborted = false
   private var tasks = PausedTasks()
+  private var binaries: BinaryWatch
   private var busyNode: NodeID?
   private var attackers: Attackers?
   private let failed = Atomic(false)
@@ -79,7 +80,9 @@ final class Session: @unchecked Sendable {
 
   var pausedTasks: PausedTasks { withConversation { tasks } }
 
-  /// The node of the first panic, if that is a busy loop during the pause of one of its tasks.
+  var binaryWatch: BinaryWatch { withConversation { binaries } }
+
+  /// The node of the first panic, if that is a busy loop in a binary, or during a task's pause.
   var busyWaitingNode: NodeID? { withConversation { busyNode } }
 
   /// Whether the child has exited or hung in a step of a run. That counts as the node's panic.
@@ -113,6 +116,7 @@ final class Session: @unchecked Sendable {
     abstracts = checksSpec && hello.declared.spec?.stateVariables.isEmpty == false
     // Validation has seen any mistake.
     roles = (try? NodeRole.all(in: scenario, hello, declared.disks)) ?? []
+    binaries = BinaryWatch(roles, binaryRoles: declared.binaryRoles)
     attackers = Attackers(scenario, hello)
     logWatcher = LogWatcher(roles)
     configuration = WireInput.Start.configuration(of: scenario, hello, hosts: roles.map(\.host))
@@ -143,9 +147,15 @@ final class Session: @unchecked Sendable {
   /// Adds what only the programs show, so that a run without it does not count as checked.
   func complete(_ measured: inout RunRecord, of scenario: Scenario) {
     pausedTasks.complete(&measured, of: scenario)
+    measured.spinPlaces += binaryWatch.spinPlaces.sorted()
     measured.lacks = withConversation { lacks }
     withConversation { attackers }?.complete(&measured, of: scenario)
     scenario.addRoles(to: &measured, signals: withConversation { signals }, hasSeen: hasSeen)
+  }
+
+  /// Gives gdb the binary of a node, or else the one that has run last.
+  func debug(_ node: NodeID?) {
+    withConversation { conversation.debug(binaries.instance(of: node)) }
   }
 
   var logDoubt: String? { withConversation { logWatcher.doubt } }
@@ -236,6 +246,7 @@ final class Session: @unchecked Sendable {
         if attackers?.excuse(report, of: node) != true { notePanic(report, of: node) }
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
+      binaries.read(reply, of: node, instance: handle.index)
       accept(reply, &context, body)
     }
   }
@@ -298,7 +309,8 @@ final class Session: @unchecked Sendable {
   private func endRun(
     after report: PanicReport, isBusyLoop: Bool, _ context: inout Context<External>
   ) {
-    if panic == nil, isBusyLoop, conversation.isInPause { busyNode = context.me }
+    let mayWait: Bool = conversation.isInPause || binaries.contains(context.me)
+    if panic == nil, isBusyLoop, mayWait { busyNode = context.me }
     notePanic(report, of: context.me)
     context.observe(.panicked(report, endsRun: true))
   }
@@ -357,30 +369,5 @@ final class Session: @unchecked Sendable {
     }
     guard let value else { preconditionFailure("the lock has not called its body") }
     return value
-  }
-}
-
-extension Conversation.Reply {
-  /// The reply that stands for an abort.
-  init(abort report: PanicReport) {
-    let json = JSON(report.signature)
-    self.init(line: Array(json.bytes), panic: (json, report), readsClock: false)
-  }
-
-  /// Makes an exit either a panic, or the end of an ordinary step.
-  fileprivate func allowingExit(if isAllowed: (Int) -> Bool) -> Self {
-    var reply = self
-    if exitCode.map(isAllowed) == true { reply.panic = nil } else { reply.exitCode = nil }
-    return reply
-  }
-
-  var effectBytes: [UInt8] { Array((panic?.json ?? effects)?.bytes ?? []) }
-
-  /// Returns a field that this kind of reply must have.
-  func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {
-    guard let field else {
-      throw WireError(message: "the reply has no \"\(name)\"", range: line.indices)
-    }
-    return field
   }
 }

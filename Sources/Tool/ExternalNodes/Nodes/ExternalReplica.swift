@@ -76,6 +76,8 @@ struct ExternalReplica: Node {
     system = nil
     var hasExited = false
     var lacks: [String] = []
+    // A kernel repeats a lack in the failing step, if that can be the cause.
+    if lastLack != nil, session.binaryWatch.contains(node) { next.lastLack = nil }
     session.step(&moved, fields, &context, chooses: chooses, mayExit: mayExit) {
       call, context throws(WireError) in
       switch call {

@@ -17,7 +17,7 @@ struct LogPattern: Sendable {
     guard let fact = facts.first(where: { $0.name == name }) else { return nil }
     self.fact = fact
     let text = String(decoding: Self.withoutPadding(Array(text.utf8)[...]), as: UTF8.self)
-    let matches = text.matches(of: /\{(\w+)\}/)
+    let matches = text.matches(of: Self.field)
     let ends = matches.map(\.range.lowerBound) + [text.endIndex]
     start = Array(text[..<ends[0]].utf8)
     if start.isEmpty { return nil }
@@ -26,6 +26,12 @@ struct LogPattern: Sendable {
       gaps.append((field, Array(text[match.range.upperBound..<end].utf8)))
     }
   }
+
+  static func fieldNames(in text: String) -> [String] {
+    text.matches(of: field).map { String($0.1) }
+  }
+
+  private static var field: Regex<(Substring, Substring)> { /\{(\w+)\}/ }
 
   /// Makes one space of several spaces or tabs, because loggers pad their columns.
   static func withoutPadding(_ line: ArraySlice<UInt8>) -> [UInt8] {

@@ -15,6 +15,9 @@ final class NodeProcesses {
   /// The process that has got the latest input; nil if that input was not for a node.
   private(set) var current: LineProcess?
   private var sequenceNumber = 0
+  /// The processes that run a binary.
+  private var kernels: Set<Int> = []
+  private(set) var isCurrentKernel: Bool = false
 
   init(_ command: NodeCommand, hello: [UInt8], spawnsAll: Bool) {
     self.command = command
@@ -26,8 +29,11 @@ final class NodeProcesses {
 
   func end(_ instances: [Int]) {
     for instance in instances { processes.removeValue(forKey: instance)?.terminate() }
+    kernels.subtract(instances)
     current = nil
   }
+
+  func process(of instance: Int) -> LineProcess? { processes[instance] }
 
   /// Makes the addressee of a line the current process. A `start` gets a new one.
   func select(for line: [UInt8]) throws(ChildFailure) {
@@ -37,16 +43,19 @@ final class NodeProcesses {
     guard members.count > 2, members[0].key.isString("seq") else { return }
     sequenceNumber = members[0].value.intValue ?? 0
     current = nil
+    isCurrentKernel = false
     guard members[1].key.isString("id"), let instance = members[1].value.intValue else { return }
     if members[2].value.isString("start") {
       if let crashed = input["replaces"]?.intValue { end([crashed]) }
-      processes[instance] = try start(input)
+      let role: String? = input["role"]?["args"]?.parts.first?.stringValue
+      processes[instance] = try start(input, role: role)
+      if role.map(command.binaryRoles.contains) == true { kernels.insert(instance) }
     }
     current = processes[instance]
+    isCurrentKernel = kernels.contains(instance)
   }
 
-  private func start(_ input: JSON) throws(ChildFailure) -> LineProcess? {
-    let name = input["role"]?["args"]?.parts.first?.stringValue
+  private func start(_ input: JSON, role name: String?) throws(ChildFailure) -> LineProcess? {
     let own = name.flatMap(command.own(of:))
     guard own != nil || spawnsAll else { return nil }
     // Libraries use all this before they could read a line.
@@ -97,6 +106,8 @@ final class NodeProcesses {
   /// Returns the reply that stands for the end of the current process; nil for other failures.
   func reply(after failure: LineProcess.Failure) -> [UInt8]? {
     guard current != nil, case .ended(let code?) = failure else { return nil }
+    // A kernel reports the end of its program in a reply. Only the machine may have killed it.
+    if isCurrentKernel, !LostProcesses.reportsKill("killed by signal \(-code)") { return nil }
     let ending = code < 0 ? "was killed by signal \(-code)" : "exited with code \(code)"
     let text = "the program \(ending)"
     return Array(JSON(object: [("seq", JSON(sequenceNumber)), ("panic", JSON(text))]).bytes)

@@ -110,10 +110,16 @@ struct NodeRole: Sendable {
     let commands = command?.roles.map(\.name) ?? []
     let names = scenario.roles.map(\.name)
     if let name = commands.first(where: { !names.contains($0) }) {
+      let option: String = command?.own(of: name)?.binary == nil ? "--role" : "--binary"
       throw Mistake(
-        "roles", "'--role' names '\(name)', but the scenario has no such role",
+        "roles", "'\(option)' names '\(name)', but the scenario has no such role",
         hint: names.isEmpty
           ? "add it under 'roles:'" : DidYouMean.hint(for: name, among: names, kind: "roles"))
+    }
+    if command?.onlyDeclares == true, let name = names.first(where: { !commands.contains($0) }) {
+      throw Mistake(
+        "roles.\(name)", "the role '\(name)' has no program",
+        hint: "add '--binary \(name)=PATH', or give a client in Python or Go to '--node'")
     }
     if names.isEmpty, scenario.operatorRequests.contains(where: hello.isStop) {
       throw Mistake("operator", "only the program of a role gets a signal", hint: "add 'roles:'")

@@ -1,7 +1,7 @@
 import NocturneKit
 
 /// An IPv4 address.
-struct IPAddress: Equatable, CustomStringConvertible {
+package struct IPAddress: Equatable, CustomStringConvertible {
   private let bits: UInt32
 
   static let any = Self(bits: 0)
@@ -12,7 +12,9 @@ struct IPAddress: Equatable, CustomStringConvertible {
   var isLoopback: Bool { bits >> 24 == 127 }
   var isBroadcastOrMulticast: Bool { bits >> 24 >= 224 }
 
-  var description: String { [24, 16, 8, 0].map { "\(bits >> $0 & 255)" }.joined(separator: ".") }
+  package var description: String {
+    [24, 16, 8, 0].map { "\(bits >> $0 & 255)" }.joined(separator: ".")
+  }
 
   /// The node with this address, if it is one of the first `count`.
   func node(among count: Int) -> NodeID? {
@@ -21,7 +23,7 @@ struct IPAddress: Equatable, CustomStringConvertible {
 }
 
 extension IPAddress {
-  init(of node: NodeID) { bits = Self.first + UInt32(node.index) }
+  package init(of node: NodeID) { bits = Self.first + UInt32(node.index) }
 
   fileprivate init(bytes: [UInt8]) { bits = bytes.reduce(0) { $0 << 8 | UInt32($1) } }
 }

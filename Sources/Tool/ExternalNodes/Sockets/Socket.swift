@@ -59,6 +59,16 @@ struct Socket {
       canWrite: hasRoom || stream.outgoing.isShutDown, hasRoom: hasRoom)
   }
 
+  /// The bits `POLLERR` and `POLLHUP`.
+  var troubles: Int {
+    let isOver: Bool =
+      stream.map {
+        $0.isBroken || $0.outgoing.isShutDown && ($0.incoming.hasEnded || hasStoppedReading)
+      }
+      ?? (!isDatagram && backlog == nil)
+    return (error == nil ? 0 : 0x8) | (isOver ? 0x10 : 0)
+  }
+
   /// Returns the state for the adapter, if it has changed or if `always`.
   mutating func takeNews(always: Bool) -> SocketNews? {
     let now = readiness

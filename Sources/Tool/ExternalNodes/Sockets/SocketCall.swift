@@ -11,7 +11,7 @@ enum SocketCall {
   case consume(Int)
   case receive
   case shutDown(reading: Bool, writing: Bool), close
-  case localAddress, peerAddress, takeError
+  case localAddress, peerAddress, takeError, poll
   case setOption(SocketOptions.Name, Int)
 
   private static let forms = CallForms(
@@ -22,6 +22,7 @@ enum SocketCall {
       ["send", "socket", "bytes", "address?"], ["consume", "socket", "count"], ["recv", "socket"],
       ["shutdown", "socket", "direction"], ["close", "socket"], ["getsockname", "socket"],
       ["getpeername", "socket"], ["error", "socket"], ["setsockopt", "socket", "option", "value"],
+      ["poll", "socket"],
     ])
 
   /// Returns a call, and the program's number for its socket.
@@ -50,6 +51,7 @@ enum SocketCall {
     case "close": call = .close
     case "getsockname": call = .localAddress
     case "getpeername": call = .peerAddress
+    case "poll": call = .poll
     case "error": call = .takeError
     default:
       let names = SocketOptions.Name.allCases

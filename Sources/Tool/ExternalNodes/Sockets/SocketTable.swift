@@ -109,6 +109,7 @@ struct SocketTable {
       sockets[index].close()
     case .localAddress: return sockets[index].local.json
     case .peerAddress: return try sockets[index].peerAddress().json
+    case .poll: return JSON(sockets[index].troubles)
     case .takeError: try sockets[index].reportError()
     case .setOption(let name, let value): sockets[index].options.set(name, to: value)
     }

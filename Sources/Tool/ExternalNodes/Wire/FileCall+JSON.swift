@@ -73,7 +73,7 @@ extension Payload {
 }
 
 extension JSON {
-  func hexadecimalBytes() throws(WireError) -> [UInt8] {
+  package func hexadecimalBytes() throws(WireError) -> [UInt8] {
     let mistake = error("bytes are a string of lower-case hexadecimal digits, two for each")
     func digit(_ byte: UInt8) throws(WireError) -> UInt8 {
       if byte &- 0x30 < 10 { return byte - 0x30 }

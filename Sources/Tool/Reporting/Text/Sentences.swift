@@ -162,7 +162,7 @@ func describeSpins(at places: [String]) -> String {
   let more = places.count > 3 ? " and \(places.count - 3) more" : ""
   return places.isEmpty
     ? ""
-    : "a task that seemed to spin had to wait for the paused one, which can hide a race: "
+    : "a task that seemed to spin had to wait for another one, which can hide a race: "
       + places.prefix(3).joined(separator: ", ") + more
 }
 

@@ -20,7 +20,8 @@ extension HuntedRun {
     _ strategy: HuntStrategy, _ executor: Executor
   ) {
     self.init(strategy: strategy, scenario: scenario, known: executor.known)
-    let whole: Failure.Run = Failure.Run(scenario, request, executor)
+    var whole: Failure.Run = Failure.Run(scenario, request, executor)
+    whole.scenario.loadedFiles = (try? attempt.get())?.loadedFiles ?? []
     switch attempt {
     case .success(let outcome): read(outcome, of: whole, request, executor)
     case .failure(.trap):
@@ -48,7 +49,8 @@ extension HuntedRun {
     work = outcome.record.work(in: executor.system.schema)
     if let reason = busyWait {
       let symptom: Symptom = Symptom(
-        property: Panic.property, verdict: .inconclusive, signature: "a busy loop in a pause")
+        property: Panic.property, verdict: .inconclusive,
+        signature: "a busy loop that may only wait")
       let explanation: String = reason + ". If it does, let the loop sleep or block."
       failures.append(Failure(symptom, explanation: explanation, in: whole))
     }

@@ -121,7 +121,7 @@ struct HuntedRun: Sendable {
   /// Nil if only a pause that the hunt has added holds a task back to the end. Other runs lack it.
   var gapAfterPause: Requirement? {
     let reason =
-      busyWait.map { _ in "a program was in a busy loop in a pause" }
+      busyWait.map { _ in "a program was in a busy loop that may only wait" }
       ?? (strategy == .seeds && record?.spinPlaces.isEmpty == false ? doubtAboutPanic : nil)
     return reason.map { Requirement(Panic.property, uncheckedBecause: $0) }
   }

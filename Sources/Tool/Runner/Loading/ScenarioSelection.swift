@@ -77,6 +77,11 @@ package struct ScenarioSource: Canonical {
   /// Whether `--spec` is given.
   package var checksSpecs = false
 
+  package func addRoles(to outline: inout RoleOutline) {
+    let overrides = settings.map { CommandLineOverride(key: $0.key, value: $0.value) }
+    outline.add(SourceText(name: reference, bytes: text), overrides: overrides)
+  }
+
   /// The arguments of the `run` command for these seeds.
   package func runArguments(_ seeds: SeedRange) -> [String] {
     ["run", reference, seeds.count == 1 ? "--seed" : "--seeds", seeds.description]

@@ -33,6 +33,7 @@ struct ShrunkScenario {
     let details = input.bug == nil ? [caseName, property, "\(seed)"] : ["shrunk"]
     saved.prepareForSaving(name: [saved.name] + details, seed: run.seed)
     saved.chosenProperties = [property]
+    saved.loadedFiles = run.outcome.loadedFiles
     // After a fix, the run may lack a fault's effect, or the input that a step names.
     saved.asksForCoverage = isStrict
     return saved

@@ -1,0 +1,68 @@
+import NocturneHost
+import NocturneKit
+import NocturneLinux
+
+/// The packets of gdb's remote protocol, over a Unix socket.
+///
+/// - Source: The GDB manual, appendix E.
+final class GDBConnection {
+  private static let start: UInt8 = UInt8(ascii: "$")
+  private static let end: UInt8 = UInt8(ascii: "#")
+  private static let escape: UInt8 = UInt8(ascii: "}")
+  private static let addressSize: Int = 110
+  private static let streamKind: CInt = 1
+
+  private let listener: CInt
+  private var stream: CInt = -1
+  private var received: Bytes = []
+
+  /// Returns nil if it cannot listen there.
+  init?(at path: String) {
+    listener = socket(AF_UNIX, Self.streamKind, 0)
+    let address: Bytes = Bytes([Int(AF_UNIX)], size: 2) + path.utf8 + [0]
+    // Safe: bind reads only the bytes of the address.
+    let result: CInt = unsafe address.withUnsafeBytes { bytes in
+      unsafe bind(
+        listener, bytes.assumingMemoryBound(to: sockaddr.self).baseAddress, socklen_t(bytes.count))
+    }
+    guard address.count <= Self.addressSize, result == 0, listen(listener, 1) == 0 else {
+      return nil
+    }
+  }
+
+  deinit {
+    close(listener)
+    close(stream)
+  }
+
+  var isConnected: Bool { stream >= 0 }
+
+  /// Waits for gdb's next packet. Returns nil if gdb has gone.
+  func receive() -> String? {
+    while stream < 0 {
+      stream = accept(listener, nil, nil)
+      if stream < 0, errno != EINTR { return nil }
+    }
+    var buffer: Bytes = Bytes(zeros: 4_096)
+    while true {
+      received = Bytes(received.drop { $0 != Self.start })
+      // Two digits of a checksum follow the end.
+      if let end = received.firstIndex(of: Self.end), end + 2 < received.count {
+        defer { received.removeFirst(end + 3) }
+        try? FileSystem.writeAll(Bytes("+".utf8), to: stream)
+        return String(decoding: received[1..<end], as: UTF8.self)
+      }
+      let count: Int = unsafe read(stream, &buffer, 4_096)  // Safe: the buffer has that size.
+      guard count > 0 || count < 0 && errno == EINTR else { return nil }
+      received += buffer.prefix(max(count, 0))
+    }
+  }
+
+  func send(_ body: some Sequence<UInt8>) {
+    let escaped: Bytes = body.flatMap {
+      "#$*}".utf8.contains($0) ? [Self.escape, $0 ^ 0x20] : [$0]
+    }
+    let sum: Bytes = [escaped.reduce(0, &+)]
+    try? FileSystem.writeAll([Self.start] + escaped + [Self.end] + sum.hex.utf8, to: stream)
+  }
+}

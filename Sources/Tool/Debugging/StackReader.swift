@@ -1,0 +1,100 @@
+import NocturneLinux
+
+/// Finds the user's functions in the stack of a thread.
+struct StackReader {
+  /// What is known about one mapped file.
+  private struct Library {
+    let source: MappedSource
+    let elf: ELFFile
+    let frames: FrameTable
+    let symbols: SymbolTable
+  }
+
+  private static let maxDepth: Int = 128
+  private static let maxFrames: Int = 3
+  /// `mov $15, %rax; syscall`, to which each handler of a signal returns.
+  private static let returnFromSignal: Bytes = [0x48, 0xC7, 0xC0, 0x0F, 0, 0, 0, 0x0F, 0x05]
+  private static let abortSignal: Int = 6
+  private static let runtimeFiles: [String] = [
+    "libc.so", "libc-", "ld-", "libpthread", "libstdc++", "libc++", "libgcc_s", "libswift",
+    "[vdso]",
+  ]
+  /// These are linked into the program itself.
+  private static let runtimePrefixes: [String] = [
+    "__", "std::", "core::", "alloc::", "<std::", "<core::", "<alloc::", "rust_", "panic_abort::",
+    "runtime.", "syscall.", "os.Exit", "log.",
+  ]
+  private static let runtimeFunctions: Set<String> = [
+    "_start", "abort", "raise", "gsignal", "exit", "_exit", "_Exit", "pthread_kill", "start_thread",
+  ]
+
+  private var libraries: [Library] = []
+
+  mutating func frames(of thread: GuestThread) -> [StackFrame] {
+    let memory: Memory = thread.process.memory
+    var frames: [StackFrame] = []
+    for address in places(of: thread) where frames.count < Self.maxFrames {
+      guard let (library, own) = find(address, in: memory) else { continue }
+      let file: String = library.source.path.lastName
+      if Self.runtimeFiles.contains(where: file.hasPrefix) { continue }
+      let symbol: (name: String, start: Int)? = library.symbols.function(at: own)
+      let start: Int = symbol?.start ?? library.frames.function(at: own)?.lowerBound ?? own
+      let name: String = symbol?.name ?? "\(file)@0x\(start.hexadecimal)"
+      if Self.runtimePrefixes.contains(where: name.hasPrefix)
+        || Self.runtimeFunctions.contains(name)
+      {
+        continue
+      }
+      frames.append(StackFrame(function: name, place: "+0x\((own - start).hexadecimal)"))
+    }
+    return frames
+  }
+
+  /// An address within the current instruction of each function, the innermost first.
+  private mutating func places(of thread: GuestThread) -> [Int] {
+    let memory: Memory = thread.process.memory
+    var registers: Registers = thread.registers
+    var places: [Int] = []
+    // A return address may already belong to the next function.
+    var isReturnAddress: Bool = false
+    for _ in 0..<Self.maxDepth {
+      let code: Bytes = memory.readPrefix(Self.returnFromSignal.count, at: registers[.rip].bounded)
+      if isReturnAddress, code == Self.returnFromSignal {
+        let frame: Bytes = memory.readPrefix(
+          SignalFrame.infoOffset + 4, at: registers[.rsp].bounded)
+        for (index, register) in SignalFrame.registerOrder.enumerated() {
+          registers[register] = frame.number(at: SignalFrame.registersOffset + 8 * index)
+        }
+        // A handler that reports a crash is not its cause.
+        let signal: Int = frame.int32(at: SignalFrame.infoOffset)
+        if Signal.faults.contains(signal) || signal == Self.abortSignal { places = [] }
+        isReturnAddress = false
+      }
+      let address: Int = registers[.rip].bounded - (isReturnAddress ? 1 : 0)
+      if isCode(address, in: memory) { places.append(address) } else if isReturnAddress { break }
+      let top: Int = (try? memory.word(at: registers[.rsp].bounded)) ?? 0
+      let guess: FrameRules =
+        !isReturnAddress && isCode(top, in: memory) ? .atEntry : .withFramePointer
+      let rules: FrameRules? = find(address, in: memory).flatMap { $0.frames.rules(at: $1) }
+      guard let caller = (rules ?? guess).caller(of: registers, in: memory) else { break }
+      registers = caller
+      isReturnAddress = true
+    }
+    return places
+  }
+
+  private func isCode(_ address: Int, in memory: Memory) -> Bool {
+    memory.region(at: address.bounded)?.protection.has(Protection.execute) == true
+  }
+
+  /// Returns the file that is mapped at an address, and that file's own address for it.
+  private mutating func find(_ address: Int, in memory: Memory) -> (Library, Int)? {
+    guard let region = memory.region(at: address), let source = region.source else { return nil }
+    if !libraries.contains(where: { $0.source === source }), let elf = ELFFile(source.file) {
+      libraries.append(
+        Library(source: source, elf: elf, frames: FrameTable(elf), symbols: SymbolTable(elf)))
+    }
+    guard let library = libraries.first(where: { $0.source === source }) else { return nil }
+    return library.elf.address(ofOffset: region.offset(of: address)).map { (library, $0) }
+  }
+}

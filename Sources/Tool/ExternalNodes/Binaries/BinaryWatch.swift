@@ -1,0 +1,64 @@
+import NocturneHost
+import NocturneKit
+import NocturneOutcomes
+import Synchronization
+
+/// What the kernels of a run's binaries report beside their effects.
+struct BinaryWatch {
+  /// Each file is hashed once in a command.
+  private static let digests: Mutex<[String: String]> = Mutex([:])
+
+  private let nodes: NodeSet
+  /// The place on this machine of each file that was loaded, by the path that the programs see.
+  private var loaded: OrderedMap<String, String> = OrderedMap()
+  /// The loop in which a thread of each node waits for another one.
+  private var spins: OrderedMap<NodeID, String> = OrderedMap()
+  private(set) var spinPlaces: Set<String> = []
+  /// The instances that have run, the latest one last.
+  private var instances: [(node: NodeID, instance: Int)] = []
+
+  init(_ roles: [NodeRole], binaryRoles: [String]) {
+    nodes = NodeSet(roles.indices.filter { binaryRoles.contains(roles[$0].name) }.map(NodeID.init))
+  }
+
+  func contains(_ node: NodeID) -> Bool { nodes.contains(node) }
+
+  mutating func read(_ reply: Conversation.Reply, of node: NodeID, instance: Int?) {
+    guard nodes.contains(node), let instance else { return }
+    for (path, place) in reply.loaded?.members ?? [] {
+      loaded[path.stringValue ?? ""] = place.stringValue
+    }
+    spins[node] = reply.spins?.stringValue
+    if let place = spins[node] { spinPlaces.insert(place) }
+    if instances.last?.instance == instance { return }
+    instances.removeAll { $0.node == node }
+    instances.append((node, instance))
+  }
+
+  /// The latest instance of a node, or of any node.
+  func instance(of node: NodeID?) -> Int? {
+    instances.last { $0.node == node ?? $0.node }?.instance
+  }
+
+  /// Says why a run that has ended with a spinning thread shows neither a bug nor its absence.
+  func lastingSpin(in scenario: Scenario) -> String? {
+    spins.first.map { Self.busyLoop(of: scenario.name(of: $0.key), in: $0.value) }
+  }
+
+  static func busyLoop(of node: String, in place: String?) -> String {
+    "\(node) is in a busy loop\(place.map { " in " + $0 } ?? ""), which may only wait for time to "
+      + "pass or for another thread; both happen only at system calls"
+  }
+
+  var loadedFiles: [Named<String>] { loaded.map { Named($0.key, Self.digest(ofFile: $0.value)) } }
+
+  private static func digest(ofFile path: String) -> String {
+    digests.withLock { known in
+      if let digest = known[path] { return digest }
+      let bytes: [UInt8] = (try? FileSystem.content(of: path, limit: .max >> 1)) ?? []
+      let digest: String = String(Hashing.blake2b(bytes).hex.prefix(16))
+      known[path] = digest
+      return digest
+    }
+  }
+}

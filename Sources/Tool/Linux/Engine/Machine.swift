@@ -1,0 +1,42 @@
+import NocturneExternalNodes
+import NocturneKit
+
+/// What the input `start` says about the node.
+struct Machine {
+  static let release: String = "6.1.0"
+
+  let index: Int
+  let seed: UInt64
+  /// The Unix time in seconds at which the engine's clock is 0.
+  let date: Int
+  let user: String
+  let userID: Int
+  let home: String
+  let host: String
+  let firstProcess: Int
+  let memorySize: Int
+  /// The names of all nodes.
+  let hosts: [String]
+  /// Those of its role, without the program's name.
+  let arguments: [String]
+  let environment: [String]
+
+  init(_ start: JSON) {
+    func texts(_ list: JSON?) -> [String] { (list?.parts ?? []).compactMap(\.stringValue) }
+    let machine: JSON? = start["machine"]
+    index = start["me"]?.int ?? 0
+    seed = start["seed"]?.number ?? 0
+    date = machine?["date"]?.int ?? 0
+    user = machine?["user"]?.stringValue ?? ""
+    userID = machine?["uid"]?.int ?? 0
+    home = machine?["home"]?.stringValue ?? "/"
+    host = machine?["host"]?.stringValue ?? ""
+    firstProcess = machine?["pid"]?.int ?? 1
+    memorySize = machine?["memory"]?.int ?? 0
+    hosts = texts(start["hosts"])
+    arguments = Array(texts(start["role"]?["args"]).dropFirst())
+    environment = texts(start["environment"])
+  }
+
+  static func address(ofNode index: Int) -> String { IPAddress(of: NodeID(index)).description }
+}

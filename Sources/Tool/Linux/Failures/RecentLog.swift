@@ -1,0 +1,67 @@
+/// The end of a program's log, in which the reason for its exit may stand.
+package struct RecentLog {
+  private static let maxLines: Int = 400
+  private static let maxLineLength: Int = 1_000
+  /// An error that is older than this has not caused the exit.
+  private static let maxAge: Int = Nanoseconds.second
+  private static let errorWords: [String] = [
+    "error", "fatal", "fail", "panic", "exception", "cannot", "can't", "could not", "unable",
+    "corrupt", "invalid", "assert", "abort",
+  ]
+
+  private var lines: [(bytes: Bytes, time: Int)] = []
+  private var isLineOpen: Bool = false
+  /// The start of a crash of Go's runtime, whose stacks can be very long.
+  private var crash: [Bytes] = []
+
+  package init() {}
+
+  package mutating func add(_ bytes: Bytes, at time: Int) {
+    let pieces: [ArraySlice<UInt8>] = bytes.split(separator: 0x0A, omittingEmptySubsequences: false)
+    for (index, piece) in pieces.enumerated() {
+      let endsLine: Bool = index < pieces.count - 1
+      if piece.isEmpty, !endsLine { break }
+      let start: Bytes = isLineOpen ? lines.removeLast().bytes : []
+      let line: Bytes = start + piece.prefix(Self.maxLineLength - start.count)
+      lines.append((line, time))
+      isLineOpen = !endsLine
+      guard endsLine else { break }
+      if line.starts(with: "panic: ".utf8) || line.starts(with: "fatal error: ".utf8) {
+        crash = [line]
+      } else if 1..<Self.maxLines ~= crash.count {
+        crash.append(line)
+      }
+    }
+    if lines.count > 2 * Self.maxLines { lines.removeFirst(Self.maxLines) }
+  }
+
+  /// The frames of a Go program that has crashed, without those of its runtime.
+  package var goFrames: [StackFrame] {
+    let stack: [String] = crash.map { $0.text() }.drop { !$0.hasPrefix("goroutine ") }.dropFirst()
+      .prefix { !$0.isEmpty }.map(\.self)
+    return zip(stack, stack.dropFirst()).compactMap { call, place in
+      guard place.hasPrefix("\t"), let name = call.wholeMatch(of: /(\S+)\([^()]*\)/)?.1,
+        !["panic", "runtime.", "log."].contains(where: name.hasPrefix)
+      else { return nil }
+      let offset: Substring = place.firstMatch(of: /\+0x[0-9a-f]+/)?.output ?? "inlined"
+      return StackFrame(function: String(name).lastName, place: String(offset))
+    }
+  }
+
+  /// The last line that names an error, or else the last one that is no part of a usage text.
+  package func errorLine(at now: Int) -> String? {
+    if !goFrames.isEmpty { return crash.first?.text() }
+    let recent: [String] = lines.suffix(Self.maxLines).filter { now - $0.time <= Self.maxAge }
+      .map { $0.bytes.text() }
+    func isOwnLine(_ line: String) -> Bool { line.first?.isWhitespace == false }
+    func namesError(_ line: String) -> Bool {
+      isOwnLine(line) && Self.errorWords.contains { line.lowercased().contains($0) }
+    }
+    guard let index = recent.lastIndex(where: namesError) else {
+      return recent.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: isOwnLine)
+    }
+    // Rust gives the message of a panic on the next line.
+    let count: Int = recent[index].hasSuffix(":") ? 2 : 1
+    return recent[index...].prefix(count).joined(separator: " ")
+  }
+}

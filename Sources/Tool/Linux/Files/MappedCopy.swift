@@ -1,0 +1,92 @@
+import NocturneKit
+
+/// The pages of a file on the node's disk, while some process has mapped it.
+///
+/// On Linux, a store to a shared mapping is in the page cache at once, and survives the process.
+/// Here, the stores go to the engine before anything that others can see, and before each rest.
+final class MappedCopy {
+  let inode: Int
+  let pages: any MemoryFile
+  /// The content that the engine has.
+  private let known: any MemoryFile
+  /// A file through which the stores go; nil while no mapping can have any.
+  var writer: DiskFile?
+  /// Whether the disk has refused the latest stores. They are sent again.
+  private(set) var hasFailed: Bool = false
+
+  /// It reads the file at one instant, so that no other thread can change it meanwhile.
+  init(of file: DiskFile) throws(Errno) {
+    let kernel: Kernel = file.kernel
+    try kernel.awaitDisk()
+    inode = file.inode
+    pages = try kernel.hardware.makeMemoryFile()
+    known = try kernel.hardware.makeMemoryFile()
+    let status: JSON = try kernel.askDisk([JSON("fstat"), file.handle]).result()
+    guard status["folder"]?.boolean == false else { throw .enodev }
+    let size: Int = status["size"]?.int ?? 0
+    guard size <= kernel.machine.memorySize else {
+      throw kernel.lack("a mapping of so large a file", .enomem)
+    }
+    resize(to: size)
+    for offset in stride(from: 0, to: size, by: Kernel.maxTransfer) {
+      let call: [JSON] = [JSON("read"), file.handle, JSON(Kernel.maxTransfer), JSON(offset)]
+      let bytes: Bytes = try kernel.askDisk(call).result().bytesValue
+      if bytes.contains(where: { $0 != 0 }) { follow(bytes, at: offset) }
+    }
+  }
+
+  /// Repeats a write that the engine has made.
+  func follow(_ bytes: Bytes, at offset: Int) {
+    pages.write(bytes, at: offset)
+    known.write(bytes, at: offset)
+  }
+
+  func resize(to size: Int) {
+    pages.resize(to: size)
+    known.resize(to: size)
+  }
+
+  /// Returns whether there were any stores.
+  fileprivate func sendStores() -> Bool {
+    guard let writer else { return false }
+    let changes: [Range<Int>] = pages.differences(from: known)
+    hasFailed = false
+    for change in changes {
+      for offset in stride(from: change.lowerBound, to: change.upperBound, by: Kernel.maxTransfer) {
+        let bytes: Bytes = pages.read(
+          min(change.upperBound - offset, Kernel.maxTransfer), at: offset)
+        let call: [JSON] = [JSON("mwrite"), writer.handle, JSON(bytes: bytes), JSON(offset)]
+        if writer.kernel.askDisk(call).error == nil {
+          known.write(bytes, at: offset)
+        } else {
+          hasFailed = true
+        }
+      }
+    }
+    return !changes.isEmpty
+  }
+}
+
+extension Kernel {
+  func sendMappedStores() {
+    for copy in disk.copies where copy.sendStores() { disk.isWritingMappedStores = disk.isWriting }
+    if disk.mayHaveUnusedCopies, !disk.copies.isEmpty { dropUnusedCopies() }
+  }
+
+  /// Lets the current call go on only when all earlier stores to mapped files would survive a crash
+  /// of the process.
+  func awaitMappedStores() throws(Errno) {
+    if attempt.hasSentMappedStores { return }
+    attempt.hasSentMappedStores = true
+    sendMappedStores()
+    if disk.isWritingMappedStores { try awaitDisk() }
+  }
+
+  private func dropUnusedCopies() {
+    disk.mayHaveUnusedCopies = false
+    let used: Set<Int> = Set(
+      processes.flatMap(\.memory.regions).compactMap { $0.source?.copy?.inode })
+    for copy in disk.copies where !used.contains(copy.inode) { copy.writer.take()?.release() }
+    disk.copies.removeAll { !used.contains($0.inode) }
+  }
+}

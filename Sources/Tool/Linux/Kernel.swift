@@ -1,0 +1,144 @@
+import NocturneKit
+
+/// The operating system of one node, from its start to its crash.
+///
+/// It translates a program's system calls. Those on sockets and files go to the engine; threads,
+/// signals and pipes stay here. One thread runs at a time, and the seed decides which.
+package final class Kernel {
+  let hardware: any Hardware
+  let inspector: any Inspector
+  let engine: Engine
+  let machine: Machine
+  let clock: Clock
+  let real: RealFiles
+  var disk: Disk = Disk()
+  var network: Network = Network()
+  var scheduler: Scheduler
+  var locks: RecordLocks = RecordLocks()
+  var timers: [IntervalTimer] = []
+  var evidence: FailureEvidence = FailureEvidence()
+  /// The threads that live, in the order of their creation.
+  var threads: [GuestThread]
+  /// The processes that live or wait for their parent. The program's own is the first.
+  var processes: [GuestProcess]
+  /// The thread that runs, or that ran last.
+  package var current: GuestThread
+  /// Set when the node takes no more inputs, with the last fields of its reply.
+  var ending: Ending?
+  private var entropy: RandomStream
+  private var lastID: Int
+
+  package var process: GuestProcess { current.process }
+  package var memory: Memory { current.process.memory }
+
+  /// - Parameter start: The line with the input `start`.
+  package init(
+    start: Bytes, real: RealFiles, _ hardware: any Hardware, _ channel: any EngineChannel,
+    _ inspector: any Inspector
+  ) throws(Errno) {
+    self.hardware = hardware
+    self.inspector = inspector
+    self.real = real
+    engine = Engine(channel)
+    machine = Machine(JSON(trusting: start[...]))
+    entropy = RandomStream(seed: machine.seed, name: "entropy", index: 0)
+    scheduler = Scheduler(seed: machine.seed)
+    clock = Clock(hardware, firstFraction: scheduler.draw(below: 500))
+    lastID = machine.firstProcess
+    let first = GuestProcess(id: lastID, memory: Memory(try hardware.makeAddressSpace()))
+    current = GuestThread(id: lastID, in: first)
+    first.threads = [current]
+    threads = [current]
+    processes = [first]
+    for file in [Device(.null, self), Device(.log, self), Device(.log, self)] {
+      _ = try first.descriptors.add(file)
+    }
+    take(input: start)
+    findRealFoldersOnDisk()
+  }
+
+  /// Runs the program until it ends, and then only serves a debugger.
+  package func run() {
+    // Machines never start at the same instant.
+    let delay: Int = (1 + scheduler.draw(below: 10_000)) * Nanoseconds.microsecond
+    current.attempt = Attempt(nil)
+    current.block(for: .start, until: clock.now + delay)
+    while ending == nil { advance() }
+    _ = serveDebugger(engine.reply((ending?.fields ?? []) + real.takeLoadedFiles()))
+  }
+
+  func makeID() -> Int {
+    lastID += 1
+    return lastID
+  }
+
+  func randomBytes(_ count: Int) -> Bytes {
+    let words: [Int] = (0..<(count + 7) / 8).map { _ in Int(truncatingIfNeeded: entropy.next()) }
+    return Bytes(words: words).resized(to: count)
+  }
+
+  // MARK: Steps
+
+  /// Ends the step, because all threads wait, and takes the next input.
+  func rest() {
+    sendMappedStores()
+    let waking: Int = threads.reduce(Int.never) { min($0, $1.wakeTime) }
+    let first: Int = timers.reduce(waking) { min($0, $1.deadline) }
+    if first == .never, scheduler.timerDeadline != .never {
+      engine.add(effect: "cancel", JSON(Self.timerName))
+    } else if first != scheduler.timerDeadline {
+      let unit: Int = Nanoseconds.microsecond
+      let delay: Int = min((first - 1) / unit + 1 - clock.now / unit, Self.maxTimerMicroseconds)
+      engine.add(effect: "timer", JSON(Self.timerName), JSON(max(delay, 1)))
+    }
+    scheduler.timerDeadline = first
+    if !disk.isWriting { evidence.forgetLatestLack() }
+    let spins = threads.first { $0.wait == .otherThreads }.map { [("spins", JSON($0.loop))] }
+    take(input: serveDebugger(engine.reply((spins ?? []) + real.takeLoadedFiles())))
+  }
+
+  /// The timer that every adapter of programs declares.
+  package static let timerName: String = "wake"
+  private static let maxTimerMicroseconds: Int = 365 * 86_400 * 1_000_000
+
+  private func take(input line: Bytes) {
+    var field: [String: JSON] = [:]
+    for (key, value) in JSON(trusting: line[...]).members { field[key.stringValue ?? ""] = value }
+    engine.sequenceNumber = field["seq"]?.int ?? 0
+    let now: Int = field["now"]?.int ?? 0
+    // The wire protocol gives these origins.
+    let monotonic: Int = field["monotonic"]?.int ?? now + 1_000_000_000_000
+    clock.set(
+      wallMicroseconds: machine.date * 1_000_000 + now,
+      monotonicMicroseconds: monotonic + machine.index * 1_000_000_000)
+    switch field["in"]?.stringValue {
+    case "timer": scheduler.timerDeadline = .never
+    case "sockets": network.take(news: field["news"]?.parts ?? [])
+    case "written":
+      disk.isWriting = false
+      disk.isWritingMappedStores = false
+      wakeThreads(waitingFor: .disk)
+    case "sigterm": send(SignalInfo(Signal.terminate, from: nil), to: processes[0])
+    case "pause": scheduler.planPause(key: field["key"]?.int ?? 0, task: field["task"]?.int ?? 0)
+    case "resume": endPause(key: field["key"]?.int ?? 0)
+    default: break  // A binary gets no messages, and no requests.
+    }
+    for timer in timers { timer.expire(at: clock.now) }
+    for thread in threads where thread.wakeTime <= clock.now { thread.wake() }
+  }
+
+  /// Answers the lines that ask for gdb. Returns the first other line.
+  private func serveDebugger(_ first: Bytes) -> Bytes {
+    var line: Bytes = first
+    while line.starts(with: #"{"debug":"#.utf8) {
+      let isOpen: Bool = inspector.listen(at: JSON(trusting: line[...])["debug"]?.stringValue ?? "")
+      // The engine starts gdb between these two lines.
+      line = engine.channel.exchange(Bytes(JSON(isOpen).bytes))
+      guard isOpen else { continue }
+      let thread: GuestThread? = current.process.hasEnded ? threads.first : current
+      inspector.stop(thread ?? current, signal: ending?.signal)
+      line = engine.channel.exchange(Bytes(JSON(true).bytes))
+    }
+    return line
+  }
+}
