@@ -34,7 +34,7 @@ async def call(host: str, name: str, body: object = None) -> Any:
 
 
 async def form_cluster(hosts: list[str]) -> bool:
-    """Does what is still missing. Returns whether all servers are healthy."""
+    """Does what is still missing. Returns whether all servers have answered."""
     nodes = [await call(host, "GetNodeInfo?node=self") for host in hosts]
     if not all(node and node["success"] for node in nodes):
         return False
@@ -45,20 +45,23 @@ async def form_cluster(hosts: list[str]) -> bool:
     roles = [{"id": name, "zone": "one", "capacity": 10**9, "tags": []} for name in names]
     await call(hosts[0], "UpdateClusterLayout", {"roles": roles})
     await call(hosts[0], "ApplyClusterLayout", {"version": 1})
-    reports = [await call(host, "GetClusterHealth") for host in hosts]
-    return all(report and report["status"] == "healthy" for report in reports)
+    await asyncio.sleep(0.1)
+    return True
 
 
 async def main(node: Program) -> None:
     hosts = [address(index, ADMIN_PORT)[0] for index in range(node.n)]
-    for number in range(2 * node.n):
+    is_formed = False
+    for number, (writer, reader) in enumerate(zip(hosts, [*hosts[1:], hosts[0]])):
         node.emit("asked", number)
-        writer, reader = hosts[number % node.n], hosts[(number + 1) % node.n]
-        while not await call(reader, f"GetBucketInfo?globalAlias=bucket{number}"):
-            if await form_cluster(hosts):
+        while True:
+            if is_formed or await form_cluster(hosts):
                 await call(writer, "CreateBucket", {"globalAlias": f"bucket{number}"})
-            await asyncio.sleep(0.2)
+                if is_formed := await call(reader, f"GetBucketInfo?globalAlias=bucket{number}"):
+                    break
+            await asyncio.sleep(0.5)
         node.emit("served", number)
+        await asyncio.sleep(0.5)
 
 
 FACTS = [Fact("ready", "replica"), Fact("asked", "number"), Fact("served", "number")]

@@ -8,7 +8,7 @@
     enum Request: Int {
       case readWord = 2
       case writeWord = 5
-      case resume = 7
+      case writeRegister, resume
       case getRegisters = 12
       case setRegisters
       case runToCall = 31
@@ -35,6 +35,8 @@
     private static let maxVectorsSize: Int = 1 << 14
 
     let id: Int
+    /// Those that the process has, if they have been read since it last ran.
+    private var knownRegisters: Registers?
     /// The ticks of the timer during the latest wait.
     private(set) var ticks: Int = 0
 
@@ -111,6 +113,7 @@
 
     /// Lets the process go on, and returns the signal at which it stops. No signal is delivered.
     func resume(_ request: Request) -> CInt {
+      knownRegisters = nil
       self.request(request)
       if let signal = awaitStopOrEnd() { return signal }
       // The host has killed it. If the kernel dies in the same way, the engine repeats the run.
@@ -141,10 +144,17 @@
       get {
         var registers: Registers = Registers()
         _ = withAddress(of: &registers.values) { request(.getRegisters, 0, $0) }
+        knownRegisters = registers
         return registers
       }
       set {
         var registers: Registers = newValue
+        // After most calls only the result differs, and one register costs less than all.
+        knownRegisters?[.rax] = newValue[.rax]
+        if knownRegisters.take() == newValue {
+          request(.writeRegister, 8 * Register.rax.rawValue, newValue[.rax])
+          return
+        }
         registers[.call] = -1  // The host must not start a call again.
         _ = withAddress(of: &registers.values) { request(.setRegisters, 0, $0) }
       }

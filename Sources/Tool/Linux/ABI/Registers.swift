@@ -10,7 +10,7 @@ package enum Register: Int, CaseIterable {
 }
 
 /// The values of all general registers.
-package struct Registers {
+package struct Registers: Equatable {
   /// The bits of `flags` that a program's arithmetic changes, and the direction of strings.
   package static let userFlags: Int = 0xCD5
   /// The bits of `flags` that are always set.
@@ -32,6 +32,10 @@ package struct Registers {
   }
 
   package var words: [Int] { values.indices.map { values[$0] } }
+
+  package static func == (left: Self, right: Self) -> Bool {
+    left.values.indices.allSatisfy { left.values[$0] == right.values[$0] }
+  }
 }
 
 /// The state of the processor for one thread.

@@ -130,7 +130,7 @@ extension Kernel {
         let size: Int = min(buffers.size - done, Self.maxTransfer)
         count = try file.write(buffers.gather(after: done, count: size, memory), transfer)
       } catch {
-        if error == .epipe, !given.flags.has(MessageFlag.noSignal) {
+        if error == .epipe, !file.keepsBorders, !given.flags.has(MessageFlag.noSignal) {
           let info = SignalInfo(Signal.brokenPipe, from: [process.id, machine.userID])
           send(info, to: process, thread: current)
         }

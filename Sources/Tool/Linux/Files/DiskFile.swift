@@ -57,7 +57,7 @@ extension Kernel {
     let isSocket: Bool = network.localNames[.file(inode: inode)] != nil
     var status: FileStatus =
       json["folder"]?.boolean == true
-      ? status(.folder, permissions: 0o755, size: Layout.pageSize)
+      ? status(.folder, permissions: 0o700, size: Layout.pageSize)
       : status(isSocket ? .socket : .file, permissions: 0o600, size: json["size"]?.int ?? 0)
     status.volume = 1
     status.inode = inode + 1  // The C library skips an entry with the number 0.

@@ -14,6 +14,7 @@ final class LocalSocket: Socket {
   private var peer: LocalSocket?
   private var stream: ByteQueue = ByteQueue()
   private var messages: ArraySlice<(bytes: Bytes, sender: Bytes)> = []
+  /// With one more for each message, so that empty ones fill the buffer too.
   private var messageBytes: Int = 0
   /// The connections that wait for `accept`.
   private var backlog: [LocalSocket] = []
@@ -43,7 +44,10 @@ final class LocalSocket: Socket {
   private var room: Int { Self.bufferSize - stream.count - messageBytes }
   private var hasInput: Bool { !stream.isEmpty || !messages.isEmpty }
 
-  override var unreadCount: Int? { messages.first?.bytes.count ?? stream.count }
+  override var unreadCount: Int? {
+    kind == .datagrams
+      ? messages.first?.bytes.count ?? 0 : stream.count + messageBytes - messages.count
+  }
 
   override var events: Int {
     if isListening { return backlog.isEmpty ? 0 : PollEvent.readable }

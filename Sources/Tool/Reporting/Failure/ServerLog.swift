@@ -40,7 +40,7 @@ package struct ServerLog {
     let shown = last(12, with: .fault) + last(maxForgeries, with: .forgery) + all.suffix(8)
     let kept = Set(shown.map(\.step) + past.violating)
     past.steps = all.filter { isLong || kept.contains($0.step) }.map { event in
-      var event = isLong ? event : event.keepingLosses(3)
+      var event = isLong ? event : event.keepingLosses(3).withoutUsageText
       if routineActions.contains(event.action) { event.action = folded }
       return event
     }

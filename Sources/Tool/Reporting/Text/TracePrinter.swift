@@ -210,12 +210,23 @@ extension TraceEntry {
     return short
   }
 
+  /// The step without the help text that many programs print after an error.
+  var withoutUsageText: Self {
+    guard let start = log.firstIndex(where: { $0.lowercased().hasPrefix("usage:") }), start > 0
+    else { return self }
+    var short: Self = self
+    short.log =
+      log[..<start]
+      + log[(start + 1)...].filter { $0.first?.isWhitespace == false && !$0.hasSuffix(":") }
+    return short
+  }
+
   /// The log lines of a step that has panicked. A Byzantine node has no fact that says so.
   var traceback: [String] {
     let hasPanicked =
       facts.contains { $0.hasPrefix("+panicked(") }
       || log.contains { $0.hasPrefix("Traceback (") || $0.hasPrefix("panic: ") }
-    return hasPanicked ? logLines : []
+    return hasPanicked ? withoutUsageText.logLines : []
   }
 
   /// The input with a shortened body. Its type and its sender stay, even if they do not fit.
