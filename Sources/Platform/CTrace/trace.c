@@ -65,11 +65,11 @@ void nocturne_start_ticks(long microseconds) {
 
 // These read `Layout.clockPage`, which `Clock.swift` describes: the readings that are left, the
 // nanoseconds within the microsecond, and then the seconds and nanoseconds of eight clocks.
-// Each is copied by itself, and makes its system call if it cannot answer.
+// Each is copied by itself, and makes its system call if it cannot answer, as for CPU time.
 #define READING "movabs $0x500000001000, %r8; decq (%r8); js 9f;"
 #define OR_CALL(number) "ret; 9: mov $" #number ", %eax; syscall; ret;"
 __asm__(".pushsection .rodata; clock_code_0:"
-        "cmp $7, %edi; ja 9f;" READING
+        "cmp $7, %edi; ja 9f; lea -2(%rdi), %eax; cmp $1, %eax; jbe 9f;" READING
         "mov 8(%r8), %rax; cmp $999, %rax; adc $0, %rax; mov %rax, 8(%r8); shl $4, %edi;"
         "add 24(%r8,%rdi), %rax; mov %rax, 8(%rsi); mov 16(%r8,%rdi), %rax; mov %rax, (%rsi);"
         "xor %eax, %eax;" OR_CALL(228) "clock_code_1:"

@@ -14,7 +14,6 @@ struct StackReader {
   private static let maxFrames: Int = 3
   /// `mov $15, %rax; syscall`, to which each handler of a signal returns.
   private static let returnFromSignal: Bytes = [0x48, 0xC7, 0xC0, 0x0F, 0, 0, 0, 0x0F, 0x05]
-  private static let abortSignal: Int = 6
   private static let runtimeFiles: [String] = [
     "libc.so", "libc-", "ld-", "libpthread", "libstdc++", "libc++", "libgcc_s", "libswift",
     "[vdso]",
@@ -32,29 +31,41 @@ struct StackReader {
 
   mutating func frames(of thread: GuestThread) -> [StackFrame] {
     let memory: Memory = thread.process.memory
+    let (places, hasOverflowed) = places(of: thread)
+    // Any function of a recursion can be the last one, or call it.
+    let addresses: [Int] = hasOverflowed ? Set(places.suffix(Self.maxDepth / 2)).sorted() : places
     var frames: [StackFrame] = []
-    for address in places(of: thread) where frames.count < Self.maxFrames {
-      guard let (library, own) = find(address, in: memory) else { continue }
-      let file: String = library.source.path.lastName
-      if Self.runtimeFiles.contains(where: file.hasPrefix) { continue }
-      let symbol: (name: String, start: Int)? = library.symbols.function(at: own)
-      let start: Int = symbol?.start ?? library.frames.function(at: own)?.lowerBound ?? own
-      let name: String = symbol?.name ?? "\(file)@0x\(start.hexadecimal)"
-      if Self.runtimePrefixes.contains(where: name.hasPrefix)
-        || Self.runtimeFunctions.contains(name)
-      {
-        continue
-      }
-      frames.append(StackFrame(function: name, place: "+0x\((own - start).hexadecimal)"))
+    for address in addresses where frames.count < Self.maxFrames {
+      guard let (name, offset) = usersFunction(at: address, in: memory) else { continue }
+      // An edit in a caller moves its calls, so only the innermost place counts.
+      let place: String =
+        hasOverflowed ? StackFrame.overflow : frames.isEmpty ? "+0x\(offset.hexadecimal)" : "call"
+      let frame: StackFrame = StackFrame(function: name, place: place)
+      if frames.last != frame { frames.append(frame) }
     }
     return frames
   }
 
+  private mutating func usersFunction(at address: Int, in memory: Memory) -> (
+    name: String, offset: Int
+  )? {
+    guard let (library, own) = find(address, in: memory) else { return nil }
+    let file: String = library.source.path.lastName
+    if Self.runtimeFiles.contains(where: file.hasPrefix) { return nil }
+    let symbol: (name: String, start: Int)? = library.symbols.function(at: own)
+    let start: Int = symbol?.start ?? library.frames.function(at: own)?.lowerBound ?? own
+    let name: String = symbol?.name ?? "\(file)@0x\(start.hexadecimal)"
+    let isRuntime: Bool =
+      Self.runtimePrefixes.contains(where: name.hasPrefix) || Self.runtimeFunctions.contains(name)
+    return isRuntime ? nil : (name, own - start)
+  }
+
   /// An address within the current instruction of each function, the innermost first.
-  private mutating func places(of thread: GuestThread) -> [Int] {
+  private mutating func places(of thread: GuestThread) -> (places: [Int], hasOverflowed: Bool) {
     let memory: Memory = thread.process.memory
     var registers: Registers = thread.registers
     var places: [Int] = []
+    var hasOverflowed: Bool = false
     // A return address may already belong to the next function.
     var isReturnAddress: Bool = false
     for _ in 0..<Self.maxDepth {
@@ -62,13 +73,15 @@ struct StackReader {
       if isReturnAddress, code == Self.returnFromSignal {
         let frame: Bytes = memory.readPrefix(
           SignalFrame.infoOffset + 4, at: registers[.rsp].bounded)
-        for (index, register) in SignalFrame.registerOrder.enumerated() {
-          registers[register] = frame.number(at: SignalFrame.registersOffset + 8 * index)
-        }
+        SignalFrame.restore(&registers, from: frame)
         // A handler that reports a crash is not its cause.
         let signal: Int = frame.int32(at: SignalFrame.infoOffset)
-        if Signal.faults.contains(signal) || signal == Self.abortSignal { places = [] }
+        if Signal.crashes.contains(signal) { places = [] }
         isReturnAddress = false
+      }
+      if places.isEmpty {
+        let below: Int = (registers[.rsp].bounded - SignalFrame.redZone).bounded
+        hasOverflowed = memory.region(at: below)?.protection.has(Protection.write) != true
       }
       let address: Int = registers[.rip].bounded - (isReturnAddress ? 1 : 0)
       if isCode(address, in: memory) { places.append(address) } else if isReturnAddress { break }
@@ -80,7 +93,7 @@ struct StackReader {
       registers = caller
       isReturnAddress = true
     }
-    return places
+    return (places, hasOverflowed && places.count > Self.maxDepth / 2)
   }
 
   private func isCode(_ address: Int, in memory: Memory) -> Bool {

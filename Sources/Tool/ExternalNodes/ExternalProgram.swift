@@ -177,10 +177,8 @@ package final class ExternalProgram: NodeHost {
       }
     }
     if request.debugStop != nil { conversation.finish()?.awaitDebugger() }
-    let changed: [Named<String>] = scenario.loadedFiles.filter { old in
-      (try? result.get())?.loadedFiles.contains { $0.name == old.name && $0 != old } == true
-    }
-    state.withLock { $0.changedFiles.formUnion(changed.map(\.name)) }
+    let changed: [String] = (try? result.get())?.files(changedSince: scenario) ?? []
+    state.withLock { $0.changedFiles.formUnion(changed) }
     return RunAttempt(conversation: conversation, session: session, result: result)
   }
 

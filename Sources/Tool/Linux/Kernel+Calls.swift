@@ -11,9 +11,10 @@ struct Attempt {
   var progress: Int = 0
   /// Whether it has done the part before its wait.
   var hasBegun: Bool = false
-  var hasSentMappedStores: Bool = false
   /// Whether a handler with `SA_RESTART` lets it start again.
   var isRestartable: Bool = false
+  /// The last file that an `execve` has opened.
+  var executable: String = ""
   /// The file on which it works. Another thread may close the descriptor meanwhile.
   var file: OpenFile?
   /// The engine's answers to its calls on files, and how many the current try has used.
@@ -114,7 +115,10 @@ extension Kernel {
       return
     }
     attempt.isRestartable = restarts && end == .never
-    if current.nextSignal != nil { throw .eintr }
+    while let signal = current.nextSignal {
+      guard process.actions[signal].ignores(signal) else { throw .eintr }
+      _ = current.takeSignal(among: Signal.set(of: signal))
+    }
     current.block(for: reason, until: end)
     throw .blocked
   }

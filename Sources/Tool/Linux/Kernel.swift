@@ -1,3 +1,4 @@
+import NocturneExternalNodes
 import NocturneKit
 
 /// The operating system of one node, from its start to its crash.
@@ -82,14 +83,16 @@ package final class Kernel {
   /// Ends the step, because all threads wait, and takes the next input.
   func rest() {
     sendMappedStores()
+    if threads.contains(where: { $0.wait == nil }) { return }
+    scheduler.busyness = 0
     let waking: Int = threads.reduce(Int.never) { min($0, $1.wakeTime) }
     let first: Int = timers.reduce(waking) { min($0, $1.deadline) }
     if first == .never, scheduler.timerDeadline != .never {
-      engine.add(effect: "cancel", JSON(Self.timerName))
+      engine.add(effect: "cancel", JSON(LinuxBinary.timerName))
     } else if first != scheduler.timerDeadline {
       let unit: Int = Nanoseconds.microsecond
       let delay: Int = min((first - 1) / unit + 1 - clock.now / unit, Self.maxTimerMicroseconds)
-      engine.add(effect: "timer", JSON(Self.timerName), JSON(max(delay, 1)))
+      engine.add(effect: "timer", JSON(LinuxBinary.timerName), JSON(max(delay, 1)))
     }
     scheduler.timerDeadline = first
     if !disk.isWriting { evidence.forgetLatestLack() }
@@ -97,8 +100,6 @@ package final class Kernel {
     take(input: serveDebugger(engine.reply((spins ?? []) + real.takeLoadedFiles())))
   }
 
-  /// The timer that every adapter of programs declares.
-  package static let timerName: String = "wake"
   private static let maxTimerMicroseconds: Int = 365 * 86_400 * 1_000_000
 
   private func take(input line: Bytes) {
@@ -116,7 +117,6 @@ package final class Kernel {
     case "sockets": network.take(news: field["news"]?.parts ?? [])
     case "written":
       disk.isWriting = false
-      disk.isWritingMappedStores = false
       wakeThreads(waitingFor: .disk)
     case "sigterm": send(SignalInfo(Signal.terminate, from: nil), to: processes[0])
     case "pause": scheduler.planPause(key: field["key"]?.int ?? 0, task: field["task"]?.int ?? 0)

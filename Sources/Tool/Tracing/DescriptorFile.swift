@@ -40,7 +40,10 @@
     }
 
     func write(_ bytes: Bytes, at offset: Int) {
-      _ = bytes.withAddress { hostCall(.pwrite64, descriptor, $0, bytes.count, offset) }
+      let count: Int = bytes.withAddress {
+        hostCall(.pwrite64, descriptor, $0, bytes.count, offset)
+      }
+      if count != bytes.count { giveUp(lacking: "memory") }
     }
 
     func resize(to size: Int) { hostCall(.ftruncate, descriptor, size) }

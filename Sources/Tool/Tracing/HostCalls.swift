@@ -1,5 +1,6 @@
 #if os(Linux) && arch(x86_64)
   import NocturneCTrace
+  import NocturneHost
   import NocturneLinux
 
   /// Makes a real system call. Returns a negated errno after a failure.
@@ -13,7 +14,16 @@
   @discardableResult
   func checked(_ result: Int) throws(Errno) -> Int {
     guard -4_095..<0 ~= result else { return result }
-    throw Errno(rawValue: -result) ?? .eio
+    let error: Errno = Errno(rawValue: -result) ?? .eio
+    if [.emfile, .enfile, .enospc].contains(error) { giveUp(lacking: "descriptors or memory") }
+    throw error
+  }
+
+  /// Ends the kernel, because the program would be blamed for what the real machine lacks.
+  func giveUp(lacking thing: String) -> Never {
+    try? FileSystem.writeAll(
+      Bytes("the real machine has run out of \(thing)\n".utf8), to: STDERR_FILENO)
+    _exit(EXIT_FAILURE)
   }
 
   /// Lends the address of a value to a system call, which may change the value.

@@ -2,7 +2,7 @@
   import NocturneDebugging
   import NocturneLinux
 
-  /// Finds `cpuid`, `rdrand` and `rdseed` in the code of an ELF file.
+  /// Finds `cpuid`, `rdrand`, `rdseed` and `rdpid` in the code of an ELF file.
   ///
   /// Their bytes also occur inside other instructions, and in tables. So a place counts only if
   /// decoding from the start of its function leads to it.

@@ -45,7 +45,7 @@
       guard id > 0, awaitStopOrEnd() != nil else { return nil }
     }
 
-    /// Makes a process that has only the stub and the clock's page, and can make no call of its own.
+    /// Makes a process that has only the stub and the clock's page, and can make no real call.
     ///
     /// - Precondition: Both pages are mapped in this process.
     static func makeBlank() throws(HostRefusal) -> Tracee {
@@ -98,8 +98,8 @@
       hostCall(.ptrace, request.rawValue, id, address, data)
     }
 
-    /// Returns the signal of the next stop. If the process runs for long, it is interrupted ever more
-    /// rarely.
+    /// Returns the signal of the next stop. If the process runs for long, it is interrupted ever
+    /// more rarely.
     private func awaitStopOrEnd() -> CInt? {
       var status: CInt = 0
       while withAddress(of: &status, { hostCall(.wait4, id, $0) }) == -Errno.eintr.rawValue {

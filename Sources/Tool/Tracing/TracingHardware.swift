@@ -79,7 +79,7 @@
     func makeAddressSpace() throws(Errno) -> any AddressSpace { try makeSpace(copying: blank) }
 
     func makeSpace(copying original: Tracee) throws(Errno) -> TracedSpace {
-      guard let tracee = original.fork() else { throw .eagain }
+      guard let tracee = original.fork() else { giveUp(lacking: "processes") }
       tracees.append(tracee)
       return TracedSpace(tracee, self)
     }
@@ -134,7 +134,8 @@
       guard (try? FileSystem.writeAll(line + [0x0A], to: STDOUT_FILENO)) != nil else { end() }
       var answer: Bytes = []
       while answer.last != 0x0A {
-        let count: Int = unsafe read(STDIN_FILENO, &buffer, Self.readSize)  // Safe: it has that size.
+        // Safe: the buffer has that size.
+        let count: Int = unsafe read(STDIN_FILENO, &buffer, Self.readSize)
         guard count > 0 || count < 0 && errno == EINTR && !nocturne_has_got_sigquit() else { end() }
         answer += buffer.prefix(max(count, 0))
       }

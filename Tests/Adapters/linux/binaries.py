@@ -8,8 +8,8 @@ import unittest
 
 from test_end_to_end import PROGRAM, ProgramTest
 
-HEADERS = """arpa/inet cpuid dirent errno fcntl immintrin pthread signal stdio stdlib string sys/auxv
-sys/mman sys/random sys/socket sys/stat sys/syscall sys/time sys/wait time unistd""".split()
+HEADERS = """arpa/inet cpuid dirent errno fcntl immintrin pthread signal stdio stdlib string time
+sys/auxv sys/mman sys/random sys/socket sys/stat sys/syscall sys/time sys/uio sys/wait unistd"""
 PYTHON = "/usr/bin/python3"
 
 
@@ -19,7 +19,7 @@ PYTHON = "/usr/bin/python3"
 class BinaryTest(ProgramTest):
     def compile(self, body, *options, before="", name="server"):
         """Builds a program in C with this `main`, which waits for ever at its end."""
-        source = "#define _GNU_SOURCE\n" + "".join(f"#include <{each}.h>\n" for each in HEADERS)
+        source = "#define _GNU_SOURCE\n" + re.sub(r"(\S+)\s*", r"#include <\1.h>\n", HEADERS)
         source += f"{before}\nint main(int count, char **words) {{\n{body}\nfor (;;) pause();\n}}\n"
         (self.folder / f"{name}.c").write_text(source)
         command = ["cc", "-g", "-w", f"{name}.c", "-o", name, "-pthread", *options]

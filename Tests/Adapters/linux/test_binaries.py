@@ -15,30 +15,38 @@ from test_end_to_end import PROGRAM
 # Prints what could differ between two runs, two users or two processors.
 SURROUNDINGS = r"""
 unsigned a, b, c, d; unsigned long number; struct stat status; struct timeval now;
-for (int leaf = 0; leaf < 8; leaf++) { __cpuid_count(leaf, 0, a, b, c, d); printf("%x %x %x %x\n", a, b, c, d); }
+for (int leaf = 0; leaf < 8; leaf++) {
+  __cpuid_count(leaf, 0, a, b, c, d); printf("%x %x %x %x\n", a, b, c, d);
+}
 getrandom(&number, 8, 0); stat(words[0], &status); gettimeofday(&now, 0);
 printf("%lx %llu %p %p %s\n", number, __rdtsc(), malloc(1), &a, words[0]);
-printf("%d %d %lu %ld %ld %ld\n", getuid(), status.st_uid, status.st_ino, status.st_mtime, now.tv_usec, *(long *)getauxval(AT_RANDOM));
+printf("%d %d %lu %ld %ld %ld\n", getuid(), status.st_uid, status.st_ino, status.st_mtime,
+  now.tv_usec, *(long *)getauxval(AT_RANDOM));
 printf("year %ld\n", 1970 + time(0) / 31556952);
-if (!fork()) execl("/bin/sh", "sh", "-c", "ls -l /usr/bin/sh /proc/self/fd; cat /proc/self/maps; id", NULL);
+if (!fork()) execl("/bin/sh", "sh", "-c",
+  "ls -l /usr/bin/sh /proc/self/fd; cat /proc/self/maps; id", NULL);
 """
 # The arguments are mostly invalid. The program's code and stack must survive, so that it can go on.
 RANDOM_CALLS = r"""
 char *page = mmap((void *)0x10000000, 8192, 3, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
-long values[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 16, 64, 4096, -1, -100, 1L << 31, 1L << 47, ~(1L << 63), 1L << 63,
-  (long)page, (long)page + 8, (long)page + 8190, (long)".", (long)"file", (long)"/usr", (long)"/proc/self/maps"};
-int skipped[] = {SYS_clone, SYS_fork, SYS_vfork, SYS_kill, SYS_munmap, SYS_mremap, SYS_mmap, SYS_sync, SYS_syncfs};
+long values[] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 16, 64, 4096, -1, -100, 1L << 31, 1L << 47,
+  ~(1L << 63), 1L << 63, (long)page, (long)page + 8, (long)page + 8190, (long)".", (long)"file",
+  (long)"/usr", (long)"/proc/self/maps"};
+int skipped[] = {SYS_clone, SYS_fork, SYS_vfork, SYS_kill, SYS_munmap, SYS_mremap, SYS_mmap,
+  SYS_sync, SYS_syncfs};
 for (int round = 0; round < atoi(words[1]); round++) {
   int child = fork(), pair[2];
   if (child) { usleep(2000); kill(child, SIGKILL); waitpid(child, 0, 0); continue; }
   srand(round); close(1); close(2);
   open("file", O_RDWR | O_CREAT, 0600); socket(AF_INET, SOCK_NONBLOCK | (1 + round % 2), 0);
   socketpair(AF_UNIX, SOCK_NONBLOCK | (1 + round / 2 % 2), 0, pair); syscall(SYS_epoll_create1, 0);
-  socket(round % 3 ? AF_UNIX : AF_NETLINK, SOCK_NONBLOCK | SOCK_DGRAM, 0); open(".", O_RDONLY); syscall(SYS_timerfd_create, 1, O_NONBLOCK);
+  socket(round % 3 ? AF_UNIX : AF_NETLINK, SOCK_NONBLOCK | SOCK_DGRAM, 0); open(".", O_RDONLY);
+  syscall(SYS_timerfd_create, 1, O_NONBLOCK);
   for (int index = 0; index < 400; index++) {
     long number = rand() % 335, own[6];
     for (int each = 0; each < 9; each++) if (number == skipped[each]) number = SYS_fcntl;
-    for (int each = 0; each < 38; each++) (each < 6 ? own + each : (long *)page + each - 6)[0] = values[rand() % (rand() % 2 ? 9 : 25)];
+    for (int each = 0; each < 38; each++)
+      (each < 6 ? own + each : (long *)page + each - 6)[0] = values[rand() % (rand() % 2 ? 9 : 25)];
     syscall(number, own[0], own[1], own[2], own[3], own[4], own[5]);
   }
   _exit(0);
@@ -85,7 +93,7 @@ class IsolationTests(BinaryTest):
                 "--trace=log",
             ]
             done = subprocess.run(
-                command, cwd=self.folder, user=65534, capture_output=True, text=True
+                command, cwd=self.folder, user=65534, capture_output=True, text=True, check=False
             )
             self.assertEqual(done.stdout, self.nocturne(0, "replay", "--trace=log"), done.stderr)
 
@@ -105,7 +113,8 @@ class IsolationTests(BinaryTest):
     def test_rdrand_is_hidden_repeats_and_is_named(self):
         self.scenario()
         for options in (["-O2"], ["-static"]):
-            body = 'unsigned long long n; _rdrand64_step(&n); printf("%d %llu\\n", !!__builtin_cpu_supports("avx512f"), n);'
+            body = """unsigned long long n; _rdrand64_step(&n);
+                printf("%d %llu\\n", !!__builtin_cpu_supports("avx512f"), n);"""
             self.compile(body, "-mrdrnd", *options)
             self.assertRegex(self.log()[1], r"^0 \d{9}")
             self.assertIn("the instruction rdrand", self.answer(0, "run", "--verify"))
@@ -146,6 +155,16 @@ except ChildProcessError: print("none is left")"""
 
 
 class MachineTests(BinaryTest):
+    def kill_at(self, times):
+        """Writes a scenario with a slow disk, and a crash of the process at each millisecond."""
+        crashes = [
+            {"node": "replica 0", "at": f"{at} ms", "restart": f"{at + 1} ms"} for at in times
+        ]
+        stores = {"files": {"delay": "2 ms"}}
+        self.scenario(
+            crashes=crashes, stores=stores, assumes={"storage": "process-crash"}, unsafe=True
+        )
+
     def test_a_mapped_store_that_was_announced_survives_any_process_crash(self):
         self.compile("""
             int file = open("count", O_RDWR | O_CREAT, 0600);
@@ -154,20 +173,57 @@ class MachineTests(BinaryTest):
             close(file);
             mprotect(last, 8192, PROT_READ | PROT_WRITE);
             printf("finds %d\\n", last[1500]);
-            for (int n = last[1500]; n < 200; usleep(100)) printf("has %d\\n", last[1500] = ++n);""")
-        crashes = [
-            {"node": "replica 0", "at": f"{at} ms", "restart": f"{at + 1} ms"}
-            for at in range(20, 400, 21)
-        ]
-        stores = {"files": {"delay": "2 ms"}}
-        self.scenario(
-            crashes=crashes, stores=stores, assumes={"storage": "process-crash"}, unsafe=True
-        )
+            for (int n = last[1500]; n < 200; usleep(1500))
+              printf("has %d\\n", last[1500] = ++n);""")
+        self.kill_at(range(20, 400, 21))
         announced, starts = 0, 0
         for word, number in re.findall(r"(finds|has) (\d+)", " ".join(self.log())):
-            self.assertIn(int(number) - announced, (0, 1))
+            self.assertIn(int(number) - announced, (0,) if word == "finds" else (1,))
             announced, starts = int(number), starts + (word == "finds")
         self.assertGreater(min(announced, starts), 10)
+
+    def test_a_process_crash_keeps_the_order_of_mapped_stores_and_a_stale_socket(self):
+        self.compile("""
+            int file = open("log", O_RDWR | O_CREAT, 0600);
+            ftruncate(file, 5 * 4096);
+            int *log = mmap(0, 5 * 4096, 3, MAP_SHARED, file, 0);
+            struct sockaddr name = {AF_UNIX, "socket"}; struct stat status;
+            if (log[0] != log[4096]) abort();
+            if (log[0] && (stat("socket", &status) || !S_ISSOCK(status.st_mode))) abort();
+            if (!log[0]) bind(socket(AF_UNIX, SOCK_STREAM, 0), &name, sizeof name);
+            for (;; usleep(7000)) { log[4096]++; log[0]++; }""")
+        self.kill_at(range(50, 600, 31))
+        self.nocturne(0, "run")
+
+    def test_a_program_prints_what_it_prints_on_linux(self):
+        before = """
+            pthread_mutex_t mutex; volatile int is_late; int there[2], back[2];
+            void *keep(void *none) { pthread_mutex_lock(&mutex); }
+            void *echo(void *none) {
+              for (char byte; read(there[0], &byte, 1) == 1;) write(back[1], &byte, 1);
+            }
+            void note(int number) { is_late = 1; }"""
+        self.compile(
+            r"""
+            pthread_t thread; pthread_mutexattr_t kind; pthread_mutexattr_init(&kind);
+            pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
+            pthread_mutex_init(&mutex, &kind);
+            pthread_create(&thread, 0, keep, 0); pthread_join(thread, 0);
+            printf("is %d\n", pthread_mutex_lock(&mutex));
+            long start = clock(); usleep(300000); printf("is %d\n", clock() - start < 100000);
+            pipe(there); pipe(back); pthread_create(&thread, 0, echo, 0); signal(SIGALRM, note);
+            ualarm(9000, 0);
+            for (char byte; !is_late; read(back[0], &byte, 1)) write(there[1], &byte, 1);
+            struct iovec piece = {"abc", 3};
+            printf("is %ld\n", pwritev2(creat("file", 0600), &piece, 1, 0, RWF_DSYNC));
+            fflush(stdout);
+            system("echo is piped | cat /dev/stdin; echo is $(echo caught >/dev/stdout)");
+            exit(0);""",
+            before=before,
+        )
+        self.scenario({"exitCodes": [0]})
+        found = [line for line in self.log() if line.startswith("is ")]
+        self.assertEqual(found, self.printed(0, "./server").splitlines())
 
     def test_facts_come_from_the_patterns_and_a_script_is_a_program(self):
         (self.folder / "server").write_text('#!/bin/sh\necho "leads in term $1"; exec sleep 9\n')
@@ -201,9 +257,9 @@ class MachineTests(BinaryTest):
 
 
 class FailureTests(BinaryTest):
-    def bug(self, *words):
+    def bug(self, runs="--runs=6"):
         """The signatures of a short hunt's bugs."""
-        text = self.nocturne(1, "hunt", "--runs=6", "--budget=1", "--json", *words)
+        text = self.nocturne(1, "hunt", runs, "--budget=1", "--json")
         return sorted(set(re.findall(r'"signature": ?"(.*?)"', text)))
 
     def test_a_crash_has_the_frames_of_its_cause_and_not_of_its_handler(self):
@@ -216,13 +272,44 @@ class FailureTests(BinaryTest):
             body = "pthread_t thread; signal(SIGSEGV, report); pthread_create(&thread, 0, work, 0);"
             self.compile(body, *options, before=before)
             self.assertRegex(
-                " ".join(self.bug()), r"^SIGSEGV in append \(\+0x\w+\) < work \(\+0x\w+\)$"
+                " ".join(self.bug()), r"^SIGSEGV in append \(\+0x\w+\) < work \(call\)$"
             )
+
+    def test_one_mistake_is_one_bug_and_two_are_two(self):
+        before = """
+            int odd(int n); int even(int n) { return odd(n + 1) + 1; }
+            int odd(int n) { return even(n + 1) + 1; }
+            void die(char *text) { puts(text); abort(); } void c(char *t) { die(t); }
+            void b(char *t) { c(t); }
+            int coin(void) { unsigned char byte; getrandom(&byte, 1, 0); return byte; }"""
+        self.scenario()
+        for body, expected in [
+            (
+                "alloca(16 * coin()); even(0);",
+                ["SIGSEGV in even (stack overflow) < odd (stack overflow)"],
+            ),
+            (
+                'b(coin() % 2 ? "fatal: no log" : "fatal: no term");',
+                ["no log in die", "no term in die"],
+            ),
+            ('if (!fork()) b("x"); wait(0); exit(134);', ["exit code 134: x in die"]),
+            (
+                """char name[] = "/tmp/XXXXXX"; mkstemp(name);
+                printf("cannot use %s\\n", name); exit(1);""",
+                ["cannot use in main"],
+            ),
+        ]:
+            self.compile(body, before=before)
+            found = self.bug("--runs=12")
+            self.assertEqual(len(found), len(expected), found)
+            for signature, part in zip(found, expected):
+                self.assertIn(part, signature)
 
     def test_an_exit_has_its_error_line_without_numbers(self):
         self.compile(r"""
             struct timeval now; gettimeofday(&now, 0);
-            printf("%ld Error: the journal is empty\nUsage:\n  server [flags]\n", now.tv_usec); exit(1);""")
+            printf("%ld Error: the journal is empty\nUsage:\n  server [flags]\n", now.tv_usec);
+            exit(1);""")
         self.scenario()
         self.assertRegex(
             " ".join(self.bug()), r"^exit code 1: Error: the journal is empty in main \S+$"
@@ -274,7 +361,9 @@ class FailureTests(BinaryTest):
     def test_gdb_stops_at_a_failure_and_a_breakpoint_changes_nothing(self):
         before = """
             int total;
-            void *add(void *step) { for (;; usleep(1000)) if ((total += (long)step) > 99) abort(); }"""
+            void *add(void *step) {
+              for (;; usleep(1000)) if ((total += (long)step) > 99) abort();
+            }"""
         self.compile("pthread_t thread; pthread_create(&thread, 0, add, 1); add(2);", before=before)
         self.scenario()
         digest = re.search(r"digest: \w+", self.answer(1, "replay"))[0]

@@ -8,7 +8,6 @@ struct BinaryWatch {
   /// Each file is hashed once in a command.
   private static let digests: Mutex<[String: String]> = Mutex([:])
 
-  private let nodes: NodeSet
   /// The place on this machine of each file that was loaded, by the path that the programs see.
   private var loaded: OrderedMap<String, String> = OrderedMap()
   /// The loop in which a thread of each node waits for another one.
@@ -17,14 +16,8 @@ struct BinaryWatch {
   /// The instances that have run, the latest one last.
   private var instances: [(node: NodeID, instance: Int)] = []
 
-  init(_ roles: [NodeRole], binaryRoles: [String]) {
-    nodes = NodeSet(roles.indices.filter { binaryRoles.contains(roles[$0].name) }.map(NodeID.init))
-  }
-
-  func contains(_ node: NodeID) -> Bool { nodes.contains(node) }
-
   mutating func read(_ reply: Conversation.Reply, of node: NodeID, instance: Int?) {
-    guard nodes.contains(node), let instance else { return }
+    guard let instance else { return }
     for (path, place) in reply.loaded?.members ?? [] {
       loaded[path.stringValue ?? ""] = place.stringValue
     }
@@ -60,5 +53,16 @@ struct BinaryWatch {
       known[path] = digest
       return digest
     }
+  }
+}
+
+extension RunOutcome {
+  /// The loaded files that the saved run had with other bytes, and the programs that it lacked.
+  func files(changedSince saved: Scenario) -> [String] {
+    let known: [Named<String>] = saved.loadedFiles
+    return loadedFiles.filter { file in
+      let isProgram: Bool = file.name.hasPrefix(LinuxBinary.programFolder + "/") && !known.isEmpty
+      return !known.contains(file) && (isProgram || known.contains { $0.name == file.name })
+    }.map(\.name)
   }
 }

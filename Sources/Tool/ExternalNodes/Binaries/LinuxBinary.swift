@@ -10,6 +10,10 @@ package struct LinuxBinary: Sendable {
   package static let kernelWord: String = "--linux-kernel"
   /// The start of the log line with which a kernel names a loop that makes no system call.
   package static let busyLoopPrefix: String = "busy loop in "
+  /// The timer that every adapter of programs declares.
+  package static let timerName: String = "wake"
+  /// Here a program sees its own executable, so that a run does not depend on the place of that.
+  package static let programFolder: String = "/program"
   /// The simulated machine has its own.
   private static let reservedFolders: [String] = ["/proc", "/sys", "/dev", "/node"]
 

@@ -21,7 +21,7 @@ enum ServerSystem {
       ("name", JSON("server")), ("about", JSON("Programs whose logs give the facts")),
       ("faultModel", JSON(outline.isByzantine ? "byzantine" : "crash")),
       ("program", JSON("spawned")),
-      ("files", JSON(true)), ("timers", JSON(list: [JSON("wake")])),
+      ("files", JSON(true)), ("timers", JSON(list: [JSON(LinuxBinary.timerName)])),
       ("implements", JSON(list: [JSON("tasks")])), ("facts", JSON(list: facts)),
     ])
   }

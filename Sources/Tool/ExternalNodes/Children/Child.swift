@@ -159,7 +159,7 @@ final class Child: @unchecked Sendable {
       var failure = process.describe(error)
       if failure.kind == .exited, nodes?.isCurrentKernel == true {
         failure.kind = .invalid
-        failure.summary = "your program's kernel has failed, which is a bug in Nocturne"
+        failure.summary = "your program's kernel has failed, which is not your program's fault"
       }
       if failure.kind == .timedOut, isProgram {
         failure.details[0] = "hint: time stands still until the program waits; look for a busy loop"

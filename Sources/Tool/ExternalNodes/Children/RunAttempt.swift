@@ -23,7 +23,7 @@ struct RunAttempt {
     }
     guard let node = session.busyWaitingNode else { return nil }
     let details: [String] = conversation.failure?.details ?? []
-    if session.binaryWatch.contains(node) {
+    if session.binaryNodes.contains(node) {
       let places = details.flatMap { $0.split(separator: LinuxBinary.busyLoopPrefix).dropFirst() }
       return BinaryWatch.busyLoop(of: scenario.name(of: node), in: places.last.map(String.init))
     }

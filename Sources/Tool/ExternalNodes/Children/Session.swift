@@ -34,6 +34,7 @@ final class Session: @unchecked Sendable {
   private let volume: Volume?
   /// The role of each node that runs a program; empty if the scenario has none.
   let roles: [NodeRole]
+  let binaryNodes: NodeSet
   let crashKinds: CrashKinds
   let date: CalendarTime
   /// Called once, as soon as the child has failed.
@@ -60,7 +61,7 @@ final class Session: @unchecked Sendable {
   private var lacks: [String] = []
   private var aborted = false
   private var tasks = PausedTasks()
-  private var binaries: BinaryWatch
+  private var binaries: BinaryWatch = BinaryWatch()
   private var busyNode: NodeID?
   private var attackers: Attackers?
   private let failed = Atomic(false)
@@ -116,7 +117,8 @@ final class Session: @unchecked Sendable {
     abstracts = checksSpec && hello.declared.spec?.stateVariables.isEmpty == false
     // Validation has seen any mistake.
     roles = (try? NodeRole.all(in: scenario, hello, declared.disks)) ?? []
-    binaries = BinaryWatch(roles, binaryRoles: declared.binaryRoles)
+    let isBinary: [Bool] = roles.map { declared.binaryRoles.contains($0.name) }
+    binaryNodes = NodeSet(isBinary.indices.filter { isBinary[$0] }.map(NodeID.init))
     attackers = Attackers(scenario, hello)
     logWatcher = LogWatcher(roles)
     configuration = WireInput.Start.configuration(of: scenario, hello, hosts: roles.map(\.host))
@@ -246,7 +248,7 @@ final class Session: @unchecked Sendable {
         if attackers?.excuse(report, of: node) != true { notePanic(report, of: node) }
       }
       if pausesTasks { tasks.read(reply.effects, of: node, instance: handle.index) }
-      binaries.read(reply, of: node, instance: handle.index)
+      if binaryNodes.contains(node) { binaries.read(reply, of: node, instance: handle.index) }
       accept(reply, &context, body)
     }
   }
@@ -309,7 +311,7 @@ final class Session: @unchecked Sendable {
   private func endRun(
     after report: PanicReport, isBusyLoop: Bool, _ context: inout Context<External>
   ) {
-    let mayWait: Bool = conversation.isInPause || binaries.contains(context.me)
+    let mayWait: Bool = conversation.isInPause || binaryNodes.contains(context.me)
     if panic == nil, isBusyLoop, mayWait { busyNode = context.me }
     notePanic(report, of: context.me)
     context.observe(.panicked(report, endsRun: true))

@@ -21,6 +21,8 @@ struct ExternalFiles {
   /// Nil if the system has no files.
   var volume: Volume?
   private(set) var changes: [Change] = []
+  /// The indices of those that are stores to a mapping.
+  private(set) var mappedChanges: [Int] = []
   /// For a program, whether earlier changes are still being written. Else nil.
   private let isWriting: Bool?
 
@@ -50,6 +52,7 @@ struct ExternalFiles {
     }
     let new = files.takeChanges()
     volume = files
+    if case .writeMapped = call { mappedChanges += changes.count..<changes.count + new.count }
     changes += new.map { ($0, after) }
     line.add(",\"tickets\":", isWriting == nil ? new.count : 0)
     if let isWriting, isWriting || !changes.isEmpty { line.add(",\"waits\":true") }

@@ -31,6 +31,7 @@ struct ExternalReplica: Node {
   }
 
   var isRunning: Bool { handle.index != nil }
+  private var isBinary: Bool { session.binaryNodes.contains(node) }
   private var role: NodeRole? { session.roles.dropFirst(Int(node.index)).first }
 
   mutating func step(_ input: Input<External>, _ context: inout Context<External>) {
@@ -41,16 +42,15 @@ struct ExternalReplica: Node {
 
   /// Chooses the kind of a program's crash. Its peers notice that at once, and its files later.
   func kernelAfterCrash(_ context: inout Context<External>) -> Self? {
-    guard !hasPanicked, var sockets = system?.sockets else { return nil }
+    guard !hasPanicked, var rest = system?.afterProcessCrash else { return nil }
     if session.crashKinds.choosesPowerLoss(&context) {
       context.log(TraceEntry.processPrefix + "power loss, which closes no connection")
       return nil
     }
     context.log(TraceEntry.processPrefix + "killed, which closes its connections")
-    sockets.closeAll()
-    sockets.flush(&context)
+    rest.sockets.flush(&context)
     var kernel = Self(session, node: node)
-    kernel.system = OperatingSystem(sockets: sockets)
+    kernel.system = rest
     return kernel
   }
 
@@ -77,7 +77,7 @@ struct ExternalReplica: Node {
     var hasExited = false
     var lacks: [String] = []
     // A kernel repeats a lack in the failing step, if that can be the cause.
-    if lastLack != nil, session.binaryWatch.contains(node) { next.lastLack = nil }
+    if isBinary { next.lastLack = nil }
     session.step(&moved, fields, &context, chooses: chooses, mayExit: mayExit) {
       call, context throws(WireError) in
       switch call {
@@ -93,7 +93,7 @@ struct ExternalReplica: Node {
         context.log(TraceEntry.processPrefix + "its machine lacks \(lack)")
       }
       next.lastLack = lacks.last ?? next.lastLack
-      try next.take(reply, files.changes, &context)
+      try next.take(reply, files.changes, surviving: isBinary ? files.mappedChanges : [], &context)
     }
     if !lacks.isEmpty { session.note(lacks: lacks) }
     next.handle = moved
@@ -149,7 +149,8 @@ struct ExternalReplica: Node {
     let isProgram = session.hello.isProgram
     let image = role?.image ?? []
     let wasPowerLoss = isProgram ? system == nil : nil
-    volume?.mount(durable.compactMap(S.change), on: image, afterPowerLoss: wasPowerLoss, &context)
+    let log: [FileChange] = durable.compactMap(S.change) + (system?.unstoredChanges ?? [])
+    volume?.mount(log, on: image, afterPowerLoss: wasPowerLoss, &context)
     if isProgram, let seed = session.drawSeed(&context) {
       system = system ?? OperatingSystem(sockets: session.makeSockets(for: node, seed: seed))
       let changes = volume?.takeChanges() ?? []
@@ -195,7 +196,7 @@ struct ExternalReplica: Node {
   }
 
   private mutating func take(
-    _ reply: Conversation.Reply, _ changes: [ExternalFiles.Change],
+    _ reply: Conversation.Reply, _ changes: [ExternalFiles.Change], surviving: [Int],
     _ context: inout Context<External>
   )
     throws(WireError)
@@ -221,7 +222,7 @@ struct ExternalReplica: Node {
     if var own = system.take() {
       defer { system = own }
       try session.reader.perform(effects, &own.sockets, &context)
-      return own.write(changes.map(\.change), &context)
+      return own.write(changes.map(\.change), surviving: surviving, &context)
     }
     try session.reader.perform(effects, changes, &barrier, &context)
     guard session.abstracts else { return }

@@ -11,12 +11,23 @@ struct OperatingSystem {
 
   var sockets: SocketTable
   /// The changes of files that are not stored yet. The first one is being written.
-  private var changes: [FileChange] = []
+  private var changes: [(change: FileChange, survives: Bool)] = []
   private var awaited: WriteTicket?
 
   init(sockets: SocketTable) { self.sockets = sockets }
 
   var isWriting: Bool { awaited != nil }
+
+  /// What is left after a crash of the process. A store to a mapped file takes no time on Linux, so
+  /// it is not lost with the calls that had not returned.
+  var afterProcessCrash: OperatingSystem {
+    var rest: OperatingSystem = OperatingSystem(sockets: sockets)
+    rest.sockets.closeAll()
+    rest.changes = changes.filter(\.survives)
+    return rest
+  }
+
+  var unstoredChanges: [FileChange] { changes.map(\.change) }
 
   mutating func handle(_ input: Input<External>, _ context: inout Context<External>) -> Handling {
     switch input {
@@ -40,14 +51,17 @@ struct OperatingSystem {
     return .replaced(news.isEmpty ? nil : .sockets(news))
   }
 
-  mutating func write(_ new: [FileChange], _ context: inout Context<External>) {
-    changes += new
+  /// - Parameter surviving: The indices of those that a crash of the process does not undo.
+  mutating func write(
+    _ new: [FileChange], surviving: [Int] = [], _ context: inout Context<External>
+  ) {
+    changes += new.indices.map { (new[$0], surviving.contains($0)) }
     if !isWriting { writeFirstChange(&context) }
   }
 
   private mutating func writeFirstChange(_ context: inout Context<External>) {
     awaited = changes.first.map {
-      context.write(External.record(for: $0), to: Hello.current.fileStore)
+      context.write(External.record(for: $0.change), to: Hello.current.fileStore)
     }
   }
 }

@@ -2,7 +2,7 @@
 final class Device: OpenFile {
   enum Kind: String {
     case null, zero, full, random, urandom
-    case log = "stdout"
+    case log = "console"
   }
 
   /// The number of a pseudo-terminal. For such a device, the C library writes each line at once,
@@ -37,7 +37,6 @@ final class Device: OpenFile {
   override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
     if kind == .full { throw .enospc }
     guard kind == .log else { return bytes.count }
-    try kernel.awaitMappedStores()
     kernel.engine.channel.log(bytes)
     kernel.evidence.log.add(bytes, at: kernel.clock.now)
     return bytes.count

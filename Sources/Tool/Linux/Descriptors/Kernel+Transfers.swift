@@ -61,6 +61,8 @@ struct Buffers {
 extension Kernel {
   /// Longer transfers go in pieces. It is also the most that the engine reads at once.
   static let maxTransfer: Int = 1 << 20
+  /// `RWF_DSYNC` and `RWF_SYNC`.
+  static let syncFlags: Int = 6
 
   func transferCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
     var transfer: Transfer = Transfer()
@@ -74,7 +76,8 @@ extension Kernel {
     }
     let file: OpenFile = try heldFile(call.int(0))
     switch kind {
-    case .preadv2 where call.long(5) != 0, .pwritev2 where call.long(5) != 0: throw .eopnotsupp
+    case .preadv2 where call.int(5) != 0, .pwritev2 where call.int(5).has(~Self.syncFlags):
+      throw lack("these flags of \(kind.name)", .eopnotsupp, isListed: false)
     case .read, .write, .readv, .writev: break
     case .preadv2 where call.long(3) == -1, .pwritev2 where call.long(3) == -1: break
     default:
@@ -83,6 +86,11 @@ extension Kernel {
       transfer.offset = call[3]
     }
     switch kind {
+    case .pwritev2 where call.int(5) != 0:
+      if !attempt.hasBegun { _ = try write(buffers, to: file, transfer) }
+      attempt.hasBegun = true
+      try (file as? SeekableFile)?.sync()
+      return attempt.progress
     case .write, .pwrite64, .writev, .pwritev, .pwritev2:
       return try write(buffers, to: file, transfer)
     default: return try read(into: buffers, from: file, &transfer)

@@ -3,16 +3,18 @@ package struct RecentLog {
   private static let maxLines: Int = 400
   private static let maxLineLength: Int = 1_000
   /// An error that is older than this has not caused the exit.
-  private static let maxAge: Int = Nanoseconds.second
+  static let maxAge: Int = Nanoseconds.second
+  private static let instant: Int = 10 * Nanoseconds.millisecond
   private static let errorWords: [String] = [
     "error", "fatal", "fail", "panic", "exception", "cannot", "can't", "could not", "unable",
-    "corrupt", "invalid", "assert", "abort",
+    "corrupt", "invalid", "assert", "abort", "terminate called",
   ]
 
   private var lines: [(bytes: Bytes, time: Int)] = []
   private var isLineOpen: Bool = false
   /// The start of a crash of Go's runtime, whose stacks can be very long.
   private var crash: [Bytes] = []
+  private var crashTime: Int = 0
 
   package init() {}
 
@@ -28,6 +30,7 @@ package struct RecentLog {
       guard endsLine else { break }
       if line.starts(with: "panic: ".utf8) || line.starts(with: "fatal error: ".utf8) {
         crash = [line]
+        crashTime = time
       } else if 1..<Self.maxLines ~= crash.count {
         crash.append(line)
       }
@@ -36,7 +39,8 @@ package struct RecentLog {
   }
 
   /// The frames of a Go program that has crashed, without those of its runtime.
-  package var goFrames: [StackFrame] {
+  package func goFrames(at now: Int) -> [StackFrame] {
+    if now - crashTime > Self.maxAge { return [] }
     let stack: [String] = crash.map { $0.text() }.drop { !$0.hasPrefix("goroutine ") }.dropFirst()
       .prefix { !$0.isEmpty }.map(\.self)
     return zip(stack, stack.dropFirst()).compactMap { call, place in
@@ -49,19 +53,36 @@ package struct RecentLog {
   }
 
   /// The last line that names an error, or else the last one that is no part of a usage text.
-  package func errorLine(at now: Int) -> String? {
-    if !goFrames.isEmpty { return crash.first?.text() }
-    let recent: [String] = lines.suffix(Self.maxLines).filter { now - $0.time <= Self.maxAge }
-      .map { $0.bytes.text() }
+  ///
+  /// - Parameter isExit: A program may work on for a while before it exits, but a signal is sudden.
+  package func errorLine(at now: Int, isExit: Bool = true) -> String? {
+    if !goFrames(at: now).isEmpty { return crash.first?.text() }
+    func texts(within age: Int) -> [String] {
+      lines.suffix(Self.maxLines).filter { now - $0.time <= age }.map { $0.bytes.text() }
+    }
     func isOwnLine(_ line: String) -> Bool { line.first?.isWhitespace == false }
     func namesError(_ line: String) -> Bool {
       isOwnLine(line) && Self.errorWords.contains { line.lowercased().contains($0) }
     }
-    guard let index = recent.lastIndex(where: namesError) else {
-      return recent.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: isOwnLine)
+    let recent: [String] = texts(within: isExit ? Self.maxAge : Self.instant)
+    // In Rust, further panics only pass the first one on.
+    guard
+      let index = recent.firstIndex(where: { Self.placeOfRustPanic(in: $0) != nil })
+        ?? recent.lastIndex(where: namesError)
+    else {
+      let last: [String] = isExit ? texts(within: Self.instant) : []
+      return last.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: isOwnLine)
     }
-    // Rust gives the message of a panic on the next line.
-    let count: Int = recent[index].hasSuffix(":") ? 2 : 1
-    return recent[index...].prefix(count).joined(separator: " ")
+    // Rust and C++ give the message on the next line.
+    let isContinued: Bool =
+      recent[index].hasSuffix(":") || recent[index].hasPrefix("terminate called")
+    return recent[index...].prefix(isContinued ? 2 : 1).joined(separator: " ")
+  }
+
+  /// Its stack has been unwound by the time that such a program exits.
+  static func placeOfRustPanic(in line: String) -> StackFrame? {
+    line.firstMatch(of: /panicked at .*?([^\s\/]+\.rs):(\d+)/).map {
+      StackFrame(function: String($0.1), place: "line \($0.2)")
+    }
   }
 }

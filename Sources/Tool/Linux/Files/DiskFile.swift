@@ -5,8 +5,6 @@ import NocturneKit
 struct Disk {
   /// Whether the engine is still storing a change. No thread may see the files meanwhile.
   var isWriting: Bool = false
-  /// Whether a store to a mapped file is among those changes.
-  var isWritingMappedStores: Bool = false
   /// The files that are mapped.
   var copies: [MappedCopy] = []
   /// Whether a mapping may have ended since ``copies`` was last looked through.
@@ -35,30 +33,50 @@ extension Kernel {
     try diskAnswer([JSON(name)] + values)
   }
 
+  /// - Parameter follow: Gets the result at the instant of the change, and only once.
   @discardableResult
-  func callDisk(_ name: String, _ values: JSON...) throws(Errno) -> JSON {
-    try diskAnswer([JSON(name)] + values).result()
+  func callDisk(_ name: String, _ values: JSON..., follow: (JSON) -> Void = { _ in }) throws(Errno)
+    -> JSON
+  {
+    try diskAnswer([JSON(name)] + values, follow: follow).result()
   }
 
-  private func diskAnswer(_ call: [JSON]) throws(Errno) -> Engine.Answer {
+  private func diskAnswer(_ call: [JSON], follow: (JSON) -> Void = { _ in }) throws(Errno)
+    -> Engine.Answer
+  {
     if attempt.usedAnswers == attempt.answers.count {
-      try awaitMappedStores()
       try awaitDisk()
+      sendMappedStores()
       let answer: Engine.Answer = askDisk(call)
       attempt.answers.append(answer)
+      if answer.error == nil, !disk.copies.isEmpty { follow(answer.value) }
       try awaitDisk()
     }
     attempt.usedAnswers += 1
     return attempt.answers[attempt.usedAnswers - 1]
   }
 
+  func mappedCopy(of inode: Int) -> MappedCopy? { disk.copies.first { $0.inode == inode } }
+
+  /// The status of a path on the disk, which may be the name of a Unix socket.
+  func status(ofDiskPath path: String) throws(Errno) -> FileStatus {
+    var status: FileStatus = status(onDisk: try callDisk("stat", JSON(path)))
+    guard status.kind == .file, status.size == LocalSocket.mark.count else { return status }
+    let handle: JSON = try callDisk("open", JSON(path), JSON(list: [JSON("read")]))
+    if try callDisk("read", handle, JSON(status.size)).bytesValue == LocalSocket.mark {
+      status.kind = .socket
+      status.size = 0
+    }
+    try callDisk("close", handle)
+    return status
+  }
+
   func status(onDisk json: JSON) -> FileStatus {
     let inode: Int = json["inode"]?.int ?? 0
-    let isSocket: Bool = network.localNames[.file(inode: inode)] != nil
     var status: FileStatus =
       json["folder"]?.boolean == true
       ? status(.folder, permissions: 0o700, size: Layout.pageSize)
-      : status(isSocket ? .socket : .file, permissions: 0o600, size: json["size"]?.int ?? 0)
+      : status(.file, permissions: 0o600, size: json["size"]?.int ?? 0)
     status.volume = 1
     status.inode = inode + 1  // The C library skips an entry with the number 0.
     status.links = max(json["links"]?.int ?? 1, status.kind == .folder ? 1 : 0)
@@ -86,17 +104,21 @@ final class DiskFile: SeekableFile {
       (mode == OpenFlag.writeOnly ? [] : ["read"]) + (mode == OpenFlag.readOnly ? [] : ["write"])
       + Self.flagNames.filter { flags.has($0.0) }.map(\.1)
     let list: JSON = JSON(list: names.map { JSON($0) })
-    handle = try kernel.callDisk("open", JSON(location.wirePath), list)
+    if flags.has(OpenFlag.create) { try kernel.makeParentsIfShown(of: location) }
+    handle = try kernel.callDisk("open", JSON(location.wirePath), list) { handle in
+      guard flags.has(OpenFlag.truncate) else { return }
+      kernel.mappedCopy(of: kernel.askDisk([JSON("fstat"), handle]).value["inode"]?.int ?? 0)?
+        .resize(to: 0)
+    }
     inode = try kernel.callDisk("fstat", handle)["inode"]?.int ?? 0
     appends = flags.has(OpenFlag.append)
     super.init(location.path, flags: flags, kernel)
-    if flags.has(OpenFlag.truncate) { copy?.resize(to: 0) }
   }
 
   /// The engine's name for this folder, wherever it has moved.
   var wirePath: String { "/proc/self/fd/\(handle)" }
 
-  private var copy: MappedCopy? { kernel.disk.copies.first { $0.inode == inode } }
+  private var copy: MappedCopy? { kernel.mappedCopy(of: inode) }
 
   override func status() throws(Errno) -> FileStatus {
     kernel.status(onDisk: try kernel.callDisk("fstat", handle))
@@ -125,17 +147,19 @@ final class DiskFile: SeekableFile {
   override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
     // `fcntl` has turned it on.
     if flags.has(OpenFlag.append), !appends { _ = try seek(0, .end) }
-    if let offset = transfer.offset {
-      try kernel.callDisk("write", handle, JSON(bytes: bytes), JSON(offset))
-    } else {
-      try kernel.callDisk("write", handle, JSON(bytes: bytes))
+    func follow(_: JSON) {
+      guard let copy, !bytes.isEmpty else { return }
+      let end: Int =
+        appends
+        ? kernel.askDisk([JSON("fstat"), handle]).value["size"]?.int ?? 0
+        : transfer.offset.map { $0 + bytes.count }
+          ?? kernel.askDisk([JSON("lseek"), handle, JSON(0), JSON("current")]).value.int
+      copy.follow(bytes, at: end - bytes.count)
     }
-    guard let copy, !bytes.isEmpty else { return bytes.count }
-    if let offset = transfer.offset, !appends {
-      copy.follow(bytes, at: offset)
+    if let offset = transfer.offset {
+      try kernel.callDisk("write", handle, JSON(bytes: bytes), JSON(offset), follow: follow)
     } else {
-      let end: Int = appends ? try status().size : try seek(0, .current)
-      copy.follow(bytes, at: max(end - bytes.count, 0))
+      try kernel.callDisk("write", handle, JSON(bytes: bytes), follow: follow)
     }
     return bytes.count
   }
@@ -145,29 +169,25 @@ final class DiskFile: SeekableFile {
   }
 
   override func resize(to size: Int) throws(Errno) {
-    try kernel.callDisk("ftruncate", handle, JSON(size))
-    copy?.resize(to: size)
+    try kernel.callDisk("ftruncate", handle, JSON(size)) { _ in copy?.resize(to: size) }
   }
 
   override func sync() throws(Errno) {
-    try kernel.awaitMappedStores()
-    if copy?.hasFailed == true { throw .eio }
     try kernel.callDisk("fsync", handle)
+    if copy?.hasFailed == true { throw .eio }
   }
 
   override func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? {
     let copy: MappedCopy = if let copy { copy } else { try MappedCopy(of: self) }
     if self.copy == nil { kernel.disk.copies.append(copy) }
-    if isShared, isWritable, copy.writer == nil {
-      copy.writer = self
-      retain()
-    }
+    if isShared, isWritable, copy.writer == nil { copy.writer = self }
     return MappedSource(path, copy.pages, copy: copy, isWritable: isWritable)
   }
 
   override func close() {
     kernel.unlockAll(of: self, on: self)
-    kernel.askDisk([JSON("close"), handle])
+    // A mapping goes on writing through it, but must not keep its lock.
+    kernel.askDisk([JSON(copy?.writer === self ? "flock" : "close"), handle])
   }
 
   override func closeInCall() throws(Errno) { try kernel.callDisk("close", handle) }

@@ -5,6 +5,8 @@ struct GeneratedFiles {
     case folder([String])
     case link(String)
     case device(Device.Kind)
+    /// The link to a pipe, or to anything else without a path.
+    case open(OpenFile)
   }
 
   private let kernel: Kernel
@@ -39,6 +41,7 @@ struct GeneratedFiles {
     case .text where flags.has(OpenFlag.folder): throw .enotdir
     case .text(let text): return TextFile(path, text, kernel)
     case .folder(let names): return ListedFolder(path, names, kernel)
+    case .open(let file): return file
     case .link: throw .eloop
     case nil: throw kernel.lack("the file \(path)", .enoent, isListed: false)
     }
@@ -79,8 +82,9 @@ struct GeneratedFiles {
     case "/proc/thread-self": return .link("\(kernel.process.id)/task/\(kernel.current.id)")
     case "/dev/fd": return .link("/proc/self/fd")
     case "/dev/shm": return .link("/tmp")
-    case "/dev/stdin": return .link("null")
-    case "/dev/stderr": return .link("stdout")
+    case "/dev/stdin": return .link("fd/0")
+    case "/dev/stdout": return .link("fd/1")
+    case "/dev/stderr": return .link("fd/2")
     case _ where onlyLinks: return nil
     case "/proc": return .folder(kernel.processes.map { "\($0.id)" })
     case "/dev", "/sys": return .folder([])
@@ -123,7 +127,9 @@ struct GeneratedFiles {
     switch (names.first, names.count) {
     case ("exe", 1): return .link(process.memory.executable)
     case ("cwd", 1): return .link(process.folder?.path ?? machine.home)
-    case ("fd", 2): return number.flatMap { process.descriptors[$0] }.map { .link($0.file.path) }
+    case ("fd", 2):
+      let file: OpenFile? = number.flatMap { process.descriptors[$0]?.file }
+      return file.map { $0 is SeekableFile && !($0 is UnnamedFile) ? .link($0.path) : .open($0) }
     case ("task", 2...):
       return process.threads.first { $0.id == number }
         .flatMap { content(of: names.dropFirst(2), of: $0, onlyLinks: onlyLinks) }

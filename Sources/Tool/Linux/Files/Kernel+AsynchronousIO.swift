@@ -7,13 +7,10 @@ private struct Request {
   }
 
   static let size: Int = 64
-  /// `RWF_DSYNC` and `RWF_SYNC`.
-  private static let syncFlags: Int = 6
-
   let bytes: Bytes
 
   var data: Int { bytes.number(at: 0) }
-  var syncs: Bool { bytes.int32(at: 12).has(Self.syncFlags) }
+  var syncs: Bool { bytes.int32(at: 12).has(Kernel.syncFlags) }
   var operation: Operation? { Operation(rawValue: bytes.number(at: 16, size: 2)) }
   var descriptor: Int { bytes.int32(at: 20) }
   var offset: Int { bytes.number(at: 40).bounded }

@@ -129,6 +129,7 @@ extension Kernel {
     guard places.allSatisfy({ $0.home == .disk }) else {
       throw places.contains { $0.home == .disk } ? .exdev : .erofs
     }
+    if name == "mkdir" { try makeParentsIfShown(of: places[0]) }
     if places.count == 1 {
       try callDisk(name, JSON(places[0].wirePath))
     } else {

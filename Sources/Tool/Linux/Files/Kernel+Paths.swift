@@ -125,10 +125,19 @@ extension Kernel {
     case .real: return try real.status(of: location.path)
     case .generated: return try GeneratedFiles(self).status(of: location.path)
     case .disk:
-      do { return status(onDisk: try callDisk("stat", JSON(location.wirePath))) } catch {
+      do { return try status(ofDiskPath: location.wirePath) } catch {
         return try standIn(for: location, after: error, flags: OpenFlag.readOnly).status()
       }
     }
+  }
+
+  /// Makes the folders of a new name, if so far they only lead to real files, as `/etc` does.
+  func makeParentsIfShown(of location: Location) throws(Errno) {
+    let folders: [String] = location.path.pathNames.dropLast().reduce([]) {
+      $0 + [($0.last ?? "") + "/" + $1]
+    }
+    guard let parent = folders.last, !real.names(below: parent).isEmpty else { return }
+    for folder in folders { _ = try diskAnswer("mkdir", JSON(folder)) }
   }
 
   /// A file that the node's disk lacks, but that every machine has, such as `/etc/hosts`.

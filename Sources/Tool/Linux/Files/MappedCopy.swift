@@ -3,7 +3,7 @@ import NocturneKit
 /// The pages of a file on the node's disk, while some process has mapped it.
 ///
 /// On Linux, a store to a shared mapping is in the page cache at once, and survives the process.
-/// Here, the stores go to the engine before anything that others can see, and before each rest.
+/// Here, the stores go to the engine before each call on a file, and before each rest.
 final class MappedCopy {
   let inode: Int
   let pages: any MemoryFile
@@ -46,9 +46,8 @@ final class MappedCopy {
     known.resize(to: size)
   }
 
-  /// Returns whether there were any stores.
-  fileprivate func sendStores() -> Bool {
-    guard let writer else { return false }
+  fileprivate func sendStores() {
+    guard let writer else { return }
     let changes: [Range<Int>] = pages.differences(from: known)
     hasFailed = false
     for change in changes {
@@ -63,30 +62,22 @@ final class MappedCopy {
         }
       }
     }
-    return !changes.isEmpty
   }
 }
 
 extension Kernel {
   func sendMappedStores() {
-    for copy in disk.copies where copy.sendStores() { disk.isWritingMappedStores = disk.isWriting }
+    for copy in disk.copies { copy.sendStores() }
     if disk.mayHaveUnusedCopies, !disk.copies.isEmpty { dropUnusedCopies() }
-  }
-
-  /// Lets the current call go on only when all earlier stores to mapped files would survive a crash
-  /// of the process.
-  func awaitMappedStores() throws(Errno) {
-    if attempt.hasSentMappedStores { return }
-    attempt.hasSentMappedStores = true
-    sendMappedStores()
-    if disk.isWritingMappedStores { try awaitDisk() }
   }
 
   private func dropUnusedCopies() {
     disk.mayHaveUnusedCopies = false
     let used: Set<Int> = Set(
       processes.flatMap(\.memory.regions).compactMap { $0.source?.copy?.inode })
-    for copy in disk.copies where !used.contains(copy.inode) { copy.writer.take()?.release() }
+    for copy in disk.copies where !used.contains(copy.inode) {
+      if let writer = copy.writer.take(), writer.references == 0 { writer.close() }
+    }
     disk.copies.removeAll { !used.contains($0.inode) }
   }
 }

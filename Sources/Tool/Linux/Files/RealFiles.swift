@@ -1,3 +1,4 @@
+import NocturneExternalNodes
 import NocturneKit
 import NocturneOutcomes
 
@@ -9,8 +10,6 @@ package final class RealFiles {
   package static let systemFolders: [String] = [
     "/usr", "/lib", "/bin", "/opt", "/lib64", "/sbin", "/etc/alternatives",
   ]
-  /// An executable outside those folders appears here, so that a run does not depend on its place.
-  private static let programFolder: String = "/program"
 
   /// The path of the node's program, as that sees it.
   package let program: String
@@ -29,7 +28,7 @@ package final class RealFiles {
   package init(executable: String, target: String, folders: [String], _ hardware: any Hardware) {
     let all: [String] = Self.systemFolders + folders
     let isVisible: Bool = [executable, target].allSatisfy { all.contains(where: $0.isInside) }
-    program = isVisible ? executable : Self.programFolder + "/" + executable.lastName
+    program = isVisible ? executable : LinuxBinary.programFolder + "/" + executable.lastName
     ownFolders = folders
     self.executable = target
     self.hardware = hardware
@@ -44,13 +43,13 @@ package final class RealFiles {
   /// The names in a folder that lead towards real files.
   func names(below folder: String) -> [String] {
     let prefix: String = folder == "/" ? "/" : folder + "/"
-    return (folders + [program, executable]).filter { $0.hasPrefix(prefix) }
+    return (folders + [program]).filter { $0.hasPrefix(prefix) }
       .map { String($0.dropFirst(prefix.count).prefix { $0 != "/" }) }.withoutDuplicates
   }
 
   /// The place on the host of a path that the program sees.
   package func hostPath(of path: String) -> String {
-    path == program && path.isInside(Self.programFolder) ? executable : path
+    path == program && path.isInside(LinuxBinary.programFolder) ? executable : path
   }
 
   /// The status has only what a package fixes, and is the same for each user of the host.
@@ -61,9 +60,10 @@ package final class RealFiles {
       guard [.file, .folder, .link].contains(status.kind) else { throw .enoent }
       if hostPath(of: path) == executable || ownFolders.contains(where: path.isInside) {
         status.permissions = status.permissions.has(0o100) ? 0o755 : 0o644
+        status.modified = 0
       }
       if status.kind == .folder { status.size = Layout.pageSize }
-      if status.kind != .file || hostPath(of: path) == executable { status.modified = 0 }
+      if status.kind != .file { status.modified = 0 }
       status.volume = 2
       status.inode = 1 + Int(Fingerprint.hash64(Bytes(path.utf8), seed: 0) >> 16)
       return status

@@ -5,12 +5,12 @@
 final class Clock {
   enum Kind {
     case wall, monotonic
-    /// The time since the node's start, which also stands for the time on the processor.
-    case elapsed
+    /// The time that the node has worked. It follows from the number of its system calls.
+    case processor
 
-    /// The kinds by Linux's numbers, as far as the vDSO reads them.
+    /// The kinds by Linux's numbers, as far as the page has them.
     static let all: [Kind] = [
-      .wall, .monotonic, .elapsed, .elapsed, .monotonic, .wall, .monotonic, .monotonic,
+      .wall, .monotonic, .processor, .processor, .monotonic, .wall, .monotonic, .monotonic,
     ]
 
     init(number: Int) throws(Errno) {
@@ -18,7 +18,7 @@ final class Clock {
       switch number {
       case Self.all.indices: self = Self.all[number]
       case atomicTime: self = .wall
-      case ..<0: self = .elapsed
+      case ..<0: self = .processor
       default: throw .einval
       }
     }
@@ -40,7 +40,7 @@ final class Clock {
   private let firstFraction: Int
   private var wallStart: Int = 0
   private var monotonicStart: Int = 0
-  private var boot: Int?
+  var processorTime: Int = 0
 
   /// - Parameter firstFraction: The nanoseconds with which each microsecond begins.
   init(_ hardware: any Hardware, firstFraction: Int) {
@@ -60,7 +60,6 @@ final class Clock {
       monotonicStart = start
       hardware[clockWord: Word.fraction] = firstFraction
     }
-    boot = boot ?? start
     wallStart = min(wall, 2 * Self.maxMicroseconds) * Nanoseconds.microsecond
     for (number, kind) in Kind.all.enumerated() {
       let time: Int = self.start(of: kind)
@@ -73,11 +72,12 @@ final class Clock {
     switch kind {
     case .wall: wallStart
     case .monotonic: monotonicStart
-    case .elapsed: monotonicStart - (boot ?? 0)
+    case .processor: processorTime
     }
   }
 
   func read(_ kind: Kind) -> Int {
+    if kind == .processor { return processorTime }
     hardware[clockWord: Word.fraction] = fraction + 1
     return start(of: kind) + fraction
   }

@@ -80,6 +80,9 @@ package protocol EngineChannel: AnyObject {
 
 /// A function in a thread's stack.
 package struct StackFrame: Equatable {
+  /// The place in each function of a recursion that has used up its stack.
+  package static let overflow: String = "stack overflow"
+
   package let function: String
   /// The place in the function, such as `+0x1c`.
   package let place: String

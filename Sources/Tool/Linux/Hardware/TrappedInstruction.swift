@@ -4,6 +4,8 @@ package struct TrappedInstruction {
     case cpuid, rdtsc, rdtscp
     /// `rdrand` or `rdseed`, with the size of its register in bytes.
     case random(Register, size: Int)
+    /// It gives the number of the core.
+    case rdpid(Register)
   }
 
   /// The first byte of their opcodes.
@@ -25,7 +27,8 @@ package struct TrappedInstruction {
   package init?(_ code: Bytes) {
     let code: Bytes = code.resized(to: Self.maxLength)
     let isShort: Bool = code[0] == 0x66
-    var start: Int = isShort ? 1 : 0
+    let asksForCore: Bool = code[0] == 0xF3
+    var start: Int = isShort || asksForCore ? 1 : 0
     let rex: Int = code[start] & 0xF0 == 0x40 ? Int(code[start]) : 0
     if rex != 0 { start += 1 }
     guard code[start] == Self.escape || code[start] == Self.patch else { return nil }
@@ -35,8 +38,9 @@ package struct TrappedInstruction {
     case (0x31, _) where code[start] == Self.escape: kind = .rdtsc
     case (0x01, 0xF9) where code[start] == Self.escape: kind = .rdtscp
     case (Self.randomByte, 0xF0...):
-      kind = .random(
-        Self.encodedRegisters[operand & 7 | (rex & 1) << 3], size: rex.has(8) ? 8 : isShort ? 2 : 4)
+      let register: Register = Self.encodedRegisters[operand & 7 | (rex & 1) << 3]
+      kind =
+        asksForCore ? .rdpid(register) : .random(register, size: rex.has(8) ? 8 : isShort ? 2 : 4)
     default: return nil
     }
     length = start + (kind == .cpuid || kind == .rdtsc ? 2 : 3)
@@ -62,6 +66,7 @@ extension Kernel {
       registers[.rax] = cycles & lowerHalf
       registers[.rdx] = cycles >> 32
       if instruction.kind == .rdtscp { registers[.rcx] = 0 }
+    case .rdpid(let register): registers[register] = 0
     case .random(let register, let size):
       engine.report(lack: "the instruction rdrand, for which the seed gave the numbers")
       let kept: Int = size == 2 ? registers[register] & ~0xFFFF : 0

@@ -75,7 +75,7 @@ extension Kernel {
       let reason: String =
         error == .enoexec
         ? "which is neither a script with '#!' nor a program for x86-64"
-        : "whose interpreter it cannot see; '--real' shows a folder"
+        : "whose interpreter \(JSON(attempt.executable)) is missing, or needs '--real'"
       ending = Ending(refusing: "'\(real.program)', \(reason)")
     }
   }
@@ -109,6 +109,7 @@ extension Kernel {
 
   /// The files of the node's disk have no modes, so each of them may be executed.
   private func executable(at path: String) throws(Errno) -> MappedSource {
+    attempt.executable = path
     let file: OpenFile = try open(path, in: PathFlag.currentFolder, flags: OpenFlag.readOnly)
     let status: FileStatus = try file.status()
     let isAllowed: Bool =
@@ -142,6 +143,7 @@ extension Kernel {
     }
     current.context.vectors = []
     current.exitAddress = 0
+    current.robustList = 0
     current.signals.inheritStack(from: ThreadSignals())
   }
 

@@ -45,8 +45,8 @@ extension GuestThread {
 
 /// The layout of a `ucontext_t` on the stack of a handler.
 package enum SignalFrame {
-  package static let registersOffset: Int = 40
-  package static let registerOrder: [Register] = [
+  private static let registersOffset: Int = 40
+  fileprivate static let registerOrder: [Register] = [
     .r8, .r9, .r10, .r11, .r12, .r13, .r14, .r15, .rdi, .rsi, .rbp, .rbx, .rdx, .rax, .rcx, .rsp,
     .rip, .flags,
   ]
@@ -58,9 +58,15 @@ package enum SignalFrame {
   /// The rest of those bytes describes the real processor.
   static let usedVectorsSize: Int = 416
   /// The bytes below the stack pointer that a function may use.
-  static let redZone: Int = 128
+  package static let redZone: Int = 128
   static let isOnStack: Int = 1
   static let stackIsOff: Int = 2
+
+  package static func restore(_ registers: inout Registers, from frame: Bytes) {
+    for (index, register) in registerOrder.enumerated() {
+      registers[register] = frame.number(at: registersOffset + 8 * index)
+    }
+  }
 }
 
 // Signals reach a thread only when it returns from a call or a fault.
@@ -182,11 +188,10 @@ extension Kernel {
     if let saved = thread.signals.savedVectors.removeValue(forKey: frame) {
       thread.context.vectors = saved
     }
-    for (index, register) in SignalFrame.registerOrder.enumerated() {
-      thread.registers[register] = context.number(at: SignalFrame.registersOffset + 8 * index)
-    }
+    SignalFrame.restore(&thread.registers, from: context)
     thread.registers[.flags] = thread.registers[.flags] & Registers.userFlags | Registers.fixedFlags
     thread.signals.mask = context.number(at: SignalFrame.maskOffset)
+    wakeForSignals(process)
     return thread.registers[.rax]
   }
 }

@@ -61,6 +61,7 @@ extension Kernel {
     let mask: Int = try memory.word(at: address)
     current.signals.maskAfterCall = current.signals.mask
     current.signals.mask = mask
+    wakeForSignals(process)
   }
 
   private func changeAction(_ call: Call) throws(Errno) {

@@ -19,6 +19,8 @@ package enum Signal {
   package static let faults: [Int] = [
     illegalInstruction, trap, busError, arithmeticError, segmentationFault,
   ]
+  /// Those and SIGABRT.
+  package static let crashes: [Int] = faults + [6]
   /// CHLD, CONT, URG and WINCH.
   static let ignoredByDefault: [Int] = [child, 18, 23, 28]
   static let stopping: ClosedRange<Int> = stop...22

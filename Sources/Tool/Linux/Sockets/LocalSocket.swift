@@ -3,11 +3,13 @@ import NocturneKit
 /// A Unix socket. It never leaves the node.
 final class LocalSocket: Socket {
   enum Name: Hashable {
-    /// An empty file on the disk stands for the socket.
+    /// A file on the disk, with ``mark`` as its content, stands for the socket.
     case file(inode: Int)
     case abstract(Bytes)
   }
 
+  /// By this, a later start of the node still knows the file as a socket.
+  static let mark: Bytes = Bytes("This is a Unix socket.\n".utf8)
   private static let unnamed: Bytes = Bytes([AddressFamily.local.rawValue], size: 2)
 
   private var ownAddress: Bytes = unnamed
@@ -137,11 +139,12 @@ final class LocalSocket: Socket {
     var name: Name = .abstract(address)
     if let location = try path(of: address) {
       guard location.home == .disk else { throw .erofs }
-      let flags: Int = OpenFlag.writeOnly | OpenFlag.create | OpenFlag.exclusive
+      let flags: Int = OpenFlag.writeOnly | OpenFlag.create | OpenFlag.exclusive | OpenFlag.dataSync
       let file: DiskFile
       do { file = try DiskFile(location, flags: flags, kernel) } catch {
         throw error == .eexist ? .eaddrinuse : error
       }
+      _ = try file.write(Self.mark, Transfer())
       try file.closeInCall()
       name = .file(inode: file.inode)
     }

@@ -26,6 +26,8 @@ final class NetworkSocket: Socket {
   private var readiness: Int
   /// The bytes that a stream will surely take.
   private var room: Int = 0
+  /// Whether a blocking `connect` has begun. A signal may let that call start again.
+  private var isConnecting: Bool = false
   private var received: ByteQueue = ByteQueue()
   /// A datagram at which the program has only looked.
   private var peeked: (bytes: Bytes, sender: Bytes)?
@@ -115,7 +117,6 @@ final class NetworkSocket: Socket {
 
   override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
     guard readiness.has(Self.canSend) || isListening else { throw .eagain }
-    try kernel.awaitMappedStores()
     var values: [JSON] = [JSON(bytes: bytes)]
     if kind == .datagrams, !transfer.address.isEmpty {
       values.append(try destination(transfer.address))
@@ -143,19 +144,20 @@ final class NetworkSocket: Socket {
   }
 
   override func connect(to address: Bytes) throws(Errno) {
-    if !kernel.attempt.hasBegun {
+    if !isConnecting {
       // The C library dissolves an association in this way, while it sorts addresses.
       if kind == .datagrams, address.count >= 2, address.number(at: 0, size: 2) == 0 { return }
       do { try ask("connect", [destination(address)]) } catch {
         guard error == .einprogress, !flags.has(OpenFlag.nonblocking) else { throw error }
-        kernel.attempt.hasBegun = true
+        isConnecting = true
       }
-      guard kernel.attempt.hasBegun else { return }
+      guard isConnecting else { return }
     }
     guard readiness.has(Self.canSend) else {
       try waitIfBlocking(isWriting: true)
       throw .einprogress
     }
+    isConnecting = false
     try ask("error")
   }
 

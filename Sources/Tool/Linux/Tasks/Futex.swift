@@ -92,6 +92,29 @@ extension Kernel {
   private static let ownerBits: Int = 0x3FFF_FFFF
   private static let hasWaiters: Int = 1 << 31
 
+  /// Tells those who wait for the robust mutexes of an ending thread that their owner has died.
+  func abandonMutexes(of thread: GuestThread) {
+    let ownerHasDied: Int = 1 << 30
+    let maxCount: Int = 2_048
+    // The head has the first entry, the distance from an entry to its word, and an entry in change.
+    guard thread.robustList != 0, let head = try? memory.words(3, at: thread.robustList) else {
+      return
+    }
+    var entries: [Int] = [head[2]]
+    var next: Int = head[0] & ~1
+    while next != thread.robustList, next != 0, entries.count < maxCount {
+      entries.append(next)
+      next = ((try? memory.word(at: next.bounded)) ?? 0) & ~1
+    }
+    for address in entries.map({ ($0 & ~1 &+ head[1]).bounded }) {
+      guard let word = try? memory.int32(at: address), word & Self.ownerBits == thread.id,
+        let key = try? futexKey(at: address)
+      else { continue }
+      _ = try? memory.store(int32: word & Self.hasWaiters | ownerHasDied, at: address)
+      wakeWaiters(on: key, count: 1)
+    }
+  }
+
   /// - Parameter end: Nil if the thread does not wait.
   private func lock(_ address: Int, _ key: FutexKey, until end: Int?) throws(Errno) -> Int {
     let owner: Int = try memory.int32(at: address) & Self.ownerBits

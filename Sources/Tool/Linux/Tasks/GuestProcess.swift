@@ -13,6 +13,7 @@ package final class GuestProcess {
   /// The result of `wait`; nil while the process lives.
   var status: Int?
   var exitSignal: Int = Signal.child
+  var signalAtParentsEnd: Int = 0
   var arguments: [String] = []
   var descriptors: DescriptorTable = DescriptorTable()
   /// The current folder; nil for the node's home.

@@ -30,6 +30,8 @@ package final class GuestThread {
   var futex: FutexWait?
   /// The address of its ID, which becomes 0 when it ends.
   var exitAddress: Int = 0
+  /// The address of its list of robust mutexes.
+  var robustList: Int = 0
   var signals: ThreadSignals = ThreadSignals()
 
   init(id: Int, in process: GuestProcess) {

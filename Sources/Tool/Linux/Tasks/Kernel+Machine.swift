@@ -62,7 +62,7 @@ extension Kernel {
     case .schedGetparam: try memory.store(int32: 0, at: call[1])
     case .getpriority: return 20  // It stands for the niceness 0.
     // With one core and no swap, these have no effect.
-    case .setRobustList, .schedSetaffinity, .schedGetscheduler, .schedSetscheduler, .schedSetparam,
+    case .schedSetaffinity, .schedGetscheduler, .schedSetscheduler, .schedSetparam,
       .schedGetPriorityMin, .schedGetPriorityMax, .setpriority, .ioprioSet, .ioprioGet, .mlock,
       .munlock, .mlockall, .munlockall, .mlock2, .membarrier, .personality:
       break
@@ -116,6 +116,7 @@ extension Kernel {
     case .getName:
       let name: Bytes = Bytes(current.name.utf8.prefix(nameSize - 1))
       try memory.store(name.resized(to: nameSize), at: call[1])
+    case .setSignalAtParentsEnd: process.signalAtParentsEnd = call.int(1)
     case .isDumpable: return 1
     case .some: break
     case nil: throw lack("the option \(call.int(0)) of prctl", .einval, isListed: false)

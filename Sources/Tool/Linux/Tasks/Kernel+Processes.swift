@@ -29,6 +29,7 @@ extension Kernel {
       guard call.int(0) == setSegment else { throw .einval }
       guard call[1] < Layout.end else { throw .eperm }
       current.registers[.fsBase] = call[1]
+    case .setRobustList: current.robustList = call[0]
     case .schedYield: break
     default: return nil
     }
@@ -72,6 +73,7 @@ extension Kernel {
     let child: GuestProcess = GuestProcess(id: id, memory: own, parent: process)
     child.exitSignal = flags & CloneFlag.exitSignal
     processes.append(child)
+    scheduler.busyness += Scheduler.weightOfNewProcess
     if flags.has(CloneFlag.suspendsParent) {
       child.suspendedThread = current
       current.block(for: .vfork)
@@ -82,6 +84,7 @@ extension Kernel {
   // MARK: Ends
 
   func end(_ thread: GuestThread) {
+    abandonMutexes(of: thread)
     if thread.exitAddress != 0, let key = try? futexKey(at: thread.exitAddress) {
       _ = try? thread.process.memory.store(int32: 0, at: thread.exitAddress)
       wakeWaiters(on: key, count: 1)
@@ -107,6 +110,7 @@ extension Kernel {
   func end(_ ended: GuestProcess, status: Int) {
     // The memory of the first process stays, for a debugger.
     if ended === processes[0] { return endProgram(status: status) }
+    if Signal.crashes.contains(status) { noteCrash(ofChild: ended, by: status) }
     for thread in ended.threads {
       thread.exitAddress = 0
       end(thread)
@@ -116,7 +120,10 @@ extension Kernel {
     closeDescriptors(of: ended) { _, _ in true }
     ended.folder.take()?.release()
     deleteTimers(of: ended) { _ in true }
-    for child in processes where child.parent === ended { child.parent = nil }
+    for child in processes where child.parent === ended {
+      child.parent = nil
+      send(SignalInfo(child.signalAtParentsEnd, from: nil), to: child)
+    }
     if let parent = ended.parent {
       send(SignalInfo(endOf: ended, user: machine.userID), to: parent)
       if parent.actions[Signal.child].forgetsChildren { ended.parent = nil }

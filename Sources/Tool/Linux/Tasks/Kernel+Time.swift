@@ -82,8 +82,8 @@ extension Kernel {
       return old == 0 ? 0 : max((old + Nanoseconds.second / 2) / Nanoseconds.second, 1)
     case .setitimer, .getitimer:
       guard 0...2 ~= call.int(0) else { throw .einval }
-      // The other two count time on the processor, of which a program uses none.
-      let timer: IntervalTimer = call.int(0) == 0 ? alarm() : IntervalTimer(.elapsed)
+      // The other two are for profilers, and never expire.
+      let timer: IntervalTimer = call.int(0) == 0 ? alarm() : IntervalTimer(.processor)
       if kind == .setitimer { return try set(timer, 0, call[1], call[2], unit: microsecond) }
       try memory.store(timer.setting(at: clock.now, unit: microsecond), at: call[1])
     case .timerCreate: try createTimer(call)
@@ -149,8 +149,8 @@ extension Kernel {
     }
     try memory.store(int32: number, at: call[2])
     let info: SignalInfo = SignalInfo(signal, ofTimer: number, value: event.number(at: 0))
-    // A timer of a profiler counts time on the processor, and so never expires.
-    let isSilent: Bool = method == silent || kind == .elapsed
+    // The timer of a profiler never expires.
+    let isSilent: Bool = method == silent || kind == .processor
     addTimer(number, kind, sending: isSilent ? nil : info, to: method == toThread ? thread : nil)
   }
 

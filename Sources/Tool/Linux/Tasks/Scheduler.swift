@@ -16,6 +16,9 @@ struct Scheduler {
 
   /// An ordinary call adds 1 to a thread's busyness.
   static let maxBusyness: Int = 1_024
+  /// Threads that wake each other never seem busy, so the node as a whole has a limit too.
+  static let maxBusynessOfNode: Int = 4_096
+  static let weightOfNewProcess: Int = 512
   static let weightOfIdlePoll: Int = 16
   static let weightOfYield: Int = 64
   static let firstNap: Int = 16 * Nanoseconds.microsecond
@@ -25,6 +28,8 @@ struct Scheduler {
   /// Another thread may run before one call in so many. It differs from seed to seed.
   private var switchOdds: Int = 2
   var pauses: [Pause] = []
+  /// That of all threads since the node last rested.
+  var busyness: Int = 0
   /// The time for which the engine's timer is set.
   var timerDeadline: Int = .never
   /// Whether a thread has run since those that spin last looked at their memory.
@@ -91,6 +96,13 @@ extension Kernel {
 
   private func charge(_ weight: Int) {
     current.busyness += weight
+    scheduler.busyness += weight
+    clock.processorTime += weight * Nanoseconds.microsecond
+    if scheduler.busyness > Scheduler.maxBusynessOfNode {
+      let end: Int = deadline(after: Scheduler.firstNap << Scheduler.maxDoublingsOfNap)
+      for thread in threads where thread.wait == nil { thread.nap(until: end) }
+      return
+    }
     guard current.busyness > Scheduler.maxBusyness else { return }
     let length: Int = Scheduler.firstNap << min(current.naps, Scheduler.maxDoublingsOfNap)
     current.nap(until: deadline(after: length))

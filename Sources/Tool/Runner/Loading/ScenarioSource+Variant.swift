@@ -7,7 +7,9 @@ extension ScenarioSource {
       CommandLineText.nodeOptions.isEmpty
     {
       diagnostic.hint? +=
-        ". A system of your own needs its './nocturne' script, or '--node COMMAND'"
+        diagnostic.message.contains("'server'")
+        ? ". The system 'server' needs '--binary ROLE=PATH' for each role"
+        : ". A system of your own needs its './nocturne' script, or '--node COMMAND'"
     }
     return diagnostic
   }
