@@ -106,10 +106,11 @@ extension Option {
     "gdb", [.replay], excludes: ["json", "trace", "files"],
     "With --binary: start gdb on a node at its failure, or after the step of --until")
   package static let files = valueOption(
-    "files", "DIR", .path, [.replay],
+    "files", "DIR", .path, [.replay], excludes: ["gdb"],
     "Write the nodes' files, at the end or after --until, to a new folder")
   package static let trace = valueOption(
     "trace", "FORM", .word(TraceFormat.allCases.map(\.rawValue)), [.run, .replay],
+    excludes: ["gdb"],
     "Trace every event of one seed; 'run' saves the trace with the results, and 'replay' prints it")
   package static let emit = valueOption(
     "emit", "WHAT", .text, [.run], excludes: ["json", "verify", "shard"],
@@ -303,7 +304,7 @@ extension Option {
       .merge,
       .results, .claims, .history, .ledger,
     ],
-    excludes: ["emit", "graph", "explore", "format"],
+    excludes: ["gdb", "emit", "graph", "explore", "format"],
     "Print one JSON document on standard output")
   package static let quiet = flag(
     "quiet", [.run, .merge], excludes: ["verbose"], "Print only verdicts, digests and replay lines")
