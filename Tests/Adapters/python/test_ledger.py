@@ -154,10 +154,15 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "defaultdict(set)",
             "a, b = {1, 2}",
             "def f(): import late",
+            "import networkx",
+            "from ast import literal_eval",
+            "hash(x) % 2",
         ]
+        blind += ["import json, m.part", "from . import part"]
         for source in blind + visible:
             (self.folder / "m.py").write_text(source)
-            self.assertEqual(can_see_order([self.folder / "m.py"]), source in visible, source)
+            paths = {"m": self.folder / "m.py"}
+            self.assertEqual(can_see_order(paths), source in visible, source)
 
     def test_a_seeded_generator_and_a_log_are_deterministic(self):
         self.write(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Iterable
+from collections.abc import Mapping
 from pathlib import Path
 
 _MAKERS = frozenset({"set", "frozenset"})
@@ -11,13 +11,27 @@ _MAKERS = frozenset({"set", "frozenset"})
 _BLIND_FUNCTIONS = _MAKERS | {"sorted", "len", "min", "max", "any", "all", "bool"}
 _BLIND_METHODS = frozenset({"add", "discard", "remove", "issubset", "issuperset", "isdisjoint"})
 _VIEWS = frozenset({"keys", "items"})
+# These make no set that their caller could see. Any other library may.
+_PLAIN_MODULES = frozenset(
+    """__future__ abc base64 binascii bisect calendar collections copy dataclasses datetime decimal
+    enum fractions functools hashlib heapq hmac itertools json logging math nocturne operator random
+    re string struct sys textwrap time typing unicodedata zlib""".split()  # noqa: SIM905
+)
+# The result of these can be a set, or depend on the seed of the hashes.
+_OPAQUE_FUNCTIONS = frozenset({"hash", "eval", "exec", "__import__"})
 
 
-def can_see_order(paths: Iterable[str]) -> bool:
-    """True unless each set in these files is only tested, counted or sorted."""
+def can_see_order(paths: Mapping[str, str]) -> bool:
+    """True unless each set that these modules can get is only tested, counted or sorted.
+
+    `paths` has the file of each of the user's modules, by its name.
+    """
     try:
-        trees = [ast.parse(Path(path).read_bytes()) for path in paths]
+        trees = [ast.parse(Path(path).read_bytes()) for path in paths.values()]
     except (OSError, SyntaxError, ValueError):
+        return True
+    known = _PLAIN_MODULES | {name.partition(".")[0] for name in paths}
+    if any(_is_opaque(node, known) for tree in trees for node in ast.walk(tree)):
         return True
     pairs = [
         (child, parent)
@@ -43,6 +57,15 @@ def _name(node: ast.AST) -> str | None:
 
 def _called(node: ast.AST) -> str | None:
     return _name(node.func) if isinstance(node, ast.Call) else None
+
+
+def _is_opaque(node: ast.AST, known: frozenset[str]) -> bool:
+    """Whether the node leads to code that is not looked at."""
+    if isinstance(node, ast.Import):
+        return any(each.name.partition(".")[0] not in known for each in node.names)
+    if isinstance(node, ast.ImportFrom):
+        return node.level == 0 and (node.module or "").partition(".")[0] not in known
+    return isinstance(node, ast.Name) and node.id in _OPAQUE_FUNCTIONS
 
 
 def _is_set(node: ast.AST, variables: set[str | None]) -> bool:

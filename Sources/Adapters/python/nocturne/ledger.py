@@ -239,7 +239,7 @@ class _Memory:
         self._owners.update({f"{each.__name__}.": each for each in type(application).__mro__[:-2]})
         self._plain = {"builtins", "collections", "itertools"}
         self._seen: set[str] = set()
-        self.paths: list[str] = []
+        self.paths: dict[str, str] = {}
         self._add_modules()
         self._start = self._texts()
 
@@ -255,7 +255,8 @@ class _Memory:
             if name in self._seen or not self._is_users(name, module):
                 continue
             self._plain.add(name)
-            self.paths += filter(None, [vars(module).get("__file__")])
+            if path := vars(module).get("__file__"):
+                self.paths[name] = path
             prefix = "" if name == "__main__" else f"{name}."
             self._owners[prefix] = module
             for each in vars(module).values():
