@@ -31,11 +31,11 @@ struct Disk {
       unsynced[file, default: Unsynced()].write(bytes, at: offset, length: cache[file].length)
     case .resize(let file, let length):
       unsynced[file, default: Unsynced()].resize(from: cache[file].length, to: length)
+    case .stores(let stores): return stores.forEach { apply($0.write) }
     case .sync(let inode): sync(inode)
-    case .failedSync(let file):
-      for sector in unsynced[file]?.isDirty.keys ?? [] {
-        unsynced[file, default: Unsynced()].isDirty[sector] = false
-      }
+    case .failedSync(let file): failSync(of: file)
+    case .syncPart(let file, let start, let end, false): sync(file, within: start..<end)
+    case .syncPart(let file, let start, let end, true): failSync(of: file, within: start..<end)
     case .powerLoss(let loss):
       syncNames(loss.keptNames)
       for file in loss.files { synced[file.key] = content(of: file.key, keeping: file.value) }
@@ -58,7 +58,14 @@ struct Disk {
     unsyncedNames = Array(unsyncedNames.dropFirst(count))
   }
 
-  private mutating func sync(_ inode: Inode) {
+  private mutating func failSync(of file: Inode, within part: Range<Int> = 0..<Int.max) {
+    for sector in unsynced[file]?.isDirty.keys ?? []
+    where FileContent.range(ofSector: sector).overlaps(part) {
+      unsynced[file, default: Unsynced()].isDirty[sector] = false
+    }
+  }
+
+  private mutating func sync(_ inode: Inode, within part: Range<Int> = 0..<Int.max) {
     syncNames(unsyncedNames.lastIndex { $0.concerns(inode) }.map { $0 + 1 } ?? 0)
     guard let changes = unsynced.remove(inode) else { return }
     for case .resize(let length) in changes.edits { synced[inode].resize(to: length) }
@@ -67,11 +74,11 @@ struct Disk {
     for sector in changes.isDirty {
       let range = FileContent.range(ofSector: sector.key)
       let bytes = cache[inode].read(range)
-      if sector.value {
+      if sector.value, range.overlaps(part) {
         synced[inode].write(bytes, at: range.lowerBound)
       } else if !bytes.isEmpty {
         rest.write(bytes, at: range.lowerBound, length: cache[inode].length)
-        rest.isDirty[sector.key] = false
+        rest.isDirty[sector.key] = sector.value
       }
     }
     if !rest.edits.isEmpty { unsynced[inode] = rest }

@@ -18,6 +18,8 @@ public enum FileCall: Equatable, Sendable {
   case truncate(Int, length: Int)
   /// `fsync`, of a file or a folder.
   case sync(Int)
+  /// `msync`, which makes only these bytes of a file durable.
+  case syncPart(Int, Range<Int>)
   /// `flock`, which does not wait. Nil unlocks.
   case lock(Int, Lock?)
   case status(String)

@@ -11,6 +11,18 @@ public struct FileChange: Canonical {
     case sync(Inode)
     case failedSync(Inode)
     case powerLoss(PowerLoss)
+    case syncPart(Inode, start: Int, end: Int, hasFailed: Bool)
+    /// Stores to mapped files, which the disk writes together.
+    case stores([Store])
+  }
+
+  @Canonical
+  struct Store: Canonical {
+    let file: Inode
+    let offset: Int
+    let bytes: [UInt8]
+
+    var write: Kind { .write(file, offset: offset, bytes: bytes) }
   }
 
   let kind: Kind
@@ -22,6 +34,8 @@ public struct FileChange: Canonical {
       case .write(_, let number, _), .resize(_, let number): [number]
       case .name(let change): [change.inode.number]
       case .sync, .failedSync: [Int]()
+      case .syncPart(_, let start, let end, _): [start, end &- start]
+      case .stores(let stores): stores.map(\.offset)
       case .powerLoss(let loss): [loss.keptNames] + loss.files.values.map(\.length)
       }
     return numbers.allSatisfy((0...FileContent.maxLength).contains)
@@ -35,8 +49,26 @@ public struct FileChange: Canonical {
       "write bytes \(offset)..<\(offset + bytes.count) of '\(tree.name(of: file))'"
     case .resize(let file, let length): "set the length of '\(tree.name(of: file))' to \(length)"
     case .sync(let inode), .failedSync(let inode): "sync '\(tree.name(of: inode))'"
+    case .syncPart(let file, let start, let end, _):
+      "sync bytes \(start)..<\(end) of '\(tree.name(of: file))'"
+    case .stores: "write mapped pages"
     case .powerLoss: "power loss"
     }
+  }
+}
+
+extension FileChange {
+  /// Makes one change of several writes, so that they need the disk only once.
+  package init(joining writes: [FileChange]) {
+    let stores: [Store] = writes.flatMap { change -> [Store] in
+      switch change.kind {
+      case .write(let file, let offset, let bytes):
+        [Store(file: file, offset: offset, bytes: bytes)]
+      case .stores(let stores): stores
+      default: preconditionFailure("only writes can be joined")
+      }
+    }
+    self.init(kind: .stores(stores))
   }
 }
 

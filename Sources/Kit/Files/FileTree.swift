@@ -112,7 +112,8 @@ struct FileTree: Canonical {
     case .name(let change): apply(change)
     case .write(let file, let offset, let bytes): self[file].write(bytes, at: offset)
     case .resize(let file, let length): self[file].resize(to: length)
-    case .sync, .failedSync, .powerLoss: break
+    case .stores(let stores): for store in stores { apply(store.write) }
+    case .sync, .failedSync, .syncPart, .powerLoss: break
     }
   }
 

@@ -103,6 +103,15 @@ extension Volume {
     if length != tree[file.inode].length { try make(.resize(file.inode, length: length), &context) }
   }
 
+  mutating func sync<S>(_ descriptor: Int, _ part: Range<Int>, _ context: inout Context<S>)
+    throws(FileFailure)
+  {
+    let file: Inode = openFiles[try index(of: descriptor)].inode
+    let part: Range<Int> = part.clamped(to: 0..<FileContent.maxLength)
+    try make(
+      .syncPart(file, start: part.lowerBound, end: part.upperBound, hasFailed: false), &context)
+  }
+
   /// A lock belongs to one open file, so a node can be in conflict with itself.
   mutating func lock(_ descriptor: Int, _ kind: FileCall.Lock?) throws(FileFailure) {
     let index = try index(of: descriptor)

@@ -92,6 +92,7 @@ package struct Volume: Canonical {
       return .number(try seek(descriptor, by: distance, from: origin))
     case .truncate(let descriptor, let length): try truncate(descriptor, to: length, &context)
     case .sync(let descriptor): try make(.sync(openFiles[index(of: descriptor)].inode), &context)
+    case .syncPart(let descriptor, let part): try sync(descriptor, part, &context)
     case .lock(let descriptor, let kind): try lock(descriptor, kind)
     case .status(let path): return status(of: try find(path).existing())
     case .statusOfOpen(let descriptor):
@@ -120,6 +121,8 @@ package struct Volume: Canonical {
       changes.append(change)
     } else if case .sync(let inode) = kind {
       changes.append(FileChange(kind: .failedSync(inode)))
+    } else if case .syncPart(let file, let start, let end, _) = kind {
+      changes.append(FileChange(kind: .syncPart(file, start: start, end: end, hasFailed: true)))
     }
     if outcome != .stored { throw .inputOutput }
   }

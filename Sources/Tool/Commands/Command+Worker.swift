@@ -9,6 +9,8 @@ extension Command {
     else {
       return nil
     }
+    // A supervisor would take the Ctrl-C that is meant for gdb.
+    if words.contains("--gdb") { return nil }
     // `--emit` only prints, so it can exit as soon as nobody reads its output.
     if words.contains(where: { $0.hasPrefix("--emit") }), !WorkerProcess.hasSupervisor {
       Interrupt.exitWhenOutputCloses()

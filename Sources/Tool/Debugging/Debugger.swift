@@ -8,6 +8,7 @@ import NocturneLinux
 /// a thread runs, so the kernel and the program's children never see them.
 package final class Debugger: Inspector {
   private static let breakInstruction: Bytes = [0xCC]
+  private static let interruptSignal: Int = 2
   private static let packetSize: Int = 0x4000
   /// gdb's numbers for the registers of eight bytes. Those of four follow.
   private static let wideRegisters: [Register] = [
@@ -26,6 +27,8 @@ package final class Debugger: Inspector {
   private var breakpoints: Set<Int> = []
   /// The thread that must stop after one instruction, and whether it has begun that.
   private var step: (thread: GuestThread, hasBegun: Bool)?
+  /// Whether gdb has come before the program was loaded. It then gets the first instruction.
+  private var awaitsProgram: Bool = false
 
   package init(_ real: RealFiles) { self.real = real }
 
@@ -37,14 +40,21 @@ package final class Debugger: Inspector {
   }
 
   package func run(_ thread: GuestThread) -> Stop {
+    if awaitsProgram {
+      awaitsProgram = false
+      stop(thread, signal: nil)
+    }
     let own: Memory = thread.process.memory
     while connection != nil, own === memory {
       if step?.thread === thread, step?.hasBegun == true { stop(thread, signal: nil) }
+      if connection?.hasInterrupt == true { serve(Halt(thread, signal: Self.interruptSignal)) }
       let isStepping: Bool = step?.thread === thread
       if isStepping { step?.hasBegun = true }
       let originals: [(Int, Bytes)] = breakpoints.map { ($0, own.readPrefix(1, at: $0)) }
       for address in breakpoints { _ = own.space.overwrite(Self.breakInstruction, at: address) }
-      let result: Stop = own.space.run(thread.context, isOneStep: isStepping)
+      let result: Stop = own.space.run(thread.context, isOneStep: isStepping) {
+        connection?.hasInterrupt == true
+      }
       for (address, byte) in originals { _ = own.space.overwrite(byte, at: address) }
       switch result {
       case .stepped: break
@@ -55,12 +65,17 @@ package final class Debugger: Inspector {
       default: return result
       }
     }
-    return own.space.run(thread.context, isOneStep: false)
+    return own.space.run(thread.context, isOneStep: false) { false }
   }
 
   package func stop(_ thread: GuestThread, signal: Int?) {
     guard connection != nil, memory == nil || memory === thread.process.memory else { return }
-    serve(Halt(thread, signal: signal ?? Signal.trap))
+    awaitsProgram = thread.process.memory.executable.isEmpty
+    if awaitsProgram {
+      connection?.awaitGDB()
+    } else {
+      serve(Halt(thread, signal: signal ?? Signal.trap))
+    }
   }
 
   // MARK: The protocol
@@ -95,16 +110,14 @@ package final class Debugger: Inspector {
     var halt: Halt = first
     memory = halt.inspected.process.memory
     step = nil
-    if connection?.isConnected == true { connection?.send(halt.report.utf8) }
+    if connection?.hasAsked == true { connection?.send(halt.report.utf8) }
     while let packet = connection?.receive(), packet != "k" {
       switch packet.first {
       case "c", "C": return
       case "s", "S":
         step = (halt.stepped, false)
         return
-      case "D":
-        connection?.send("OK".utf8)
-        connection = nil
+      case "D": connection?.send("OK".utf8)
       case "q": connection?.send(answer(query: packet, halt))
       default: connection?.send(answer(packet, &halt).utf8)
       }

@@ -9,12 +9,15 @@ final class GDBConnection {
   private static let start: UInt8 = UInt8(ascii: "$")
   private static let end: UInt8 = UInt8(ascii: "#")
   private static let escape: UInt8 = UInt8(ascii: "}")
+  private static let interrupt: UInt8 = 0x03
   private static let addressSize: Int = 110
   private static let streamKind: CInt = 1
 
   private let listener: CInt
   private var stream: CInt = -1
   private var received: Bytes = []
+  /// Whether the conversation has begun.
+  private(set) var hasAsked: Bool = false
 
   /// Returns nil if it cannot listen there.
   init?(at path: String) {
@@ -35,14 +38,28 @@ final class GDBConnection {
     close(stream)
   }
 
-  var isConnected: Bool { stream >= 0 }
+  /// Waits until gdb has connected. Returns false if it cannot.
+  @discardableResult
+  func awaitGDB() -> Bool {
+    while stream < 0 {
+      stream = accept(listener, nil, nil)
+      if stream < 0, errno != EINTR { return false }
+    }
+    return true
+  }
+
+  /// While the program runs, gdb writes only for Ctrl-C, apart from its receipts.
+  var hasInterrupt: Bool {
+    var buffer: Bytes = Bytes(zeros: 16)
+    // Safe: the buffer has that size.
+    let count: Int = unsafe recv(stream, &buffer, 16, CInt(MSG_PEEK | MSG_DONTWAIT))
+    return (received + buffer.prefix(max(count, 0))).contains(Self.interrupt)
+  }
 
   /// Waits for gdb's next packet. Returns nil if gdb has gone.
   func receive() -> String? {
-    while stream < 0 {
-      stream = accept(listener, nil, nil)
-      if stream < 0, errno != EINTR { return nil }
-    }
+    guard awaitGDB() else { return nil }
+    hasAsked = true
     var buffer: Bytes = Bytes(zeros: 4_096)
     while true {
       received = Bytes(received.drop { $0 != Self.start })

@@ -65,7 +65,8 @@ package final class Kernel {
     current.attempt = Attempt(nil)
     current.block(for: .start, until: clock.now + delay)
     while ending == nil { advance() }
-    _ = serveDebugger(engine.reply((ending?.fields ?? []) + real.takeLoadedFiles()))
+    _ = serveDebugger(
+      engine.reply((ending?.fields ?? []) + real.takeLoadedFiles()), signal: ending?.signal)
   }
 
   func makeID() -> Int {
@@ -84,8 +85,15 @@ package final class Kernel {
   func rest() {
     sendMappedStores()
     if threads.contains(where: { $0.wait == nil }) { return }
-    scheduler.busyness = 0
     let waking: Int = threads.reduce(Int.never) { min($0, $1.wakeTime) }
+    scheduler.busyness = 0
+    endStep(wakingAt: waking, after: uncaughtError())
+  }
+
+  /// Replies, and takes the next input.
+  ///
+  /// - Parameter failure: That of a child or a thread, which the node survives.
+  func endStep(wakingAt waking: Int, after failure: Ending?) {
     let first: Int = timers.reduce(waking) { min($0, $1.deadline) }
     if first == .never, scheduler.timerDeadline != .never {
       engine.add(effect: "cancel", JSON(LinuxBinary.timerName))
@@ -97,7 +105,9 @@ package final class Kernel {
     scheduler.timerDeadline = first
     if !disk.isWriting { evidence.forgetLatestLack() }
     let spins = threads.first { $0.wait == .otherThreads }.map { [("spins", JSON($0.loop))] }
-    take(input: serveDebugger(engine.reply((spins ?? []) + real.takeLoadedFiles())))
+    let panic: [(String, JSON)] = failure.map { $0.fields + [("survives", JSON(true))] } ?? []
+    let next: Bytes = engine.reply((spins ?? []) + panic + real.takeLoadedFiles())
+    take(input: serveDebugger(next, signal: failure?.signal))
   }
 
   private static let maxTimerMicroseconds: Int = 365 * 86_400 * 1_000_000
@@ -128,7 +138,7 @@ package final class Kernel {
   }
 
   /// Answers the lines that ask for gdb. Returns the first other line.
-  private func serveDebugger(_ first: Bytes) -> Bytes {
+  private func serveDebugger(_ first: Bytes, signal: Int?) -> Bytes {
     var line: Bytes = first
     while line.starts(with: #"{"debug":"#.utf8) {
       let isOpen: Bool = inspector.listen(at: JSON(trusting: line[...])["debug"]?.stringValue ?? "")
@@ -136,7 +146,7 @@ package final class Kernel {
       line = engine.channel.exchange(Bytes(JSON(isOpen).bytes))
       guard isOpen else { continue }
       let thread: GuestThread? = current.process.hasEnded ? threads.first : current
-      inspector.stop(thread ?? current, signal: ending?.signal)
+      inspector.stop(thread ?? current, signal: signal)
       line = engine.channel.exchange(Bytes(JSON(true).bytes))
     }
     return line

@@ -92,7 +92,7 @@
 
     func saveVectors() { resident.take()?.vectors = tracee.vectors }
 
-    func run(_ context: ThreadContext, isOneStep: Bool) -> Stop {
+    func run(_ context: ThreadContext, isOneStep: Bool, isInterrupted: () -> Bool) -> Stop {
       if resident !== context {
         saveVectors()
         tracee.vectors = context.vectors.isEmpty ? host.initialVectors : context.vectors
@@ -108,6 +108,7 @@
       while true {
         if let stop = resume(context, isOneStep: isOneStep) { return stop }
         if nocturne_has_got_sigquit() { return .hangs }
+        if !isOneStep, isInterrupted() { return .stepped }
         if !isOneStep, tracee.ticks > 1, let stop = SpinProbe(self, context).findLoop() {
           return stop
         }

@@ -3,8 +3,11 @@
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
+import threading
+import time
 import unittest
 from pathlib import Path
 
@@ -122,7 +125,7 @@ class IsolationTests(BinaryTest):
     def test_no_arguments_end_the_kernel(self):
         self.compile(RANDOM_CALLS)
         self.scenario({"args": [str(count(5000, quick=300))]}, duration="1 min")
-        self.assertIn("done", self.log())
+        self.assertIn("done", self.log(code=1))  # Some calls make their own process crash.
 
     def test_no_process_outlives_the_command(self):
         self.compile("fork(); fork();")
@@ -173,7 +176,7 @@ class MachineTests(BinaryTest):
             close(file);
             mprotect(last, 8192, PROT_READ | PROT_WRITE);
             printf("finds %d\\n", last[1500]);
-            for (int n = last[1500]; n < 200; usleep(1500))
+            for (int n = last[1500]; n < 900; usleep(300))
               printf("has %d\\n", last[1500] = ++n);""")
         self.kill_at(range(20, 400, 21))
         announced, starts = 0, 0
@@ -194,6 +197,40 @@ class MachineTests(BinaryTest):
             for (;; usleep(7000)) { log[4096]++; log[0]++; }""")
         self.kill_at(range(50, 600, 31))
         self.nocturne(0, "run")
+
+    def test_a_thread_that_keeps_storing_does_not_delay_the_calls_of_another(self):
+        before = "void *store(int *page) { for (;; usleep(100)) ++*page; }"
+        self.compile(
+            """
+            int file = open("log", O_RDWR | O_CREAT, 0600); pthread_t thread;
+            ftruncate(file, 4096);
+            pthread_create(&thread, 0, store, mmap(0, 4096, 3, MAP_SHARED, file, 0));
+            usleep(50000); fsync(file); puts("synced");""",
+            before=before,
+        )
+        self.scenario(duration="80 ms", stores={"files": {"delay": "2 ms"}})
+        self.assertIn("synced", self.log())
+
+    def test_msync_saves_only_its_range(self):
+        self.compile("""
+            int file = open("log", O_RDWR | O_CREAT, 0600);
+            ftruncate(file, 8192); fsync(file);
+            int *log = mmap(0, 8192, 3, MAP_SHARED, file, 0);
+            if (log[1024] && !log[0]) abort();
+            log[0] = 1; msync(log + atoi(words[1]), 4, MS_SYNC);
+            log[1024] = 1; msync(log + 1024, 4, MS_SYNC);""")
+        crashes = [{"node": "replica 0", "at": "300 ms", "restart": "400 ms"}]
+        for start, code in (("0", 0), ("1024", 1)):
+            self.scenario({"args": [start]}, crashes=crashes, unsafe=True)
+            self.nocturne(code, "run", "--seeds=1..12")
+
+    def test_the_digest_covers_the_log(self):
+        self.compile("puts(words[1]);")
+        digests = set()
+        for word in "ab":
+            self.scenario({"args": [word]})
+            digests.add(re.search(r"digest: \w+", self.answer(0, "replay"))[0])
+        self.assertEqual(len(digests), 2)
 
     def test_a_program_prints_what_it_prints_on_linux(self):
         before = """
@@ -292,7 +329,7 @@ class FailureTests(BinaryTest):
                 'b(coin() % 2 ? "fatal: no log" : "fatal: no term");',
                 ["no log in die", "no term in die"],
             ),
-            ('if (!fork()) b("x"); wait(0); exit(134);', ["exit code 134: x in die"]),
+            ('if (!fork()) b("x"); wait(0); exit(134);', ["SIGABRT in die"]),
             (
                 """char name[] = "/tmp/XXXXXX"; mkstemp(name);
                 printf("cannot use %s\\n", name); exit(1);""",
@@ -357,6 +394,42 @@ class FailureTests(BinaryTest):
             self.assertNotIn("another build", self.answer(1, "replay", file=file))
         self.compile("getpid(); abort();")
         self.assertIn("another build of /program/server,", self.answer(1, "replay", file=saved[0]))
+
+    def test_a_child_or_a_thread_that_fails_is_a_panic_and_the_node_goes_on(self):
+        java = r"Exception in thread \"a\" Bad\n\tat java.base/A.b(A.java:1)\n\tat C.d(C.java:2)"
+        cases = {
+            "if (!fork()) work();": "its child server was killed by SIGSEGV in work < main",
+            """puts("thread 'a' panicked at src/b.rs:7:1:\\nno key");""": "b.rs:7:1: no key",
+            f'puts("{java}");': 'a thread has failed: Exception in thread "a" Bad',
+        }
+        self.scenario()
+        for body, text in cases.items():
+            self.compile(
+                body + 'usleep(9000); puts("goes on");', before="work() { *(int *)0 = 1; }"
+            )
+            self.assertIn(text, self.answer(1, "run"))
+            self.assertIn("goes on", self.log("--until=99", code=1))
+
+    def test_ctrl_c_in_gdb_stops_a_loop_and_not_the_command(self):
+        self.compile('usleep(1000); for (volatile long n = 0; ++n;) if (n == 99) puts("loops");')
+        self.scenario()
+        words = [PROGRAM, "replay", "s.yaml", "--binary=s=./server", "--gdb", "--until=1"]
+        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+        with subprocess.Popen(
+            words, cwd=self.folder, text=True, start_new_session=True, **pipes
+        ) as command:
+            command.stdin.write("break puts\ncontinue\ncontinue\nset var n = -2\ndetach\n")
+            command.stdin.close()
+            watchdog = threading.Timer(60, command.kill)
+            watchdog.start()
+            self.addCleanup(watchdog.cancel)
+            for line in command.stdout:
+                if "Breakpoint 1," in line:
+                    break
+            time.sleep(1)
+            os.killpg(command.pid, signal.SIGINT)
+            text = command.stdout.read()
+        self.assertRegex(text, "(?s)received signal SIGINT.*digest: ")
 
     def test_gdb_stops_at_a_failure_and_a_breakpoint_changes_nothing(self):
         before = """

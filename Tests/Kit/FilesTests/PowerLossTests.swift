@@ -145,6 +145,29 @@ struct PowerLossTests {
     #expect(failed == nil && retried == [[0], [1]] && rewritten == [[1]])
   }
 
+  @Test(
+    "A sync of a part saves only its sectors, and a failed one spoils no other", arguments: 0..<20)
+  func partialSync(seed: Int) {
+    var random = RandomStream(seed: UInt64(seed), name: "parts", index: 0)
+    var life = Life()
+    life.perform(create, .truncate(3, length: 1_536), .sync(3))
+    life.perform(.write(3, [UInt8](repeating: 1, count: 1_536)))
+    // For each sector: nil while it is dirty, and then whether it is durable.
+    var isDurable: [Bool?] = [nil, nil, nil]
+    for _ in 0..<2 {
+      let first = Int(random.randomBelow(3))
+      let part = first..<first + 1 + Int(random.randomBelow(2))
+      let fails = random.randomBelow(3) == 0
+      life.context.drawWriteOutcomes { _, _ in fails ? .failed : .stored }
+      life.perform(.syncPart(3, part.lowerBound * 512..<part.upperBound * 512))
+      for sector in part where sector < 3 { isDurable[sector] = isDurable[sector] ?? !fails }
+    }
+    let found = search(life.log).found
+    #expect(
+      (0..<3).map { sector in found.allSatisfy { $0?[sector * 512] == 1 } }
+        == isDurable.map { $0 == true })
+  }
+
   @Test("A search of many changes has few outcomes, has a hole among them, and says that it cuts")
   func limit() {
     var life = Life()

@@ -21,7 +21,7 @@ final class FakeSpace: AddressSpace {
   func move(_ old: Range<Int>, to new: Range<Int>) {}
   func discard(_ range: Range<Int>) {}
   func usedPages(in range: Range<Int>) -> [Int] { [] }
-  func run(_ context: ThreadContext, isOneStep: Bool) -> Stop { .hangs }
+  func run(_ context: ThreadContext, isOneStep: Bool, isInterrupted: () -> Bool) -> Stop { .hangs }
   func saveVectors() {}
   func copy() throws(Errno) -> any AddressSpace { throw .eagain }
   func end() {}

@@ -119,6 +119,7 @@ import Testing
     var recent = RecentLog()
     recent.add(Bytes("an old error\n".utf8), at: 0)
     for byte in log.utf8 { recent.add([byte], at: 5 * Nanoseconds.second) }
-    #expect(recent.errorLine(at: 5 * Nanoseconds.second) == expected)
+    let line = recent.takeUncaughtError()?.line ?? recent.errorLine(at: 5 * Nanoseconds.second)
+    #expect(line == expected)
   }
 }

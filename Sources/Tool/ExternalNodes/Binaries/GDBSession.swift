@@ -34,12 +34,35 @@ final class GDBSession {
     guard ask(JSON(object: [("debug", JSON(folder + "/socket"))])) else {
       throw fail("its process has ended")
     }
-    let settings: [String] = ["set sysroot /", "set debuginfod enabled off"].flatMap {
+    let settings: [String] = [
+      "set sysroot /", "set debuginfod enabled off", "set remotetimeout 600",
+    ].flatMap {
       ["-iex", $0]
     }
     let words: [String] = ["gdb", "-q"] + settings + ["-ex", "target remote \(folder)/socket"]
     gdb = try? Subprocess(executable: "/usr/bin/env", arguments: words).spawn()
+    // The terminal sends Ctrl-C to this process too, but it is meant for gdb.
+    signal(SIGINT, SIG_IGN)
     guard gdb != nil, ask(JSON(true)) else { throw fail("gdb has not connected") }
+  }
+
+  /// Returns a test of whether an exchange that begins now has been too long without gdb.
+  func watch(forMilliseconds limit: UInt64) -> () -> Bool {
+    _ = isRunning()  // Short exchanges never make the test.
+    var lastSeen: UInt64 = ProcessClock.elapsedMicroseconds
+    return {
+      let now: UInt64 = ProcessClock.elapsedMicroseconds
+      if self.isRunning() { lastSeen = now }
+      return now - lastSeen > limit * 1_000
+    }
+  }
+
+  private func isRunning() -> Bool {
+    guard let process = gdb else { return false }
+    if waitpid(process, nil, WNOHANG) == 0 { return true }
+    gdb = nil
+    signal(SIGINT, SIG_DFL)
+    return false
   }
 
   /// Waits until the person leaves gdb.

@@ -109,7 +109,7 @@ final class Child: @unchecked Sendable {
   private let nodes: NodeProcesses?
   private let isSpawned: Bool
   let isProgram: Bool
-  private var timeoutMilliseconds: UInt64
+  private let timeoutMilliseconds: UInt64
   private var gdb: GDBSession?
 
   init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
@@ -151,6 +151,10 @@ final class Child: @unchecked Sendable {
     }
     line.append(0x0A)
     do {
+      if let isLate = gdb?.watch(forMilliseconds: timeoutMilliseconds) {
+        let limit: UInt64 = GDBSession.timeoutMilliseconds * 1_000
+        return try process.exchange(line, timeoutMicroseconds: limit, shouldStop: isLate)
+      }
       return try process.exchange(
         line, timeoutMicroseconds: timeoutMilliseconds * 1_000, shouldStop: shouldStop)
     } catch {
@@ -176,7 +180,6 @@ final class Child: @unchecked Sendable {
         .invalid, "your program has no process of '--binary' at that step",
         details: ["hint: take a later step, or another node"])
     }
-    timeoutMilliseconds = GDBSession.timeoutMilliseconds
     gdb = try GDBSession(kernel)
   }
 

@@ -15,7 +15,7 @@ final class Conversation {
   enum Key: String, CaseIterable {
     case seq, `do`, state, choose, panic, result, operation
     case readClock, undescribed, abstraction, file, after, sockets, refused, exit
-    case loaded, spins
+    case loaded, spins, logged, survives
   }
 
   /// The last line of a step. Its values point into `line`.
@@ -36,6 +36,10 @@ final class Conversation {
     /// Only the kernel of a binary has these; see ``BinaryWatch``.
     var loaded: JSON?
     var spins: JSON?
+    /// A hash of what a binary has logged, so that the digest and a second process cover that.
+    var logged: JSON?
+    /// Whether the panic is that of a binary's child or thread, so that the node goes on.
+    var survivesPanic: Bool = false
   }
 
   private static let maxQuestions = 100_000
@@ -231,7 +235,8 @@ final class Conversation {
       line: line, effects: field[.do], state: field[.state], undescribed: field[.undescribed],
       panic: panic, result: field[.result], operation: field[.operation],
       abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
-      exitCode: field[.exit]?.intValue, loaded: field[.loaded], spins: field[.spins])
+      exitCode: field[.exit]?.intValue, loaded: field[.loaded], spins: field[.spins],
+      logged: field[.logged], survivesPanic: field[.survives] != nil)
   }
 
   private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {

@@ -15,7 +15,7 @@ extension Conversation.Reply {
     return reply
   }
 
-  var effectBytes: [UInt8] { Array((panic?.json ?? effects)?.bytes ?? []) }
+  var effectBytes: [UInt8] { Array((panic?.json ?? effects)?.bytes ?? []) + (logged?.bytes ?? []) }
 
   /// Returns a field that this kind of reply must have.
   func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {

@@ -21,12 +21,14 @@ struct ExternalFiles {
   /// Nil if the system has no files.
   var volume: Volume?
   private(set) var changes: [Change] = []
-  /// The indices of those that are stores to a mapping.
+  /// The indices of those that are a binary's stores to a mapping, for which nothing waits.
   private(set) var mappedChanges: [Int] = []
+  private let isBinary: Bool
   /// For a program, whether earlier changes are still being written. Else nil.
   private let isWriting: Bool?
 
-  init(_ volume: consuming Volume?, isWriting: Bool? = nil) {
+  init(_ volume: consuming Volume?, isWriting: Bool? = nil, isBinary: Bool = false) {
+    self.isBinary = isBinary
     self.volume = volume
     self.isWriting = isWriting
   }
@@ -52,10 +54,14 @@ struct ExternalFiles {
     }
     let new = files.takeChanges()
     volume = files
-    if case .writeMapped = call { mappedChanges += changes.count..<changes.count + new.count }
+    if isBinary, case .writeMapped = call {
+      mappedChanges += changes.count..<changes.count + new.count
+    }
     changes += new.map { ($0, after) }
     line.add(",\"tickets\":", isWriting == nil ? new.count : 0)
-    if let isWriting, isWriting || !changes.isEmpty { line.add(",\"waits\":true") }
+    if let isWriting, isWriting || changes.count > mappedChanges.count {
+      line.add(",\"waits\":true")
+    }
     line.add("}")
     return line
   }

@@ -67,7 +67,7 @@ struct ExternalReplica: Node {
     }
     addClockAndTicket(to: &fields, context)
     if session.abstracts { fields.add(",\"abstract\":true") }
-    var files = ExternalFiles(volume.take(), isWriting: system?.isWriting)
+    var files = ExternalFiles(volume.take(), isWriting: system?.isWriting, isBinary: isBinary)
     var moved = handle
     var next = self
     next.state = nil
@@ -93,7 +93,7 @@ struct ExternalReplica: Node {
         context.log(TraceEntry.processPrefix + "its machine lacks \(lack)")
       }
       next.lastLack = lacks.last ?? next.lastLack
-      try next.take(reply, files.changes, surviving: isBinary ? files.mappedChanges : [], &context)
+      try next.take(reply, files.changes, surviving: files.mappedChanges, &context)
     }
     if !lacks.isEmpty { session.note(lacks: lacks) }
     next.handle = moved
@@ -213,10 +213,13 @@ struct ExternalReplica: Node {
         let remark = "; before that, it had asked for \(lastLack), which its machine lacks"
         panic.text = start + (rest.isEmpty ? remark : "…\(remark). …\(rest)")
       }
-      // The panic must not wait, and the node releases nothing any more.
-      hasPanicked = true
-      barrier = WriteBarrier()
-      return context.observe(.panicked(panic, endsRun: false))
+      context.observe(.panicked(panic, endsRun: false))
+      if !reply.survivesPanic {
+        // The panic must not wait, and the node releases nothing any more.
+        hasPanicked = true
+        barrier = WriteBarrier()
+        return
+      }
     }
     let effects = try reply.require(reply.effects, "do")
     if var own = system.take() {

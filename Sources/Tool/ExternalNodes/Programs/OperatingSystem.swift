@@ -16,7 +16,8 @@ struct OperatingSystem {
 
   init(sockets: SocketTable) { self.sockets = sockets }
 
-  var isWriting: Bool { awaited != nil }
+  /// Whether a call of the program waits for the disk.
+  var isWriting: Bool { changes.contains { !$0.survives } }
 
   /// What is left after a crash of the process. A store to a mapped file takes no time on Linux, so
   /// it is not lost with the calls that had not returned.
@@ -38,9 +39,10 @@ struct OperatingSystem {
     case .timerFired(.node(let label, let key)) where label == Hello.current.timers.count - 1:
       sockets.handleTimer(ofStream: Int(key), at: context.monotonicNow)
     case .stored(let ticket) where ticket == awaited:
-      changes.removeFirst()
+      let wasAwaited: Bool = !changes.removeFirst().survives
+      joinFirstStores()
       writeFirstChange(&context)
-      return .replaced(isWriting ? nil : .written)
+      return .replaced(wasAwaited && !isWriting ? .written : nil)
     case .storeFailed(let ticket) where ticket == awaited:
       // The call has already got its result, which includes the faults of the disk.
       context.setTimer(.retryWrite, after: .milliseconds(10))
@@ -55,8 +57,18 @@ struct OperatingSystem {
   mutating func write(
     _ new: [FileChange], surviving: [Int] = [], _ context: inout Context<External>
   ) {
+    let surviving: Set<Int> = Set(surviving)
     changes += new.indices.map { (new[$0], surviving.contains($0)) }
-    if !isWriting { writeFirstChange(&context) }
+    guard awaited == nil else { return }
+    joinFirstStores()
+    writeFirstChange(&context)
+  }
+
+  /// Linux writes dirty pages together, so that stores to a mapping build no backlog.
+  private mutating func joinFirstStores() {
+    let stores: [FileChange] = changes.prefix(while: \.survives).map(\.change)
+    guard stores.count > 1 else { return }
+    changes.replaceSubrange(..<stores.count, with: [(FileChange(joining: stores), true)])
   }
 
   private mutating func writeFirstChange(_ context: inout Context<External>) {

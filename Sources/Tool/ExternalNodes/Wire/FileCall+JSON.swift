@@ -13,7 +13,8 @@ extension FileCall {
       ["fsync", "descriptor"], ["flock", "descriptor", "kind?"], ["stat", "path"],
       ["fstat", "descriptor"], ["listdir", "path"], ["mkdir", "path"], ["rmdir", "path"],
       ["unlink", "path"], ["rename", "old", "new"], ["link", "old", "new"],
-      ["mwrite", "descriptor", "bytes", "offset"], ["chdir", "path"], ["getcwd"],
+      ["mwrite", "descriptor", "bytes", "offset"], ["msync", "descriptor", "start", "end"],
+      ["chdir", "path"], ["getcwd"],
     ])
 
   init(_ json: JSON) throws(WireError) {
@@ -35,6 +36,7 @@ extension FileCall {
     case "lseek": self = try .seek(number(1), by: number(2), from: Self.option(parts[3]))
     case "ftruncate": self = try .truncate(number(1), length: number(2))
     case "fsync": self = try .sync(number(1))
+    case "msync": self = try .syncPart(number(1), number(2)..<max(number(2), number(3)))
     case "flock": self = try .lock(number(1), parts.dropFirst(2).first.map(Self.option))
     case "stat": self = try .status(path(1))
     case "fstat": self = try .statusOfOpen(number(1))

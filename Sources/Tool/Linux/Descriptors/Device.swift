@@ -37,7 +37,7 @@ final class Device: OpenFile {
   override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
     if kind == .full { throw .enospc }
     guard kind == .log else { return bytes.count }
-    kernel.engine.channel.log(bytes)
+    kernel.engine.log(bytes)
     kernel.evidence.log.add(bytes, at: kernel.clock.now)
     return bytes.count
   }

@@ -36,7 +36,15 @@ final class Engine {
   private var reportedLacks: Set<String> = []
   private var unreportedLacks: [String] = []
 
+  /// A hash of what the program has logged in this step.
+  private var logged: UInt64?
+
   init(_ channel: any EngineChannel) { self.channel = channel }
+
+  func log(_ bytes: Bytes) {
+    channel.log(bytes)
+    logged = Fingerprint.hash64(bytes, seed: logged ?? 0)
+  }
 
   func add(effect name: String, _ values: JSON...) {
     effects.append(JSON(list: [JSON(name)] + values))
@@ -69,7 +77,9 @@ final class Engine {
       effects = []
       unreportedLacks = []
     }
-    return send([("do", JSON(list: effects))] + fields)
+    let hash: [(String, JSON)] =
+      logged.take().map { [("logged", JSON(String($0, radix: 16)))] } ?? []
+    return send([("do", JSON(list: effects))] + hash + fields)
   }
 
   private func takeSocketCalls() -> JSON {

@@ -4,8 +4,6 @@
 /// a possible cause only if the error line quotes its error, or if the program gave up right after.
 struct FailureEvidence {
   var log: RecentLog = RecentLog()
-  /// The latest child that a signal for a crash has killed. A script often exits because of that.
-  var crashedChild: (signal: Int, frames: [StackFrame], time: Int)?
   /// The lack that the current call has met.
   private var newLack: String?
   /// For each error, the lack that has caused it last, unless something else has caused it since.

@@ -1,7 +1,7 @@
 import NocturneExternalNodes
 import NocturneKit
 
-/// The end of a node's program.
+/// The end of a node's program, or the failure of one of its children or threads.
 struct Ending {
   /// Those of the last reply, besides its effects.
   let fields: [(String, JSON)]
@@ -23,6 +23,7 @@ extension Kernel {
   private static let maxShownFrames: Int = 3
   /// The exit code of the dynamic linker, and of a shell, for something that is missing.
   private static let notFound: Int = 127
+  private static let uncaught: String = "uncaught error"
 
   /// Ends the node's first process. As in a container, all others end with it.
   ///
@@ -32,6 +33,10 @@ extension Kernel {
     let signal: Int? = status.has(0xFF) ? status : nil
     inspector.stop(current, signal: signal)
     let code: Int = signal.map { 128 + $0 } ?? status >> 8
+    if code == 0, let failure = uncaughtError() {
+      ending = failure
+      return
+    }
     guard code != 0 else {
       let hasChildren: Bool = processes.dropFirst().contains { !$0.hasEnded }
       let remark: String =
@@ -46,42 +51,52 @@ extension Kernel {
       return
     }
     engine.blame(lack: evidence.suspectedLack(errorLine: line))
-    ending = failure(signal: signal, code: code, line: line)
-    ending?.signal = signal
+    ending = failure(of: "the program", signal: signal, code: code, line: line, exitCode: code)
   }
 
-  private func failure(signal: Int?, code: Int, line: String?) -> Ending {
-    var frames: [StackFrame] =
-      evidence.log.goFrames(at: clock.now)
-      + [line.flatMap(RecentLog.placeOfRustPanic)].compactMap(\.self)
+  /// Reports a child that a signal for a crash is about to kill. Its parent goes on, as on Linux.
+  func reportCrash(ofChild child: GuestProcess, by signal: Int) {
+    sendMappedStores()
+    inspector.stop(current, signal: signal)
+    let line: String? = evidence.log.errorLine(at: clock.now, isExit: false)
+    engine.blame(lack: evidence.suspectedLack(errorLine: line))
+    let name: String = "its child \(child.memory.executable.lastName)"
+    let crash: Ending = failure(of: name, signal: signal, code: 0, line: line, exitCode: nil)
+    endStep(wakingAt: deadline(after: Nanoseconds.microsecond), after: crash)
+  }
+
+  /// The failure of a thread in Rust or Java, of which only the log tells.
+  func uncaughtError() -> Ending? {
+    guard let (line, frame) = evidence.log.takeUncaughtError() else { return nil }
+    engine.blame(lack: evidence.suspectedLack(errorLine: line))
+    return Ending("a thread has failed: " + line, type: Self.uncaught, [frame], exitCode: nil)
+  }
+
+  private func failure(of name: String, signal: Int?, code: Int, line: String?, exitCode: Int?)
+    -> Ending
+  {
     var text: String =
-      signal.map { "the program was killed by \(Signal.name(of: $0))" }
-      ?? "the program exited with code \(code)"
-    if frames.isEmpty, let child = evidence.crashedChild, clock.now - child.time <= RecentLog.maxAge
-    {
-      frames = child.frames
-      text += ", after \(Signal.name(of: child.signal)) had killed its child\(Self.place(frames))"
+      signal.map { "\(name) was killed by \(Signal.name(of: $0))" }
+      ?? "\(name) exited with code \(code)"
+    // Without its numbers and paths, such as its time, the line is the same in each run.
+    let words: [Substring] = (line ?? "").split(separator: " ").filter { !$0.contains(/[\d\/]/) }
+    let reason: String = words.isEmpty ? "" : ": " + words.joined(separator: " ").prefix(160)
+    var type: String = (signal.map(Signal.name) ?? "exit code \(code)") + reason
+    var frames: [StackFrame] = evidence.log.goFrames(at: clock.now)
+    var line: String? = line
+    if let uncaught = evidence.log.takeUncaughtError() {
+      // It is the same bug whether the program ends at once, later or never.
+      (line, frames, type) = (uncaught.line, [uncaught.frame], Self.uncaught)
     } else if frames.isEmpty {
       frames = inspector.frames(of: current)
       if signal != nil || line == nil { text += Self.place(frames) }
     }
-    // Without its numbers and paths, such as its time, the line is the same in each run.
-    let words: [Substring] = (line ?? "").split(separator: " ").filter { !$0.contains(/[\d\/]/) }
-    let reason: String = words.isEmpty ? "" : ": " + words.joined(separator: " ").prefix(160)
     // Without a frame, the whole text would be the signature.
     if frames.isEmpty { frames = [StackFrame(function: memory.executable.lastName, place: "end")] }
-    return Ending(
-      text + (line.map { ": " + $0 } ?? ""),
-      type: (signal.map(Signal.name) ?? "exit code \(code)") + reason, frames, exitCode: code)
-  }
-
-  /// Its parent decides whether that is a failure. A role's pattern can make a fact of the line.
-  func noteCrash(ofChild child: GuestProcess, by signal: Int) {
-    let frames: [StackFrame] = inspector.frames(of: current)
-    evidence.crashedChild = (signal, frames, clock.now)
-    let line: String =
-      "the child \(child.id) was killed by \(Signal.name(of: signal))\(Self.place(frames))\n"
-    engine.channel.log(Bytes(line.utf8))
+    var failure: Ending = Ending(
+      text + (line.map { ": " + $0 } ?? ""), type: type, frames, exitCode: exitCode)
+    failure.signal = signal
+    return failure
   }
 
   private static func place(_ frames: [StackFrame]) -> String {

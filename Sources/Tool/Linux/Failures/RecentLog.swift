@@ -16,6 +16,9 @@ package struct RecentLog {
   private var crash: [Bytes] = []
   private var crashTime: Int = 0
 
+  /// The first lines of an error that has ended a thread, until it is reported.
+  private var uncaught: [String] = []
+
   package init() {}
 
   package mutating func add(_ bytes: Bytes, at time: Int) {
@@ -33,6 +36,9 @@ package struct RecentLog {
         crashTime = time
       } else if 1..<Self.maxLines ~= crash.count {
         crash.append(line)
+      }
+      if uncaught.isEmpty ? Self.beginsUncaughtError(line) : uncaught.count < Self.maxLines {
+        uncaught.append(line.text())
       }
     }
     if lines.count > 2 * Self.maxLines { lines.removeFirst(Self.maxLines) }
@@ -65,24 +71,35 @@ package struct RecentLog {
       isOwnLine(line) && Self.errorWords.contains { line.lowercased().contains($0) }
     }
     let recent: [String] = texts(within: isExit ? Self.maxAge : Self.instant)
-    // In Rust, further panics only pass the first one on.
-    guard
-      let index = recent.firstIndex(where: { Self.placeOfRustPanic(in: $0) != nil })
-        ?? recent.lastIndex(where: namesError)
-    else {
+    guard let index = recent.lastIndex(where: namesError) else {
       let last: [String] = isExit ? texts(within: Self.instant) : []
       return last.prefix { !$0.lowercased().hasPrefix("usage") }.last(where: isOwnLine)
     }
-    // Rust and C++ give the message on the next line.
+    // C++ gives the message on the next line.
     let isContinued: Bool =
       recent[index].hasSuffix(":") || recent[index].hasPrefix("terminate called")
     return recent[index...].prefix(isContinued ? 2 : 1).joined(separator: " ")
   }
 
-  /// Its stack has been unwound by the time that such a program exits.
-  static func placeOfRustPanic(in line: String) -> StackFrame? {
-    line.firstMatch(of: /panicked at .*?([^\s\/]+\.rs):(\d+)/).map {
-      StackFrame(function: String($0.1), place: "line \($0.2)")
+  private static func beginsUncaughtError(_ line: Bytes) -> Bool {
+    line.starts(with: #"Exception in thread ""#.utf8)
+      || line.starts(with: "thread '".utf8) && line.text().contains(" panicked at ")
+  }
+
+  /// The first panic of Rust or uncaught exception of Java since the last call, and its place.
+  ///
+  /// Its stack has been unwound by now. Further errors mostly pass the first one on.
+  package mutating func takeUncaughtError() -> (line: String, frame: StackFrame)? {
+    guard let first = uncaught.first else { return nil }
+    defer { uncaught = [] }
+    if let place = first.firstMatch(of: /panicked at .*?([^\s\/]+\.rs):(\d+)/) {
+      let line: String = uncaught.prefix(first.hasSuffix(":") ? 2 : 1).joined(separator: " ")
+      return (line, StackFrame(function: String(place.1), place: "line \(place.2)"))
     }
+    // The frames of Java's own library begin with the name of their module.
+    let call = uncaught.lazy.compactMap { $0.wholeMatch(of: /\tat ([^\s\/(]+)\((.*)\)/) }.first
+    return (
+      first, StackFrame(function: String(call?.1 ?? "thread"), place: String(call?.2 ?? "end"))
+    )
   }
 }

@@ -177,6 +177,11 @@ final class DiskFile: SeekableFile {
     if copy?.hasFailed == true { throw .eio }
   }
 
+  func sync(_ part: Range<Int>) throws(Errno) {
+    try kernel.callDisk("msync", handle, JSON(part.lowerBound), JSON(part.upperBound))
+    if copy?.hasFailed == true { throw .eio }
+  }
+
   override func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? {
     let copy: MappedCopy = if let copy { copy } else { try MappedCopy(of: self) }
     if self.copy == nil { kernel.disk.copies.append(copy) }

@@ -31,7 +31,9 @@ package protocol AddressSpace: AnyObject {
   /// The pages of a range that have ever been used. Only a debugger may ask.
   func usedPages(in range: Range<Int>) -> [Int]
   /// Runs a thread until it stops. No system call of it is performed.
-  func run(_ context: ThreadContext, isOneStep: Bool) -> Stop
+  ///
+  /// - Parameter isInterrupted: Is asked now and then. If it is true, the result is `stepped`.
+  func run(_ context: ThreadContext, isOneStep: Bool, isInterrupted: () -> Bool) -> Stop
   /// Makes the `vectors` of all threads current, and lets the caller change them.
   func saveVectors()
   /// The memory of a child of `fork`.

@@ -30,7 +30,7 @@ extension Kernel {
     case .msync:
       let waits: Bool = call.int(2).has(4)
       for region in memory.regions(in: try mappedPages(call)) where waits && region.isShared {
-        try region.source?.copy?.writer?.sync()
+        try region.source?.copy?.writer?.sync(region.offset..<region.offset + region.range.count)
       }
     case .memfdCreate:
       let flags: Int = call.int(1).has(1) ? OpenFlag.closeOnExec : 0
