@@ -8,7 +8,6 @@ import NocturneLinux
 /// a thread runs, so the kernel and the program's children never see them.
 package final class Debugger: Inspector {
   private static let breakInstruction: Bytes = [0xCC]
-  private static let interruptSignal: Int = 2
   private static let packetSize: Int = 0x4000
   /// gdb's numbers for the registers of eight bytes. Those of four follow.
   private static let wideRegisters: [Register] = [
@@ -47,7 +46,7 @@ package final class Debugger: Inspector {
     let own: Memory = thread.process.memory
     while connection != nil, own === memory {
       if step?.thread === thread, step?.hasBegun == true { stop(thread, signal: nil) }
-      if connection?.hasInterrupt == true { serve(Halt(thread, signal: Self.interruptSignal)) }
+      if connection?.hasInterrupt == true { serve(Halt(thread, signal: Signal.interrupt)) }
       let isStepping: Bool = step?.thread === thread
       if isStepping { step?.hasBegun = true }
       let originals: [(Int, Bytes)] = breakpoints.map { ($0, own.readPrefix(1, at: $0)) }

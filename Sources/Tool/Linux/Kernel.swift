@@ -83,11 +83,12 @@ package final class Kernel {
 
   /// Ends the step, because all threads wait, and takes the next input.
   func rest() {
+    reportUncaughtError()
     sendMappedStores()
     if threads.contains(where: { $0.wait == nil }) { return }
     let waking: Int = threads.reduce(Int.never) { min($0, $1.wakeTime) }
     scheduler.busyness = 0
-    endStep(wakingAt: waking, after: uncaughtError())
+    endStep(wakingAt: waking, after: nil)
   }
 
   /// Replies, and takes the next input.

@@ -211,6 +211,24 @@ class MachineTests(BinaryTest):
         self.scenario(duration="80 ms", stores={"files": {"delay": "2 ms"}})
         self.assertIn("synced", self.log())
 
+    def test_a_mapped_store_survives_an_abort(self):
+        self.compile("""
+            int file = open("log", O_RDWR | O_CREAT, 0600); ftruncate(file, 4096);
+            int *log = mmap(0, 4096, 3, MAP_SHARED, file, 0);
+            printf("finds %d\\n", *log);
+            if (!*log) { *log = 1; usleep(10); *log = 2; abort(); }""")
+        self.kill_at([50])
+        self.assertIn("finds 2", self.log(code=1))
+
+    def test_binding_a_socket_saves_no_other_name(self):
+        self.compile("""
+            if (time(0) % 10 && access("data", F_OK)) abort();
+            struct sockaddr name = {AF_UNIX, "socket"};
+            creat("data", 0600); bind(socket(AF_UNIX, SOCK_STREAM, 0), &name, sizeof name);""")
+        crashes = [{"node": "replica 0", "at": "300 ms", "restart": "1500 ms"}]
+        self.scenario(crashes=crashes, duration="2 s", unsafe=True)
+        self.assertIn("SIGABRT", self.answer(1, "run", "--seeds=1..12"))
+
     def test_msync_saves_only_its_range(self):
         self.compile("""
             int file = open("log", O_RDWR | O_CREAT, 0600);
@@ -253,6 +271,16 @@ class MachineTests(BinaryTest):
             for (char byte; !is_late; read(back[0], &byte, 1)) write(there[1], &byte, 1);
             struct iovec piece = {"abc", 3};
             printf("is %ld\n", pwritev2(creat("file", 0600), &piece, 1, 0, RWF_DSYNC));
+            int held = open("file", O_RDWR), other = open("file", O_RDWR), plain = memfd_create("", 0);
+            flock(held, 2); void *page = mmap(0, 3, 1, MAP_SHARED, held, 0); close(held);
+            printf("is %d", flock(other, 6)); munmap(page, 3); printf(" %d\n", flock(other, 6));
+            char link[99], text[99]; sprintf(link, "/proc/self/fd/%d", plain); write(plain, "abc", 3);
+            printf("is %d %d\n", readlink(link, text, 99) > 0, read(open(link, 0), text, 99));
+            struct sockaddr name = {AF_UNIX, "socket"};
+            bind(socket(AF_UNIX, SOCK_STREAM, 0), &name, sizeof name);
+            DIR *folder = opendir(".");
+            for (struct dirent *each; each = readdir(folder);)
+              if (!strcmp(each->d_name, "socket")) printf("is %d\n", each->d_type);
             fflush(stdout);
             system("echo is piped | cat /dev/stdin; echo is $(echo caught >/dev/stdout)");
             exit(0);""",
@@ -329,6 +357,10 @@ class FailureTests(BinaryTest):
                 'b(coin() % 2 ? "fatal: no log" : "fatal: no term");',
                 ["no log in die", "no term in die"],
             ),
+            (
+                'puts(coin() % 2 ? "cannot reach" : "it failed"); *(int *)0 = 1;',
+                ["SIGSEGV in main"],
+            ),
             ('if (!fork()) b("x"); wait(0); exit(134);', ["SIGABRT in die"]),
             (
                 """char name[] = "/tmp/XXXXXX"; mkstemp(name);
@@ -397,9 +429,10 @@ class FailureTests(BinaryTest):
 
     def test_a_child_or_a_thread_that_fails_is_a_panic_and_the_node_goes_on(self):
         java = r"Exception in thread \"a\" Bad\n\tat java.base/A.b(A.java:1)\n\tat C.d(C.java:2)"
+        rust = r"thread 'a' panicked at src/b.rs:7:1:\nno key"
         cases = {
             "if (!fork()) work();": "its child server was killed by SIGSEGV in work < main",
-            """puts("thread 'a' panicked at src/b.rs:7:1:\\nno key");""": "b.rs:7:1: no key",
+            f'puts("{rust}");': "in main: thread 'a' panicked at src/b.rs:7:1: no key",
             f'puts("{java}");': 'a thread has failed: Exception in thread "a" Bad',
         }
         self.scenario()
@@ -409,6 +442,11 @@ class FailureTests(BinaryTest):
             )
             self.assertIn(text, self.answer(1, "run"))
             self.assertIn("goes on", self.log("--until=99", code=1))
+
+    def test_an_allowed_exit_hides_no_panic(self):
+        self.compile("""puts("thread 'main' panicked at a.rs:1:1:\\nno key"); exit(1);""")
+        self.scenario({"exitCodes": [1]})
+        self.assertIn("a thread has failed", self.answer(1, "run"))
 
     def test_ctrl_c_in_gdb_stops_a_loop_and_not_the_command(self):
         self.compile('usleep(1000); for (volatile long n = 0; ++n;) if (n == 99) puts("loops");')

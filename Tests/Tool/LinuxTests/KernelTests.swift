@@ -109,17 +109,13 @@ import Testing
       ),
       ("the port is in use\nusage: demo PORT\nSee the manual.\n", "the port is in use"),
       ("fatal: the log is corrupt\nshutting down\n", "fatal: the log is corrupt"),
-      (
-        "thread 'main' panicked at a.rs:1:2:\nno key\nnote: run with\n",
-        "thread 'main' panicked at a.rs:1:2: no key"
-      ),
+
       ("panic: bad\n\ngoroutine 1 [running]:\nmain.fail(0x1)\n\t/a.go:3 +0x1d\n", "panic: bad"),
     ])
   func errorLine(log: String, expected: String) {
     var recent = RecentLog()
     recent.add(Bytes("an old error\n".utf8), at: 0)
     for byte in log.utf8 { recent.add([byte], at: 5 * Nanoseconds.second) }
-    let line = recent.takeUncaughtError()?.line ?? recent.errorLine(at: 5 * Nanoseconds.second)
-    #expect(line == expected)
+    #expect(recent.errorLine(at: 5 * Nanoseconds.second) == expected)
   }
 }

@@ -36,6 +36,9 @@ final class GDBSession {
     }
     let settings: [String] = [
       "set sysroot /", "set debuginfod enabled off", "set remotetimeout 600",
+      "set can-use-hw-watchpoints 0",
+      // A call would need a part of the stack and all registers, which this server does not restore.
+      "set may-call-functions off",
     ].flatMap {
       ["-iex", $0]
     }

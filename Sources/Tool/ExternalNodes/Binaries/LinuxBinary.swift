@@ -34,7 +34,7 @@ package struct LinuxBinary: Sendable {
     }
     // Safe: the path is only read.
     guard FileSystem.kind(of: target) == .file, unsafe access(target, R_OK | X_OK) == 0 else {
-      throw FileError("run", name, reason: "it is not an executable file")
+      throw FileError("run", name, reason: "it is not an executable file; 'chmod +x' makes it one")
     }
     let folder: String = Path.parent(of: found)
     path = Path.join(

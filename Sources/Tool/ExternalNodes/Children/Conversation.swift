@@ -236,7 +236,7 @@ final class Conversation {
       panic: panic, result: field[.result], operation: field[.operation],
       abstraction: field[.abstraction], readsClock: field[.readClock]?.boolean ?? true,
       exitCode: field[.exit]?.intValue, loaded: field[.loaded], spins: field[.spins],
-      logged: field[.logged], survivesPanic: field[.survives] != nil)
+      logged: field[.logged], survivesPanic: field[.survives]?.boolean == true)
   }
 
   private func exchange(_ input: [UInt8], isTaped: Bool) -> [UInt8]? {

@@ -15,7 +15,10 @@ extension Conversation.Reply {
     return reply
   }
 
-  var effectBytes: [UInt8] { Array((panic?.json ?? effects)?.bytes ?? []) + (logged?.bytes ?? []) }
+  var effectBytes: [UInt8] {
+    let parts: [JSON?] = [panic?.json, panic == nil || survivesPanic ? effects : nil, logged]
+    return parts.flatMap { $0?.bytes ?? [] }
+  }
 
   /// Returns a field that this kind of reply must have.
   func require(_ field: JSON?, _ name: String) throws(WireError) -> JSON {

@@ -42,7 +42,7 @@ struct ExternalReplica: Node {
 
   /// Chooses the kind of a program's crash. Its peers notice that at once, and its files later.
   func kernelAfterCrash(_ context: inout Context<External>) -> Self? {
-    guard !hasPanicked, var rest = system?.afterProcessCrash else { return nil }
+    guard !hasPanicked || isBinary, var rest = system?.afterProcessCrash else { return nil }
     if session.crashKinds.choosesPowerLoss(&context) {
       context.log(TraceEntry.processPrefix + "power loss, which closes no connection")
       return nil
@@ -149,7 +149,7 @@ struct ExternalReplica: Node {
     let isProgram = session.hello.isProgram
     let image = role?.image ?? []
     let wasPowerLoss = isProgram ? system == nil : nil
-    let log: [FileChange] = durable.compactMap(S.change) + (system?.unstoredChanges ?? [])
+    let log: [FileChange] = log(of: durable)
     volume?.mount(log, on: image, afterPowerLoss: wasPowerLoss, &context)
     if isProgram, let seed = session.drawSeed(&context) {
       system = system ?? OperatingSystem(sockets: session.makeSockets(for: node, seed: seed))
@@ -158,6 +158,11 @@ struct ExternalReplica: Node {
     } else {
       volume?.writeChanges(through: &barrier, &context)
     }
+  }
+
+  /// The changes of files that a restart finds.
+  private func log(of durable: [S.Record]) -> [FileChange] {
+    durable.compactMap(S.change) + (system?.unstoredChanges ?? [])
   }
 
   private func launch(with durable: [S.Record], _ context: inout Context<S>) -> WireInput? {
@@ -179,8 +184,7 @@ struct ExternalReplica: Node {
     var volume = volume
     if !isRunning, volume?.store != Volume.noStore {
       var scratch = Self.scratchContext(for: node)
-      volume?.mount(
-        durable.compactMap(S.change), on: role?.image ?? [], afterPowerLoss: false, &scratch)
+      volume?.mount(log(of: durable), on: role?.image ?? [], afterPowerLoss: false, &scratch)
     }
     let folder = role?.host ?? "replica\(node.index)"
     return volume?.allFiles(maxBytes: 1 << 30)?.map { (folder + $0.path, $0.bytes) }
@@ -218,6 +222,8 @@ struct ExternalReplica: Node {
         // The panic must not wait, and the node releases nothing any more.
         hasPanicked = true
         barrier = WriteBarrier()
+        system?.write(
+          surviving.map { changes[$0].change }, surviving: Array(surviving.indices), &context)
         return
       }
     }

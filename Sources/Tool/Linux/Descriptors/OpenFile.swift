@@ -49,6 +49,8 @@ class OpenFile {
   func timeout(isWriting: Bool) -> Int? { nil }
   /// Nil stands for fresh memory.
   func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? { throw .enodev }
+  /// The result of opening its link in `/proc/self/fd`.
+  func reopened(flags: Int) -> OpenFile { self }
   /// Its last descriptor has been closed.
   func close() {}
   /// Closes a file that only the current call has used, once in all its tries.

@@ -35,7 +35,10 @@ struct Machine {
     memorySize = machine?["memory"]?.int ?? 0
     hosts = texts(start["hosts"])
     arguments = Array(texts(start["role"]?["args"]).dropFirst())
-    environment = texts(start["environment"])
+    // Python would keep its lines, and so their facts, until it exits.
+    let given: [String] = texts(start["environment"])
+    let unbuffered: String = "PYTHONUNBUFFERED="
+    environment = given + (given.contains { $0.hasPrefix(unbuffered) } ? [] : [unbuffered + "1"])
   }
 
   static func address(ofNode index: Int) -> String { IPAddress(of: NodeID(index)).description }

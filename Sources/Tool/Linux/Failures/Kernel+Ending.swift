@@ -23,20 +23,16 @@ extension Kernel {
   private static let maxShownFrames: Int = 3
   /// The exit code of the dynamic linker, and of a shell, for something that is missing.
   private static let notFound: Int = 127
-  private static let uncaught: String = "uncaught error"
 
   /// Ends the node's first process. As in a container, all others end with it.
   ///
   /// - Parameter status: The result of `wait`.
   func endProgram(status: Int) {
+    reportUncaughtError()
     sendMappedStores()
     let signal: Int? = status.has(0xFF) ? status : nil
     inspector.stop(current, signal: signal)
     let code: Int = signal.map { 128 + $0 } ?? status >> 8
-    if code == 0, let failure = uncaughtError() {
-      ending = failure
-      return
-    }
     guard code != 0 else {
       let hasChildren: Bool = processes.dropFirst().contains { !$0.hasEnded }
       let remark: String =
@@ -47,47 +43,58 @@ extension Kernel {
     }
     let line: String? = evidence.log.errorLine(at: clock.now, isExit: signal == nil)
     if code == Self.notFound, let line, line.contains("error while loading shared libraries") {
-      ending = Ending(refusing: "a library that it cannot see; '--real' shows a folder (\(line))")
+      ending = Ending(
+        refusing:
+          "a library that it cannot see; '--real' shows the folders of a program and its libraries (\(line))"
+      )
       return
     }
-    engine.blame(lack: evidence.suspectedLack(errorLine: line))
+    if line?.contains(/[Ss]hadow memory|Sanitizer.*(memory mapping|shadow)/) == true {
+      ending = Ending(refusing: "a sanitizer's shadow memory; build without it")
+      return
+    }
     ending = failure(of: "the program", signal: signal, code: code, line: line, exitCode: code)
   }
 
-  /// Reports a child that a signal for a crash is about to kill. Its parent goes on, as on Linux.
+  /// Reports a child that a signal for a crash is about to kill.
   func reportCrash(ofChild child: GuestProcess, by signal: Int) {
-    sendMappedStores()
-    inspector.stop(current, signal: signal)
+    reportUncaughtError()
     let line: String? = evidence.log.errorLine(at: clock.now, isExit: false)
-    engine.blame(lack: evidence.suspectedLack(errorLine: line))
     let name: String = "its child \(child.memory.executable.lastName)"
-    let crash: Ending = failure(of: name, signal: signal, code: 0, line: line, exitCode: nil)
-    endStep(wakingAt: deadline(after: Nanoseconds.microsecond), after: crash)
+    survive(failure(of: name, signal: signal, code: 0, line: line, exitCode: nil))
   }
 
-  /// The failure of a thread in Rust or Java, of which only the log tells.
-  func uncaughtError() -> Ending? {
-    guard let (line, frame) = evidence.log.takeUncaughtError() else { return nil }
+  /// Reports the failure of a thread in Rust or Java, of which only the log tells.
+  func reportUncaughtError() {
+    guard let (line, frame, isOnStack) = evidence.log.takeUncaughtError() else { return }
     engine.blame(lack: evidence.suspectedLack(errorLine: line))
-    return Ending("a thread has failed: " + line, type: Self.uncaught, [frame], exitCode: nil)
+    let place: String = isOnStack ? Self.place(inspector.frames(of: current)) : ""
+    let text: String = "a thread has failed\(place): \(line)"
+    survive(Ending(text, type: "uncaught error", [frame], exitCode: nil))
+  }
+
+  /// Ends the step with a panic. Then the node goes on, as it would on Linux.
+  private func survive(_ failure: Ending) {
+    sendMappedStores()
+    inspector.stop(current, signal: failure.signal)
+    endStep(wakingAt: deadline(after: Nanoseconds.microsecond), after: failure)
   }
 
   private func failure(of name: String, signal: Int?, code: Int, line: String?, exitCode: Int?)
     -> Ending
   {
+    engine.blame(lack: evidence.suspectedLack(errorLine: line))
     var text: String =
       signal.map { "\(name) was killed by \(Signal.name(of: $0))" }
       ?? "\(name) exited with code \(code)"
+    // A fault has no message of its own, so any line may have come just before it.
+    let message: String = signal.map(Signal.faults.contains) == true ? "" : line ?? ""
     // Without its numbers and paths, such as its time, the line is the same in each run.
-    let words: [Substring] = (line ?? "").split(separator: " ").filter { !$0.contains(/[\d\/]/) }
+    let words: [Substring] = message.split(separator: " ").filter { !$0.contains(/[\d\/]/) }
     let reason: String = words.isEmpty ? "" : ": " + words.joined(separator: " ").prefix(160)
-    var type: String = (signal.map(Signal.name) ?? "exit code \(code)") + reason
+    let type: String = (signal.map(Signal.name) ?? "exit code \(code)") + reason
     var frames: [StackFrame] = evidence.log.goFrames(at: clock.now)
-    var line: String? = line
-    if let uncaught = evidence.log.takeUncaughtError() {
-      // It is the same bug whether the program ends at once, later or never.
-      (line, frames, type) = (uncaught.line, [uncaught.frame], Self.uncaught)
-    } else if frames.isEmpty {
+    if frames.isEmpty {
       frames = inspector.frames(of: current)
       if signal != nil || line == nil { text += Self.place(frames) }
     }

@@ -3,7 +3,7 @@ package struct RecentLog {
   private static let maxLines: Int = 400
   private static let maxLineLength: Int = 1_000
   /// An error that is older than this has not caused the exit.
-  static let maxAge: Int = Nanoseconds.second
+  private static let maxAge: Int = Nanoseconds.second
   private static let instant: Int = 10 * Nanoseconds.millisecond
   private static let errorWords: [String] = [
     "error", "fatal", "fail", "panic", "exception", "cannot", "can't", "could not", "unable",
@@ -86,20 +86,25 @@ package struct RecentLog {
       || line.starts(with: "thread '".utf8) && line.text().contains(" panicked at ")
   }
 
+  /// Whether a panic of Rust has its message by now. A stack of Java has no certain end.
+  var hasWholeUncaughtError: Bool {
+    guard let first = uncaught.first, first.hasPrefix("thread") else { return false }
+    return uncaught.count > 1 || !first.hasSuffix(":")
+  }
+
   /// The first panic of Rust or uncaught exception of Java since the last call, and its place.
-  ///
-  /// Its stack has been unwound by now. Further errors mostly pass the first one on.
-  package mutating func takeUncaughtError() -> (line: String, frame: StackFrame)? {
+  mutating func takeUncaughtError() -> (line: String, frame: StackFrame, isOnStack: Bool)? {
     guard let first = uncaught.first else { return nil }
     defer { uncaught = [] }
     if let place = first.firstMatch(of: /panicked at .*?([^\s\/]+\.rs):(\d+)/) {
       let line: String = uncaught.prefix(first.hasSuffix(":") ? 2 : 1).joined(separator: " ")
-      return (line, StackFrame(function: String(place.1), place: "line \(place.2)"))
+      let frame: StackFrame = StackFrame(function: String(place.1), place: "line \(place.2)")
+      return (line, frame, hasWholeUncaughtError)
     }
     // The frames of Java's own library begin with the name of their module.
     let call = uncaught.lazy.compactMap { $0.wholeMatch(of: /\tat ([^\s\/(]+)\((.*)\)/) }.first
-    return (
-      first, StackFrame(function: String(call?.1 ?? "thread"), place: String(call?.2 ?? "end"))
-    )
+    let frame: StackFrame = StackFrame(
+      function: String(call?.1 ?? "thread"), place: String(call?.2 ?? "end"))
+    return (first, frame, false)
   }
 }

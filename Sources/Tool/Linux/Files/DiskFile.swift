@@ -60,14 +60,13 @@ extension Kernel {
 
   /// The status of a path on the disk, which may be the name of a Unix socket.
   func status(ofDiskPath path: String) throws(Errno) -> FileStatus {
-    var status: FileStatus = status(onDisk: try callDisk("stat", JSON(path)))
-    guard status.kind == .file, status.size == LocalSocket.mark.count else { return status }
-    let handle: JSON = try callDisk("open", JSON(path), JSON(list: [JSON("read")]))
-    if try callDisk("read", handle, JSON(status.size)).bytesValue == LocalSocket.mark {
-      status.kind = .socket
-      status.size = 0
-    }
-    try callDisk("close", handle)
+    let json: JSON = try callDisk("stat", JSON(path))
+    var status: FileStatus = status(onDisk: json)
+    guard status.kind == .file, status.size == 0, status.links > 1,
+      try diskAnswer("stat", JSON(LocalSocket.mark(of: json["inode"]?.int ?? 0))).error == nil
+    else { return status }
+    status.kind = .socket
+    status.links -= 1
     return status
   }
 
@@ -128,9 +127,12 @@ final class DiskFile: SeekableFile {
     var entries: [Entry] = []
     for name in try kernel.callDisk("listdir", JSON(wirePath + "/")).parts.compactMap(\.stringValue)
     {
-      let answer: Engine.Answer = try kernel.diskAnswer("stat", JSON(wirePath + "/" + name))
-      guard answer.error == nil else { continue }
-      entries.append(Entry(name: name, status: kernel.status(onDisk: answer.value)))
+      do {
+        entries.append(
+          Entry(name: name, status: try kernel.status(ofDiskPath: wirePath + "/" + name)))
+      } catch {
+        if error == .blocked { throw error }
+      }
     }
     return entries
   }
@@ -185,14 +187,12 @@ final class DiskFile: SeekableFile {
   override func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? {
     let copy: MappedCopy = if let copy { copy } else { try MappedCopy(of: self) }
     if self.copy == nil { kernel.disk.copies.append(copy) }
-    if isShared, isWritable, copy.writer == nil { copy.writer = self }
     return MappedSource(path, copy.pages, copy: copy, isWritable: isWritable)
   }
 
   override func close() {
     kernel.unlockAll(of: self, on: self)
-    // A mapping goes on writing through it, but must not keep its lock.
-    kernel.askDisk([JSON(copy?.writer === self ? "flock" : "close"), handle])
+    kernel.askDisk([JSON("close"), handle])
   }
 
   override func closeInCall() throws(Errno) { try kernel.callDisk("close", handle) }

@@ -26,8 +26,16 @@ struct GeneratedFiles {
     return target
   }
 
-  func status(of path: String) throws(Errno) -> FileStatus {
-    if target(ofLink: path) != nil { return kernel.status(.link, permissions: 0o777) }
+  /// What `readlink` gives for a descriptor without a path. No walk may follow it.
+  func label(ofLink path: String) -> String? {
+    guard case .open(let file) = content(of: path, onlyLinks: true) else { return nil }
+    return file.path
+  }
+
+  func status(of path: String, followsLink: Bool) throws(Errno) -> FileStatus {
+    if target(ofLink: path) != nil || !followsLink && label(ofLink: path) != nil {
+      return kernel.status(.link, permissions: 0o777)
+    }
     return try open(path, flags: OpenFlag.readOnly).status()
   }
 
@@ -41,7 +49,7 @@ struct GeneratedFiles {
     case .text where flags.has(OpenFlag.folder): throw .enotdir
     case .text(let text): return TextFile(path, text, kernel)
     case .folder(let names): return ListedFolder(path, names, kernel)
-    case .open(let file): return file
+    case .open(let file): return file.reopened(flags: flags)
     case .link: throw .eloop
     case nil: throw kernel.lack("the file \(path)", .enoent, isListed: false)
     }

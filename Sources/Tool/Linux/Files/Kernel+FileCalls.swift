@@ -163,7 +163,9 @@ extension Kernel {
   {
     let location: Location = try locate(memory.string(at: address), in: folder, followsLink: false)
     _ = try status(of: location)
-    guard size > 0, location.home != .disk, let target = try target(ofLink: location.path) else {
+    let label: String? = GeneratedFiles(self).label(ofLink: location.path)
+    guard size > 0, location.home != .disk, let target = try target(ofLink: location.path) ?? label
+    else {
       throw .einval
     }
     let bytes: Bytes = Bytes(target.guestBytes.prefix(size))

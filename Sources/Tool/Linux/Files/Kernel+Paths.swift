@@ -16,6 +16,7 @@ struct Location {
   let wirePath: String
   /// The real link that has led away from the real files.
   var leavingLink: String?
+  var followsLink: Bool = true
 }
 
 // Finding files. A few are made up, the installed software is real, and the engine has the rest.
@@ -47,7 +48,7 @@ extension Kernel {
     if real.contains(walk.path), try isHiddenByDisk(walk.path) == false { home = .real }
     return Location(
       home: home, path: walk.path, wirePath: walk.hasLeftDisk ? walk.path : wirePath ?? walk.path,
-      leavingLink: home == .disk ? walk.lastRealLink : nil)
+      leavingLink: home == .disk ? walk.lastRealLink : nil, followsLink: followsLink)
   }
 
   private struct Walk {
@@ -123,7 +124,8 @@ extension Kernel {
   func status(of location: Location) throws(Errno) -> FileStatus {
     switch location.home {
     case .real: return try real.status(of: location.path)
-    case .generated: return try GeneratedFiles(self).status(of: location.path)
+    case .generated:
+      return try GeneratedFiles(self).status(of: location.path, followsLink: location.followsLink)
     case .disk:
       do { return try status(ofDiskPath: location.wirePath) } catch {
         return try standIn(for: location, after: error, flags: OpenFlag.readOnly).status()

@@ -9,8 +9,8 @@ final class MappedCopy {
   let pages: any MemoryFile
   /// The content that the engine has.
   private let known: any MemoryFile
-  /// A file through which the stores go; nil while no mapping can have any.
-  var writer: DiskFile?
+  /// Each mapping keeps its open file, and so its lock.
+  fileprivate var holders: [(source: MappedSource, file: DiskFile, canStore: Bool)] = []
   /// Whether the disk has refused the latest stores. They are sent again.
   private(set) var hasFailed: Bool = false
 
@@ -33,6 +33,14 @@ final class MappedCopy {
       let bytes: Bytes = try kernel.askDisk(call).result().bytesValue
       if bytes.contains(where: { $0 != 0 }) { follow(bytes, at: offset) }
     }
+  }
+
+  /// A file through which the stores go; nil while no mapping can have any.
+  var writer: DiskFile? { holders.first(where: \.canStore)?.file }
+
+  func hold(_ file: DiskFile, for source: MappedSource, isShared: Bool) {
+    file.retain()
+    holders.append((source, file, isShared && file.isWritable))
   }
 
   /// Repeats a write that the engine has made.
@@ -73,11 +81,13 @@ extension Kernel {
 
   private func dropUnusedCopies() {
     disk.mayHaveUnusedCopies = false
-    let used: Set<Int> = Set(
-      processes.flatMap(\.memory.regions).compactMap { $0.source?.copy?.inode })
-    for copy in disk.copies where !used.contains(copy.inode) {
-      if let writer = copy.writer.take(), writer.references == 0 { writer.close() }
+    let sources: [MappedSource] = processes.flatMap(\.memory.regions).compactMap(\.source)
+    let used: Set<ObjectIdentifier> = Set(sources.map(ObjectIdentifier.init))
+    for copy in disk.copies {
+      let ended = copy.holders.filter { !used.contains(ObjectIdentifier($0.source)) }
+      copy.holders.removeAll { !used.contains(ObjectIdentifier($0.source)) }
+      for holder in ended { holder.file.release() }
     }
-    disk.copies.removeAll { !used.contains($0.inode) }
+    disk.copies.removeAll { copy in !sources.contains { $0.copy === copy } }
   }
 }

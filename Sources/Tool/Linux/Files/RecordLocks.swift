@@ -115,6 +115,7 @@ extension Kernel {
     let kinds: [Int: [JSON]] = [1: [JSON("shared")], 2: [JSON("exclusive")], 8: []]
     guard let kind = kinds[operation & ~doesNotWait] else { throw .einval }
     guard let file = file as? DiskFile else { return }
+    sendMappedStores()  // A mapping that has ended may still hold the lock.
     if let error = askDisk([JSON("flock"), file.handle] + kind).error {
       if error == .eagain, !operation.has(doesNotWait) { try wait(for: .event, restarts: true) }
       throw error

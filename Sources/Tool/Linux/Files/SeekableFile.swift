@@ -98,6 +98,12 @@ final class UnnamedFile: SeekableFile {
   override func write(_ bytes: Bytes, at offset: Int) { content.write(bytes, at: offset) }
   override func resize(to size: Int) { content.resize(to: size) }
 
+  override func reopened(flags: Int) -> OpenFile {
+    let file: UnnamedFile = UnnamedFile(content, kernel)
+    file.flags = flags & OpenFlag.accessMode
+    return file
+  }
+
   override func mappedSource(isShared: Bool) -> MappedSource? {
     MappedSource(path, content, isWritable: true)
   }

@@ -78,6 +78,12 @@ extension Kernel {
     }
     region.range = try place(size, at: call[0], flags)
     try memory.map(region)
+    if let source = region.source, let copy = source.copy,
+      let file = try file(call.int(4)) as? DiskFile
+    {
+      copy.hold(file, for: source, isShared: region.isShared)
+    }
+    if flags.has(MapFlag.fixed) { disk.mayHaveUnusedCopies = true }
     if region.protection.has(Protection.execute) { real.noteLoading(of: region.source?.path) }
     return region.range.lowerBound
   }

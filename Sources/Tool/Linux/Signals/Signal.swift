@@ -1,8 +1,10 @@
 /// The numbers of signals. A set of signals is a word with one bit for each.
 package enum Signal {
   static let all: ClosedRange<Int> = 1...64
+  package static let interrupt: Int = 2
   package static let illegalInstruction: Int = 4
   package static let trap: Int = 5
+  static let abort: Int = 6
   package static let busError: Int = 7
   package static let arithmeticError: Int = 8
   static let kill: Int = 9
@@ -19,8 +21,7 @@ package enum Signal {
   package static let faults: [Int] = [
     illegalInstruction, trap, busError, arithmeticError, segmentationFault,
   ]
-  /// Those and SIGABRT.
-  package static let crashes: [Int] = faults + [6]
+  package static let crashes: [Int] = faults + [abort]
   /// CHLD, CONT, URG and WINCH.
   static let ignoredByDefault: [Int] = [child, 18, 23, 28]
   static let stopping: ClosedRange<Int> = stop...22

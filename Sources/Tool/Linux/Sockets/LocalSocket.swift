@@ -8,8 +8,8 @@ final class LocalSocket: Socket {
     case abstract(Bytes)
   }
 
-  /// By this, a later start of the node still knows the file as a socket.
-  static let mark: Bytes = Bytes("This is a Unix socket.\n".utf8)
+  /// A program sees generated files under this name, and never those of the disk.
+  private static let marks: String = "/dev"
   private static let unnamed: Bytes = Bytes([AddressFamily.local.rawValue], size: 2)
 
   private var ownAddress: Bytes = unnamed
@@ -122,6 +122,26 @@ final class LocalSocket: Socket {
 
   // MARK: Names
 
+  /// A second name of a socket's file, by which a later start of the node knows its kind.
+  ///
+  /// Content would need a sync to survive a power loss, and that would save other names too.
+  static func mark(of inode: Int) -> String { "\(marks)/socket\(inode)" }
+
+  /// Returns the inode. The mark comes first, so that no crash leaves a regular file.
+  private func makeFile(at location: Location) throws(Errno) -> Int {
+    let draft: JSON = JSON(Self.marks + "/draft\(kernel.current.id)")
+    _ = try kernel.diskAnswer("mkdir", JSON(Self.marks))
+    let handle: JSON = try kernel.callDisk("open", draft, JSON(list: [JSON("create")]))
+    let inode: Int = try kernel.callDisk("fstat", handle)["inode"]?.int ?? 0
+    try kernel.callDisk("close", handle)
+    try kernel.callDisk("rename", draft, JSON(Self.mark(of: inode)))
+    try kernel.makeParentsIfShown(of: location)
+    do { try kernel.callDisk("link", JSON(Self.mark(of: inode)), JSON(location.wirePath)) } catch {
+      throw error == .eexist ? .eaddrinuse : error
+    }
+    return inode
+  }
+
   /// Nil for a name that is not in the files.
   private func path(of address: Bytes) throws(Errno) -> Location? {
     guard address.starts(with: Self.unnamed), address.count > 2 else { throw .einval }
@@ -139,14 +159,7 @@ final class LocalSocket: Socket {
     var name: Name = .abstract(address)
     if let location = try path(of: address) {
       guard location.home == .disk else { throw .erofs }
-      let flags: Int = OpenFlag.writeOnly | OpenFlag.create | OpenFlag.exclusive | OpenFlag.dataSync
-      let file: DiskFile
-      do { file = try DiskFile(location, flags: flags, kernel) } catch {
-        throw error == .eexist ? .eaddrinuse : error
-      }
-      _ = try file.write(Self.mark, Transfer())
-      try file.closeInCall()
-      name = .file(inode: file.inode)
+      name = .file(inode: try makeFile(at: location))
     }
     if kernel.network.localNames[name]?.isClosed == false { throw .eaddrinuse }
     kernel.network.localNames[name] = self

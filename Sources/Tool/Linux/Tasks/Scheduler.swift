@@ -56,6 +56,8 @@ extension Kernel {
     let thread: GuestThread = current
     if let call = thread.attempt?.call {
       continueCall()
+      // The stack of a panic is still there.
+      if evidence.log.hasWholeUncaughtError { reportUncaughtError() }
       // A thread that has just been woken often overtakes the one that woke it.
       let hasWoken: Bool = call.kind == .futex && thread.registers[.rax] > 0
       if hasWoken, ending == nil, scheduler.draw(below: 2) == 0 { switchThread() }
