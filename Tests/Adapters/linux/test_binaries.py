@@ -211,6 +211,15 @@ class MachineTests(BinaryTest):
         self.scenario(duration="80 ms", stores={"files": {"delay": "2 ms"}})
         self.assertIn("synced", self.log())
 
+    def test_a_hunt_crashes_between_two_mapped_stores(self):
+        self.compile("""
+            int file = open("log", O_RDWR | O_CREAT, 0600); ftruncate(file, 8192);
+            int *log = mmap(0, 8192, 3, MAP_SHARED, file, 0);
+            if (log[0] != log[1024]) abort();
+            for (;; usleep(9000)) { log[0]++; getppid(); log[1024]++; }""")
+        self.scenario({"count": 3}, duration="300 ms", assumes={"storage": "process-crash"})
+        self.assertIn("SIGABRT", self.answer(1, "hunt", "--runs=60", "--fail-fast=1", "--budget=1"))
+
     def test_a_mapped_store_survives_an_abort(self):
         self.compile("""
             int file = open("log", O_RDWR | O_CREAT, 0600); ftruncate(file, 4096);
@@ -433,6 +442,8 @@ class FailureTests(BinaryTest):
         cases = {
             "if (!fork()) work();": "its child server was killed by SIGSEGV in work < main",
             f'puts("{rust}");': "in main: thread 'a' panicked at src/b.rs:7:1: no key",
+            "signal(SIGSEGV, _exit); if (!fork()) work();": "its child server exited with code 11",
+            f'dup2(creat("log", 0600), 2); dprintf(2, "{rust}\\n");': "b.rs:7:1: no key",
             f'puts("{java}");': 'a thread has failed: Exception in thread "a" Bad',
         }
         self.scenario()

@@ -47,14 +47,17 @@ struct ExternalFiles {
         hint: "declare them in the program of '--node': \"files\":true in its hello")
     }
     var line: [UInt8] = []
-    do {
-      line.add("{\"result\":", Payload(trusting: try files.perform(call, &context).json))
+    let isStore: Bool = if case .writeMapped = call { isBinary } else { false }
+    do throws(FileFailure) {
+      let result: FileResult =
+        try isStore ? files.performWithoutFaults(call, &context) : files.perform(call, &context)
+      line.add("{\"result\":", Payload(trusting: result.json))
     } catch {
       line.add("{\"error\":", name: error.rawValue)
     }
     let new = files.takeChanges()
     volume = files
-    if isBinary, case .writeMapped = call {
+    if isStore {
       mappedChanges += changes.count..<changes.count + new.count
     }
     changes += new.map { ($0, after) }
@@ -64,6 +67,20 @@ struct ExternalFiles {
     }
     line.add("}")
     return line
+  }
+}
+
+extension Volume {
+  /// A store to a mapping cannot fail. Only its sync can.
+  fileprivate mutating func performWithoutFaults(
+    _ call: FileCall, _ context: inout Context<External>
+  )
+    throws(FileFailure) -> FileResult
+  {
+    var scratch: Context<External> = ExternalReplica.scratchContext(for: context.me)
+    scratch.logLines = context.logLines
+    defer { context.logLines = scratch.logLines }
+    return try perform(call, &scratch)
   }
 }
 

@@ -191,7 +191,7 @@ struct ExternalReplica: Node {
   }
 
   /// A context whose effects nobody performs.
-  private static func scratchContext(for node: NodeID) -> Context<S> {
+  static func scratchContext(for node: NodeID) -> Context<S> {
     var scratch = Context<S>(
       cryptographer: CryptoProvider(mode: .ideal, seed: 0), costs: CostModel(),
       choices: .scripted(answers: [], alternatives: []))

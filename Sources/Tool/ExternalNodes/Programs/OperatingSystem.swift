@@ -20,11 +20,11 @@ struct OperatingSystem {
   var isWriting: Bool { changes.contains { !$0.survives } }
 
   /// What is left after a crash of the process. A store to a mapped file takes no time on Linux, so
-  /// it is not lost with the calls that had not returned.
+  /// it is not lost with the calls that had not returned. Nor is a call that it may have seen.
   var afterProcessCrash: OperatingSystem {
     var rest: OperatingSystem = OperatingSystem(sockets: sockets)
     rest.sockets.closeAll()
-    rest.changes = changes.filter(\.survives)
+    rest.changes = Array(changes.prefix(changes.lastIndex(where: \.survives).map { $0 + 1 } ?? 0))
     return rest
   }
 

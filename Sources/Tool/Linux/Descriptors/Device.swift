@@ -38,7 +38,7 @@ final class Device: OpenFile {
     if kind == .full { throw .enospc }
     guard kind == .log else { return bytes.count }
     kernel.engine.log(bytes)
-    kernel.evidence.log.add(bytes, at: kernel.clock.now)
+
     return bytes.count
   }
 

@@ -59,6 +59,7 @@ struct Buffers {
 
 // All forms of read and write.
 extension Kernel {
+  private static let standardError: Int = 2
   /// Longer transfers go in pieces. It is also the most that the engine reads at once.
   static let maxTransfer: Int = 1 << 20
   /// `RWF_DSYNC` and `RWF_SYNC`.
@@ -136,7 +137,13 @@ extension Kernel {
       let count: Int
       do throws(Errno) {
         let size: Int = min(buffers.size - done, Self.maxTransfer)
-        count = try file.write(buffers.gather(after: done, count: size, memory), transfer)
+        let bytes: Bytes = try buffers.gather(after: done, count: size, memory)
+        count = try file.write(bytes, transfer)
+        // A script may have led the errors into a file or a pipe.
+        if (file as? Device)?.kind == .log || file === process.descriptors[Self.standardError]?.file
+        {
+          evidence.log.add(Bytes(bytes.prefix(count)), at: clock.now)
+        }
       } catch {
         if error == .epipe, !file.keepsBorders, !given.flags.has(MessageFlag.noSignal) {
           let info = SignalInfo(Signal.brokenPipe, from: [process.id, machine.userID])

@@ -56,21 +56,30 @@ extension Kernel {
     ending = failure(of: "the program", signal: signal, code: code, line: line, exitCode: code)
   }
 
-  /// Reports a child that a signal for a crash is about to kill.
-  func reportCrash(ofChild child: GuestProcess, by signal: Int) {
+  /// Reports a child that ends by a signal for a crash, in the handler of one, or by a panic of Go.
+  func reportAnyCrash(ofChild child: GuestProcess, status: Int) {
+    let signal: Int? = Signal.crashes.contains(status) ? status : nil
+    let isInHandler: Bool =
+      current.lastFault.map { current.signals.mask.has(Signal.set(of: $0)) } == true
+    let hasFailed: Bool =
+      status >> 8 != 0 && (isInHandler || !evidence.log.goFrames(at: clock.now).isEmpty)
+    guard signal != nil || hasFailed else { return }
     reportUncaughtError()
     let line: String? = evidence.log.errorLine(at: clock.now, isExit: false)
     let name: String = "its child \(child.memory.executable.lastName)"
-    survive(failure(of: name, signal: signal, code: 0, line: line, exitCode: nil))
+    survive(failure(of: name, signal: signal, code: status >> 8, line: line, exitCode: nil))
+    evidence.log.forgetCrashOfGo()
   }
 
   /// Reports the failure of a thread in Rust or Java, of which only the log tells.
   func reportUncaughtError() {
-    guard let (line, frame, isOnStack) = evidence.log.takeUncaughtError() else { return }
-    engine.blame(lack: evidence.suspectedLack(errorLine: line))
-    let place: String = isOnStack ? Self.place(inspector.frames(of: current)) : ""
-    let text: String = "a thread has failed\(place): \(line)"
-    survive(Ending(text, type: "uncaught error", [frame], exitCode: nil))
+    guard let error = evidence.log.uncaught.take() else { return }
+    engine.blame(lack: evidence.suspectedLack(errorLine: error.line))
+    let callers: [StackFrame] = error.isOnStack ? inspector.frames(of: current) : []
+    let text: String = "a thread has failed\(Self.place(callers)): \(error.line)"
+    let type: String = "uncaught error" + Self.reason(in: error.message)
+    let frames: [StackFrame] = Array((error.frames + callers).prefix(Self.maxShownFrames))
+    survive(Ending(text, type: type, frames, exitCode: nil))
   }
 
   /// Ends the step with a panic. Then the node goes on, as it would on Linux.
@@ -89,10 +98,7 @@ extension Kernel {
       ?? "\(name) exited with code \(code)"
     // A fault has no message of its own, so any line may have come just before it.
     let message: String = signal.map(Signal.faults.contains) == true ? "" : line ?? ""
-    // Without its numbers and paths, such as its time, the line is the same in each run.
-    let words: [Substring] = message.split(separator: " ").filter { !$0.contains(/[\d\/]/) }
-    let reason: String = words.isEmpty ? "" : ": " + words.joined(separator: " ").prefix(160)
-    let type: String = (signal.map(Signal.name) ?? "exit code \(code)") + reason
+    let type: String = (signal.map(Signal.name) ?? "exit code \(code)") + Self.reason(in: message)
     var frames: [StackFrame] = evidence.log.goFrames(at: clock.now)
     if frames.isEmpty {
       frames = inspector.frames(of: current)
@@ -104,6 +110,12 @@ extension Kernel {
       text + (line.map { ": " + $0 } ?? ""), type: type, frames, exitCode: exitCode)
     failure.signal = signal
     return failure
+  }
+
+  /// Without its numbers and paths, such as its time, a message is the same in each run.
+  private static func reason(in message: String) -> String {
+    let words: [Substring] = message.split(separator: " ").filter { !$0.contains(/[\d\/]/) }
+    return words.isEmpty ? "" : ": " + words.joined(separator: " ").prefix(160)
   }
 
   private static func place(_ frames: [StackFrame]) -> String {

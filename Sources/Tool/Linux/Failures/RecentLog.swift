@@ -16,8 +16,8 @@ package struct RecentLog {
   private var crash: [Bytes] = []
   private var crashTime: Int = 0
 
-  /// The first lines of an error that has ended a thread, until it is reported.
-  private var uncaught: [String] = []
+  /// The first one since the last report. Further ones mostly pass it on.
+  var uncaught: UncaughtError?
 
   package init() {}
 
@@ -37,9 +37,7 @@ package struct RecentLog {
       } else if 1..<Self.maxLines ~= crash.count {
         crash.append(line)
       }
-      if uncaught.isEmpty ? Self.beginsUncaughtError(line) : uncaught.count < Self.maxLines {
-        uncaught.append(line.text())
-      }
+      if uncaught == nil { uncaught = UncaughtError(line) } else { uncaught?.add(line) }
     }
     if lines.count > 2 * Self.maxLines { lines.removeFirst(Self.maxLines) }
   }
@@ -81,30 +79,5 @@ package struct RecentLog {
     return recent[index...].prefix(isContinued ? 2 : 1).joined(separator: " ")
   }
 
-  private static func beginsUncaughtError(_ line: Bytes) -> Bool {
-    line.starts(with: #"Exception in thread ""#.utf8)
-      || line.starts(with: "thread '".utf8) && line.text().contains(" panicked at ")
-  }
-
-  /// Whether a panic of Rust has its message by now. A stack of Java has no certain end.
-  var hasWholeUncaughtError: Bool {
-    guard let first = uncaught.first, first.hasPrefix("thread") else { return false }
-    return uncaught.count > 1 || !first.hasSuffix(":")
-  }
-
-  /// The first panic of Rust or uncaught exception of Java since the last call, and its place.
-  mutating func takeUncaughtError() -> (line: String, frame: StackFrame, isOnStack: Bool)? {
-    guard let first = uncaught.first else { return nil }
-    defer { uncaught = [] }
-    if let place = first.firstMatch(of: /panicked at .*?([^\s\/]+\.rs):(\d+)/) {
-      let line: String = uncaught.prefix(first.hasSuffix(":") ? 2 : 1).joined(separator: " ")
-      let frame: StackFrame = StackFrame(function: String(place.1), place: "line \(place.2)")
-      return (line, frame, hasWholeUncaughtError)
-    }
-    // The frames of Java's own library begin with the name of their module.
-    let call = uncaught.lazy.compactMap { $0.wholeMatch(of: /\tat ([^\s\/(]+)\((.*)\)/) }.first
-    let frame: StackFrame = StackFrame(
-      function: String(call?.1 ?? "thread"), place: String(call?.2 ?? "end"))
-    return (first, frame, false)
-  }
+  mutating func forgetCrashOfGo() { crash = [] }
 }

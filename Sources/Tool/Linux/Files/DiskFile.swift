@@ -9,6 +9,8 @@ struct Disk {
   var copies: [MappedCopy] = []
   /// Whether a mapping may have ended since ``copies`` was last looked through.
   var mayHaveUnusedCopies: Bool = false
+  /// How often the kernel has looked for stores in the middle of a step.
+  var looks: Int = 0
 }
 
 extension Kernel {
@@ -176,12 +178,10 @@ final class DiskFile: SeekableFile {
 
   override func sync() throws(Errno) {
     try kernel.callDisk("fsync", handle)
-    if copy?.hasFailed == true { throw .eio }
   }
 
   func sync(_ part: Range<Int>) throws(Errno) {
     try kernel.callDisk("msync", handle, JSON(part.lowerBound), JSON(part.upperBound))
-    if copy?.hasFailed == true { throw .eio }
   }
 
   override func mappedSource(isShared: Bool) throws(Errno) -> MappedSource? {

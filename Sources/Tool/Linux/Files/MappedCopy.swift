@@ -11,8 +11,6 @@ final class MappedCopy {
   private let known: any MemoryFile
   /// Each mapping keeps its open file, and so its lock.
   fileprivate var holders: [(source: MappedSource, file: DiskFile, canStore: Bool)] = []
-  /// Whether the disk has refused the latest stores. They are sent again.
-  private(set) var hasFailed: Bool = false
 
   /// It reads the file at one instant, so that no other thread can change it meanwhile.
   init(of file: DiskFile) throws(Errno) {
@@ -54,29 +52,40 @@ final class MappedCopy {
     known.resize(to: size)
   }
 
-  fileprivate func sendStores() {
-    guard let writer else { return }
+  /// Returns whether there were any.
+  fileprivate func sendStores() -> Bool {
+    guard let writer else { return false }
     let changes: [Range<Int>] = pages.differences(from: known)
-    hasFailed = false
     for change in changes {
       for offset in stride(from: change.lowerBound, to: change.upperBound, by: Kernel.maxTransfer) {
         let bytes: Bytes = pages.read(
           min(change.upperBound - offset, Kernel.maxTransfer), at: offset)
-        let call: [JSON] = [JSON("mwrite"), writer.handle, JSON(bytes: bytes), JSON(offset)]
-        if writer.kernel.askDisk(call).error == nil {
-          known.write(bytes, at: offset)
-        } else {
-          hasFailed = true
-        }
+        writer.kernel.askDisk([JSON("mwrite"), writer.handle, JSON(bytes: bytes), JSON(offset)])
+        known.write(bytes, at: offset)
       }
     }
+    return !changes.isEmpty
   }
 }
 
 extension Kernel {
-  func sendMappedStores() {
-    for copy in disk.copies { copy.sendStores() }
+  /// Returns whether there were any.
+  @discardableResult
+  func sendMappedStores() -> Bool {
+    let count: Int = disk.copies.count { $0.sendStores() }
     if disk.mayHaveUnusedCopies, !disk.copies.isEmpty { dropUnusedCopies() }
+    return count > 0
+  }
+
+  /// Now and then, lets a call after a store take time, so that a crash can come before the next.
+  ///
+  /// Each look compares whole files. So the looks become ever rarer.
+  func mayRestAfterStores() {
+    guard disk.copies.contains(where: { $0.writer != nil }),
+      scheduler.draw(below: 2 + disk.looks) == 0
+    else { return }
+    disk.looks += 1
+    if sendMappedStores() { current.nap(until: deadline(after: Scheduler.firstNap)) }
   }
 
   private func dropUnusedCopies() {

@@ -105,6 +105,7 @@ extension Kernel {
     if isBlocked || process.actions[info.signal].ignores(info.signal) {
       return end(process, status: info.signal)
     }
+    current.lastFault = info.signal
     current.signals.pending.append(info)
   }
 

@@ -3,7 +3,9 @@ extension Kernel {
   func signalCall(_ kind: SystemCall, _ call: Call) throws(Errno) -> Int? {
     let sender: [Int] = [process.id, machine.userID]
     switch kind {
-    case .rtSigreturn: return leaveHandler()
+    case .rtSigreturn:
+      current.lastFault = nil
+      return leaveHandler()
     case .rtSigaction: try changeAction(call)
     case .rtSigprocmask: try changeMask(call)
     case .rtSigpending:

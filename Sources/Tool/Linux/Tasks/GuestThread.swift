@@ -19,6 +19,8 @@ package final class GuestThread {
   /// Nil if the thread can run.
   package private(set) var wait: Wait?
   private(set) var wakeTime: Int = .never
+  /// The signal of a fault, until its handler returns.
+  var lastFault: Int?
   /// Nil unless the thread is in a system call.
   var attempt: Attempt?
   /// A measure of the work since its last wait; see ``Scheduler``.

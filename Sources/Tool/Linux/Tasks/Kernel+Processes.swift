@@ -110,7 +110,7 @@ extension Kernel {
   func end(_ ended: GuestProcess, status: Int) {
     // The memory of the first process stays, for a debugger.
     if ended === processes[0] { return endProgram(status: status) }
-    if Signal.crashes.contains(status) { reportCrash(ofChild: ended, by: status) }
+    reportAnyCrash(ofChild: ended, status: status)
     for thread in ended.threads {
       thread.exitAddress = 0
       end(thread)

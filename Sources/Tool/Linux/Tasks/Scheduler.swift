@@ -57,7 +57,7 @@ extension Kernel {
     if let call = thread.attempt?.call {
       continueCall()
       // The stack of a panic is still there.
-      if evidence.log.hasWholeUncaughtError { reportUncaughtError() }
+      if evidence.log.uncaught?.isOnStack == true { reportUncaughtError() }
       // A thread that has just been woken often overtakes the one that woke it.
       let hasWoken: Bool = call.kind == .futex && thread.registers[.rax] > 0
       if hasWoken, ending == nil, scheduler.draw(below: 2) == 0 { switchThread() }
@@ -93,6 +93,7 @@ extension Kernel {
     if !scheduler.pauses.isEmpty, pause(before: call) { return }
     let yields: Bool = call.kind == .schedYield
     charge(yields || hasPolledClock ? Scheduler.weightOfYield : 1)
+    if current.wait == nil { mayRestAfterStores() }
     if current.wait == nil, threads.count > 1, yields || scheduler.drawsSwitch() { switchThread() }
   }
 
