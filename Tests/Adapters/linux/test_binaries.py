@@ -280,10 +280,11 @@ class MachineTests(BinaryTest):
             for (char byte; !is_late; read(back[0], &byte, 1)) write(there[1], &byte, 1);
             struct iovec piece = {"abc", 3};
             printf("is %ld\n", pwritev2(creat("file", 0600), &piece, 1, 0, RWF_DSYNC));
-            int held = open("file", O_RDWR), other = open("file", O_RDWR), plain = memfd_create("", 0);
+            int held = open("file", O_RDWR), other = open("file", O_RDWR);
             flock(held, 2); void *page = mmap(0, 3, 1, MAP_SHARED, held, 0); close(held);
             printf("is %d", flock(other, 6)); munmap(page, 3); printf(" %d\n", flock(other, 6));
-            char link[99], text[99]; sprintf(link, "/proc/self/fd/%d", plain); write(plain, "abc", 3);
+            char link[99], text[99]; int plain = memfd_create("", 0);
+            sprintf(link, "/proc/self/fd/%d", plain); write(plain, "abc", 3);
             printf("is %d %d\n", readlink(link, text, 99) > 0, read(open(link, 0), text, 99));
             struct sockaddr name = {AF_UNIX, "socket"};
             bind(socket(AF_UNIX, SOCK_STREAM, 0), &name, sizeof name);

@@ -49,7 +49,7 @@ extension Invocation {
     var state = try runner.hunt(
       input, options: options, from: earlier, onBug: journal.save, onBatch: journal.update)
     progress.finish()
-    if arguments.has(.node) { state.report.cpuUs? += ProcessClock.childrenMicroseconds }
+    if arguments.hasPrograms { state.report.cpuUs? += ProcessClock.childrenMicroseconds }
     let result = try journal.result(state)
     var ending = HuntEnding(self)
     if let failure = options.sample?.failure(arguments, console) { ending.record(failure) }

@@ -226,7 +226,12 @@ extension TraceEntry {
     let hasPanicked =
       facts.contains { $0.hasPrefix("+panicked(") }
       || log.contains { $0.hasPrefix("Traceback (") || $0.hasPrefix("panic: ") }
-    return hasPanicked ? withoutUsageText.logLines : []
+    let lines: [String] = hasPanicked ? withoutUsageText.logLines : []
+    // Some servers write a report of hundreds of lines as they crash.
+    let kept: Int = 30
+    guard lines.count > 2 * kept + 1 else { return lines }
+    let gap: String = "log: … \(lines.count - 2 * kept) more lines; 'replay --trace log' has them"
+    return lines.prefix(kept) + [gap] + lines.suffix(kept)
   }
 
   /// The input with a shortened body. Its type and its sender stay, even if they do not fit.
