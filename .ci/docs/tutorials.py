@@ -9,6 +9,7 @@ import difflib
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -170,6 +171,9 @@ def passes(document, options):
     text = document.read_text()
     if NEEDS_EXAMPLES.search(text) and not options.installed:
         print("skipped ", os.path.relpath(document), "(it needs an installed program)")
+        return True
+    if "--language swift-async" in text and not shutil.which("swift"):
+        print("skipped ", os.path.relpath(document), "(it needs Swift)")
         return True
     with tempfile.TemporaryDirectory() as scratch:
         try:

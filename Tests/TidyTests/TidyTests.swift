@@ -25,7 +25,7 @@ struct TidyTests {
     let unlisted = Repository.files.filter { $0.isSource && $0.module == nil }
     #expect(
       Set(unlisted.map { $0.path.split(separator: "/")[2] }) == [
-        "DerivingMacros", "EmbedFiles", "nocturne",
+        "DerivingMacros", "EmbedFiles", "nocturne", "swift-async",
       ])
     for module in Module.all {
       let folder = "\(Repository.root)/Tests/\(module.layer)/\(module.name)Tests"

@@ -46,7 +46,7 @@ package final class LineProcess {
   /// A small shell, the keeper, leads the process group. It kills the group when this pipe closes.
   private let lifeline: Pipe
   private var keeper: pid_t = 0
-  private var child: pid_t = 0
+  package private(set) var child: pid_t = 0
   private var exitCode: Int?
   private var isErrorOpen = true
   private var isSharingProcessor = false

@@ -64,6 +64,11 @@ extension Command {
       let started = try StartedChild(command)
       if arguments.has(.disks), !started.isProgram {
         throw ChildFailure(.invalid, "'--disks' needs programs with roles, and not step functions")
+      } else if arguments.has(.real) || arguments.has(.gdb), !arguments.has(.binary),
+        !started.needsKernel
+      {
+        throw ChildFailure(
+          .invalid, "'--real' and '--gdb' need '--binary', or nodes in async Swift")
       } else if started.isApplication {
         let child = try ApplicationProgram(started, ledger: program.ledger)
         external = child

@@ -33,6 +33,11 @@ package final class Debugger: Inspector {
 
   package func frames(of thread: GuestThread) -> [StackFrame] { stacks.frames(of: thread) }
 
+  package func frames(returningTo addresses: [Int], in memory: Memory) -> [StackFrame] {
+    // A return address may already belong to the next function.
+    stacks.frames(at: addresses.map { ($0.bounded - 1).bounded }, in: memory)
+  }
+
   package func listen(at path: String) -> Bool {
     connection = GDBConnection(at: path)
     return connection != nil

@@ -16,27 +16,38 @@ struct StackReader {
   private static let returnFromSignal: Bytes = [0x48, 0xC7, 0xC0, 0x0F, 0, 0, 0, 0x0F, 0x05]
   private static let runtimeFiles: [String] = [
     "libc.so", "libc-", "ld-", "libpthread", "libstdc++", "libc++", "libgcc_s", "libswift",
-    "[vdso]",
+    "libdispatch", "libFoundation", "[vdso]",
   ]
   /// These are linked into the program itself.
   private static let runtimePrefixes: [String] = [
     "__", "std::", "core::", "alloc::", "<std::", "<core::", "<alloc::", "rust_", "panic_abort::",
-    "runtime.", "syscall.", "os.Exit", "log.",
+    "runtime.", "syscall.", "os.Exit", "log.", "Swift.", "Synchronization.", "_Concurrency.",
   ]
   private static let runtimeFunctions: Set<String> = [
     "_start", "abort", "raise", "gsignal", "exit", "_exit", "_Exit", "pthread_kill", "start_thread",
   ]
 
+  /// The adapter for async Swift. What has called its loop is the same for all tasks.
+  private static let adapter: String = "NocturneAsync."
+  private static let loopOfJobs: String = adapter + "JobQueue.runJobs"
+
   private var libraries: [Library] = []
 
   mutating func frames(of thread: GuestThread) -> [StackFrame] {
-    let memory: Memory = thread.process.memory
     let (places, hasOverflowed) = places(of: thread)
     // Any function of a recursion can be the last one, or call it.
     let addresses: [Int] = hasOverflowed ? Set(places.suffix(Self.maxDepth / 2)).sorted() : places
+    return frames(at: addresses, in: thread.process.memory, hasOverflowed: hasOverflowed)
+  }
+
+  mutating func frames(at addresses: [Int], in memory: Memory, hasOverflowed: Bool = false)
+    -> [StackFrame]
+  {
     var frames: [StackFrame] = []
     for address in addresses where frames.count < Self.maxFrames {
       guard let (name, offset) = usersFunction(at: address, in: memory) else { continue }
+      if name == Self.loopOfJobs { break }
+      if name.hasPrefix(Self.adapter) { continue }
       // An edit in a caller moves its calls, so only the innermost place counts.
       let place: String =
         hasOverflowed ? StackFrame.overflow : frames.isEmpty ? "+0x\(offset.hexadecimal)" : "call"

@@ -44,12 +44,25 @@ struct SymbolTable {
     guard let text = unsafe nocturne_demangle(whole) else { return whole }
     defer { unsafe free(text) }
     let name: String = unsafe String(cString: text).replacing("(anonymous namespace)::", with: "")
+    if !symbol.hasPrefix("_Z") { return swiftPath(of: name) }
     let escapes: [(String, String)] = [
       ("_$LT$", "<"), ("$LT$", "<"), ("$GT$", ">"), ("$u20$", " "), ("$u7b$", "{"), ("$u7d$", "}"),
       ("..", "::"),
     ]
     let plain: String = String(name.prefix { $0 != "(" }).replacing(/::h[0-9a-f]{16}$/, with: "")
     return String(escapes.reduce(plain) { $0.replacing($1.0, with: $1.1) }.prefix(200))
+  }
+
+  /// The function to which a closure, a thunk or a part between two `await`s belongs.
+  private static func swiftPath(of name: String) -> String {
+    var plain: String = name.replacing(/\((\w+) in _[0-9A-F]+\)/) { $0.1 }.replacing("->", with: "")
+    while let group = plain.firstRange(of: /\([^()]*\)|<[^<>]*>|\[[^\[\]]*\]/) {
+      plain.removeSubrange(group)
+    }
+    let owner: Substring = plain.split(separator: " in ").last ?? ""
+    let path: Substring? = owner.split { " :".contains($0) }.first { $0.contains(".") }
+    // What the compiler has made has no path, and counts as a part of the runtime.
+    return String(path?.prefix(200) ?? (plain.contains(" in ") ? owner : "Swift.thunk"))
   }
 
   /// The identifiers in a name of Rust's scheme v0, each of which follows its length.

@@ -11,6 +11,7 @@ package struct StartedChild {
   let microseconds: UInt64
 
   package var isApplication: Bool { hello.isApplication }
+  package var needsKernel: Bool { hello.needsKernel }
   package var isProgram: Bool { hello.isProgram }
 
   package init(_ command: NodeCommand) throws(ChildFailure) {
@@ -30,13 +31,14 @@ package struct StartedChild {
       AdapterAge.noteSymptom()
       throw child.process.terminate(after: ChildFailure(error, in: child.hello, called: "hello"))
     }
+    if hello.needsKernel, command.binaryRoles.isEmpty { try LinuxBinary.prepareMachine() }
     let option: String = command.binaryRoles.isEmpty ? "--role" : "--binary"
     if !command.roles.isEmpty, !hello.isProgram {
       throw child.process.terminate(
         after: ChildFailure(
           .invalid, "'\(option)' needs programs, but '--node' has step functions"))
     }
-    if !command.binaryRoles.isEmpty, !hello.hasFiles {
+    if !command.binaryRoles.isEmpty || hello.needsKernel, !hello.hasFiles {
       throw child.process.terminate(
         after: ChildFailure(
           .invalid, "'--binary' needs a system with files",

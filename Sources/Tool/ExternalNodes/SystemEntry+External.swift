@@ -6,7 +6,8 @@ import NocturneSimulation
 struct ExternalSystem: Sendable {
   let schema: SystemSchema
   let disks: NodeDisks
-  let binaryRoles: [String]
+  /// The roles that have a command of their own, and whether that is a binary.
+  private let ownCommands: [Named<Bool>]
   /// The properties of the hello.
   private let properties: [Property<External.Fact>]
   private let panicFormula = PanicMonitor.formula
@@ -15,7 +16,7 @@ struct ExternalSystem: Sendable {
   /// - Precondition: The hello is the current one.
   init(_ hello: Hello, command: NodeCommand? = nil) throws(WireError) {
     disks = command?.disks ?? NodeDisks()
-    binaryRoles = command?.binaryRoles ?? []
+    ownCommands = command?.roles.map { Named($0.name, $0.command.binary != nil) } ?? []
     properties = try hello.declared.compileProperties()
     spec = hello.declared.spec.map(SpecBinding.init)
     let demanding = properties.filter(\.usesLivenessPhase).map(\.name) + [RequestWaits.property]
@@ -25,6 +26,15 @@ struct ExternalSystem: Sendable {
     try hello.declared.spec?.checkConstants(schema.parameters)
     if hello.isProgram { schema.addRoles(hello, command, disks) }
     self.schema = schema
+  }
+
+  /// The nodes that run on the kernel for Linux programs.
+  func kernelNodes(_ roles: [NodeRole], replicas: Int) -> NodeSet {
+    let indices: [Int] = (0..<max(replicas, roles.count)).filter { index in
+      let role: String? = roles.dropFirst(index).first?.name
+      return ownCommands.first { $0.name == role }?.value ?? Hello.current.needsKernel
+    }
+    return NodeSet(indices.map(NodeID.init))
   }
 
   var fieldConstraints: [FieldConstraint] {

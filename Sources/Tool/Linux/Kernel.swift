@@ -17,6 +17,8 @@ package final class Kernel {
   var scheduler: Scheduler
   var locks: RecordLocks = RecordLocks()
   var timers: [IntervalTimer] = []
+  /// Nil unless the program is that of `--node`.
+  private(set) var channel: Channel?
   var evidence: FailureEvidence = FailureEvidence()
   /// The threads that live, in the order of their creation.
   var threads: [GuestThread]
@@ -34,14 +36,15 @@ package final class Kernel {
 
   /// - Parameter start: The line with the input `start`.
   package init(
-    start: Bytes, real: RealFiles, _ hardware: any Hardware, _ channel: any EngineChannel,
+    start: Bytes, real: RealFiles, node: LinuxBinary.Node? = nil, _ hardware: any Hardware,
+    _ lines: any EngineChannel,
     _ inspector: any Inspector
   ) throws(Errno) {
     self.hardware = hardware
     self.inspector = inspector
     self.real = real
-    engine = Engine(channel)
-    machine = Machine(JSON(trusting: start[...]))
+    engine = Engine(lines)
+    machine = Machine(JSON(trusting: start[...]), firstArguments: node?.arguments ?? [])
     entropy = RandomStream(seed: machine.seed, name: "entropy", index: 0)
     scheduler = Scheduler(seed: machine.seed)
     clock = Clock(hardware, firstFraction: scheduler.draw(below: 500))
@@ -54,6 +57,7 @@ package final class Kernel {
     for file in [Device(.null, self), Device(.log, self), Device(.log, self)] {
       _ = try first.descriptors.add(file)
     }
+    channel = node.map { Channel(takesPauses: $0.takesPauses, self) }
     take(input: start)
     findRealFoldersOnDisk()
   }
@@ -123,6 +127,7 @@ package final class Kernel {
     clock.set(
       wallMicroseconds: machine.date * 1_000_000 + now,
       monotonicMicroseconds: monotonic + machine.index * 1_000_000_000)
+    channel?.nextTicket = field["ticket"]?.int ?? 0
     switch field["in"]?.stringValue {
     case "timer": scheduler.timerDeadline = .never
     case "sockets": network.take(news: field["news"]?.parts ?? [])
@@ -130,9 +135,13 @@ package final class Kernel {
       disk.isWriting = false
       wakeThreads(waitingFor: .disk)
     case "sigterm": send(SignalInfo(Signal.terminate, from: nil), to: processes[0])
+    case "pause" where channel?.takesPauses == true, "resume" where channel?.takesPauses == true:
+      channel?.pass(line)
     case "pause": scheduler.planPause(key: field["key"]?.int ?? 0, task: field["task"]?.int ?? 0)
     case "resume": endPause(key: field["key"]?.int ?? 0)
-    default: break  // A binary gets no messages, and no requests.
+    case "stored", "storeFailed":
+      channel?.pass(field["in"] ?? JSON(""), ofWrite: field["of"]?.int ?? 0)
+    default: channel?.pass(line)
     }
     for timer in timers { timer.expire(at: clock.now) }
     for thread in threads where thread.wakeTime <= clock.now { thread.wake() }

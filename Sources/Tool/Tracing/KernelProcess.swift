@@ -37,7 +37,10 @@ package enum KernelProcess {
       let real = RealFiles(
         executable: binary.path, target: binary.target, folders: binary.realFolders, host)
       let start: Bytes = host.exchange(Bytes(hello.utf8))
-      guard let kernel = try? Kernel(start: start, real: real, host, host, Debugger(real)) else {
+      guard
+        let kernel = try? Kernel(
+          start: start, real: real, node: binary.node, host, host, Debugger(real))
+      else {
         throw .noPtrace
       }
       kernel.run()

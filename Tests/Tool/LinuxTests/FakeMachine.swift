@@ -59,6 +59,7 @@ final class FakeMachine: Hardware, EngineChannel, Inspector {
   func log(_ bytes: Bytes) {}
   func end() -> Never { preconditionFailure("no test runs a thread") }
 
+  func frames(returningTo addresses: [Int], in memory: Memory) -> [StackFrame] { [] }
   func frames(of thread: GuestThread) -> [StackFrame] { [] }
   func run(_ thread: GuestThread) -> Stop { .hangs }
   func listen(at path: String) -> Bool { false }

@@ -14,7 +14,7 @@ enum IneffectiveOptions {
     }
     let common: [Rule] = [
       (!line.hasPrograms, [.role, .disks, .nodeTimeout], "it belongs to '--node'"),
-      (!line.has(.binary), [.real, .gdb], "it belongs to '--binary'"),
+      (!line.hasPrograms, [.real, .gdb], "it belongs to '--binary'"),
       (line.has(.files), [.json, .trace, .only], "'--files' only writes the files of all nodes"),
       (
         line.hasPrograms && line.stringValue(.crypto) != "ideal", [.crypto],

@@ -31,6 +31,7 @@ extension NodeCommand {
           hint: "name a folder that the binaries need, such as that of their libraries")
       }
     }
+    realFolders = folders
     try addRoles(of: .binary, arguments, example: "--binary db=/usr/bin/dqlite-demo") {
       name throws(FileError) in
       try NodeCommand(LinuxBinary(name, realFolders: folders), timeoutMilliseconds: timeout)

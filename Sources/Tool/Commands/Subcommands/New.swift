@@ -90,6 +90,7 @@ extension Invocation {
   private func systemTemplate(in language: TemplateLanguage) throws(FileError) -> Template {
     switch language {
     case .swift: try .swiftSystem(dependingOn: nocturnePackage())
+    case .swiftAsync: try .asyncSystem(program: Subprocess.ownExecutable())
     case .python: try .pythonSystem(program: Subprocess.ownExecutable())
     case .go: try .goSystem(program: Subprocess.ownExecutable())
     case .rust: try .rustSystem(program: Subprocess.ownExecutable())
@@ -134,7 +135,9 @@ enum NameValidator {
     -> String?
   {
     let lower = name.lowercased()
-    if language == .swift, reserved.contains(lower) || lower.hasPrefix("nocturne") {
+    if [.swift, .swiftAsync].contains(language),
+      reserved.contains(lower) || lower.hasPrefix("nocturne")
+    {
       return "Swift or Nocturne uses the name already"
     }
     let bytes = Array(name.utf8)

@@ -4,6 +4,7 @@ import NocturneShippedFiles
 /// A language that `new system` can write a system in.
 enum TemplateLanguage: String, CaseIterable {
   case swift, python, go, rust
+  case swiftAsync = "swift-async"
 }
 
 // Each new folder gets a copy of the adapter. So it needs no package manager, and its committed
@@ -108,8 +109,7 @@ extension Template {
     return text.replacing("signed-vote", with: "{{DASHED}}")
   }
 
-  private static func copies(of folder: String, to target: String) -> [(path: String, text: String)]
-  {
+  static func copies(of folder: String, to target: String) -> [(path: String, text: String)] {
     ShippedFile.all.map(\.path).filter {
       Path.parent(of: $0) == folder && !$0.hasSuffix("_test.go")
     }
@@ -124,9 +124,18 @@ extension Template {
       .replacing(", Spec:VoteOnce: violated", with: "")
       .split(separator: "\n", omittingEmptySubsequences: false)
       .filter { !$0.contains("`--spec`") }.joined(separator: "\n")
-    return [
-      ("scenarios/{{DASHED}}.yaml", scenario), ("nocturne", wrapper + start + "\n"),
-      ("README.md", readme(node: node)), (".nocturne-program", program),
+    return [("scenarios/{{DASHED}}.yaml", scenario)]
+      + launcherFiles(
+        program: program, start: start, ignoring: ignoring, readme: readme(node: node))
+  }
+
+  /// - Parameter start: The end of the script, which builds the node and starts Nocturne.
+  static func launcherFiles(program: String, start: String, ignoring: String, readme: String) -> [(
+    path: String, text: String
+  )] {
+    [
+      ("nocturne", wrapper + start + "\n"), ("README.md", readme + onAnotherMachine),
+      (".nocturne-program", program),
       (".gitignore", "\(ignoring)\n/results/\n.nocturne-program\n"),
     ]
   }
@@ -175,11 +184,15 @@ extension Template {
 
     The guide `PythonNodes.md` continues from here. `nocturne help` prints the installed guides' folder.
 
+
+    """
+  }
+
+  private static let onAnotherMachine: String = """
     ## On another machine
 
     `./nocturne` finds the program by the variable `NOCTURNE`, then by the file `.nocturne-program`, which git
     ignores, then on the `PATH`. So a colleague only has to install Nocturne.
 
     """
-  }
 }

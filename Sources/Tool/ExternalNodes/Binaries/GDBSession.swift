@@ -8,6 +8,12 @@ final class GDBSession {
   /// A person has the program, for as long as they like.
   static let timeoutMilliseconds: UInt64 = 1 << 40
 
+  /// A call of a function needs all registers restored, which the kernel's server cannot do.
+  private static let settings: [String] = [
+    "sysroot /", "debuginfod enabled off", "remotetimeout 600", "can-use-hw-watchpoints 0",
+    "may-call-functions off",
+  ]
+
   private let folder: String
   private var gdb: pid_t?
 
@@ -34,15 +40,10 @@ final class GDBSession {
     guard ask(JSON(object: [("debug", JSON(folder + "/socket"))])) else {
       throw fail("its process has ended")
     }
-    let settings: [String] = [
-      "set sysroot /", "set debuginfod enabled off", "set remotetimeout 600",
-      "set can-use-hw-watchpoints 0",
-      // A call would need a part of the stack and all registers, which this server does not restore.
-      "set may-call-functions off",
-    ].flatMap {
-      ["-iex", $0]
-    }
-    let words: [String] = ["gdb", "-q"] + settings + ["-ex", "target remote \(folder)/socket"]
+    let words: [String] =
+      ["gdb", "-q"] + Self.settings.flatMap { ["-iex", "set " + $0] } + [
+        "-ex", "target remote \(folder)/socket",
+      ]
     gdb = try? Subprocess(executable: "/usr/bin/env", arguments: words).spawn()
     // The terminal sends Ctrl-C to this process too, but it is meant for gdb.
     signal(SIGINT, SIG_IGN)

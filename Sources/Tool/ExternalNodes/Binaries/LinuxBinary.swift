@@ -17,12 +17,21 @@ package struct LinuxBinary: Sendable {
   /// The simulated machine has its own.
   private static let reservedFolders: [String] = ["/proc", "/sys", "/dev", "/node"]
 
+  /// What the program of `--node` has beyond a binary, apart from its channel to the engine.
+  package struct Node: Sendable {
+    /// Those of its command. They come before those of a role.
+    package let arguments: [String]
+    /// Whether it pauses its own tasks, in place of the kernel's threads.
+    package let takesPauses: Bool
+  }
+
   /// The absolute path, whose last name the program may depend on.
   package let path: String
   /// The same after all links.
   package let target: String
   /// The folders of `--real`.
   package let realFolders: [String]
+  package private(set) var node: Node?
 
   /// - Parameter name: A path, or a name in the current folder or on the `PATH`.
   package init(_ name: String, realFolders: [String]) throws(FileError) {
@@ -48,7 +57,34 @@ package struct LinuxBinary: Sendable {
     guard words.count >= 3 else { return nil }
     path = words[1]
     target = words[2]
-    realFolders = Array(words[3...])
+    realFolders = Array(words[3...].prefix { $0.hasPrefix("/") })
+    let rest: ArraySlice<String> = words.dropFirst(3 + realFolders.count)
+    node = rest.first.map { Node(arguments: Array(rest.dropFirst()), takesPauses: $0 == "true") }
+  }
+
+  /// The program of a first process whose hello asks for the kernel.
+  ///
+  /// It may see the folders of the libraries that it has loaded, such as those of a toolchain.
+  init(runningIn process: pid_t, takesPauses: Bool, realFolders: [String]) throws(FileError) {
+    func parts(of file: String, _ separator: UInt8) throws(FileError) -> [String] {
+      try FileSystem.content(of: "/proc/\(process)/\(file)", isStream: true)
+        .split(separator: separator, omittingEmptySubsequences: false).dropLast()
+        .map { String(decoding: $0, as: UTF8.self) }
+    }
+    let libraries: [String] = try parts(of: "maps", 0x0A).compactMap {
+      $0.firstMatch(of: /\s(\/.*)\/[^\/]+\.so[.\d]*$/).map { String($0.1) }
+    }
+    let folders: [String] = Set(libraries).sorted().flatMap {
+      (try? Self.paths(ofReal: $0)) ?? []
+    }
+    let link: String = "/proc/\(process)/exe"
+    try self.init(FileSystem.realPath(of: link) ?? link, realFolders: realFolders + folders)
+    node = Node(arguments: Array(try parts(of: "cmdline", 0).dropFirst()), takesPauses: takesPauses)
+  }
+
+  fileprivate var kernelArguments: [String] {
+    [Self.kernelWord, path, target] + realFolders
+      + (node.map { ["\($0.takesPauses)"] + $0.arguments } ?? [])
   }
 
   /// The paths by which a program may know a folder of `--real`: as typed, and after all links.
@@ -84,10 +120,24 @@ package struct LinuxBinary: Sendable {
 
 extension NodeCommand {
   package init(_ binary: LinuxBinary, timeoutMilliseconds: UInt64) throws(FileError) {
-    let words: [String] = [LinuxBinary.kernelWord, binary.path, binary.target] + binary.realFolders
     self.init(
-      words: [try Subprocess.ownExecutable()] + words, timeoutMilliseconds: timeoutMilliseconds)
+      words: [try Subprocess.ownExecutable()] + binary.kernelArguments,
+      timeoutMilliseconds: timeoutMilliseconds)
     self.binary = binary
+  }
+
+  /// The command of a node whose first process has this hello; nil unless that asks for the kernel.
+  func kernel(for first: LineProcess, _ hello: JSON?) throws(ChildFailure) -> NodeCommand? {
+    guard hello?["program"]?.stringValue == Hello.kernelProgram else { return nil }
+    let takesPauses: Bool = hello?["implements"]?.parts.contains { $0.isString("tasks") } == true
+    do throws(FileError) {
+      let binary = try LinuxBinary(
+        runningIn: first.child, takesPauses: takesPauses, realFolders: realFolders)
+      return try NodeCommand(binary, timeoutMilliseconds: timeoutMilliseconds)
+    } catch {
+      let reason: String = "your program cannot run on the kernel: '\(error.path)': \(error.reason)"
+      throw first.terminate(after: ChildFailure(.invalid, reason))
+    }
   }
 
   /// The roles that have a binary.

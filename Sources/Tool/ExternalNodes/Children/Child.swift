@@ -8,6 +8,8 @@ package struct NodeCommand: Sendable {
   /// The commands of `--role`. The other roles run this command.
   package var roles: [(name: String, command: NodeCommand)] = []
   package var disks = NodeDisks()
+  /// The folders of `--real`.
+  package var realFolders: [String] = []
   /// Nil unless the command starts a kernel.
   var binary: LinuxBinary?
   /// Whether it has no nodes of its own.
@@ -115,12 +117,14 @@ final class Child: @unchecked Sendable {
   init(_ command: NodeCommand, environment: [String: String] = [:]) throws(ChildFailure) {
     timeoutMilliseconds = command.timeoutMilliseconds
     (firstProcess, hello) = try command.start(environment)
-    let program = (try? JSON(parsing: hello))?["program"]
+    let json: JSON? = try? JSON(parsing: hello)
+    let program = json?["program"]
+    let kernel: NodeCommand? = try command.kernel(for: firstProcess, json)
     isProgram = program != nil
-    isSpawned = program?.isString("spawned") == true
+    isSpawned = program?.isString("spawned") == true || kernel != nil
     nodes =
       isSpawned || !command.roles.isEmpty
-      ? NodeProcesses(command, hello: hello, spawnsAll: isSpawned) : nil
+      ? NodeProcesses(command, hello: hello, spawnsAll: isSpawned, kernel: kernel) : nil
   }
 
   /// The process that has got the latest input.

@@ -117,8 +117,7 @@ final class Session: @unchecked Sendable {
     abstracts = checksSpec && hello.declared.spec?.stateVariables.isEmpty == false
     // Validation has seen any mistake.
     roles = (try? NodeRole.all(in: scenario, hello, declared.disks)) ?? []
-    let isBinary: [Bool] = roles.map { declared.binaryRoles.contains($0.name) }
-    binaryNodes = NodeSet(isBinary.indices.filter { isBinary[$0] }.map(NodeID.init))
+    binaryNodes = declared.kernelNodes(roles, replicas: scenario.cluster.replicas)
     attackers = Attackers(scenario, hello)
     logWatcher = LogWatcher(roles)
     configuration = WireInput.Start.configuration(of: scenario, hello, hosts: roles.map(\.host))

@@ -11,6 +11,8 @@ final class NodeProcesses {
   private let hello: [UInt8]
   /// False if the first process forks the nodes that have no command of their own.
   private let spawnsAll: Bool
+  /// Nil unless the nodes of the command run on the kernel for Linux programs.
+  private let kernel: NodeCommand?
   private var processes: [Int: LineProcess] = [:]
   /// The process that has got the latest input; nil if that input was not for a node.
   private(set) var current: LineProcess?
@@ -19,7 +21,8 @@ final class NodeProcesses {
   private var kernels: Set<Int> = []
   private(set) var isCurrentKernel: Bool = false
 
-  init(_ command: NodeCommand, hello: [UInt8], spawnsAll: Bool) {
+  init(_ command: NodeCommand, hello: [UInt8], spawnsAll: Bool, kernel: NodeCommand?) {
+    self.kernel = kernel
     self.command = command
     self.hello = hello
     self.spawnsAll = spawnsAll
@@ -49,7 +52,7 @@ final class NodeProcesses {
       if let crashed = input["replaces"]?.intValue { end([crashed]) }
       let role: String? = input["role"]?["args"]?.parts.first?.stringValue
       processes[instance] = try start(input, role: role)
-      if role.map(command.binaryRoles.contains) == true { kernels.insert(instance) }
+      if (role.flatMap(command.own(of:)) ?? kernel)?.binary != nil { kernels.insert(instance) }
     }
     current = processes[instance]
     isCurrentKernel = kernels.contains(instance)
@@ -73,6 +76,7 @@ final class NodeProcesses {
       environment[variable] = Array(words.utf8).hex
     }
     if let name, let own { return try start(own, ofRole: name, environment) }
+    if let kernel { return try kernel.start(environment).process }
     let started = try command.start(environment)
     if started.hello == hello { return started.process }
     // Only the first hello decides what is checked, so a role's setting would be ignored.
@@ -91,7 +95,12 @@ final class NodeProcesses {
   {
     do throws(ChildFailure) {
       let started = try own.start(environment)
-      if (try? JSON(parsing: started.hello))?["program"] != nil { return started.process }
+      let kind: JSON? = (try? JSON(parsing: started.hello))?["program"]
+      if kind?.stringValue == Hello.kernelProgram {
+        let reason: String = "the program of '--role \(name)' works only under '--node'"
+        throw started.process.terminate(after: ChildFailure(.invalid, reason))
+      }
+      if kind != nil { return started.process }
       throw started.process.terminate(
         after: ChildFailure(.invalid, "'--role \(name)' must be a program, and not step functions"))
     } catch {

@@ -31,6 +31,8 @@ final class Hello: Sendable {
   }
 
   static let version: UInt64 = 1
+  /// The kind of program whose nodes run on the kernel for Linux programs.
+  static let kernelProgram: String = "linux"
   /// A label is one byte, and Nocturne adds a few names of its own.
   private static let maxNames = 250
   private static let clientMessages = ["REQUEST", "REPLY"]
@@ -59,6 +61,7 @@ final class Hello: Sendable {
   /// Whether each node is a process that runs until it is idle. The names of the sockets then
   /// stand at the end of `messages` and `timers`.
   let isProgram: Bool
+  let needsKernel: Bool
   /// Whether a run's `start` has a seed, even if the nodes are no programs.
   let isSeeded: Bool
   let facts: [Proposition]
@@ -117,7 +120,9 @@ final class Hello: Sendable {
       (hasClients ? Self.clientMessages : [])
       + (hasConnections ? ConnectionEvent.allCases.map { "\($0)" } : [])
     isProgram =
-      try field[.program]?.word("the kind of program", among: ["spawned", "forked"]) != nil
+      try field[.program]?.word(
+        "the kind of program", among: ["spawned", "forked", Self.kernelProgram]) != nil
+    needsKernel = field[.program]?.stringValue == Self.kernelProgram
     isSeeded = try field[.seeded]?.flag() ?? false
     let (packets, resend) =
       isProgram ? (Packet.labels, [NodeRole.timerName, StreamEnd.timerName]) : ([], [])

@@ -50,6 +50,8 @@ final class Engine {
     effects.append(JSON(list: [JSON(name)] + values))
   }
 
+  func add(effect: JSON) { effects.append(effect) }
+
   func report(lack: String) {
     if reportedLacks.insert(lack).inserted { unreportedLacks.append(lack) }
   }

@@ -21,7 +21,7 @@ struct Machine {
   let arguments: [String]
   let environment: [String]
 
-  init(_ start: JSON) {
+  init(_ start: JSON, firstArguments: [String]) {
     func texts(_ list: JSON?) -> [String] { (list?.parts ?? []).compactMap(\.stringValue) }
     let machine: JSON? = start["machine"]
     index = start["me"]?.int ?? 0
@@ -33,8 +33,8 @@ struct Machine {
     host = machine?["host"]?.stringValue ?? ""
     firstProcess = machine?["pid"]?.int ?? 1
     memorySize = machine?["memory"]?.int ?? 0
-    hosts = texts(start["hosts"])
-    arguments = Array(texts(start["role"]?["args"]).dropFirst())
+    hosts = start["hosts"].map(texts) ?? (0..<(start["n"]?.int ?? 0)).map { "replica\($0)" }
+    arguments = firstArguments + texts(start["role"]?["args"]).dropFirst()
     // Python would keep its lines, and so their facts, until it exits.
     let given: [String] = texts(start["environment"])
     let unbuffered: String = "PYTHONUNBUFFERED="

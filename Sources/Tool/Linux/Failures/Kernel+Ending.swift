@@ -82,6 +82,27 @@ extension Kernel {
     survive(Ending(text, type: type, frames, exitCode: nil))
   }
 
+  /// Ends the node with a panic that the program has sent.
+  ///
+  /// - Parameter stacks: Lists of return addresses. The first one with the user's code counts.
+  func endInPanic(_ text: String, type: String, stacks: [[Int]]) {
+    sendMappedStores()
+    inspector.stop(current, signal: nil)
+    engine.blame(lack: evidence.suspectedLack(errorLine: text))
+    let frames: [StackFrame] =
+      stacks.lazy.map { self.inspector.frames(returningTo: $0, in: self.memory) }.first {
+        !$0.isEmpty
+      }
+      ?? inspector.frames(of: current)
+    ending = Ending(
+      text + Self.place(frames), type: type, frames.isEmpty ? [lastFrame] : frames, exitCode: nil)
+  }
+
+  /// Without a frame, a failure's whole text would be its signature.
+  private var lastFrame: StackFrame {
+    StackFrame(function: memory.executable.lastName, place: "end")
+  }
+
   /// Ends the step with a panic. Then the node goes on, as it would on Linux.
   private func survive(_ failure: Ending) {
     sendMappedStores()
@@ -104,8 +125,7 @@ extension Kernel {
       frames = inspector.frames(of: current)
       if signal != nil || line == nil { text += Self.place(frames) }
     }
-    // Without a frame, the whole text would be the signature.
-    if frames.isEmpty { frames = [StackFrame(function: memory.executable.lastName, place: "end")] }
+    if frames.isEmpty { frames = [lastFrame] }
     var failure: Ending = Ending(
       text + (line.map { ": " + $0 } ?? ""), type: type, frames, exitCode: exitCode)
     failure.signal = signal

@@ -94,6 +94,7 @@ struct GeneratedFiles {
     case "/dev/stdout": return .link("fd/1")
     case "/dev/stderr": return .link("fd/2")
     case _ where onlyLinks: return nil
+    case Channel.name: return kernel.channel.map(Content.open)
     case "/proc": return .folder(kernel.processes.map { "\($0.id)" })
     case "/dev", "/sys": return .folder([])
     case _ where names.count == 2 && names[0] == "dev":

@@ -99,6 +99,8 @@ package struct StackFrame: Equatable {
 package protocol Inspector: AnyObject {
   /// The frames of the user's code, the innermost first.
   func frames(of thread: GuestThread) -> [StackFrame]
+  /// The same for a stack that the program has recorded.
+  func frames(returningTo addresses: [Int], in memory: Memory) -> [StackFrame]
   /// Runs a thread, and serves the breakpoints that it meets.
   func run(_ thread: GuestThread) -> Stop
   /// Opens a socket for gdb. Returns false if it cannot.

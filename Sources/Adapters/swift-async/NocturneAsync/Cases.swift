@@ -1,0 +1,91 @@
+/// The cases of an enumeration whose `Codable` the compiler has written.
+struct Cases {
+  /// The type of every message if the messages are no such enumeration.
+  static let wholeValue: String = "message"
+
+  /// The name of each case, and the labels of its values.
+  let fields: [(String, [String])]
+
+  var names: [String] { fields.map(\.0) }
+
+  init?(of type: any Decodable.Type) {
+    if type == Never.self {
+      fields = []
+      return
+    }
+    guard let names = Self.keys(askedBy: type, of: nil) else { return nil }
+    fields = names.compactMap { name in Self.keys(askedBy: type, of: name).map { (name, $0) } }
+    if fields.count != names.count { return nil }
+  }
+
+  /// Begins to decode a value, only to learn the keys of the whole or of one case.
+  private static func keys(askedBy type: any Decodable.Type, of name: String?) -> [String]? {
+    do { _ = try type.init(from: CaseDecoder(name: name, values: nil)) } catch {
+      return (error as? AskedKeys)?.type.flatMap { allKeys(of: $0) }
+    }
+    return nil
+  }
+
+  /// Coding keys are not `CaseIterable`, so this reads their number from the type's descriptor.
+  ///
+  /// - Source: The Swift ABI, "Type Metadata", which is stable since Swift 5.
+  private static func allKeys<Key: CodingKey>(of type: Key.Type) -> [String]? {
+    let enumKind: Int = 0x201
+    let metadata = unsafeBitCast(type as Any.Type, to: UnsafeRawPointer.self)
+    guard metadata.load(as: Int.self) == enumKind, MemoryLayout<Key>.size <= 1 else { return nil }
+    let descriptor = metadata.load(fromByteOffset: 8, as: UnsafeRawPointer.self)
+    guard descriptor.load(fromByteOffset: 20, as: UInt32.self) == 0 else { return nil }
+    return (0..<descriptor.load(fromByteOffset: 24, as: UInt32.self)).map { tag in
+      withUnsafeBytes(of: tag) { $0.load(as: Key.self).stringValue }
+    }
+  }
+}
+
+/// Ends the decoding that ``Cases`` has begun. Without a type, the value is no enumeration.
+private struct AskedKeys: Error {
+  var type: (any CodingKey.Type)?
+}
+
+/// Gives an enumeration the name of its case, which the wire protocol keeps apart from its values.
+struct CaseDecoder: Decoder {
+  let name: String?
+  /// Nil if only the keys are wanted.
+  let values: (any Decoder)?
+
+  var codingPath: [any CodingKey] { [] }
+  var userInfo: [CodingUserInfoKey: Any] { [:] }
+
+  func container<Key: CodingKey>(keyedBy type: Key.Type) throws -> KeyedDecodingContainer<Key> {
+    guard let key = name.flatMap(Key.init(stringValue:)) else { throw AskedKeys(type: type) }
+    return KeyedDecodingContainer(Container(allKeys: [key], values: values))
+  }
+
+  func unkeyedContainer() throws -> any UnkeyedDecodingContainer { throw AskedKeys() }
+  func singleValueContainer() throws -> any SingleValueDecodingContainer { throw AskedKeys() }
+
+  private struct Container<Key: CodingKey>: KeyedDecodingContainerProtocol {
+    let allKeys: [Key]
+    let values: (any Decoder)?
+
+    var codingPath: [any CodingKey] { [] }
+
+    func nestedContainer<Inner: CodingKey>(keyedBy type: Inner.Type, forKey _: Key) throws
+      -> KeyedDecodingContainer<Inner>
+    {
+      guard let values else { throw AskedKeys(type: type) }
+      return try values.container(keyedBy: type)
+    }
+
+    func contains(_ key: Key) -> Bool { key.stringValue == allKeys[0].stringValue }
+    func decodeNil(forKey _: Key) throws -> Bool { throw AskedKeys() }
+    func decode<Value: Decodable>(_: Value.Type, forKey _: Key) throws -> Value {
+      throw AskedKeys()
+    }
+    func superDecoder() throws -> any Decoder { throw AskedKeys() }
+    func superDecoder(forKey _: Key) throws -> any Decoder { throw AskedKeys() }
+
+    func nestedUnkeyedContainer(forKey _: Key) throws -> any UnkeyedDecodingContainer {
+      throw AskedKeys()
+    }
+  }
+}

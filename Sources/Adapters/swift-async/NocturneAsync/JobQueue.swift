@@ -1,0 +1,198 @@
+import Glibc
+import Synchronization
+
+/// The jobs that can run, sleep or are paused. Any thread may add one, and one thread runs them.
+final class JobQueue: Sendable {
+  /// A task up to its next suspension, or the turn of an actor.
+  struct Job {
+    let work: UnownedJob
+    let isOnMainActor: Bool
+
+    init(_ work: UnownedJob, isOnMainActor: Bool = false) {
+      self.work = work
+      self.isOnMainActor = isOnMainActor
+    }
+  }
+
+  /// A pause of the scenario. It holds the job with its number, counted from its start.
+  private struct Pause {
+    let key: Int
+    let task: Int
+    var seen: Int = 0
+    var held: Job?
+  }
+
+  private struct State {
+    var ready: [Job] = []
+    var onMainActor: ArraySlice<Job> = []
+    /// The latest one comes first.
+    var sleeping: [(end: ContinuousClock.Instant, job: Job)] = []
+    var pauses: [Pause] = []
+    /// Whether the thread that runs the jobs waits, so that a new job must wake it.
+    var isIdle: Bool = false
+    var isDrainingMainQueue: Bool = false
+    var random: UInt64 = 0
+  }
+
+  /// Time passes only in a wait. So after this many jobs in a row, the thread rests for a moment.
+  private static let maxJobsWithoutRest: Int = 10_000
+  private static let rest: Duration = .milliseconds(1)
+
+  private let state: Mutex<State> = Mutex(State())
+  private let wakeUp: (reading: CInt, writing: CInt)
+
+  init() {
+    var ends: [CInt] = [0, 0]
+    pipe(&ends)
+    wakeUp = (ends[0], ends[1])
+  }
+
+  var isDrainingMainQueue: Bool { state.withLock(\.isDrainingMainQueue) }
+
+  func add(_ job: Job, after delay: Duration = .zero) {
+    let end: ContinuousClock.Instant? =
+      delay > .zero ? .now + .microseconds(delay.microseconds) : nil
+    let mustWake: Bool = state.withLock { state in
+      if let end {
+        let index: Int = state.sleeping.lastIndex { $0.end > end }.map { $0 + 1 } ?? 0
+        state.sleeping.insert((end, job), at: index)
+      } else if job.isOnMainActor {
+        state.onMainActor.append(job)
+      } else {
+        state.ready.append(job)
+      }
+      defer { state.isIdle = false }
+      return state.isIdle
+    }
+    if mustWake { Channel.write("!", to: wakeUp.writing) }
+  }
+
+  /// A failure's stack ends at this function; the kernel knows its name.
+  @inline(never)
+  func runJobs(_ mailbox: Mailbox, seed: UInt64, run: (Job) -> Void) -> Never {
+    state.withLock { $0.random = seed }
+    apply(mailbox.takeEarlyInputs())
+    let mainQueue: MainQueue = MainQueue()
+    while true {
+      var count: Int = 0
+      while count < Self.maxJobsWithoutRest, let job = takeJob() {
+        count += 1
+        if let task = hold(job) {
+          mailbox.channel.add(effect: "paused", ["\(task)"])
+        } else {
+          run(job)
+        }
+      }
+      let descriptors: [CInt] = [mailbox.channel.descriptor, wakeUp.reading, mainQueue.descriptor]
+      let isReady: [Bool] = wait(for: descriptors, mustRest: count == Self.maxJobsWithoutRest)
+      if isReady[0] { apply(mailbox.takeInputs()) }
+      if isReady[1] { Self.discardBytes(of: wakeUp.reading) }
+      if isReady[2] {
+        Self.discardBytes(of: mainQueue.descriptor)
+        state.withLock { $0.isDrainingMainQueue = true }
+        mainQueue.drain?(nil)
+        state.withLock { $0.isDrainingMainQueue = false }
+      }
+    }
+  }
+
+  /// Any job may overtake another, but the main actor keeps its order.
+  private func takeJob() -> Job? {
+    state.withLock { state in
+      let isMainFree: Bool = !state.pauses.contains { $0.held?.isOnMainActor == true }
+      let count: Int = state.ready.count + (isMainFree && !state.onMainActor.isEmpty ? 1 : 0)
+      guard count > 0 else { return nil }
+      let index: Int = Int(Self.draw(&state.random) % UInt64(count))
+      guard index < state.ready.count else { return state.onMainActor.popFirst() }
+      state.ready.swapAt(index, state.ready.count - 1)
+      return state.ready.popLast()
+    }
+  }
+
+  /// SplitMix64.
+  private static func draw(_ state: inout UInt64) -> UInt64 {
+    state &+= 0x9E37_79B9_7F4A_7C15
+    var bits: UInt64 = (state ^ state >> 30) &* 0xBF58_476D_1CE4_E5B9
+    bits = (bits ^ bits >> 27) &* 0x94D0_49BB_1331_11EB
+    return bits ^ bits >> 31
+  }
+
+  // MARK: Pauses
+
+  /// Returns the number of the pause that has taken this job; nil if the job may run.
+  private func hold(_ job: Job) -> Int? {
+    state.withLock { state in
+      for index in state.pauses.indices where state.pauses[index].held == nil {
+        state.pauses[index].seen += 1
+        guard state.pauses[index].seen >= state.pauses[index].task else { continue }
+        state.pauses[index].held = job
+        return state.pauses[index].task
+      }
+      return nil
+    }
+  }
+
+  private func apply(_ changes: [Mailbox.Pause]) {
+    state.withLock { state in
+      for change in changes {
+        for case let job? in state.pauses.filter({ $0.key == change.key }).map(\.held) {
+          if job.isOnMainActor {
+            state.onMainActor.insert(job, at: state.onMainActor.startIndex)
+          } else {
+            state.ready.append(job)
+          }
+        }
+        state.pauses.removeAll { $0.key == change.key }
+        if let task = change.task { state.pauses.append(Pause(key: change.key, task: task)) }
+      }
+    }
+  }
+
+  // MARK: Waiting
+
+  /// Waits for the end of a sleep, or until a descriptor can be read. Returns which ones can.
+  private func wait(for descriptors: [CInt], mustRest: Bool) -> [Bool] {
+    let end: ContinuousClock.Instant? = state.withLock { state in
+      state.isIdle = true
+      return state.sleeping.last?.end
+    }
+    var polls: [pollfd] = descriptors.map { pollfd(fd: $0, events: Int16(POLLIN), revents: 0) }
+    let limit: Int? = mustRest ? Self.rest.microseconds : end.map { ($0 - .now).microseconds }
+    var time: timespec = timespec(
+      tv_sec: (limit ?? 0) / 1_000_000, tv_nsec: (limit ?? 0) % 1_000_000 * 1_000)
+    _ = withUnsafePointer(to: &time) {
+      Self.ppoll?(&polls, descriptors.count, limit == nil ? nil : $0, nil)
+    }
+    state.withLock { state in
+      state.isIdle = false
+      while let first = state.sleeping.last, first.end <= .now {
+        state.ready.append(state.sleeping.removeLast().job)
+      }
+    }
+    return polls.map { $0.revents != 0 }
+  }
+
+  private static let ppoll:
+    (
+      @convention(c) (
+        UnsafeMutablePointer<pollfd>, Int, UnsafePointer<timespec>?, UnsafeRawPointer?
+      ) -> CInt
+    )? = loaded("ppoll")
+
+  private static func discardBytes(of descriptor: CInt) {
+    var word: UInt64 = 0
+    _ = read(descriptor, &word, MemoryLayout<UInt64>.size)
+  }
+
+  /// `DispatchQueue.main`, through the calls with which a run loop serves it.
+  private struct MainQueue {
+    let descriptor: CInt
+    let drain: (@convention(c) (UnsafeRawPointer?) -> Void)? = loaded(
+      "_dispatch_main_queue_callback_4CF")
+
+    init() {
+      let find: (@convention(c) () -> CInt)? = loaded("_dispatch_get_main_queue_handle_4CF")
+      descriptor = find?() ?? -1
+    }
+  }
+}

@@ -1,0 +1,104 @@
+// One node for each test of test_async.py. The first argument chooses it.
+import Dispatch
+import Glibc
+import NocturneAsync
+
+struct Roster: Codable {
+  var names: Set<String> = Set((0..<9).map { "name \"\($0)\"\n" })
+  var weights: [Double: UInt8?] = [0.5: 1, 2: nil, -.infinity: 3]
+}
+
+enum Message: Codable {
+  case ping
+  case roster(Roster, signature: String)
+}
+
+enum Fact: Codable {
+  case saw(what: String, isGood: Bool)
+}
+
+typealias Probe = Node<Message, Fact>
+
+enum Failure: Error { case first(Int), second }
+
+actor Ledger {
+  private var entries: [Int] = []
+
+  func append(_ entry: Int) -> [Int] {
+    entries.append(entry)
+    return entries
+  }
+
+  func entry(at index: Int) async -> Int {
+    await Task.yield()
+    return entries[index]
+  }
+
+  func refuse(_ number: Int) throws { throw number < 5 ? Failure.first(number) : Failure.second }
+}
+
+func printOrder() async {
+  let ledger = Ledger()
+  await withDiscardingTaskGroup { group in
+    for entry in 0..<3 { group.addTask { _ = await ledger.append(entry) } }
+  }
+  print("order", await ledger.append(3))
+}
+
+func exchangeRosters(_ node: Probe) async {
+  node.broadcast(.ping)
+  node.broadcast(.roster(Roster(), signature: node.sign(Roster(), tag: "roster")))
+  for await case .message(.roster(let roster, let signature), let sender) in node.inputs {
+    let isValid = node.verify(signature, of: roster, tag: "roster", by: sender)
+    let isForged = node.verify(signature, of: roster, tag: "roster", by: node.me)
+    node.emit(.saw(what: "roster", isGood: isValid && !isForged))
+  }
+}
+
+func keepRegister(_ node: Probe) async throws {
+  var value: Int? = try node.durable(Int.self, in: "log").last
+  var earlier: Int?
+  for await case .request(let request) in node.inputs {
+    let operation = request.operation
+    let writes = operation.kind == .write || operation.kind != .read && operation.expected == value
+    if writes {
+      value = operation.value
+      let ticket = try await node.persist(value, to: "log")
+      if let earlier { node.truncate("log", through: earlier) }
+      earlier = ticket
+    }
+    switch operation.kind {
+    case .read: node.reply(to: request, with: value)
+    case .write: node.reply(to: request)
+    case .compareAndSet: node.reply(to: request, with: writes)
+    }
+  }
+}
+
+func run(_ words: [String], _ node: Probe) async throws {
+  switch words[0] {
+  case "tasks": await printResults(count: Int(words[1]) ?? 0)
+  case "order": await printOrder()
+  case "trap": _ = await Ledger().entry(at: Int.random(in: 0...9))
+  case "throw": try await Task { try await Ledger().refuse(Int.random(in: 0...9)) }.value
+  case "rosters": await exchangeRosters(node)
+  case "register": try await keepRegister(node)
+  default:
+    let end = ContinuousClock.now + .milliseconds(3)
+    while ContinuousClock.now < end { await Task.yield() }
+    print("has polled")
+  }
+}
+
+let words = Array(CommandLine.arguments.dropFirst())
+if words.first == "native" {
+  Task {
+    await printResults(count: Int(words[1]) ?? 0)
+    exit(0)
+  }
+  dispatchMain()
+}
+let clients = words.first == "register" ? Clients(.register, once: true) : nil
+System("probe", faultModel: .crash, stores: ["log"], clients: clients).serve { [words] node in
+  try await run(words, node)
+}

@@ -1,0 +1,124 @@
+"""Nodes in async Swift, on the kernel for Linux programs."""
+
+import json
+import platform
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from support import ROOT, count, run, slow
+from test_end_to_end import PROGRAM, ProgramTest
+
+HERE = Path(__file__).resolve().parent
+ADAPTER = sorted((ROOT / "Sources/Adapters/swift-async/NocturneAsync").glob("*.swift"))
+needs_swift = unittest.skipUnless(
+    shutil.which("swiftc") and (platform.system(), platform.machine()) == ("Linux", "x86_64"),
+    "Swift on x86-64",
+)
+
+
+def build(folder, *options):
+    common = ["swiftc", "-swift-version", "6", "-wmo", *options]
+    library = ["-module-name", "NocturneAsync", "-emit-module", "-emit-library", "-static"]
+    subprocess.run([*common, *library, *ADAPTER], cwd=folder, check=True)
+    sources = sorted(HERE.glob("*.swift"))
+    linking = ["-I.", "-L.", "-lNocturneAsync", "-o", "probe"]
+    subprocess.run([*common, *sources, *linking], cwd=folder, check=True)
+    return Path(folder) / "probe"
+
+
+@needs_swift
+class AsyncTests(ProgramTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.probe = build(folder.name)
+
+    def nocturne(self, code, command, mode, *words, **fields):
+        scenario = {"name": "t", "system": "probe", "n": 1, "duration": "1 s", **fields}
+        (self.folder / "s.yaml").write_text(json.dumps(scenario))
+        node = f"--node={self.probe} {mode}"
+        return self.printed(code, PROGRAM, command, "s.yaml", node, *words)
+
+    def lines(self, start, mode, *words, **fields):
+        text = self.nocturne(0, "replay", mode, "--trace=log", *words, **fields)
+        return re.findall(rf"(?m)  ({start} .*)", text)
+
+    def signatures(self, mode):
+        text = self.nocturne(1, "hunt", mode, "--runs=8", "--budget=1", "--json")
+        return sorted(set(re.findall(r'"signature": ?"([^"]*)"', text)))
+
+    def test_random_programs_of_tasks_repeat_and_end_as_they_do_natively(self):
+        size = count(600, quick=60)
+        expected = self.printed(0, self.probe, "native", str(size)).splitlines()
+        self.assertEqual(len(set(expected)), size)
+        for seed in ("--seed=1", "--seed=2"):
+            self.assertEqual(
+                self.lines("result", f"tasks {size}", seed, duration="1 min"), expected
+            )
+        self.nocturne(0, "run", f"tasks {size}", "--seeds=1..2", "--verify", duration="1 min")
+
+    def test_the_seed_decides_the_order_of_jobs(self):
+        orders = [self.lines("order", "order", f"--seed={seed}")[0] for seed in (1, 1, 2, 3, 4, 5)]
+        self.assertEqual(orders[0], orders[1])
+        self.assertGreater(len(set(orders)), 2)
+
+    def test_a_pause_holds_one_task_and_the_others_go_on(self):
+        pauses = [{"node": "replica 0", "at": "0 ms", "until": "500 ms", "task": 3}]
+        text = self.nocturne(0, "replay", "order", "--trace=log", pauses=pauses)
+        self.assertRegex(text, r"500\.000 ms  replica 0 +order")
+
+    def test_time_passes_for_a_task_that_only_yields(self):
+        self.assertEqual(self.lines("has", "poll"), ["has polled"])
+
+    def test_a_trap_and_an_uncaught_error_have_the_frames_of_their_cause(self):
+        self.assertRegex(" ".join(self.signatures("trap")), r"^SIGILL in probe.Ledger.entry [^<]*$")
+        found = [each.partition(" (")[0] for each in self.signatures("throw")]
+        self.assertEqual(
+            found, [f"Failure.{name} in probe.Ledger.refuse" for name in ("first", "second")]
+        )
+
+    def test_a_signature_does_not_depend_on_the_order_of_a_set(self):
+        formulas = {"Good": "G !saw(isGood: false)", "Seen": "F saw(isGood: true)"}
+        self.nocturne(0, "run", "rosters", n=3, formulas=formulas)
+
+    def test_a_register_serves_clients_across_a_crash(self):
+        fields = {
+            "clients": {"count": 2, "load": {"model": "closed", "think": "20 ms"}},
+            "crashes": [{"node": "replica 0", "at": "300 ms", "restart": "400 ms"}],
+            "stores": {"log": {"delay": "2 ms"}},
+            "unsafe": True,
+        }
+        text = self.nocturne(0, "run", "register", "--seeds=1..3", **fields)
+        self.assertRegex(text, "holds .*Linearizable")
+
+    def test_started_by_hand_it_asks_for_nocturne(self):
+        result = run([self.probe, "order"])
+        self.assertEqual(result.returncode, 64)
+        self.assertIn("needs Nocturne", result.stderr)
+
+    @slow
+    def test_without_the_executors_the_answer_says_that_only_threads_were_reordered(self):
+        self.probe = build(self.folder, "-DNOCTURNE_DEFAULT_EXECUTORS")
+        expected = self.printed(0, self.probe, "native", "20").splitlines()
+        self.assertEqual(self.lines("result", "tasks 20"), expected)
+        text = " ".join(self.nocturne(0, "run", "tasks 20", "--verify").split())
+        self.assertIn("only threads were reordered", text)
+
+
+@needs_swift
+class TemplateTests(ProgramTest):
+    @slow
+    def test_swift_test_finds_the_planted_bug_and_passes_its_fix(self):
+        self.expect(0, PROGRAM, "new", "system", "Ballot", "--language=swift-async")
+        test = ["swift", "test", "--package-path", "Ballot"]
+        self.assertIn("OneLeader is violated", self.printed(1, *test))
+        file = self.folder / "Ballot/Sources/Ballot/main.swift"
+        late = r'( +try await node.persist\(term, to: "votes"\)\n)( +lastTerm = .*\n)'
+        file.write_text(re.sub(late, r"\2\1", file.read_text()))
+        self.printed(0, *test)
