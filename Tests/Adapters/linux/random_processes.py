@@ -179,15 +179,9 @@ def run(seed):
             calls_on_descriptors(draw, epoll) if is_local else other_calls(draw, handled)
         )
         result = in_thread(call) if is_local and draw.random() < 0.1 else attempt(call)
-        print(
-            "result:",
-            seed,
-            step,
-            call.__code__.co_firstlineno,
-            result,
-            sorted(set(handled)),
-            flush=True,
-        )
+        # One write, because a step may end between two, and the trace would then split the line.
+        line = call.__code__.co_firstlineno
+        print(f"result: {seed} {step} {line} {result} {sorted(set(handled))}", flush=True)
         handled.clear()
 
 

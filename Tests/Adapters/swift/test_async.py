@@ -3,6 +3,7 @@
 import json
 import platform
 import re
+import shlex
 import shutil
 import subprocess
 import tempfile
@@ -42,7 +43,7 @@ class AsyncTests(ProgramTest):
     def nocturne(self, code, command, mode, *words, **fields):
         scenario = {"name": "t", "system": "probe", "n": 1, "duration": "1 s", **fields}
         (self.folder / "s.yaml").write_text(json.dumps(scenario))
-        node = f"--node={self.probe} {mode}"
+        node = f"--node={shlex.quote(str(self.probe))} {mode}"
         return self.printed(code, PROGRAM, command, "s.yaml", node, *words)
 
     def lines(self, start, mode, *words, **fields):

@@ -6,7 +6,7 @@ final class PipeEnd: OpenFile {
 
   /// Nil once that end is closed.
   private var other: PipeEnd?
-  /// Only the reading end has bytes.
+  /// Only the reading end has bytes, until it closes and leaves them to the other one.
   private var bytes: ByteQueue = ByteQueue()
 
   /// Returns the reading end, and then the writing one.
@@ -19,10 +19,10 @@ final class PipeEnd: OpenFile {
     return ends
   }
 
-  private var room: Int { Self.capacity - (other?.bytes.count ?? 0) }
+  private var room: Int { Self.capacity - (other ?? self).bytes.count }
 
   override var path: String { "pipe:[1]" }
-  override var unreadCount: Int? { isWritable ? other?.bytes.count ?? 0 : bytes.count }
+  override var unreadCount: Int? { (isWritable ? other ?? self : self).bytes.count }
 
   override var events: Int {
     isWritable
@@ -49,6 +49,7 @@ final class PipeEnd: OpenFile {
   }
 
   override func close() {
+    if !isWritable { other?.bytes = bytes }
     other?.other = nil
     other.take()?.changed()
   }

@@ -61,6 +61,7 @@ final class LocalSocket: Socket {
 
   override func read(_ count: Int, _ transfer: inout Transfer) throws(Errno) -> Bytes {
     if kind != .datagrams, peer == nil { throw kind == .stream ? .einval : .enotconn }
+    if keepsBorders, let error = takeError() { throw error }
     guard hasInput else {
       if let error = takeError() { throw error }
       if hasStoppedReading || count == 0 { return [] }
@@ -75,6 +76,7 @@ final class LocalSocket: Socket {
   }
 
   override func write(_ bytes: Bytes, _ transfer: Transfer) throws(Errno) -> Int {
+    if keepsBorders, let error = takeError() { throw error }
     let isAddressed: Bool = kind == .datagrams && !transfer.address.isEmpty
     guard let receiver = isAddressed ? try find(transfer.address) : peer else { throw .enotconn }
     if kind == .datagrams, receiver.isClosed { throw .econnrefused }
