@@ -49,7 +49,8 @@ struct FieldMutationTests {
         #"{"a":[[2,"x"]]}"#, [#"{"a":[]}"#, #"{"a":[[2,"x"],[1000,"x"]]}"#, #"{"a":[[1000,"x"]]}"#]
       ),
       (#"{"a":0.5}"#, [#"{"a":0.0}"#, #"{"a":1e-300}"#, #"{"a":1073741824.0}"#]),
-      (#"["x"]"#, ["[]", #"["x","x"]"#]),
+      (#"["0123456789abcdef"]"#, ["[]"]), (#"{"signers":[0,1,2]}"#, [#"{"signers":[0,1]}"#]),
+      (#"[5,[{"v":1},{"v":2}]]"#, ["[5,[]]"]),
       (
         #"{"a":{"2":"sig:0123456789abcdef"}}"#,
         [#"{"a":{"2":"sig:baadf00d89abcdef"}}"#, #"{"a":{"1000":"sig:baadf00d89abcdef"}}"#]
@@ -64,5 +65,37 @@ struct FieldMutationTests {
     }
     for bytes in changed { _ = try JSON(parsing: bytes) }
     #expect(Set(changed).isSuperset(of: wanted.map { Array($0.utf8) }))
+  }
+
+  /// The lengths of a body's arrays.
+  private func lengths(_ body: Payload) -> [Int] {
+    Payload.descendants(of: body.json).filter(\.value.isList).map(\.value.parts.count)
+  }
+
+  @Test(
+    "A tuple keeps its length, even beside messages with longer ones",
+    arguments: [
+      #"{"ref":[1,2]}"#, #"{"bounds":[1,2]}"#, #"{"ballot":[0,1,2]}"#, #"{"op":["put","k","v"]}"#,
+      "[1,2]", "[7]", #"["x"]"#, #"[{"a":1}]"#, #"{"pair":[{"a":1},{"b":2}]}"#,
+      #"[{"a":1},{"b":2},{"c":3}]"#, #"[5,"x",[1,2]]"#,
+    ])
+  func tuple(text: String) {
+    let body = Payload(trusting: Array(text.utf8))
+    let others = ["[1,2,3,4]", #"[1,"x"]"#].map { Payload(trusting: Array($0.utf8)) }
+    var random = RandomStream(seed: 1, name: "test", index: 0)
+    let changed = (0..<500).compactMap { _ in
+      body.mutated(using: others + [body], alike: [body], &random)?.payload
+    }
+    #expect(Set(changed.map(lengths)) == [lengths(body)])
+  }
+
+  @Test("An array that has had another length is a list")
+  func varyingLength() {
+    let bodies = [#"{"batch":[1,2]}"#, #"{"batch":[3]}"#].map { Payload(trusting: Array($0.utf8)) }
+    var random = RandomStream(seed: 1, name: "test", index: 0)
+    let changed = (0..<500).compactMap { _ in
+      bodies[0].mutated(using: bodies, alike: bodies, &random)?.payload
+    }
+    #expect(Set(changed.flatMap(lengths)).isSuperset(of: [0, 1, 2, 3]))
   }
 }

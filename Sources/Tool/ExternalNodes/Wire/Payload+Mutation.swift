@@ -46,25 +46,17 @@ extension Payload {
     let isText: Bool = field.value.isString && Self.embedded(in: field.value) == nil
     let prefersOwn = random.randomBelow(4) < (Self.isSignature(field.value) ? 2 : isText ? 1 : 3)
     let areAlike = field.value.isNull || random.randomBelow(2) == 0
+    let mayResize: Bool = field.value.isMap || isCollection(field, among: earlier, alike: alike)
     let change =
       forgery(for: field, among: forgeries, &random)
-      ?? (prefersOwn
-        ? Self.changed(
-          field, mayResize: field.name != nil || isList(field.value, beside: alike),
-          within: integers, &random) : nil)
-      ?? Self.earlierValue(for: field, in: areAlike ? alike : earlier, areAlike: areAlike, &random)
+      ?? (prefersOwn ? Self.changed(field, mayResize: mayResize, within: integers, &random) : nil)
+      ?? Self.earlierValue(
+        for: field, mayResize: mayResize, in: areAlike ? alike : earlier, areAlike: areAlike,
+        &random)
     guard let (text, how) = change, text != field.value.text else { return nil }
     var changed = bytes
     changed.replaceSubrange(field.value.bytes.indices, with: text.utf8)
     return (Payload(trusting: changed), name, how)
-  }
-
-  /// Whether a value without a name is the whole body, and no tuple. A tuple has a fixed length
-  /// above one.
-  private func isList(_ value: JSON, beside alike: [Payload]) -> Bool {
-    let count: Int = value.parts.count
-    return value.bytes.count == bytes.count
-      && (count == 1 || alike.contains { $0.json.parts.count != count })
   }
 
   typealias Change = (text: String, how: String)
@@ -93,19 +85,17 @@ extension Payload {
     if value.isString { return changed(string: value, within: integers, &random) }
     var items =
       value.isMap ? value.members.map { "\($0.text):\($1.text)" } : value.parts.map(\.text)
-    // A list of mixed types is a tuple. Removing an item would only make it malformed.
-    guard value.isMap || value.isList && mayResize && value.isUniform,
-      let index = random.pick(Array(items.indices))
+    guard mayResize || value.hasInterchangeableItems, let index = random.pick(Array(items.indices))
     else { return nil }
     let item = items[index]
     let brackets = value.isMap ? ("{", "}") : ("[", "]")
-    if random.randomBelow(4) == 0,
+    if mayResize, random.randomBelow(4) == 0,
       let (hostile, how) = hostileItems(
         items, at: index, isMap: value.isMap, within: integers, &random)
     {
       return (brackets.0 + hostile.joined(separator: ",") + brackets.1, how)
     }
-    let kind = random.randomBelow(value.isMap ? 3 : 8)
+    let kind = mayResize ? random.randomBelow(value.isMap ? 3 : 8) : 4 + random.randomBelow(4)
     switch kind {
     case 0, 1: items.remove(at: index)
     case 2: items = []
@@ -160,7 +150,8 @@ extension Payload {
 
   /// - Parameter areAlike: Whether the bodies have the message's type. Then null may come or go.
   private static func earlierValue(
-    for field: Leaf, in bodies: [Payload], areAlike: Bool, _ random: inout RandomStream
+    for field: Leaf, mayResize: Bool, in bodies: [Payload], areAlike: Bool,
+    _ random: inout RandomStream
   ) -> Change? {
     var bodies = bodies
     random.shuffle(&bodies)
@@ -168,7 +159,7 @@ extension Payload {
       let others = descendants(of: body.json).filter { other in
         let mayBeNull = areAlike && field.isMember && other.isMember
         return other.name == field.name && other.value.bytes != field.value.bytes
-          && (other.value.hasForm(of: field.value)
+          && ((mayResize ? other.value.hasForm(of: field.value) : other.value.fits(field.value))
             || mayBeNull && (other.value.isNull || field.value.isNull))
           && (other.isMember == field.isMember || !other.value.isList)
       }
@@ -198,32 +189,5 @@ extension Payload {
     let keepsChange =
       values[0].count != values[2].count || differing.allSatisfy { values[0][$0] == values[2][$0] }
     return keepsChange ? differing.count : nil
-  }
-}
-
-extension JSON {
-  /// Whether this is an object whose keys are numbers, such as signatures by replica.
-  var isMap: Bool {
-    isObject && members.allSatisfy { $0.key.bytes.dropFirst().dropLast().allSatisfy(\.isDigit) }
-  }
-
-  fileprivate var isUniform: Bool {
-    let items = parts
-    return items.allSatisfy { $0.isObject && items[0].isObject || $0.hasForm(of: items[0]) }
-  }
-
-  func hasForm(of other: JSON) -> Bool {
-    if isObject, other.isObject {
-      return isMap && other.isMap || members.map(\.key.bytes) == other.members.map(\.key.bytes)
-    }
-    if isList, other.isList {
-      return zip(parts, other.parts).allSatisfy { $0.hasForm(of: $1) }
-        && (parts.count == other.parts.count || isUniform && other.isUniform)
-    }
-    return (isList, isObject, isString, isNull, boolean == nil, Payload.isSignature(self))
-      == (
-        other.isList, other.isObject, other.isString, other.isNull, other.boolean == nil,
-        Payload.isSignature(other)
-      )
   }
 }
