@@ -36,7 +36,7 @@ var system = nocturne.System{
 		"MsgHeartbeat", "MsgHeartbeatResp", "MsgReadIndex", "MsgReadIndexResp", "MsgSnap", "MsgTimeoutNow",
 	},
 	Operator:   requestKinds,
-	Implements: []string{"spares"},
+	Implements: []string{"spares", "oneVoteEach"},
 	Timers:     []string{tick.Name, election.Name},
 	Stores:     []string{"wal"},
 	Facts: []nocturne.Fact{

@@ -14,6 +14,7 @@ import (
 func main() {
 	nocturne.Main(nocturne.System{
 		Name: "etcd", FaultModel: "crash", Files: true, Run: run,
+		Implements: []string{"oneVoteEach"},
 		Clients: &nocturne.Clients{Model: "kv"},
 		Facts: []nocturne.Fact{
 			{Name: "ready"},

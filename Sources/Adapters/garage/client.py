@@ -65,4 +65,4 @@ async def main(node: Program) -> None:
 
 
 FACTS = [Fact("ready", "replica"), Fact("asked", "number"), Fact("served", "number")]
-serve(main, "garage", fault_model="crash", files=True, facts=FACTS)
+serve(main, "garage", fault_model="crash", files=True, facts=FACTS, implements=["oneVoteEach"])

@@ -63,7 +63,7 @@ type System struct {
 	Spec     *Spec    `json:"spec,omitempty"`
 	Tuning   *Tuning  `json:"tuning,omitempty"`
 	// Implements lists the scenario's fields that the nodes obey: "leaders", "topology", "payload",
-	// "spares".
+	// "spares". With "oneVoteEach", a scenario cannot have "stake".
 	Implements []string `json:"implements,omitempty"`
 	Costs      []Cost   `json:"costs,omitempty"`
 	// Counters, Gauges and Stages are the names for Count, Gauge and Latency.

@@ -22,6 +22,7 @@ func main() {
 		Clients:    &nocturne.Clients{Model: "kv", Once: true},
 		Stores:     []string{"log"},
 		Files:      true,
+		Implements: []string{"oneVoteEach"},
 		Facts: []nocturne.Fact{
 			{Name: "elected", Fields: []string{"replica"}, Lifetime: "pulsed"},
 			{Name: "applied", Fields: []string{"position", "command"}},

@@ -15,6 +15,7 @@ func main() {
 	entry := []string{"sequence", "value"}
 	nocturne.Main(nocturne.System{
 		Name: "nats", FaultModel: "crash", Files: true, Run: run,
+		Implements: []string{"oneVoteEach"},
 		Facts: []nocturne.Fact{
 			{Name: "ready"}, {Name: "elected", Fields: []string{"replica"}, Lifetime: "pulsed"},
 			{Name: "acknowledged", Fields: entry}, {Name: "read", Fields: entry}, {Name: "vanished"},

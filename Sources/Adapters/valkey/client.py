@@ -122,4 +122,12 @@ FACTS = [
     Fact("asked", "number"),
     Fact("served", "number"),
 ]
-serve(main, "valkey", fault_model="crash", files=True, clients="kv", facts=FACTS)
+serve(
+    main,
+    "valkey",
+    fault_model="crash",
+    files=True,
+    clients="kv",
+    facts=FACTS,
+    implements=["oneVoteEach"],
+)

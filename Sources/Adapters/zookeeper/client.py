@@ -49,4 +49,4 @@ async def main(node: Program) -> None:
 
 
 FACTS = [Fact("leading", "replica"), Fact("asked", "number"), Fact("served", "number")]
-serve(main, "zookeeper", fault_model="crash", files=True, facts=FACTS)
+serve(main, "zookeeper", fault_model="crash", files=True, facts=FACTS, implements=["oneVoteEach"])

@@ -18,6 +18,7 @@ extension SearchChoice {
       stopsAtViolation: request.options.stopsAtViolation)
     if links == .reliable, settings.budgets.drop > 0 { unsupported = "drops on reliable links" }
     if links == .connections { unsupported = "connections" }
+    if scenario.boundOnDeaths(in: settings) != nil { unsupported = "a bound on the dead stake" }
     if settings.clock != nil { unsupported = "a clock in steps" }
   }
 

@@ -103,6 +103,9 @@ struct SearchSetup<N: Node> {
     // Even a reliable link does not promise the last messages of a node that crashes.
     if setting.bounds.hasReliableLinks, plan.isFair { setting.sendingTakesTime = true }
     setting.bounds.mayStayDown = scenario.nodesThatMayStop
+    setting.bounds.deaths = scenario.boundOnDeaths(in: check).map {
+      DeathLimit($0.amount, of: $0.stake)
+    }
     let mapped = MappedCluster(scenario, self.cluster, adversary: check.byzantine.nodes)
     setting.stepMonitor = plan.spec.flatMap { try? MappingMonitor($0, mapped, unwrap: unwrap) }
     setting.tracedMonitors = plan.tracedSpecs.compactMap {

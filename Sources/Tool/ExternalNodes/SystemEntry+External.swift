@@ -99,6 +99,12 @@ extension SystemSchema {
         errors.append(
           .init("crypto", "nodes in a child process sign for themselves", hint: "remove 'crypto'"))
       }
+      if !scenario.cluster.stake.isEmpty, hello.declared.settings.contains(.oneVoteEach) {
+        errors.append(
+          .init(
+            "stake", "each replica of '\(hello.name)' has one vote, whatever its weight",
+            hint: "remove it; if the nodes do weigh votes, take 'oneVoteEach' out of 'implements'"))
+      }
       // The history would lack their operations, and seem not to be linearizable.
       if scenario.byzantineNodes.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))

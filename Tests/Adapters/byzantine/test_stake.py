@@ -1,10 +1,12 @@
-"""Votes by stake, and a hunt after a start with many writes."""
+"""Votes and deaths by stake, and a hunt after a start with many writes."""
 
+import itertools
 import json
+import random
 import shlex
 import sys
 
-from support import slow
+from support import ROOT, count, slow
 from test_end_to_end import PROGRAM, ProgramTest
 
 VOTE = """
@@ -52,6 +54,15 @@ async def main(node):
 serve(main, "vote", fault_model="crash", files=True, facts=[Fact("working", "replica")])
 """
 
+IDLE = """
+from nocturne import *
+
+class Idle(Node):
+    def on_start(self, ctx): pass
+
+serve(Idle, "idle", fault_model="crash", stores=["disk"])
+"""
+
 
 class HuntTests(ProgramTest):
     def hunt(self, code, source, argument, *words, **fields):
@@ -83,3 +94,44 @@ class HuntTests(ProgramTest):
         }
         text = self.hunt(1, LOADER, 750, "--runs=10", "--strategy=deaths", **fields)
         self.assertIn("verdict: Alive violated", text)
+
+
+class BoundTests(ProgramTest):
+    def write(self, **fields):
+        (self.folder / "s.yaml").write_text(json.dumps({"name": "s", **fields}))
+
+    def search(self, code, sets, **fields):
+        """Checks that none of these sets of replicas is ever down at once."""
+        terms = (" && ".join(f"crashed(node: {node})" for node in nodes) for nodes in sets)
+        formula = "G !(" + " || ".join(f"({each})" for each in terms) + ")"
+        self.write(system="idle", n=4, formulas={"Up": formula}, **fields)
+        node = f"--node={shlex.quote(sys.executable)} node.py"
+        self.assertNotIn("beyond", self.printed(code, PROGRAM, "check", "s.yaml", node))
+
+    def test_a_search_crashes_exactly_the_sets_that_the_bound_allows(self):
+        (self.folder / "node.py").write_text(IDLE)
+        sets = [{*each} for size in range(1, 5) for each in itertools.combinations(range(4), size)]
+        draw = random.Random(1)
+        for _ in range(count(full=40, quick=3)):
+            stake = [draw.randint(1, 40) for _ in range(4)]
+            crashes = draw.randint(1, 4)
+            restarts = draw.randrange(crashes)
+            allowed = [
+                nodes
+                for nodes in sets
+                if len(nodes) <= crashes
+                and 2 * sum(sorted((stake[node] for node in nodes), reverse=True)[restarts:])
+                < sum(stake)
+            ]
+            fields = {"stake": stake, "check": {"budgets": {"crash": crashes, "restart": restarts}}}
+            if forbidden := [nodes for nodes in sets if nodes not in allowed]:
+                self.search(0, forbidden, **fields)
+            for nodes in allowed:
+                if not any(nodes < others for others in allowed):
+                    self.search(1, [nodes], **fields)
+
+    def test_an_example_that_counts_heads_refuses_weights(self):
+        self.write(system="bracha", n=4, stake=[1, 2, 3, 4])
+        source = ROOT / "Sources/Adapters/python/examples/textbook/bracha.py"
+        node = shlex.join([sys.executable, str(source)])
+        self.assertIn("has one vote", self.printed(65, PROGRAM, "run", "s.yaml", "--node", node))

@@ -61,6 +61,10 @@ class Release:
     def nocturne(self, code, *words):
         return self.expect(code, PROGRAM, *words, NOCTURNE_RESULTS=None)
 
+    @property
+    def is_current(self):
+        return run([PROGRAM, "version"]).stdout.split()[1] == self.version
+
     def report(self, *folders):
         return json.loads(run([PROGRAM, "report", *folders, "--json"], cwd=self.folder).stdout)
 
@@ -80,6 +84,9 @@ class Release:
             old, new = json.loads(path.read_text()), self.report(folder)
             if "reducedRuns" in old:
                 old["safetyRuns"] = old.pop("reducedRuns")
+            if self.is_current:
+                self.assertEqual(differences(old, new), ["/command"], folder)
+                continue
             self.assertEqual(differences(old, new), ["/command", "/version"], folder)
             self.assertIn(f"Nocturne {self.version} wrote", new["notes"][0])
 
@@ -133,6 +140,10 @@ class Release:
         self.assertIn("NOT linearizable", self.nocturne(1, "history", "check", "history.edn"))
 
     def test_work_that_cannot_continue_names_its_version_and_stays(self):
+        if self.is_current:
+            for folder in "shards-run", "shards-hunt":
+                self.assertIn("PASSED", self.nocturne(0, "merge", folder))
+            return
         hunt = "hunt", "vote.yaml", "--runs"
         for folder, *words in [
             ("shards-run", "merge", "shards-run", "--out", "shards-run"),
@@ -257,3 +268,10 @@ class SecondRelease(Release, ProgramTest):
         )
         tested = [each.version for each in Release.__subclasses__()]
         self.assertEqual(sorted(released), sorted(tested))
+
+
+class ThirdRelease(Release, ProgramTest):
+    version = "0.3.0"
+
+    def test_the_ledger_of_an_application_opens(self):
+        self.assertIn("state: bfa40c25095f7cfd", self.nocturne(0, "audit", "application-ledger"))

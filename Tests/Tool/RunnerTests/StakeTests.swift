@@ -60,7 +60,9 @@ struct StakeTests {
       "byzantine: [{nodes: replica 0, behaviours: [silent]}]",
       "check: {byzantine: {nodes: replicas 1..3}}", "f: 1", "quorum: 3",
       "assumes: {replicas: {byzantine: 1}}", "assumes: {replicas: {dead: 33}}",
-      "assumes: {replicas: {down: f}}",
+      "assumes: {replicas: {down: f}}", "check: {symmetry: [replicas 2..3]}",
+      "check: {budgets: {crash: 1}, crashing: replica 0}",
+      "check: {budgets: {crash: 1}, byzantine: {nodes: replicas 1..2}}",
     ])
   func refused(field: String) throws {
     _ = try scenario(
@@ -76,12 +78,6 @@ struct StakeTests {
       "system: hotstuff\nstake: [1, 2, 3, 4]", "system: tendermint\nstake: [-1, 2, 3, 4]",
     ])
   func wrongList(fields: String) { #expect(errors(in: "name: s\n" + fields) == 1) }
-
-  @Test("A search without restarts crashes only those that may die")
-  func search() throws {
-    let check = try scenario([40, 20, 20, 20], "check: {budgets: {crash: 1}}").scenario.check
-    #expect(check?.crashing == NodeSet(1..<5))
-  }
 
   private func errors(in text: String) -> Int {
     ScenarioFile.load(

@@ -11,6 +11,7 @@ import (
 func main() {
 	nocturne.Main(nocturne.System{
 		Name: "bft", FaultModel: "byzantine", Files: true, Run: run,
+		Implements: []string{"oneVoteEach"},
 		Facts: []nocturne.Fact{
 			{Name: "submitted", Fields: []string{"block"}},
 			// These come from the logs of the correct validators.

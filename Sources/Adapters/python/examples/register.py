@@ -84,6 +84,7 @@ if __name__ == "__main__":
         "register",
         about="A register with compare-and-set on a primary and its backups",
         fault_model="crash",
+        implements=["oneVoteEach"],
         stores=["disk"],
         clients="register",
         parameters=[

@@ -37,7 +37,7 @@ class Replica(Node):
 
     def count_vote(self, ctx: Context, value: int, voter: int) -> None:
         self.votes[value].add(voter)
-        if not self.has_decided and len(self.votes[value]) >= ctx.quorum:
+        if not self.has_decided and ctx.stake_of(self.votes[value]) >= ctx.quorum:
             self.has_decided = True
             ctx.emit("decided", value)
 

@@ -64,7 +64,7 @@ def serve(
         operator: The operator's requests to a `Program`, and whether each is about one replica.
         deadline: The default of `liveness.within`, in microseconds. A property must use `within`.
         implements: The scenario's fields that the nodes obey: "leaders", "topology", "payload",
-            "spares".
+            "spares". With "oneVoteEach", a scenario cannot have `stake`.
         counters, gauges, stages: The names for `Context.count`, `gauge` and `latency`.
         phases: The parts of a client's latency; see `Context.end_phase`. The last is the reply.
     """

@@ -72,7 +72,7 @@ impl Replica {
 
     fn count_vote(&mut self, ctx: &mut Context, value: usize, voter: usize) {
         self.votes[value].insert(voter);
-        if !self.has_decided && self.votes[value].len() >= ctx.quorum() {
+        if !self.has_decided && ctx.stake_of(self.votes[value].clone()) >= ctx.quorum() {
             self.has_decided = true;
             ctx.emit("decided", value);
         }

@@ -38,6 +38,7 @@ pub struct System<'a> {
     pub spec: Option<Spec<'a>>,
     pub tuning: Option<Tuning<'a>>,
     /// The scenario's fields that the nodes obey: `leaders`, `topology`, `payload` and `spares`.
+    /// With `oneVoteEach`, a scenario cannot have `stake`.
     pub implements: &'a [&'a str],
     pub costs: &'a [Cost<'a>],
     pub counters: &'a [&'a str],

@@ -44,14 +44,18 @@ actor Candidate {
       let next: Int = await voter.lastTerm + 1
       guard try await voter.grantsVote(in: next) else { continue }
       term = next
-      votes = [node.me]
+      votes = []
+      count(voteOf: node.me, in: term)
       node.broadcast(.ask(term: term))
     }
   }
 
   func count(voteOf sender: Int, in term: Int) {
-    guard term == self.term, votes.insert(sender).inserted else { return }
-    if votes.count == node.quorum { node.emit(.elected(replica: node.me, term: term)) }
+    guard term == self.term, node.stake(of: votes) < node.quorum else { return }
+    votes.insert(sender)
+    if node.stake(of: votes) >= node.quorum {
+      node.emit(.elected(replica: node.me, term: term))
+    }
   }
 }
 

@@ -14,8 +14,10 @@ func main(node: Node<Message, Fact>) async throws {
   let leader: Int = 0
   var votes: [Int: Set<Int>] = [:]
   func count(_ value: Int, of voter: Int) {
-    guard votes[value, default: []].insert(voter).inserted else { return }
-    if votes[value]?.count == node.quorum { node.emit(.decided(value: value)) }
+    func isDecided() -> Bool { node.stake(of: votes[value] ?? []) >= node.quorum }
+    if isDecided() { return }
+    votes[value, default: []].insert(voter)
+    if isDecided() { node.emit(.decided(value: value)) }
   }
   var voted: [Int] = try node.durable(Int.self, in: "votes")
   func vote(for value: Int) async throws {

@@ -102,6 +102,7 @@ extension ClusterSystem {
         let sender = row[shared { Int($0.inputs[move.input].sender) }]
         return shared { !$0.locals.summary(of: sender).isUp }
       }
+      if move.kind == .crash || move.kind == .start { return obeysDeathLimit(move, in: row) }
       guard move.isReset else { return true }
       let peer = row[Int(move.store)]
       return shared { $0.locals.summary(of: peer).isUp }
@@ -111,6 +112,24 @@ extension ClusterSystem {
       shared { $0.meter.reach(ReachedLimit(.commands)) }
     }
     return false
+  }
+
+  /// Whether the remaining restarts can still revive enough stake after a crash or a restart.
+  @inline(never)
+  private func obeysDeathLimit(_ move: Move, in row: Span<UInt32>) -> Bool {
+    guard let limit = bounds.deaths else { return true }
+    let locals: [UInt32] = (0..<routes.originalCount).map { row[$0] }
+    let down: NodeSet = shared { tables in
+      NodeSet(
+        locals.indices.filter { !tables.locals.summary(of: locals[$0]).isUp }.map(NodeID.init))
+    }
+    let node: NodeSet = [routes.nodeID(Int(move.node))]
+    let restarts: Int = Budgets(word: row[budgetWord]).count(of: .restart)
+    let after: Int = limit.excess(
+      of: move.kind == .crash ? down.union(node) : down.subtracting(node),
+      restarts: restarts - move.cost.count(of: .restart))
+    // A prefix may have gone beyond the limit.
+    return after <= limit.excess(of: down, restarts: restarts)
   }
 
   /// Returns the moves that are possible in a state; none if the time ran out before they were

@@ -40,8 +40,9 @@ extension ClusterSystem {
   /// The search has one worker and no limit of depth. It changes the system, which then serves
   /// only to describe its counterexamples.
   ///
-  /// - Precondition: The setting has no clock, connections, symmetry, fairness or step monitor, and
-  ///   no drops on reliable links. A `set` network needs ``SetDelivery/repeated``.
+  /// - Precondition: The setting has no clock, connections, symmetry, fairness, step monitor or
+  ///   limit on deaths, and no drops on reliable links. A `set` network needs
+  ///   ``SetDelivery/repeated``.
   /// - Throws: `ExplorationError.notRepeatable` if a counterexample does not replay.
   @inline(never)
   package func exploreSets(_ delivery: SetDelivery, _ options: SearchOptions)

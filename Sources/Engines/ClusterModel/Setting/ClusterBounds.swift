@@ -29,6 +29,8 @@ package struct ClusterBounds: Hashable, Sendable {
   package var crashes = 0
   /// The nodes that may crash; nil for all nodes.
   package var crashing: NodeSet?
+  /// Nil if only the budgets limit the nodes that stay down.
+  package var deaths: DeathLimit?
   /// The maximum number of restarts, over all nodes.
   package var restarts = 0
   /// The nodes that may stay down. Any other restarts in the end, while the budget lasts.
@@ -115,6 +117,8 @@ struct Budgets: Hashable, Sendable {
     // If a count is too small, the subtraction borrows from the lowest bit of the next count.
     (word ^ cost.word ^ (word &- cost.word)) & 0x4210_8420 == 0
   }
+
+  func count(of unit: Self) -> Int { Int(word / unit.word & 31) }
 
   /// - Precondition: No count exceeds 31.
   func adding(_ count: Int, of unit: Self) -> Self {

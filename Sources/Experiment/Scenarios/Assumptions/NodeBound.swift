@@ -3,9 +3,9 @@ import NocturneDeterminism
 /// A bound on some nodes of one group: on their number, or on their stake.
 package struct NodeBound: Hashable, Sendable {
   /// The most nodes, or the most stake.
-  let amount: Int
+  package let amount: Int
   /// The weight of each replica; empty for a bound on the number.
-  let stake: [Int]
+  package let stake: [Int]
 
   package func admits(_ nodes: NodeSet) -> Bool { nodes.weight(by: stake) <= amount }
 

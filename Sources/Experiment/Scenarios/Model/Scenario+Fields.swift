@@ -58,8 +58,8 @@ extension Scenario {
     Field(
       "stake", \.cluster.stake,
       .list(
-        of: .integerInRange(0...ClusterSize.maxStake), maxCount: ClusterSize.maxReplicasWithTopology
-      ),
+        of: .numberWithUnit(.weight, make: { Int($0) }, write: { "\($0)" }),
+        maxCount: ClusterSize.maxReplicasWithTopology),
       .described("1 for each replica")
     )
     .about("The weight of each replica. Then `f` and `quorum` are amounts of stake."),

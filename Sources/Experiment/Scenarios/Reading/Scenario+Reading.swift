@@ -128,21 +128,8 @@ extension Scenario {
     if faultModel.isFIFO, check?.statedFields.contains("network") == false {
       check?.network = .fifo
     }
-    spareLargeHoldersInSearch()
     completeLiveness(section)
     ScenarioValidator(section: section, scenario: self).validateAll()
-  }
-
-  /// A search without restarts crashes no replica whose stake the fault model needs alive.
-  private mutating func spareLargeHoldersInSearch() {
-    guard !cluster.stake.isEmpty, !cluster.isUnsafe, let allowed = replicaAllowance,
-      let search = check, search.crashing.isEmpty, search.budgets.crash > 0,
-      search.budgets.restart == 0
-    else { return }
-    let corrupted: NodeSet = faultPlan.byzantine.union(search.byzantine.nodes)
-    let needed = allowed.group.nodes.filter { !allowed.admits(dead: [$0], beside: corrupted) }
-    let mortal: NodeSet = NodeSet(0..<nodeCount).subtracting(NodeSet(needed))
-    if !needed.isEmpty { check?.crashing = mortal }
   }
 
   /// Fills the core up to a quorum of correct replicas. Asks the system for an omitted deadline.

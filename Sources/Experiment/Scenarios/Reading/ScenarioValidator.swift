@@ -80,48 +80,6 @@ struct ScenarioValidator {
     }
   }
 
-  private func checkStake() {
-    let size: ClusterSize = scenario.cluster
-    section.reject(
-      [\.chosenFaults, \.chosenQuorum], "with 'stake'",
-      hint: "remove it; both follow from the stake and 'assumes.resilience'")
-    section.reject([\.spares], "with 'stake', which is fixed for the whole run")
-    checkBoundsOnStake()
-    // A weight with an error of its own is missing from the list.
-    if context.hasErrors,
-      section.locations(ofItems: \.cluster.stake, count: size.stake.count) == nil
-    {
-      return
-    }
-    if size.stake.count != size.replicas {
-      section.report(
-        .conflictingFields, at: \.cluster.stake,
-        "'stake' has \(size.stake.count) weights for \(size.replicas) replicas",
-        hint: "give one weight for each replica, or write 'n: \(size.stake.count)'; "
-          + "to vary n, set both in each of the 'cases'")
-    } else if size.totalStake == 0 {
-      section.report(
-        .outOfRange, at: \.cluster.stake, "no replica has any stake", hint: "raise a weight")
-    }
-  }
-
-  /// A number of faulty nodes would let a hunt take the largest holders, and f is no such number.
-  private func checkBoundsOnStake() {
-    let role: FaultModel.Role = scenario.faultModel.replicas
-    for (name, bound) in [("byzantine", role.byzantine), ("dead", role.dead)] {
-      guard case .count(1...) = bound else { continue }
-      section.report(
-        .conflictingFields, at: \.faultModel,
-        "'assumes.replicas.\(name)' counts nodes, but with 'stake' the bound is a weight",
-        hint: "write f or 0 there; for a smaller f, raise 'assumes.resilience', as to '5f + 1'")
-    }
-    guard role.down == .f else { return }
-    section.report(
-      .conflictingFields, at: \.faultModel,
-      "'assumes.replicas.down' counts nodes, but with 'stake' f is a weight",
-      hint: "write the number of replicas that may be down at once")
-  }
-
   private func checkClusterSize() {
     let size = scenario.cluster
     let voters = model.voters(replicas: size.replicas, faults: size.faults)
@@ -163,6 +121,10 @@ struct ScenarioValidator {
       !scenario.cluster.isUnsafe
     else { return }
     let limit = scenario.replicaAllowance?.byzantine ?? NodeBound(amount: 0, stake: [])
+    func subject(_ nodes: NodeSet) -> String {
+      nodes.count == 1
+        ? nodes.map(scenario.name).joined() + " is" : "\(nodes.count) \(replicas.plural) are"
+    }
     func reason(_ nodes: NodeSet) -> String {
       switch scenario.faultModel.replicas.byzantine {
       case 0: "but the system tolerates only crashes"
@@ -178,7 +140,7 @@ struct ScenarioValidator {
       if !limit.admits(searched) {
         section.report(
           .tooManyByzantineNodes, at: \.check, part: "byzantine",
-          "\(searched.count) \(replicas.plural) are Byzantine, \(reason(searched))",
+          "\(subject(searched)) Byzantine, \(reason(searched))",
           hint: "set 'unsafe: true' to allow this")
       }
     }
@@ -190,10 +152,11 @@ struct ScenarioValidator {
     let field: PartialKeyPath<Scenario> =
       !scenario.byzantine.isEmpty
       ? \.[field: "byzantine"] : scenario.alteredNodes.isEmpty ? \.storeEntries : \.roles
+    let orStores: String =
+      byzantine.count == 1 ? " or has a Byzantine store" : " or have Byzantine stores"
     section.report(
       .tooManyByzantineNodes, at: field,
-      "\(byzantine.count) \(replicas.plural) are Byzantine\(stores.isEmpty ? "" : " or have Byzantine stores"), "
-        + reason(byzantine),
+      "\(subject(byzantine)) Byzantine\(stores.isEmpty ? "" : orStores), \(reason(byzantine))",
       hint: "set 'unsafe: true' to allow this")
   }
 

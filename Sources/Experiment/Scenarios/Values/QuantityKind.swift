@@ -27,6 +27,8 @@ struct QuantityKind: Sendable {
   var range: ClosedRange<Int64>
   /// The allowed range as text, for hints.
   var rangeText: String
+  /// Replaces the hints for a fraction and for an unknown unit.
+  var advice: String?
 
   /// An approximate regular expression for the JSON Schema. The parser is stricter.
   var pattern: String {
@@ -96,6 +98,12 @@ extension QuantityKind {
         Unit("G", numerator: 1_000_000_000),
       ],
       range: range, rangeText: "\(range.lowerBound) to \(range.upperBound)")
+  }
+
+  static var weight: QuantityKind {
+    var kind: QuantityKind = integerInRange(0...Int64(ClusterSize.maxStake))
+    kind.advice = "write whole numbers in the same ratio, such as 40 and 60 for 0.4 and 0.6"
+    return kind
   }
 
   /// A bare number in millionths, such as the sigma of a distribution.
@@ -168,7 +176,7 @@ extension QuantityKind {
     throw ScalarParseError(
       .badUnit,
       rest.isEmpty ? "\(whole) has no unit" : "unknown unit '\(rest.prefix(30))' in \(whole)",
-      hint: "\(syntaxHint); units: \(names.joined(separator: ", "))")
+      hint: advice ?? "\(syntaxHint); units: \(names.joined(separator: ", "))")
   }
 
   /// Converts a number to base units, and checks that it is an integer within the range.
@@ -183,7 +191,7 @@ extension QuantityKind {
     case .fraction:
       throw ScalarParseError(
         .notWhole, "'\(text.prefix(60))' is not a whole number of steps of \(baseUnit)",
-        hint: "round it to a multiple of \(baseUnit)")
+        hint: advice ?? "round it to a multiple of \(baseUnit)")
     }
   }
 

@@ -2,8 +2,8 @@ import NocturneKit
 
 /// The optional parts of a hello: what a Swift system would put into its schema.
 struct Declarations: Sendable {
-  /// A scenario field that only the nodes can give an effect.
-  enum Setting: String, CaseIterable { case leaders, topology, payload, spares, tasks }
+  /// A scenario field that only the nodes can give an effect. `oneVoteEach` rules out `stake`.
+  enum Setting: String, CaseIterable { case leaders, topology, payload, spares, tasks, oneVoteEach }
 
   /// A property of the system. It is compiled once the hello's facts are known.
   struct Formula {

@@ -26,7 +26,12 @@ extension Scenario {
       let crashing = check.crashing.isEmpty ? nodes : nodes.intersection(check.crashing)
       let mortal = heaviestFirst(crashing.subtracting(byzantine))
       let crashes = min(budgets.crash, mortal.count)
-      let dead = NodeSet(mortal.prefix(max(0, min(crashes, budgets.crash - budgets.restart))))
+      let deaths = max(0, min(crashes, budgets.crash - budgets.restart))
+      var dead = NodeSet(mortal.prefix(deaths))
+      if allowed.group.role == .replicas, let bound = boundOnDeaths(in: check) {
+        let choices = (0...deaths).map { NodeSet(mortal.suffix($0)) }
+        dead = choices.last(where: bound.admits) ?? []
+      }
       let lightest = heaviestFirst(nodes.subtracting(corrupted)).reversed()
       /// `next` are the lightest nodes, one more than `searched`; `one` is the very lightest.
       func compareNodes(

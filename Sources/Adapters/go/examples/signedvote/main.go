@@ -61,7 +61,11 @@ func (r *replica) vote(ctx *nocturne.Context, value uint8) {
 
 func (r *replica) countVote(ctx *nocturne.Context, value uint8, voter int) {
 	r.votes[value][voter] = true
-	if !r.hasDecided && len(r.votes[value]) >= ctx.Quorum {
+	stake := 0
+	for each := range r.votes[value] {
+		stake += ctx.StakeOf(each)
+	}
+	if !r.hasDecided && stake >= ctx.Quorum {
 		r.hasDecided = true
 		ctx.Emit("decided", value)
 	}

@@ -257,7 +257,7 @@ if __name__ == "__main__":
         stores=["wal"],
         clients="register",
         ask_all=True,
-        implements=["leaders"],
+        implements=["leaders", "oneVoteEach"],
         parameters=[
             Parameter("timeout", 150 * MILLISECOND, "the wait for a leader", duration=True),
             Parameter("resend", 300 * MILLISECOND, "the time between resends", duration=True),

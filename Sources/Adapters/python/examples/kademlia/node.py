@@ -37,6 +37,7 @@ serve(
     main,
     "kademlia",
     fault_model="crash",
+    implements=["oneVoteEach"],
     facts=[Fact("found", "replica")],
     properties=PROPERTIES,
     deadline=30 * SECOND,

@@ -109,6 +109,7 @@ serve(
     Replica,
     "pysyncobj",
     fault_model="crash",
+    implements=["oneVoteEach"],
     connections=True,
     files=True,
     clients="kv",

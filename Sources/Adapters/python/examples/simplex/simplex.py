@@ -315,7 +315,7 @@ if __name__ == "__main__":
         stores=["wal"],
         clients="kv",
         ask_all=True,
-        implements=["leaders", "payload"],
+        implements=["leaders", "payload", "oneVoteEach"],
         parameters=[
             Parameter("timeout", 150 * MILLISECOND, "three message delays", duration=True),
             Parameter("batch", 100, "the most requests in a block"),

@@ -93,6 +93,7 @@ if __name__ == "__main__":
         "abd",
         about="The atomic register of Attiya, Bar-Noy and Dolev",
         fault_model="crash",
+        implements=["oneVoteEach"],
         assumes={"links": "reliable", "timing": "asynchronous", "clients": {"dead": "all"}},
         clients=Register(),
         ask_all=True,

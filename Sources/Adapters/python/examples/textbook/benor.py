@@ -66,6 +66,7 @@ if __name__ == "__main__":
         "benor",
         about="Ben-Or's randomised consensus",
         fault_model="crash",
+        implements=["oneVoteEach"],
         assumes={"links": "reliable", "timing": "asynchronous"},
         facts=[Fact("started", "node"), Fact("decided", "node", "value")],
         properties=[

@@ -66,6 +66,7 @@ if __name__ == "__main__":
         "bracha",
         about="Bracha's reliable broadcast",
         fault_model="byzantine",
+        implements=["oneVoteEach"],
         assumes={"links": "reliable", "timing": "asynchronous"},
         facts=[Fact("started", "node"), Fact("sent", "value"), Fact("delivered", "node", "value")],
         properties=[

@@ -91,6 +91,7 @@ if __name__ == "__main__":
         "chain",
         about="Chain replication",
         fault_model="crash",
+        implements=["oneVoteEach"],
         assumes={
             "links": "reliable",
             "fifo": True,

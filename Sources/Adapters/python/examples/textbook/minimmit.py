@@ -115,6 +115,7 @@ if __name__ == "__main__":
         "minimmit",
         about="One view of Minimmit",
         fault_model="byzantine",
+        implements=["oneVoteEach"],
         assumes={"resilience": "5f+1"},
         facts=[Fact("notarized", "block"), Fact("nullified"), Fact("finalized", "block")],
         properties=[

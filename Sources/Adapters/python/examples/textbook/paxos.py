@@ -80,6 +80,7 @@ if __name__ == "__main__":
         "paxos",
         about="Paxos for one value",
         fault_model="crash",
+        implements=["oneVoteEach"],
         assumes={
             "links": "fair-lossy",
             "timing": "partially-synchronous",
