@@ -64,7 +64,7 @@ extension BehaviourDefinition {
             "field", .count(0...1_000_000), "0", about: "the only field that it changes, from 1"),
           .init("to", .nodes, "[]", about: "who gets the changed message; drawn when empty"),
           .init(
-            "keep", .boolean, "false", about: "sends three changed versions, and the original too"),
+            "keep", .boolean, "false", about: "sends several changed versions, and the original"),
           .init("steady", .boolean, "false", about: "changes all messages of a type alike"),
           .init("relay", .boolean, "false", about: "changes and sends what it receives instead"),
         ])

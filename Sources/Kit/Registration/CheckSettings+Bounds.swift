@@ -57,6 +57,13 @@ extension Scenario {
 
   /// Throws for the first field that the model checker does not support.
   func refuseUnsupportedFields(in check: CheckSettings) throws(ModelCheckError) {
+    if check.budgets.restart == 0, let bound = boundOnDeaths(in: check),
+      !crashingReplicas(in: check).contains(where: { bound.admits([$0]) })
+    {
+      throw .unsupported(
+        "check.budgets.crash", "no replica can crash, since at most \(bound.amount) stake may die",
+        hint: "allow a 'restart', let a lighter replica crash, or set 'unsafe: true'")
+    }
     if check.clock != nil, check.stabilises {
       throw .unsupported(
         "check.heals", "after GST timers fire in rounds, which needs a frozen clock")

@@ -20,6 +20,7 @@ extension CheckSettings {
         switch kind {
         case .forge:
           "complete the system's forgeries: 'forgeries(from:_:)', 'signableMessages', or your program's 'forge'"
+        case .stake: nil
         case .longRound: "bring the timers' delays closer together, or remove 'heals'"
         case .commands where commands == Self.maxBound && !statedFields.contains(path):
           "shorten the file to at most \(commands) events"
@@ -38,6 +39,10 @@ extension CheckSettings {
       $0.isMultiple(of: 1_000) ? "\($0 / 1_000) ms" : "\($0) us"
     }
     return "{step: \(texts[0]), until: \(texts[1])}"
+  }
+
+  private static func withheldDeaths(of names: String) -> String {
+    "the bound on the dead stake ruled out " + (names.isEmpty ? "restarts" : "crashes of \(names)")
   }
 
   private var withheldLossAtCrash: String {
@@ -68,6 +73,7 @@ extension CheckSettings {
     case .roundedDelay: return ("clock", "the delay of the \(noun) \(names) was rounded up", "")
     case .unsent: return ("budgets.drop", withheldLossAtCrash, "drop: 1")
     case .restart: return ("budgets.restart", "a crashed node restarts while the budget lasts", "")
+    case .stake: return ("budgets.crash", Self.withheldDeaths(of: names), "")
     case .heals: return ("heals", "after GST, a run follows one schedule for 6 to 24 rounds", "")
     case .longRound: return ("heals", "after GST, a timer was still not due after 10,000 steps", "")
     case .perTypeViewSlot:

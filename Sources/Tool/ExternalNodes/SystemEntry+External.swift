@@ -99,12 +99,6 @@ extension SystemSchema {
         errors.append(
           .init("crypto", "nodes in a child process sign for themselves", hint: "remove 'crypto'"))
       }
-      if !scenario.cluster.stake.isEmpty, hello.declared.settings.contains(.oneVoteEach) {
-        errors.append(
-          .init(
-            "stake", "each replica of '\(hello.name)' has one vote, whatever its weight",
-            hint: "remove it; if the nodes do weigh votes, take 'oneVoteEach' out of 'implements'"))
-      }
       // The history would lack their operations, and seem not to be linearizable.
       if scenario.byzantineNodes.contains(where: scenario.clientNodes.contains) {
         errors.append(.init("byzantine", "the clients of a child process cannot be Byzantine"))
@@ -136,6 +130,7 @@ extension SystemSchema {
       }
       return errors
     }
+    if hello.declared.settings.contains(.oneVoteEach) { refuseStake() }
     guard let clients = hello.clients else { return }
     addClients(ExternalWorkload.self)
     if clients.asksAll { sendRequestsToAllReplicas() }
@@ -143,6 +138,13 @@ extension SystemSchema {
       parameters.append(
         .init("keys", .count(1...1_024), "3", about: "how many keys the clients use"))
     }
+  }
+
+  private mutating func refuseStake() {
+    let refusal: ValidationError = ValidationError(
+      "stake", "each replica of '\(name)' has one vote, whatever its weight",
+      hint: "remove it; if the nodes do weigh votes, take 'oneVoteEach' out of 'implements'")
+    check = { [check] in check($0) + ($0.cluster.stake.isEmpty ? [] : [refusal]) }
   }
 
   fileprivate mutating func addRoles(_ hello: Hello, _ command: NodeCommand?, _ disks: NodeDisks) {

@@ -106,7 +106,9 @@ class BoundTests(ProgramTest):
         formula = "G !(" + " || ".join(f"({each})" for each in terms) + ")"
         self.write(system="idle", n=4, formulas={"Up": formula}, **fields)
         node = f"--node={shlex.quote(sys.executable)} node.py"
-        self.assertNotIn("beyond", self.printed(code, PROGRAM, "check", "s.yaml", node))
+        text = self.printed(code, PROGRAM, "check", "s.yaml", node)
+        self.assertNotIn("beyond", text)
+        return " ".join(text.split())
 
     def test_a_search_crashes_exactly_the_sets_that_the_bound_allows(self):
         (self.folder / "node.py").write_text(IDLE)
@@ -129,6 +131,15 @@ class BoundTests(ProgramTest):
             for nodes in allowed:
                 if not any(nodes < others for others in allowed):
                     self.search(1, [nodes], **fields)
+
+    def test_the_bound_counts_a_prefix_and_shows_where_it_cuts(self):
+        (self.folder / "node.py").write_text(IDLE)
+        check = {"budgets": {"crash": 1}, "prefix": [{"crash": "replica 0"}]}
+        text = self.search(0, [{0, 1}], stake=[30, 30, 30, 10], check=check)
+        self.assertIn("ruled out crashes of replica 1, replica 2", text)
+        check = {"budgets": {"crash": 1}, "crashing": "replica 0"}
+        text = self.search(65, [{0}], stake=[70, 10, 10, 10], check=check)
+        self.assertIn("no replica can crash", text)
 
     def test_an_example_that_counts_heads_refuses_weights(self):
         self.write(system="bracha", n=4, stake=[1, 2, 3, 4])

@@ -20,7 +20,7 @@ struct FieldMutationTests {
     "A spoilt signature is found with the values beside it",
     arguments: [
       (#"{"a":{"b":[1,"x"],"s":S},"c":2}"#, [["1", "x"]]), (#"{"c":2,"s":[S]}"#, [["2"]]),
-      (#"{"c":2,"s":{"3":S,"4":"sig:a"}}"#, [["3", "4"]]), (#"[[3,S],[4,S]]"#, [["3"], ["4"]]),
+      (#"{"c":2,"s":{"3":S,"4":"sig:a"}}"#, [["3"]]), (#"[[3,S],[4,S]]"#, [["3"], ["4"]]),
       ("S", [[]]), (#"["a baadf00d",1]"#, []),
     ] as [(String, [[String]])])
   func neighbours(body: String, wanted: [[String]]) {
@@ -50,7 +50,7 @@ struct FieldMutationTests {
       ),
       (#"{"a":0.5}"#, [#"{"a":0.0}"#, #"{"a":1e-300}"#, #"{"a":1073741824.0}"#]),
       (#"["0123456789abcdef"]"#, ["[]"]), (#"{"signers":[0,1,2]}"#, [#"{"signers":[0,1]}"#]),
-      (#"[5,[{"v":1},{"v":2}]]"#, ["[5,[]]"]),
+      (#"[5,[{"v":1},{"v":2},{"v":3}]]"#, ["[5,[]]"]),
       (
         #"{"a":{"2":"sig:0123456789abcdef"}}"#,
         [#"{"a":{"2":"sig:baadf00d89abcdef"}}"#, #"{"a":{"1000":"sig:baadf00d89abcdef"}}"#]
@@ -77,7 +77,8 @@ struct FieldMutationTests {
     arguments: [
       #"{"ref":[1,2]}"#, #"{"bounds":[1,2]}"#, #"{"ballot":[0,1,2]}"#, #"{"op":["put","k","v"]}"#,
       "[1,2]", "[7]", #"["x"]"#, #"[{"a":1}]"#, #"{"pair":[{"a":1},{"b":2}]}"#,
-      #"[{"a":1},{"b":2},{"c":3}]"#, #"[5,"x",[1,2]]"#,
+      #"[{"a":1},{"b":2},{"c":3}]"#, #"[5,"x",[1,2]]"#, #"{"status":[1,2,3]}"#,
+      #"{"evidence":[{"a":1},{"a":2}]}"#, #"["x",[1,2],[1,2,3]]"#, #"{"op":["stop"]}"#,
     ])
   func tuple(text: String) {
     let body = Payload(trusting: Array(text.utf8))
@@ -87,6 +88,52 @@ struct FieldMutationTests {
       body.mutated(using: others + [body], alike: [body], &random)?.payload
     }
     #expect(Set(changed.map(lengths)) == [lengths(body)])
+  }
+
+  @Test(
+    "A value comes only from a place that has the same form",
+    arguments: [
+      (#"{"a":{"op":"read"}}"#, #"{"a":{"op":"write","value":1}}"#, #"{"a":{"op":"write"}}"#),
+      (#"{"a":["get","x"]}"#, #"{"a":["put","x",1]}"#, #"{"a":["put","x"]}"#),
+      (#"{"type":"ask","a":{"b":1}}"#, #"{"type":"tell","a":{}}"#, #"{"type":"tell","a":{"b":1}}"#),
+      (#"{"a":{"b":{"c":1}}}"#, #"{"a":{"b":{"d":1}}}"#, #"{"a":{"b":{"d":1}}}"#),
+      (#"{"a":"{\"b\":1}"}"#, #"{"a":"{\"c\":1}"}"#, #"{"a":"{\"c\":1}"}"#),
+      (#"{"rows":[[1,2]]}"#, #"{"rows":[[1,2,3]]}"#, #"{"rows":[[1,2,3]]}"#),
+    ])
+  func earlierValue(own: String, other: String, malformed: String) {
+    let bodies = [own, other].map { Payload(trusting: Array($0.utf8)) }
+    var random = RandomStream(seed: 1, name: "test", index: 0)
+    let changed = (0..<500).compactMap { _ in
+      bodies[0].mutated(using: bodies, alike: [bodies[0]], &random)?.payload.bytes
+    }
+    #expect(!changed.isEmpty && !changed.contains(Array(malformed.utf8)))
+  }
+
+  @Test("A forgery with too few signatures repeats them")
+  func padding() {
+    let bodies = [#"{"v":0,"s":["sig:0123456789abcdef"]}"#, #"{"v":1,"s":[A,A,A]}"#].map {
+      Payload(trusting: Array($0.replacing("A", with: #""sig:fedcba9876543210""#).utf8))
+    }
+    var random = RandomStream(seed: 1, name: "test", index: 0)
+    let changed = (0..<200).compactMap { _ in
+      bodies[1].mutated(using: [], alike: [], forgeries: { [bodies[0]] }, &random)?.payload
+    }
+    let forged = changed.filter { $0.bytes.contains("sig:0123".utf8) }
+    #expect(Set(forged.flatMap(lengths)) == [3, 24])
+  }
+
+  @Test(
+    "A spoilt signature is in a certificate only beside a genuine one",
+    arguments: [
+      (#"{"c":2,"s":{"3":S,"4":G}}"#, ["3"]), ("[[3,S],[4,G]]", ["3"]), ("[S,G]", []),
+      (#"[{"v":{"a":7},"by":[3,S]},{"v":{"a":8},"by":[4,G]}]"#, ["7", "3"]),
+      (#"{"bad":S,"own":G}"#, nil), ("[[3,S],[4,S]]", nil), (#"["bad",S,G]"#, nil),
+    ] as [(String, [String]?)])
+  func certificate(body: String, wanted: [String]?) {
+    let text = body.replacing("S", with: #""sig:baadf00d89abcdef""#)
+      .replacing("G", with: #""sig:0123456789abcdef""#)
+    let found = Payload(trusting: Array(text.utf8)).spoiltSignatures
+    #expect(!found.isEmpty && found.allSatisfy { $0.itemOfCertificate == wanted })
   }
 
   @Test("An array that has had another length is a list")

@@ -61,8 +61,6 @@ struct StakeTests {
       "check: {byzantine: {nodes: replicas 1..3}}", "f: 1", "quorum: 3",
       "assumes: {replicas: {byzantine: 1}}", "assumes: {replicas: {dead: 33}}",
       "assumes: {replicas: {down: f}}", "check: {symmetry: [replicas 2..3]}",
-      "check: {budgets: {crash: 1}, crashing: replica 0}",
-      "check: {budgets: {crash: 1}, byzantine: {nodes: replicas 1..2}}",
     ])
   func refused(field: String) throws {
     _ = try scenario(
@@ -76,6 +74,7 @@ struct StakeTests {
     arguments: [
       "system: tendermint\nstake: [1, 2, 3]", "system: tendermint\nstake: [0, 0, 0, 0]",
       "system: hotstuff\nstake: [1, 2, 3, 4]", "system: tendermint\nstake: [-1, 2, 3, 4]",
+      "system: tendermint\nstake: [0.5, 1, 1, 1]\nbyzantine: [{nodes: replica 0, behaviours: []}]",
     ])
   func wrongList(fields: String) { #expect(errors(in: "name: s\n" + fields) == 1) }
 

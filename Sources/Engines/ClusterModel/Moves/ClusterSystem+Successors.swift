@@ -129,7 +129,10 @@ extension ClusterSystem {
       of: move.kind == .crash ? down.union(node) : down.subtracting(node),
       restarts: restarts - move.cost.count(of: .restart))
     // A prefix may have gone beyond the limit.
-    return after <= limit.excess(of: down, restarts: restarts)
+    if after <= limit.excess(of: down, restarts: restarts) { return true }
+    let spared: String = move.kind == .crash ? "replica \(move.node)" : ""
+    shared { $0.meter.reach(ReachedLimit(.stake, spared)) }
+    return false
   }
 
   /// Returns the moves that are possible in a state; none if the time ran out before they were

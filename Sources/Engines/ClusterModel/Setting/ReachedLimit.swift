@@ -48,6 +48,8 @@ package struct ReachedLimit: Hashable, Canonical {
     case slowWrites
     /// A node did not get a forgery that it would only have kept. The subject is its type.
     case early
+    /// A crash or a restart would have left too much stake dead. The subject is a spared replica.
+    case stake
   }
 
   package let kind: Kind

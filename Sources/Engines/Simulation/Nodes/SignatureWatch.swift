@@ -6,7 +6,8 @@ import NocturneTemporalLogic
 /// Checks the property `SignaturesVerified`.
 ///
 /// A node may carry a false signature as mere data, but then it keeps the signed values beside it.
-/// A node that parts the signature from all of them has counted it for a certificate of its own.
+/// A node that parts the signature from all of them, and lists it with genuine ones, has counted it
+/// for a certificate of its own.
 struct SignatureWatch {
   /// A spoilt signature at one correct node.
   private struct Holding: Comparable {
@@ -58,10 +59,8 @@ struct SignatureWatch {
     -> Violation?
   {
     guard let history = histories[Holding(node: moment.node, signature: signature.bytes)],
-      let origin = history.origin,
-      history.neighbours.allSatisfy({
-        !$0.isEmpty && !$0.contains(where: signature.neighbours.contains)
-      })
+      let origin = history.origin, let item = signature.itemOfCertificate,
+      history.neighbours.allSatisfy({ !$0.isEmpty && !$0.contains(where: item.contains) })
     else { return nil }
     return Violation(
       at: moment,

@@ -85,7 +85,7 @@ extension Scenario {
   }
 
   /// The correct replicas that a search may crash.
-  func crashingReplicas(in search: CheckSettings) -> NodeSet {
+  package func crashingReplicas(in search: CheckSettings) -> NodeSet {
     let replicas: NodeSet = replicaAllowance?.group.nodes ?? []
     return (search.crashing.isEmpty ? replicas : replicas.intersection(search.crashing))
       .subtracting(faultPlan.byzantine.union(search.byzantine.nodes))
@@ -94,12 +94,14 @@ extension Scenario {
   /// The stake that a search may leave dead beside its Byzantine replicas, whose weights are 0
   /// here. Nil if its budgets cannot exceed that, or if `unsafe` allows it.
   package func boundOnDeaths(in search: CheckSettings) -> NodeBound? {
-    guard !cluster.isUnsafe, let allowed = replicaAllowance, !allowed.dead.stake.isEmpty
+    guard !cluster.isUnsafe, search.budgets.crash > 0, let allowed = replicaAllowance,
+      !allowed.dead.stake.isEmpty
     else { return nil }
     let corrupted: NodeSet = faultPlan.byzantine.union(search.byzantine.nodes)
     let deaths: Int = max(0, search.budgets.crash - search.budgets.restart)
     let worst: NodeSet = NodeSet(heaviestFirst(crashingReplicas(in: search)).prefix(deaths))
-    if allowed.admits(dead: worst, beside: corrupted) { return nil }
+    let beginsWithCrash: Bool = !search.prefix.map(\.value).crashedNodes.isEmpty
+    if !beginsWithCrash, allowed.admits(dead: worst, beside: corrupted) { return nil }
     let used: Int = allowed.byzantine.stake.isEmpty ? 0 : cluster.stake(of: corrupted)
     return NodeBound(
       amount: max(0, allowed.dead.amount - used),

@@ -55,12 +55,5 @@ extension ScenarioValidator {
         "replicas with different weights are not interchangeable",
         hint: "list only nodes of equal stake together")
     }
-    guard search.budgets.restart == 0, let bound = scenario.boundOnDeaths(in: search),
-      !scenario.crashingReplicas(in: search).contains(where: { bound.admits([$0]) })
-    else { return }
-    section.report(
-      .conflictingFields, at: \.check, part: "budgets",
-      "no replica can crash in this search, because at most \(bound.amount) of the stake may die",
-      hint: "allow a 'restart', let a lighter replica crash, or set 'unsafe: true'")
   }
 }

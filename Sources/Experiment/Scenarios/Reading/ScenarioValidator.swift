@@ -11,7 +11,10 @@ struct ScenarioValidator {
   private var model: FaultModel { scenario.sizeModel }
 
   func validateAll() {
-    if scenario.cluster.stake.isEmpty { checkClusterSize() } else { checkStake() }
+    let weights: Int = scenario.cluster.stake.count
+    if weights == 0 { checkClusterSize() } else { checkStake() }
+    // The other checks would give some replicas the weights of others.
+    if weights != 0, weights != scenario.cluster.replicas { return }
     checkTopology()
     checkNodeClasses()
     checkNamesOfParts()

@@ -102,6 +102,7 @@ extension QuantityKind {
 
   static var weight: QuantityKind {
     var kind: QuantityKind = integerInRange(0...Int64(ClusterSize.maxStake))
+    kind.rangeText += "; only the ratios matter, so divide all weights by one number"
     kind.advice = "write whole numbers in the same ratio, such as 40 and 60 for 0.4 and 0.6"
     return kind
   }

@@ -210,7 +210,7 @@ extension External.Message: TraceDescribable, SelfMutatingMessage {
     let others = earlier.compactMap { $0 as? Self }
     let alike = others.filter { $0.label == label }
     guard isOwn && !External.isForKernel(self) || isReply,
-      let change = (signs ? nil : body.sometimesSpoilt(&random))
+      let change = (signs || field != nil ? nil : body.sometimesSpoilt(&random))
         ?? body.mutated(
           field: field, integers: Hello.current.declared.integers, using: others.map(\.body),
           alike: alike.map(\.body),

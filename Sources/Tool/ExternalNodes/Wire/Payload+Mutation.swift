@@ -33,8 +33,8 @@ extension Payload {
     let all = Self.descendants(of: json).dropFirst(json.isObject ? 1 : 0)
     // The name comes first, so that a large certificate is not chosen more often than a round.
     // A list has more ways to be wrong, so its name counts three times.
-    let lists: [String?] = all.filter { $0.value.isList || $0.value.isMap }.map(\.name).distinct()
-    let names = all.map(\.name).distinct() + lists + lists
+    let lists: [String?] = Self.names(of: all.filter { $0.value.isList || $0.value.isMap })
+    let names = Self.names(of: all) + lists + lists
     guard let drawn = random.pick(Array(names.indices)) else { return nil }
     let name = names[(number ?? drawn) % names.count]
     // A list is as likely as all its items together.
@@ -47,16 +47,24 @@ extension Payload {
     let prefersOwn = random.randomBelow(4) < (Self.isSignature(field.value) ? 2 : isText ? 1 : 3)
     let areAlike = field.value.isNull || random.randomBelow(2) == 0
     let mayResize: Bool = field.value.isMap || isCollection(field, among: earlier, alike: alike)
+    if mayResize, let padded = paddedForgery(at: field, among: forgeries, &random) {
+      return (padded, name, "repeats the signatures of a forgery")
+    }
     let change =
       forgery(for: field, among: forgeries, &random)
       ?? (prefersOwn ? Self.changed(field, mayResize: mayResize, within: integers, &random) : nil)
-      ?? Self.earlierValue(
+      ?? earlierValue(
         for: field, mayResize: mayResize, in: areAlike ? alike : earlier, areAlike: areAlike,
         &random)
     guard let (text, how) = change, text != field.value.text else { return nil }
     var changed = bytes
     changed.replaceSubrange(field.value.bytes.indices, with: text.utf8)
     return (Payload(trusting: changed), name, how)
+  }
+
+  /// Each name once, in a fixed order. The set spares the sort the many repeats of a long list.
+  private static func names(of fields: some Sequence<Leaf>) -> [String?] {
+    Array(Set(fields.map(\.name))).distinct()
   }
 
   typealias Change = (text: String, how: String)
@@ -148,20 +156,35 @@ extension Payload {
     return text == string ? nil : String(decoding: text, as: UTF8.self)
   }
 
+  /// The list or object that directly holds a value of this body.
+  func parent(of value: JSON) -> JSON {
+    let start: Int = value.bytes.startIndex
+    let path = sequence(first: json) { $0.values.first { $0.bytes.indices.contains(start) } }
+    return Array(path).dropLast().last ?? json
+  }
+
   /// - Parameter areAlike: Whether the bodies have the message's type. Then null may come or go.
-  private static func earlierValue(
+  private func earlierValue(
     for field: Leaf, mayResize: Bool, in bodies: [Payload], areAlike: Bool,
     _ random: inout RandomStream
   ) -> Change? {
     var bodies = bodies
     random.shuffle(&bodies)
+    let value: JSON = field.value
+    // A word may be the tag that says which values stand beside it.
+    let tagged: JSON? = value.isWord ? parent(of: value) : nil
     for body in bodies.prefix(8) {
-      let others = descendants(of: body.json).filter { other in
-        let mayBeNull = areAlike && field.isMember && other.isMember
-        return other.name == field.name && other.value.bytes != field.value.bytes
-          && ((mayResize ? other.value.hasForm(of: field.value) : other.value.fits(field.value))
-            || mayBeNull && (other.value.isNull || field.value.isNull))
-          && (other.isMember == field.isMember || !other.value.isList)
+      let others = Self.descendants(of: body.json).filter { other in
+        guard other.name == field.name, other.value.bytes != value.bytes,
+          other.isMember == field.isMember || !other.value.isList
+        else { return false }
+        if let tagged, !body.parent(of: other.value).fits(tagged) { return false }
+        let isSameField = areAlike && field.isMember && other.isMember
+        if isSameField, other.value.isNull || value.isNull { return true }
+        return isSameField && (mayResize || !value.isList)
+          ? other.value.hasForm(of: value)
+          : other.value.fits(value, mayResize: mayResize)
+            && (mayResize || !value.isList || other.value.parts.count == value.parts.count)
       }
       if let other = random.pick(others) {
         return (other.value.text, "comes from an earlier message")

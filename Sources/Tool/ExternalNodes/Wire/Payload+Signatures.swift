@@ -15,18 +15,7 @@ extension Payload {
 
   /// The spoilt signatures among its values. Those inside a string are mere data.
   var spoiltSignatures: [SpoiltSignature] {
-    SpoiltSignature.offsets(in: bytes).compactMap { offset in
-      let path: [JSON] = Array(
-        sequence(first: json) { $0.values.first { $0.bytes.indices.contains(offset) } })
-      guard let value = path.last, Self.isSignature(value) else { return nil }
-      let around: JSON? = path.last { $0.values.count > 1 }
-      let neighbours: [JSON] = (around.map { Self.descendants(of: $0) } ?? []).flatMap {
-        $0.value.isMap ? $0.value.members.map(\.key) : $0.value.values.isEmpty ? [$0.value] : []
-      }
-      return SpoiltSignature(
-        bytes: Array(value.bytes),
-        neighbours: neighbours.filter { !Self.isSignature($0) }.map { $0.stringValue ?? $0.text })
-    }
+    SpoiltSignature.isMarked(bytes) ? SignatureTree(json).spoiltSignatures : []
   }
 
   /// Spoils one signature in a third of the calls, because it is one field among many.
@@ -63,12 +52,54 @@ extension Payload {
       random.randomBelow(2) == 0
     else { return nil }
     let fitting: [JSON] = forgeries().flatMap { Self.descendants(of: $0.json).map(\.value) }
-      .filter { $0.hasForm(of: value) }
+      .filter { $0.fits(value) }
     return random.pick(fitting).map { ($0.text, "is a forgery") }
+  }
+
+  /// Sometimes returns a forgery of this whole body, whose list has too few signatures and makes up
+  /// for that by repeating them.
+  func paddedForgery(at field: Leaf, among forgeries: () -> [Payload], _ random: inout RandomStream)
+    -> Payload?
+  {
+    let count: Int = field.value.parts.count
+    guard field.value.isList, field.value.bytes.contains(Self.signaturePrefix),
+      random.randomBelow(3) == 0
+    else { return nil }
+    let short: [(body: Payload, list: JSON)] = forgeries().filter { $0.json.fits(json) }
+      .flatMap { body in
+        Self.descendants(of: body.json)
+          .filter { $0.name == field.name && $0.isMember == field.isMember && $0.value.isList }
+          .filter { !$0.value.parts.isEmpty && $0.value.parts.count < count }
+          .map { (body, $0.value) }
+      }
+    guard let (body, list) = random.pick(short) else { return nil }
+    // A small stake needs more copies than a quorum has votes.
+    let length: Int = random.randomBelow(2) == 0 ? count : min(count * 8, max(count, 300))
+    // The signers may stand in a list of their own.
+    let columns: [JSON] = body.parent(of: list).members.map(\.value).filter {
+      $0.isList && $0.parts.count == list.parts.count
+    }
+    var changed: [UInt8] = body.bytes
+    for column in columns.isEmpty ? [list] : columns.reversed() {
+      let items: [String] = column.parts.map(\.text)
+      let padded: String = (0..<length).map { items[$0 % items.count] }.joined(separator: ",")
+      changed.replaceSubrange(column.bytes.indices, with: "[\(padded)]".utf8)
+    }
+    return Payload(trusting: changed)
   }
 }
 
-extension JSON {
-  /// The items of a list, or the values of an object.
-  fileprivate var values: [JSON] { isList ? parts : members.map(\.value) }
+extension SignatureTree {
+  fileprivate init(_ json: JSON) {
+    if Payload.isSignature(json) {
+      self = .signature(Array(json.bytes), isSpoilt: SpoiltSignature.isMarked(Array(json.bytes)))
+    } else if json.isMap {
+      self = .list(json.members.map { .record([SignatureTree($0.key), SignatureTree($0.value)]) })
+    } else if json.isList || json.isObject {
+      let parts: [SignatureTree] = json.values.map { SignatureTree($0) }
+      self = json.isList && json.isUniform ? .list(parts) : .record(parts)
+    } else {
+      self = .plain(json.stringValue ?? json.text)
+    }
+  }
 }

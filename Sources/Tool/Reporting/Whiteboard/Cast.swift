@@ -8,6 +8,8 @@ package struct Cast {
   package var clients: [Int: String] = [:]
   package var byzantine: [String] = []
   package var quorum = 0
+  /// The weights of the replicas by name, and the stake of a quorum; nil if each has one vote.
+  package var stake: (weights: [String: Int], quorum: Int)?
   /// The faults that have no event, such as `has a clock that is 5 ms ahead`, by node.
   package var conditions: [(node: String, text: String)] = []
   /// The types of message that the system declares.
@@ -57,6 +59,14 @@ package struct Cast {
       )
     }
     return Text.list(sorted.map(short), within: columns)
+  }
+
+  /// Such as `r0, r2 (stake 55, quorum 67)`.
+  func list(voters: [String]) -> String {
+    let names: String = list(voters, within: 200)
+    let weights: [Int] = Set(voters.map(Self.identity)).compactMap { stake?.weights[$0] }
+    guard let stake, weights.count > 1 else { return names }
+    return "\(names) (stake \(weights.reduce(0, +)), quorum \(stake.quorum))"
   }
 
   /// The short names of the clients by their nodes' numbers, if they call themselves by those.

@@ -28,7 +28,7 @@ struct VoteCounter {
     fileprivate var senders: Set<String> { Set(votes.map { Cast.identity(of: $0.sender) }) }
     /// Such as `VOTE from r0, r1, r2`.
     func brief(_ cast: Cast) -> String {
-      "\(votes[0].message.label) from \(cast.list(votes.map(\.sender), within: 200))"
+      "\(votes[0].message.label) from \(cast.list(voters: votes.map(\.sender)))"
     }
 
     var repeatsSender: Bool { senders.count < votes.count }
@@ -49,7 +49,7 @@ struct VoteCounter {
       }
       let parts = texts.withoutDuplicates.map { text in
         let senders = zip(texts, votes).filter { $0.0 == text }.map(\.1.sender)
-        return "\(text) from \(cast.list(senders, within: 200))"
+        return "\(text) from \(cast.list(voters: senders))"
       }
       let label = votes[0].message.label
       let later = parts.dropFirst().map { " and " + $0.trimmingPrefix(label).trimmingPrefix(" ") }

@@ -26,12 +26,7 @@ extension Scenario {
       let crashing = check.crashing.isEmpty ? nodes : nodes.intersection(check.crashing)
       let mortal = heaviestFirst(crashing.subtracting(byzantine))
       let crashes = min(budgets.crash, mortal.count)
-      let deaths = max(0, min(crashes, budgets.crash - budgets.restart))
-      var dead = NodeSet(mortal.prefix(deaths))
-      if allowed.group.role == .replicas, let bound = boundOnDeaths(in: check) {
-        let choices = (0...deaths).map { NodeSet(mortal.suffix($0)) }
-        dead = choices.last(where: bound.admits) ?? []
-      }
+      let dead = searchedDeaths(among: mortal, in: check)
       let lightest = heaviestFirst(nodes.subtracting(corrupted)).reversed()
       /// `next` are the lightest nodes, one more than `searched`; `one` is the very lightest.
       func compareNodes(
@@ -65,5 +60,12 @@ extension Scenario {
     }
     compare("clock errors", isAllowed: faultModel.clockError > .zero, isSearched: false)
     return scope
+  }
+
+  /// The most that a search leaves dead of these nodes, of which the heaviest come first.
+  private func searchedDeaths(among mortal: [NodeID], in check: CheckSettings) -> NodeSet {
+    let deaths: Int = max(0, check.budgets.crash - check.budgets.restart)
+    guard let bound = boundOnDeaths(in: check) else { return NodeSet(mortal.prefix(deaths)) }
+    return (0...deaths).map { NodeSet(mortal.suffix($0)) }.last(where: bound.admits) ?? []
   }
 }

@@ -40,6 +40,10 @@ extension Cast {
     }
     byzantine = scenario.faultPlan.byzantine.map(scenario.name)
     quorum = scenario.cluster.fewestVoters
+    let weights = scenario.cluster.stake.enumerated().map { (scenario.name(of: NodeID($0)), $1) }
+    if !weights.isEmpty {
+      stake = (Dictionary(uniqueKeysWithValues: weights), scenario.cluster.quorum)
+    }
     messageTypes = schema.messages
     for fault in scenario.faults {
       guard case .clock(let skew, let drift) = fault.effect else { continue }
