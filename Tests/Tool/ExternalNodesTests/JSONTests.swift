@@ -74,11 +74,12 @@ struct PayloadTests {
   @Test("A mutation makes exactly one small change")
   func mutations() throws {
     let payload = Payload(try parse(text))
-    let earlier = Payload(try parse(#"{"name":"xy","by":"sig:11"}"#))
+    let earlier = Payload(
+      try parse(#"{"round":12,"votes":[3],"ok":true,"name":"xy","by":"sig:11"}"#))
     var random = RandomStream(seed: 1, name: "test", index: 0)
     let found = Set(
       (0..<2_000).compactMap { _ in
-        payload.mutated(using: [earlier], alike: [], &random)?.payload.json.text
+        payload.mutated(using: [earlier], alike: [earlier], &random)?.payload.json.text
       })
     let changes = [
       ("12", "11"), ("12", "13"), ("[3", "[2"), ("[3", "[4"), ("4]", "3]"), ("4]", "5]"),
