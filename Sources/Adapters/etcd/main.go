@@ -15,7 +15,7 @@ func main() {
 	nocturne.Main(nocturne.System{
 		Name: "etcd", FaultModel: "crash", Files: true, Run: run,
 		Implements: []string{"oneVoteEach"},
-		Clients: &nocturne.Clients{Model: "kv"},
+		Clients:    &nocturne.Clients{Model: "kv"},
 		Facts: []nocturne.Fact{
 			{Name: "ready"},
 			{Name: "elected", Fields: []string{"replica", "term"}},
