@@ -141,8 +141,9 @@ class Release:
 
     def test_work_that_cannot_continue_names_its_version_and_stays(self):
         if self.is_current:
-            for folder in "shards-run", "shards-hunt":
-                self.assertIn("PASSED", self.nocturne(0, "merge", folder))
+            # Only the very executable that made the shards can merge them.
+            for folder in "shards-run", "shards-hunt", "stopped-hunt":
+                self.assertEqual(self.report(folder)["exit"], 2)
             return
         hunt = "hunt", "vote.yaml", "--runs"
         for folder, *words in [
