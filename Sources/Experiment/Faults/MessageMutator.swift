@@ -120,11 +120,12 @@ public struct MessageMutator<S: System>: Canonical {
     // A run in another process is slow, and messages of one type are a small part of it.
     let count: Int =
       !keepsOriginals ? 1 : label != nil && message is any SelfMutatingMessage ? 6 : 3
+    var forgeries: [S.Message]?
     let mutations =
       earlier.entries[entry].mutations
       ?? (0..<count).compactMap { index in
         var own = RandomStream(seed: random.next(), name: "version", index: UInt64(index))
-        return drawMutation(of: message, at: node, &own, &context)
+        return drawMutation(of: message, at: node, &forgeries, &own, &context)
       }
     earlier.entries[entry].mutations = mutations
     for mutation in mutations {
@@ -135,16 +136,22 @@ public struct MessageMutator<S: System>: Canonical {
     return (mutations.map(\.message), targets, areLate)
   }
 
+  /// - Parameter forgeries: What the node can sign; nil until it was asked, which is slow.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func drawMutation<N: Forging>(
-    of message: S.Message, at node: N, _ random: inout RandomStream, _ context: inout Context<S>
+    of message: S.Message, at node: N, _ forgeries: inout [S.Message]?,
+    _ random: inout RandomStream, _ context: inout Context<S>
   ) -> EarlierMessages<S>.Mutation? where N.S == S {
+    func forge(given received: [S.Message]) -> [S.Message] {
+      let known: [S.Message] = forgeries ?? node.signableMessages(given: received, &context)
+      forgeries = known
+      return known
+    }
     for _ in 0..<Self.attempts {
       let onlySigns = signs && relayReceivers != nil && random.randomBelow(4) == 0
       guard
         let (changed, description) = onlySigns
-          ? (message, "the signer is this node")
-          : drawChange(of: message, &random, forge: { node.signableMessages(given: $0, &context) }),
+          ? (message, "the signer is this node") : drawChange(of: message, &random, forge: forge),
         let result = signs
           ? signed(changed, after: message, at: node, &context) : changed,
         result != message

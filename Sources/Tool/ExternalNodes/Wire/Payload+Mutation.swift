@@ -53,7 +53,7 @@ extension Payload {
     let change =
       forgery(for: field, among: forgeries, &random)
       ?? (prefersOwn ? Self.changed(field, mayResize: mayResize, within: integers, &random) : nil)
-      ?? earlierValue(
+      ?? Self.earlierValue(
         for: field, mayResize: mayResize, in: areAlike ? alike : earlier, areAlike: areAlike,
         &random)
     guard let (text, how) = change, text != field.value.text else { return nil }
@@ -156,29 +156,19 @@ extension Payload {
     return text == string ? nil : String(decoding: text, as: UTF8.self)
   }
 
-  /// The list or object that directly holds a value of this body.
-  func parent(of value: JSON) -> JSON {
-    let start: Int = value.bytes.startIndex
-    let path = sequence(first: json) { $0.values.first { $0.bytes.indices.contains(start) } }
-    return Array(path).dropLast().last ?? json
-  }
-
   /// - Parameter areAlike: Whether the bodies have the message's type. Then null may come or go.
-  private func earlierValue(
+  private static func earlierValue(
     for field: Leaf, mayResize: Bool, in bodies: [Payload], areAlike: Bool,
     _ random: inout RandomStream
   ) -> Change? {
     var bodies = bodies
     random.shuffle(&bodies)
     let value: JSON = field.value
-    // A word may be the tag that says which values stand beside it.
-    let tagged: JSON? = value.isWord ? parent(of: value) : nil
     for body in bodies.prefix(8) {
-      let others = Self.descendants(of: body.json).filter { other in
+      var others = descendants(of: body.json).filter { other in
         guard other.name == field.name, other.value.bytes != value.bytes,
           other.isMember == field.isMember || !other.value.isList
         else { return false }
-        if let tagged, !body.parent(of: other.value).fits(tagged) { return false }
         let isSameField = areAlike && field.isMember && other.isMember
         if isSameField, other.value.isNull || value.isNull { return true }
         return isSameField && (mayResize || !value.isList)
@@ -186,6 +176,9 @@ extension Payload {
           : other.value.fits(value, mayResize: mayResize)
             && (mayResize || !value.isList || other.value.parts.count == value.parts.count)
       }
+      // A word may be the tag that says which values stand beside it. Those can be long, so only
+      // some are compared.
+      if value.isWord { others = others.prefix(16).filter { $0.parent.fits(field.parent) } }
       if let other = random.pick(others) {
         return (other.value.text, "comes from an earlier message")
       }

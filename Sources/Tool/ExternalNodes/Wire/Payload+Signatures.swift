@@ -65,18 +65,20 @@ extension Payload {
     guard field.value.isList, field.value.bytes.contains(Self.signaturePrefix),
       random.randomBelow(3) == 0
     else { return nil }
-    let short: [(body: Payload, list: JSON)] = forgeries().filter { $0.json.fits(json) }
-      .flatMap { body in
-        Self.descendants(of: body.json)
-          .filter { $0.name == field.name && $0.isMember == field.isMember && $0.value.isList }
-          .filter { !$0.value.parts.isEmpty && $0.value.parts.count < count }
-          .map { (body, $0.value) }
-      }
-    guard let (body, list) = random.pick(short) else { return nil }
+    let short: [(body: Payload, list: JSON, parent: JSON)] = forgeries().filter {
+      $0.json.fits(json)
+    }
+    .flatMap { body in
+      Self.descendants(of: body.json)
+        .filter { $0.name == field.name && $0.isMember == field.isMember && $0.value.isList }
+        .filter { !$0.value.parts.isEmpty && $0.value.parts.count < count }
+        .map { (body, $0.value, $0.parent) }
+    }
+    guard let (body, list, parent) = random.pick(short) else { return nil }
     // A small stake needs more copies than a quorum has votes.
     let length: Int = random.randomBelow(2) == 0 ? count : min(count * 8, max(count, 300))
     // The signers may stand in a list of their own.
-    let columns: [JSON] = body.parent(of: list).members.map(\.value).filter {
+    let columns: [JSON] = parent.members.map(\.value).filter {
       $0.isList && $0.parts.count == list.parts.count
     }
     var changed: [UInt8] = body.bytes

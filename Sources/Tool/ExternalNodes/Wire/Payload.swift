@@ -32,22 +32,27 @@ struct Payload: Canonical, Hashable, CustomStringConvertible {
     return String(decoding: text[..<end], as: UTF8.self) + (end < text.count ? "…" : "")
   }
 
-  /// A value inside the payload, with the nearest key above it. A member is in no list.
-  typealias Leaf = (name: String?, value: JSON, isMember: Bool)
+  /// A value inside the payload, with the nearest key above it and the list or object that holds
+  /// it. A member is in no list. The whole payload is its own parent.
+  typealias Leaf = (name: String?, value: JSON, isMember: Bool, parent: JSON)
 
   var leaves: [Leaf] {
     Self.descendants(of: json).filter { !$0.value.isList && !$0.value.isObject }
   }
 
-  static func descendants(of value: JSON, named name: String? = nil, isMember: Bool = true)
-    -> [Leaf]
-  {
-    let inner: [Leaf] =
-      value.isList
-      ? value.parts.map { (name, $0, false) }
-      : value.members.map { (try? $0.string("a key"), $1, true) }
-    return [(name, value, isMember)]
-      + inner.flatMap { descendants(of: $0.value, named: $0.name, isMember: $0.isMember) }
+  static func descendants(of value: JSON) -> [Leaf] {
+    var all: [Leaf] = []
+    func visit(_ field: Leaf) {
+      all.append(field)
+      let parent: JSON = field.value
+      if parent.isList {
+        for item in parent.parts { visit((field.name, item, false, parent)) }
+      } else if parent.isObject {
+        for (key, item) in parent.members { visit((try? key.string("a key"), item, true, parent)) }
+      }
+    }
+    visit((nil, value, true, value))
+    return all
   }
 
   static func isSignature(_ value: JSON) -> Bool {
