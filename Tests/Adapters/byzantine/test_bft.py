@@ -57,12 +57,14 @@ class ExampleTests(unittest.TestCase):
         two = ("--set", TWINS % "replicas 0..1", "--set", SPLIT % "twins 0..1", "--set=unsafe=true")
         self.assertIn("Agreement is violated in 2 of 2", self.nocturne(1, *words, *two))
 
+    @slow
     def test_a_hunt_finds_the_majority_quorum(self):
         text = self.nocturne(
             1, *HUNT, *FIVE, "--set=planted=majority", "--strategy=twins", "--runs=20"
         )
         self.assertIn("verdict: Agreement violated", text)
 
+    @slow
     def test_a_hunt_finds_the_unsaved_vote(self):
         text = self.nocturne(1, *HUNT, "--set=planted=unsaved", "--strategy=stories", "--runs=100")
         self.assertIn("verdict: NoDoubleVote violated", text)
@@ -85,6 +87,7 @@ class ExampleTests(unittest.TestCase):
         )
         self.assertIn("a correct node has forged", self.nocturne(65, *correct, node="altered"))
 
+    @slow
     def test_a_fast_ticker_takes_one_step_a_millisecond(self):
         text = self.nocturne(0, "run", "bft", "--each", "--json", "--set=duration=3 s")
         self.assertIn(json.loads(text)["cases"][0]["each"][0]["events"], range(12_000, 16_000))

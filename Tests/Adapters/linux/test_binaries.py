@@ -379,6 +379,7 @@ class FailureTests(BinaryTest):
                 " ".join(self.bug()), r"^SIGSEGV in append \(\+0x\w+\) < work \(call\)$"
             )
 
+    @slow
     def test_one_mistake_is_one_bug_and_two_are_two(self):
         before = """
             int odd(int n); int even(int n) { return odd(n + 1) + 1; }

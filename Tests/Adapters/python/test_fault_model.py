@@ -88,6 +88,7 @@ class RandomModelTests(test_verdicts.NodeTest):
 
 
 class HealedTests(test_verdicts.NodeTest):
+    @slow
     def test_an_invariant_sees_the_end_of_the_faults(self):
         node = """
     def on_start(self, ctx): ctx.set_timer("late", 700 * MS)
@@ -105,6 +106,7 @@ class HealedTests(test_verdicts.NodeTest):
         self.write(node, fields)
         self.text(1, *HUNT)
 
+    @slow
     def test_only_a_hunt_decides_without_a_liveness_phase(self):
         node = '    def on_start(self, ctx): ctx.emit("good")\n'
         for formula, more, code in [
@@ -119,6 +121,7 @@ class HealedTests(test_verdicts.NodeTest):
             self.text(2, "check", "n.yaml")
             self.text(code, *SHORT_HUNT)
 
+    @slow
     def test_neither_a_death_nor_shrinking_moves_the_phase(self):
         self.write(JOB, 'n: 4\nduration: 1 s\ngst: 500 ms\nformulas: {P: "F[<= 600ms] healed"}')
         self.text(0, *SHORT_HUNT, "--strategy", "deaths")
@@ -169,6 +172,7 @@ class LinkTests(test_verdicts.NodeTest):
         self.write(JOB, GOAL, 'assumes={"links": "relaible"}')
         self.assertIn("did you mean 'reliable'", self.text(65, "run", "n.yaml"))
 
+    @slow
     def test_a_node_can_die_in_the_middle_of_a_broadcast(self):
         node = """
     def on_start(self, ctx):

@@ -30,6 +30,7 @@ class HuntTests(test_verdicts.NodeTest):
         )
         self.assertIn("Live presumably-violated", self.text(1, *SEEDS))
 
+    @slow
     def test_a_deadline_is_not_missed_before_its_time(self):
         for node, bound, code, verdict in [
             (LATE, "50s", 0, "all not-found"),
@@ -118,6 +119,7 @@ class HuntTests(test_verdicts.NodeTest):
             self.write(node.replace('emit("good")', 'emit("bad")'), fields)
             self.assertRegex(self.text(1, *SEEDS, "--budget", "1"), "P (presumably-)?violated")
 
+    @slow
     def test_a_failed_write_persists_beside_a_later_one(self):
         node = """
     def on_start(self, ctx):

@@ -50,6 +50,7 @@ class NightlyTest(test_verdicts.NodeTest):
 
 
 class BugFolderTests(NightlyTest):
+    @slow
     def test_only_a_new_or_returning_bug_fails_the_hunt(self):
         self.keep()
         self.mark_as_known("bugs/restart.yaml")
@@ -160,6 +161,7 @@ class StoredHuntTests(NightlyTest):
         self.assertEqual(json.loads(result.stdout), whole)
         self.assertIn("resuming after 100 runs", self.text(1, *words))
 
+    @slow
     def test_a_merge_adds_up_the_shards_and_shrinks_each_bug_once(self):
         words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "180", "--budget", "9")
         shards = [self.json(1, *words, "--shard", f"{each}/2") for each in (1, 2)]

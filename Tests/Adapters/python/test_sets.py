@@ -90,6 +90,7 @@ class SetSearchTests(test_saving.SmallSystemTest):
             for part in ("narrow 'check.byzantine.closure'", "values", "a forged VOTE"):
                 self.assertIn(part, text)
 
+    @slow
     def test_a_large_search_names_the_type_that_has_many_variants(self):
         node = """
     def on_start(self, ctx):

@@ -1,7 +1,7 @@
 """A plain hunt finds the bugs that need a write error or several crashes, and passes their fixes."""
 
 import test_verdicts
-from support import runs
+from support import runs, slow
 
 GOAL = 'n: 1\nduration: 1 s\nformulas: {P: "F good"}\n'
 HUNT = ("hunt", "n.yaml", "--fail-fast", "1", "--budget", "10")
@@ -54,6 +54,7 @@ class StorageHuntTests(test_verdicts.NodeTest):
         fields = GOAL + "assumes: {storage: [power-loss, io-errors]}"
         self.compare(node, ["is_written"], fields, "files=True")
 
+    @slow
     def test_a_power_loss_takes_what_a_process_crash_has_left(self):
         node = """
     def on_start(self, ctx):

@@ -29,6 +29,7 @@ class TextbookTests(test_end_to_end.ProgramTest):
         text = self.on_example(1, "check", name, "--set", f"mutant={mutant}")
         self.assertIn(f"verdict: {broken} violated", text)
 
+    @slow
     def test_paxos_is_proved_with_a_restart(self):
         self.proves("paxos-restart", "forgetsAccepted", "Agreement")
 

@@ -1,6 +1,7 @@
 """The sentences that tell a failure, and the shrunk files behind them."""
 
 import test_saving
+from support import slow
 
 LINKS = "links: {default: {delay: 5 ms}}\n"
 HEARTBEATS = """
@@ -157,6 +158,7 @@ class WhiteboardTests(test_saving.SmallSystemTest):
         output = self.told(VOTES.replace('"bad"', '"served", 4'), "n: 4\n" + LINKS, formula)
         self.assertIn(": served(job: 4) holds, while asked(job: 4) does not hold.", output)
 
+    @slow
     def test_only_the_lost_one_of_several_messages_is_called_lost(self):
         self.write(PARTS, "n: 2\nlinks: {default: {loss: 40 %}}", "G !bad")
         for seed in map(str, range(1, 9)):

@@ -83,6 +83,7 @@ class AsyncTests(ProgramTest):
     def test_time_passes_for_a_task_that_only_yields(self):
         self.assertEqual(self.lines("has", "poll"), ["has polled"])
 
+    @slow
     def test_a_trap_and_an_uncaught_error_have_the_frames_of_their_cause(self):
         self.assertRegex(" ".join(self.signatures("trap")), r"^SIGILL in probe.Ledger.entry [^<]*$")
         found = [each.partition(" (")[0] for each in self.signatures("throw")]
@@ -120,6 +121,7 @@ class AsyncTests(ProgramTest):
         text = self.nocturne(0, "run", "register", "--seeds=1..3", **fields)
         self.assertRegex(text, "holds .*Linearizable")
 
+    @slow
     def test_a_byzantine_node_changes_fields(self):
         self.nocturne(0, "run", "picks", n=4)
         byzantine = [{"nodes": "replica 0", "behaviours": [{"kind": "mutate", "chance": "100 %"}]}]
