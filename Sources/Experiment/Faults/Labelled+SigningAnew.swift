@@ -11,17 +11,15 @@ extension Labelled {
   /// Renews the signatures around the first change, from the inside out; nil if there is none that
   /// the node or an accomplice has made.
   @_semantics("optimize.sil.specialize.generic.never")
-  func signedAnew<S>(after original: Self, _ context: inout Context<S>) -> Self? {
-    let old: [UInt8] = original.canonicalBytes
+  func signedAnew<S>(after original: FieldTree, _ context: inout Context<S>) -> Self? {
     var bytes: [UInt8] = canonicalBytes
-    let change: Int = zip(old, bytes).prefix { $0 == $1 }.count
+    let change: Int = zip(original.bytes, bytes).prefix { $0 == $1 }.count
     var result: Self?
-    for before in MessageField(original, count: old.count).path(to: change, in: old).reversed()
-    where before.value is any SignedValue {
-      let field: MessageField? = MessageField(result ?? self, count: bytes.count)
-        .path(to: change, in: bytes).first {
-          $0.kind == before.kind && $0.range.lowerBound == before.range.lowerBound
-        }
+    for before in original.path(to: change).reversed() where before.value is any SignedValue {
+      let tree: FieldTree = FieldTree(MessageField(result ?? self, count: bytes.count), in: bytes)
+      let field: MessageField? = tree.path(to: change).first {
+        $0.kind == before.kind && $0.range.lowerBound == before.range.lowerBound
+      }
       guard let field, let signed = field.value as? any SignedValue & Canonical,
         let renewed: any Canonical = signed.signedAnew(inPlaceOf: before.value, &context)
       else { continue }
@@ -29,12 +27,5 @@ extension Labelled {
       result = try? Self(canonicalBytes: bytes)
     }
     return result
-  }
-}
-
-extension MessageField {
-  /// This field, and each value inside it that has the byte at `offset`.
-  func path(to offset: Int, in bytes: [UInt8]) -> [MessageField] {
-    Array(sequence(first: self) { $0.parts(in: bytes).first { $0.range.contains(offset) } })
   }
 }

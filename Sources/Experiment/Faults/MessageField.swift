@@ -43,7 +43,7 @@ struct MessageField {
       let start = end - encoded.count
       // `@Flattened` encodes the inner message with another tag, which is its first byte.
       let tag =
-        value is any Labelled && part is any Labelled && encoded.count == range.count ? 1 : 0
+        encoded.count == range.count && value is any Labelled && part is any Labelled ? 1 : 0
       guard start >= range.lowerBound,
         bytes[start..<end].dropFirst(tag).elementsEqual(encoded.dropFirst(tag))
       else { return [] }
@@ -85,11 +85,11 @@ struct MessageField {
 
   private static func children(of value: any Canonical) -> [(name: String?, value: any Canonical)] {
     if isAtomic(value) { return [] }
-    let mirror = Mirror(reflecting: value)
-    let style = mirror.displayStyle
     if isCollection(value), let collection = value as? any EncodedCollection {
       return collection.encodedItems.map { (nil, $0) }
     }
+    let mirror = Mirror(reflecting: value)
+    let style = mirror.displayStyle
     var found: [(name: String?, value: any Canonical)] = []
     func add(_ part: Mirror.Child) -> Bool {
       guard let value = part.value as? any Canonical ?? (part.value as? any Encodable)?.codedTree

@@ -121,11 +121,12 @@ public struct MessageMutator<S: System>: Canonical {
     let count: Int =
       !keepsOriginals ? 1 : label != nil && message is any SelfMutatingMessage ? 6 : 3
     var forgeries: [S.Message]?
+    lazy var tree: FieldTree = FieldTree(of: message)
     let mutations =
       earlier.entries[entry].mutations
       ?? (0..<count).compactMap { index in
         var own = RandomStream(seed: random.next(), name: "version", index: UInt64(index))
-        return drawMutation(of: message, at: node, &forgeries, &own, &context)
+        return drawMutation(of: message, tree, at: node, &forgeries, &own, &context)
       }
     earlier.entries[entry].mutations = mutations
     for mutation in mutations {
@@ -139,7 +140,7 @@ public struct MessageMutator<S: System>: Canonical {
   /// - Parameter forgeries: What the node can sign; nil until it was asked, which is slow.
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func drawMutation<N: Forging>(
-    of message: S.Message, at node: N, _ forgeries: inout [S.Message]?,
+    of message: S.Message, _ tree: FieldTree, at node: N, _ forgeries: inout [S.Message]?,
     _ random: inout RandomStream, _ context: inout Context<S>
   ) -> EarlierMessages<S>.Mutation? where N.S == S {
     func forge(given received: [S.Message]) -> [S.Message] {
@@ -151,9 +152,10 @@ public struct MessageMutator<S: System>: Canonical {
       let onlySigns = signs && relayReceivers != nil && random.randomBelow(4) == 0
       guard
         let (changed, description) = onlySigns
-          ? (message, "the signer is this node") : drawChange(of: message, &random, forge: forge),
+          ? (message, "the signer is this node")
+          : drawChange(of: message, tree, &random, forge: forge),
         let result = signs
-          ? signed(changed, after: message, at: node, &context) : changed,
+          ? signed(changed, after: message, tree, at: node, &context) : changed,
         result != message
       else { continue }
       return .init(message: result, description: description)
@@ -164,16 +166,17 @@ public struct MessageMutator<S: System>: Canonical {
   /// Lets the node sign a change. If it cannot, or undoes it, the types may know how.
   @_semantics("optimize.sil.specialize.generic.never")
   private func signed<N: Forging>(
-    _ changed: S.Message, after original: S.Message, at node: N, _ context: inout Context<S>
+    _ changed: S.Message, after original: S.Message, _ tree: FieldTree, at node: N,
+    _ context: inout Context<S>
   ) -> S.Message? where N.S == S {
     let isReflected = !(original is any SelfMutatingMessage)
     // The node's own code does not know the keys of its accomplices.
     let inner =
       isReflected && !context.accomplices.isEmpty
-      ? changed.signedAnew(after: original, &context) : nil
+      ? changed.signedAnew(after: tree, &context) : nil
     let own = node.signedMutation(inner ?? changed, of: original, given: earlier.received, &context)
     guard isReflected, own == nil || own == original else { return own }
-    return inner ?? changed.signedAnew(after: original, &context)
+    return inner ?? changed.signedAnew(after: tree, &context)
   }
 
   /// A changed message, with the words for the trace.
@@ -184,24 +187,26 @@ public struct MessageMutator<S: System>: Canonical {
   /// Returns a message with one random kind of change; nil if that change is not possible.
   @_semantics("optimize.sil.specialize.generic.never")
   mutating func drawChange(
-    of message: S.Message, _ random: inout RandomStream, forge: Forge = { _ in [] }
+    of message: S.Message, _ tree: FieldTree, _ random: inout RandomStream,
+    forge: Forge = { _ in [] }
   ) -> Mutation? {
-    if field != nil { return changeField(of: message, &random, forge) }
+    if field != nil { return changeField(of: message, tree, &random, forge) }
     switch random.randomBelow(10) {
     case 0: return changeType(of: message, &random)
     case 1: return renewOldMessage(like: message, &random)
     case 2, 3:
-      guard let first = changeField(of: message, &random, forge),
-        let second = changeField(of: first.message, &random, forge), second.message != message
+      guard let first = changeField(of: message, tree, &random, forge),
+        let second = changeField(of: first.message, FieldTree(of: first.message), &random, forge),
+        second.message != message
       else { return nil }
       return (second.message, "\(first.description), and \(second.description)")
-    default: return changeField(of: message, &random, forge)
+    default: return changeField(of: message, tree, &random, forge)
     }
   }
 
   @_semantics("optimize.sil.specialize.generic.never")
   private mutating func changeField(
-    of message: S.Message, _ random: inout RandomStream, _ forge: Forge
+    of message: S.Message, _ tree: FieldTree, _ random: inout RandomStream, _ forge: Forge
   ) -> Mutation? {
     let change: Change?
     if let own = message as? any SelfMutatingMessage {
@@ -210,10 +215,9 @@ public struct MessageMutator<S: System>: Canonical {
         field: field, signs: signs, using: earlier.all, forgeries: { forge(received) }, &random)
     } else if let field {
       let index = earlier.index(of: message)
-      change = mutate(index.field(field, &random), in: index.bytes, &random)
+      change = mutate(FieldTree(index.field(field, &random), in: index.bytes), &random)
     } else {
-      let bytes = message.canonicalBytes
-      change = mutate(MessageField(message, count: bytes.count), in: bytes, &random)
+      change = mutate(tree, &random)
     }
     guard let change, let changed = try? S.Message(canonicalBytes: change.bytes) else { return nil }
     return (changed, "'\(change.field ?? "a value")' \(change.how)")
@@ -262,33 +266,30 @@ public struct MessageMutator<S: System>: Canonical {
 
   private static var attempts: Int { 6 }
 
-  /// Changes a random value in `field`.
+  /// Changes a random value in `tree`.
   ///
   /// It descends level by level, so that a large certificate is not chosen more often than a view.
   @_semantics("optimize.sil.specialize.generic.never")
-  private mutating func mutate(
-    _ field: MessageField, in bytes: [UInt8], _ random: inout RandomStream
-  )
-    -> Change?
-  {
-    let parts = field.parts(in: bytes)
+  private mutating func mutate(_ tree: FieldTree, _ random: inout RandomStream) -> Change? {
+    let field: MessageField = tree.field
+    let bytes: [UInt8] = tree.bytes
     let isWhole = field.range.count == bytes.count
     var changed = bytes
-    let part = random.pick(parts)
+    let part = random.pick(tree.parts)
     // A name or a fraction has no small change. For other values, small changes find more.
     if !isWhole, !field.isNumber, random.randomBelow(part == nil ? 2 : 6) == 0,
-      let (value, how) = field.hostileValue(item: part, in: bytes, &random)
+      let (value, how) = field.hostileValue(item: part?.field, in: bytes, &random)
     {
       changed.replaceSubrange(field.range, with: value)
       return (changed, field.name, how)
     }
     if let part {
       if random.randomBelow(2) == 0, field.isList {
-        let other = random.pick(parts) ?? part
-        let how = Self.changeList(field, item: part, other: other, in: &changed, &random)
+        let other = (random.pick(tree.parts) ?? part).field
+        let how = Self.changeList(field, item: part.field, other: other, in: &changed, &random)
         return (changed, field.name, how)
       }
-      if isWhole || random.randomBelow(3) > 0 { return mutate(part, in: bytes, &random) }
+      if isWhole || random.randomBelow(3) > 0 { return mutate(part, &random) }
     } else if let how = Self.changeAtom(field, in: &changed[field.range], &random) {
       return (changed, field.name, how)
     }

@@ -122,8 +122,9 @@ struct MutationTests {
   func hostileValues() {
     var mutator = MessageMutator<Ordering>(chance: .always)
     var random = RandomStream(seed: 1, name: "test", index: 0)
+    let message = Ordering.Message.order(Order())
     let orders = (0..<3_000).compactMap { _ in
-      mutator.drawChange(of: .order(Order()), &random).map { $0.message.order }
+      mutator.drawChange(of: message, FieldTree(of: message), &random).map { $0.message.order }
     }
     let wanted: [(Order) -> Bool] = [
       { $0.name == "unknown" }, { $0.name.isEmpty }, { $0.price.isNaN }, { $0.delay < .zero },
@@ -197,8 +198,9 @@ struct MutationTests {
     var old = Ballot(round: 3, block: earlier, voters: [1, 2])
     mutator.record(.received(.vote(old, .zero), from: NodeID(1)), at: NodeID(0))
     var random = RandomStream(seed: 1, name: "test", index: 0)
+    let message = Voting.Message.vote(Voter.ballot, .zero)
     let changes = (0..<100).compactMap { _ in
-      mutator.drawChange(of: .vote(Voter.ballot, .zero), &random)
+      mutator.drawChange(of: message, FieldTree(of: message), &random)
     }
     old.round = 256
     #expect(changes.contains { $0.message == .commit(Voter.ballot, .zero) })

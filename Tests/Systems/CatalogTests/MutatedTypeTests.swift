@@ -55,7 +55,7 @@ struct MutatedTypeTests {
     for _ in 0..<2_000_000 where !open.isEmpty {
       guard let message: S.Message = sample(&random), open.contains(Int(message.label))
       else { continue }
-      let changed = mutator.drawChange(of: message, &random)?.message
+      let changed = mutator.drawChange(of: message, FieldTree(of: message), &random)?.message
       if message.canonicalBytes.count == 1 || changed?.label == message.label && changed != message
       {
         open.remove(Int(message.label))
