@@ -10,19 +10,6 @@ import Testing
   import Glibc
 #endif
 
-/// A folder that is gone after the test.
-struct TemporaryFolder: ~Copyable {
-  let path: String
-
-  init() throws {
-    path = Path.join(
-      FileManager.default.temporaryDirectory.path, "nocturne-test-\(UUID().uuidString)")
-    try FileSystem.makeFolders(path)
-  }
-
-  deinit { try? FileSystem.remove(path) }
-}
-
 @Suite("Atomic files")
 struct AtomicFileTests {
   private func text(_ path: String) throws -> String {
