@@ -107,7 +107,7 @@ func hello(system System) []byte {
 }
 
 // release is the release of Nocturne that this adapter belongs to.
-const release = "0.3.0"
+const release = "0.4.0-dev"
 
 func (s *server) write(text []byte) {
 	if _, err := s.out.Write(append(text, '\n')); err != nil {

@@ -62,7 +62,7 @@ struct Hello: Encodable {
   }
 
   let nocturne: Int = 1
-  let release: String = "0.3.0"
+  let release: String = "0.4.0-dev"
   let program: String = "linux"
   let files: Bool = true
   let timers: [String] = ["wake"]

@@ -4,7 +4,7 @@ import NocturneOutcomes
 /// The version of this program, as `version` and every JSON document give it.
 package enum ProductVersion {
   /// A semantic version. A breaking change to the command line or its JSON raises the major number.
-  package static let text = "0.3.0"
+  package static let text = "0.4.0-dev"
 
   /// The line that names this version in a stored text.
   package static let comment = "# Written by Nocturne \(text).\n"
