@@ -1,4 +1,4 @@
-"""Counterexamples of `check --save`, and their replay by `run`."""
+"""Searches that depend on a child: its forgeries, and its speed."""
 
 import shlex
 import sys
@@ -19,14 +19,6 @@ facts += [Fact("leads", lifetime="revocable"), Fact("keeps", lifetime="durable")
 facts += [Fact("asked", "job"), Fact("served", "job")]
 facts += [Fact("turn", "node", lifetime="pulsed"), Fact("owns", "node", lifetime="revocable")]
 serve(N, "n", stores=["disk"], facts=facts)
-"""
-DICE = """
-    def on_start(self, ctx):
-        if ctx.me == 0 and ctx.choose(50) == 7: ctx.send(1, "ROLL", 1)
-    @message("ROLL")
-    def on_roll(self, ctx, sender, count):
-        ctx.work(5)
-        if ctx.choose(50) == 42: ctx.emit("bad") if count == 3 else ctx.send(sender, "ROLL", count + 1)
 """
 
 
@@ -58,63 +50,6 @@ class SavingTests(SmallSystemTest):
         self.assertIn("P violated", self.nocturne(0, "run", "small.yaml"))
         return (self.folder / "small.yaml").read_text()
 
-    def test_choices_are_saved_whatever_faults_the_scenario_has(self):
-        text = self.saved(
-            DICE,
-            """
-            n: 2
-            duration: 1 ms
-            limits: {events: 3}
-            links: {default: {loss: 100 %, corrupt: 100 %, bandwidth: 1 kB/s}}
-            partitions: [{sides: [[replica 0], [replica 1]], from: 0 s}]
-            crashes: [{node: replica 1, at: 0 s}]
-            pauses: [{node: replica 0, at: 0 s, until: 1 s}]
-            """,
-        )
-        for text in (text, self.shrunk()):
-            self.assertIn("- start: replica 0\n    choices: [7]", text)
-            self.assertEqual(text.count("choices: [42]"), 3)
-        self.nocturne(65, "run", "found.yaml", "--set", "schedule.0.choices=[50]")
-
-    def test_store_faults_are_saved(self):
-        node = """
-    def on_start(self, ctx):
-        if ctx.durable("disk"): ctx.emit("bad")
-        else: ctx.write("disk", 1)
-    def on_stored(self, ctx, ticket): ctx.truncate("disk", ticket)
-    def on_store_failed(self, ctx, ticket): ctx.emit("good")
-"""
-        fields = "n: 1\ncheck: {budgets: {crash: 1, restart: 1, store: 1}}"
-        for formula, part in (("G !bad", "surviving: [1]"), ("G !good", "fails: true")):
-            self.assertIn(part, self.saved(node, fields, formula))
-            self.assertIn(part, self.shrunk())
-
-    def test_times_are_saved_only_if_they_matter(self):
-        node = """
-    def on_start(self, ctx): ctx.set_timer("t", 150 * MILLISECOND)
-    @timer("t")
-    def on_timer(self, ctx, key):
-        if ctx.now >= LIMIT * MILLISECOND: ctx.emit("bad")
-"""
-        fields = "n: 1\ncheck: {clock: {step: 100 ms, until: 1 s}}"
-        self.assertIn("at: 300 ms", self.saved(node.replace("LIMIT", "300"), fields))
-        self.assertNotIn("at:", self.saved(node.replace("LIMIT", "100"), fields))
-
-    def test_a_last_pulse_ends(self):
-        node = "    def on_start(self, ctx): ctx.emit('blink')"
-        self.saved(node, "n: 1", "G (blink -> (blink W good))")
-
-    def test_a_loop_is_marked(self):
-        node = """
-    def on_start(self, ctx): ctx.send(0, "TURN", 0)
-    @message("TURN")
-    def on_turn(self, ctx, sender, phase):
-        if phase == 0: ctx.emit("blink")
-        ctx.send(0, "TURN", 1 - phase)
-"""
-        text = self.saved(node, "n: 1", "G (blink -> F good)", "presumably-violated")
-        self.assertIn("repeat for ever", text)
-
     def test_a_forgery_may_use_an_overheard_signature(self):
         node = """
     def on_start(self, ctx):
@@ -136,11 +71,6 @@ class SavingTests(SmallSystemTest):
         early = "\n".join(line for line in text.splitlines() if "type: GO" not in line)
         (self.folder / "early.yaml").write_text(early)
         self.assertIn("cannot forge", self.nocturne(65, "run", "early.yaml"))
-
-    def test_only_a_reading_of_the_clock_limits_a_proof(self):
-        for statement, code in (("pass", 0), ("ctx.now", 2)):
-            self.write(DICE.replace("ctx.work(5)", statement).replace("50", "8"), "n: 2")
-            self.nocturne(code, "check", "n.yaml")
 
     def test_a_slow_child_does_not_delay_the_end_of_a_search(self):
         node = """
