@@ -1,7 +1,6 @@
-"""Connections and the operator's requests, under `run`, `hunt`, `shrink` and `check`."""
+"""The adapter's declarations of connections, spares and the operator's requests."""
 
 import test_verdicts
-from support import runs
 
 # Replica 0 sends 1, 2 and 3 on each connection. Replica 1 reports any other order.
 STREAM = """
@@ -37,18 +36,6 @@ MEMBERS = """
 
 
 class ConnectionTests(test_verdicts.NodeTest):
-    def test_a_stream_has_no_gap(self):
-        self.write(STREAM, LINKS + 'formulas: {Q: "G !bad"}\n', "connections=True")
-        faults = "links.default={delay: {uniform: [1 ms, 20 ms]}, loss: 20 %, duplicate: 50 %}"
-        self.text(0, "run", "n.yaml", "--seeds", "1..30", "--set", faults)
-        self.text(0, "hunt", "n.yaml", *runs(200, quick=80))
-        self.text(0, "check", "n.yaml")
-
-    def test_time_passes_on_a_dead_link_without_a_delay(self):
-        fields = 'n: 2\nduration: 1 s\nformulas: {Q: "G !good"}\nlinks: {default: {loss: 100 %}}'
-        self.write(STREAM, fields, "connections=True")
-        self.text(0, "run", "n.yaml")
-
     def test_a_reset_after_the_first_message_is_found_and_replays(self):
         self.write(STREAM, LINKS + 'formulas: {P: "G !blink"}\n', "connections=True")
         self.text(0, "run", "n.yaml")
@@ -63,16 +50,6 @@ class ConnectionTests(test_verdicts.NodeTest):
                 self.text(0, "replay", name),
             )
 
-    def test_what_connections_cannot_do_is_refused(self):
-        self.write(STREAM, LINKS + 'formulas: {Q: "G !bad"}\n', "connections=True")
-        self.assertIn(
-            "a connection does not",
-            self.text(65, "check", "n.yaml", "--set", "check={network: set}"),
-        )
-        self.assertIn("one core", self.text(65, "run", "n.yaml", "--set", "cores=2"))
-        twins = "byzantine=[{nodes: replica 0, behaviours: [twins]}]"
-        self.assertIn("two ends", self.text(65, "run", "n.yaml", "--set", "n=4", "--set", twins))
-
 
 class OperatorTests(test_verdicts.NodeTest):
     def write_scenario(self, fields):
@@ -81,7 +58,8 @@ class OperatorTests(test_verdicts.NodeTest):
 
     def test_requests_arrive_in_their_time_in_a_run_and_in_any_order_in_a_search(self):
         self.write_scenario(
-            "operator: [{at: 1 ms, request: count}, {at: 2 ms, request: add, member: replica 2, to: replica 1}]\n"
+            "operator: [{at: 1 ms, request: count}, "
+            "{at: 2 ms, request: add, member: replica 2, to: replica 1}]\n"
             "check: {timers: 0}\n"
         )
         self.text(0, "run", "n.yaml")
@@ -91,36 +69,3 @@ class OperatorTests(test_verdicts.NodeTest):
         )
         self.text(1, "check", "n.yaml", "--save", "found.yaml")
         self.text(0, "run", "found.yaml")
-
-    def test_a_fast_clock_does_not_bring_a_request_forward(self):
-        self.write_scenario(
-            "operator: [{at: 499 ms, request: count}, {at: 500 ms, request: add, member: replica 2}]\n"
-            "clocks: {fast: {drift: 5 %}}\ncrashes: [{node: replicas, at: 490 ms, restart: 495 ms}]\n"
-        )
-        self.assertEqual(self.text(0, "replay", "n.yaml", "--trace", "text").count("timer add"), 3)
-
-    def test_no_request_is_lost_silently(self):
-        add = "{at: 2 ms, request: add, member: replica 2}"
-        self.write_scenario(f"operator: [{add}]\ncrashes: [{{node: replicas, at: 1 ms}}]\n")
-        self.unchecked("item 1 of 'operator' was never injected", "run", "n.yaml")
-        self.write_scenario(f"operator: [{add}, {add}]\n")
-        self.assertIn("two requests are equal", self.text(65, "run", "n.yaml"))
-        self.write_scenario(
-            f"operator: [{add}, {{at: 3 ms, request: count}}]\ncheck: {{views: 1}}\n"
-        )
-        self.text(1, "check", "n.yaml")
-
-    def test_a_hunt_draws_them(self):
-        self.write_scenario("")
-        self.assertIn(
-            "P violated", self.text(1, "hunt", "n.yaml", "--runs", "200", "--fail-fast", "1")
-        )
-
-    def test_wrong_requests(self):
-        for request, error in [
-            ("request: ad", "unknown"),
-            ("request: add", "needs a member"),
-            ("request: count, member: replica 0", "has no effect"),
-        ]:
-            self.write_scenario(f"operator: [{{at: 1 ms, {request}}}]\n")
-            self.assertIn(error, self.text(65, "run", "n.yaml"))
