@@ -92,6 +92,8 @@ def tables(options: argparse.Namespace) -> dict[str, Callable[[], None]]:
         "latencies": speed.latencies(program),
         "sizes": speed.sizes(program),
         "commands": speed.commands(program, rounds),
+        "languages": speed.languages(program, rounds),
+        "paxos": speed.paxos(program, 1 if options.short else 15),
         "porcupine": speed.porcupine(program, options.porcupine, rounds),
         "tlc": speed.tlc(program, options.tlc, options.examples),
         "engines": speed.bench(options.bench, rounds, engines),

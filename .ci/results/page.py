@@ -33,11 +33,10 @@ def listed(words: Sequence[object]) -> str:
 
 
 def origin(rows: Sequence[Row]) -> str:
-    """Says on which commit and machine the rows were measured."""
-    places = Counter(
-        f"at commit {row['commit']}" + (f", on {row['machine']}" if row.get("machine") else "")
-        for row in rows
-    )
+    """Says on which machine the rows were measured. Only the data files have the commits."""
+    places = Counter(f"on {row['machine']}" for row in rows if row.get("machine"))
+    if not places:
+        return ""
     if len(places) == 1:
         return f"\nThis was measured {next(iter(places))}.\n"
     parts = [f"{count} {place}" for place, count in places.most_common()]
@@ -56,6 +55,14 @@ def commands(rows: list[Row]) -> str:
 
     titles = ["work", "large input", "CPU s: small, large", "MB: small, large"]
     return table(titles, (line(*each) for each in grouped(rows, "work").items()))
+
+
+def languages(rows: list[Row]) -> str:
+    def line(row: Row) -> list[str]:
+        events, seconds = int(row["amount"]), float(row["ours"])
+        return [row["work"], f"{events:,}", f"{seconds:.2f}", number(events / seconds)]
+
+    return table(["nodes", "events", "CPU s", "events a second"], map(line, rows))
 
 
 def comparison(rows: list[Row]) -> str:
@@ -163,7 +170,9 @@ def specs(rows: list[Row]) -> str:
 # For each part: its data file, and how it is shown. speed.csv names the part in each row.
 PARTS: dict[str, tuple[str, Callable[[list[Row]], str]]] = {
     "commands": ("speed", commands),
+    "languages": ("speed", languages),
     "engines": ("speed", comparison),
+    "paxos": ("speed", comparison),
     "tlc": ("speed", comparison),
     "tlc-own": ("speed", comparison),
     "porcupine": ("speed", comparison),

@@ -12,6 +12,7 @@ from pathlib import Path
 from statistics import median_low
 from typing import NamedTuple
 
+import promela
 from data_files import ROOT, Row
 from timing import Usage, WrongAnswer, median, timed
 from workloads import COMMANDS, ROWS, filled, value_at, workspace
@@ -70,6 +71,40 @@ def bench(program: Path, rounds: int, titles: dict[str, str]) -> Iterator[Figure
             raise WrongAnswer(f"{name}: {row['peerName']} is missing or has failed")
         ours, theirs = row["ours"] / 1000, row["peer"] / 1000
         yield Figure(title, name, "ns", ours, peer=row["peerName"], theirs=theirs)
+
+
+def languages(program: Path, rounds: int) -> Iterator[Figure]:
+    """One scenario with the nodes in Swift and in Python. The two take turns."""
+    python, seeds = COMMANDS["python"], ROWS["languages"]["seeds"]
+    swift = python._replace(run=ROWS["languages"]["swift"])
+    with workspace(program) as space:
+        pairs = [(space.run(swift, seeds), space.run(python, seeds)) for _ in range(rounds)]
+    costs = [median_low(side) for side in zip(*pairs)]
+    for work, row, cost in zip(["Swift", "Python"], [swift, python], costs):
+        figure = Figure(work, filled(row.run, seeds), "s", cost.seconds, cost.megabytes)
+        yield figure._replace(amount=cost.amount, counted=row.unit)
+
+
+def paxos(program: Path, rounds: int) -> Iterator[Figure]:
+    """Whole processes take turns. SPIN has the options of two-phase commit in nocturne-bench."""
+    run = "check paxos --property Agreement --workers 1"
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(scratch)
+        (folder / "model.pml").write_text(promela.paxos())
+        timed(["spin", "-a", "model.pml"], folder)
+        timed(["gcc", "-O3", "-DSAFETY", "-DNOREDUCE", "-DMEMLIM=4096", "-opan", "pan.c"], folder)
+        pairs = [
+            (
+                timed([program, *run.split(), "--json"], folder),
+                timed([folder / "pan", "-m100000", "-w22"], folder),
+            )
+            for _ in range(rounds)
+        ]
+    ours, theirs = (median(usages) for usages in zip(*pairs))
+    count = ours.answer["distinct"]
+    if f" {count} states, stored" not in theirs.output or "errors: 0" not in theirs.output:
+        raise WrongAnswer(f"SPIN has not proved {count} states\n{theirs.output[-1000:]}")
+    yield compared("Paxos", run, ours, "SPIN", theirs)._replace(amount=count, counted="states")
 
 
 def revision(checkout: Path) -> str:
