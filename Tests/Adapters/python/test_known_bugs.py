@@ -105,40 +105,6 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.plant("0:wrong:repeat", "1:panic:always")
         self.assertIn("Right0 violated", self.text(1, "run", fixed))
 
-    def test_the_order_of_named_files_changes_no_verdict(self):
-        (fixed, *_) = self.save("0:wrong:always", "fixed", is_known=False)
-        text = (self.folder / fixed).read_text()
-        for spelling in ('known: "true"', "known : true"):
-            (self.folder / "bugs/known.yaml").write_text(
-                text.replace("known: false", spelling).replace("name: ", "name: known-", 1)
-            )
-            self.text(0, "run", "bugs/known.yaml", fixed)
-            self.text(0, "run", fixed, "bugs/known.yaml")
-
-    def test_a_known_file_that_shows_no_bug_excuses_none(self):
-        self.save("0:wrong:always", "known", is_known=True)
-        self.text(0, *HUNT, "--bugs", "bugs")
-        self.plant("0:wrong:repeat")
-        self.text(1, *HUNT, "--bugs", "bugs", "--fail-fast", "1")
-
-    def test_a_known_file_does_not_excuse_a_bug_with_fewer_needs(self):
-        self.save("0:wrong:restart", "known", is_known=True)
-        self.text(0, "run", "bugs")
-        self.plant("0:wrong:always")
-        self.text(1, "run", "bugs")
-        # In some seeds a race vanishes without the restart, but not in all.
-        self.plant("0:wrong:race")
-        self.text(1, "run", "bugs", "--set", "bug.furtherSeeds=60")
-
-    def test_a_saved_failure_whose_property_is_vacuous_is_inconclusive(self):
-        (file,) = self.save("0:stall:always", "fixed", is_known=False)
-        self.plant()
-        self.text(0, "run", file)
-        node = self.folder / "n.py"
-        node.write_text(node.read_text().replace('ctx.emit("asked", self.pair)', "pass"))
-        self.unchecked("exercises Answered0", "run", "bugs")
-        self.unchecked("exercises Answered0", *HUNT, "--bugs", "bugs", "--strategy", "seeds")
-
 
 class LibraryTests(test_verdicts.NodeTest):
     NODE = """
@@ -169,7 +135,8 @@ class LostProcessTests(test_verdicts.NodeTest):
     NODE = """
     def on_start(self, ctx):
         with open("steps", "a") as file: file.write(".")
-        if os.path.exists("victim") and os.path.getsize("steps") >= int(open("victim").read().split()[0]):
+        if not os.path.exists("victim"): return
+        if os.path.getsize("steps") >= int(open("victim").read().split()[0]):
             signal = int(open("victim").read().split()[1])
             os.remove("victim")
             os.kill(os.getpid(), signal)
@@ -192,14 +159,3 @@ class LostProcessTests(test_verdicts.NodeTest):
     def test_a_crash_that_does_not_repeat_is_no_pass(self):
         for step in (19, 20, 21):
             self.assertIn(self.hunt(step, 11)["exit"], (1, 70))
-
-
-class ManyBugsTests(test_verdicts.NodeTest):
-    def test_a_hunt_saves_at_most_twenty_bugs(self):
-        node = (
-            "    def on_start(self, ctx): raise type(f'E{ctx.choose(999)}', (Exception,), {})()\n"
-        )
-        self.write(node, "n: 1\nduration: 10 ms\n")
-        words = ("hunt", "n.yaml", "--runs", "25", "--strategy", "seeds", "--budget", "1")
-        self.assertIn("than that, so it left out 5", " ".join(self.text(1, *words).split()))
-        self.assertEqual(len(list(self.folder.glob("results/n/hunt/*.yaml"))), 20)

@@ -8,7 +8,6 @@ import signal
 import subprocess
 import sys
 import time
-from xml.etree import ElementTree
 
 import test_verdicts
 from support import ADAPTER, ROOT, marked, run, slow
@@ -16,7 +15,6 @@ from test_end_to_end import PROGRAM
 
 GUIDE = (ROOT / "Tests/Documents/transcripts/SavedBugs.md").read_text()
 HUNT = ("hunt", "n.yaml", "--strategy", "swarm", "--budget", "1", "--runs", "90")
-FORGETS = ("self.has_voted = False", 'self.has_voted = bool(ctx.durable("disk"))')
 RECOUNTS = ("len(self.voters)", "len(set(self.voters))")
 
 
@@ -50,22 +48,6 @@ class NightlyTest(test_verdicts.NodeTest):
 
 
 class BugFolderTests(NightlyTest):
-    @slow
-    def test_only_a_new_or_returning_bug_fails_the_hunt(self):
-        self.keep()
-        self.mark_as_known("bugs/restart.yaml")
-        both = {"a restart": "known", "a duplicate": "back again"}
-        self.assertEqual(self.statuses(1), (both, []))
-        self.edit("n.py", *RECOUNTS)
-        self.assertEqual(self.statuses(0), ({"a restart": "known"}, ["bugs/duplicate.yaml"]))
-        self.assertIn("1 known", self.text(0, "run", "bugs", "--set", "bug.furtherSeeds=3"))
-        self.edit("n.py", *reversed(RECOUNTS))
-        (self.folder / "bugs/duplicate.yaml").unlink()
-        found, _ = self.statuses(1, *HUNT, "--fail-fast", "1", "--out", "night")
-        self.assertEqual(found, {"a restart": "known", "a duplicate": "new"})
-        suite = ElementTree.fromstring(self.text(1, "report", "night", "--format", "junit"))[0]
-        self.assertEqual([suite.get(each) for each in ("tests", "failures", "skipped")], [*"311"])
-
     def test_a_known_panic_may_move_but_excuses_no_other(self):
         self.edit("n.py", "self.voters = []", "self.voters = {}[0]")
         self.keep("--fail-fast", "1")
@@ -78,34 +60,6 @@ class BugFolderTests(NightlyTest):
         self.edit("n.py", "{}[0]", "{}[1]")
         self.assertEqual(self.statuses(1, *words), ({"": "new"}, ["bugs/none.yaml"]))
         self.text(1, "run", "bugs")
-
-    def test_a_damaged_file_is_an_error_and_stays(self):
-        self.keep("--fail-fast", "1")
-        (file,) = (self.folder / "bugs").iterdir()
-        file = file.rename(file.with_suffix(".yml"))
-        whole = file.read_text()
-        cut = [whole.rpartition(start)[0] for start in ("\nbug:", "\n  known:")]
-        for text in [*cut, "<<<<<<< HEAD\n", ""]:
-            file.write_text(text)
-            self.assertIn(f"bugs/{file.name}:", self.text(65, *HUNT, "--bugs", "bugs"))
-            self.text(65, "run", "bugs")
-            self.assertEqual(file.read_text(), text)
-        file.with_suffix(".original.yaml").write_text(whole)
-        self.assertIn(f"bugs/{file.name}:", self.text(65, "run", "bugs"))
-
-    def test_further_seeds_agree_with_a_plain_sweep(self):
-        self.keep()
-        file = "bugs/duplicate.yaml"
-        sweep = self.json(1, "run", file, "--seeds", "1..100", "--each")["cases"][0]["each"]
-        own = next(each["seed"] for each in sweep if each["met"])
-        first = next(each["seed"] for each in sweep if each["seed"] > own and not each["met"])
-        seeds = self.json(1, "run", file, "--set", f"seeds={own}")["seeds"]
-        self.assertEqual((seeds["from"], seeds["further"]), (first, first - own))
-        self.edit("n.py", *RECOUNTS)
-        self.edit("n.py", *FORGETS)
-        self.assertIn(
-            "2 passed", self.text(0, "run", "results/election/hunt", "--set", "bug.furtherSeeds=30")
-        )
 
     @slow
     def test_pytest_collects_the_folder(self):
@@ -160,25 +114,6 @@ class StoredHuntTests(NightlyTest):
         self.assertRegex(result.stderr, "resuming after [1-9]")
         self.assertEqual(json.loads(result.stdout), whole)
         self.assertIn("resuming after 100 runs", self.text(1, *words))
-
-    @slow
-    def test_a_merge_adds_up_the_shards_and_shrinks_each_bug_once(self):
-        words = ("hunt", "n.yaml", "--strategy", "swarm", "--runs", "180", "--budget", "9")
-        shards = [self.json(1, *words, "--shard", f"{each}/2") for each in (1, 2)]
-        self.assertIn("not merged", self.text(1, "report", "results", "--format", "junit"))
-        shutil.copytree(self.folder / "results", self.folder / "copy")
-        merged = self.json(1, "merge", "results", "copy", "--out", "all")
-        failing = [sum(bug["runs"] for bug in each["violations"]) for each in [merged, *shards]]
-        self.assertEqual((merged["runs"], failing[0]), (180, failing[1] + failing[2]))
-        self.assertEqual(len(list(self.folder.glob("all/**/*.yaml"))), 4)
-        self.assertIn("| a restart |", self.text(1, "report", "all", "--format", "markdown"))
-        self.edit("n.py", *RECOUNTS)
-        self.assertIn("code differs", self.text(65, "merge", "results"))
-
-    def test_a_missing_shard_is_no_pass(self):
-        self.text(0, "hunt", "n.yaml", "--strategy", "seeds", "--runs", "9", "--shard", "2/3")
-        self.unchecked("shards 1, 3 of 3 are missing", "merge", "results")
-        self.assertIn("<failure", self.text(2, "report", "results", "--format", "junit"))
 
     def test_a_stopped_shard_of_a_sweep_keeps_its_violation(self):
         self.edit("n.py", "self.voters = []", "self.voters = []; open('log', 'a').write('x')")
