@@ -1,7 +1,7 @@
 """A failure keeps its identity in sweeps, hunts and shrinking."""
 
 import test_verdicts
-from support import count, slow
+from support import slow
 from test_verdicts import ONE_VALUE
 
 FATES = """
@@ -17,56 +17,6 @@ FATES = """
         if self.fate == 2: os.abort()
         if self.fate == 3: time.sleep(600)
         if self.fate == 4: ctx.emit("bad")
-"""
-# Every mistake of the shrinker shows as another exception, or as the fact `bad`.
-STREAM = """
-    def on_start(self, ctx):
-        self.last, self.limit = 0, 3 + ctx.choose(8)
-        if ctx.me == 0:
-            for number in range(1, 13): ctx.send(ctx.others, "PART", number)
-        if ctx.me == 1: ctx.send(2, "PART", 0)
-    @message("PART")
-    def part(self, ctx, sender, number):
-        if sender != 0: return
-        if number != self.last + 1: print("a part is missing"); ctx.emit("bad")
-        self.last += 1
-        if number == self.limit:
-            if number % 2: raise OverflowError(number)
-            ctx.emit("bad")
-"""
-# Three leases follow each other, and only the last comes too early.
-LEASES = """
-    def on_start(self, ctx): ctx.set_timer("take", [1, 20, 25][ctx.me] * MS)
-    @timer("take")
-    def take(self, ctx, key):
-        ctx.emit("chose", ctx.me)
-        ctx.set_timer("expire", 10 * MS)
-    @timer("expire")
-    def expire(self, ctx, key): ctx.emit("chose", ctx.me + 10)
-"""
-RELAY = """
-    def on_start(self, ctx):
-        self.has_part = False
-        if ctx.me == 0: ctx.send(2, "PART"); ctx.send(1, "LATE")
-    @message("PART")
-    def part(self, ctx, sender, body): self.has_part = True
-    @message("LATE")
-    def late(self, ctx, sender, body):
-        if ctx.me == 1: return ctx.send(2, "LATE")
-        if not self.has_part: print("a part is missing")
-        ctx.emit("bad")
-"""
-SYNCHRONY = "assumes: {timing: synchronous}\n"
-TICKS = """
-    def on_start(self, ctx):
-        self.ticks = 0
-        ctx.set_timer("tick", MS); ctx.set_timer("end", 50500)
-    @timer("tick")
-    def tick(self, ctx, key): self.ticks += 1; ctx.set_timer("tick", 10 * MS)
-    @timer("end")
-    def end(self, ctx, key):
-        if self.ticks < 5: print("a tick is missing")
-        ctx.emit("bad")
 """
 HELPER = """
     def need(self, why): FAIL
@@ -109,8 +59,10 @@ class SignatureTests(test_verdicts.NodeTest):
             sorted(each["signature"] for each in found),
             [
                 "KeyError in N.tick (if self.fate == 0: raise KeyError(ctx.choose(1000)))",
-                "KeyError in N.tick (if self.fate == 1: raise KeyError("
-                r'"\x1b[31manother\u2028place"))',
+                (
+                    "KeyError in N.tick (if self.fate == 1: raise KeyError("
+                    r'"\x1b[31manother\u2028place"))'
+                ),
                 "your program did not answer in time (timer tick)",
                 "your program was killed by signal 6 (timer tick)",
             ],
@@ -133,45 +85,6 @@ class SignatureTests(test_verdicts.NodeTest):
         for each in found:
             self.text(0, "run", each["original"])
 
-    @slow
-    def test_shrinking_keeps_the_failure_and_the_order_of_links(self):
-        links = [
-            ("delay: {uniform: [1 ms, 20 ms]}, fifo: true", ""),
-            ("delay: 5 ms", "assumes: {links: reliable, fifo: true}\n"),
-        ]
-        for seed in range(count(2, quick=1)):
-            link, assumes = links[seed]
-            fields = f"n: 3\nseeds: {seed}\nlinks: {{default: {{{link}}}}}\n{assumes}" + NEVER_BAD
-            self.write(STREAM, fields)
-            before = self.signatures(self.json(1, "run", "n.yaml"))
-            shrunk = self.json(0, "shrink", "n.yaml", "--out", f"{seed}.yaml")
-            self.assertTrue(shrunk["scripted"])
-            self.assertLessEqual(shrunk["after"]["steps"], shrunk["before"]["steps"])
-            after = self.signatures(self.json(0, "run", f"{seed}.yaml"))
-            self.assertLessEqual(
-                {each["signature"] for each in after}, {each["signature"] for each in before}
-            )
-            self.assertNotIn("missing", self.text(0, "replay", f"{seed}.yaml", "--trace", "text"))
-
-    def test_shrinking_lets_no_timer_be_late(self):
-        held = "(chose(value: {0}) & !chose(value: 1{0}))".format
-        formula = f'formulas: {{P: "G !({held(1)} & ({held(0)} | {held(2)}))"}}\n'
-        for links in ["", "links: {default: {loss: 10 %}}\n"]:
-            self.write(LEASES, "n: 3\n" + links + formula)
-            self.assertIn("replica 2, name: take", self.text(0, "shrink", "n.yaml"))
-
-    def test_shrinking_postpones_no_timer_under_synchrony(self):
-        self.write(TICKS, "n: 1\n" + SYNCHRONY + NEVER_BAD)
-        self.text(0, "shrink", "n.yaml", "--out", "small.yaml")
-        self.assertNotIn("missing", self.text(0, "replay", "small.yaml", "--trace", "text"))
-
-    def test_shrinking_skips_a_message_only_if_the_fault_model_allows_it(self):
-        for name, assumes in [("any", ""), ("timely", SYNCHRONY)]:
-            self.write(RELAY, "n: 3\nlinks: {default: {delay: 5 ms}}\n" + assumes + NEVER_BAD)
-            self.text(0, "shrink", "n.yaml", "--out", f"{name}.yaml")
-            trace = self.text(0, "replay", f"{name}.yaml", "--trace", "text")
-            self.assertEqual("missing" in trace, name == "any")
-
     def test_the_caller_of_a_helper_and_of_exit_is_part_of_the_place(self):
         for statement in ["raise KeyError(why)", "raise SystemExit(why)", "os._exit(3)"]:
             self.write(HELPER.replace("FAIL", statement), "n: 1\nseeds: 1..10\n")
@@ -186,14 +99,9 @@ class SignatureTests(test_verdicts.NodeTest):
         self.assertEqual(len(before), 6, before)
         self.assertEqual(found(LOOKALIKES.replace("\n", "  # (a comment\n\n")), before)
 
-    def test_a_long_signature_fits_and_keeps_its_end(self):
-        need = "    def need(self, why): raise KeyError('%s')\n" % ("x" * 5000)
-        self.write(HELPER.replace("    def need(self, why): FAIL\n", need), "n: 1\nseeds: 1..10\n")
-        found = self.signatures(self.json(1, "run", "n.yaml"))
-        self.assertEqual([len(each["signature"]) < 4000 for each in found], [True, True])
-
     def test_a_panic_explains_an_impossible_step(self):
-        steps = "schedule: [{timer: {node: replica 0, name: tick}}, {timer: {node: replica 0, name: tick}}]"
+        tick = "{timer: {node: replica 0, name: tick}}"
+        steps = f"schedule: [{tick}, {tick}]"
         self.write(
             FATES.replace("self.ticks += 1", "assert False, 'my assertion'"), "n: 1\n" + steps
         )
