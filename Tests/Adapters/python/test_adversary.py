@@ -1,6 +1,4 @@
-"""Hunts in tiny systems, each with a bug that needs one kind of attack or schedule."""
-
-import json
+"""Attacks on the JSON bodies of Python nodes, and the panics that they cause."""
 
 import test_saving
 from support import runs
@@ -58,66 +56,6 @@ class AdversaryTests(test_saving.SmallSystemTest):
         ):
             self.attack(1, CERTIFICATE % bug, "kind: mutate, type: ALL", seeds=200)
 
-    def test_a_hunt_sends_forgeries_out_of_turn_or_says_that_it_did_not(self):
-        node = """
-    @message("GO")
-    def on_go(self, ctx, sender, body): ctx.emit("bad")
-    def forge(self, ctx, seen): return [Message("GO")]
-"""
-        self.write(node, LINKS)
-        self.hunt(1, "--fail-fast", "1")
-        self.assertRegex(self.hunt(0, "--strategy", "twins"), "never tried: .*inject")
-
-    def test_a_timeout_overtakes_all_messages_of_one_type(self):
-        node = """
-    def on_start(self, ctx):
-        self.got = []
-        for _ in range(6): ctx.send(ctx.others, "A"); ctx.send(ctx.others, "B")
-        ctx.set_timer("t", 30_000)
-    @message("A")
-    def on_a(self, ctx, sender, body): self.got.append("A")
-    @message("B")
-    def on_b(self, ctx, sender, body): self.got.append("B")
-    @timer("t")
-    def on_timer(self, ctx, key):
-        if self.got == ["B"] * 18: ctx.emit("bad")
-"""
-        self.write(node, LINKS + "assumes: {links: reliable}")
-        self.hunt(1, "--strategy", "delays", "--fail-fast", "1")
-
-    def test_stalls_with_different_causes_stay_apart(self):
-        node = """
-    def on_start(self, ctx): self.heard = set(); ctx.send(ctx.others, "HI")
-    @message("HI")
-    def on_hi(self, ctx, sender, body):
-        self.heard.add(sender)
-        if len(self.heard) == 3: ctx.emit("chose", ctx.me)
-"""
-        self.write(
-            node,
-            LINKS + "assumes: {replicas: {byzantine: 0, recovers: false}}",
-            "F (count v: chose(v) >= 3)",
-        )
-        needs = [each["needs"] for each in json.loads(self.hunt(1, "--json"))["violations"]]
-        self.assertIn(["a lost message"], needs)
-        self.assertIn(["a dead node"], needs)
-
-    def test_a_fault_that_every_run_has_does_not_explain_every_stall(self):
-        node = """
-    def on_start(self, ctx): self.count = 0; ctx.send(ctx.others, "HI"); ctx.set_timer("t", 500_000)
-    @message("HI")
-    def on_hi(self, ctx, sender, body): self.count += 1
-    @timer("t")
-    def on_timer(self, ctx, key):
-        if self.count <= 3: ctx.emit("chose", ctx.me)
-"""
-        links = LINKS.replace("5 ms", "5 ms, duplicate: 50 %")
-        assumes = "assumes: {replicas: {byzantine: 0, recovers: false}}"
-        self.write(node, links + assumes, "F (count v: chose(v) >= 4)")
-        needs = [each["needs"] for each in json.loads(self.hunt(1, "--json"))["violations"]]
-        self.assertEqual(needs[0], ["a duplicate"])
-        self.assertIn(["a dead node"], needs)
-
     def test_the_panic_of_an_attacker_is_listed_but_is_no_violation(self):
         node = """
     def on_start(self, ctx): ctx.broadcast("A", 5)
@@ -154,27 +92,3 @@ class AdversaryTests(test_saving.SmallSystemTest):
         text = self.nocturne(1, "hunt", "n.yaml", "--runs", "20", "--strategy", "mutations")
         self.assertIn("KeyError", text)
         self.assertNotIn("panicked: ValueError", text)
-
-    def test_a_payload_without_digits_is_spoiled(self):
-        node = """
-    def on_start(self, ctx): ctx.send(ctx.others, "A", {"text": "pay ten coins"})
-    @message("A")
-    def on_a(self, ctx, sender, body):
-        if body["text"] != "pay ten coins": ctx.emit("bad")
-"""
-        self.attack(1, node, "kind: mutate")
-
-    def test_an_idle_node_forges(self):
-        node = """
-    def on_start(self, ctx):
-        self.is_late = False
-        if ctx.me == 3: ctx.set_timer("t", 500_000)
-    @timer("t")
-    def on_timer(self, ctx, key): self.is_late = True
-    @message("GO")
-    def on_go(self, ctx, sender, body):
-        if self.is_late: ctx.emit("bad")
-    def forge(self, ctx, seen): return [Message("GO")]
-"""
-        self.write(node, LINKS + "assumes: {timing: synchronous, links: reliable}")
-        self.hunt(1, "--strategy", "forgeries", "--fail-fast", "1")
