@@ -22,7 +22,7 @@ jobs:
     # Only x86-64 is known to pass.
     continue-on-error: ${{ endsWith(matrix.runner, '-arm') }}
     container: swift:6.3.1-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - run: .ci/run
@@ -39,6 +39,9 @@ jobs:
       matrix:
         task:
           # The parts of `.ci/long full`.
+          - scenarios
+          - pages
+          - linters
           - release-tests
           - slow-tests
           - adapters

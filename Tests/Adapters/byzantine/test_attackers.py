@@ -8,7 +8,7 @@ import shlex
 import sys
 
 import test_verdicts
-from support import count, slow
+from support import count
 
 BEACON = """
     def on_start(self, ctx):
@@ -162,7 +162,6 @@ class ProgramTests(test_verdicts.NodeTest):
             text = self.text(0, *words, "--set=roles.app.environment.JOINS=8")
             self.assertIn("twin had an effect 1 of 1 times", text)
 
-    @slow
     def test_a_hunt_whose_twins_miss_their_set_up_is_inconclusive(self):
         self.unchecked("no twin ever took part", "hunt", "n.yaml", "--strategy=twins", "--runs=6")
 
@@ -174,7 +173,6 @@ class ProgramTests(test_verdicts.NodeTest):
         log = self.log(*ALTERED)
         self.assertRegex(log, r"(?s)replica 0 +runs node0 \['0'\].*replica 3 +runs node3")
 
-    @slow
     def test_its_facts_and_panics_are_no_failure(self):
         own = "--set=roles.attacker.environment={VALUE: '2', MODE: %s}"
         text = self.text(0, "run", "n.yaml", *ALTERED, own % "late")
@@ -209,7 +207,6 @@ class ProgramTests(test_verdicts.NodeTest):
         for own in ("args=[evil]", "environment={B: evil}", "files={evil: x}"):
             self.text(0, "run", "n.yaml", *HONEST, f"--set=roles.attacker.{own}")
 
-    @slow
     def test_a_hunt_lists_only_what_it_has_tried(self):
         report = self.json(0, "hunt", "n.yaml", "--runs", "4")
         self.assertLessEqual({"mutations", "forgeries"}, {*report["skipped"]})
@@ -247,7 +244,6 @@ class ProgramTests(test_verdicts.NodeTest):
         self.text(0, "replay", "n.yaml", "--disks=disks", "--files=replaced", own)
         self.assertEqual(self.tree("replaced")["node0/key"], b"short")
 
-    @slow
     def test_a_saved_failure_notices_another_folder(self):
         self.make_disks()
         fails = "--set=formulas.One=G !decided"

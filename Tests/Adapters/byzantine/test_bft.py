@@ -8,7 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import ROOT, run, slow
+from support import ROOT, run
 
 SPLIT = "partitions=[{sides: [[replicas 0..2], [%s, replica 3]]}]"
 TWINS = "byzantine=[{nodes: %s, behaviours: [twins]}]"
@@ -57,14 +57,12 @@ class ExampleTests(unittest.TestCase):
         two = ("--set", TWINS % "replicas 0..1", "--set", SPLIT % "twins 0..1", "--set=unsafe=true")
         self.assertIn("Agreement is violated in 2 of 2", self.nocturne(1, *words, *two))
 
-    @slow
     def test_a_hunt_finds_the_majority_quorum(self):
         text = self.nocturne(
             1, *HUNT, *FIVE, "--set=planted=majority", "--strategy=twins", "--runs=20"
         )
         self.assertIn("verdict: Agreement violated", text)
 
-    @slow
     def test_a_hunt_finds_the_unsaved_vote(self):
         text = self.nocturne(1, *HUNT, "--set=planted=unsaved", "--strategy=stories", "--runs=100")
         self.assertIn("verdict: NoDoubleVote violated", text)
@@ -87,12 +85,10 @@ class ExampleTests(unittest.TestCase):
         )
         self.assertIn("a correct node has forged", self.nocturne(65, *correct, node="altered"))
 
-    @slow
     def test_a_fast_ticker_takes_one_step_a_millisecond(self):
         text = self.nocturne(0, "run", "bft", "--each", "--json", "--set=duration=3 s")
         self.assertIn(json.loads(text)["cases"][0]["each"][0]["events"], range(12_000, 16_000))
 
-    @slow
     def test_a_plain_hunt_finds_each_bug(self):
         for bug, words, violated in [
             ("majority", FIVE, "Agreement"),
@@ -102,7 +98,6 @@ class ExampleTests(unittest.TestCase):
             text = self.nocturne(1, *HUNT, *words, "--runs=200", f"--set=planted={bug}")
             self.assertIn(f"verdict: {violated} violated", text)
 
-    @slow
     def test_the_correct_server_passes_a_hunt(self):
         self.nocturne(0, *HUNT, *FIVE, "--runs=100")
         self.nocturne(0, *HUNT, *ATTACKER, "--runs=50")

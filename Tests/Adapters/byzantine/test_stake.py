@@ -4,7 +4,7 @@ import json
 import shlex
 import sys
 
-from support import ROOT, slow
+from support import ROOT
 from test_end_to_end import PROGRAM, ProgramTest
 
 VOTE = """
@@ -45,7 +45,6 @@ class HuntTests(ProgramTest):
         node = f"--node={shlex.quote(sys.executable)} node.py {argument}"
         return self.printed(code, PROGRAM, "hunt", "s.yaml", node, "--budget=1", *words)
 
-    @slow
     def test_a_vote_by_stake_is_safe_and_one_by_heads_forks(self):
         fields = {
             "n": 6,

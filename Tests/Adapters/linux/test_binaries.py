@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 
 from binaries import BinaryTest
-from support import ROOT, count, slow
+from support import ROOT, count
 from test_end_to_end import PROGRAM
 
 # Prints what could differ between two runs, two users or two processors.
@@ -344,7 +344,6 @@ class MachineTests(BinaryTest):
         self.assertIn("One is violated", self.answer(1, "run", "--set=roles.s.args=[7]"))
         self.assertIn("'other' has no program", self.answer(65, "run", "--set=roles.other.count=1"))
 
-    @slow
     def test_a_plain_build_of_bft_is_safe_with_one_twin_and_forks_with_two(self):
         shutil.copytree(ROOT / "Sources/Adapters/bft", self.folder, dirs_exist_ok=True)
         self.printed(0, "go", "build", "-o", "node", "./server")
@@ -379,7 +378,6 @@ class FailureTests(BinaryTest):
                 " ".join(self.bug()), r"^SIGSEGV in append \(\+0x\w+\) < work \(call\)$"
             )
 
-    @slow
     def test_one_mistake_is_one_bug_and_two_are_two(self):
         before = """
             int odd(int n); int even(int n) { return odd(n + 1) + 1; }

@@ -9,7 +9,7 @@ import unittest
 from contextlib import suppress
 from pathlib import Path
 
-from support import runs, slow
+from support import runs
 
 HERE = Path(__file__).resolve().parent
 SAFE = ("--set", "properties=[Safe]")
@@ -103,7 +103,6 @@ class ProgramTests(unittest.TestCase):
         self.assertIn("can hide a race: main.heavySpin", text)
         self.assertIn("paused a task, but not every", text)
 
-    @slow
     def test_a_busy_wait_for_a_paused_goroutine_is_undecided(self):
         pause = "pauses=[{node: replica 0, at: 1 ms, until: 100 ms, task: 2}]"
         for program in ("busyWait 0", "busyWait 16777216"):
@@ -125,7 +124,6 @@ class ProgramTests(unittest.TestCase):
         words += ["--set", "assumes.replicas.recovers=true"]
         self.nocturne(2, "spinLock", "run", *SAFE, "--seed", "1", *words)
 
-    @slow
     def test_a_hunt_finds_a_sleep_that_stands_for_synchronisation(self):
         programs = [f"oversleep {way}" for way in ("channel", "atomicFunction", "map")]
         for program in [*programs, "lateClose", "lateFile", "secondVisit"]:

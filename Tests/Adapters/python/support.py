@@ -1,4 +1,4 @@
-"""Shared by the tests. `.ci/checks/adapters` runs them under pytest."""
+"""Shared by the tests. `.ci/run` and `.ci/checks/adapters` run them under pytest."""
 
 import atexit
 import compileall
@@ -10,7 +10,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -19,7 +18,6 @@ EXAMPLES = ADAPTER / "examples"
 sys.path.insert(0, str(ADAPTER))
 
 IS_FULL = bool(os.getenv("NOCTURNE_FULL"))
-slow = unittest.skipUnless(IS_FULL, "slow; '.ci/long adapters' runs it")
 
 
 def count(full, quick):

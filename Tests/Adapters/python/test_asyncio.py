@@ -16,7 +16,7 @@ from subprocess import PIPE, Popen
 
 import everyday_files
 import plain_calls
-from support import ADAPTER, compiled_adapter, run, slow
+from support import ADAPTER, compiled_adapter, run
 
 PROGRAMS = Path(__file__).resolve().with_name("asyncio_programs.py")
 START = {"seq": 1, "id": 1, "in": "start", "me": 0, "n": 2, "now": 0, "seed": 1, "environment": []}
@@ -70,7 +70,6 @@ class AsyncioTests(unittest.TestCase):
     def test_everyday_file_work_is_that_of_linux(self):
         self.expect(0, "everyday", word=everyday_files.work())
 
-    @slow
     def test_aiohttp_and_httpx(self):
         packages = self.folder / "packages"
         shutil.copytree(compiled_adapter(), packages)

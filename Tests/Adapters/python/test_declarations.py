@@ -5,7 +5,7 @@ import sys
 
 import test_end_to_end
 import test_verdicts
-from support import EXAMPLES, runs, slow
+from support import EXAMPLES, runs
 from test_end_to_end import PROGRAM
 
 START = "    def on_start(self, ctx): {}\n"
@@ -68,7 +68,6 @@ class DeclarationTests(test_verdicts.NodeTest):
         self.write(node.replace("100_000", "2**31"), fields, 'clients="register"')
         self.assertIn("a size must be", self.text(1, "run", "n.yaml"))
 
-    @slow
     def test_the_capacity_of_a_link(self):
         node = """
     def on_request(self, ctx, client, request, operation): ctx.reply(client, request, size=25_000)

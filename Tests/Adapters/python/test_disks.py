@@ -9,7 +9,7 @@ from pathlib import Path
 
 import random_file_calls
 import test_verdicts
-from support import count, runs, slow
+from support import count, runs
 
 NODE = """
     sandbox("lib")
@@ -110,7 +110,6 @@ class DiskTests(test_verdicts.NodeTest):
             text = self.command(0, "check", "--set", "check.files=sampled")
             self.assertEqual("only some outcomes of a power loss" in text, source != REPLACE)
 
-    @slow
     def test_each_missing_sync_is_found_by_default(self):
         for sync, loss in [
             ("os.fsync(descriptor)", "'state'"),
@@ -122,7 +121,6 @@ class DiskTests(test_verdicts.NodeTest):
             self.command(0, "check", "--set", "assumes.storage=process-crash")
             self.command(0, "check", "--set", "parameters.powerLoss=false")
 
-    @slow
     def test_a_saved_failure_and_its_summary_name_the_power_loss(self):
         self.library(REPLACE.replace("ctx.files.fsync_folder()", ""), DURABLE + CHECK)
         report = self.json(1, "hunt", "n.yaml", "--runs", "60", "--fail-fast", "1")
@@ -136,7 +134,6 @@ class DiskTests(test_verdicts.NodeTest):
         self.assertRegex(self.is_found_and_replayed(), "files: process crash.*files: power loss")
         self.command(0, "check", "--set", "assumes.storage=power-loss")
 
-    @slow
     def test_a_power_loss_leaves_zeros_and_holes(self):
         for is_whole in ("len(data) == 2000", "data[1999:] == b'x'"):
             self.library(LOG.replace("IS_WHOLE", is_whole), CHECK)
@@ -178,7 +175,6 @@ class DiskTests(test_verdicts.NodeTest):
         self.library(source.replace("SIZE", "400_000"))
         self.command(0, "run")
 
-    @slow
     def test_a_disk_error_reaches_the_caller(self):
         for kind in ("unavailable", "falseFailure"):
             self.library(REPLACE, f"stores: {{files: {{faults: [{{kind: {kind}}}]}}}}")

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import EXAMPLES, ROOT, count, run, slow
+from support import EXAMPLES, ROOT, count, run
 
 PROGRAM = os.environ.get("NOCTURNE") and Path(os.environ["NOCTURNE"]).resolve()
 HERE = Path(__file__).resolve().parent
@@ -112,7 +112,6 @@ class TemplateTests(ProgramTest):
         self.behaves_like_swift("go")
 
     @unittest.skipUnless(HAS_RUST, "needs cargo, and Debian's serde_json")
-    @slow
     def test_rust(self):
         self.behaves_like_swift("rust")
 

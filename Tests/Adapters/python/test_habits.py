@@ -6,7 +6,7 @@ import sys
 import unittest
 
 import test_end_to_end
-from support import EXAMPLES, run, slow
+from support import EXAMPLES, run
 from test_end_to_end import PROGRAM
 
 from nocturne import Tally, verify_certificate
@@ -66,7 +66,6 @@ class ToolTests(test_end_to_end.ProgramTest):
         return run([sys.executable, *words], input, self.folder, NOCTURNE=PROGRAM)
 
     @unittest.skipUnless(importlib.util.find_spec("pytest"), "needs pytest")
-    @slow
     def test_the_plugin(self):
         (self.folder / "test_node.py").write_text(
             """

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 import test_verdicts
-from support import count, marked, run, slow
+from support import count, marked, run
 from test_end_to_end import PROGRAM
 
 SCENARIO = """
@@ -75,7 +75,6 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.assertGreaterEqual(failing, 3)
         self.assertGreaterEqual(passing, failing / 2)
 
-    @slow
     def test_a_known_panic_in_every_run_leaves_the_properties_unchecked(self):
         self.save("0:panic:always", "known", is_known=True)
         words = (*HUNT, "--strategy", "seeds", "--bugs", "bugs")
@@ -87,7 +86,6 @@ class KnownBugTests(test_verdicts.NodeTest):
         self.plant("0:panic:always", "1:panic:always")
         self.assertIn("2 known", self.text(0, "run", "bugs"))
 
-    @slow
     def test_a_saved_failure_fails_on_any_violation_but_a_known_bug_of_its_folder(self):
         (fixed, *_) = self.save("0:wrong:repeat", "fixed", is_known=False)
         self.plant()

@@ -9,7 +9,7 @@ import textwrap
 
 import test_end_to_end
 from nocturne._set_order import can_see_order
-from support import EXAMPLES, slow
+from support import EXAMPLES
 from test_end_to_end import PROGRAM
 
 APPLICATION = """
@@ -60,7 +60,6 @@ class LedgerTests(test_end_to_end.ProgramTest):
             "name: a\nsystem: a\nevents: a.jsonl\nduration: 20 s\n" + fields
         )
 
-    @slow
     def test_the_examples_hold_and_their_bugs_are_found(self):
         for name in ("dispatch", "orders", "records"):
             path = EXAMPLES / "ledger" / name
@@ -139,7 +138,6 @@ class LedgerTests(test_end_to_end.ProgramTest):
             self.write(fold)
             self.assertIn("not deterministic", self.nocturne(70, "run", "a.yaml"), fold)
 
-    @slow
     def test_the_order_of_two_elements_is_caught_in_a_single_call(self):
         for pair in ("'a', 'b'", "'ada', 'bob'", "'x', 'y'", "'in', 'out'"):
             self.write(f"state['k'] = list({{{pair}}})", line(0), "n: 1")
@@ -173,7 +171,6 @@ class LedgerTests(test_end_to_end.ProgramTest):
         )
         self.nocturne(0, "run", "a.yaml")
 
-    @slow
     def test_a_mistake_is_a_panic(self):
         for fold, words in (
             ("event.payload['x']", "KeyError"),
@@ -246,7 +243,6 @@ class LedgerTests(test_end_to_end.ProgramTest):
         self.write("os._exit(3)")
         self.assertNotIn("FAIL", self.nocturne(65, "audit", "out"))
 
-    @slow
     def test_triggers_and_hunts_name_facts_as_formulas_do(self):
         trigger = "n: 1\ntriggers: [{fact: owns, fault: pause, for: 1 ms}]"
         for code, fold in ((0, "self.emit('owns', 1)"), (2, "pass")):

@@ -10,7 +10,7 @@ import sys
 import time
 
 import test_verdicts
-from support import ADAPTER, ROOT, marked, run, slow
+from support import ADAPTER, ROOT, marked, run
 from test_end_to_end import PROGRAM
 
 GUIDE = (ROOT / "Tests/Documents/transcripts/SavedBugs.md").read_text()
@@ -61,7 +61,6 @@ class BugFolderTests(NightlyTest):
         self.assertEqual(self.statuses(1, *words), ({"": "new"}, ["bugs/none.yaml"]))
         self.text(1, "run", "bugs")
 
-    @slow
     def test_pytest_collects_the_folder(self):
         self.keep()
         self.edit("bugs/restart.yaml", "known: false", "known: true")
@@ -93,7 +92,6 @@ class StoredHuntTests(NightlyTest):
         results = self.folder.glob("results/*/shards/*/shard*/result.json")
         return sum(json.loads(each.read_text())["runs"] for each in results)
 
-    @slow
     def test_a_resumed_hunt_ends_like_an_undisturbed_one(self):
         # The file lets the test keep a hunt slow, without changing its code.
         pause = "__import__('time').sleep(0.02 * __import__('os').path.exists('slow'))"

@@ -7,7 +7,7 @@ import shlex
 import sys
 
 import test_end_to_end
-from support import EXAMPLES, count, slow
+from support import EXAMPLES, count
 from test_end_to_end import PROGRAM
 
 APPLICATION = """
@@ -131,7 +131,6 @@ class OrderTests(test_end_to_end.ProgramTest):
             self.write(events, **crowded, formulas=formulas)
             self.nocturne(code, "run", "a.yaml", "--ledger", f"out{code}")
 
-    @slow
     def test_what_needs_the_replicas_is_not_proved(self):
         events = [(0, "x", 1), (1, "y", 1)]
         for code, fields in (

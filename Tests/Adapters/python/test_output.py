@@ -5,7 +5,6 @@ import shlex
 import sys
 
 import test_saving
-from support import slow
 from test_end_to_end import PROGRAM
 
 NAMES = """
@@ -149,7 +148,6 @@ class OutputTests(test_saving.SmallSystemTest):
         self.write(WAITS, "n: 1")
         self.assertIn("P requires: G !bad", self.nocturne(1, "hunt", "n.yaml", "--runs", "1"))
 
-    @slow
     def test_the_page_of_a_stall_keeps_the_end_of_progress(self):
         for formula in ["F chose(999)", "F good", "G (chose(2) -> F[<=900ms] chose(999))"]:
             self.write(STALLS, "n: 1\nduration: 1 s", formula)

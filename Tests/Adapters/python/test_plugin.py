@@ -5,7 +5,7 @@ import sys
 import unittest
 
 import test_end_to_end
-from support import run, slow
+from support import run
 from test_end_to_end import PROGRAM
 
 LIBRARY = """
@@ -110,7 +110,6 @@ class PluginTests(test_end_to_end.ProgramTest):
     def test_only_a_test_with_a_context_is_in_the_sandbox(self):
         self.assertIn("= 8 passed in", self.pytest(MIXED))
 
-    @slow
     def test_a_violation_in_one_of_several_cases(self):
         self.assertIn("= 2 passed in", self.pytest(CASES))
 

@@ -1,7 +1,6 @@
 """A failure keeps its identity in sweeps, hunts and shrinking."""
 
 import test_verdicts
-from support import slow
 from test_verdicts import ONE_VALUE
 
 FATES = """
@@ -51,7 +50,6 @@ class SignatureTests(test_verdicts.NodeTest):
         [panic] = [each for each in document["cases"][0]["properties"] if each["name"] == "NoPanic"]
         return panic.get("signatures", [])
 
-    @slow
     def test_a_sweep_lists_each_failure(self):
         self.write(FATES, "n: 2\nseeds: 1..24\n" + NEVER_BAD)
         found = self.signatures(self.json(1, "run", "n.yaml", "--out", "o", *TIMEOUT))
@@ -71,7 +69,6 @@ class SignatureTests(test_verdicts.NodeTest):
             [trace] = self.folder.glob(f"o/n/*/*/{each['firstSeed']}/trace.txt")
             self.assertIn("panicked", trace.read_text())
 
-    @slow
     def test_a_hunt_shrinks_each_failure_and_its_files_test_a_fix(self):
         self.write(FATES, "n: 2\n" + NEVER_BAD)
         found = self.json(1, "hunt", "n.yaml", "--runs", "30", *TIMEOUT)["violations"]
@@ -127,7 +124,6 @@ class SignatureTests(test_verdicts.NodeTest):
             self.assertIn(cause, text)
             self.assertIn(cause, self.text(0, "run", f"{fate}.yaml", *timeout))
 
-    @slow
     def test_the_shorter_wait_after_a_hang_is_stated(self):
         self.write(FATES.replace("ctx.choose(6)", "3"), "n: 1\n")
         for code, words in [
@@ -136,7 +132,6 @@ class SignatureTests(test_verdicts.NodeTest):
         ]:
             self.assertIn("only half a second", self.text(code, *words, "--node-timeout", "1 s"))
 
-    @slow
     def test_shrinking_takes_no_slow_step_for_a_hang(self):
         node = """
     def on_start(self, ctx):

@@ -4,7 +4,7 @@ import shlex
 import sys
 
 import test_end_to_end
-from support import EXAMPLES, runs, slow
+from support import EXAMPLES, runs
 from test_end_to_end import PROGRAM
 
 BUGS = {
@@ -29,16 +29,13 @@ class TextbookTests(test_end_to_end.ProgramTest):
         text = self.on_example(1, "check", name, "--set", f"mutant={mutant}")
         self.assertIn(f"verdict: {broken} violated", text)
 
-    @slow
     def test_paxos_is_proved_with_a_restart(self):
         self.proves("paxos-restart", "forgetsAccepted", "Agreement")
 
-    @slow
     def test_paxos_and_minimmit_are_proved_without_a_prefix(self):
         self.proves("paxos", "proposesOwn", "Agreement")
         self.proves("minimmit", "finalizesEarly", "NotNullified")
 
-    @slow
     def test_a_byzantine_leader_of_six_is_too_large_for_its_local_states(self):
         words = ("--set", "check.byzantine.nodes=replica 0", "--time", "12 s")
         text = self.on_example(2, "check", "minimmit", *words)
@@ -65,10 +62,8 @@ class TextbookTests(test_end_to_end.ProgramTest):
                 # The shrunk file need not have fewer steps. Only the first one is `.original`.
                 self.assertRegex(text, rf"replay: nocturne run .*?/{broken}-\w+\.yaml")
 
-    @slow
     def test_the_first_bug_of_each_protocol_is_found_and_shrunk(self):
         self.finds_and_shrinks(0)
 
-    @slow
     def test_the_second_bug_of_each_protocol_is_found_and_shrunk(self):
         self.finds_and_shrinks(1)

@@ -3,7 +3,6 @@
 import re
 
 import test_verdicts
-from support import slow
 
 PROGRAM = """
 import argparse, asyncio, os, socket, sys
@@ -40,7 +39,6 @@ class TopLevelTests(test_verdicts.NodeTest):
     def seen(self, *words, **options):
         return dict(re.findall(r"(\w+) sees (\S+)", self.answer(0, *words, **options)))
 
-    @slow
     def test_each_way_to_read_a_variable_gets_that_of_the_role(self):
         for reading in [
             "os.environ['SYNC'] if 'SYNC' in os.environ else 'yes'",
@@ -50,7 +48,6 @@ class TopLevelTests(test_verdicts.NodeTest):
         ]:
             self.assertEqual(self.seen(late="SEEN = " + reading), EXPECTED)
 
-    @slow
     def test_the_place_of_the_reading_does_not_matter(self):
         for place, source in [
             ("n.py:4", {"early": READING}),
@@ -63,7 +60,6 @@ class TopLevelTests(test_verdicts.NodeTest):
             text = self.answer(65, **source, SYNC="shell")
             self.assertIn(f"your shell's variable SYNC, which {place} reads", text)
 
-    @slow
     def test_a_role_goes_before_the_shell(self):
         found = self.seen("--set=roles.plain.environment.SYNC=own", late=READING, SYNC="shell")
         self.assertEqual(found, {**EXPECTED, "plain0": "own"})
@@ -79,7 +75,6 @@ class TopLevelTests(test_verdicts.NodeTest):
             self.assertIn("lazy1 sees no no-1 ['--sync=no']", text)
             self.assertIn("plain0 sees None None []", text)
 
-    @slow
     def test_such_runs_repeat_with_crashes(self):
         crash = "--set=crashes=[{node: replica 0, at: 100 ms, restart: 200 ms}]"
         late = READING + "; print(SEEN, file=sys.stderr)"

@@ -6,7 +6,7 @@ import sys
 import textwrap
 
 import test_end_to_end
-from support import run, slow
+from support import run
 from test_end_to_end import PROGRAM
 
 HEAD = """
@@ -55,7 +55,6 @@ class NodeTest(test_end_to_end.ProgramTest):
 
 
 class UncheckedTests(NodeTest):
-    @slow
     def test_a_child_that_does_not_end(self):
         self.write(JOB, "n: 2", after="time.sleep(600)")
         self.unchecked("did not end", "run", "n.yaml", "--node-timeout", "2 s")

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import run, slow
+from support import run
 
 FILES = {
     "go.mod": "module m\ngo 1.19\n",
@@ -80,7 +80,6 @@ class InitialisationTests(unittest.TestCase):
                 0, *words, verb=f"run --shard=1/1 --out={tempfile.mkdtemp(dir=self.folder)}"
             )
 
-    @slow
     def test_a_failure_in_init_names_the_role(self):
         text = self.answer(
             65, "--node=./server.out", "--role=s=./server.out", "--set=roles.s.args=[]"

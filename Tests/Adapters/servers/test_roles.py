@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import compiled_adapter, slow
+from support import compiled_adapter
 
 HERE = Path(__file__).resolve().parent
 CRASH = "crashes=[{node: replica 0, at: 400 ms, restart: 700 ms}]"
@@ -56,7 +56,6 @@ class RoleTests(unittest.TestCase):
         files = "roles.store.files={/etc/store/0.conf: 'localhost:80'}"
         self.assertIn("RefusedError", self.nocturne(1, LOG, files, "settle=1"))
 
-    @slow
     def test_a_lost_write_is_shown_with_its_crash(self):
         lazy, run = "roles.store.environment.SYNC=never", "run --seeds 1..4"
         self.nocturne(0, run + " --verify", CRASH)

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from support import ROOT, count, run, slow
+from support import ROOT, count, run
 from test_end_to_end import PROGRAM, ProgramTest
 
 HERE = Path(__file__).resolve().parent
@@ -83,7 +83,6 @@ class AsyncTests(ProgramTest):
     def test_time_passes_for_a_task_that_only_yields(self):
         self.assertEqual(self.lines("has", "poll"), ["has polled"])
 
-    @slow
     def test_a_trap_and_an_uncaught_error_have_the_frames_of_their_cause(self):
         self.assertRegex(" ".join(self.signatures("trap")), r"^SIGILL in probe.Ledger.entry [^<]*$")
         found = [each.partition(" (")[0] for each in self.signatures("throw")]
@@ -121,7 +120,6 @@ class AsyncTests(ProgramTest):
         text = self.nocturne(0, "run", "register", "--seeds=1..3", **fields)
         self.assertRegex(text, "holds .*Linearizable")
 
-    @slow
     def test_a_byzantine_node_changes_fields(self):
         self.nocturne(0, "run", "picks", n=4)
         byzantine = [{"nodes": "replica 0", "behaviours": [{"kind": "mutate", "chance": "100 %"}]}]
@@ -139,7 +137,6 @@ class AsyncTests(ProgramTest):
         formulas = {"Answered": "F saw(isGood: true)"}
         self.nocturne(0, "run", "client", *options, roles=roles, formulas=formulas)
 
-    @slow
     def test_a_hunt_finds_each_planted_bug_of_actors(self):
         formulas = {"Right": "G !saw(isGood: false)", "Ends": "F (exists g: saw(isGood: g))"}
         verdicts = dict.fromkeys(("reentrancy", "tasks", "group"), "Right violated")
@@ -149,7 +146,6 @@ class AsyncTests(ProgramTest):
             text = self.nocturne(1, "hunt", f"bug {bug}", *options, formulas=formulas)
             self.assertIn(f"verdict: {verdict}", text)
 
-    @slow
     def test_twins_fork_an_optimised_signed_vote_only_if_it_votes_twice(self):
         self.probe = build(self.folder, "-O", sources=[FOLDER / "examples/SignedVote.swift"])
         fields = {
@@ -168,7 +164,6 @@ class AsyncTests(ProgramTest):
         self.assertEqual(result.returncode, 64)
         self.assertIn("needs Nocturne", result.stderr)
 
-    @slow
     def test_without_the_executors_the_answer_says_that_only_threads_were_reordered(self):
         self.probe = build(self.folder, "-DNOCTURNE_DEFAULT_EXECUTORS")
         expected = self.printed(0, self.probe, "native", "20").splitlines()
@@ -179,7 +174,6 @@ class AsyncTests(ProgramTest):
 
 @needs_swift
 class TemplateTests(ProgramTest):
-    @slow
     def test_swift_test_finds_the_planted_bug_and_passes_its_fix(self):
         self.expect(0, PROGRAM, "new", "system", "Ballot", "--language=swift-async")
         test = ["swift", "test", "--package-path", "Ballot"]
