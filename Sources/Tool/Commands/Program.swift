@@ -20,6 +20,8 @@ package struct Program: Sendable {
   var applicationHost: ApplicationProgram?
   /// Whether a new process of this executable has the same systems, and so can repeat runs.
   var hasOwnProcess = false
+  /// False in tests. They run in the checkout, where each command would read all of `specs/`.
+  var looksForEditedModules = true
 
   package init(
     systems: Registry<SystemEntry>, models: Registry<ModelEntry> = [],
@@ -35,6 +37,7 @@ package struct Program: Sendable {
 
   /// Returns the program whose systems check their steps against the user's copies of `specs/`.
   func usingEditedModules() throws(FileError) -> Program {
+    guard looksForEditedModules else { return self }
     let copies = SpecCopies()
     let edited = try copies.editedFiles()
     if edited.isEmpty { return self }

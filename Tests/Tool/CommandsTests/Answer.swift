@@ -15,7 +15,9 @@ extension Command {
   static func main(_ words: [String], console: any Console, systems: Registry<SystemEntry>? = nil)
     -> ExitCode
   {
-    main(words, console: console, program: systems.map { Program(systems: $0) } ?? .shipped)
+    var program = systems.map { Program(systems: $0) } ?? .shipped
+    program.looksForEditedModules = false
+    return main(words, console: console, program: program)
   }
 }
 
