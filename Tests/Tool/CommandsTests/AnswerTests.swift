@@ -1,5 +1,6 @@
 import NocturneRunner
 import NocturneKit
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -76,7 +77,10 @@ struct AnswerTests {
   @Test("A limit of a search is reworded on the screen, and keeps its stored words in the JSON")
   func storedWording() throws {
     let folder = try TemporaryFolder()
-    let check = ["check", "noc-operators", "--case", "lost-message", "--out", folder.path]
+    let fewer = ["--set", "properties=[Agreement]", "--set", "check.expect={}"]
+    let check: [String] =
+      ["check", "noc-operators", "--case", "lost-message", "--out", folder.path]
+      + TestScale.input([], quick: fewer)
     #expect(nocturne(check).output.contains("retry fired only as often as the bound allows"))
     #expect(nocturne(check + ["--json"]).output.contains("retry could have fired more often"))
   }

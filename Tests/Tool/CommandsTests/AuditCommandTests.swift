@@ -9,9 +9,10 @@ import Testing
 
 @Suite("run --ledger and audit")
 struct AuditCommandTests {
+  private static let commands = TestScale.count(10, quick: 2)
   private static let small = """
     n: 4
-    clients: {count: 2, load: {rate: 20/s, commands: 10}}
+    clients: {count: 2, load: {rate: 20/s, commands: \(commands)}}
     parameters: {window: 8, checkpoint: 4}
     crypto: ideal
 
@@ -51,8 +52,10 @@ struct AuditCommandTests {
     "A ledger passes after a fork and a resurrection",
     arguments: TestScale.sample(["fork", "crashes"], quick: 1))
   func resurrection(name: String) throws {
-    // The recovery is over after 16 s.
-    let shorter = ["--set", "clients.load.commands=40", "--set", "duration=16 s"]
+    let shorter = [
+      "let.fork.from=1 s", "parameters.review=1 s", "clients.load.commands=14", "duration=7 s",
+      "properties=[Agreement]", "expect={Agreement: violated}",
+    ].flatMap { ["--set", $0] }
     let answer = try runAndAudit(
       ["noc-resurrect", "--case", name, "--seed", "1"] + TestScale.input([], quick: shorter))
     #expect(answer.exit == .met && answer.output.contains("epoch: 1\n"), "\(answer.output)")
@@ -80,7 +83,7 @@ struct AuditCommandTests {
     #expect(passed.exit == .met)
     #expect(
       passed.output.contains(
-        #""verdict":"PASS","check":null,"slot":null,"index":null,"events":20,"#))
+        #""verdict":"PASS","check":null,"slot":null,"index":null,"events":\#(2 * Self.commands),"#))
     let foreign = nocturne(["audit", ledger, "--genesis", try folder.file("other", "")])
     #expect(foreign.exit == .unmet && foreign.output.hasPrefix("FAIL A2 slot 0 index 0\n"))
     let segment = ledger + "/000001.segment"
@@ -98,7 +101,8 @@ struct AuditCommandTests {
     let real = folder.path + "/real"
     let forged = folder.path + "/forged"
     #expect(try folder.run(Self.small, "--seed", seed, "--ledger", real).exit == .met)
-    let longer = Self.small.replacing("commands: 10", with: "commands: 13")
+    let longer = Self.small.replacing(
+      "commands: \(Self.commands)", with: "commands: \(Self.commands + 3)")
     #expect(try folder.run(longer, "--seed", seed, "--ledger", forged).exit == .met)
     for trust in [[], ["--genesis", real + "/genesis"]] {
       for (form, text) in [([], "\nkeys: not secret"), (["--json"], #""keys":"not secret"#)] {
@@ -113,7 +117,10 @@ struct AuditCommandTests {
     arguments: [
       ("--seeds 1..2", ExitCode.usage, "needs one seed"),
       ("--crypto ideal", .usage, "needs real signatures"),
-      ("--set parameters.retention=1", .badInput, "snapshots have replaced"),
+      (
+        "--set parameters.retention=1 --set clients.load.commands=10", .badInput,
+        "snapshots have replaced"
+      ),
       ("--set duration=1ms", .badInput, "has a final slot"),
     ])
   func refusal(options: String, exit: ExitCode, text: String) throws {
@@ -150,7 +157,8 @@ struct AuditCommandTests {
     let own = try folder.file("ledger/genesis", "mine")
     let vote = try folder.file("v.yaml", "name: v\nsystem: signed-vote")
     for (scenario, text) in [
-      ("noc-happy-160", "not an empty folder"), ("noc-mutants", "choose one with --case"),
+      ("noc-happy-160", "not an empty folder"),
+      (TestScale.input("noc-mutants", quick: "noc-viewchange-no-carry"), "choose one with --case"),
       (vote, "has no ledger to write"),
     ] {
       let answer = nocturne([

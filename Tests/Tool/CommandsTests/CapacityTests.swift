@@ -74,7 +74,9 @@ final class CapacityTests {
         "clients={groups: {a: {lanes: 16, load: {rate: 6/s}}, b: {count: 2, lanes: 4}}}",
       ], quick: 1))
   func backlog(load: String) throws {
-    let answer = try ask([load, noRetries], "--latency", "reply.p90=5s", "--seed", "1")
+    let shorter: [String] = TestScale.input([], quick: ["duration=2 s", oneProperty])
+    let bound = TestScale.input("reply.p90=5s", quick: "reply.p90=1700ms")
+    let answer = try ask([load, noRetries] + shorter, "--latency", bound, "--seed", "1")
     #expect((19...21).contains(try rate(answer)))
     #expect(answer.output.ranges(of: "the backlog grows").count == 1)
   }
@@ -119,19 +121,26 @@ final class CapacityTests {
     #expect((31...32.5).contains(try rate(answer)))
   }
 
-  @Test("Too few samples decide nothing, unless the search may add seeds")
+  private var sparse: [String] { ["clients.lanes=1", "duration=3 s", oneProperty] }
+
+  @Test("Too few samples decide nothing")
   func samples() throws {
-    let settings = ["clients.lanes=1", "duration=3 s", oneProperty]
-    let fixed = try ask(settings, "--seed", "1", "--json")
+    let fixed = try ask(sparse, "--seed", "1", "--json")
     #expect(fixed.exit == .inconclusive && fixed.output.contains(#""perSecondMilli":null"#))
-    let free = try ask(settings)
+  }
+
+  @Test("The search adds seeds if it may, and the samples are too few", .needsFullScale)
+  func addedSeeds() throws {
+    let free = try ask(sparse)
     #expect(free.exit == .met && free.output.contains("all lanes"), "\(free)")
     #expect(free.output.contains("from 7 seeds"), "the search begins with 5")
   }
 
-  @Test("Without 'lanes', the capacity is that of the server, by its cost for a request")
+  @Test(
+    "Without 'lanes', the capacity is that of the server, by its cost for a request",
+    .needsFullScale)
   func addedClients() throws {
-    for seed in 1...UInt64(TestScale.count(6, quick: 1)) {
+    for seed in 1...UInt64(6) {
       var random = RandomStream(seed: seed, name: "capacity", index: 0)
       let cost = 40 + random.randomBelow(60)
       let settings = [
@@ -170,7 +179,7 @@ final class CapacityTests {
     #expect(answer.exit == .unmet && answer.output.contains("NO LOAD"), "\(answer)")
   }
 
-  @Test("The client's own throttle is named, also by 'run'")
+  @Test("The client's own throttle is named, also by 'run'", .needsFullScale)
   func throttle() throws {
     let settings = [
       "costs=off", "links.default.delay=130 ms", "duration=2 s",
@@ -185,18 +194,20 @@ final class CapacityTests {
 
   @Test(
     "No capacity is reported without evidence",
-    arguments: [
-      ("expect.reply.p90=at most 1 ms", ExitCode.unmet, "NO LOAD"),
-      ("crashes=[{node: replica 0, at: 5 s}]", .unmet, "unfinished"),
-      ("formulas={Idle: 'G false'}", .unmet, "FAILED"),
-      ("limits.events=50", .inconclusive, "limits.events"),
-      ("clients.load={model: closed}", .badInput, "closed load"),
-      ("duration=100 ms", .badInput, "too short"),
-      (
-        "clients={groups: {a: {load: {rest: 3 s}}, b: {load: {start: 3 s}}}}", .badInput, "together"
-      ),
-      ("expect={completed: 3}", .badInput, "no bound"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("crashes=[{node: replica 0, at: 5 s}]", ExitCode.unmet, "unfinished"),
+        ("formulas={Idle: 'G false'}", .unmet, "FAILED"),
+        ("limits.events=50", .inconclusive, "limits.events"),
+        ("clients.load={model: closed}", .badInput, "closed load"),
+        ("duration=100 ms", .badInput, "too short"),
+        (
+          "clients={groups: {a: {load: {rest: 3 s}}, b: {load: {start: 3 s}}}}", .badInput,
+          "together"
+        ),
+        ("expect={completed: 3}", .badInput, "no bound"),
+        ("expect.reply.p90=at most 1 ms", .unmet, "NO LOAD"),
+      ], quick: 7))
   func noCapacity(setting: String, exit: ExitCode, words: String) throws {
     let answer = try ask([setting], "--seed", "1")
     #expect(answer.exit == exit && (answer.output + answer.errors).contains(words), "\(answer)")

@@ -1,4 +1,5 @@
 import NocturneHost
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -25,7 +26,11 @@ final class CarelessNodeTests {
       check: {timers: 0}
       """)
     let out = command == "shrink" ? [] : ["--out", folder.path + "/results"]
-    let outcome = try runFixtureProgram([command, file] + out + options, backtrace: false)
+    // Each property has its own search, and each bug is shrunk.
+    let cheaper = ["check": ["--property=Good"], "hunt": ["--budget=1"]][command] ?? []
+    let line: [String] = [command, file] + out + options
+    let outcome = try runFixtureProgram(
+      line + TestScale.input([], quick: cheaper), backtrace: false)
     let words = (outcome.outputText + outcome.errorText).split(whereSeparator: \.isWhitespace)
     return (outcome.exitCode, words.joined(separator: " "))
   }
@@ -36,7 +41,7 @@ final class CarelessNodeTests {
 
   @Test(
     "An encoding that omits something gives no proof",
-    arguments: ["hides-state", "hides-field", "skips-key"])
+    arguments: TestScale.sample(["hides-state", "hides-field", "skips-key"], quick: 2))
   func incompleteEncoding(system: String) throws {
     #expect(try ask("run", system, "--seeds", "1..40").text.contains("Good is violated"))
     let answer = try ask("check", system)
@@ -70,10 +75,11 @@ final class CarelessNodeTests {
 
   @Test(
     "A node that reads a global fails each command",
-    arguments: [
-      ("run", "--jobs=1"), ("run", "--shard=1/1"), ("run", "--verify"), ("run", "--seed=1"),
-      ("hunt", "--runs=20"), ("check", "--workers=1"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("run", "--jobs=1"), ("run", "--shard=1/1"), ("hunt", "--runs=20"), ("run", "--verify"),
+        ("check", "--workers=1"), ("run", "--seed=1"),
+      ], quick: 3))
   func global(command: String, option: String) throws {
     let answer = try ask(command, "reads-global", option)
     #expect(answer.code == 70 && !isReportGreen, "\(answer)")
@@ -81,7 +87,7 @@ final class CarelessNodeTests {
 
   @Test(
     "Only a second process shows a value that is drawn once",
-    arguments: [("run", "--seed=1"), ("hunt", "--runs=20")])
+    arguments: TestScale.sample([("run", "--seed=1"), ("hunt", "--runs=20")], quick: 1))
   func chanceOfProcess(command: String, option: String) throws {
     let answer = try ask(command, "reads-chance", option)
     #expect(answer.code == 70 && answer.text.contains("the first difference is in"), "\(answer)")

@@ -24,6 +24,8 @@ struct CheckCheckpointTests {
   }
 
   private static let commit = ["two-phase-commit", "--bounds", "managers=5", "--property"]
+  private static let managers = TestScale.count(5, quick: 4)
+  private static let small = ["two-phase-commit", "--bounds", "managers=\(managers)", "--property"]
 
   @Test(
     "A resumed search gives the same document as an uninterrupted search",
@@ -68,7 +70,7 @@ struct CheckCheckpointTests {
         let found = Self.check(words)
         #expect(found.exit == exit && found.errors.contains("[\(code)]"), "\(found)")
       }
-      let words = Self.commit + ["Consistent"]
+      let words = Self.small + ["Consistent"]
       expect(words + ["--resume", folder], .badInput, "no-checkpoint")
       expect(words + ["--checkpoint", folder, "--search", "random"], .usage, "not-checkpointed")
       expect(
@@ -78,8 +80,11 @@ struct CheckCheckpointTests {
         Self.check(words + ["--checkpoint", folder, "--states", "900"]).exit == .inconclusive)
       expect(words + ["--checkpoint", folder], .usage, "occupied-path")
       for other in [
-        ["two-phase-commit", "--bounds", "managers=4", "--property", "Consistent"],
-        Self.commit + ["AllCommit"], words + ["--variant", "hasty"],
+        [
+          "two-phase-commit", "--bounds", "managers=\(Self.managers - 1)", "--property",
+          "Consistent",
+        ],
+        Self.small + ["AllCommit"], words + ["--variant", "hasty"],
         words + ["--reduce", "symmetry"], ["paxos"],
         ["three-phase-forks", "--case", "two-of-four"],
       ] {
@@ -110,7 +115,7 @@ struct CheckCheckpointTests {
   @Test("A failed write ends the search, and keeps the previous checkpoint")
   func unwritten() throws {
     try Self.withFolder { folder in
-      let words = Self.commit + ["Consistent"]
+      let words = Self.small + ["Consistent"]
       let plain = Self.document(words)
       #expect(
         Self.check(words + ["--checkpoint", folder, "--states", "900"]).exit == .inconclusive)

@@ -110,15 +110,17 @@ struct CheckPrefixTests {
 
   @Test(
     "An item that cannot happen is an error at its line",
-    arguments: [
-      ("restart: 0", "cannot happen"), ("client: client 0", "cannot happen"),
-      ("deliver: {type: COMMIT, from: 0, to: client 0}", "these wait"),
-      ("lose: {types: [NEWVIEW]}", "no such message"),
-      ("run: {from: client 0, to: client 0}", "no step"),
-      ("run: {until: 'ordered(slot: 2)'}", "still false"), ("run: {until: ordered}", "held before"),
-      ("run: {until: odered}", "ordered"), ("run: {until: G ordered}", "later steps"),
-      ("run: {timers: [retry]}", "without 'until'"), ("{crash: 0, at: 1 s}", "cannot use"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("restart: 0", "cannot happen"), ("client: client 0", "cannot happen"),
+        ("deliver: {type: COMMIT, from: 0, to: client 0}", "these wait"),
+        ("lose: {types: [NEWVIEW]}", "no such message"),
+        ("run: {from: client 0, to: client 0}", "no step"),
+        ("run: {until: 'ordered(slot: 2)'}", "still false"),
+        ("run: {until: ordered}", "held before"),
+        ("run: {until: odered}", "ordered"), ("run: {until: G ordered}", "later steps"),
+        ("run: {timers: [retry]}", "without 'until'"), ("{crash: 0, at: 1 s}", "cannot use"),
+      ], quick: 4))
   func impossible(item: String, reason: String) throws {
     let text = Self.alone + "check:\n  prefix:\n    - run: {until: ordered}\n    - " + item
     let answer = try check(text).check

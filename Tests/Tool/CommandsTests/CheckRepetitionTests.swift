@@ -46,7 +46,8 @@ enum CheckRepetition {
 struct CheckRepetitionTests {
   @Test("The document is the same by one thread and by two")
   func same() {
-    for words in CheckRepetition.subjects {
+    let all = CheckRepetition.subjects
+    for words in TestScale.input(all, quick: [all[3], all[6]]) {
       let alone = CheckRepetition.document(words, workers: 1)
       #expect(alone.contains(#""distinct":"#), "\(words)")
       #expect(CheckRepetition.document(words, workers: 2) == alone, "\(words)")

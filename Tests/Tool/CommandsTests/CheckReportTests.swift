@@ -34,7 +34,9 @@ struct CheckReportTests {
     return nocturne(["check", file] + words)
   }
 
-  @Test("The verdict comes first, and a fork of the ledger names its two batches and replays")
+  @Test(
+    "The verdict comes first, and a fork of the ledger names its two batches and replays",
+    .needsFullScale)
   func fork() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/saved.yaml"
@@ -63,13 +65,13 @@ struct CheckReportTests {
 
   @Test(
     "The answer fits on one screen",
-    arguments: TestScale.sample(
+    arguments: TestScale.input(
       [
         ("check noc-quorum-fork", ExitCode.unmet), ("check noc-pipeline --case one-view", .met),
         ("check philosophers --bounds seats=7", .met),
         ("check noc-pipeline --case lost-message --set check.heals=false", .inconclusive),
         ("spec check Projection", .met),
-      ], quick: 1))
+      ], quick: [("check three-phase-forks --case one-of-three", .met)]))
   func oneScreen(line: String, exit: ExitCode) {
     let answer = nocturne(line.split(separator: " ").map(String.init))
     #expect(answer.exit == exit, "\(answer)")
@@ -93,7 +95,7 @@ struct CheckReportTests {
       refused.exit == .badInput && refused.output.contains(/both +INCONCLUSIVE/))
   }
 
-  @Test("No unfinished case is omitted for lack of room")
+  @Test("No unfinished case is omitted for lack of room", .needsFullScale)
   func manyUnfinishedCases() throws {
     let cases = (1...Screen.height + 1).map {
       "- {name: short\($0), set: {check.limits.states: 2}}"

@@ -1,4 +1,5 @@
 import NocturneRegistration
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -39,7 +40,7 @@ struct CheckScenarioTests {
     ["check", "noc-pipeline-large", "--case", "silent-primary"]
     + ["n=3", "f=0", "quorum=2", "unsafe=true"].flatMap { ["--set", $0] }
 
-  @Test("The ledger passes a search, and its mutants' counterexamples replay")
+  @Test("The ledger passes a search, and its mutants' counterexamples replay", .needsFullScale)
   func pipeline() throws {
     let one = Self.viewChange
     let names = ["S1", "S2", "S2f", "Agreement", "L1"]
@@ -91,7 +92,7 @@ struct CheckScenarioTests {
   /// A replica sends its COMMIT before its PREPARE, so FIFO links need two more steps.
   @Test(
     "A saved counterexample replays in simulation",
-    arguments: [("set", 6), ("bag", 6), ("fifo", 8)])
+    arguments: TestScale.sample([("set", 6), ("bag", 6), ("fifo", 8)], quick: 1))
   func saved(network: String, steps: Int) throws {
     let folder = try TemporaryFolder()
     let path = folder.path + "/fork.yaml"
@@ -158,7 +159,7 @@ struct CheckScenarioTests {
   }
 
   /// The forgeries use only Byzantine keys, so they replay in every signature mode.
-  @Test("Forged messages are saved, and they replay in simulation")
+  @Test("Forged messages are saved, and they replay in simulation", .needsFullScale)
   func savedForgeries() throws {
     let folder = try TemporaryFolder()
     let saved = folder.path + "/fork.yaml"
@@ -184,7 +185,7 @@ struct CheckScenarioTests {
 
   @Test(
     "A forged counterexample is saved with and without reduction",
-    arguments: [[], ["por"]])
+    arguments: TestScale.sample([["por"], []], quick: 1))
   func savedAdversary(reductions: [String]) throws {
     let folder = try TemporaryFolder()
     let path = folder.path + "/small.yaml"

@@ -49,7 +49,7 @@ struct CheckSpillTests {
   func same(words: [String], memory: String) throws {
     let plain = Self.document(words)
     #expect(plain.contains(#""distinct":"#))
-    for workers in ["1", "2"] {
+    for workers in TestScale.input(["1", "2"], quick: ["2"]) {
       try Self.withFolder { folder in
         let more = ["--memory", memory, "--workers", workers]
         let limited: [String] = words + more

@@ -1,4 +1,5 @@
 import NocturneRegistration
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -63,12 +64,13 @@ struct CheckTests {
 
   @Test("The report does not depend on the number of workers, nor on when it is made")
   func reports() {
+    let (bounds, states) = TestScale.input(("managers=5", "8,832"), quick: ("managers=4", "1,568"))
     let one = Self.check(
-      "two-phase-commit", "--bounds", "managers=5", "--workers", "1", "--verbose")
+      "two-phase-commit", "--bounds", bounds, "--workers", "1", "--verbose")
     let four = Self.check(
-      "two-phase-commit", "--bounds", "managers=5", "--workers", "4", "--verbose")
+      "two-phase-commit", "--bounds", bounds, "--workers", "4", "--verbose")
     #expect(one.output == four.output && one.exit == four.exit)
-    #expect(one.output.contains("8,832 distinct"))
+    #expect(one.output.contains("\(states) distinct"))
   }
 
   @Test(

@@ -9,13 +9,16 @@ import Testing
 final class ChildProcessTests {
   private let folder: TemporaryFolder
   private let scenario: String
+  private let seeds: ClosedRange<Int> = TestScale.input(1...30, quick: 8...11)
+  private var seedFolder: String { "/child/main/default/\(seeds.lowerBound)-\(seeds.upperBound)" }
   private let place = "at step 5 of seed 10 (replica 2: NUMBER 7 from replica 0)"
 
   init() throws {
     folder = try TemporaryFolder()
     scenario = try folder.file(
       "child.yaml",
-      "name: child\nsystem: child\nn: 3\nseeds: 1..30\nformulas: {Small: 'G !done(number: 8)'}\nproperties: [Small]\ncheck: {clock: frozen}"
+      "name: child\nsystem: child\nn: 3\nseeds: \(seeds.lowerBound)..\(seeds.upperBound)\n"
+        + "formulas: {Small: 'G !done(number: 8)'}\nproperties: [Small]\ncheck: {clock: frozen}"
     )
   }
 
@@ -65,22 +68,21 @@ final class ChildProcessTests {
 
   @Test(
     "A bad child ends a sweep with its seed, step and standard error. Finished seeds are kept",
-    arguments: [
-      ("flood", 65, "more than 16 MiB"),
-      ("nonsense", 65, #"reply: hello \u001B[2J"#), ("twice", 65, #"must have "seq":5"#),
-      ("random", 70, "second reply: {\"seq\": 5, \"do\": [[\"work\""),
-      ("type", 65, "did you mean 'NUMBER'"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("nonsense", 65, #"reply: hello \u001B[2J"#), ("twice", 65, #"must have "seq":5"#),
+        ("random", 70, "second reply: {\"seq\": 5, \"do\": [[\"work\""),
+        ("type", 65, "did you mean 'NUMBER'"), ("flood", 65, "more than 16 MiB"),
+      ], quick: 2))
   func bad(mode: String, exit: Int, text: String) throws {
     let outcome = try perform("run", mode)
     #expect(outcome.exitCode == exit)
     for part in [text, place, "last words", "--seed 10"] {
       #expect(outcome.errorText.contains(part))
     }
-    #expect(outcome.outputText.contains("9 ran to the end"))
-    #expect(
-      FileSystem.kind(of: folder.path + "/child/main/default/1-30.partial/result.json") == .file
-    )
+    #expect(outcome.outputText.contains("\(10 - seeds.lowerBound) ran to the end"))
+    let partial = folder.path + seedFolder + ".partial/result.json"
+    #expect(FileSystem.kind(of: partial) == .file)
     #expect(!hasProcessLeft)
   }
 
@@ -88,7 +90,8 @@ final class ChildProcessTests {
   func exit() throws {
     let outcome = try perform("run", "orphan")
     #expect(outcome.exitCode == 1)
-    for part in ["in 3 of 30 seeds", "exited with code 3", "last words", "--seed 10"] {
+    let share = TestScale.input("in 3 of 30 seeds", quick: "in 1 of 4 seeds")
+    for part in [share, "exited with code 3", "last words", "--seed 10"] {
       #expect(outcome.outputText.contains(part))
     }
     #expect(!hasProcessLeft)
@@ -106,10 +109,11 @@ final class ChildProcessTests {
 
   @Test(
     "An effect that the engines cannot perform is refused",
-    arguments: [
-      "receiver", "effect", "arity", "fact", "retract", "store", "ticket", "client", "forge",
-      "repeated",
-    ])
+    arguments: TestScale.sample(
+      [
+        "receiver", "effect", "arity", "fact", "retract", "store", "ticket", "client", "forge",
+        "repeated",
+      ], quick: 3))
   func invalidEffect(mode: String) throws {
     let outcome = try perform("replay", mode, "--seed", "10", "--json")
     #expect(outcome.exitCode == 65 && outcome.outputText.contains(#""code":"child-failed""#))
@@ -117,7 +121,7 @@ final class ChildProcessTests {
 
   @Test(
     "No command passes with a child that breaks the protocol",
-    arguments: ["hunt", "check", "shrink"])
+    arguments: TestScale.sample(["hunt", "check", "shrink"], quick: 2))
   func otherCommands(verb: String) throws {
     let outcome = try perform(verb, "type")
     #expect(outcome.exitCode == 65 && outcome.errorText.contains("\"NUMBR\" is unknown"))
@@ -196,7 +200,7 @@ final class ChildProcessTests {
     _ = try folder.file("start.sh", "touch \(marker); exec \(command("good"))")
     _ = try runFixtureProgram(["run", scenario, "--node", "sh \(script)", "--out", folder.path])
     try FileSystem.remove(marker)
-    let result = folder.path + "/child/main/default/1-30"
+    let result = folder.path + seedFolder
     #expect(try runFixtureProgram(["replay", result]).exitCode == 65)
     _ = try runFixtureProgram(["report", result, "--out", folder.path + "/report.html"])
     #expect(nocturne(["run", scenario, "--node", "sh \(script)"]).exit == .usage)

@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -35,10 +36,11 @@ struct DeploymentTests {
 
   @Test(
     "A region, and all the others, are the nodes that one could list",
-    arguments: [
-      "[eu-west-1, others]", "[[region EU-West-1], [all]]", "[eu-west-1, [us-east-1, us-west-2]]",
-      "[[replicas in eu-west-1, clients in eu-west-1], others]",
-    ])
+    arguments: TestScale.sample(
+      [
+        "[eu-west-1, others]", "[[region EU-West-1], [all]]", "[eu-west-1, [us-east-1, us-west-2]]",
+        "[[replicas in eu-west-1, clients in eu-west-1], others]",
+      ], quick: 1))
   func sides(text: String) throws {
     func digest(_ sides: String) throws -> Substring? {
       try words(Self.cluster + "partitions: [{from: 1 s, until: 2 s, sides: \(sides)}]", "--quiet")
@@ -51,43 +53,44 @@ struct DeploymentTests {
 
   @Test(
     "The answer gives a cause only as far as it follows",
-    arguments: [
-      (
-        "partitions: [{from: 1 s, until: 3 s, sides: [us-east-1, others]}]",
-        "us-east-1 was cut off from the others from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
-      ),
-      (
-        "partitions: [{from: 1 s, until: 3 s, sides: [eu-west-1, others]}]",
-        "so 2 of 6 clients could not reach a quorum"
-      ),
-      (
-        "partitions: [{from: 1 s, until: 3 s, sides: [clients, replicas]}]",
-        "so no client could reach a quorum"
-      ),
-      (
-        "partitions: [{from: 1 s, until: 4 s, sides: [clients, replicas]}]\n"
-          + "crashes: [{node: 6, at: 0.1 s}, {node: replicas 4..5, at: 0.2 s, restart: 0.3 s}]",
-        "s: clients were cut off from replicas from 1 s to 4 s, so no client could reach a quorum"
-      ),
-      ("crashes: [{node: replica 0, at: 1 s}]", "although 6 of 7 replicas are still a quorum"),
-      (
-        "crashes: [{node: replicas in eu-west-1, at: 0.5 s}, {node: 6, at: 1 s, restart: 3 s}]",
-        "replica 6 in us-east-1 was down from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
-      ),
-      (
-        "partitions: [{from: 1 s, until: 3 s, sides: [0, replicas 1..6]}, "
-          + "{from: 1 s, until: 3 s, sides: [replicas 1..2, [0, replicas 3..6]]}]",
-        "4 of 7 replicas are no quorum"
-      ),
-      (
-        "crashes: [{node: 0, at: 1 s}]\nclocks: {late: {nodes: 3, skew: 1 ms, from: 1.2 s}}",
-        "while replica 0 in us-east-1 was down from 1 s on and the clock was wrong at replica 3"
-      ),
-      (
-        "crashes: [{node: us-east-1, at: 1 s, restart: 4 s}]\ndraw: {crashes.0.at: {between: [1 s, 2 s]}}",
-        "No client got an answer for"
-      ),
-    ])
+    arguments: TestScale.sample(
+      [
+        (
+          "partitions: [{from: 1 s, until: 3 s, sides: [us-east-1, others]}]",
+          "us-east-1 was cut off from the others from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
+        ),
+        (
+          "partitions: [{from: 1 s, until: 3 s, sides: [eu-west-1, others]}]",
+          "so 2 of 6 clients could not reach a quorum"
+        ),
+        (
+          "partitions: [{from: 1 s, until: 3 s, sides: [clients, replicas]}]",
+          "so no client could reach a quorum"
+        ),
+        (
+          "partitions: [{from: 1 s, until: 4 s, sides: [clients, replicas]}]\n"
+            + "crashes: [{node: 6, at: 0.1 s}, {node: replicas 4..5, at: 0.2 s, restart: 0.3 s}]",
+          "s: clients were cut off from replicas from 1 s to 4 s, so no client could reach a quorum"
+        ),
+        ("crashes: [{node: replica 0, at: 1 s}]", "although 6 of 7 replicas are still a quorum"),
+        (
+          "crashes: [{node: replicas in eu-west-1, at: 0.5 s}, {node: 6, at: 1 s, restart: 3 s}]",
+          "replica 6 in us-east-1 was down from 1 s to 3 s, and the remaining 4 of 7 replicas are no quorum"
+        ),
+        (
+          "partitions: [{from: 1 s, until: 3 s, sides: [0, replicas 1..6]}, "
+            + "{from: 1 s, until: 3 s, sides: [replicas 1..2, [0, replicas 3..6]]}]",
+          "4 of 7 replicas are no quorum"
+        ),
+        (
+          "crashes: [{node: 0, at: 1 s}]\nclocks: {late: {nodes: 3, skew: 1 ms, from: 1.2 s}}",
+          "while replica 0 in us-east-1 was down from 1 s on and the clock was wrong at replica 3"
+        ),
+        (
+          "crashes: [{node: us-east-1, at: 1 s, restart: 4 s}]\ndraw: {crashes.0.at: {between: [1 s, 2 s]}}",
+          "No client got an answer for"
+        ),
+      ], quick: 3))
   func cause(fault: String, sentence: String) throws {
     let answer = try words(Self.cluster + fault)
     #expect(answer.contains(sentence), "\(answer)")
@@ -95,21 +98,26 @@ struct DeploymentTests {
 
   @Test(
     "Mistakes in these names are refused",
-    arguments: [
-      ("crashes: [{node: replicas in sa-east-1, at: 1 s}]", "no node is in the region 'sa-east-1'"),
-      ("partitions: [{sides: [others, all]}]", "two sides have all the other nodes"),
-      ("partitions: [{sides: [[replicas, clients], others]}]", "this side has no nodes"),
-      (
-        "pauses: [{node: 1, at: 1 s, until: 2 s}]\nexpect: {before-pause.censored: 0}", "next fault"
-      ),
-      ("expect: {p99: 1 s}", "as in 'visible.p99'"),
-      ("expect: {during-crash.p50: 1 s}", "the run has no part 'during-crash'"),
-      ("cases: [{name: a, set: {clients.load.stages: {a: {duration: 1 s}}}}]", "no stage sends"),
-      (
-        "cases: [{name: a, set: {clients.load: {stages: {final: {duration: 1 s, rate: 1/s}}}}}]",
-        "'final' already names"
-      ),
-    ])
+    arguments: TestScale.sample(
+      [
+        (
+          "crashes: [{node: replicas in sa-east-1, at: 1 s}]",
+          "no node is in the region 'sa-east-1'"
+        ),
+        ("partitions: [{sides: [others, all]}]", "two sides have all the other nodes"),
+        ("partitions: [{sides: [[replicas, clients], others]}]", "this side has no nodes"),
+        (
+          "pauses: [{node: 1, at: 1 s, until: 2 s}]\nexpect: {before-pause.censored: 0}",
+          "next fault"
+        ),
+        ("expect: {p99: 1 s}", "as in 'visible.p99'"),
+        ("expect: {during-crash.p50: 1 s}", "the run has no part 'during-crash'"),
+        ("cases: [{name: a, set: {clients.load.stages: {a: {duration: 1 s}}}}]", "no stage sends"),
+        (
+          "cases: [{name: a, set: {clients.load: {stages: {final: {duration: 1 s, rate: 1/s}}}}}]",
+          "'final' already names"
+        ),
+      ], quick: 4))
   func refusals(field: String, message: String) throws {
     let answer = try words(Self.cluster + field)
     #expect(answer.contains("error: ") && answer.contains(message), "\(answer)")
@@ -132,11 +140,12 @@ struct DeploymentTests {
 
   @Test(
     "A bound on a part does not pass by what lies outside it",
-    arguments: [
-      "during-pause.availability: at least 1 %",
-      "spike.p50: at most 50 ms",
-      "outage: at most 1 s", "during-pause.p99: at most 500 ms",
-    ])
+    arguments: TestScale.sample(
+      [
+        "during-pause.availability: at least 1 %",
+        "spike.p50: at most 50 ms",
+        "outage: at most 1 s", "during-pause.p99: at most 500 ms",
+      ], quick: 2))
   func evidence(bound: String) throws {
     let answer = try words(
       Self.single + """
@@ -171,7 +180,8 @@ struct DeploymentTests {
   @Test("A comparison has a page with the plots of both results")
   func comparison() throws {
     let folder = try TemporaryFolder()
-    let scenario = Self.single + "clients: {load: {rate: 20/s, commands: 30}}\nseeds: 1..8"
+    let commands = TestScale.count(30, quick: 5)
+    let scenario = Self.single + "clients: {load: {rate: 20/s, commands: \(commands)}}\nseeds: 1..8"
     _ = try folder.run(scenario, "--out", folder.path + "/a")
     _ = try folder.run(scenario, "--out", folder.path + "/b", "--set", "links.default.delay=9 ms")
     let page = folder.path + "/page.html"

@@ -17,7 +17,9 @@ struct DeterminismTests {
     arguments: RepeatedRuns.sample)
   func modes(scenario: String) { RepeatedRuns.modes(scenario) }
 
-  @Test("The crypto mode decides neither a tie between batches nor the order within a batch")
+  @Test(
+    "The crypto mode decides neither a tie between batches nor the order within a batch",
+    .needsFullScale)
   func ties() {
     let shapes = ["ideal", "memo"].map { mode in
       RepeatedRuns.lines(
@@ -64,10 +66,7 @@ private enum RepeatedRuns {
   }
   static let sample = TestScale.input(
     short,
-    quick: [
-      "examples/signed-vote.yaml", "flatnet/mtr-dup-triangle.yaml", "hotstuff/hotstuff.yaml",
-      "ledger/noc-viewchange-no-carry.yaml", "tendermint/tendermint.yaml",
-    ])
+    quick: ["examples/signed-vote.yaml", "tendermint/tendermint.yaml"])
   /// These are left to `.ci/long verify`.
   static let huge =
     [

@@ -13,13 +13,19 @@ private enum Call: Facts {
 @Suite("Output that explains itself")
 struct ExplanationTests {
   private func run(_ formula: String, _ option: String = "--explain") throws -> Answer {
-    try TemporaryFolder().run(
+    try run([formula], option)
+  }
+
+  private func run(_ formulas: [String], _ option: String) throws -> Answer {
+    let names = formulas.indices.map { $0 == 0 ? "P" : "P\($0)" }
+    let entries = zip(names, formulas).map { "\($0): '\($1)'" }
+    return try TemporaryFolder().run(
       """
       crypto: ideal
       clients: {count: 1, load: {rate: 2/s, commands: 2}}
       duration: 3 s
-      properties: [P]
-      formulas: {P: '\(formula)'}
+      properties: [\(names.joined(separator: ", "))]
+      formulas: {\(entries.joined(separator: ", "))}
       """, option)
   }
 
@@ -69,7 +75,7 @@ struct ExplanationTests {
         ("submitting(m) -> F shownFinal(command: m)", false),
         ("(submitted(m) & !outcome(command: m)) -> F shownFinal(command: m)", false),
         ("submitted(m) -> F final(command: m)", false),
-      ], quick: 4))
+      ], quick: 2))
   func aLastingFactAwaitsAPulse(body: String, isMistake: Bool) throws {
     let answer = try run("forall m: G (\(body))")
     #expect(answer.errors.contains("[awaited-pulse]") == isMistake, "\(answer)")
@@ -83,7 +89,10 @@ struct ExplanationTests {
     }
     let shown = Dictionary(facts.map { ($0.prefix { $0 != "(" }, $0) }) { first, _ in first }
     #expect(shown["exec"] != nil && shown.count > 4, "\(output)")
-    for fact in shown.values { #expect(try run("F \(fact)", "--quiet").exit == .met, "\(fact)") }
+    let each = shown.values.map { "F \($0)" }
+    for formulas in TestScale.input(each.map { [$0] }, quick: [each]) {
+      #expect(try run(formulas, "--quiet").exit == .met, "\(formulas)")
+    }
   }
 
   @Test(arguments: [["run", "--seed", "2"], ["check", "--reduce", "sets"]])
@@ -99,7 +108,8 @@ struct ExplanationTests {
     let file = try folder.file(
       "c.yaml",
       "name: c\nsystem: nocturne\nn: 1\nclients: {count: 1}\ncheck: {commands: 1, timers: 0}\n")
-    let words = ["check", file, "--out", folder.path]
+    let fewer = ["--set", "properties=[S1, S2, S2f, Agreement, Validity, Integrity]"]
+    let words: [String] = ["check", file, "--out", folder.path] + TestScale.input([], quick: fewer)
     let open = nocturne(words)
     let proved = nocturne(words + ["--set", "check.clock=frozen"])
     #expect(open.output.contains("\nnot checked S1, ") && !open.output.contains("\nholds"))

@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -53,7 +54,7 @@ final class FailurePageTests {
     #expect(digests[0].count == 1 && digests[0] == digests[1])
   }
 
-  @Test("The list of everything fits on two screens")
+  @Test("The list of everything fits on two screens", .needsFullScale)
   func list() {
     let output = nocturne(["list"]).output
     #expect(output.count { $0 == "\n" } <= 80 && output.contains("noc-quorum-fork"))

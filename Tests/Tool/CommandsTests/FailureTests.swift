@@ -4,6 +4,7 @@ import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
 import Synchronization
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -43,6 +44,8 @@ private final class CountingHost: NodeHost {
 final class FailureTests {
   private let folder: TemporaryFolder
   private let file: String
+  private static let quickBudget = 25
+  private let budget: [String] = TestScale.input([], quick: ["--budget", "\(quickBudget)"])
 
   init() throws {
     folder = try TemporaryFolder()
@@ -81,7 +84,7 @@ final class FailureTests {
   func verdictFirst() throws {
     let host = CountingHost()
     let words = ["hunt", file, "--case", "bad", "--runs", "4", "--out", folder.path + "/r"]
-    #expect(host.call(words) == .unmet)
+    #expect(host.call(words + budget) == .unmet)
     let later = host.runs.withLock { $0 }.map(\.output).filter { !$0.isEmpty }
     #expect(later.count > 20)
     #expect(Set(later) == [host.console.output.firstLine + "\n"])
@@ -89,9 +92,12 @@ final class FailureTests {
 
   @Test("The library shrinks a hunt's bug to the file that the command saves")
   func library() throws {
-    let answer = nocturne(["hunt", file, "--case", "bad", "--runs", "8", "--out", folder.path])
+    let answer = nocturne(
+      ["hunt", file, "--case", "bad", "--runs", "8", "--out", folder.path] + budget)
+    var options = HuntOptions(runs: 8)
+    options.budget = TestScale.count(options.budget, quick: Self.quickBudget)
     let error = try #require(throws: UnmetHunt.self) {
-      try ScenarioRunner(systems: Systems.all).hunt(file, case: "bad", options: .init(runs: 8))
+      try ScenarioRunner(systems: Systems.all).hunt(file, case: "bad", options: options)
     }
     func withoutHeader(_ text: String) -> [Substring] {
       text.split(separator: "\n").filter { !$0.hasPrefix("#") }

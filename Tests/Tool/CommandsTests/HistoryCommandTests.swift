@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -65,7 +66,9 @@ struct HistoryCommandTests {
     #expect(try check(unsorted).errors.contains("0.edn:5:8: error: this time contradicts"))
   }
 
-  @Test("Every report of a run draws the timeline", arguments: ["run", "replay", "shrink", "hunt"])
+  @Test(
+    "Every report of a run draws the timeline",
+    arguments: TestScale.sample(["run", "replay", "shrink", "hunt"], quick: 2))
   func reports(command: String) throws {
     let folder = try TemporaryFolder()
     let options =

@@ -4,6 +4,7 @@ import NocturneOutcomes
 import NocturneRegistration
 import NocturneReporting
 import NocturneScenarios
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -13,48 +14,63 @@ import Testing
 struct HuntAimTests {
   private let runner = ScenarioRunner(systems: Systems.all)
 
-  private func caseWithWorlds(_ scenario: String, named name: String? = nil) throws -> HuntedCase {
-    let selection = try ScenarioSelection(scenario, name, nil, [:], nil, checksSpecs: false)
+  private func caseWithWorlds(
+    _ scenario: String, named name: String? = nil, set: KeyValuePairs<String, String> = [:]
+  ) throws -> HuntedCase {
+    let selection = try ScenarioSelection(scenario, name, nil, set, nil, checksSpecs: false)
     let input = try runner.load(selection, command: "hunt")
     var hunted = try HuntedCase(input.cases[0], of: input, strategies: [.swarm])
     hunted.makeSmallWorlds()
     return hunted
   }
 
+  private func caseWithPassingFaults() throws -> HuntedCase {
+    if TestScale.isFull { return try caseWithWorlds("all-faults", named: "n4") }
+    return try caseWithWorlds(
+      "tendermint",
+      set: [
+        "crashes": "[{node: replica 1, at: 20 ms, restart: 50 ms}]", "liveness": "{after: 1 s}",
+        "byzantine": "[{nodes: replica 3, behaviours: [silent]}]",
+      ])
+  }
+
   @Test("Some runs use a smaller cluster, and the report says so")
   func fewerReplicas() throws {
     let folder = try TemporaryFolder()
     let file = try folder.file("a.yaml", "name: a\nsystem: tendermint\nn: 7\nduration: 1 s\n")
-    let report = try runner.huntReport(file, options: HuntOptions(runs: 12))
+    let report = try runner.huntReport(
+      file, options: HuntOptions(runs: TestScale.count(12, quick: 4)))
     #expect(report.text.contains("used a smaller scenario, with 4 replicas"), "\(report.text)")
   }
 
   @Test("A small world has none of its case's passing faults, and progress is due there no earlier")
   func smallWorlds() throws {
-    let hunted = try caseWithWorlds("all-faults", named: "n4")
+    let hunted = try caseWithPassingFaults()
     let whole = hunted.scenarioCase.scenario
-    #expect(hunted.worlds.count == 6)
+    #expect(hunted.worlds.count == TestScale.count(6, quick: 1))
     for small in hunted.worlds.map(\.scenario) {
       #expect(small.faults.allSatisfy { $0.isEndless || $0.field == "byzantine" })
       #expect(small.liveness == nil)
       #expect(small.duration * small.settle >= whole.duration * whole.settle)
     }
-    #expect(hunted.worlds.count { $0.scenario.duration < .seconds(3) } >= 4)
+    #expect(
+      hunted.worlds.count { $0.scenario.duration < .seconds(3) } >= TestScale.count(4, quick: 1))
   }
 
   @Test(
     "A formula that waits is not checked without the scenario's own faults",
-    arguments: [
-      """
-      byzantine: [{nodes: replica 3, behaviours: [silent]}]
-      formulas: {Own: "F voted(replica: 1)"}
-      """,
-      """
-      crashes: [{node: replica 1, at: 20 ms, restart: 50 ms}]
-      draw: {crashes.0.at: {between: [10 ms, 30 ms]}}
-      formulas: {Own: "F crashed(node: 1)"}
-      """,
-    ])
+    arguments: TestScale.sample(
+      [
+        """
+        crashes: [{node: replica 1, at: 20 ms, restart: 50 ms}]
+        draw: {crashes.0.at: {between: [10 ms, 30 ms]}}
+        formulas: {Own: "F crashed(node: 1)"}
+        """,
+        """
+        byzantine: [{nodes: replica 3, behaviours: [silent]}]
+        formulas: {Own: "F voted(replica: 1)"}
+        """,
+      ], quick: 1))
   func formulaThatReliesOnFaults(faults: String) throws {
     let folder = try TemporaryFolder()
     let text = """
@@ -67,7 +83,8 @@ struct HuntAimTests {
       duration: 5 s
       \(faults)
       """
-    let report = try runner.huntReport(try folder.file("a.yaml", text), options: .init(runs: 60))
+    let options = HuntOptions(runs: TestScale.count(60, quick: 10))
+    let report = try runner.huntReport(try folder.file("a.yaml", text), options: options)
     #expect(report.isMet && report.smallRuns > 0, "\(report.text)")
     #expect(report.coverage.unreached(.omitted) == ["Own"])
   }
@@ -89,7 +106,7 @@ struct HuntAimTests {
 
   @Test("A small run that its faults lengthen keeps the bound of its case")
   func bound() throws {
-    let hunted = try caseWithWorlds("all-faults", named: "n4")
+    let hunted = try caseWithPassingFaults()
     let whole = hunted.scenarioCase.scenario
     let world = try #require(hunted.worlds.min { $0.scenario.duration < $1.scenario.duration })
     var run = world.scenario
@@ -99,7 +116,7 @@ struct HuntAimTests {
     #expect((bound..<bound + run.duration).contains(run.duration * run.settle))
   }
 
-  @Test("A behaviour of a further role is tried by itself, early")
+  @Test("A behaviour of a further role is tried by itself, early", .needsFullScale)
   func singleAttack() throws {
     let folder = try TemporaryFolder()
     let text = """

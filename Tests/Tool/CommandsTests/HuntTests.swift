@@ -18,13 +18,20 @@ import Testing
 struct HuntTests {
   private let runner = ScenarioRunner(systems: Systems.all)
   /// Enough for the first fork.
-  private let runs: UInt64 = TestScale.count(300, quick: 60)
+  private let runs: UInt64 = TestScale.count(300, quick: 30)
+
+  /// Options that shrink nothing in debug.
+  private func briefOptions(runs: UInt64) -> HuntOptions {
+    var options = HuntOptions(runs: runs)
+    options.budget = TestScale.count(options.budget, quick: 1)
+    return options
+  }
 
   /// Hunts in the signed vote, without the Byzantine node that its scenario has.
   private func huntVote(_ name: String, _ change: (inout HuntOptions) -> Void = { _ in }) throws
     -> HuntReport
   {
-    var options = HuntOptions(runs: runs)
+    var options = briefOptions(runs: runs)
     change(&options)
     return try runner.huntReport(
       "signed-vote", case: name, set: ["byzantine": "[]"], options: options)
@@ -140,7 +147,7 @@ struct HuntTests {
     let file = try folder.file("a.yaml", "name: a\nsystem: nocturne\nn: 4\nduration: 1 s\n")
     let answer = nocturne(["hunt", file, "--runs", "1", "--out", folder.path, "--verbose"])
     #expect(answer.output.contains("The files of 1 run passed the audit"), "\(answer)")
-    var options = HuntOptions(runs: 1)
+    var options = briefOptions(runs: 1)
     options.auditor = ("ledger", { $0.isEmpty ? nil : "wrong" })
     #expect(try runner.huntReport(file, options: options).violations.map(\.property) == ["Audit"])
   }
@@ -149,7 +156,7 @@ struct HuntTests {
   func order() throws {
     let report = try runner.huntReport(
       "tendermint", set: ["mutant": "ordersByArrival", "clients.count": "3"],
-      options: HuntOptions(runs: 1))
+      options: briefOptions(runs: 1))
     #expect(report.violations.map(\.property) == ["SameOrder"])
   }
 
@@ -255,11 +262,11 @@ struct HuntTests {
         "links.default.loss": "100 %", "formulas.None": "'G !committed(height: 1)'",
         "properties": "[None]", "expect": "{completed: 0}",
       ],
-      options: HuntOptions(runs: 60))
+      options: HuntOptions(runs: TestScale.count(60, quick: 12)))
     #expect(silent.verdict == .notFound)
     let never = try runner.huntReport(
       "hotstuff", set: ["formulas.Never": "'F committed(height: 999)'"],
-      options: HuntOptions(runs: 1)
+      options: briefOptions(runs: 1)
     )
     #expect(never.violations.map(\.property) == ["Never"])
   }
@@ -306,7 +313,7 @@ struct HuntTests {
 
   @Test("Beyond f, the properties that must fail are left out, unless there is no other")
   func beyondTheBound() throws {
-    var options = HuntOptions(runs: TestScale.count(50, quick: 10))
+    var options = briefOptions(runs: TestScale.count(50, quick: 10))
     options.strategies = [.seeds]
     let alone = try runner.huntReport(
       "signed-vote", case: "broken", set: ["unsafe": "true"], options: options)
@@ -319,7 +326,8 @@ struct HuntTests {
 
   @Test(
     "`tamper` changes the messages that a system wraps",
-    arguments: ["nocturne", "flatnet", "replicated-counter"], ["PREPREPARE", "PREPARE", "COMMIT"])
+    arguments: ["nocturne", "flatnet", "replicated-counter"],
+    TestScale.sample(["PREPREPARE", "PREPARE", "COMMIT"], quick: 1))
   func wrappedMessages(system: String, type: String) throws {
     let folder = try TemporaryFolder()
     let file = try folder.file(
@@ -329,7 +337,7 @@ struct HuntTests {
       system: \(system)
       n: 4
       crypto: ideal
-      duration: 10 s
+      duration: \(TestScale.count(10, quick: 2)) s
       links: {default: {delay: 5 ms}}
       byzantine:
         - nodes: \(type == "PREPREPARE" ? 0 : 1)
@@ -341,7 +349,7 @@ struct HuntTests {
 
   @Test("After `gst`, no added fault keeps a correct system from meeting its deadline")
   func afterGST() throws {
-    var options = HuntOptions(runs: TestScale.count(100, quick: 30))
+    var options = HuntOptions(runs: TestScale.count(100, quick: 16))
     options.strategies = [.swarm, .triggers]
     let report = try runner.huntReport("tendermint", set: ["gst": "100 ms"], options: options)
     #expect(report.skipped.map(\.name).contains("outages and store faults after 100 ms"))
@@ -351,7 +359,8 @@ struct HuntTests {
   @Test(
     "A trap is a violation, with a scenario that traps again",
     // Seed 17 traps in the run for the profile, which is made whatever the strategies are.
-    arguments: [(1, "seeds,swarm,twins,mutations,triggers"), (17, "seeds"), (17, "swarm")])
+    arguments: TestScale.sample(
+      [(1, "seeds,swarm,twins,mutations,triggers"), (17, "seeds"), (17, "swarm")], quick: 2))
   func trap(seed: Int, strategies: String) throws {
     let folder = try TemporaryFolder()
     let file = try folder.file(
@@ -363,13 +372,12 @@ struct HuntTests {
       seeds: \(seed)
       formulas: {Small: 'G !counted(total: 200)'}
       """)
-    let outcome = try runFixtureProgram([
-      "hunt", file, "--time", "20 s", "--strategy", strategies, "--out", folder.path,
-    ])
+    let hunt = ["hunt", file, "--time", "20 s", "--strategy", strategies, "--out", folder.path]
+    let budget: [String] = TestScale.input([], quick: ["--budget", "5"])
+    let outcome = try runFixtureProgram(hunt + budget, backtrace: TestScale.isFull)
     #expect(outcome.exitCode == 1 && outcome.outputText.contains("verdict: NoTrap violated"))
     let saved = try #require(outcome.outputText.firstMatch(of: /replay: nocturne run (.*)/)?.1)
-    #expect(
-      try runFixtureProgram(["run", String(saved), "--out", folder.path]).outputText.contains(
-        "trapped"))
+    let run = ["run", String(saved), "--out", folder.path]
+    #expect(try runFixtureProgram(run, backtrace: TestScale.isFull).outputText.contains("trapped"))
   }
 }
