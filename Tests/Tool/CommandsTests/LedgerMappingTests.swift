@@ -27,10 +27,11 @@ struct LedgerMappingTests {
 
   @Test(
     "Every run of a small case refines its module",
-    arguments: [
-      ("noc-pipeline", "alone-again", "EventLedger"),
-      ("noc-operators", "mode-change", "Hysteresis"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("noc-pipeline", "alone-again", "EventLedger"),
+        ("noc-operators", "mode-change", "Hysteresis"),
+      ], quick: 1))
   func check(scenario: String, name: String, module: String) throws {
     let text = try output("check", scenario, "--case", name, "--property", "Spec:" + module)
     #expect(text.contains("verdict: Spec:\(module) holds"), "\(text)")
@@ -38,7 +39,7 @@ struct LedgerMappingTests {
 
   @Test(
     "A mutant is caught by the conjunct that states its rule",
-    arguments: TestScale.sample(
+    arguments: TestScale.input(
       [
         ("", "frozenSequence", "Append(@, slot)"), ("", "rawBatchTime", "Append(@, slot)"),
         ("", "skipLaneCheck", "Append(@, slot)"), ("", "skipExecutedCheck", "Append(@, slot)"),
@@ -51,7 +52,10 @@ struct LedgerMappingTests {
         ("-operators", "noHold", "Min(@ + 1, Hold)"),
         ("-operators", "votersOnlyDegraded", "Append(@, vote)"),
         ("-operators", "peerBlame", "Cardinality(Byzantine)"),
-      ], quick: 2))
+      ],
+      quick: [
+        ("", "frozenSequence", "Append(@, slot)"), ("-operators", "noHold", "Min(@ + 1, Hold)"),
+      ]))
   func mutant(file: String, name: String, conjunct: String) throws {
     let text = try output("run", "noc-mutants" + file, "--case", name, "--crypto", "ideal")
     #expect(text.contains(conjunct), "\(text)")

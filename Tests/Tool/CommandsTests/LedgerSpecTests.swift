@@ -8,7 +8,9 @@ import Testing
 struct LedgerSpecTests {
   private static let holds = "verdict: Spec:XavierPBFT holds"
 
-  @Test("Every run of a small case refines XavierPBFT", arguments: ["one-view", "alone-again"])
+  @Test(
+    "Every run of a small case refines XavierPBFT",
+    arguments: TestScale.sample(["one-view", "alone-again"], quick: 1))
   func check(name: String) throws {
     let folder = try TemporaryFolder()
     let answer = nocturne([
@@ -38,7 +40,7 @@ struct LedgerSpecTests {
       properties: [Spec:XavierPBFT]
       expect: {Spec:XavierPBFT: holds}
       duration: 3 s
-      """, "--seeds", "1..\(TestScale.count(10, quick: 4))", "--crypto", "ideal", "--quiet")
+      """, "--seeds", TestScale.input("1..10", quick: "4..4"), "--crypto", "ideal", "--quiet")
     #expect(answer.exit == .met && answer.output.contains(Self.holds), "\(answer.output)")
   }
 }

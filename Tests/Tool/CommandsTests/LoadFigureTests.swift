@@ -6,6 +6,8 @@ import Testing
 
 @Suite("Figures of load and latency")
 struct LoadFigureTests {
+  private static let cheap = TestScale.input("", quick: "crypto: ideal\nproperties: [Agreement]\n")
+
   /// A run of a cluster that answers in 30 ms.
   private final class Run {
     let answer: Answer
@@ -57,17 +59,19 @@ struct LoadFigureTests {
 
   @Test(
     "Requests count when their client is busy, paused or down",
-    arguments: [
-      "costs: {sign.cmd: 500 ms}", "pauses: [{node: clients, at: 90 ms, until: 9 s}]",
-      "crashes: [{node: clients, at: 90 ms}]",
-      "costs: {sign.cmd: 20 ms}\ncrashes: [{node: clients, at: 10 ms, restart: 200 ms}]",
-    ])
+    arguments: TestScale.sample(
+      [
+        "costs: {sign.cmd: 500 ms}", "pauses: [{node: clients, at: 90 ms, until: 9 s}]",
+        "crashes: [{node: clients, at: 90 ms}]",
+        "costs: {sign.cmd: 20 ms}\ncrashes: [{node: clients, at: 10 ms, restart: 200 ms}]",
+      ], quick: 2))
   func due(trouble: String) throws {
     let run = try Run(
       "clients: {lanes: 10, load: {rate: 20/s, commands: 10}}", "duration: 2 s", trouble,
       "expect: {offered: 10, completed: at least 0}")
-    #expect(
-      ["completed", "censored", "missed"].compactMap { Int(run[$0] ?? "") }.reduce(0, +) == 10)
+    let counts: [Int] = ["completed", "censored", "missed"].compactMap { Int(run[$0] ?? "") }
+    let total = counts.reduce(0, +)
+    #expect(total == 10)
     #expect(run.answer.exit == .met)
     #expect(run["max"].flatMap { Int($0) } ?? 0 >= 1_900_000)
   }
@@ -112,10 +116,11 @@ struct LoadFigureTests {
 
   @Test(
     "Clients do not start together",
-    arguments: [
-      "every: 9 s", "every: 9 s, pattern: poisson", "every: 9 s, pattern: burst",
-      "model: closed, think: 9 s",
-    ])
+    arguments: TestScale.sample(
+      [
+        "every: 9 s", "every: 9 s, pattern: poisson", "every: 9 s, pattern: burst",
+        "model: closed, think: 9 s",
+      ], quick: 2))
   func phases(load: String) throws {
     let run = try Run(
       "n: 1", "clients: {count: 4, load: {commands: 1, \(load)}}", "costs: {verify.cmd: 1 ms}")
@@ -141,7 +146,9 @@ struct LoadFigureTests {
     ("\(stall)expect: {final.p99: below 1 ms}", "FAILED"),
   ]
 
-  @Test("The screen hides no stall, dead client or lack of samples", arguments: screens)
+  @Test(
+    "The screen hides no stall, dead client or lack of samples",
+    arguments: TestScale.sample(screens, quick: 4))
   func screen(scenario: String, words: String) throws {
     let answer = try TemporaryFolder().run("duration: 3 s\ncrypto: ideal\n" + scenario)
     #expect(answer.output.contains(words), "\(answer)")
@@ -149,15 +156,16 @@ struct LoadFigureTests {
 
   @Test(
     "A late or idle setting is reported, and is an error if no load starts",
-    arguments: [
-      "clients: {load: {start: 2 s}}", "gst: 2 s", "clocks: {a: {skew: 1 s, from: 2 s}}",
-      "byzantine: [{nodes: replica 0, behaviours: [silent], from: 2 s}]",
-      "stores: {wal: {faults: [{kind: torn, from: 2 s}]}}",
-      "stores: {wal: {faults: [{kind: delay}]}}", "bandwidth: {a: {nodes: all}}",
-      "bandwidth: {a: {in: 1 B/s}, b: {in: 1 GB/s}}",
-    ])
+    arguments: TestScale.sample(
+      [
+        "clients: {load: {start: 2 s}}", "gst: 2 s", "clocks: {a: {skew: 1 s, from: 2 s}}",
+        "byzantine: [{nodes: replica 0, behaviours: [silent], from: 2 s}]",
+        "stores: {wal: {faults: [{kind: torn, from: 2 s}]}}",
+        "stores: {wal: {faults: [{kind: delay}]}}", "bandwidth: {a: {nodes: all}}",
+        "bandwidth: {a: {in: 1 B/s}, b: {in: 1 GB/s}}",
+      ], quick: 3))
   func idle(field: String) throws {
-    let answer = try TemporaryFolder().run("duration: 1 s\n" + field)
+    let answer = try TemporaryFolder().run("duration: 1 s\n" + Self.cheap + field)
     #expect("\(answer)".contains("[no-effect]"))
     #expect((answer.exit == .badInput) == field.hasPrefix("clients"))
   }
@@ -165,7 +173,7 @@ struct LoadFigureTests {
   @Test("A page stays until one of its results is replaced")
   func stalePage() throws {
     let folder = try TemporaryFolder()
-    let text = "n: 1\nduration: 1 s\nsweep: {cores: [1, 2]}"
+    let text = Self.cheap + "n: 1\nduration: 1 s\nsweep: {cores: [1, 2]}"
     _ = try folder.run(text, "--seeds", "1..2", "--report")
     for seeds in ["1..1", "1..1", "1..2"] {
       _ = try folder.run(text, "--seeds", seeds, "--case", "cores=1")
@@ -173,7 +181,9 @@ struct LoadFigureTests {
     }
   }
 
-  @Test("The plot of a steady rate is level to its end", arguments: ["1 s", "1010 ms"])
+  @Test(
+    "The plot of a steady rate is level to its end",
+    arguments: TestScale.input(["1 s", "1010 ms"], quick: ["1010 ms"]))
   func level(duration: String) throws {
     let points = try Run("clients: {load: {rate: 16/s}}", "duration: \(duration)").points(
       "Requests per")
@@ -182,7 +192,8 @@ struct LoadFigureTests {
 
   @Test(
     "A sweep of the load has a knee",
-    arguments: ["rate: [10/s, 1800/min, 90/s]", "every: [10 ms, 33 ms, 0.1 s]"])
+    arguments: TestScale.sample(
+      ["rate: [10/s, 1800/min, 90/s]", "every: [10 ms, 33 ms, 0.1 s]"], quick: 1))
   func knee(sweep: String) throws {
     let page = try Run("clients: {load: {commands: 6}}", "sweep: {clients.load.\(sweep)}").page
     #expect(page.contains("class='ring'") && page.contains("30/s at 30 ms"))
@@ -190,11 +201,12 @@ struct LoadFigureTests {
 
   @Test(
     "The axis of a sweep converts units",
-    arguments: [
-      "links.default.bandwidth: [1 Gbit/s, 12.5 MB/s, 500 Mbit/s]",
-      "clients.payload: [100 B, 0.5 kB, 1 kB]",
-      "links.default.duplicate: [1000 ppm, 1/200, 1 %]", "clients.lanes: [100, 500, 1k]",
-    ])
+    arguments: TestScale.sample(
+      [
+        "links.default.bandwidth: [1 Gbit/s, 12.5 MB/s, 500 Mbit/s]",
+        "clients.payload: [100 B, 0.5 kB, 1 kB]",
+        "links.default.duplicate: [1000 ppm, 1/200, 1 %]", "clients.lanes: [100, 500, 1k]",
+      ], quick: 1))
   func axis(sweep: String) throws {
     let run = try Run("n: 1", "clients: {load: {commands: 1}}", "sweep: {\(sweep)}")
     #expect(try run.points("Mean latency").map(\.x) == [10, 50, 100])

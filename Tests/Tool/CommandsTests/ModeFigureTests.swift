@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -114,12 +115,13 @@ struct ModeFigureTests {
 
   @Test(
     "A figure without a value misses every bound, and a wrong name is refused",
-    arguments: [
-      ("modes.NEVER.first: at most 1 h", ExitCode.unmet), ("modes.BUSSY.share: 0 %", .badInput),
-      ("counters.other: 0", .badInput), ("availability: at least 0 %", .unmet),
-      ("gauges.cold.max: at most 9", .unmet), ("counters.spells/others: at least 0", .unmet),
-      ("gauges.heat.max: below 130", .unmet), ("counters.spells/busy-spells: 2.999", .unmet),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("modes.NEVER.first: at most 1 h", ExitCode.unmet), ("modes.BUSSY.share: 0 %", .badInput),
+        ("counters.other: 0", .badInput), ("availability: at least 0 %", .unmet),
+        ("gauges.cold.max: at most 9", .unmet), ("counters.spells/others: at least 0", .unmet),
+        ("gauges.heat.max: below 130", .unmet), ("counters.spells/busy-spells: 2.999", .unmet),
+      ], quick: 4))
   func absent(expectation: String, exit: ExitCode) throws {
     #expect(try run("duration: 5 s\nexpect:\n  " + expectation).answer.exit == exit)
   }
@@ -175,9 +177,10 @@ struct ModeFigureTests {
 
   @Test(
     "Availability counts the seconds after a system has stopped",
-    arguments: [
-      "{rate: 2/s}", "{rate: 2/s, commands: 20}", "{model: closed, think: 450 ms, commands: 100}",
-    ],
+    arguments: TestScale.sample(
+      [
+        "{rate: 2/s}", "{rate: 2/s, commands: 20}", "{model: closed, think: 450 ms, commands: 100}",
+      ], quick: 1),
     ["crashes: [{node: replicas, at: 2900 ms}]", "crashes: [{node: clients, at: 2900 ms}]"])
   func availability(load: String, fault: String) throws {
     let answer = try TemporaryFolder().run(

@@ -68,7 +68,9 @@ struct OptionEffectTests {
 
   @Test(
     "An option changes the exit code, the output or the files",
-    arguments: TestScale.sample(lines, quick: 3))
+    arguments: TestScale.input(
+      lines,
+      quick: ["run @/v.yaml --emit digests", "ltl eval G!p --cycle -", "history check @/h.edn"]))
   func effect(line: String) throws {
     let folder = try TemporaryFolder()
     let root = folder.path

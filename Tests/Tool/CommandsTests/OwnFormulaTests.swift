@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -10,7 +11,7 @@ struct OwnFormulaTests {
     about: Formulas of the scenario's own.
     system: nocturne
     n: 4
-    clients: {count: 2, load: {rate: 10/s, commands: 3}}
+    clients: {count: 2, load: {rate: 10/s, commands: \(TestScale.count(3, quick: 1))}}
     formulas:
       Quick: "forall m: G (submitted(command: m) -> F[<=500ms] outcome(command: m))"
       TooQuick: 'forall m: G (submitted(command: m) -> F[<=5ms] outcome(command: m))'

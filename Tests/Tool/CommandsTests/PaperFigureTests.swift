@@ -1,5 +1,6 @@
 import NocturneKit
 import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -75,7 +76,10 @@ struct PaperFigureTests {
     arguments: [
       ("chosen", "follows from inputs that we chose"), ("emerges", "emerges"),
       ("contradicted", "contradicted"),
-    ], [("16", true), ("15 +- 1", true), ("above 16", false), ("20 +- 3", false), ("9", false)])
+    ],
+    TestScale.sample(
+      [("16", true), ("15 +- 1", true), ("above 16", false), ("20 +- 3", false), ("9", false)],
+      quick: 2))
   func marks(mark: (word: String, text: String), paper: (says: String, agrees: Bool)) throws {
     let scenario = try CensusScenario(Self.paper("counters.greetings", says: paper.says, mark.word))
     let isConfirmed = paper.agrees != (mark.word == "contradicted")
@@ -105,7 +109,9 @@ struct PaperFigureTests {
     #expect(answer.exit == .unmet && answer.output.contains("the figure has no value"))
   }
 
-  @Test("Seeds that differ confirm no mark, in shards too", arguments: ["emerges", "contradicted"])
+  @Test(
+    "Seeds that differ confirm no mark, in shards too",
+    arguments: TestScale.sample(["emerges", "contradicted"], quick: 1))
   func seeds(mark: String) throws {
     // The four dice give 0 to 36, and 18 on average.
     let scenario = try CensusScenario(
@@ -159,13 +165,14 @@ struct ScalingTests {
 
   @Test(
     "The fitted exponent decides the exit code of run and report",
-    arguments: [
-      ("counters.starts", "1", 1_000, true), ("counters.greetings", "1.9 +- 0.1", 2_000, true),
-      ("counters.starts/greetings", "at most -1", -1_000, true),
-      ("counters.greetings", "1.0 +- 0.999", 2_000, false),
-      ("counters.starts", "above 1", 1_000, false),
-      ("counters.starts/greetings", "1", -1_000, false),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("counters.starts", "1", 1_000, true), ("counters.greetings", "1.9 +- 0.1", 2_000, true),
+        ("counters.starts/greetings", "at most -1", -1_000, true),
+        ("counters.greetings", "1.0 +- 0.999", 2_000, false),
+        ("counters.starts", "above 1", 1_000, false),
+        ("counters.starts/greetings", "1", -1_000, false),
+      ], quick: 2))
   func exponents(figure: String, expected: String, fitted: Int, isMet: Bool) throws {
     let scenario = try CensusScenario(Self.scaling(figure, expected))
     let json = scenario.run("--json")

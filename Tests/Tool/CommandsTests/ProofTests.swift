@@ -15,21 +15,26 @@ struct ProofTests {
     "A bug in the order of a write and a message is found",
     arguments: TestScale.sample(["por", "none"], quick: 1))
   func changeBeforeLog(reduction: String) {
-    let answer = nocturne([
-      "check", "noc-pipeline-large", "--case", "silent-primary", "--property", "ViewMonotone",
-      "--set",
-      "mutant=changeBeforeLog", "--set", "check.network=set", "--set", "check.byzantine={}",
-      "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
-      "--states", "20k",
-    ])
+    let less: [String] = TestScale.input([], quick: ["--set", "check.undelivered=[PREPREPARE]"])
+    let answer = nocturne(
+      [
+        "check", "noc-pipeline-large", "--case", "silent-primary", "--property", "ViewMonotone",
+        "--set",
+        "mutant=changeBeforeLog", "--set", "check.network=set", "--set", "check.byzantine={}",
+        "--bounds", "crash=1,restart=1", "--set", "check.crashing=replica 0", "--reduce", reduction,
+        "--states", "20k",
+      ] + less)
     #expect(answer.exit == .unmet && answer.output.contains("a run of 9 steps"), "\(answer)")
   }
 
   @Test("A search that ends early is no proof")
   func endsEarly() {
-    let proved = check("one-view")
-    #expect(proved.exit == .met && proved.output.contains("3,710 distinct"))
-    #expect(check("one-view", "--states", "2").exit == .inconclusive)
+    let (name, states) = TestScale.input(("one-view", "3,710"), quick: ("alone-again", "230"))
+    let only: [String] = TestScale.input([], quick: ["--property", "Agreement"])
+    let words = ["check", "noc-pipeline", "--case", name] + only
+    let proved = nocturne(words)
+    #expect(proved.exit == .met && proved.output.contains("\(states) distinct"))
+    #expect(nocturne(words + ["--states", "2"]).exit == .inconclusive)
   }
 
   @Test("A lost message is made up for only after GST", .needsFullScale)
@@ -48,9 +53,11 @@ struct ProofTests {
 
   @Test("A client that thinks still sends all its commands")
   func thinking() {
-    let answer = check(
-      "alone", "--set", "clients.load.think=1 ms", "--set",
-      "formulas.Once='G (count k: ordered(slot: k) <= 1)'")
+    let answer = nocturne(
+      [
+        "check", "noc-pipeline", "--case", "alone", "--set", "clients.load.think=1 ms", "--set",
+        "formulas.Once='G (count k: ordered(slot: k) <= 1)'",
+      ] + TestScale.input([], quick: ["--property", "Once"]))
     #expect(
       answer.output.contains("Once violated"),
       "\(answer)")

@@ -1,5 +1,6 @@
 import NocturneOutcomes
 import NocturneReporting
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -60,8 +61,9 @@ struct RecordedRunTests {
 
   @Test("A sweep replays its first failing seed, or else its first seed")
   func failing() throws {
+    let last = TestScale.count(20, quick: 4)
     let folder = try TemporaryFolder()
-    let result = try Self.sweep(in: folder.path, seeds: "1..20")
+    let result = try Self.sweep(in: folder.path, seeds: "1..\(last)")
     let failing = try #require(StoredResult(result).report?.cases[0].listedSeeds.first?.seed)
     try #require(failing > 1)
     let replayed = run(["replay", result, "--out", folder.path])
@@ -70,7 +72,7 @@ struct RecordedRunTests {
     #expect(
       replayed.errors.hasPrefix(
         "note: seed \(failing) is replayed, the first that failed in the sweep of seeds "
-          + "1 to 20; --seed chooses another\npage: "))
+          + "1 to \(last); --seed chooses another\npage: "))
     let chosen = run(["replay", result, "--seed", "1"])
     #expect(chosen.output.hasPrefix("PASSED swarm, seed 1:") && chosen.errors.isEmpty)
 
@@ -120,7 +122,8 @@ struct RecordedRunTests {
   func tooLarge() throws {
     let folder = try TemporaryFolder()
     let scenario = Path.join(folder.path, "large.yaml")
-    for size in [(8 << 20) + 1, (16 << 20) + 1, 3_000_000_000] {
+    let sizes: [Int] = [(8 << 20) + 1, (16 << 20) + 1, 3_000_000_000]
+    for size in TestScale.sample(sizes, quick: 1) {
       // A sparse file takes no disk space.
       try AtomicFile.write("#", to: scenario)
       // The path is passed as a C string for the call only.

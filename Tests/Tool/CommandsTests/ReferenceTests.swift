@@ -41,14 +41,14 @@ struct ReferenceTests {
     return (lines.joined(), exit)
   }
 
-  /// Those with very many events are compared in release only, by `.ci/run`.
+  /// Those with very many events are compared in release only, by `.ci/long scenarios`.
   @Test("Every shipped scenario gives the digests that are on record")
   func digestsAreOnRecord() throws {
     let isRecording = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil
     let scenarios = Self.scenarios.filter {
-      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 1_300)
+      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 210)
     }
-    #expect(scenarios.count > 10)
+    #expect(scenarios.count > TestScale.count(10, quick: 5))
     var all = ""
     for scenario in scenarios {
       let (text, exit) = actual(scenario)

@@ -13,23 +13,25 @@ import Testing
 
 @Suite("Reports, shards and the index")
 struct ReportTests {
+  private static let crypto = TestScale.input("", quick: "crypto: ideal\n")
   private static let lively = """
     clients: {lanes: 64, load: {rate: 20/s, commands: \(TestScale.count(40, quick: 24))}}
     links: {default: {delay: {uniform: [5 ms, 15 ms]}}}
-
+    \(crypto)
     """
 
-  private func value(_ path: some StringProtocol, in json: String) -> UInt64? {
-    try? JSONDecoder().decode(JSONNumbers.self, from: Data(json.utf8)).byPath["/" + path]
+  private func numbers(in json: String) throws -> [String: UInt64] {
+    try JSONDecoder().decode(JSONNumbers.self, from: Data(json.utf8)).byPath
   }
 
   @Test("The page has its sections in order, and its figures are those of result.json")
   func page() throws {
+    let last = TestScale.count(4, quick: 2)
     let folder = try TemporaryFolder()
     let partition =
       "partitions: [{from: 500 ms, until: 1 s, sides: [[replicas 0..1], [replicas 2..3]]}]\nabout: <b>&"
-    _ = try folder.run(Self.lively + partition, "--seeds", "1..4", "--report")
-    let place = folder.path + "/trial/repaired/default/1-4/"
+    _ = try folder.run(Self.lively + partition, "--seeds", "1..\(last)", "--report")
+    let place = folder.path + "/trial/repaired/default/1-\(last)/"
     let html = try fileText(place + "report.html")
     let json = try fileText(place + "result.json")
     let sections = html.matches(of: /<section id='(\w+)'/).map { String($0.1) }
@@ -39,7 +41,7 @@ struct ReportTests {
       ])
     let figures = html.matches(of: /data-json='([^']+)'>([^<]+)/)
     #expect(figures.count > 40)
-    let numbers = try JSONDecoder().decode(JSONNumbers.self, from: Data(json.utf8)).byPath
+    let numbers = try numbers(in: json)
     for figure in figures {
       #expect(numbers["/" + figure.1] == UInt64(figure.2.filter(\.isNumber)), "\(figure.1)")
     }
@@ -55,7 +57,7 @@ struct ReportTests {
       links: {default: {delay: 1 ms}}
       pauses: [{node: replicas, at: 900 ms, until: 1200 ms}]
       """
-    let json = try TemporaryFolder().run(scenario, "--json").output
+    let json = try TemporaryFolder().run(Self.crypto + scenario, "--json").output
     // Three writes to the log and three hops decide; the ledger's write and two more hops make it
     // final.
     let expected: [(String, UInt64)] = [
@@ -64,8 +66,9 @@ struct ReportTests {
       ("faultWindows/0/recoveryUs", 111_000), ("phasesUs/0/value", 202_000),
       ("phasesUs/5/value", 300_000),
     ]
+    let numbers = try numbers(in: json)
     for (path, number) in expected {
-      #expect(value("cases/0/" + path, in: json) == number, "\(path)")
+      #expect(numbers["/cases/0/" + path] == number, "\(path)")
     }
   }
 
@@ -122,7 +125,9 @@ struct ReportTests {
     let folder = try TemporaryFolder()
     let good = folder.path + "/good"
     let bad = folder.path + "/bad"
-    let few = "n: 1\nsettle: 1\nclients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
+    let few =
+      TestScale.input("", quick: "properties: [L1]\n")
+      + "n: 1\nsettle: 1\nclients: {load: {commands: 4}}\nduration: 5 s\nseeds: 1..8\n"
     _ = try folder.run(few, "--out", good)
     _ = try folder.run(few + "crashes: [{node: replicas, at: 500 ms}]", "--out", bad)
     #expect(nocturne(["report", bad, "--compare", good]).exit == .unmet)
@@ -198,7 +203,7 @@ struct ReportTests {
       system: three-phase
       crypto: ideal
       costs: {verify.3p: 1 ms}
-      parameters: {slots: 175, payload: 8 B}
+      parameters: {slots: \(TestScale.count(175, quick: 5)), payload: 8 B}
       """)
     #expect(nocturne(["run", file, "--trace", form.rawValue, "--out", folder.path]).exit == .met)
     let place = folder.path + "/t/main/default/1/"
@@ -206,7 +211,8 @@ struct ReportTests {
       try nocturne(["replay", place, "--trace", form.rawValue]).output
       == fileText(place + form.fileName)
     #expect(isSame)
-    #expect(try value("cases/0/events", in: fileText(place + "result.json")) ?? 0 > 4_096)
+    let events = try numbers(in: fileText(place + "result.json"))["/cases/0/events"] ?? 0
+    #expect(events > TestScale.count(4_096, quick: 100))
   }
 }
 

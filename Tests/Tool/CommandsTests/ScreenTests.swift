@@ -23,7 +23,7 @@ struct ScreenTests {
 
   @Test("Of very many cases, the one that fails is listed, and the others have their result")
   func manyCases() throws {
-    let last = TestScale.count(100, quick: 45)
+    let last = TestScale.count(100, quick: 42)
     let folder = try TemporaryFolder()
     let file = try folder.file(
       "many.yaml",
@@ -76,7 +76,7 @@ struct ScreenTests {
 
   @Test(
     "The screen names the bottleneck, and the reasons for drops and refusals",
-    arguments: TestScale.sample(causes, quick: 2))
+    arguments: TestScale.input(causes, quick: Array(causes[4...5])))
   func reasons(scenario: String, words: String) throws {
     let answer = try TemporaryFolder().run(scenario, "--crypto", "ideal")
     #expect(answer.output.contains(words), "\(answer)")
@@ -127,7 +127,7 @@ struct ScreenTests {
   @Test(
     "The template forks under 'check' only in its broken case", arguments: ["correct", "broken"])
   func template(name: String) {
-    let reduction = TestScale.input([], quick: ["--reduce", "sets"])
+    let reduction = TestScale.input([], quick: ["--reduce", "sets", "--property", "Agreement"])
     let answer = nocturne(["check", "signed-vote", "--case", name] + reduction)
     #expect(
       answer.output.contains("verdict: Agreement \(name == "broken" ? "violated" : "holds")"),

@@ -49,7 +49,9 @@ final class SeedSweepTests {
 
   @Test("One job and several give the same document")
   func jobs() {
-    let words = ["--seeds", "1..\(lastSeed)", "--each", "--json", "--set", broken]
+    let words = [
+      "--seeds", "1..\(TestScale.count(lastSeed, quick: 12))", "--each", "--json", "--set", broken,
+    ]
     let documents = TestScale.input([1, 2, 5], quick: [1, 5]).map { jobs in
       let console = CapturedConsole()
       _ = Command.main(
@@ -113,7 +115,7 @@ final class SeedSweepTests {
   @Test("A seed draws the same values alone, in a sweep and in a replay")
   func reproducible() throws {
     let sweep = run("--seeds", "1..8", "--each", "--json").output
-    for seed in 1...8 {
+    for seed in TestScale.sample(Array(1...8), quick: 3) {
       let alone = run("--seed", "\(seed)", "--each", "--json").output
       let part = try #require(
         alone.split(separator: "\"each\":[").last?.split(separator: "]").first)

@@ -84,7 +84,9 @@ struct ShrinkBoundTests {
       try shrink(Self.endless, .init(property: "Agreement")).scenario.contains("limits") == false)
   }
 
-  @Test("After Ctrl-C, the result is the smallest run so far", arguments: [1, 2, 4, 6])
+  @Test(
+    "After Ctrl-C, the result is the smallest run so far",
+    arguments: TestScale.sample([1, 2, 4, 6], quick: 2))
   func interrupt(successes: Int) throws {
     let sizes = Mutex<[ShrinkReport.FailingRunSize]>([])
     var options = ShrinkOptions()

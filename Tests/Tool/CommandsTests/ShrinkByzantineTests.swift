@@ -47,7 +47,7 @@ struct ShrinkByzantineTests {
   static let shortRun = Subject(
     words: [
       "signed-vote", "--case", "broken", "--set",
-      "byzantine=[{nodes: replica 0, behaviours: [equivocate, replay]}]",
+      "byzantine=[{nodes: replica 0, behaviours: [equivocate, replay]}]", "--budget", "100",
     ], property: "Agreement", steps: 9,
     kept: ["behaviours: [equivocate]", "# forged by equivocate"])
 

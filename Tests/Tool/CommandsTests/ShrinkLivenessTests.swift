@@ -47,9 +47,17 @@ struct ShrinkLivenessTests {
       verdict: "violated", steps: 7, isFair: false),
   ]
 
+  /// A single replica, whose client sends each request only once over a lossy link.
+  static let shortRun = Subject(
+    words: [
+      "noc-mutants", "--case", "neverRetry", "--seed", "1", "--crypto", "ideal", "--budget", "60",
+      "--set", "clients.load.commands=3", "--set", "liveness={after: 2 s, within: 2 s}",
+      "--set", "duration=5 s",
+    ], property: "L1", verdict: "presumably-violated", steps: 2)
+
   @Test(
     "The schedule ends at GST, and the repaired ledger recovers from there",
-    arguments: subjects.prefix(1))
+    arguments: [TestScale.input(subjects[0], quick: shortRun)])
   func healed(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "shrunk.yaml")
@@ -80,6 +88,7 @@ struct ShrinkLivenessTests {
 
   @Test("Without a liveness phase, a missed deadline shrinks to a run that only the mutant fails")
   func deadline() throws {
+    let count = TestScale.count(2, quick: 1)
     let folder = try TemporaryFolder()
     let original = try folder.file(
       "deadline.yaml",
@@ -88,7 +97,7 @@ struct ShrinkLivenessTests {
       system: nocturne
       crypto: ideal
       mutant: neverViewChange
-      clients: {count: 2, load: {rate: 10/s, commands: 2, start: 200 ms}}
+      clients: {count: \(count), load: {rate: 10/s, commands: \(count), start: 200 ms}}
       parameters: {requestTimeout: 100 ms, retry: 100 ms}
       links: {default: {delay: 1 ms, loss: 10 %}}
       crashes: [{node: replica 0, at: 50 ms}]
@@ -101,7 +110,8 @@ struct ShrinkLivenessTests {
       """)
     let file = Path.join(folder.path, "shrunk.yaml")
     let words = ["shrink", original, "--seed", "1", "--out", file]
-    #expect(Command.main(words, console: CapturedConsole()) == .met)
+    let budget: [String] = TestScale.input([], quick: ["--budget", "30"])
+    #expect(Command.main(words + budget, console: CapturedConsole()) == .met)
     let text = String(decoding: try FileSystem.content(of: file), as: UTF8.self)
     for kept in ["gst: 100 ms", "delay: 1 ms", "requestTimeout: 100 ms", "crashes:"] {
       #expect(text.contains(kept), "\(text)")

@@ -45,14 +45,20 @@ struct ShrinkRoundTests {
       "{message: VOTE, fault: pause, for: 1 ms}", "nth: 2..5, fault: pause}",
     ])
   func edits(text: String) throws {
-    let original = try load(Self.faulty).scenario
+    let (original, texts) = try Self.edited.get()
+    #expect(!original.contains(text) && texts.contains { $0.contains(text) })
+  }
+
+  /// The text of `faulty`, and its text after each edit.
+  private static let edited = Result<(String, [String]), any Error> {
+    let original = try Self().load(faulty).scenario
     let edits = ScenarioSimplifications(original, property: "Agreement", lacksProgress: false)
     let texts = edits.all.map { edit in
       var edited = original
       edit(&edited)
       return edited.yaml + "END"
     }
-    #expect(!(original.yaml + "END").contains(text) && texts.contains { $0.contains(text) })
+    return (original.yaml + "END", texts)
   }
 
   @Test("A schedule replaces the trigger and the partitions", .needsFullScale)

@@ -27,7 +27,7 @@ struct ShrinkTests {
 
     var description: String { "\(scenario) \(caseName ?? "") \(seed)" }
 
-    /// Whether it is shrunk in debug too.
+    /// Whether it is shrunk outside the slow suite.
     var isQuick: Bool {
       seed == 1 && ["rawBatchTime", "quorumOffByOne", "n=4", nil].contains(caseName)
     }
@@ -91,9 +91,14 @@ struct ShrinkTests {
         scenario: "three-phase", caseName: "n=4", property: "Agreement", settings: fork, seed: seed)
     } + [Subject(scenario: "noc-quorum-fork", caseName: nil, property: "Agreement", seed: 1)]
 
+  /// A fork of the signed vote, among duplicated messages.
+  static let vote = Subject(
+    scenario: "signed-vote", caseName: "broken", property: "Agreement",
+    settings: ["crypto=ideal", "links.default.duplicate=30 %"], seed: 2)
+
   @Test(
     "Converting a run into a schedule preserves the violation",
-    arguments: TestScale.sample(subjects, quick: 6))
+    arguments: TestScale.sample(subjects, quick: 3))
   func script(subject: Subject) throws {
     let (run, trial) = try subject.failing()
     var shrinker = Shrinker(run, trial)
@@ -109,12 +114,13 @@ struct ShrinkTests {
 
   @Test(
     "A shrunk run is a scenario that passes, and smaller",
-    arguments: TestScale.sample(subjects.filter(\.isQuick), quick: 1))
+    arguments: TestScale.input(subjects.filter(\.isQuick), quick: [vote]))
   func shrunk(subject: Subject) throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "shrunk.yaml")
     let console = CapturedConsole()
-    let exit = Command.main(subject.words + ["--out", file, "--budget", "1500"], console: console)
+    let budget = "\(TestScale.count(1_500, quick: 100))"
+    let exit = Command.main(subject.words + ["--out", file, "--budget", budget], console: console)
     #expect(exit == .met, "\(console.errors)")
     let again = CapturedConsole()
     #expect(Command.main(["run", file, "--quiet", "--out", folder.path], console: again) == .met)
@@ -144,7 +150,7 @@ struct ShrinkTests {
   private static let largest = [
     "frozenSequence": 13, "showBeforeDurable": 5, "finalAtOneAnchor": 18, "rawBatchTime": 10,
     "skipLaneCheck": 10, "quorumOffByOne": 30, "skipWAL": 12, "skipSignatureCheck": 5,
-    "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24,
+    "skipExecutedCheck": 18, "frozenFloors": 35, "n=4": 24, "broken": 10,
     // This fork is shorter only with three replicas, which tolerate no Byzantine one.
     "n=4 2": 26, "noc-quorum-fork": 32,
     // With this seed, only the second pair of requests arrives out of order.
@@ -155,8 +161,9 @@ struct ShrinkTests {
 
   @Test("Of a shrunk schedule no step can be left out")
   func minimal() throws {
-    let subject = try #require(Self.subjects.first { $0.settings == Self.noise })
-    var (run, rerunner) = try subject.failing()
+    let noisy = try #require(Self.subjects.first { $0.settings == Self.noise })
+    let subject = TestScale.input(noisy, quick: Self.vote)
+    var (run, rerunner) = try subject.failing(budget: TestScale.count(1_500, quick: 150))
     var shrinker = Shrinker(run, rerunner)
     var trial = CandidateRunner(for: run, rerunner)
     trial.maxEvents = .max
@@ -203,7 +210,9 @@ struct ShrinkTests {
     let file = Path.join(folder.path, "small.yaml")
     let words = ["shrink", "noc-mutants-views", "--case", "carriesLowestView", "--property", "S5"]
     let console = CapturedConsole()
-    #expect(Command.main(words + ["--budget", "8", "--out", file], console: console) == .met)
+    let options: [String] = TestScale.input(
+      ["--budget", "8"], quick: ["--budget", "1", "--crypto", "ideal"])
+    #expect(Command.main(words + options + ["--out", file], console: console) == .met)
     let again = CapturedConsole()
     #expect(Command.main(["run", file, "--quiet", "--out", folder.path], console: again) == .met)
     #expect(again.output.hasPrefix("verdict: S5 violated\n"), "\(again.errors)")
@@ -211,9 +220,10 @@ struct ShrinkTests {
 
   @Test(
     "A partial result is never larger than the original",
-    arguments: TestScale.sample([1, 2, 3, 5, 8, 40, 60, 80], quick: 2))
+    arguments: TestScale.input([1, 2, 3, 5, 8, 40, 60, 80], quick: [8]))
   func stopped(budget: Int) throws {
-    let subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
+    var subject = try #require(Self.subjects.first { $0.caseName == "frozenFloors" })
+    subject.settings = TestScale.input([], quick: ["crypto=ideal", "clients.load.commands=4"])
     let (run, trial) = try subject.failing(budget: budget)
     var shrinker = Shrinker(run, trial)
     shrinker.shrink()

@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -10,7 +11,7 @@ struct SideBySideTests {
     links: {default: {delay: 10 ms}}
     stores: {wal: {delay: 1 ms}}
     parameters: {askAll: true}
-    clients: {load: {commands: 30}}
+    clients: {load: {commands: \(TestScale.count(30, quick: 20))}}
     crypto: ideal
     cases:
       - {name: first}

@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -6,6 +7,8 @@ import Testing
 @Suite("The option --spec")
 struct SpecOptionTests {
   private static let broken = ["signed-vote", "--case", "broken", "--spec"]
+  private static let proposalsOnly = ["--set", "check.byzantine.closure.types=[PROPOSE]"]
+  private static let bySets = ["--reduce", "sets"] + TestScale.input([], quick: proposalsOnly)
 
   @Test("A mismatch shows its conjunct and values, and its replay command repeats it")
   func mismatch() throws {
@@ -43,7 +46,9 @@ struct SpecOptionTests {
     let options =
       command == "check"
       ? ["--reduce", "por", "--save", file, "--out", folder.path] : ["--out", file]
-    #expect(nocturne([command] + Self.broken + options).exit == .met)
+    let less = command == "check" ? ["--property", "Spec:VoteOnce"] : ["--budget", "40"]
+    let words = [command] + Self.broken + options + TestScale.input([], quick: less)
+    #expect(nocturne(words).exit == .met)
     // Two proposals reach one replica.
     #expect(try fileText(file).matches(of: /- (deliver|say)/).count == 2)
     for flag in [[], ["--spec"]] {
@@ -55,7 +60,7 @@ struct SpecOptionTests {
   @Test("An expectation about a module is checked without the option")
   func skipped() throws {
     let folder = try TemporaryFolder()
-    for command in [["run", "--seeds", "1..10"], ["check", "--reduce", "sets"]] {
+    for command in [["run", "--seeds", "1..10"], ["check"] + Self.bySets] {
       let answer = nocturne(command + ["signed-vote", "--case", "broken", "--out", folder.path])
       #expect(answer.exit == .met && answer.output.contains("verdict: Spec:VoteOnce violated"))
     }
@@ -64,7 +69,7 @@ struct SpecOptionTests {
   @Test("The replay command of a property that is no module leaves out --spec")
   func replayOfProperty() throws {
     let folder = try TemporaryFolder()
-    let words = ["check"] + Self.broken + ["--reduce", "sets", "--verbose", "--out", folder.path]
+    let words = ["check"] + Self.broken + Self.bySets + ["--verbose", "--out", folder.path]
     let replays = nocturne(words).output.split(separator: "\n").filter { $0.contains("replay: ") }
     #expect(replays.contains { $0.hasSuffix("Agreement") })
     #expect(replays.allSatisfy { $0.contains("--spec") == $0.contains("Spec:") })
@@ -72,11 +77,12 @@ struct SpecOptionTests {
 
   @Test("A reduction does not apply to the search that checks steps")
   func reduction() throws {
+    let less: [String] = TestScale.input(
+      [], quick: ["--set", "check.byzantine.closure.perTypeViewSlot=1"])
     let folder = try TemporaryFolder()
     let words =
-      ["check", "signed-vote", "--case", "correct", "--spec", "--out", folder.path] + [
-        "--set", "check.byzantine.closure.types=[PROPOSE]",
-      ]
+      ["check", "signed-vote", "--case", "correct", "--spec", "--out", folder.path]
+      + Self.proposalsOnly + less
     let rows = ["none", "por"].map { reduction in
       nocturne(words + ["--reduce", reduction]).output.split(separator: "\n")
         .first { $0.hasPrefix("spec ") }

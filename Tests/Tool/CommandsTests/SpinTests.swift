@@ -19,8 +19,8 @@ struct SpinTests {
   }()
 
   @Test(
-    "SPIN finds as many states of two-phase commit as we do", needsSpin,
-    arguments: TestScale.sample([(3, 288), (5, 8_832)], quick: 1))
+    "SPIN finds as many states of two-phase commit as we do", needsSpin, .needsFullScale,
+    arguments: [(3, 288), (5, 8_832)])
   func twoPhaseCommit(managers: Int, states: UInt64) {
     var warnings: [String] = []
     let peer = SpinBaseline(
@@ -35,7 +35,7 @@ struct SpinTests {
     #expect(wrong.measurePicosecondsPerItem { warnings.append($0) } == nil && warnings.count == 1)
   }
 
-  @Test("SPIN confirms that some philosopher eats infinitely often", needsSpin)
+  @Test("SPIN confirms that some philosopher eats infinitely often", needsSpin, .needsFullScale)
   func philosophers() {
     var warnings: [String] = []
     let peer = SpinBaseline(

@@ -5,6 +5,7 @@ import NocturneDeterminism
 import FoundationEssentials
 import NocturneOutcomes
 import NocturneReporting
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -164,7 +165,8 @@ final class StatusTests {
 
   @Test(
     "A run after a fix replaces the failed one",
-    arguments: [("", "renamed"), ("--fail-fast 1", "bad"), ("--case bad", "bad")])
+    arguments: TestScale.sample(
+      [("", "renamed"), ("--fail-fast 1", "bad"), ("--case bad", "bad")], quick: 2))
   func fixed(options: String, name: String) throws {
     #expect(try run(Self.vote, "--out @/r \(options)").exit == .unmet)
     try run(sound.replacing("bad", with: name))

@@ -1,4 +1,5 @@
 import Synchronization
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -10,7 +11,8 @@ struct ThreadPoolTests {
   func parts(count: Int) {
     let done = Mutex([Int](repeating: 0, count: count))
     let pool = ThreadPool(count: count)
-    for _ in 0..<2_000 { pool.run { number in done.withLock { $0[number] += 1 } } }
-    #expect(done.withLock { $0 } == Array(repeating: 2_000, count: count))
+    let calls = TestScale.count(2_000, quick: 200)
+    for _ in 0..<calls { pool.run { number in done.withLock { $0[number] += 1 } } }
+    #expect(done.withLock { $0 } == Array(repeating: calls, count: count))
   }
 }

@@ -23,12 +23,14 @@ final class TrapTests {
     "A sweep names the seeds that trap, and keeps the others",
     arguments: ["overflow", "recursion"], TestScale.sample(["3", "1"], quick: 1))
   func sweep(system: String, jobs: String) throws {
-    let words = try [
-      "run", scenario("small"), scenario(system), "--jobs", jobs, "--out", folder.path,
-    ]
+    let words =
+      try [
+        "run", scenario("small"), scenario(system), "--jobs", jobs, "--out", folder.path,
+      ] + TestScale.input([], quick: ["--seeds", "16..31"])
     let outcome = try runFixtureProgram(words, backtrace: system == "overflow")
     #expect(outcome.exitCode == 1)
-    for text in [location, "48 ran to the end, 2 trapped", "--seed 17"] {
+    let others = TestScale.count(48, quick: 14)
+    for text in [location, "\(others) ran to the end, 2 trapped", "--seed 17"] {
       #expect(outcome.outputText.contains(text))
     }
     #expect(outcome.outputText.ranges(of: "small, seeds").count == 1, "no output is repeated")

@@ -1,6 +1,7 @@
 import FoundationEssentials
 import NocturneOutcomes
 import NocturneReporting
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -158,14 +159,20 @@ final class UntrustedDataTests {
 
   @Test(
     "No command writes through a link, wherever in its results that is",
-    arguments: [
-      "run @/v.yaml --seeds 1..4 --report", "run @/two.yaml --seed 2 --report",
-      "run @/v.yaml --seeds 1..4 --shard 1/1", "replay @/v.yaml --seed 2",
-      "hunt @/v.yaml --runs 4 --budget 1 --jobs 1 --report",
-      "hunt @/v.yaml --runs 4 --jobs 1 --shard 1/1", "merge @/shards",
-      "capacity @/c.yaml --report", "check philosophers --bounds seats=3",
-      "check philosophers --bounds seats=3 --checkpoint @/r/saved",
-    ])
+    arguments: TestScale.input(
+      [
+        "run @/v.yaml --seeds 1..4 --report", "run @/two.yaml --seed 2 --report",
+        "run @/v.yaml --seeds 1..4 --shard 1/1", "replay @/v.yaml --seed 2",
+        "hunt @/v.yaml --runs 4 --budget 1 --jobs 1 --report",
+        "hunt @/v.yaml --runs 4 --jobs 1 --shard 1/1", "merge @/shards",
+        "capacity @/c.yaml --report", "check philosophers --bounds seats=3",
+        "check philosophers --bounds seats=3 --checkpoint @/r/saved",
+      ],
+      quick: [
+        "run @/v.yaml --seeds 1..2 --report", "hunt @/v.yaml --runs 2 --budget 1 --jobs 1 --report",
+        "capacity @/c.yaml --seed 1 --set formulas.Never=false --report",
+        "check philosophers --bounds seats=3 --checkpoint @/r/saved",
+      ]))
   func output(line: String) throws {
     _ = try folder.file("v.yaml", Self.vote)
     _ = try folder.file("two.yaml", Self.vote + "cases: [{name: a}, {name: b, set: {n: 5}}]")
@@ -182,7 +189,8 @@ final class UntrustedDataTests {
       FileSystem.kind(of: Path.parent(of: $0) + "/run.txt") == nil && $0 != root + "/saved"
     }.map { (path: $0, isFolder: FileSystem.kind(of: $0) == .folder) }
     try #require(places.count > 1, "\(first)")
-    for (path, isFolder) in places {
+    // A checkpoint has 64 files of visited states, which are all written alike.
+    for (path, isFolder) in places where TestScale.isFull || !path.contains(/visited-\d+-[1-9]/) {
       try FileSystem.remove(root)
       try FileSystem.makeFolders(Path.parent(of: path))
       try link(path, to: isFolder ? outside : outside + "/new")
@@ -223,7 +231,8 @@ final class UntrustedDataTests {
   func storedPaths() throws {
     _ = try folder.file("v.yaml", Self.vote)
     let path = try folder.file("outside/private.yaml", Self.vote + "about: hush")
-    call("hunt @/v.yaml --runs 16 --budget 2 --jobs 1 --shard 1/1 --out @/shards")
+    let runs = TestScale.count(16, quick: 4)
+    call("hunt @/v.yaml --runs \(runs) --budget 2 --jobs 1 --shard 1/1 --out @/shards")
     try forge(below: folder.path + "/shards") { record in
       guard case .hunt(var hunt) = record.content else { return }
       var bug = try #require(hunt.state.report.violations.first)

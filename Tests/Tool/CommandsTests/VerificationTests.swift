@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCommands
@@ -9,7 +10,8 @@ struct VerificationTests {
   func impureNode() throws {
     let folder = try TemporaryFolder()
     let file = Path.join(folder.path, "impure.yaml")
-    try AtomicFile.write("name: impure\nsystem: impure\nlinks: {all: {delay: 1 ms}}\n", to: file)
+    let scenario = "name: impure\nsystem: impure\nlinks: {all: {delay: 1 ms}}\n"
+    try AtomicFile.write(scenario + TestScale.input("", quick: "duration: 9100 ms\n"), to: file)
     let outcome = try runFixtureProgram([
       "run", file, "--verify", "--out", Path.join(folder.path, "results"),
     ])

@@ -9,7 +9,7 @@ final class WorstResultTests {
   /// Each line ends in a different way, or leaves another kind of result.
   private static let lines: [(line: String, exit: ExitCode)] = [
     ("run @/v.yaml --case good", .met),
-    ("hunt @/v.yaml --case bad --runs 20 --budget 1", .unmet),
+    ("hunt @/v.yaml --case bad --runs \(TestScale.count(20, quick: 4)) --budget 1", .unmet),
     ("check two-phase-commit --bounds managers=2", .met),
     ("run @/broken.yaml", .badInput),
     ("run @/v.yaml --case bad --seeds 1..6 --shard 1/1", .unmet),
@@ -23,7 +23,7 @@ final class WorstResultTests {
     ("merge @/4", .unmet),
     ("check two-phase-commit --variant hasty --no-expect", .unmet),
     ("check two-phase-commit --states 5", .inconclusive),
-    ("capacity @/c.yaml", .unmet),
+    ("capacity @/c.yaml" + TestScale.input("", quick: " --set formulas.Never=false"), .unmet),
     ("spec check @/Count_good.cfg", .met),
     ("spec check @/Count_bad.cfg --json", .unmet),
     ("spec check @/Count_good.cfg --simulate --walks 2", .inconclusive),
@@ -79,23 +79,29 @@ final class WorstResultTests {
 
   @Test("Any two results give the worse exit code of their commands, in every format")
   func mixes() throws {
-    var exits: [ExitCode] = []
-    for (index, (line, exit)) in Self.lines.enumerated() {
+    let all = Self.lines.indices
+    let pairs: [(Int, Int)] = TestScale.input(
+      all.flatMap { one in all[one...].map { (one, $0) } },
+      quick: [(0, 2), (1, 8), (3, 17), (9, 16), (14, 20)])
+    let compared: [Int] = TestScale.input([1, 3, 4, 10, 13, 14, 15], quick: [1, 3, 14, 15])
+    let used = Set(pairs.flatMap { [$0.0, $0.1] } + compared)
+    for (index, (line, exit)) in Self.lines.enumerated() where used.contains(index) {
       let answer = call("\(line) --out @/\(index)")
       try #require(answer.exit == exit, "\(line): \(answer)")
-      // A shard that finds nothing has no verdict yet.
-      exits.append(exit == .met && line.contains("--shard") ? .inconclusive : exit)
+    }
+    // A shard that finds nothing has no verdict yet.
+    let exits: [ExitCode] = Self.lines.map { line, exit in
+      exit == .met && line.contains("--shard") ? .inconclusive : exit
     }
     let order: [ExitCode] = [.badInput, .unmet, .inconclusive, .met]
-    let pairs = exits.indices.flatMap { one in exits.indices[one...].map { (one, $0) } }
-    for (one, other) in TestScale.sample(pairs, quick: 20) {
+    for (one, other) in pairs {
       let worst = try #require(order.first { $0 == exits[one] || $0 == exits[other] })
       let comment = "\(Self.lines[one].line); \(Self.lines[other].line)"
       try shell("rm -rf mix; mkdir mix; cp -r \(one)/* mix; cp -r \(other)/* mix")
       try expect(worst, of: "@/mix", comment)
       #expect(call("report @/\(other) @/\(one) --json").exit == worst, "\(comment)")
     }
-    for other in [1, 3, 4, 10, 13, 14, 15] {
+    for other in compared {
       let answer = call("report @/0 @/\(other) --compare @/0")
       let word = exits[other] == .inconclusive ? "inconclusive" : "failed"
       #expect(answer.exit == exits[other] && answer.output.hasPrefix(word), "\(answer)")
@@ -138,7 +144,7 @@ final class WorstResultTests {
 
   @Test(
     "'report' replaces its own file, also after an error, and no file of the user",
-    arguments: ["html", "xml", "md", "csv", "json", "jsonl", "hlog"])
+    arguments: TestScale.sample(["html", "xml", "md", "csv", "json", "jsonl", "hlog"], quick: 3))
   func ownFiles(suffix: String) throws {
     let path = "\(folder.path)/report.\(suffix)"
     call("spec check @/Count_good.cfg --out @/good")
@@ -158,7 +164,7 @@ final class WorstResultTests {
 
   @Test("A saved failure keeps its tests when it fails, is known, and is fixed, under any seed")
   func names() throws {
-    call("hunt @/v.yaml --case bad --runs 20 --budget 1 --fail-fast 1 --out @/h")
+    call("hunt @/v.yaml --case bad --runs 20 --budget 1 --fail-fast 1 --jobs 1 --out @/h")
     try shell("mkdir bugs; cp h/v/hunt/*.original.yaml bugs/a.yaml")
     let saved = try fileText(folder.path + "/bugs/a.yaml")
     func night(_ seed: Int, _ old: String, _ new: String, _ exit: ExitCode) throws -> String {
