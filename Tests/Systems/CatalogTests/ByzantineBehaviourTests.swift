@@ -112,7 +112,7 @@ struct ByzantineBehaviourTests {
 
   @Test(
     "Each behaviour reaches correct nodes, and violates no property",
-    arguments: TestScale.sample(settings, quick: 6))
+    arguments: TestScale.sample(settings, quick: 3))
   func isEffective(setting: Setting) throws {
     let (others, replicas, fields) = Self.prerequisites(setting)
     let scenario = try Self.scenario(
@@ -133,7 +133,9 @@ struct ByzantineBehaviourTests {
   /// The behaviours of replicas, without those of clients.
   static let ofReplicas = settings.filter { !$0.nodes.hasPrefix("client") }
 
-  @Test("Pairs of behaviours violate no property", arguments: ofReplicas.indices)
+  @Test(
+    "Pairs of behaviours violate no property",
+    arguments: TestScale.sample(Array(ofReplicas.indices), quick: 4))
   func compose(index: Int) throws {
     let first = Self.ofReplicas[index]
     for step in TestScale.sample([1, 5], quick: 1) {
@@ -148,7 +150,7 @@ struct ByzantineBehaviourTests {
 
   @Test(
     "A behaviour is inactive outside its time window",
-    arguments: TestScale.sample(settings, quick: 6))
+    arguments: TestScale.sample(settings, quick: 2))
   func windows(setting: Setting) throws {
     let scenario = try Self.scenario(
       nodes: setting.nodes, behaviours: [setting.behaviour], fields: setting.fields,
@@ -161,7 +163,7 @@ struct ByzantineBehaviourTests {
 
   @Test("All behaviours together at f replicas violate no property")
   func everything() throws {
-    for (replicas, nodes) in [(4, "replica 0"), (7, "replicas 0..1")] {
+    for (replicas, nodes) in TestScale.sample([(4, "replica 0"), (7, "replicas 0..1")], quick: 1) {
       let scenario = try Self.scenario(
         nodes: nodes, behaviours: Self.ofReplicas.dropFirst().map(\.behaviour), replicas: replicas)
       for seed in UInt64(1)...TestScale.count(3, quick: 1) {

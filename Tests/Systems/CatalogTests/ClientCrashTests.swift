@@ -39,7 +39,7 @@ struct ClientCrashTests {
   @Test("Every request of a restarted client gets an outcome, with no sequence number reused")
   func resumes() throws {
     let scenario = try Self.scenario(Self.crashes)
-    for seed in UInt64(1)...TestScale.count(20, quick: 5) {
+    for seed in UInt64(1)...TestScale.count(20, quick: 2) {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let verdicts = record.properties.map { ($0.name, $0.result.verdict) }
       for (name, verdict) in verdicts where verdict != .vacuous {
@@ -55,7 +55,7 @@ struct ClientCrashTests {
   func forgets() throws {
     let scenario = try Self.scenario(Self.crashes + "\nmutant: forgetsRequests\nsettle: 2")
     var isOpen = 0
-    for seed in UInt64(1)...TestScale.count(20, quick: 5) {
+    for seed in UInt64(1)...TestScale.count(20, quick: 2) {
       let record = try ByzantineBehaviourTests.run(scenario, seed: seed)
       let progress = record.properties.first { $0.name == "L1" }?.result.verdict
       #expect(record.load.rejected > 0 || progress != .holds, "seed \(seed)")
@@ -68,7 +68,7 @@ struct ClientCrashTests {
   func asksAgain() throws {
     _ = try SlowLinkTests.run(
       """
-      clients: {count: 2, lanes: 8, load: {rate: 40/s, commands: 80}}
+      clients: {count: 2, lanes: 8, load: {rate: 40/s, commands: \(TestScale.count(80, quick: 40))}}
       stores: {wal: {delay: 30 ms}, ledger: {delay: 1 ms}}
       parameters: {retention: 1, checkpoint: 4, window: 8}
       crashes: [{node: client 0, at: 500 ms, restart: 3 s}]

@@ -45,7 +45,7 @@ struct ConsensusSpecTests {
 
   @Test(
     "A mutant is caught at its wrong step, and its setting alone is not",
-    arguments: TestScale.sample(mutants, quick: 3))
+    arguments: TestScale.sample(mutants, quick: 2))
   func caught(name: String, action: String, conjunct: String) throws {
     func scenario(in cases: [MutantScenarioTests.Case]) throws -> Scenario {
       try #require(cases.first { $0.scenario.name == name }).scenario.scenario
@@ -70,7 +70,9 @@ struct ConsensusSpecTests {
         pauses: [{node: replica 0, at: 30 ms, until: 3 s}]
         crashes: [{node: replica 2, at: 2500 ms, restart: 2600 ms}, {node: replica 1, at: 3 s, restart: 3100 ms}]
         """)
-    let results = try (1...3).map { [try Self.run(scenario, seed: $0).1] }
+    let results = try (1...TestScale.count(3, quick: 1)).map {
+      [try Self.run(scenario, seed: $0).1]
+    }
     let total = try #require(SpecResult.totals(of: results).first)
     #expect(total.firstMismatch?.reason == nil)
     #expect(total.actions.count == 8 && total.uncoveredActions == [])

@@ -18,11 +18,12 @@ struct EnvironmentTests {
   static func run(
     _ lines: String, links: String = lossy, seeds: ClosedRange<UInt64> = 1...1
   ) throws -> [RunRecord] {
+    let load = TestScale.input("{rate: 20/s, commands: 60}", quick: "{rate: 3/s, commands: 9}")
     let text = """
       name: environment
       system: nocturne
       n: 4
-      clients: {count: 2, load: {rate: 20/s, commands: 60}}
+      clients: {count: 2, load: \(load)}
       links:
         \(links)
       duration: 8 s
@@ -45,7 +46,7 @@ struct EnvironmentTests {
     "Every store fault takes effect, and at one replica violates no property",
     arguments: [
       "delay", "unavailable", "ackBeforeDurable", "torn", "truncateTail", "rollback", "bitRot",
-    ], ["wal", "ledger"])
+    ], TestScale.sample(["wal", "ledger"], quick: 1))
   func stores(kind: String, store: String) throws {
     let by = ["unavailable", "torn", "bitRot"].contains(kind) ? "off" : "200 ms"
     let records = try Self.run(

@@ -184,7 +184,7 @@ struct FieldEffectTests {
     #expect(Scenario.mapping.documentation().flatMap { missing($0.shape, $0.name) } == [])
   }
 
-  @Test("Each probe changes the ledger's run", arguments: TestScale.sample(probes, quick: 9))
+  @Test("Each probe changes the ledger's run", arguments: TestScale.sample(probes, quick: 3))
   func ledger(context: String, values: String) throws {
     let before = try #require(try Self.run(Self.overrides(context)))
     for probe in Self.overrides(values) {

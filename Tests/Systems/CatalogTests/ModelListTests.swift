@@ -5,6 +5,7 @@ import NocturneOutcomes
 import NocturneRegistration
 import NocturneScenarios
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Models of the catalog")
@@ -18,7 +19,8 @@ struct ModelListTests {
   }
 
   @Test(
-    "Each variant violates exactly the properties that it declares", arguments: Models.all.names
+    "Each variant violates exactly the properties that it declares",
+    arguments: TestScale.sample(Models.all.names, quick: 3)
   )
   func expectations(name: String) throws {
     let entry = try #require(Models.all.first { $0.name == name })

@@ -22,10 +22,12 @@ struct MutantScenarioTests {
 
   /// Many mutants stall, and a debug build does not wait as long as the files do.
   static let cases: [Case] = cases(with: TestScale.input([:], quick: ["settle": "2"]))
-  static let honest: [Case] = cases(with: ["mutant": "none"])
+  static let honest: [Case] = cases(in: TestScale.sample(files, quick: 1), with: ["mutant": "none"])
 
-  /// The cases of all files, with some fields replaced.
-  static func cases(with fields: KeyValuePairs<String, String>) -> [Case] {
+  /// The cases of the files, with some fields replaced.
+  static func cases(in files: [String] = files, with fields: KeyValuePairs<String, String>)
+    -> [Case]
+  {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     return files.flatMap { name -> [Case] in
       let path = "/\(root)/scenarios/ledger/\(name).yaml"
@@ -84,7 +86,7 @@ struct MutantScenarioTests {
 
   @Test(
     "A mutant violates only the properties that its case expects",
-    arguments: TestScale.sample(cases, quick: 8))
+    arguments: TestScale.sample(cases, quick: 4))
   func breaks(one: Case) throws {
     let scenario = one.scenario.scenario
     for property in try ByzantineBehaviourTests.run(scenario, seed: 1).properties {
@@ -95,10 +97,10 @@ struct MutantScenarioTests {
 
   @Test(
     "With the mutant switched off, nothing is broken in the same setting",
-    arguments: TestScale.sample(honest, quick: 4))
+    arguments: TestScale.sample(honest, quick: 2))
   func holds(one: Case) throws {
     #expect(one.scenario.scenario.mutant == nil)
-    for seed in UInt64(1)...2 {
+    for seed in UInt64(1)...TestScale.count(2, quick: 1) {
       let broken = try ByzantineBehaviourTests.run(one.scenario.scenario, seed: seed).properties
         .filter { Self.isViolation($0.result.verdict) }.map(\.name)
       #expect(broken == [], "seed \(seed)")

@@ -27,6 +27,7 @@ struct ObserverTests {
         {modes: true, tick: 200 ms, summary: 1 s, governors: 1, observers: \(observers)}
       byzantine: [\(observers > 0 ? "{nodes: observer 0, behaviours: [meddle, \(mutate)]}" : "")]
       duration: 2 s
+      \(TestScale.input("", quick: "settle: 1"))
       """
     let file = ScenarioFile.load(
       SourceText(name: "observed.yaml", bytes: Array(text.utf8)),
@@ -48,7 +49,7 @@ struct ObserverTests {
 
   @Test(
     "With 0, 1 and 10 observers the other nodes' traces are equal",
-    arguments: UInt64(1)...TestScale.count(50, quick: 3))
+    arguments: UInt64(1)...TestScale.count(50, quick: 1))
   func equalTraces(seed: UInt64) throws {
     let alone = try Self.trace(observers: 0, seed: seed)
     #expect(alone.count > 100)

@@ -23,7 +23,9 @@ struct PublishedDesignTests {
   func formulas() { #expect(Published.propertyFile.diagnostics.map(\.message) == []) }
 
   /// The reference tests run these cases, and so confirm the expectations.
-  @Test("The shipped scenarios expect each property to hold in one case, and to fail in another")
+  @Test(
+    "The shipped scenarios expect each property to hold in one case, and to fail in another",
+    .needsFullScale)
   func coverage() throws {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let folder = "/\(root)/scenarios/ledger/"
@@ -49,7 +51,9 @@ struct PublishedDesignTests {
     #expect(demanded.filter { !failed.contains($0) } == [])
   }
 
-  @Test("Without faults, the default reading breaks no property", arguments: [1, 4, 7])
+  @Test(
+    "Without faults, the default reading breaks no property",
+    arguments: TestScale.input([1, 4, 7], quick: [4]))
   func favourable(gateways: Int) throws {
     let record = try Self.run(
       """
@@ -86,7 +90,7 @@ struct PublishedDesignTests {
         {reads: 1, modes: true, observers: 1, lock: 5 ms, teleporters: 1, subscribers: 1,
          resurrect: 100 ms, xavier: 200 ms, magneto: 200 ms, utility: reported, retry: 50 ms}
       """,
-    ], UInt64(1)...5)
+    ], UInt64(1)...TestScale.count(5, quick: 1))
   func corruption(lines: String, seed: UInt64) throws {
     let record = try Self.run(
       lines + """

@@ -22,7 +22,9 @@ struct RoundTripTests {
 
   private static func cases(of file: String) throws -> [ScenarioCase] {
     let parent = file.split(separator: "/").dropLast().map { $0 + "/" }.joined()
-    let loaded = ScenarioFile.load(try #require(text(file)), systems: Systems.all.schemas) {
+    let loaded = ScenarioFile.load(
+      try #require(text(file)), validatesDraws: TestScale.isFull, systems: Systems.all.schemas
+    ) {
       text(parent + $0)
     }
     try #require(!loaded.cases.isEmpty, "\(loaded.diagnostics.rendered)")
@@ -51,16 +53,20 @@ struct RoundTripTests {
 
   @Test(
     "Each case is read as it was written, and drawn as it would be read",
-    arguments: TestScale.sample(files, quick: 8))
+    arguments: TestScale.input(
+      files,
+      quick: [
+        "flatnet/mtr-all-faults.yaml", "ledger/noc-fork-faults.yaml", "market/rta-small.yaml",
+      ]))
   func roundTrip(file: String) throws {
-    for one in try Self.cases(of: file) {
+    for one in TestScale.sample(try Self.cases(of: file), quick: 2) {
       // `scaling:` needs the file's sweep, so the text is read as one case and not as a file.
       let tree = try #require(YAMLNode.parse(SourceText(name: file, text: one.scenario.yaml)).tree)
       let context = ParseContext(tree, texts: [], systems: Systems.all.schemas)
       let isSame = Scenario(tree, context: context) == one.scenario
       #expect(isSame && !context.hasErrors, "\(one.name) \(context.diagnostics.rendered)")
       guard let plan = one.drawPlan, one.hasDraws else { continue }
-      for seed in 1...10 as ClosedRange<UInt64> {
+      for seed in UInt64(1)...TestScale.count(10, quick: 2) {
         let values = plan.sampleOverrides(seed: seed)
         let read = CaseReader(texts: one.texts, systems: one.systems).parseSampledCase(plan, values)
         let edited = plan.applying(values, to: one.scenario)

@@ -16,7 +16,7 @@ struct ShippedSpecTests {
   }
   fileprivate static let large: [String] = configurations.filter { path in
     let states: Int? = SpecLibrary.file(path).flatMap { try? SpecExpectation(in: $0)?.distinct }
-    guard TestScale.isFull else { return states ?? .max > 1_000 }
+    guard TestScale.isFull else { return states ?? .max > 128 }
     return deep.contains(path) || states ?? 0 > 80_000
   }
 

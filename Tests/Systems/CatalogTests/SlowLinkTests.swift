@@ -4,6 +4,7 @@ import NocturneOutcomes
 import NocturneRegistration
 import NocturneScenarios
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("The ledger on slow links")
@@ -24,36 +25,39 @@ struct SlowLinkTests {
     "Links slower than the clock tolerance cost a few views, once",
     arguments: [("2.1 s", "2 s"), ("50 ms", "1 ms")])
   func lateProposals(delay: String, tolerance: String) throws {
+    let commands: UInt64 = TestScale.count(40, quick: 16)
     let record = try Self.run(
       """
       links: {default: {delay: \(delay)}}
       parameters: {clockTolerance: \(tolerance)}
-      clients: {load: {commands: 40}}
+      clients: {load: {commands: \(commands)}}
       formulas: {FewViews: "forall r, v: G (view(replica: r, view: v) -> v <= 5)"}
       duration: 1 h
       """)
-    #expect(record.load.completed == 40)
+    #expect(record.load.completed == commands)
   }
 
   @Test(
     "Retries do not fill the links with copies",
-    arguments: [
-      "crashes: [{node: 0, at: 5 s}]",
-      "partitions: [{from: 5 s, until: 10 s, sides: [replicas 0..1, replicas 2..3]}]",
-    ])
+    arguments: TestScale.sample(
+      [
+        "crashes: [{node: 0, at: 5 s}]",
+        "partitions: [{from: 5 s, until: 10 s, sides: [replicas 0..1, replicas 2..3]}]",
+      ], quick: 1))
   func retries(fault: String) throws {
+    let commands: UInt64 = TestScale.count(60, quick: 24)
     let record = try Self.run(
       """
       links: {default: {delay: 5 ms, bandwidth: 1 Mbit/s}}
-      clients: {lanes: 100, payload: 10 kB, load: {rate: 3/s, commands: 60}}
+      clients: {lanes: 100, payload: 10 kB, load: {rate: 3/s, commands: \(commands)}}
       duration: 30 s
       \(fault)
       """)
-    #expect(record.load.completed == 60)
-    #expect(record.messages.bytes < 60 * 16 * 10_000, "one copy for each link to a replica")
+    #expect(record.load.completed == commands)
+    #expect(record.messages.bytes < commands * 16 * 10_000, "one copy for each link to a replica")
   }
 
-  @Test("A new primary's backlog does not make its view fail")
+  @Test("A new primary's backlog does not make its view fail", .needsFullScale)
   func slowStart() throws {
     let record = try Self.run(
       """

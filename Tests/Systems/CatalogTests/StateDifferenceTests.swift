@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 @testable import NocturneRegistration
@@ -147,7 +148,9 @@ struct StateDifferenceTests {
       slots: [inner(), inner()])
   }
 
-  @Test("Changes are at or above the leaves that differ, and only there", arguments: UInt64(1)...40)
+  @Test(
+    "Changes are at or above the leaves that differ, and only there",
+    arguments: UInt64(1)...TestScale.count(40, quick: 6))
   func everyLeaf(seed: UInt64) {
     var stream = RandomStream(seed: seed, name: "test", index: 0)
     for _ in 0..<25 {

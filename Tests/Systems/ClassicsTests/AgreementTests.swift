@@ -5,6 +5,7 @@ import NocturneMachine
 import NocturneOutcomes
 import NocturneSimulation
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Agreement in the three-phase exchange")
@@ -20,7 +21,9 @@ struct AgreementTests {
     }
   }
 
-  @Test("An equivocating leader cannot make correct replicas disagree", arguments: UInt64(1)...20)
+  @Test(
+    "An equivocating leader cannot make correct replicas disagree",
+    arguments: UInt64(1)...TestScale.count(20, quick: 4))
   func holds(seed: UInt64) throws {
     for side in [[1], [2, 3], [1, 2, 3], [3]] {
       let run = try Self.run(quorum: nil, seed: seed, side: NodeSet(side.map { NodeID($0) }))

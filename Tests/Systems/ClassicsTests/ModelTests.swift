@@ -1,6 +1,7 @@
 import NocturneClassics
 import NocturneModelChecking
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// The state counts here are regression values. `ModelCheckingTests` checks published counts.
@@ -28,7 +29,9 @@ struct ModelTests {
     try verdicts(model).filter { $0.value != .holds }.map(\.key).sorted()
   }
 
-  @Test("Two-phase commit satisfies its properties, and its mutants do not", arguments: 2...4)
+  @Test(
+    "Two-phase commit satisfies its properties, and its mutants do not",
+    arguments: 2...TestScale.count(4, quick: 3))
   func twoPhaseCommit(managers: Int) throws {
     #expect(try Self.failedProperties(TwoPhaseCommit(managers: managers)) == [])
     let hasty = TwoPhaseCommit(managers: managers, preparedNeeded: managers - 1)
@@ -82,7 +85,7 @@ struct ModelTests {
 
   @Test("The token ring stabilises from every state, if it has enough values")
   func tokenRing() throws {
-    for machines in 4...5 {
+    for machines in 4...TestScale.count(5, quick: 4) {
       let model = TokenRing(machines: machines)
       #expect(try Self.failedProperties(model) == [])
       let few = TokenRing(machines: machines, values: machines - 2)

@@ -14,9 +14,14 @@ struct TaskMappingTests {
   {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let data = try Data(contentsOf: URL(filePath: "/\(root)/scenarios/market/\(file).yaml"))
+    let quick = ["clients.load.commands": "12", "duration": "4 s", "settle": "1"]
+    let fields = overrides.merging(TestScale.isFull || file != "rta-mutants" ? [:] : quick) {
+      own, _ in own
+    }
     let loaded = ScenarioFile.load(
       SourceText(name: file, bytes: Array(data)),
-      overrides: overrides.map { CommandLineOverride(key: $0, value: $1) },
+      overrides: fields.map { CommandLineOverride(key: $0, value: $1) },
+      only: TestScale.input(nil, quick: name),
       systems: [SystemEntry.computeMarket.schema])
     return try #require(loaded.cases.first { $0.name == name }, "\(loaded.diagnostics)").scenario
   }

@@ -10,10 +10,12 @@ import Testing
 
 @Suite("MTOR FLATNET")
 struct FlatnetTests {
-  private static func load(_ text: String, _ overrides: [String: String] = [:]) -> ScenarioFile {
+  private static func load(
+    _ text: String, _ overrides: [String: String] = [:], only name: String? = nil
+  ) -> ScenarioFile {
     ScenarioFile.load(
       SourceText(name: "flatnet.yaml", text: text),
-      overrides: overrides.map { CommandLineOverride(key: $0, value: $1) },
+      overrides: overrides.map { CommandLineOverride(key: $0, value: $1) }, only: name,
       systems: [SystemEntry.flatnet.schema])
   }
 
@@ -31,10 +33,12 @@ struct FlatnetTests {
       .map(\.name)
   }
 
-  static func mutantCases(_ overrides: [String: String]) throws -> [ScenarioCase] {
+  static func mutantCases(_ overrides: [String: String], only name: String? = nil) throws
+    -> [ScenarioCase]
+  {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let data = try Data(contentsOf: URL(filePath: "/\(root)/scenarios/flatnet/mtr-mutants.yaml"))
-    return load(String(decoding: data, as: UTF8.self), overrides).cases
+    return load(String(decoding: data, as: UTF8.self), overrides, only: name).cases
   }
 
   @Test("Every flaw and mutant has a case, and together they break every property")
@@ -44,7 +48,7 @@ struct FlatnetTests {
     let cases = try Self.mutantCases(["settle": "2"])
     #expect(cases.map(\.name).sorted() == (schema.operators + schema.mutants.map(\.name)).sorted())
     var broken: Set<String> = []
-    for one in cases {
+    for one in TestScale.sample(cases, quick: 7) {
       let failed = try failures(one.scenario)
       let named = schema.mutants.first { $0.name == one.name }?.breaks
       #expect(named.map(failed.contains) ?? !failed.isEmpty, "\(one.name)")
@@ -52,7 +56,8 @@ struct FlatnetTests {
     }
     // The simulator's own property has its mutant in SpoiltSignatureTests.
     let own = Set(schema.properties).subtracting(["SignaturesVerified"])
-    #expect(broken.filter { !$0.hasPrefix("Spec:") } == own)
+    let found = broken.filter { !$0.hasPrefix("Spec:") }
+    #expect(found.isSubset(of: own) && found.count >= TestScale.count(own.count, quick: 5))
   }
 
   @Test("Without its flaw or mutant, each case breaks nothing")
@@ -62,7 +67,7 @@ struct FlatnetTests {
       "mutant": "none", "variant": "repaired", "properties": "[\(all)]", "duration": "15 s",
     ])
     #expect(cases.count > 15)
-    for one in TestScale.sample(cases, quick: 7) {
+    for one in TestScale.sample(cases, quick: 3) {
       #expect(try failures(one.scenario) == [], "\(one.name)")
     }
   }
@@ -108,7 +113,7 @@ struct FlatnetTests {
 
   @Test("Neither a node's state nor its summary grows with the number of nodes")
   func sparseness() throws {
-    let sizes = try [100, 400].map { size in
+    let sizes = try TestScale.input([100, 400], quick: [100, 200]).map { size in
       let ring = try Self.scenario(
         "n: \(size)\nf: 1\ntopology: ring\nduration: 300 ms\nparameters: {origins: node 9, intents: 1}"
       )

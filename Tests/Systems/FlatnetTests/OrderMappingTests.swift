@@ -45,7 +45,7 @@ struct OrderMappingTests {
         ("quorumOffByOne", "Learn", "< Len(chosen)"), ("commitWithoutPrepared", "Learn", "cuts'"),
       ], quick: 5))
   func mutants(name: String, action: String, conjunct: String) throws {
-    let cases = try FlatnetTests.mutantCases([:]).filter { $0.name == name }
+    let cases = try FlatnetTests.mutantCases([:], only: name)
     let result = try steps(of: #require(cases.first).scenario)
     let mismatch = try #require(result.firstMismatch)
     #expect(mismatch.nearest?.hasPrefix(action) == true, "\(mismatch.reason)")

@@ -4,11 +4,14 @@ import NocturneMachine
 @testable import NocturneLedger
 @testable import NocturnePBFT
 import NocturneQuorums
+import NocturneTestScale
 import Testing
 
 @Suite("Canonical bytes of bodies and messages")
 struct EncodingTests {
-  @Test("Every message survives an encoding round trip", arguments: 0..<UInt64(40))
+  @Test(
+    "Every message survives an encoding round trip",
+    arguments: 0..<TestScale.count(UInt64(40), quick: 8))
   func roundTrip(seed: UInt64) throws {
     var samples = Samples(seed: seed)
     for label in LedgerMessage.labels.indices {
@@ -25,7 +28,9 @@ struct EncodingTests {
     }
   }
 
-  @Test("Every record survives an encoding round trip", arguments: 0..<UInt64(40))
+  @Test(
+    "Every record survives an encoding round trip",
+    arguments: 0..<TestScale.count(UInt64(40), quick: 8))
   func recordRoundTrip(seed: UInt64) throws {
     var samples = Samples(seed: seed)
     for label in LedgerRecord.labels.indices {
@@ -55,7 +60,7 @@ struct EncodingTests {
     }
   }
 
-  @Test("No value has two encodings", arguments: 0..<UInt64(40))
+  @Test("No value has two encodings", arguments: 0..<TestScale.count(UInt64(40), quick: 4))
   func mutations(seed: UInt64) {
     var samples = Samples(seed: seed)
     for label in LedgerMessage.labels.indices {

@@ -78,8 +78,9 @@ struct ForgettingTests {
   /// quorum; an outcome that one keeps is not.
   @Test("Stores that lose snapshots are detected", arguments: [2, 3])
   func byzantineStores(count: Int) throws {
-    let run = try ClusterRun(StateTransferTests.configuration(commands: 60, retention: 1))
-    try run.complete(60)
+    let commands: UInt64 = TestScale.count(60, quick: 20)
+    let run = try ClusterRun(StateTransferTests.configuration(commands: commands, retention: 1))
+    try run.complete(Int(commands))
     var monitor = try #require(Ledger.properties.first { $0.name == "Durability" }).makeMonitor()
     monitor.runDidStart(correct: NodeSet(0..<5))
     let losses = (0..<count).flatMap { Ledger.facts(recoveredBy: NodeID($0), []) }

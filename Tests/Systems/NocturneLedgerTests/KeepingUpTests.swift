@@ -2,6 +2,7 @@ import NocturneCryptography
 import NocturneDeterminism
 import NocturneMachine
 import NocturneQuorums
+import NocturneTestScale
 import Testing
 
 @testable import NocturneLedger
@@ -12,10 +13,12 @@ import Testing
 struct KeepingUpTests {
   @Test("With a full window every replica votes for every slot, and nobody fetches")
   func fullWindow() throws {
-    var configuration = ViewChangeTests.configuration(replicas: 4, commands: 150, outstanding: 16)
+    let commands = TestScale.count(150, quick: 64)
+    var configuration = ViewChangeTests.configuration(
+      replicas: 4, commands: UInt64(commands), outstanding: 16)
     configuration.parameters.window = 4
     let run = try ClusterRun(configuration, delay: 1...20, ledger: 60)
-    try run.complete(150)
+    try run.complete(commands)
     #expect(run.count("voted") == run.count("ordered"))
     #expect(run.deliveries("FETCH") == 0)
   }
@@ -61,14 +64,17 @@ struct KeepingUpTests {
 
   @Test("A replica that missed the NEWVIEW gets it while it fetches")
   func missedNewView() throws {
-    let run = try ClusterRun(ViewChangeTests.configuration(replicas: 7, commands: 80))
+    let commands: UInt64 = TestScale.count(80, quick: 36)
+    let run = try ClusterRun(ViewChangeTests.configuration(replicas: 7, commands: commands))
     run.crash(0, at: 0)
     run.admits = { input, _, context in
       guard case .received(.consensus(.newView), _) = input else { return true }
       return context.me != NodeID(6) || context.now > .seconds(1)
     }
-    try run.complete(80, from: 1)
-    #expect(run.facts.contains { if case .voted(6, 1, 40, _) = $0.fact { true } else { false } })
+    try run.complete(Int(commands), from: 1)
+    #expect(
+      run.facts.contains { if case .voted(6, 1, commands / 2, _) = $0.fact { true } else { false } }
+    )
   }
 
   @Test(

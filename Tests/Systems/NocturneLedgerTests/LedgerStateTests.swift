@@ -1,5 +1,6 @@
 import NocturneCryptography
 import NocturneDeterminism
+import NocturneTestScale
 import Testing
 
 @testable import NocturneLedger
@@ -84,7 +85,9 @@ struct LedgerStateTests {
   }
 
   /// A freshly decoded state has no cached hashes, so it would reveal stale ones.
-  @Test("The incremental digest equals that of the decoded state", arguments: 0..<UInt64(6))
+  @Test(
+    "The incremental digest equals that of the decoded state",
+    arguments: 0..<TestScale.count(UInt64(6), quick: 1))
   func incrementalDigest(seed: UInt64) throws {
     var fixture = StateFixture()
     var stream = RandomStream(seed: seed, name: "test", index: 0)

@@ -26,7 +26,7 @@ struct NormalCaseTests {
 
   @Test("Every command becomes final, and then no timer runs", arguments: [1, 4, 5, 7])
   func completes(replicas: Int) throws {
-    let commands = TestScale.count(100, quick: 30)
+    let commands = TestScale.count(100, quick: 12)
     let run = try ClusterRun(
       Self.configuration(replicas: replicas, commands: UInt64(commands), outstanding: 8),
       delay: 1...1)
@@ -43,9 +43,9 @@ struct NormalCaseTests {
   /// ms back; the anchors take one exchange more.
   @Test(
     "Visible is 160.064 ms plus three exchanges, final one more",
-    arguments: [1, 4, 7], [0, 1_000, 13_300, 25_000] as [UInt64])
+    arguments: TestScale.sample([1, 4, 7], quick: 2), [0, 1_000, 13_300, 25_000] as [UInt64])
   func latency(replicas: Int, exchange: UInt64) throws {
-    let commands = TestScale.count(20, quick: 4)
+    let commands = TestScale.count(20, quick: 2)
     var configuration = Self.configuration(replicas: replicas, commands: UInt64(commands))
     configuration.timing.fanOut = .milliseconds(10)
     let run = try ClusterRun(configuration, delay: 25...25, wal: 0, ledger: 100)
@@ -61,7 +61,7 @@ struct NormalCaseTests {
 
   @Test("Batches fill up when the window is closed, and nothing is lost")
   func batching() throws {
-    let commands = TestScale.count(150, quick: 48)
+    let commands = TestScale.count(150, quick: 24)
     var configuration = Self.configuration(replicas: 4, commands: UInt64(commands), outstanding: 16)
     configuration.clients = 8
     configuration.parameters.window = 4
@@ -86,29 +86,31 @@ struct NormalCaseTests {
 
   @Test("Three replicas go on without the fourth, two wait, and all catch up", arguments: [3, 2])
   func partition(connected: Int) throws {
-    let commands = TestScale.count(150, quick: 70)
+    let commands = TestScale.count(150, quick: 30)
     let run = try ClusterRun(
       Self.configuration(replicas: 4, commands: UInt64(commands)), ledger: 100)
     run.isolate(connected..<4, from: 2_000, until: 62_000)
     try run.complete(commands)
     let before = run.count("shownFinal", before: 3_000)
-    #expect(before < 50)
+    #expect(before < TestScale.count(50, quick: 25))
     #expect(run.count("shownFinal", before: 62_000) == (connected == 3 ? commands : before))
   }
 
   @Test("Crashes, of all replicas too, lose nothing", arguments: 0..<UInt64(2))
   func crashes(seed: UInt64) throws {
+    let commands = TestScale.count(150, quick: 40)
     let configuration = ViewChangeTests.configuration(
-      replicas: [1, 4, 4, 7][Int(seed % 4)], commands: 150, outstanding: 3, think: .zero)
+      replicas: [1, 4, 4, 7][Int(seed % 4)], commands: UInt64(commands), outstanding: 3,
+      think: .zero)
     let run = try ClusterRun(configuration, seed: seed, delay: 1...4, ledger: 30)
     var stream = RandomStream(seed: seed, name: "crashes", index: 0)
-    for round in 0..<UInt64(6) {
+    for round in 0..<TestScale.count(UInt64(6), quick: 2) {
       for node in 0..<run.replicas where stream.randomBelow(2) == 0 {
         let time = round * 1_000 + 100 + stream.randomBelow(300)
         run.crash(node, at: time, restart: time + 1 + stream.randomBelow(400))
       }
     }
-    try run.complete(150)
+    try run.complete(commands)
   }
 
   @Test("A replica that restarts emits again all that its ledger holds")
@@ -172,7 +174,8 @@ struct NormalCaseTests {
 
   @Test("A subscriber takes every event in order, and every node decodes from its bytes")
   func delivery() throws {
-    var configuration = Self.configuration(replicas: 4, commands: 50, outstanding: 5)
+    let commands: UInt64 = TestScale.count(50, quick: 12)
+    var configuration = Self.configuration(replicas: 4, commands: commands, outstanding: 5)
     configuration.clients = 2
     configuration.subscriptions = [LedgerSubscription(session: Name(known: "main"), client: 1)]
     let run = try ClusterRun(configuration, delay: 0...20)
@@ -182,11 +185,11 @@ struct NormalCaseTests {
       }
       return true
     }
-    try run.complete(100)
+    try run.complete(2 * Int(commands))
     let taken = run.facts.compactMap {
       if case .delivered(1, _, let sequence, _, _) = $0.fact { sequence } else { nil }
     }
-    #expect(taken == Array(1...100))
+    #expect(taken == Array(1...2 * commands))
   }
 
   @Test("Open loop: requests wait for a lane and are counted when due")

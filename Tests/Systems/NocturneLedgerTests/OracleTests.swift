@@ -2,6 +2,7 @@ import NocturneCryptography
 import NocturneDeterminism
 @testable import NocturneLedger
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 /// Hand-written checks of three properties, as an oracle for their formulas.
@@ -28,7 +29,8 @@ struct OracleTests {
     let property = try #require(Ledger.properties.first { $0.name == name })
     var stream = RandomStream(seed: 1, name: "histories", index: 0)
     var violations = 0
-    for _ in 0..<200 {
+    let count = TestScale.count(200, quick: 50)
+    for _ in 0..<count {
       let facts = (0..<12).map { _ -> LedgerFact in
         let replica = UInt16(stream.randomBelow(3))
         let number = stream.randomBelow(3)
@@ -51,6 +53,6 @@ struct OracleTests {
       #expect(found == expected)
       if found != nil { violations += 1 }
     }
-    #expect((20...180).contains(violations))
+    #expect((count / 10...count * 9 / 10).contains(violations))
   }
 }

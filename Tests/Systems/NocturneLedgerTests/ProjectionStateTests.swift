@@ -49,7 +49,7 @@ struct ProjectionStateTests {
 
   @Test(
     "Irrelevant facts can be omitted",
-    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 8))
+    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 3))
   func irrelevantFacts(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let blank = try Self.makeMonitor(property, [])
@@ -65,7 +65,7 @@ struct ProjectionStateTests {
 
   @Test(
     "Monitors with equal encodings behave equally afterwards",
-    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 4))
+    arguments: TestScale.sample(Ledger.properties.map(\.name), quick: 2))
   func alike(name: String) throws {
     let property = try #require(Ledger.properties.first { $0.name == name })
     let others = Self.histories.filter { $0.property == name }

@@ -56,7 +56,7 @@ struct RecoveryTests {
     var samples: [(replica: Int, records: [LedgerRecord])] = []
     run.admits = { [unowned run] _, _, context in
       let me = Int(context.me.index)
-      if me < 4, context.choose(20) == 0 {
+      if me < 4, context.choose(TestScale.count(20, quick: 80)) == 0 {
         samples.append(
           (me, run.written[me].sorted { $0.store.index < $1.store.index }.map(\.record)))
       }
@@ -73,6 +73,6 @@ struct RecoveryTests {
       #expect(other.nodes[replica].canonicalBytes == harness.nodes[replica].canonicalBytes)
       if sorted != records { reordered += 1 }
     }
-    #expect(reordered > 20)
+    #expect(reordered > TestScale.count(20, quick: 5))
   }
 }

@@ -22,9 +22,9 @@ struct StateTransferTests {
 
   @Test("A replica that missed more than a window installs a snapshot and backfills")
   func lagging() throws {
-    let commands = TestScale.count(300, quick: 150)
+    let commands = TestScale.count(300, quick: 60)
     let run = try ClusterRun(Self.configuration(commands: UInt64(commands)))
-    run.isolate(3..<4, from: 1_000, until: 9_000)
+    run.isolate(3..<4, from: TestScale.count(1_000, quick: 200), until: 9_000)
     try run.complete(commands)
     #expect(run.deliveries("STATE") > 0)
     #expect(run.record.ending == .quiet)
@@ -33,7 +33,7 @@ struct StateTransferTests {
   /// The parts of a state transfer.
   enum Phase: CaseIterable { case storingSnapshot, backfilling }
 
-  private static let commands: UInt64 = TestScale.count(120, quick: 70)
+  private static let commands: UInt64 = TestScale.count(120, quick: 48)
 
   /// Makes a run in which replica 3 lags, and reports its phase after each of its steps.
   private func laggingRun(seed: UInt64, observe: @escaping (Phase?, Ticks) -> Void) throws
@@ -73,7 +73,7 @@ struct StateTransferTests {
 
   @Test("With a retention, memory and stores stay small, and restarts and transfers still work")
   func retention() throws {
-    let commands: UInt64 = TestScale.count(600, quick: 300)
+    let commands: UInt64 = TestScale.count(600, quick: 120)
     let run = try ClusterRun(Self.configuration(commands: commands, retention: 2), delay: 1...1)
     // Each fault comes after the same share of the commands, whatever their number.
     run.isolate(3..<4, from: commands * 5 / 3, until: commands * 10 / 3)

@@ -25,7 +25,7 @@ struct ViewChangeTests {
     "Commands come through when the primaries of the first views are dead",
     arguments: [(4, 1), (7, 1), (7, 2)])
   func deadPrimaries(replicas: Int, dead: Int) throws {
-    let commands = TestScale.count(60, quick: 12)
+    let commands = TestScale.count(60, quick: 4)
     let run = try ClusterRun(Self.configuration(replicas: replicas, commands: UInt64(commands)))
     for node in 0..<dead { run.crash(node, at: 0) }
     try run.complete(commands, from: dead)
@@ -34,9 +34,11 @@ struct ViewChangeTests {
     #expect(run.count("shownFinal", before: UInt64(limit)) > 0)
   }
 
-  @Test("A primary that dies in the middle of its work loses nothing", arguments: 0..<UInt64(2))
+  @Test(
+    "A primary that dies in the middle of its work loses nothing",
+    arguments: 0..<TestScale.count(UInt64(2), quick: 1))
   func dyingPrimary(seed: UInt64) throws {
-    let commands = TestScale.count(120, quick: 60)
+    let commands = TestScale.count(120, quick: 40)
     let replicas = seed % 2 == 0 ? 4 : 7
     let run = try ClusterRun(
       Self.configuration(replicas: replicas, commands: UInt64(commands), outstanding: 4), seed: seed
@@ -48,7 +50,7 @@ struct ViewChangeTests {
   @Test("A partitioned primary is replaced, and catches up afterwards")
   func partitionedPrimary() throws {
     // Fewer commands come more slowly, so that they still outlast the partition.
-    let commands: UInt64 = TestScale.count(300, quick: 100)
+    let commands: UInt64 = TestScale.count(300, quick: 40)
     let run = try ClusterRun(
       Self.configuration(replicas: 4, commands: commands, think: .milliseconds(30_000 / commands)))
     run.isolate(0..<1, from: 2_000, until: 12_000)
@@ -59,20 +61,22 @@ struct ViewChangeTests {
 
   @Test(
     "Losses and crashes of all kinds delay commands and break nothing",
-    arguments: [0, 2] as [UInt64])
+    arguments: TestScale.sample([0, 2] as [UInt64], quick: 1))
   func chaos(seed: UInt64) throws {
+    let commands = TestScale.count(80, quick: 40)
     let replicas = seed % 3 == 2 ? 7 : 4
     let run = try ClusterRun(
-      Self.configuration(replicas: replicas, commands: 80, outstanding: 4), seed: seed,
+      Self.configuration(replicas: replicas, commands: UInt64(commands), outstanding: 4),
+      seed: seed,
       delay: 0...20)
     try run.lose(oneIn: 5, until: 30_000)
     var stream = RandomStream(seed: seed, name: "crashes", index: 0)
-    for round in 0..<UInt64(8) {
+    for round in 0..<TestScale.count(UInt64(8), quick: 4) {
       let time = round * 2_000 + stream.randomBelow(1_000)
       run.crash(
         Int(stream.randomBelow(UInt64(replicas))), at: time,
         restart: time + 1 + stream.randomBelow(1_500))
     }
-    try run.complete(80)
+    try run.complete(commands)
   }
 }

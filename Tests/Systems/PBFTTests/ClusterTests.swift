@@ -1,6 +1,7 @@
 import NocturneDiagnostics
 import NocturneKit
 import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 @Suite("PBFT with an application that waits for data")
@@ -16,7 +17,7 @@ struct ClusterTests {
     let text = """
       name: toy
       system: toy
-      duration: 10 min
+      duration: \(TestScale.count(10, quick: 1)) min
       settle: 1
       links: {default: {delay: {uniform: [8 ms, 12 ms]}, loss: \(loss) %}}
       stores: {ledger: {delay: 5 ms}}
@@ -54,7 +55,9 @@ struct ClusterTests {
     #expect(allHold(record) && wasDelivered("STATE", in: record))
   }
 
-  @Test("Lost messages and a crash of all replicas only delay the items", arguments: UInt64(1)...8)
+  @Test(
+    "Lost messages and a crash of all replicas only delay the items",
+    arguments: UInt64(1)...TestScale.count(8, quick: 3))
   func lossAndRecovery(seed: UInt64) throws {
     let crash = "crashes: [{node: replicas, at: \(seed * 70) ms, restart: 1 s}]"
     #expect(allHold(try run(crash, loss: 15, seed: seed)))
@@ -62,15 +65,16 @@ struct ClusterTests {
 
   @Test(
     "A fault that the protocol tolerates exposes each mutant",
-    arguments: [
-      ("quorumOffByOne", "Agreement", byzantine(0, "equivocatePrePrepare, doubleCommit")),
-      ("skipBatchDigest", "SameState", byzantine(0, "{kind: wrongDigest, side: replica 3}")),
-      ("slotsUncertified", "Agreement", lateReplica + byzantine(1, "lieState")),
-      ("staleCheckpointAccepted", "SameState", byzantine(1, "lieState")),
-      ("ownClock", "SameState", ""),
-      ("neverViewChange", "Progress", deadPrimary),
-      ("neverFetches", "Progress", "crashes: [{node: 3, at: 1 ms, restart: 5 s}]"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("quorumOffByOne", "Agreement", byzantine(0, "equivocatePrePrepare, doubleCommit")),
+        ("skipBatchDigest", "SameState", byzantine(0, "{kind: wrongDigest, side: replica 3}")),
+        ("slotsUncertified", "Agreement", lateReplica + byzantine(1, "lieState")),
+        ("staleCheckpointAccepted", "SameState", byzantine(1, "lieState")),
+        ("ownClock", "SameState", ""),
+        ("neverViewChange", "Progress", deadPrimary),
+        ("neverFetches", "Progress", "crashes: [{node: 3, at: 1 ms, restart: 5 s}]"),
+      ], quick: 4))
   func mutants(mutant: String, property: String, fault: String) throws {
     #expect(allHold(try run(fault)))
     let result = try run(fault + "\nmutant: \(mutant)").properties.first { $0.name == property }

@@ -2,6 +2,7 @@ import NocturneDiagnostics
 import NocturneModelChecking
 import NocturneKit
 import NocturneOutcomes
+import NocturneTestScale
 import Testing
 
 @testable import NocturneClients
@@ -49,10 +50,11 @@ struct CounterTests {
 
   @Test(
     "Twenty increments count to exactly 20, despite a Byzantine primary",
-    arguments: [
-      "silent", "replay", "badSignature", "{kind: censor, of: client 0}", "wrongDigest",
-      "equivocatePrePrepare, doubleCommit, forgeReply", "{kind: twins, side: replica 3}",
-    ])
+    arguments: TestScale.sample(
+      [
+        "silent", "replay", "badSignature", "{kind: censor, of: client 0}", "wrongDigest",
+        "equivocatePrePrepare, doubleCommit, forgeReply", "{kind: twins, side: replica 3}",
+      ], quick: 4))
   func byzantinePrimary(behaviours: String) throws {
     let record = try run(
       Self.faultyNetwork + "byzantine: [{nodes: 0, behaviours: [\(behaviours)]}]")
@@ -131,6 +133,10 @@ struct CounterTests {
       variant: "repaired", bounds: [], properties: ["One"],
       walks: RandomWalks(seed: .standard, walks: 1, steps: 1))
     request.options.stopsAtViolation = true
+    if !TestScale.isFull {
+      request.search = .random
+      request.walks = RandomWalks(seed: .standard, walks: 200, steps: 30)
+    }
     let outcome = try SystemEntry.replicatedCounter.explore(
       scenario, #require(scenario.check), request)
     #expect(outcome.record.properties.map(\.verdict) == [.violated])

@@ -32,7 +32,7 @@ struct TendermintTests {
   }
 
   private func expectAllHold(_ fields: String) throws {
-    for seed in UInt64(1)...3 {
+    for seed in UInt64(1)...TestScale.count(3, quick: 1) {
       let record = try run(Self.faultyNetwork + fields, seed: seed)
       #expect(record.properties.filter { $0.result.verdict != .holds }.map(\.name) == [])
     }
@@ -88,10 +88,11 @@ struct TendermintTests {
 
   @Test(
     "Twenty requests get one position each, despite a Byzantine replica",
-    arguments: [
-      "silent", "replay", "equivocate", "{kind: mutate, chance: 30 %}",
-      "{kind: twins, side: replica 3}",
-    ])
+    arguments: TestScale.sample(
+      [
+        "silent", "replay", "equivocate", "{kind: mutate, chance: 30 %}",
+        "{kind: twins, side: replica 3}",
+      ], quick: 3))
   func byzantineReplica(behaviour: String) throws {
     try expectAllHold("byzantine: [{nodes: 0, behaviours: [\(behaviour)]}]")
   }
@@ -123,7 +124,9 @@ struct TendermintTests {
     let sent = record.messages.byType
     // Each request has 82 bytes, and a decision has at least one and a certificate of 250 bytes.
     #expect(sent.contains { $0.label == "FETCH" } && record.measured.load.completed == 1_200)
-    #expect(sent.first { $0.label == "DECISIONS" }?.bytes ?? .max < 2 * 1_200 * (82 + 250))
+    let bytes: UInt64 = sent.first { $0.label == "DECISIONS" }?.bytes ?? .max
+    let limit: UInt64 = 2 * 1_200 * (82 + 250)
+    #expect(bytes < limit)
   }
 
   @Test("Without clients, the replicas decide all heights and go quiet")

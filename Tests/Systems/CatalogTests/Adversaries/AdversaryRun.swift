@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneTestScale
 import Testing
 
 /// Tests the adversary of `check` against random runs with a frozen clock, in which the Byzantine
@@ -48,7 +49,9 @@ struct AdversaryRun<N: Forging> {
 
   /// Returns the types of the honest messages that were compared with the list.
   @discardableResult
-  func verify(byzantine: [Int], seeds: ClosedRange<UInt64> = 1...2) throws -> Set<String> {
+  func verify(byzantine: [Int], seeds: ClosedRange<UInt64> = 1...TestScale.count(2, quick: 1))
+    throws -> Set<String>
+  {
     var types: Set<String> = []
     for node in byzantine.map({ NodeID($0) }) {
       for seed in seeds {

@@ -127,6 +127,7 @@ struct PBFTAdversaryTests {
       case .gossip: []
       }
     }
-    #expect(try run.verify(byzantine: [0, 1]).isSuperset(of: ["PUSH", "PREPREPARE", "COMMIT"]))
+    let types = try run.verify(byzantine: TestScale.sample([0, 1], quick: 1))
+    #expect(types.isSuperset(of: ["PUSH", "PREPREPARE", "COMMIT"]))
   }
 }

@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneTestScale
 import Testing
 
 @testable import NocturneTendermint
@@ -36,6 +37,6 @@ func tendermintAdversary() throws {
     default: return [message]
     }
   }
-  let types = try run.verify(byzantine: [0, 1])
+  let types = try run.verify(byzantine: TestScale.sample([0, 1], quick: 1))
   #expect(types.isSuperset(of: ["PROPOSAL", "PREVOTE", "PRECOMMIT", "REPLY"]))
 }
