@@ -1,6 +1,7 @@
 import NocturneCryptography
 import NocturneDeterminism
 import NocturneMachine
+import NocturneTestScale
 import Testing
 
 @testable import NocturneFiles
@@ -80,7 +81,9 @@ private func mixtures(of versions: [(bytes: [UInt8], isWrite: Bool)]) -> Set<[UI
 struct PowerLossTests {
   private let create = FileCall.open("data", [.write, .create])
 
-  @Test("Searches and runs agree with a model that keeps every version", arguments: 0..<60)
+  @Test(
+    "Searches and runs agree with a model that keeps every version",
+    arguments: 0..<TestScale.count(60, quick: 15))
   func oracle(seed: Int) {
     var random = RandomStream(seed: UInt64(seed), name: "files", index: 0)
     var life = Life()

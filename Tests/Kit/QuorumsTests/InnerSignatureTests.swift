@@ -2,6 +2,7 @@ import NocturneCryptography
 import NocturneDeterminism
 import NocturneMachine
 import NocturneQuorums
+import NocturneTestScale
 import Testing
 
 @testable import NocturneFaults
@@ -46,7 +47,7 @@ struct InnerSignatureTests {
   /// The changed bundles of replica 0 that have its valid signature. The request is that of node 4.
   private func forged(withAccomplice: Bool) -> [Bundle] {
     let honest = Bundle(certificate: poll.certificate(by: [1, 2, 3]), request: poll.vote(7, by: 4))
-    return (1...UInt64(1_000)).flatMap { seed in
+    return (1...TestScale.count(UInt64(1_000), quick: withAccomplice ? 200 : 400)).flatMap { seed in
       var node = ByzantineWrapper(
         Bundler(bundle: honest),
         behaviours: [Behaviour(.mutate(MessageMutator(chance: .always)), number: BehaviourSet(0))])

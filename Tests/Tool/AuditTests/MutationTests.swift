@@ -154,10 +154,10 @@ struct MutationTests {
   @Test("A sample of the mutations fails the audit")
   func sample() throws {
     var mutator = try Mutator()
-    try mutator.flipBytes(step: 47)
+    try mutator.flipBytes(step: TestScale.count(47, quick: 251))
     try mutator.moveRecords(swapsAllPairs: false)
-    try mutator.damageFiles(step: 301)
-    #expect(mutator.count > 250)
+    try mutator.damageFiles(step: TestScale.count(301, quick: 1_501))
+    #expect(mutator.count > TestScale.count(250, quick: 80))
   }
 }
 

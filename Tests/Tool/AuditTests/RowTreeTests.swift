@@ -1,4 +1,5 @@
 import NocturneKit
+import NocturneTestScale
 import Testing
 
 @Suite("The tree of an application's state")
@@ -17,7 +18,9 @@ struct RowTreeTests {
     return Hashing.sha256([1] + halves.flatMap { root(of: $0, depth: depth + 1) }).bytes
   }
 
-  @Test("Agrees with a dictionary and with its definition", arguments: 0..<4 as Range<UInt64>)
+  @Test(
+    "Agrees with a dictionary and with its definition",
+    arguments: 0..<TestScale.count(UInt64(4), quick: 1))
   func differential(seed: UInt64) throws {
     var stream = RandomStream(seed: seed, name: "rows", index: 0)
     var tree = RowTree()

@@ -10,7 +10,9 @@ import Testing
 @Suite("Clients that stop for good")
 struct DeadClientTests {
   /// Runs a scenario in which no message of client 0 arrives. Returns whether all properties hold.
-  private func holds(_ system: String, _ fields: String, seconds: Int = 40) throws -> Bool {
+  private func holds(
+    _ system: String, _ fields: String, seconds: Int = TestScale.count(40, quick: 5)
+  ) throws -> Bool {
     let path = ".build/dead-client-\(Fingerprint.hash64(Array((system + fields).utf8))).yaml"
     let text = """
       name: dead
@@ -33,11 +35,11 @@ struct DeadClientTests {
 
   @Test(
     "A request of a dead client need not complete, but that of a live one must",
-    arguments: TestScale.sample(
+    arguments: TestScale.input(
       [
         "system: nocturne", "system: hotstuff", "system: tendermint", "system: replicated-counter",
         "system: compute-market", "system: nocturne\nvariant: published\nproperties: [L1]",
-      ], quick: 1))
+      ], quick: ["system: replicated-counter"]))
   func excused(system: String) throws {
     #expect(try holds(system, "crashes: [{node: client 0, at: 1 s}]"))
     #expect(try holds(system, "pauses: [{node: client 0, at: 1 s, until: never}]"))
@@ -71,6 +73,12 @@ struct DeadClientTests {
 
   @Test("A deadline that has passed before the crash stays violated")
   func tooLate() throws {
-    #expect(try holds("system: compute-market", "crashes: [{node: client 0, at: 35 s}]") == false)
+    let fields = TestScale.input(
+      "crashes: [{node: client 0, at: 35 s}]",
+      quick:
+        "crashes: [{node: client 0, at: 4500 ms}]\n"
+        + "parameters: {deadline: 4 s, lease: 1 s, flight: 500 ms, service: 200 ms}"
+    )
+    #expect(try holds("system: compute-market", fields) == false)
   }
 }

@@ -206,14 +206,16 @@ struct FaultGeneratorTests {
     // Only the fault model shall keep a fault away, and not this system.
     schema.check = { _ in [] }
     schema.implements.append(.tasks)
-    for model in Self.models { try compare(model, schema, profile) }
+    for model in Self.models.suffix(TestScale.count(Self.models.count, quick: 3)) {
+      try compare(model, schema, profile)
+    }
   }
 
   private func compare(_ model: Assumptions, _ schema: SystemSchema, _ profile: RunProfile) throws {
     let plain = try TextScenario(model.scenario, Systems.all).scenario
     var missing = Set(Harm.allCases.filter(model.allows))
     var seed: UInt64 = 0
-    for turn in 0..<200 where turn < TestScale.count(40, quick: 6) || !missing.isEmpty {
+    for turn in 0..<200 where turn < TestScale.count(40, quick: 2) || !missing.isEmpty {
       for recipe in HuntRecipe.table {
         seed += 1
         let random = RandomStream(seed: seed, name: model.scenario, index: 0)

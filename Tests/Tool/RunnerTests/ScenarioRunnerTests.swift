@@ -3,6 +3,7 @@ import NocturneKit
 import NocturneOutcomes
 import NocturneReporting
 import NocturneRunner
+import NocturneTestScale
 import Synchronization
 import Testing
 
@@ -54,7 +55,8 @@ struct ScenarioRunnerTests {
 
   @Test("A hunt throws if it finds a bug or checks nothing, with the command that repeats it")
   func hunt() throws {
-    let options = HuntOptions(runs: 20)
+    var options = HuntOptions(runs: 20)
+    options.budget = TestScale.count(options.budget, quick: 1)
     try runner.hunt("signed-vote", case: "correct", options: options)
     let fork = try #require(throws: UnmetHunt.self) {
       try runner.hunt("signed-vote", case: "broken", set: ["n": "4"], options: options)

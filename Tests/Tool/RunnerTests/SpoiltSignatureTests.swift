@@ -86,7 +86,7 @@ struct SpoiltSignatureTests {
   @Test("The property fails exactly if a node says that it has certified one")
   func oracle() throws {
     var coverage = Coverage()
-    for seed in 1...UInt64(TestScale.count(1_000, quick: 100)) {
+    for seed in 1...UInt64(TestScale.count(1_000, quick: 25)) {
       var dice = Dice(seed)
       let run = try record(
         seed: seed, verifies: dice.chance(25), outputs: [0, 1, 2].filter { _ in dice.chance(60) },

@@ -39,11 +39,13 @@ struct StakeTests {
 
   @Test("No hunt gives a third of the stake to its faulty replicas")
   func bound() throws {
-    for seed in 1...UInt64(TestScale.count(60, quick: 6)) {
+    for seed in 1...UInt64(TestScale.count(60, quick: 2)) {
       var dice = Dice(seed)
       let stake = [1 + dice.below(50)] + (0..<3 + dice.below(5)).map { _ in dice.below(50) }
       for faulty in try faultyReplicas(stake, turns: TestScale.count(10, quick: 3)) {
-        #expect(3 * faulty.map { stake[$0] }.reduce(0, +) < stake.reduce(0, +), "\(stake)")
+        let share: Int = faulty.map { stake[$0] }.reduce(0, +)
+        let total: Int = stake.reduce(0, +)
+        #expect(3 * share < total, "\(stake)")
       }
     }
   }

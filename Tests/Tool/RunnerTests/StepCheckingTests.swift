@@ -1,6 +1,7 @@
 import NocturneKit
 import NocturneOutcomes
 import NocturneRunner
+import NocturneTestScale
 import Testing
 
 @testable import NocturneSignedVote
@@ -93,12 +94,13 @@ struct StepCheckingTests {
 
   @Test(
     "An edit to the module alone makes both engines fail",
-    arguments: [
-      ("voted[r] = {}", "voted[r] = {} /\\ r # 2", "does not allow the step"),
-      (">= Quorum", "> Quorum + 1", "does not allow the step"),
-      ("|-> FALSE", "|-> TRUE", "does not allow the initial state"),
-      ("voted[r] = {}", "voted[r + 9] = {}", "cannot be checked"),
-    ])
+    arguments: TestScale.sample(
+      [
+        ("voted[r] = {}", "voted[r] = {} /\\ r # 2", "does not allow the step"),
+        (">= Quorum", "> Quorum + 1", "does not allow the step"),
+        ("|-> FALSE", "|-> TRUE", "does not allow the initial state"),
+        ("voted[r] = {}", "voted[r + 9] = {}", "cannot be checked"),
+      ], quick: 2))
   func edit(old: String, new: String, reason: String) throws {
     for mismatch in try Self.expect(.violated, Self.runner(Self.edited(old, to: new))) {
       #expect(mismatch.reason.contains(reason), "\(mismatch.reason)")

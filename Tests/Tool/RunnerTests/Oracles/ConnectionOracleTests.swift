@@ -138,7 +138,7 @@ private struct SocketModel: Hashable {
 struct ConnectionOracleTests {
   @Test(
     "The checker reaches exactly the logs of the model",
-    arguments: TestScale.sample([[0, 0], [2, 0], [0, 2], [1, 1]], quick: 2))
+    arguments: TestScale.input([[0, 0], [2, 0], [0, 2], [1, 1]], quick: [[1, 0], [0, 1]]))
   func checker(budgets: [Int]) {
     let expected = SocketModel(resets: budgets[0], crashes: budgets[1]).reachableLogs
     for network in [NetworkSemantics.bag, .fifo] {
@@ -222,15 +222,17 @@ struct ConnectionOracleTests {
 
   @Test("A simulated run is a run of the model, ends connected, and replays as a schedule")
   func simulator() throws {
-    let allowed = SocketModel(resets: 2, crashes: 0).reachableLogs
-      .union(SocketModel(resets: 1, crashes: 1).reachableLogs)
+    let faults = TestScale.count(2, quick: 1)
+    let allowed = SocketModel(resets: faults, crashes: 0).reachableLogs
+      .union(SocketModel(resets: faults - 1, crashes: 1).reachableLogs)
     var seen = Set<[String]>()
-    for seed in UInt64(1)...TestScale.count(2_000, quick: 200) {
+    for seed in UInt64(1)...TestScale.count(2_000, quick: 100) {
       let (logs, run) = try simulate(drawPlan(seed: seed))
       let steps = run.journal?.steps.map(\.step) ?? []
       // The model is too large for more faults.
       let resets = steps.count { $0.action == .reset(NodeID(0), NodeID(1)) }
-      guard resets + steps.count(where: { $0.action == .crash($0.action.node ?? NodeID(0)) }) <= 2
+      guard
+        resets + steps.count(where: { $0.action == .crash($0.action.node ?? NodeID(0)) }) <= faults
       else { continue }
       seen.insert(logs)
       #expect(allowed.contains(logs), "seed \(seed)")

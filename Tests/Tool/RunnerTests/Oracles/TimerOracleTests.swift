@@ -3,6 +3,7 @@ import NocturneModelChecking
 import NocturneKit
 import NocturneOutcomes
 import NocturneSimulation
+import NocturneTestScale
 import Testing
 
 /// Two nodes that set random timers, and log their first inputs.
@@ -90,7 +91,7 @@ struct TimerOracleTests {
   func grid(unit: UInt64, works: Bool) throws {
     var bounds = ClusterBounds(network: .bag)
     bounds.clock = SteppedClock(step: Ticks(Alarms.tick), until: Ticks(14 * Alarms.tick))
-    for seed in UInt64(1)...60 {
+    for seed in UInt64(1)...TestScale.count(60, quick: 10) {
       let node = Alarms.Sleeper(seed: seed, unit: unit, works: works)
       let system = ClusterSystem(
         ClusterSetting(cluster(node), cryptographer, bounds) { "\($0.log)" })
@@ -104,7 +105,7 @@ struct TimerOracleTests {
 
   @Test("After GST, the run is that of the simulator with fast links")
   func afterGST() throws {
-    for seed in UInt64(1)...200 {
+    for seed in UInt64(1)...TestScale.count(200, quick: 40) {
       let node = Alarms.Sleeper(seed: seed, unit: 1)
       var setting = ClusterSetting(cluster(node), cryptographer, .init(network: .bag, timers: 0)) {
         "\($0.log)"
