@@ -1,25 +1,59 @@
 /// Splits Swift source into tokens and comments, well enough to separate code from comments and
 /// from the inside of string literals. Code inside an interpolation is code.
+///
+/// Every method is `mutating`, because unoptimised code copies the whole lexer to call any other.
 struct Lexer {
   private(set) var tokens: [Token] = []
   private(set) var comments: [Comment] = []
-  private let bytes: [UInt8]
+  private(set) var lines: [Substring] = []
+  /// The indices of the tokens with each text, strings left out.
+  private(set) var places: [String: [Int]] = [:]
+  /// The index of the closing bracket, by that of the opening one.
+  private(set) var closings: [Int: Int] = [:]
+  private var openBrackets: [Int] = []
+  /// Valid only during `init`. Unoptimised, an array is several times as slow.
+  private var bytes: UnsafePointer<UInt8>!
+  private let count: Int
   private var offset = 0
   private var line = 1
 
   init(_ text: String) {
-    bytes = Array(text.utf8)
-    readCode(inInterpolation: false)
+    count = text.utf8.count
+    text.withCString(encodedAs: UTF8.self) {
+      bytes = $0
+      readLines()
+      readCode(inInterpolation: false)
+      bytes = nil
+    }
   }
 
-  private func peek(_ ahead: Int = 0) -> UInt8 {
-    offset + ahead < bytes.count ? bytes[offset + ahead] : 0
+  private mutating func text(from start: Int, to end: Int) -> String {
+    String(decoding: UnsafeBufferPointer(start: bytes + start, count: end - start), as: UTF8.self)
+  }
+
+  private mutating func readLines() {
+    while offset < count {
+      let end = lineEnd()
+      lines.append(Substring(text(from: offset, to: end)))
+      offset = end + 1
+    }
+    offset = 0
+  }
+
+  private mutating func lineEnd() -> Int {
+    var end = offset
+    while end < count, bytes[end] != 0x0A { end += 1 }
+    return end
+  }
+
+  private mutating func peek(_ ahead: Int = 0) -> UInt8 {
+    offset + ahead < count ? bytes[offset + ahead] : 0
   }
 
   /// Reads to the end, or to the parenthesis that closes an interpolation.
   private mutating func readCode(inInterpolation: Bool) {
     var depth = 0
-    while offset < bytes.count {
+    while offset < count {
       let byte = peek()
       if byte == UInt8(ascii: "\n") {
         line += 1
@@ -42,15 +76,24 @@ struct Lexer {
           depth -= 1
           if inInterpolation && depth < 0 { return }
         }
+        pairBrackets(byte)
         append(.symbol, end: offset + 1)
       }
+    }
+  }
+
+  private mutating func pairBrackets(_ byte: UInt8) {
+    if byte == UInt8(ascii: "(") || byte == UInt8(ascii: "[") || byte == UInt8(ascii: "{") {
+      openBrackets.append(tokens.count)
+    } else if byte == UInt8(ascii: ")") || byte == UInt8(ascii: "]") || byte == UInt8(ascii: "}") {
+      if let opening = openBrackets.popLast() { closings[opening] = tokens.count }
     }
   }
 
   // MARK: Comments
 
   private mutating func readLineComment() {
-    let end = end { $0 != UInt8(ascii: "\n") }
+    let end = lineEnd()
     appendComment(end: end)
     offset = end
   }
@@ -69,17 +112,18 @@ struct Lexer {
         if peek() == UInt8(ascii: "\n") { line += 1 }
         offset += 1
       }
-    } while depth > 0 && offset < bytes.count
-    let text = String(decoding: bytes[start.offset..<min(offset, bytes.count)], as: UTF8.self)
-    comments.append(Comment(line: start.line, text: text, isAlone: isAlone(start.offset)))
+    } while depth > 0 && offset < count
+    let text = text(from: start.offset, to: min(offset, count))
+    comments.append(
+      Comment(line: start.line, lastLine: line, text: text, isAlone: isAlone(start.offset)))
   }
 
   private mutating func appendComment(end: Int) {
-    let text = String(decoding: bytes[offset..<end], as: UTF8.self)
-    comments.append(Comment(line: line, text: text, isAlone: isAlone(offset)))
+    let text = text(from: offset, to: end)
+    comments.append(Comment(line: line, lastLine: line, text: text, isAlone: isAlone(offset)))
   }
 
-  private func isAlone(_ start: Int) -> Bool {
+  private mutating func isAlone(_ start: Int) -> Bool {
     var before = start - 1
     while before >= 0, bytes[before] == UInt8(ascii: " ") { before -= 1 }
     return before < 0 || bytes[before] == UInt8(ascii: "\n")
@@ -88,7 +132,7 @@ struct Lexer {
   // MARK: Strings
 
   /// The number of `#` before an opening quote that starts here; nil where none does.
-  private func stringStart() -> Int? {
+  private mutating func stringStart() -> Int? {
     var hashes = 0
     while peek(hashes) == UInt8(ascii: "#") { hashes += 1 }
     return peek(hashes) == UInt8(ascii: "\"") ? hashes : nil
@@ -101,7 +145,7 @@ struct Lexer {
     let quotes = isMultiline ? 3 : 1
     offset += quotes
     var content: [UInt8] = []
-    while offset < bytes.count {
+    while offset < count {
       if closes(quotes: quotes, hashes: hashes) {
         offset += quotes + hashes
         break
@@ -128,13 +172,14 @@ struct Lexer {
         isAttached: isAttached(start.offset)))
   }
 
-  private func closes(quotes: Int, hashes: Int) -> Bool {
+  private mutating func closes(quotes: Int, hashes: Int) -> Bool {
+    guard peek() == UInt8(ascii: "\"") else { return false }
     for ahead in 0..<quotes where peek(ahead) != UInt8(ascii: "\"") { return false }
     for ahead in quotes..<(quotes + hashes) where peek(ahead) != UInt8(ascii: "#") { return false }
     return true
   }
 
-  private func isEscape(hashes: Int) -> Bool {
+  private mutating func isEscape(hashes: Int) -> Bool {
     for ahead in 1..<(1 + hashes) where peek(ahead) != UInt8(ascii: "#") { return false }
     return true
   }
@@ -146,38 +191,38 @@ struct Lexer {
     let isMember =
       tokens.last.map { $0.isSymbol(".") || $0.isSymbol("$") } == true && isAttached(offset)
     var end = end { Self.continuesWord($0) }
-    if !isMember, end + 1 < bytes.count, bytes[end] == UInt8(ascii: "."),
+    if !isMember, end + 1 < count, bytes[end] == UInt8(ascii: "."),
       Self.isDigit(bytes[end + 1])
     {
       end += 1
-      while end < bytes.count, Self.continuesWord(bytes[end]) { end += 1 }
+      while end < count, Self.continuesWord(bytes[end]) { end += 1 }
     }
     append(.number, end: end)
   }
 
-  private func end(while holds: (UInt8) -> Bool) -> Int {
+  private mutating func end(while holds: (UInt8) -> Bool) -> Int {
     var end = offset
-    while end < bytes.count, holds(bytes[end]) { end += 1 }
+    while end < count, holds(bytes[end]) { end += 1 }
     return end
   }
 
   private mutating func append(_ kind: Token.Kind, end: Int) {
-    tokens.append(
-      Token(
-        kind: kind, text: String(decoding: bytes[offset..<end], as: UTF8.self), line: line,
-        isAttached: isAttached(offset)))
+    let text = text(from: offset, to: end)
+    places[text, default: []].append(tokens.count)
+    tokens.append(Token(kind: kind, text: text, line: line, isAttached: isAttached(offset)))
     offset = end
   }
 
-  private func isAttached(_ start: Int) -> Bool {
+  private mutating func isAttached(_ start: Int) -> Bool {
     start > 0 && bytes[start - 1] != UInt8(ascii: " ") && bytes[start - 1] != UInt8(ascii: "\n")
   }
 
   private static func startsWord(_ byte: UInt8) -> Bool {
-    (0x61...0x7A).contains(byte) || (0x41...0x5A).contains(byte) || byte == 0x5F || byte >= 0x80
+    if byte >= 0x61 { return byte <= 0x7A || byte >= 0x80 }
+    return byte >= 0x41 && byte <= 0x5A || byte == 0x5F
   }
 
-  private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
+  private static func isDigit(_ byte: UInt8) -> Bool { byte >= 0x30 && byte <= 0x39 }
 
   private static func continuesWord(_ byte: UInt8) -> Bool { startsWord(byte) || isDigit(byte) }
 }

@@ -58,8 +58,12 @@ struct Module {
 }
 
 extension Rule {
+  private static let allowedImports: [String: [String]] = Module.all.reduce(into: [:]) {
+    $0[$1.name] = $1.dependencies().map(Module.target) + $1.toolchainImports
+  }
+
   static let imports = Rule(name: "imports follow the layers") { file in
-    let allowed = file.module.map { $0.dependencies().map(Module.target) + $0.toolchainImports }
+    let allowed = file.module.flatMap { allowedImports[$0.name] }
     return imports(of: file).compactMap { module, line, isPackage in
       if isPackage {
         return file.violation(line, "'package import' turns off cross-module optimisation")
@@ -78,8 +82,8 @@ extension Rule {
   private static func imports(of file: SourceFile) -> [(module: String, line: Int, isPackage: Bool)]
   {
     let kinds = ["class", "enum", "func", "let", "protocol", "struct", "typealias", "var"]
-    return file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isWord("import"), !file.tokens[index].isAttached else { return nil }
+    return file.indices(of: ["import"]).compactMap { index in
+      guard !file.tokens[index].isAttached else { return nil }
       var name = index + 1
       if let kind = file.token(name), kinds.contains(kind.text) { name += 1 }
       let isPackage = index > 0 && file.tokens[index - 1].isWord("package")

@@ -49,8 +49,7 @@ enum PackageRules {
   private static func publicTypes(of file: SourceFile) -> [(name: String, line: Int)] {
     let kinds = ["struct", "enum", "class", "actor", "protocol", "typealias"]
     let between = ["final", "indirect"]
-    return file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isWord("public") else { return nil }
+    return file.indices(of: ["public"]).compactMap { index in
       var position = index + 1
       while let token = file.token(position), between.contains(token.text) { position += 1 }
       guard let kind = file.token(position), kinds.contains(kind.text),

@@ -48,8 +48,8 @@ extension Rule {
 
   /// `.random(in: …)` without `using:`.
   private static func bareRandom(in file: SourceFile) -> [Violation] {
-    file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isWord("random"), file.token(index - 1)?.isSymbol(".") == true,
+    file.indices(of: ["random"]).compactMap { index in
+      guard file.token(index - 1)?.isSymbol(".") == true,
         file.token(index + 1)?.isSymbol("(") == true
       else { return nil }
       let group = file.tokens[index...file.closing(index + 1)]
@@ -63,9 +63,9 @@ extension Rule {
   ///
   /// A refinement mapping writes named TLA+ values as `["name": value]`. They keep their order.
   private static func dictionaries(in file: SourceFile) -> [Violation] {
-    let isMapping = file.tokens.contains { $0.isWord("TLAValue") || $0.isWord("SpecSteps") }
-    return file.tokens.indices.compactMap { index in
-      guard file.tokens[index].isSymbol("["), !isSubscript(index, file) else { return nil }
+    let isMapping = !file.indices(of: ["TLAValue", "SpecSteps"]).isEmpty
+    return file.indices(of: ["["]).compactMap { index in
+      guard !isSubscript(index, file) else { return nil }
       if isMapping, let key = file.token(index + 1), key.kind == .string || key.isSymbol(":") {
         return nil
       }
@@ -112,14 +112,17 @@ extension Rule {
 
   private static func find(_ bans: [Ban], in file: SourceFile) -> [Violation] {
     var violations: [Violation] = []
-    let firstWords = Set(bans.map { $0.pattern[0] })
-    for index in file.tokens.indices where firstWords.contains(file.tokens[index].text) {
-      for ban in bans where matches(ban.pattern, at: index, file) {
+    for ban in bans {
+      // The first word is rarer than a point before it.
+      let ahead = ban.pattern[0] == "." ? 1 : 0
+      for place in file.indices(of: [ban.pattern[ahead]]) where place >= ahead {
+        guard matches(ban.pattern, at: place - ahead, file) else { continue }
         violations.append(
-          file.violation(file.tokens[index].line, "\(ban.shown) is banned, use \(ban.use)"))
+          file.violation(
+            file.tokens[place - ahead].line, "\(ban.shown) is banned, use \(ban.use)"))
       }
     }
-    return violations
+    return violations.sorted { $0.line < $1.line }
   }
 
   private static func matches(_ pattern: [String], at index: Int, _ file: SourceFile) -> Bool {
@@ -142,7 +145,8 @@ extension Rule {
     guard file.isSource else { return [] }
     var depth = 0
     var violations: [Violation] = []
-    for (index, token) in file.tokens.enumerated() {
+    for index in file.indices(of: ["{", "}", "var"]) {
+      let token = file.tokens[index]
       if token.isSymbol("{") { depth += 1 }
       if token.isSymbol("}") { depth -= 1 }
       guard token.isWord("var") else { continue }
@@ -159,10 +163,10 @@ extension Rule {
   static let floatingPoint = Rule(name: "engines and nodes have no floating point") { file in
     guard file.mustBeDeterministic, !file.encodesUsersValues else { return [] }
     let types = ["Double", "Float", "Float16", "Float32", "Float64", "Float80", "CGFloat"]
-    return file.tokens.compactMap { token in
-      let isType = token.kind == .word && types.contains(token.text)
-      let isLiteral = token.kind == .number && token.text.contains(".")
-      guard isType || isLiteral else { return nil }
+    // Only a number has a point among other characters.
+    let literals = file.vocabulary.filter { $0 != "." && $0.hasPart(".") }
+    return file.indices(of: types + literals).map { index in
+      let token = file.tokens[index]
       return file.violation(token.line, "\(token.text) is banned, use integers")
     }
   }

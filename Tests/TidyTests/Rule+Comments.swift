@@ -2,7 +2,7 @@ extension Rule {
   static let leftovers = Rule(name: "nothing is left to do") { file in
     let marks = ["TO" + "DO", "FIX" + "ME"]
     return file.comments.flatMap { comment in
-      marks.filter { comment.text.contains($0) }.map {
+      marks.filter { comment.text.hasPart($0) }.map {
         file.violation(comment.line, "\($0) is banned, use an issue, or do it")
       }
     }
@@ -11,11 +11,9 @@ extension Rule {
   static let documented = Rule(name: "public types are documented") { file in
     guard file.isSource else { return [] }
     let documented = Set(file.comments.filter { isDocumentation($0.text) }.flatMap(linesCovered))
-    return file.tokens.indices.compactMap { index in
+    return file.indices(of: ["public", "open"]).compactMap { index in
       let token = file.tokens[index]
-      guard token.isWord("public") || token.isWord("open"), declares(index, file) else {
-        return nil
-      }
+      guard declares(index, file) else { return nil }
       var above = token.line - 1
       // Attributes and conditions stand between the comment and what it documents.
       while above >= 1, isAttribute(file.lines[above - 1]) { above -= 1 }
@@ -26,7 +24,10 @@ extension Rule {
   }
 
   static let commentWidth = Rule(name: "comments fit in 100 columns") { file in
-    file.comments.filter { file.lines.dropFirst($0.line - 1).first?.count ?? 0 > 100 }.map {
+    file.comments.filter {
+      let line = $0.line <= file.lines.count ? file.lines[$0.line - 1] : ""
+      return line.utf8.count > 100 && line.count > 100
+    }.map {
       file.violation($0.line, "a comment past column 100 is banned, use a line break")
     }
   }
@@ -36,7 +37,7 @@ extension Rule {
   }
 
   static func linesCovered(_ comment: Comment) -> ClosedRange<Int> {
-    comment.line...(comment.line + comment.text.count { $0 == "\n" })
+    comment.line...comment.lastLine
   }
 
   static func isAttribute(_ line: Substring) -> Bool {

@@ -3,8 +3,10 @@
 extension Rule {
   static let unsafeReasons = Rule(name: "what is unsafe has its reason beside it") { file in
     guard file.isSource else { return [] }
+    let places = unsafePlaces(file)
+    if places.isEmpty { return [] }
     let reasons = Reasons(file)
-    return unsafePlaces(file).filter { !reasons.cover($0.line) }.map { place in
+    return places.filter { !reasons.cover($0.line) }.map { place in
       file.violation(
         place.line, "\(place.name) without a reason is banned, use a comment beside it")
     }
@@ -62,7 +64,8 @@ extension Rule {
   /// Where something is unsafe: expressions, attributes, promises of our own.
   private static func unsafePlaces(_ file: SourceFile) -> [(line: Int, name: String)] {
     var places: [(line: Int, name: String)] = []
-    for (index, token) in file.tokens.enumerated() where token.kind == .word {
+    for index in file.indices(of: ["unsafe", "safe", "unchecked"]) {
+      let token = file.tokens[index]
       let before = file.token(index - 1)
       let isAttribute = before?.isSymbol("@") == true && token.isAttached
       switch token.text {
@@ -95,8 +98,8 @@ extension Rule {
         if line < depths.count { depths[line] = depth }
       }
       guard token.kind == .symbol else { continue }
-      if "([".contains(token.text) { depth += 1 }
-      if ")]".contains(token.text) { depth -= 1 }
+      if token.text == "(" || token.text == "[" { depth += 1 }
+      if token.text == ")" || token.text == "]" { depth -= 1 }
     }
     return depths
   }

@@ -12,9 +12,9 @@ extension Rule {
   }
 
   static let functionSize = Rule(name: "functions have 60 lines at most") { file in
-    file.tokens.indices.compactMap { index in
+    file.indices(of: bodies).compactMap { index in
       let token = file.tokens[index]
-      guard token.kind == .word, bodies.contains(token.text), !isMember(index, file),
+      guard !isMember(index, file),
         let start = file.bodyStart(of: index)
       else { return nil }
       let count = file.tokens[file.closing(start)].line - token.line + 1

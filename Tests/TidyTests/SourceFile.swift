@@ -7,13 +7,15 @@ struct SourceFile: Sendable {
   let lines: [Substring]
   let tokens: [Token]
   let comments: [Comment]
+  private let places: [String: [Int]]
+  private let closings: [Int: Int]
 
   init(path: String, text: String) {
     self.path = path
-    var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    if lines.last == "" { lines.removeLast() }
-    self.lines = lines
     let lexer = Lexer(text)
+    lines = lexer.lines
+    places = lexer.places
+    closings = lexer.closings
     tokens = lexer.tokens
     comments = lexer.comments
   }
@@ -38,23 +40,20 @@ struct SourceFile: Sendable {
   }
 
   /// The index of the token that closes the group opened at `index`; the last one if none does.
-  func closing(_ index: Int) -> Int {
-    var depth = 0
-    for position in index..<tokens.count where tokens[position].kind == .symbol {
-      switch tokens[position].text {
-      case "(", "[", "{": depth += 1
-      case ")", "]", "}":
-        depth -= 1
-        if depth == 0 { return position }
-      default: break
-      }
-    }
-    return tokens.count - 1
+  func closing(_ index: Int) -> Int { closings[index] ?? tokens.count - 1 }
+
+  /// The ascending indices of the tokens, other than strings, that have one of these texts.
+  func indices(of texts: [String]) -> [Int] {
+    let found = texts.compactMap { places[$0] }
+    return found.count == 1 ? found[0] : found.flatMap { $0 }.sorted()
   }
+
+  /// The texts of the tokens other than strings, each once and in no order.
+  var vocabulary: some Sequence<String> { places.keys }
 
   /// The token at an index, or nil past either end.
   func token(_ index: Int) -> Token? {
-    tokens.indices.contains(index) ? tokens[index] : nil
+    index >= 0 && index < tokens.count ? tokens[index] : nil
   }
 
   /// The index of the brace that opens the body of the declaration whose keyword stands at `index`;
@@ -79,7 +78,7 @@ struct SourceFile: Sendable {
     return nil
   }
 
-  private static let declarationStarts = [
+  private static let declarationStarts: Set = [
     "func", "init", "deinit", "subscript", "var", "let", "case", "static", "mutating",
     "associatedtype", "typealias", "struct", "enum", "class", "protocol", "extension", "public",
     "private", "internal", "package", "import",

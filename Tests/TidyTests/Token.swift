@@ -1,3 +1,9 @@
+#if canImport(Glibc)
+  import Glibc
+#else
+  import Darwin
+#endif
+
 /// A piece of Swift source that is not a comment.
 struct Token: Sendable {
   enum Kind {
@@ -25,7 +31,13 @@ struct Token: Sendable {
 /// A comment, with the line it starts on.
 struct Comment: Sendable {
   let line: Int
+  let lastLine: Int
   let text: String
   /// Whether nothing but spaces stands before it on its line.
   let isAlone: Bool
+}
+
+extension String {
+  /// Like `contains`, but by bytes, and many times as fast.
+  func hasPart(_ part: String) -> Bool { strstr(self, part) != nil }
 }
