@@ -5,6 +5,7 @@ import NocturneFaults
 import NocturneMachine
 import NocturneModelChecking
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Two-phase commit as a cluster of nodes")
@@ -22,10 +23,8 @@ struct AtomicCommitTests {
 
   @Test(
     "The state count equals that of the specification",
-    arguments: [
-      (2, NetworkSemantics.set, 56), (3, .set, 288), (5, .set, 8832), (3, .bag, 584),
-      (5, .bag, 33824),
-    ])
+    arguments: [(2, NetworkSemantics.set, 56), (3, .set, 288), (3, .bag, 584)]
+      + TestScale.input([(5, NetworkSemantics.set, 8832), (5, .bag, 33824)], quick: []))
   func states(managers: Int, network: NetworkSemantics, distinct: Int) throws {
     var options = SearchOptions()
     options.checksDeadlock = false

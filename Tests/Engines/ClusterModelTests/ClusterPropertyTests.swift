@@ -6,6 +6,7 @@ import NocturneFaults
 import NocturneMachine
 import NocturneModelChecking
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Properties of clusters")
@@ -68,8 +69,9 @@ struct ClusterPropertyTests {
 
   @Test("A Twins leader forks a slot if quorums share no correct node; the path is shortest")
   func forks() throws {
+    let replicas = TestScale.count(4, quick: 3)
     // The leader proposes at its start. Each side then needs a proposal, a vote and a commit.
-    let small = try Self.forked(replicas: 4, quorum: 2, side: [NodeID(3)])
+    let small = try Self.forked(replicas: replicas, quorum: 2, side: [NodeID(replicas - 1)])
     #expect(small["Agreement"]?.verdict == .violated)
     #expect(small["Agreement"]?.path?.steps.count == 6)
     // With a quorum of 3, a correct replica would have to vote for both values.

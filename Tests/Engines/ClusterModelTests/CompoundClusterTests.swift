@@ -6,6 +6,7 @@ import NocturneFaults
 import NocturneMachine
 import NocturneModelChecking
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Clusters in compound steps")
@@ -76,8 +77,8 @@ struct CompoundClusterTests {
   }
 
   @Test(
-    "Two-phase commit: verdicts and path lengths are equal", arguments: ReferenceClusterTests.bounds
-  )
+    "Two-phase commit: verdicts and path lengths are equal",
+    arguments: ReferenceClusterTests.someBounds)
   func commit(bounds: ClusterBounds) throws {
     try Comparison(Self.commit(bounds, preparedNeeded: nil)).expectAgreement()
     // Both searches must catch a commit with one vote too few.
@@ -94,7 +95,9 @@ struct CompoundClusterTests {
     try Comparison(Self.slot(bounds, replicas: 2, quorum: 2)).expectAgreement()
   }
 
-  @Test("The reduced search finds a shortest fork", arguments: NetworkSemantics.allCases)
+  @Test(
+    "The reduced search finds a shortest fork",
+    arguments: TestScale.input(NetworkSemantics.allCases, quick: [.fifo]))
   func forks(network: NetworkSemantics) throws {
     let forked = try Comparison(
       Self.slot(ClusterBounds(network: network), replicas: 3, quorum: 2, side: [2]))

@@ -167,7 +167,10 @@ struct EnvironmentTests {
     return pauses
   }
 
-  @Test("A resumed search equals an uninterrupted one", arguments: [false, true], [nil, 1])
+  @Test(
+    "A resumed search equals an uninterrupted one",
+    arguments: [(false, 1), (true, nil)] as [(Bool, Int?)]
+      + TestScale.input([(false, nil), (true, 1)], quick: []))
   func resumed(isSymmetric: Bool, perTypeViewSlot: Int?) throws {
     let explored = Case(hasClock: true, perTypeViewSlot: perTypeViewSlot)
     #expect(try Self.expectSameAfterResuming { explored.system(isSymmetric: isSymmetric) } > 3)

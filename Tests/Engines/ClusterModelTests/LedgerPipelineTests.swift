@@ -129,7 +129,7 @@ struct LedgerPipelineTests {
     "Reduction changes neither verdicts nor path lengths",
     arguments: TestScale.sample(
       [
-        LedgerPipeline.commands(2), LedgerPipeline.retried(), LedgerPipeline.crashed(0),
+        LedgerPipeline.retried(), LedgerPipeline.commands(2), LedgerPipeline.crashed(0),
         LedgerPipeline.crashed(1), LedgerPipeline.retried().on(.set),
         LedgerPipeline.crashed(1).on(.set),
       ], quick: 1))
@@ -164,16 +164,17 @@ struct LedgerPipelineTests {
 
   @Test(
     "Every random run ends in a monitor state that the reduced search also reaches",
-    arguments: [
-      LedgerPipeline.Case(
-        replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0)),
-      LedgerPipeline.Case(replicas: 4, silent: NodeID(3), sendsToAllReplicas: true),
-    ])
+    arguments: TestScale.input(
+      [
+        LedgerPipeline.Case(
+          replicas: 4, timers: [(.retry(lane: 0), 1), (.request, 1)], silent: NodeID(0))
+      ], quick: [LedgerPipeline.retried()])
+      + [LedgerPipeline.Case(replicas: 4, silent: NodeID(3), sendsToAllReplicas: true)])
   func ends(explored: LedgerPipeline.Case) throws {
     var system = try LedgerPipeline.system(explored, ["S1", "S2f", "Agreement", "Integrity"])
     var reduced = try #require(system.compound)
     let ends = reduced.terminalMonitorStates()
-    for seed in UInt64(1)...TestScale.count(60, quick: 15) {
+    for seed in UInt64(1)...TestScale.count(60, quick: 8) {
       #expect(ends.contains(system.monitorStateAfterRandomRun(seed)), "seed \(seed)")
     }
   }

@@ -41,7 +41,8 @@ struct MergeTestTests {
       })
     let system = ClusterSystem(
       ClusterSetting(cluster, plain.cryptographer, plain.bounds) { "\($0)" })
-    guard try RandomProtocol.stateCount(of: system, below: 5_000) != nil else { return nil }
+    let limit = TestScale.count(5_000, quick: 1_500)
+    guard try RandomProtocol.stateCount(of: system, below: limit) != nil else { return nil }
     let snapshots = try #require(system.shared { $0.typed.values as? NodeValues<MaskedNode> })
       .snapshots.values
     let reached = snapshots.compactMap { snapshot in
@@ -49,7 +50,8 @@ struct MergeTestTests {
         [Int(snapshot.nodeIndex), Int($0.node.state & seen), Int($0.node.outputsLeft)]
       }
     }
-    return (Set(reached), system.testMergedStates { false })
+    // Told to stop, the test still takes its first thousand steps.
+    return (Set(reached), system.testMergedStates { !TestScale.isFull })
   }
 
   @Test("It accepts each complete encoding, and refuses each that has changed the search")

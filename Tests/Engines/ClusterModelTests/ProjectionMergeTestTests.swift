@@ -39,9 +39,11 @@ struct ProjectionMergeTestTests {
     setting.properties =
       PropertyFile<CountingProjection<Author>>(SourceText(name: "once", text: text)).all
     let system = ClusterSystem(setting)
-    guard try RandomProtocol.stateCount(of: system, below: 5_000) != nil else { return nil }
+    let limit = TestScale.count(5_000, quick: 1_500)
+    guard try RandomProtocol.stateCount(of: system, below: limit) != nil else { return nil }
     let isViolated = system.shared { $0.typed.monitors.summaries.contains { $0.violations != 0 } }
-    return (isViolated, system.testMergedStates { false })
+    // Told to stop, the test still takes its first thousand steps.
+    return (isViolated, system.testMergedStates { !TestScale.isFull })
   }
 
   @Test("It accepts each complete encoding, and refuses each that has hidden a violation")

@@ -48,6 +48,9 @@ struct ReferenceClusterTests {
     }
   }
 
+  /// In a debug build, each budget on one network, and each network at least once.
+  static let someBounds = TestScale.input(bounds, quick: [3, 6, 7, 10, 14].map { bounds[$0] })
+
   static func distinct<N: Node>(_ cluster: Cluster<N>, _ bounds: ClusterBounds) throws -> Int {
     let model = ClusterSystem(
       ClusterSetting(cluster, CryptoProvider(mode: .ideal, seed: 0), bounds) { "\($0)" })
@@ -56,7 +59,7 @@ struct ReferenceClusterTests {
     return try ModelChecker(model).explore([], options).counts.distinct
   }
 
-  @Test("Two-phase commit has the same state count", arguments: bounds)
+  @Test("Two-phase commit has the same state count", arguments: someBounds)
   func commit(bounds: ClusterBounds) throws {
     let cluster = AtomicCommit.makeCluster(managers: 2)
     let slow = try ReferenceCluster(cluster: cluster, bounds: bounds).count()

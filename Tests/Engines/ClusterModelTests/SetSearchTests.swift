@@ -118,7 +118,9 @@ private struct Comparison {
     var options = SearchOptions()
     options.checksDeadlock = false
     options.stopsAtViolation = false
-    options.limits.states = delivery == nil ? TestScale.count(10_000, quick: 3_000) : 100_000
+    // The limit is checked between rounds.
+    options.round = TestScale.count(options.round, quick: 128)
+    options.limits.states = delivery == nil ? TestScale.count(10_000, quick: 400) : 100_000
     let system = ClusterSystem(makeSetting(seed))
     let exploration =
       try delivery.map { try system.exploreSets($0, options) }

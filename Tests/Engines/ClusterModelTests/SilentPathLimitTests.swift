@@ -17,7 +17,9 @@ private struct Lock: Node {
 
   /// The ends of the first and the last two rows, and a number that two digits cannot make.
   static func marks(base: UInt16) -> [UInt16] {
-    [0, base - 2, base - 1].flatMap { [$0 * base, $0 * base + base - 1] } + [base * base]
+    let last: UInt16 = base - 1
+    let starts: [UInt16] = [0, last - 1, last].map { $0 * base }
+    return starts.flatMap { (start: UInt16) -> [UInt16] in [start, start + last] } + [base * base]
   }
 
   mutating func step(_ input: Input<S>, _ context: inout Context<S>) {

@@ -5,6 +5,7 @@ import NocturneFaults
 import NocturneMachine
 import NocturneModelChecking
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturneClusterModel
@@ -58,8 +59,10 @@ struct SymmetryTests {
 
   @Test(
     "The orbit sizes add up to the unreduced state count",
-    arguments: ReferenceClusterTests.bounds.map { (2, $0) }
-      + NetworkSemantics.allCases.map { (3, ClusterBounds(network: $0)) })
+    arguments: ReferenceClusterTests.someBounds.map { (2, $0) }
+      + TestScale.sample(NetworkSemantics.allCases, quick: 1).map {
+        (3, ClusterBounds(network: $0))
+      })
   func commit(managers: Int, bounds: ClusterBounds) throws {
     let (plain, symmetric) = Self.both(
       AtomicCommit.makeCluster(managers: managers), bounds, [NodeSet(0..<managers)])
@@ -69,7 +72,9 @@ struct SymmetryTests {
     #expect(symmetric.asymmetry == nil && few < all * 2 / 3)
   }
 
-  @Test("The state count equals that of a hand-written symmetric model", arguments: 2...5)
+  @Test(
+    "The state count equals that of a hand-written symmetric model",
+    arguments: 2...TestScale.count(5, quick: 4))
   func compiled(managers: Int) throws {
     let (_, symmetric) = Self.both(
       AtomicCommit.makeCluster(managers: managers), ClusterBounds(network: .set),
@@ -84,7 +89,8 @@ struct SymmetryTests {
       let replicas = isForked ? 4 : 3
       let (plain, symmetric) = Self.both(
         ThreePhaseCase.cluster(replicas: replicas, quorum: 2, payloads: isForked ? 2 : 1),
-        ClusterBounds(network: isForked ? .bag : .set), [[NodeID(1), NodeID(2)]]
+        ClusterBounds(network: isForked ? .bag : .set),
+        [[NodeID(1), NodeID(2)]]
       ) {
         if isForked { $0.twins = [Twin(NodeID(0), side: [NodeID(3)])] }
         $0.properties = ThreePhase.formulas

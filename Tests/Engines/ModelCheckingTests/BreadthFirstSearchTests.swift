@@ -1,6 +1,7 @@
 import NocturneClassics
 import NocturneDeterminism
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturneModelChecking
@@ -22,7 +23,9 @@ struct BreadthFirstSearchTests {
   }
 
   /// An independent program gave both counts.
-  @Test("A bag network has more states than a set", arguments: [(3, 584), (5, 33_824)])
+  @Test(
+    "A bag network has more states than a set",
+    arguments: TestScale.sample([(3, 584), (5, 33_824)], quick: 1))
   func bag(managers: Int, states: Int) throws {
     var options = SearchOptions()
     options.checksDeadlock = false

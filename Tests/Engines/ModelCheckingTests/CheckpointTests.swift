@@ -61,19 +61,21 @@ struct CheckpointTests {
 
   @Test("A resumed search gives the same result as an uninterrupted search")
   func same() throws {
+    let managers = TestScale.count(5, quick: 4)
     for (number, identity) in [
       SearchOptions.StateComparison.fingerprint64, .fingerprint128, .exact,
     ]
     .enumerated() {
       var options = SearchOptions()
       options.stateComparison = identity
-      options.round = 256
+      options.round = TestScale.count(256, quick: 64)
       options.batch = 32
-      for needed in TestScale.input([5, 4], quick: [5 - number % 2]) {
-        let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
+      for missing in TestScale.input([0, 1], quick: [number % 2]) {
+        let system = TwoPhaseCommit(managers: managers, preparedNeeded: managers - missing)
         let plain = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
         let (resumed, pauses) = try Self.explore(
-          system, TwoPhaseCommit.checked, options, pause: 1_500 + number)
+          system, TwoPhaseCommit.checked, options,
+          pause: TestScale.count(1_500, quick: 250) + number)
         #expect(Self.summary(resumed) == Self.summary(plain) && pauses > 2)
       }
     }
@@ -81,7 +83,7 @@ struct CheckpointTests {
 
   @Test("Resuming also preserves the result under symmetry reduction")
   func reduced() throws {
-    for seed in UInt64(1)...30 {
+    for seed in UInt64(1)...TestScale.count(30, quick: 10) {
       let program = RandomProgram(seed: seed, processes: 4, isSymmetric: seed % 2 == 0)
       var options = ReductionTests.options(symmetry: true)
       options.round = 4
@@ -124,7 +126,9 @@ struct CheckpointTests {
     for name in store.names {
       let whole = try store.read(name)
       if whole.isEmpty { continue }  // A segment without states.
-      for index in stride(from: 0, to: whole.count, by: max(1, whole.count / 5)) {
+      for index in stride(
+        from: 0, to: whole.count, by: max(1, whole.count / TestScale.count(5, quick: 2)))
+      {
         var corrupted = whole
         corrupted[index] ^= 0x40
         try store.write(corrupted, to: name)
@@ -192,7 +196,8 @@ struct CheckpointTests {
       options.round = 64
       let plain = Self.summary(try checker.explore(TwoPhaseCommit.checked, options))
       var resumed = 0
-      for blocks in stride(from: 60, to: 380, by: 7) {
+      let step = TestScale.count(7, quick: 29)
+      for blocks in stride(from: 60, to: 380, by: step) {
         let store = MemoryBlocks()
         options.checkpoints = CheckpointOptions(store, every: 300)
         store.room.withLock { $0 = blocks }
@@ -203,7 +208,7 @@ struct CheckpointTests {
         let result = try checker.resume(from: store, TwoPhaseCommit.checked, options)
         #expect(Self.summary(result) == plain, "\(blocks) blocks")
       }
-      #expect(resumed > 30)
+      #expect(resumed * step > 210)
     }
   }
 }

@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturneModelChecking
@@ -91,7 +92,7 @@ struct CompoundSearchTests {
   func lengths() throws {
     var violated = 0
     var longest = 0
-    for seed in UInt64(1)...400 {
+    for seed in UInt64(1)...TestScale.count(400, quick: 100) {
       let checker = ModelChecker(WeightedGraph(seed: seed))
       let single = try checker.explore(Self.properties, Self.options(reduces: false))
       let compound = try checker.explore(Self.properties, Self.options(reduces: true))
@@ -106,7 +107,7 @@ struct CompoundSearchTests {
         longest = max(longest, property.path?.steps.count ?? 0)
       }
     }
-    #expect(violated > 100 && longest > 15)
+    #expect(violated > TestScale.count(100, quick: 25) && longest > 15)
   }
 
   @Test("A violation or a limit ends the search")

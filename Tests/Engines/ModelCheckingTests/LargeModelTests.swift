@@ -17,9 +17,10 @@ struct LargeModelTests {
   /// Quorums of one acceptor do not intersect.
   @Test("Finds that Paxos disagrees when one promise is enough")
   func paxosMutant() throws {
-    let result = try ModelChecker(Paxos(promisesNeeded: 1)).explore(Paxos.checked)
+    let ballots = TestScale.count(3, quick: 2)
+    let result = try ModelChecker(Paxos(ballots: ballots, promisesNeeded: 1)).explore(Paxos.checked)
     let path = try #require(result["Agreement"]?.path)
-    #expect(Paxos().truePropositions(in: path.last.span) & 1 == 0)
+    #expect(Paxos(ballots: ballots).truePropositions(in: path.last.span) & 1 == 0)
   }
 }
 

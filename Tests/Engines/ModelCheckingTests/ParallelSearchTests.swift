@@ -2,6 +2,7 @@ import NocturneClassics
 import NocturneDeterminism
 import Dispatch
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturneModelChecking
@@ -30,7 +31,7 @@ struct ParallelSearchTests {
   @Test("The result is independent of the number of workers and the round size")
   func sameOnRandomSystems() throws {
     let properties = RandomWalkTests.properties
-    for seed in UInt64(1)...60 {
+    for seed in UInt64(1)...TestScale.count(60, quick: 12) {
       let system = RandomSystem(
         seed: seed, states: 200, branching: 6, hasConstraint: seed % 2 == 0)
       var options = SearchOptions()
@@ -49,15 +50,16 @@ struct ParallelSearchTests {
 
   @Test("Two workers give the same counts and counterexample for two-phase commit")
   func sameOnTwoPhaseCommit() throws {
-    for needed in [5, 4] {
-      let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
+    let managers = TestScale.count(5, quick: 4)
+    for needed in [managers, managers - 1] {
+      let system = TwoPhaseCommit(managers: managers, preparedNeeded: needed)
       var options = SearchOptions()
       let alone = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
       options.workers = TestPool(count: 2)
-      options.round = 512
+      options.round = TestScale.count(512, quick: 128)
       let together = try ModelChecker(system).explore(TwoPhaseCommit.checked, options)
       #expect(Self.summary(together) == Self.summary(alone))
-      #expect((alone["Consistent"]?.path == nil) == (needed == 5))
+      #expect((alone["Consistent"]?.path == nil) == (needed == managers))
     }
   }
 

@@ -23,8 +23,11 @@ struct SpillTests {
   @Test("The result is the same under any memory limit")
   func same() throws {
     let identities: [SearchOptions.StateComparison] = [.fingerprint64, .fingerprint128]
-    for needed in [5, 4] {
-      let system = TwoPhaseCommit(managers: 5, preparedNeeded: needed)
+    let managers = TestScale.count(5, quick: 4)
+    // With one manager fewer, there is a sixth of the states.
+    let divisor = TestScale.count(1, quick: 6)
+    for needed in [managers, managers - 1] {
+      let system = TwoPhaseCommit(managers: managers, preparedNeeded: needed)
       for identity in TestScale.input(identities, quick: [identities[needed % 2]]) {
         var options = SearchOptions()
         options.stateComparison = identity
@@ -33,11 +36,11 @@ struct SpillTests {
           (0, 1, 700), (50_000, 2, 64), (120_000, 1, 64), (90_000, 2, 300),
         ] {
           options.workers = TestPool(count: workers)
-          options.round = round
+          options.round = round / divisor
           options.batch = 16
           let scratch = MemoryScratch()
           let spilled = try Self.explore(
-            system, TwoPhaseCommit.checked, options, bytes: bytes, to: scratch)
+            system, TwoPhaseCommit.checked, options, bytes: bytes / divisor, to: scratch)
           #expect(SystemSweep.summary(spilled) == SystemSweep.summary(plain))
           // Many keys were spilled, and the reported peak covers the data still on disk.
           let key = identity == .fingerprint64 ? 8 : 16
@@ -71,12 +74,13 @@ struct SpillTests {
   func diskUse() throws {
     let reported = Mutex(0)
     var options = SearchOptions()
-    options.limits.bytes = 100_000
+    options.limits.bytes = TestScale.count(100_000, quick: 16_000)
     options.round = 64
     options.spill = SpillOptions(MemoryScratch()) { bytes in
       reported.withLock { $0 = max($0, bytes) }
     }
-    let result = try ModelChecker(TwoPhaseCommit(managers: 5)).explore([], options)
+    let result = try ModelChecker(TwoPhaseCommit(managers: TestScale.count(5, quick: 4))).explore(
+      [], options)
     let peak = reported.withLock { $0 }
     #expect(peak > 8 * result.counts.distinct / 2 && peak <= result.counts.spilledBytes)
   }

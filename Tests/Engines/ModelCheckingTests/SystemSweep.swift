@@ -223,7 +223,8 @@ enum SystemSweep: String, CaseIterable, CustomTestStringConvertible {
 struct SystemSweepTests {
   @Test("Each search agrees with its reference", arguments: SystemSweep.allCases)
   func same(sweep: SystemSweep) throws {
-    let tally = try sweep.tally(systems: sweep == .spills ? 60 : 300, seed: 1)
+    let divisor = TestScale.count(1, quick: 5)
+    let tally = try sweep.tally(systems: (sweep == .spills ? 60 : 300) / divisor, seed: 1)
     #expect(tally.different == [])
     // Guards against vacuity.
     let seen: [Int] =
@@ -233,7 +234,7 @@ struct SystemSweepTests {
       case .spills: [tally.violated]
       case .formulas: [tally.violated, tally.held, tally.fair]
       }
-    for count in seen { #expect(count > 20, "\(tally)") }
+    for count in seen { #expect(count > 20 / divisor, "\(tally)") }
   }
 }
 

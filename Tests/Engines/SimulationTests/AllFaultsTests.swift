@@ -10,7 +10,8 @@ import Testing
 /// Five toy nodes that use every effect, under every kind of fault.
 @Suite("All kinds of faults at once")
 struct AllFaultsTests {
-  static let seeds: ClosedRange<UInt64> = 1...TestScale.count(1_000, quick: 20)
+  static let seeds: ClosedRange<UInt64> = 1...TestScale.count(1_000, quick: 10)
+  private static let firstRuns = seeds.prefix(20).map { run($0) }
 
   static let size = 5
   static let span: UInt64 = 4_000
@@ -85,7 +86,7 @@ struct AllFaultsTests {
   func storm() {
     var effective: [String: UInt64] = [:]
     for seed in Self.seeds {
-      let first = Self.run(seed)
+      let first = seed <= Self.firstRuns.count ? Self.firstRuns[Int(seed) - 1] : Self.run(seed)
       check(first, seed)
       for fault in first.record.faults { effective[fault.kind, default: 0] += fault.effective }
       guard seed % 5 == 0 else { continue }
@@ -119,10 +120,9 @@ struct AllFaultsTests {
 
   @Test("Removing a kind of fault changes the run only if that kind was effective")
   func less() {
-    let runs = Self.seeds.prefix(20).map { (seed: $0, outcome: Self.run($0)) }
     for kind in StoreFault.Kind.allCases {
       var changed = 0
-      for (seed, whole) in runs where TestScale.isFull || changed < 2 {
+      for (seed, whole) in zip(Self.seeds, Self.firstRuns) where TestScale.isFull || changed == 0 {
         let less = Self.run(seed) { $0.faults.stores.removeAll { $0.kind == kind } }
         let isSame = whole.record.traceDigest == less.record.traceDigest
         if !isSame { changed += 1 }

@@ -4,11 +4,18 @@ import NocturneMachine
 import NocturneOutcomes
 import NocturneSimulation
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Digests")
 struct DigestTests {
   private static let reference = busy()
+  private static let shortened = TestScale.isFull ? reference : busy(shorten)
+
+  /// In a debug build, ends a run soon after its first running digest and its first crashes.
+  private static func shorten(_ plan: inout SimulationPlan) {
+    plan.duration = TestScale.input(plan.duration, quick: Ticks(13_000))
+  }
 
   /// Runs three toy nodes that use every effect, under faults of every kind.
   static func busy(
@@ -81,18 +88,18 @@ struct DigestTests {
 
   @Test("Equal seeds give equal digests, and different seeds give different digests")
   func seeds() {
-    let first = Self.reference
-    let again = Self.busy()
-    let other = Self.busy(seed: 8)
+    let first = Self.shortened
+    let again = Self.busy(Self.shorten)
+    let other = Self.busy(seed: 8, Self.shorten)
     #expect(first.record.traceDigest == again.record.traceDigest)
     #expect(first.record.shapeDigest == again.record.shapeDigest)
     #expect(first.record.digestCheckpoints == again.record.digestCheckpoints)
-    #expect(first.lines == again.lines)
+    #expect(first.entries == again.entries)
     #expect(first.record.traceDigest != other.record.traceDigest)
     #expect(first.record.shapeDigest != other.record.shapeDigest)
     #expect(first.record.events > 4_096, "the run is long enough for a mark")
     for kind in FaultKind.allCases where ![.twin, .falseFailure, .hold, .lostAck].contains(kind) {
-      #expect(first.fault(kind).effective > 0, "\(kind.name) happened")
+      #expect(Self.reference.fault(kind).effective > 0, "\(kind.name) happened")
     }
   }
 
@@ -113,9 +120,15 @@ struct DigestTests {
 
   @Test("Monitors and tracing do not change the digests")
   func observers() {
-    let plain = Self.busy { $0.captured = 0..<0 }
+    let plain = Self.busy {
+      Self.shorten(&$0)
+      $0.captured = 0..<0
+    }
     let log = FactLog()
-    let watched = Self.busy(properties: [log.property]) { $0.captured = 500..<900 }
+    let watched = Self.busy(properties: [log.property]) {
+      Self.shorten(&$0)
+      $0.captured = 500..<900
+    }
     #expect(!log.entries.isEmpty)
     #expect(watched.entries.count == 400)
     #expect(watched.record.traceDigest == plain.record.traceDigest)
@@ -124,9 +137,12 @@ struct DigestTests {
 
   @Test("Turning digests off does not change the run")
   func undigested() {
-    let with = Self.reference
-    let without = Self.busy { $0.computesDigest = false }
-    #expect(with.lines.count == without.lines.count)
+    let with = Self.shortened
+    let without = Self.busy {
+      Self.shorten(&$0)
+      $0.computesDigest = false
+    }
+    #expect(with.entries.count == without.entries.count)
     #expect(zip(with.nodes, without.nodes).allSatisfy { $0.log == $1.log })
     #expect(without.record.digestCheckpoints.isEmpty)
   }

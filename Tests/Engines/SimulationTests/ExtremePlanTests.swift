@@ -12,7 +12,7 @@ import Testing
 struct ExtremePlanTests {
   @Test(
     "No parameter traps, and every copy of a message is accounted for",
-    arguments: UInt64(0)..<TestScale.count(40, quick: 8))
+    arguments: UInt64(0)..<TestScale.count(40, quick: 5))
   func extremePlan(seed: UInt64) {
     let first = Self.outcome(seed)
     let second = Self.outcome(seed)

@@ -207,7 +207,7 @@ struct JournalTests {
 
   @Test(
     "Replaying a journal over reliable links reproduces the run",
-    arguments: UInt64(1)...TestScale.count(20, quick: 8))
+    arguments: UInt64(1)...TestScale.count(20, quick: 3))
   func script(seed: UInt64) throws {
     let nodes = Self.nodes(seed)
     let first = try Self.run(nodes) { try? Self.addFaults(&$0, seed) }

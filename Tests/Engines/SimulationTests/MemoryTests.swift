@@ -3,11 +3,15 @@ import NocturneMachine
 import NocturneOutcomes
 import NocturneSimulation
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Memory")
 struct MemoryTests {
-  /// Reports 1 MB in the second quarter of a 40,000 µs run, and 7 bytes of permanent history.
+  /// In microseconds.
+  private static let duration: UInt64 = TestScale.count(40_000, quick: 18_000)
+
+  /// Reports 1 MB in the second quarter of the run, and 7 bytes of permanent history.
   private struct MemoryHungryMonitor: Monitor {
     private var bytes = 0
 
@@ -16,7 +20,7 @@ struct MemoryTests {
     mutating func observe(_ fact: ToyFact, _ change: FactChange, at moment: RunPosition)
       -> Violation?
     {
-      bytes = (10_000..<20_000).contains(moment.microseconds) ? 1_000_000 : 0
+      bytes = moment.microseconds / (MemoryTests.duration / 4) == 1 ? 1_000_000 : 0
       return nil
     }
 
@@ -33,26 +37,28 @@ struct MemoryTests {
       [node], properties: [Property("Hoarder", "Keeps much.") { MemoryHungryMonitor() }]
     ) {
       $0.captured = 0..<0
-      $0.duration = Ticks(40_000)
+      $0.duration = Ticks(duration)
     }.record
   }
 
+  private static let withoutWrites = run(writes: false).memory
+
   @Test("Memory is reported per quarter of the run, and includes monitors")
   func quarters() {
-    let memory = Self.run(writes: false).memory
+    let memory = Self.withoutWrites
     #expect(memory.quarters[1] >= 1_000_000 && memory.peak == memory.quarters.max())
     #expect([0, 2, 3].allSatisfy { memory.quarters[$0] > 0 })
     #expect(memory.quarters[0] < 1_000_000)
     // The history also holds one running digest per 4,096 events.
-    #expect(memory.history >= 7 + 8 * 9)
+    #expect(memory.history >= 7 + 8 * (Self.duration / 4_096))
   }
 
   @Test("Memory grows with the records of a store")
   func records() {
-    let without = Self.run(writes: false).memory
+    let without = Self.withoutWrites
     let with = Self.run(writes: true).memory
     #expect(with.quarters[3] > with.quarters[2] && with.quarters[2] > with.quarters[0])
-    #expect(with.quarters[3] > without.quarters[3] + 40_000 * 8)
+    #expect(with.quarters[3] > without.quarters[3] + Self.duration * 8)
     #expect(Self.run(writes: true).memory == with)
   }
 }

@@ -221,9 +221,10 @@ struct StoreFaultTests {
       simulate([.writer(at: 1...200)]) { $0.faults.stores = faults }.fault(.bitRot).requested
     }
     let other = StoreFault(kind, of: Self.first, at: Self.me, until: Ticks(2), by: Ticks(1))
-    #expect(rotten([rare]) > 40 && rotten([rare]) < 120)
-    #expect(rotten([rare, other]) == rotten([rare]) + (kind == .bitRot ? 1 : 0))
-    if kind != .bitRot { #expect(rotten([other, rare]) == rotten([rare])) }
+    let alone = rotten([rare])
+    #expect(alone > 40 && alone < 120)
+    #expect(rotten([rare, other]) == alone + (kind == .bitRot ? 1 : 0))
+    if kind != .bitRot { #expect(rotten([other, rare]) == alone) }
   }
 
   @Test("A store that breaks durability makes its node Byzantine; a slow or failing one does not")

@@ -1,6 +1,7 @@
 import NocturneDeterminism
 import NocturneDiagnostics
 import NocturneTLAModel
+import NocturneTestScale
 import Testing
 
 @Suite("The modules Apalache and Randomization")
@@ -25,7 +26,7 @@ struct ChoiceTests {
 
   @Test func aDrawHasTheStatesOfAllItsOutcomes() throws {
     var random = SplitMix64(state: 1)
-    for _ in 0..<6 {
+    for _ in 0..<TestScale.count(6, quick: 2) {
       let size = 1 + random.next() % 3
       let set = "(1..\(size + random.next() % 3))"
       let pairs = [

@@ -123,7 +123,7 @@ private struct ModuleGenerator {
   /// The oracle neither unrolls formulas nor caches their results.
   @Test func unrollingAndCachesChangeNoResult() throws {
     var kinds: [SpecCheck.Kind?] = []
-    for seed in 0..<TestScale.count(UInt64(1_000), quick: 30) {
+    for seed in 0..<TestScale.count(UInt64(1_000), quick: 12) {
       var generator: ModuleGenerator = .init(seed: seed)
       let (body, configuration) = generator.module()
       let results: [[String]] = try [false, true].map { usesCaches in
@@ -174,7 +174,7 @@ private struct ModuleGenerator {
     #expect(result.kind == .evaluation && result.diagnostics.first?.column == 17)
   }
 
-  @Test func aFormulaThatIsTooLargeToUnrollIsStillChecked() throws {
+  @Test(.needsFullScale) func aFormulaThatIsTooLargeToUnrollIsStillChecked() throws {
     let parts: String = (1...300).map { "x[1] + a + b # \(100 + $0)" }.joined(separator: " /\\ ")
     let result: SpecCheck = try check(
       """

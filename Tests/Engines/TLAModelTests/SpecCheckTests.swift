@@ -72,7 +72,12 @@ extension SpecCheck {
   @Test(arguments: [true, false]) func operationsEqualTheirDefinitions(usesCaches: Bool) throws {
     var limits = EvaluationLimits()
     limits.usesCaches = usesCaches
-    let laws = try vector("Laws.tla")
+    var laws = try vector("Laws.tla")
+    let smaller: [(String, String)] = [
+      ("<<>>, <<3>>}", "<<>>}"), (#"n \in 0..3}"#, #"n \in 0..2}"#), ("64, 65, 200}", "65}"),
+      (#"k \in 0..211"#, #"k \in 0..40"#), ("SUBSET (0..3)", "SUBSET (0..2)"),
+    ]
+    for (full, quick) in smaller { laws.replace(full, with: TestScale.input(full, quick: quick)) }
     let result = try check(laws, "", limits: limits)
     #expect(result.kind == nil, "\(result.diagnostics.rendered)")
     // A false law must fail. The first spares a debug build a second slow pass without caches.
@@ -254,7 +259,7 @@ extension SpecCheck {
     #expect(result.violated == (lines.hasSuffix("Small") ? "Small" : "Moves"))
   }
 
-  @Test func aLassoClosesUnderAView() throws {
+  @Test(.needsFullScale) func aLassoClosesUnderAView() throws {
     let result = try check(
       """
       VARIABLES x, steps
