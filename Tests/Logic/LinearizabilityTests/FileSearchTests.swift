@@ -9,7 +9,7 @@ import Testing
 @Suite struct FileSearchTests {
   @Test func aBruteForceCheckerAgreesOnRandomFiles() throws {
     var violated: Int = 0
-    let count: Int = TestScale.count(10_000, quick: 1_000)
+    let count: Int = TestScale.count(10_000, quick: 200)
     for seed in 0..<count {
       var generator: HistoryGenerator = HistoryGenerator(
         clients: 2 + seed % 4, keys: 1 + seed % 3 / 2, values: 2, appends: true,

@@ -199,10 +199,11 @@ import Testing
     #expect((file.error ?? file.disorder)?.line == line)
   }
 
-  @Test(arguments: [
-    ("1", [1, 3, 2, 4], "holds"), ("2", [1, 3, 2, 4], "violated"), ("nil", [1, 3, 2, 4], nil),
-    ("1", [3, 4, 1, 2], nil), ("1", [2, 1, 3, 4], nil), ("1", [-1, 3, 2, 4], nil),
-  ])
+  @Test(
+    arguments: [
+      ("1", [1, 3, 2, 4], "holds"), ("2", [1, 3, 2, 4], "violated"), ("nil", [1, 3, 2, 4], nil),
+      ("1", [3, 4, 1, 2], nil), ("1", [2, 1, 3, 4], nil), ("1", [-1, 3, 2, 4], nil),
+    ] as [(String, [Int], String?)])
   func timesOutOfOrderAreRefusedIfTheyCanChangeTheVerdict(
     value: String, times: [Int], verdict: String?
   ) {
@@ -311,7 +312,8 @@ import Testing
   @Test func damagedFilesNeverTrap() {
     var random = SplitMix64(state: 1)
     var errors = 0
-    for round in 0..<3_000 {
+    let rounds = TestScale.count(3_000, quick: 600)
+    for round in 0..<rounds {
       var bytes = Array(Self.formats[round % 3].utf8)
       func index() -> Int { Int(random.next() % UInt64(bytes.count)) }
       let target = index()
@@ -321,6 +323,6 @@ import Testing
       if round % 5 == 0 { bytes.removeLast(end) }
       if HistoryFile(name: "h", bytes: bytes, hasKeys: false).check() == nil { errors += 1 }
     }
-    #expect((500..<2_900).contains(errors))
+    #expect((rounds / 6..<rounds * 29 / 30).contains(errors))
   }
 }

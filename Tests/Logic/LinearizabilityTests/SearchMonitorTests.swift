@@ -1,5 +1,6 @@
 import NocturneDeterminism
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @testable import NocturneLinearizability
@@ -33,7 +34,8 @@ import Testing
     var violated = 0
     var withFailures = 0
     var withOpenRequests = 0
-    for seed in 0..<600 {
+    let count = TestScale.count(600, quick: 240)
+    for seed in 0..<count {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: isRegister ? 1 : 2, values: [2, 3, nil][seed % 3],
         appends: seed % 5 == 0, lostPercent: seed % 11 * 6, wrongPercent: 25,
@@ -60,6 +62,7 @@ import Testing
         : compare(events, KeyValueModel(), seed: seed)
       if !holds { violated += 1 }
     }
-    #expect((100...500).contains(violated) && withFailures > 50 && withOpenRequests > 200)
+    #expect(violated >= count / 6 && violated <= count * 5 / 6)
+    #expect(withFailures > count / 12 && withOpenRequests > count / 3)
   }
 }

@@ -8,7 +8,7 @@ import Testing
   @Test func aBruteForceCheckerAgreesOnRandomHistories() throws {
     var violated = 0
     var withLostAnswers = 0
-    let count = TestScale.count(10_000, quick: 1_000)
+    let count = TestScale.count(10_000, quick: 250)
     for seed in 0..<count {
       var generator = HistoryGenerator(
         clients: 2 + seed % 4, keys: seed % 7 == 0 ? 2 : 1, values: [2, 3, nil][seed % 3],
@@ -36,7 +36,7 @@ import Testing
 
   @Test(arguments: [nil, 5])
   func dozensOfLostAnswersCostLittle(values: Int?) {
-    for seed in UInt64(0)..<TestScale.count(10, quick: 3) {
+    for seed in UInt64(0)..<TestScale.count(10, quick: 1) {
       var generator = HistoryGenerator(
         clients: 5, values: values, lostPercent: 10, random: SplitMix64(state: seed))
       let history = generator.history(operations: 500)
@@ -48,7 +48,7 @@ import Testing
   @Test func aStaleReadIsFoundAmongDozensOfLostAnswers() {
     for seed in 0..<TestScale.count(10, quick: 1) as Range<UInt64> {
       var generator = HistoryGenerator(clients: 5, lostPercent: 10, random: SplitMix64(state: seed))
-      var history = generator.history(operations: 500)
+      var history = generator.history(operations: TestScale.count(500, quick: 250))
       for (action, result): (RegisterModel.Operation, RegisterModel.Result) in [
         (.write(-1), .ok), (.write(-2), .ok), (.read, .value(-1)),
       ] {

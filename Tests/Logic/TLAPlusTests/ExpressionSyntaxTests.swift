@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
 @testable import NocturneTLAPlus
@@ -98,6 +99,7 @@ struct ExpressionSyntaxTests {
       (#"\E a, b \in "#, "S", " : p", 40),
     ])
   func limits(before: String, middle: String, after: String, count: Int) {
+    let count = TestScale.count(count, quick: min(count, 300))
     let text =
       String(repeating: before, count: count) + middle + String(repeating: after, count: count)
     #expect(diagnostics { try tree(of: text) }.first?.hint == "move a part into its own definition")

@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneTestScale
 import Testing
 
 @testable import NocturneTLAPlus
@@ -125,7 +126,7 @@ struct ModuleSetTests {
   @Test("Every prefix of a module gives a module or a diagnostic")
   func prefixes() throws {
     let bytes = try #require(EmbeddedModule.source(of: "RealTime")).bytes
-    for length in 0..<bytes.count {
+    for length in stride(from: 0, to: bytes.count, by: TestScale.count(1, quick: 5)) {
       let text = SourceText(name: "M.tla", bytes: Array(bytes[..<length]))
       #expect(diagnostics { try ModuleSet(root: text) { _ in nil } }.count == 1)
     }

@@ -46,6 +46,7 @@ struct FormulaAnalysisTests {
   func conjunctions() throws {
     var seen: [PropertyClass] = []
     for seed in 1...TestScale.count(3_000, quick: 300) as ClosedRange<UInt64> {
+      if !TestScale.isFull, Set(seen).count >= 5 { break }
       var random: RandomFormulas = RandomFormulas(seed: seed)
       let clauses: [String] = (0..<4).map { _ in
         let clause: FormulaID = random.formula(size: 2 + random.below(4), past: seed % 4 == 0)
@@ -86,7 +87,7 @@ struct FormulaAnalysisTests {
   @Test("A formula's class is dual to its negation's, and at most its syntactic class")
   func duals() throws {
     var seen: [PropertyClass] = []
-    for seed in UInt64(1)...150 {
+    for seed in UInt64(1)...TestScale.count(150, quick: 75) {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 9)
       let opposite = random.store.make(.not, formula)
@@ -116,7 +117,7 @@ struct FormulaAnalysisTests {
     var safe = 0
     var witnessed = 0
     var neither = 0
-    for seed in UInt64(1)...400 {
+    for seed in UInt64(1)...TestScale.count(400, quick: 80) {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 7, past: past)
       let store = random.store
@@ -132,7 +133,7 @@ struct FormulaAnalysisTests {
         neither += 1
       }
     }
-    #expect(min(safe, witnessed, neither) > 20)
+    #expect(min(safe, witnessed, neither) > TestScale.count(20, quick: 4))
   }
 
   @Test(
@@ -186,7 +187,7 @@ struct FormulaAnalysisTests {
   @Test("Stutter invariance of random formulas agrees with evaluation on words")
   func stretching() throws {
     var sensitive = 0
-    for seed in UInt64(1)...150 {
+    for seed in UInt64(1)...TestScale.count(150, quick: 50) {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 8)
       let check = try #require(FormulaAnalysis(formula, in: random.store))
@@ -210,10 +211,10 @@ struct FormulaAnalysisTests {
         }
       }
     }
-    #expect(sensitive > 20)
+    #expect(sensitive > TestScale.count(20, quick: 6))
   }
 
-  @Test("The analysis fails at the BDD node limit")
+  @Test("The analysis fails at the BDD node limit", .needsFullScale)
   func largeLetters() throws {
     var store = FormulaStore()
     let all = (0..<40).map { "a\($0)" }.joined(separator: " | ")

@@ -31,7 +31,7 @@ struct FormulaTableTests {
 
   @Test("An automaton accepts exactly the words that satisfy its formula")
   func words() throws {
-    for (number, row) in try Vectors.rows("formulas").enumerated() {
+    for (number, row) in TestScale.sample(try Vectors.rows("formulas"), quick: 25).enumerated() {
       var random = RandomFormulas(seed: UInt64(number))
       let formula = try Vectors.formula(row["spot"] ?? "", .spot, into: &random.store)
       let automaton = try #require(Automaton.translate(formula, in: random.store))

@@ -115,7 +115,8 @@ enum LogicSweep: String, CaseIterable, CustomTestStringConvertible {
 struct LogicSweepTests {
   @Test("The law holds for random formulas", arguments: LogicSweep.allCases)
   func laws(law: LogicSweep) throws {
-    let tally = try law.tally(cases: law == .monitors ? 6_000 : 900, seed: 1)
+    let tally = try law.tally(
+      cases: (law == .monitors ? 6_000 : 900) / TestScale.count(1, quick: 6), seed: 1)
     #expect(tally.different == [])
     if law == .monitors { #expect(tally.verdicts == Set(RunVerdict.allCases)) }
   }

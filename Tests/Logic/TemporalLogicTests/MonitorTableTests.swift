@@ -46,7 +46,7 @@ extension RunVerdict {
 struct MonitorTableTests {
   @Test("Verdicts match the RV-LTL and LTL3 reference vectors")
   func vectors() throws {
-    for row in TestScale.sample(try Vectors.rows("finite"), quick: 181) {
+    for row in TestScale.sample(try Vectors.rows("finite"), quick: 25) {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let table = try #require(MonitorTable(formula, in: store), "\(row)")

@@ -9,7 +9,8 @@ import Testing
 struct NaiveEvaluatorTests {
   @Test("Quantified, past and timed formulas get the verdicts of the definitions")
   func agree() {
-    compareWithNaiveEvaluator(verdicts: TestScale.count(8_000, quick: 2_400), seed: 1)
+    compareWithNaiveEvaluator(
+      verdicts: TestScale.count(8_000, quick: 1_440), seed: 1)
   }
 }
 
@@ -28,9 +29,11 @@ private struct Sample {
   /// Empty, or a `forall` with or without a range.
   let prefix: String
 
-  init(_ dice: inout NaiveGenerator) {
-    shape = dice.pick(Shape.allCases)
-    prefix = dice.pick(["", "forall x in 0..1: ", "forall x: ", "forall x: "])
+  /// A debug build has few samples, so their `number` takes each shape with each prefix in turn.
+  init(_ dice: inout NaiveGenerator, number: Int) {
+    let prefixes = ["", "forall x in 0..1: ", "forall x: ", "forall x: "]
+    shape = TestScale.input(dice.pick(Shape.allCases), quick: Shape.allCases[number % 4])
+    prefix = TestScale.input(dice.pick(prefixes), quick: prefixes[number % 3])
     let boolean = NaiveGenerator.boolean
     let hasVariable = !prefix.isEmpty
     func draw(_ depth: Int, _ operators: [String]) -> NaiveFormula {
@@ -118,7 +121,7 @@ private func compareWithNaiveEvaluator(verdicts count: Int, seed: UInt64) {
   var compared = 0
   var differences = 0
   while compared < count, differences < 5 {
-    let sample = Sample(&dice)
+    let sample = Sample(&dice, number: compared / 20)
     let text = sample.prefix + sample.body.text
     guard
       let property = PropertyFormula.read(

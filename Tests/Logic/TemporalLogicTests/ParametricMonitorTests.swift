@@ -121,7 +121,7 @@ struct ParametricMonitorTests {
 
   @Test(
     "Agrees with the reference monitor on random runs",
-    arguments: TestScale.sample(formulas, quick: 8))
+    arguments: TestScale.sample(formulas, quick: 4))
   func random(formula: String) throws { try Self.compare(formula, seeds: 0..<15) }
 
   /// Compares the verdicts on random runs with those of `ReferenceMonitor`.

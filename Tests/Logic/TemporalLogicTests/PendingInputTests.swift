@@ -33,8 +33,9 @@ private struct PendingInputGraph: FairGraph {
   }
 }
 
-/// One state with a loop for each of 100 inputs. Only the last loop has `a`.
+/// One state with a loop for each input. Only the last loop has `a`.
 private struct ManyInputs: FairGraph {
+  static let count: UInt64 = TestScale.count(100, quick: 66)
   /// The number of inputs that are pending.
   let pending: UInt64
   let propositions = ["a"]
@@ -43,7 +44,9 @@ private struct ManyInputs: FairGraph {
   var hasPendingInputs: Bool { true }
 
   func appendSteps(of state: Int, to steps: inout [GraphStep]) {
-    steps += (0..<100).map { GraphStep(to: 0, letter: $0 == 99 ? 1 : 0, ordinal: $0) }
+    steps += (0..<Self.count).map {
+      GraphStep(to: 0, letter: $0 == Self.count - 1 ? 1 : 0, ordinal: Int($0))
+    }
   }
 
   func enabledActions(in state: Int) -> UInt64 { 0 }
@@ -68,7 +71,7 @@ struct PendingInputTests {
         formula = random.store.make(.always, random.store.make(.eventually, formula))
       }
       let checker = try GraphChecker(formula, in: random.store, stuttering: .everywhere)
-      for number in 0..<30 {
+      for number in 0..<TestScale.count(30, quick: 10) {
         var graph = SmallGraph.random(&random)
         if !keepsStrongFairness { graph.fairness = graph.fairness.map { .weak($0.name) } }
         let inputBits = PendingInputGraph(graph: graph).inputBits
@@ -91,8 +94,8 @@ struct PendingInputTests {
         if try checker.check(&unfair).verdict != expected { savedByFairness += 1 }
       }
     }
-    #expect(violated > TestScale.count(300, quick: 30))
-    #expect(savedByFairness > TestScale.count(20, quick: 2))
+    #expect(violated > TestScale.count(300, quick: 10))
+    #expect(savedByFairness > TestScale.count(20, quick: 1))
   }
 
   @Test("There may be more than 64 inputs")
@@ -100,10 +103,10 @@ struct PendingInputTests {
     var store = FormulaStore()
     let formula = try Vectors.formula("G F a", into: &store)
     let checker = try GraphChecker(formula, in: store, stuttering: .everywhere)
-    var all = ManyInputs(pending: 100)
-    var allButLast = ManyInputs(pending: 99)
+    var all = ManyInputs(pending: ManyInputs.count)
+    var allButLast = ManyInputs(pending: ManyInputs.count - 1)
     #expect(try checker.check(&all).verdict == .holds)
     let lasso = try #require(try checker.check(&allButLast).lasso)
-    #expect(Set(lasso.cycle.map(\.step.ordinal)) == Set(0..<99))
+    #expect(Set(lasso.cycle.map(\.step.ordinal)) == Set(0..<Int(allButLast.pending)))
   }
 }

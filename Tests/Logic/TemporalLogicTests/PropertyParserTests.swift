@@ -145,8 +145,10 @@ struct PropertyParserTests {
 
   @Test("Too many atoms or query literals are rejected")
   func wide() {
-    let atoms = (0..<20_000).map { "q(\($0))" }.joined(separator: " | ")
-    let parts = Array(repeating: "p(x, y)", count: 3_000).joined(separator: " & ")
+    let atoms = (0..<TestScale.count(20_000, quick: 300)).map { "q(\($0))" }.joined(
+      separator: " | ")
+    let parts = Array(repeating: "p(x, y)", count: TestScale.count(3_000, quick: 100)).joined(
+      separator: " & ")
     for text in ["G (\(atoms))", "forall x: G (count y: (\(parts)) <= 1)"] {
       let source = SourceText(name: "formula", text: text)
       let (_, diagnostics) = PropertyFormula.read(name: "P", source, ToyProjection.schema)
@@ -171,7 +173,7 @@ struct PropertyParserTests {
       "é", "\u{0}",
     ].map { Array($0.utf8) }
     var kept = 0
-    for _ in 0..<TestScale.count(500, quick: 100) {
+    for _ in 0..<TestScale.count(500, quick: 25) {
       var bytes = Array(Self.file.utf8)
       for _ in 0...random.randomBelow(3) {
         let offset = Int(random.randomBelow(UInt64(bytes.count)))
@@ -188,6 +190,6 @@ struct PropertyParserTests {
       kept += book.names.count
       for diagnostic in book.diagnostics { #expect(!diagnostic.message.isEmpty) }
     }
-    #expect(kept > TestScale.count(100, quick: 20))
+    #expect(kept > TestScale.count(100, quick: 5))
   }
 }

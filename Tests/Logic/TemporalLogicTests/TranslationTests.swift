@@ -88,7 +88,7 @@ struct TranslationTests {
 
   @Test("Simplification preserves the language")
   func simplified() {
-    for seed in UInt64(1)...800 {
+    for seed in UInt64(1)...TestScale.count(800, quick: 160) {
       var random = RandomFormulas(seed: seed)
       let formula = random.formula(size: 10)
       let normal = random.store.negationNormalForm(formula)

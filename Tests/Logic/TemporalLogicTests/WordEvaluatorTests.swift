@@ -1,4 +1,5 @@
 import NocturneTemporalLogic
+import NocturneTestScale
 import Testing
 
 @Suite("Formulas on words")
@@ -7,7 +8,7 @@ struct WordEvaluatorTests {
   func lassos() throws {
     let rows = try Vectors.rows("lasso")
     #expect(rows.count == 1338)
-    for row in rows {
+    for row in TestScale.sample(rows, quick: 270) {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let word = Word(
@@ -22,7 +23,7 @@ struct WordEvaluatorTests {
   func finite() throws {
     let rows = try Vectors.rows("finite")
     #expect(rows.count == 721)
-    for row in rows {
+    for row in TestScale.sample(rows, quick: 150) {
       var store = FormulaStore()
       let formula = try Vectors.formula(row["formula"] ?? "", into: &store)
       let word = Word(prefix: try #require(Word.parseLetters(row["trace"] ?? "")))
