@@ -1,6 +1,7 @@
 import NocturneCryptography
 import NocturneDeterminism
 import NocturneMachine
+import NocturneTestScale
 import Testing
 
 @testable import NocturneFaults
@@ -75,11 +76,13 @@ struct MutationTests {
   private let earlier = Hashing.blake2b([1])
 
   /// Returns the changed ballots of many seeds. Each must have a valid signature.
-  private func forgedBallots(_ mutator: MessageMutator<Voting>) -> [(ballot: Ballot, to: NodeSet)] {
+  private func forgedBallots(_ mutator: MessageMutator<Voting>, seeds: UInt64 = 600) -> [(
+    ballot: Ballot, to: NodeSet
+  )] {
     let provider = CryptoProvider(mode: .ideal, seed: 1)
     let key = provider.makeKey(role: "voter", index: 0)
     var forged: [(Ballot, NodeSet)] = []
-    for seed in 1...600 as ClosedRange<UInt64> {
+    for seed in 1...seeds {
       var node = ByzantineWrapper(
         Voter(), behaviours: [Behaviour(.mutate(mutator), number: BehaviourSet(0))])
       var context = Context<Voting>(
@@ -111,8 +114,9 @@ struct MutationTests {
     let forged = forgedBallots(MessageMutator(chance: .always))
     let seen = Set(forged.map(\.ballot.canonicalBytes))
     #expect(seen.isSuperset(of: expected.map(\.canonicalBytes)))
-    let changedFields = forged.map(\.ballot).map {
-      [$0.round != 256, $0.block != .zero, $0.voters != [5]].count { $0 }
+    let changedFields: [Int] = forged.map(\.ballot).map { (ballot: Ballot) in
+      let changes: [Bool] = [ballot.round != 256, ballot.block != .zero, ballot.voters != [5]]
+      return changes.count { $0 }
     }
     #expect(Set(changedFields) == [1, 2])
     #expect(Set(forged.map(\.to)).count == 7)
@@ -225,9 +229,11 @@ struct MutationTests {
 
   @Test("The options choose the share, the type and the receivers")
   func options() {
-    #expect(forgedBallots(MessageMutator(chance: .never)).isEmpty)
-    #expect(forgedBallots(MessageMutator(chance: .always, label: 1)).isEmpty)
-    let forged = forgedBallots(MessageMutator(chance: .always, label: 0, to: [NodeID(2)]))
+    let seeds: UInt64 = TestScale.count(600, quick: 60)
+    #expect(forgedBallots(MessageMutator(chance: .never), seeds: seeds).isEmpty)
+    #expect(forgedBallots(MessageMutator(chance: .always, label: 1), seeds: seeds).isEmpty)
+    let forged = forgedBallots(
+      MessageMutator(chance: .always, label: 0, to: [NodeID(2)]), seeds: seeds)
     #expect(Set(forged.map(\.to)) == [[NodeID(2)]])
   }
 }

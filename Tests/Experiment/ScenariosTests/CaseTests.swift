@@ -3,6 +3,7 @@ import NocturneDeterminism
 import NocturneDiagnostics
 import NocturneFaults
 @testable import NocturneScenarios
+import NocturneTestScale
 import Testing
 
 @Suite("Cases, sweeps and overrides")
@@ -162,7 +163,9 @@ struct CaseTests {
     #expect(scenario.stores.first { $0.name == "wal" }?.value.delay.description == "9 ms")
   }
 
-  @Test("Settings given back as overrides make the same scenario", arguments: 4..<8)
+  @Test(
+    "Settings given back as overrides make the same scenario",
+    arguments: TestScale.sample(Array(4..<8), quick: 1))
   func settingsRoundTrip(index: Int) throws {
     let file = try ScenarioTests.everything()
     let one = try #require(file.cases.dropFirst(index).first)
@@ -201,9 +204,10 @@ struct CaseTests {
 
   @Test("Many warnings do not drop any case")
   func manyWarnings() {
-    let cases = (0..<300).map { "  - {name: c\($0), set: {check: {views: \($0 + 1)}}}\n" }
+    let count = TestScale.count(300, quick: 110)
+    let cases = (0..<count).map { "  - {name: c\($0), set: {check: {views: \($0 + 1)}}}\n" }
     let file = ScenarioTests.load("name: w\nsystem: counter\ncases:\n" + cases.joined())
-    #expect(file.cases.count == 300)
+    #expect(file.cases.count == count)
     #expect(file.diagnostics.count == 100)
     #expect(!file.diagnostics.hasErrors)
   }

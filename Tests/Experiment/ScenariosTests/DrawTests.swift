@@ -42,7 +42,8 @@ struct DrawTests {
     var victims = [Int]()
     var delays = [UInt64]()
     var pauses = 0
-    for seed in 1...1_000 as ClosedRange<UInt64> {
+    let count = TestScale.count(1_000, quick: 160)
+    for seed in 1...UInt64(count) {
       let scenario = try one.samplingRandomFields(seed: seed).scenario
       partitionCount += scenario.faultPlan.partitions.count - 1
       let link = scenario.linkProfile(from: NodeID(0), to: NodeID(1))
@@ -61,18 +62,23 @@ struct DrawTests {
       }
       pauses += scenario[field: "pauses"].count
     }
-    // Five standard deviations of a thousand draws.
-    #expect(abs(partitionCount - 500) < 80)
-    #expect(abs(losses[0] - 500) < 80 && abs(losses[1] - 250) < 70 && abs(losses[2] - 250) < 70)
-    #expect(abs(victims.count { $0 == 2 } - 500) < 80 && Set(victims) == [1, 2])
-    #expect(abs(pauses - 300) < 75)
-    #expect(delays.allSatisfy { (1_000...20_000).contains($0) } && Set(delays).count > 900)
+    // The bounds are five standard deviations of a thousand draws, which shrink with the root.
+    func isNear(_ found: Int, percent: Int, within bound: Int) -> Bool {
+      abs(found - count * percent / 100) < TestScale.count(bound, quick: bound * 2 / 5)
+    }
+    #expect(isNear(partitionCount, percent: 50, within: 80))
+    #expect(isNear(losses[0], percent: 50, within: 80))
+    #expect(losses[1...].allSatisfy { isNear($0, percent: 25, within: 70) })
+    #expect(isNear(victims.count { $0 == 2 }, percent: 50, within: 80) && Set(victims) == [1, 2])
+    #expect(isNear(pauses, percent: 30, within: 75))
+    #expect(delays.allSatisfy { (1_000...20_000).contains($0) })
+    #expect(Set(delays).count > count * 9 / 10)
   }
 
   @Test("Passing the drawn values to `--set` reproduces the case")
   func reproducible() throws {
     let one = try #require(ScenarioTests.load(Self.swarm).cases.first)
-    for seed in 1...50 as ClosedRange<UInt64> {
+    for seed in UInt64(1)...TestScale.count(50, quick: 6) {
       let drawn = try one.samplingRandomFields(seed: seed)
       let again = ScenarioTests.load(
         Self.swarm, drawn.drawn.map { CommandLineOverride(key: $0.name, value: $0.value) })
@@ -89,7 +95,7 @@ struct DrawTests {
     let more = Self.swarm + "\n  links.default.duplicate: {between: [0 %, 5 %]}"
     let fewer = Self.swarm.split(separator: "\n").filter { !$0.contains("bad: {some") }
       .joined(separator: "\n")
-    for seed in UInt64(1)...TestScale.count(20, quick: 4) {
+    for seed in UInt64(1)...TestScale.count(20, quick: 2) {
       let values = try Self.drawn(Self.swarm, by: seed).drawn
       #expect(
         try Self.drawn(more, by: seed).drawn.filter { $0.name != "links.default.duplicate" }
@@ -142,7 +148,7 @@ struct DrawTests {
       """
     let one = try #require(ScenarioTests.load(text).cases.first)
     var seen: [String: Set<String>] = [:]
-    for seed in 1...300 as ClosedRange<UInt64> {
+    for seed in UInt64(1)...TestScale.count(300, quick: 75) {
       for value in try one.samplingRandomFields(seed: seed).drawn {
         seen[value.name, default: []].insert(value.value)
       }

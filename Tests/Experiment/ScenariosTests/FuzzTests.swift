@@ -23,7 +23,7 @@ struct FuzzTests {
     let names = ["least", "sweep", "partition", "partition", "sweep", "everything"]
     let corpus = try names.map { try Golden.bytes(of: "Valid/\($0).yaml") }
     var generator = SplitMix64(state: seed)
-    for round in 0..<TestScale.count(800, quick: 100) {
+    for round in 0..<TestScale.count(800, quick: 20) {
       var bytes = corpus[round % 20 == 0 ? 5 : Int(generator.next() % 5)]
       for _ in 0...generator.next() % 6 { mutate(&bytes, &generator) }
       let text = SourceText(name: "fuzz.yaml", bytes: bytes)
@@ -43,7 +43,7 @@ struct FuzzTests {
       name: "fuzz.yaml", bytes: try Golden.bytes(of: "Valid/partition.yaml"))
     var generator = SplitMix64(state: seed)
     let keys = ["n", "links.default", "crashes.0.at", "expect.S1", "sweep", "let", "check.with.n"]
-    for _ in 0..<TestScale.count(300, quick: 75) {
+    for _ in 0..<TestScale.count(300, quick: 20) {
       var value = Array("{a: [1 ms, $b]}".utf8)
       for _ in 0...generator.next() % 4 { mutate(&value, &generator) }
       var key = Array(keys[Int(generator.next() % UInt64(keys.count))].utf8)

@@ -37,7 +37,8 @@ struct RoundTests {
   func enumeration() throws {
     // Four leaders, and 16 ways to put four nodes beside the first or apart from it.
     let text = twinned + "draw: {rounds: {each: [1..3], enumerate: true}}\n"
-    let rules = try (1...65).map { try DrawTests.drawn(text, by: $0).drawn[0].value }
+    let one = try #require(ScenarioTests.load(text).cases.first)
+    let rules = try (1...65).map { try one.samplingRandomFields(seed: $0).drawn[0].value }
     #expect(Set(rules).count == 64 && rules[64] == rules[0])
     #expect(ScenarioTests.load(text + "seeds: 1..63").diagnostics.map(\.code) == ["bad-draw"])
     #expect(ScenarioTests.load(text + "seeds: 1..64").diagnostics.isEmpty)

@@ -16,7 +16,9 @@ struct ScenarioTests {
       systems: SampleSystems.all)
   }
 
-  static func everything() throws -> ScenarioFile {
+  static func everything() throws -> ScenarioFile { try loadedEverything.get() }
+
+  private static let loadedEverything = Result {
     let bytes = try Golden.bytes(of: "Valid/everything.yaml")
     return ScenarioFile.load(
       SourceText(name: "everything.yaml", bytes: bytes), systems: SampleSystems.all)

@@ -1,6 +1,7 @@
 import NocturneDeterminism
 import NocturneDiagnostics
 import NocturneFaults
+import NocturneTestScale
 import Testing
 
 @testable import NocturneScenarios
@@ -39,7 +40,7 @@ struct WritingTests {
   @Test("A written scenario loads as the same value", arguments: Golden.names(in: "Valid"))
   func roundTrip(name: String) throws {
     let text = String(decoding: try Golden.bytes(of: "Valid/\(name).yaml"), as: UTF8.self)
-    for one in ScenarioTests.load(text).cases {
+    for one in TestScale.sample(ScenarioTests.load(text).cases, quick: 2) {
       // No field of the written file uses a variable, so none can be drawn.
       var scenario = one.scenario
       scenario.draw.removeAll { rule in one.scenario.variables.contains { $0.name == rule.name } }
