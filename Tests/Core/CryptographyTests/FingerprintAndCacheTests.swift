@@ -1,3 +1,4 @@
+import NocturneTestScale
 import Testing
 
 @testable import NocturneCryptography
@@ -75,14 +76,15 @@ struct KeyedFingerprintTests {
 @Suite("Two-generation cache")
 struct TwoGenerationCacheTests {
   @Test(
-    "Returns the inserted values, and keeps recent entries", arguments: [1, 2, 30, 1_000])
+    "Returns the inserted values, and keeps recent entries",
+    arguments: [1, 2, 30, TestScale.count(1_000, quick: 100)])
   func againstList(limit: Int) {
     var generator = ScriptGenerator(state: UInt64(limit))
     var table = TwoGenerationCache<Int>(limit: limit)
     var touched: [Int] = []
-    for step in 0..<6_000 {
+    for step in 0..<TestScale.count(6_000, quick: 900) {
       // Few low words, so that probing is needed.
-      let number = generator.pick(3_000)
+      let number = generator.pick(TestScale.count(3_000, quick: 300))
       let key = (high: UInt64(number), low: UInt64(number % 5))
       let recent = touched.suffix(limit).contains(number)
       if let value = table.lookUpAndPromote(key) {

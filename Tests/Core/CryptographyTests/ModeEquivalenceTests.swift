@@ -1,5 +1,6 @@
 import NocturneCryptography
 import NocturneDeterminism
+import NocturneTestScale
 import Testing
 
 /// One operation of a random script. Signatures are numbered in creation order.
@@ -88,7 +89,7 @@ struct ModeEquivalenceTests {
     "Every mode accepts exactly what an unforgeable table would", arguments: CryptoMode.allCases,
     [UInt64(1), 2, 3])
   func agreement(mode: CryptoMode, seed: UInt64) {
-    let script = Operation.script(seed: seed, length: 1_500)
+    let script = Operation.script(seed: seed, length: TestScale.count(1_500, quick: 400))
     let expected = Self.oracle(script)
     #expect(expected.contains(true) && expected.contains(false))
     #expect(Self.run(script, CryptoProvider(mode: mode, seed: seed)) == expected)
@@ -96,7 +97,7 @@ struct ModeEquivalenceTests {
 
   @Test("Cache evictions change no result", arguments: [1, 2, 7])
   func smallMemo(limit: Int) {
-    let script = Operation.script(seed: 9, length: 1_500)
+    let script = Operation.script(seed: 9, length: TestScale.count(1_500, quick: 400))
     let crypto = CryptoProvider(mode: .memo, seed: 9, cacheLimit: limit)
     #expect(Self.run(script, crypto) == Self.oracle(script))
     #expect(crypto.counters.evictions > 0)
@@ -115,7 +116,7 @@ struct ModeEquivalenceTests {
   /// The oracle counts the distinct operations in plain arrays.
   @Test("Memo verifies each distinct (message, signature, key) once", arguments: [UInt64(1), 2, 3])
   func distinctOnce(seed: UInt64) {
-    let script = Operation.script(seed: seed, length: 1_500)
+    let script = Operation.script(seed: seed, length: TestScale.count(1_500, quick: 400))
     var chain = 0
     var table = [Entry]()
     var signed = [Entry]()

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneTestScale
 import Testing
 
 /// A decoder must reject its input, or produce a value that encodes to exactly that input.
@@ -51,7 +52,8 @@ struct CanonicalFuzzTests {
     var stream = RandomStream(seed: 4, name: "canonical", index: 1)
     var accepted = 0
     var refused = 0
-    for _ in 0..<20_000 {
+    let count = TestScale.count(20_000, quick: 4_000)
+    for _ in 0..<count {
       let bytes = Self.mutate(Self.random(&stream).canonicalBytes, &stream)
       if let value = try? AllFieldKinds(canonicalBytes: bytes) {
         accepted += 1
@@ -62,7 +64,7 @@ struct CanonicalFuzzTests {
         refused += 1
       }
     }
-    #expect(accepted > 1_000 && refused > 1_000, "both happen: \(accepted), \(refused)")
+    #expect(min(accepted, refused) > count / 20, "both happen: \(accepted), \(refused)")
   }
 
   @Test("Random bytes of every type are refused, or are canonical")
@@ -72,7 +74,7 @@ struct CanonicalFuzzTests {
       if value.canonicalBytes != bytes { Issue.record("\(bytes) as \(type)") }
     }
     var stream = RandomStream(seed: 5, name: "canonical", index: 2)
-    for _ in 0..<20_000 {
+    for _ in 0..<TestScale.count(20_000, quick: 4_000) {
       // Favour small bytes, so that some length prefixes are valid.
       let bytes = (0..<stream.randomBelow(16)).map { _ in
         UInt8(stream.randomBelow(stream.randomBelow(2) == 0 ? 4 : 256))

@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneTestScale
 import Testing
 
 /// Stands for a value of a library, which knows nothing of `Canonical`.
@@ -102,28 +103,30 @@ struct OrdinaryValuesTests {
   @Test("Two values have equal bytes exactly if they are equal, and the bytes give the value back")
   func agreesWithEquality() throws {
     var seen: [[UInt8]: Ordinary] = [:]
-    for seed in 0..<UInt64(200) {
+    let count = TestScale.count(200, quick: 40)
+    for seed in 0..<UInt64(count) {
       let first = value(content: seed, history: 0)
       let second = value(content: seed, history: seed + 1)
       #expect(first == second && first.canonicalBytes == second.canonicalBytes)
       #expect(try Ordinary(canonicalBytes: first.canonicalBytes) == first)
       #expect(seen.updateValue(first, forKey: first.canonicalBytes) ?? first == first)
     }
-    #expect(seen.count == 200)
+    #expect(seen.count == count)
   }
 
   @Test("Changed bytes are refused, or are canonical")
   func changedBytes() {
     var stream = RandomStream(seed: 5, name: "ordinary", index: 0)
     var accepted = 0
-    for seed in 0..<UInt64(1_000) {
+    let count = TestScale.count(1_000, quick: 200)
+    for seed in 0..<UInt64(count) {
       let bytes = CanonicalFuzzTests.mutate(
         value(content: seed, history: 0).canonicalBytes, &stream)
       guard let decoded = try? Ordinary(canonicalBytes: bytes) else { continue }
       accepted += 1
       #expect(decoded.canonicalBytes == bytes)
     }
-    #expect((1..<1_000).contains(accepted))
+    #expect((1..<count).contains(accepted))
   }
 
   @Test("Numbers have a fixed layout")

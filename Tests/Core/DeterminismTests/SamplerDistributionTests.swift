@@ -1,4 +1,5 @@
 import NocturneDeterminism
+import NocturneTestScale
 import Testing
 
 #if canImport(Glibc)
@@ -73,9 +74,10 @@ struct SamplerDistributionTests {
   func sampledTails() throws {
     for item in try Self.cases() {
       var stream = RandomStream(seed: 6, name: item.name, index: 0)
-      let count = 150_000
+      let count = TestScale.count(150_000, quick: 15_000)
       let draws = (0..<count).map { _ in item.sampler.draw(from: &stream) }.sorted()
-      for above in [75_000, 1_500, 150, 15] {  // p50, p99, p99.9 and p99.99.
+      // p50, p99, p99.9 and, if there are enough draws, p99.99.
+      for above in [2, 100, 1_000, 10_000].map({ count / $0 }) where above >= 15 {
         let expected = item.tail(Double(draws[count - above]) - 0.5) * Double(count)
         // The rank of a quantile has a standard error of at most the root of its distance from the
         // end.
