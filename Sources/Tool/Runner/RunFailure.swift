@@ -12,7 +12,9 @@ extension RuntimeFailure {
 }
 
 /// An error that prevents a scenario from running to its end.
-public enum RunFailure: Error, CustomStringConvertible {
+///
+/// It is indirect, so that a function that throws it needs no code to copy a whole scenario.
+public indirect enum RunFailure: Error, CustomStringConvertible {
   /// The file or an override is wrong.
   case diagnostics([Diagnostic])
   /// The command line is wrong.

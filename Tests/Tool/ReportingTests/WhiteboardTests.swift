@@ -3,6 +3,7 @@ import NocturneOutcomes
 import Testing
 
 @testable import NocturneReporting
+@testable import NocturneTraces
 
 @Suite("The whiteboard of a failure")
 struct WhiteboardTests {

@@ -170,10 +170,10 @@ extension CaseCapacity: JSONRecord {
     guard let interval else { return "unknown with a single seed or a bound on a maximum" }
     // Rounded outwards, to about three digits.
     let scale: Double = interval.upperBound >= 200 ? 1 : interval.upperBound >= 10 ? 10 : 1_000
-    let low = Axis.format((interval.lowerBound * scale).rounded(.down) / scale)
+    let low = NumberFormat.decimal((interval.lowerBound * scale).rounded(.down) / scale)
     let high =
       interval.upperBound.isFinite
-      ? "to " + Axis.format((interval.upperBound * scale).rounded(.up) / scale) : "or more"
+      ? "to " + NumberFormat.decimal((interval.upperBound * scale).rounded(.up) / scale) : "or more"
     return "\(low) \(high) requests/s (95 % confidence)"
   }
 
@@ -276,8 +276,8 @@ extension LoadProbe: JSONRecord {
     ]
   }
 
-  fileprivate var loadText: String { Axis.format(load) }
-  fileprivate var heldText: String { Axis.format(Double(held.microseconds) / 1e6) + " s" }
+  fileprivate var loadText: String { NumberFormat.decimal(load) }
+  fileprivate var heldText: String { NumberFormat.decimal(Double(held.microseconds) / 1e6) + " s" }
 
   fileprivate var saturationText: String? {
     let parts = report.busy.map(\.name).withoutDuplicates.compactMap(report.measured.saturation)

@@ -51,8 +51,9 @@ package struct FailurePage {
     // A browser refuses every script but this one, should any text escape its quoting.
     let script = text(".js")
     let hash = SHA256.hash(script.utf8).base64
-    let data = ViewerData(run, opening: opening, names: names ?? ShortNames(run.events)).json
-      .jsonText().replacing("<", with: "\\u003c")
+    let data = ViewerData(
+      run, opening: opening, names: names ?? ShortNames(run.events), examples: Whiteboard.maxEvents
+    ).scriptText
     var end: Markup = "<noscript><div class='scroll'>\(staticDiagram.markup)</div></noscript>"
     end += "<style>\(Markup(stringLiteral: text(".css")))</style>"
     end += "<script type='application/json' id='run'>\(Markup(stringLiteral: data))</script>"

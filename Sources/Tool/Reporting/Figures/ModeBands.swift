@@ -40,15 +40,15 @@ struct ModeBands: Figure {
     for (state, from, until) in history.intervals(of: band).sorted(by: {
       $0.until - $0.from > $1.until - $1.from
     }) where state != .unreported {
-      let left = Axis.format(position(from))
+      let left = NumberFormat.decimal(position(from))
       let width = position(until) - position(from)
       let times = [from, until].map { NumberFormat.seconds($0.microseconds) }
       svg +=
-        "<rect class='\(style(of: state))' x='\(left)%' y='\(top)' width='\(Axis.format(max(width, 0.3)))%' height='18'><title>\(state.name), \(times[0]) to \(times[1])</title></rect>"
+        "<rect class='\(style(of: state))' x='\(left)%' y='\(top)' width='\(NumberFormat.decimal(max(width, 0.3)))%' height='18'><title>\(state.name), \(times[0]) to \(times[1])</title></rect>"
       // A letter takes about 0.8 % of a full page. A narrow page hides the names.
       guard width >= 0.8 * Double(state.name.count + 1) else { continue }
       svg +=
-        "<svg class='clip' x='\(left)%' y='\(top)' width='\(Axis.format(width))%' height='18'><text class='in' x='3' y='13'>\(state.name)</text></svg>"
+        "<svg class='clip' x='\(left)%' y='\(top)' width='\(NumberFormat.decimal(width))%' height='18'><text class='in' x='3' y='13'>\(state.name)</text></svg>"
     }
     return svg
   }

@@ -27,6 +27,6 @@ extension Plot {
   }
 
   private static func rounded(_ value: Double) -> String {
-    value < 10 ? Axis.format(value) : Axis.format(value + 0.05, decimals: 1)
+    value < 10 ? NumberFormat.decimal(value) : NumberFormat.decimal(value + 0.05, decimals: 1)
   }
 }

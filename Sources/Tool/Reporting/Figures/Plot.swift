@@ -119,7 +119,7 @@ struct Plot: Figure {
     var svg: Markup = ""
     for (value, text) in axis.ticks {
       svg +=
-        "<text class='x' x='\(Axis.format(axis.relativePosition(value) * 100, decimals: 2))%' y='100%' dy='20'>\(text)</text>"
+        "<text class='x' x='\(NumberFormat.decimal(axis.relativePosition(value) * 100, decimals: 2))%' y='100%' dy='20'>\(text)</text>"
     }
     svg += "<text class='x' x='50%' y='100%' dy='38'>\(xTitle)</text>"
     return svg
@@ -133,10 +133,11 @@ struct Plot: Figure {
       let left = axis.relativePosition(from) * 100
       let right = axis.relativePosition(until) * 100
       svg +=
-        "<rect class='band' x='\(Axis.format(left, decimals: 2))%' width='\(Axis.format(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
+        "<rect class='band' x='\(NumberFormat.decimal(left, decimals: 2))%' width='\(NumberFormat.decimal(max(right - left, 0.3), decimals: 2))%' height='100%'><title>\(name)</title></rect>"
       let width = Double(name.count) * 2.8 + 2
       guard min(left, 105 - width) >= free else { continue }
-      svg += "<text x='\(Axis.format(min(left, 105 - width), decimals: 2))%' y='-6'>\(name)</text>"
+      svg +=
+        "<text x='\(NumberFormat.decimal(min(left, 105 - width), decimals: 2))%' y='-6'>\(name)</text>"
       free = left + width
     }
     return svg
@@ -207,8 +208,10 @@ struct Axis {
 
   private static func labelled(_ marks: [Double]) -> [(value: Double, text: String)] {
     marks.map { mark in
-      if mark >= 1e6 { return (mark, format(mark / 1e6) + "M") }
-      return (mark, mark >= 1e5 ? format(mark / 1e3) + "k" : format(mark))
+      if mark >= 1e6 { return (mark, NumberFormat.decimal(mark / 1e6) + "M") }
+      return (
+        mark, mark >= 1e5 ? NumberFormat.decimal(mark / 1e3) + "k" : NumberFormat.decimal(mark)
+      )
     }
   }
 
@@ -220,14 +223,8 @@ struct Axis {
       : (value - low) / (high - low)
   }
 
-  static func percentage(_ fraction: Double) -> String { format(fraction * 100, decimals: 2) }
-
-  /// Formats a number without trailing zeros.
-  static func format(_ value: Double, decimals: Int = 3) -> String {
-    let thousandths = UInt64(min(max(value, 0) * 1_000, 1e19).rounded())
-    var text = NumberFormat.milliTo3Decimals(thousandths).dropLast(3 - decimals)
-    while text.last == "0" { text.removeLast() }
-    return String(text.last == "." ? text.dropLast() : text)
+  static func percentage(_ fraction: Double) -> String {
+    NumberFormat.decimal(fraction * 100, decimals: 2)
   }
 
   /// Approximates the natural logarithm. The C library's result differs between machines.

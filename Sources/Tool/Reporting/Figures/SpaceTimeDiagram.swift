@@ -8,7 +8,7 @@ import NocturneOutcomes
 ///   figure 1.
 package struct SpaceTimeDiagram: Figure {
   /// The maximum number of events in a diagram of the end of a trace.
-  package static let maxEvents = 120
+  package static let maxEvents = TraceWriter.maxDrawnEvents
 
   private let entries: [TraceEntry]
   private let violating: [UInt64]

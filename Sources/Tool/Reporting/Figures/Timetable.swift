@@ -54,7 +54,7 @@ struct Timetable: Figure {
     guard let stages = item.setup?.stages, !stages.isEmpty else { return faults }
     let peak: Double = peak(of: stages) / LoadCurve.period.inSeconds
     let names: String = stages.map(\.name).joined(separator: ", ")
-    let text = "the load: \(names); up to \(Axis.format(peak))/s"
+    let text = "the load: \(names); up to \(NumberFormat.decimal(peak))/s"
     return faults + [Lane(text: text, style: "load", stages: stages)]
   }
 

@@ -118,16 +118,6 @@ extension CausalPast {
   }
 }
 
-extension TraceEntry {
-  /// The keys with which an event begins, in a causal history and in a trace.
-  var headerJSON: JSONObject {
-    [
-      "step": step, "virtualUs": microseconds, "action": action, "node": node, "from": from,
-      "label": label, "view": view, "slot": slot,
-    ]
-  }
-}
-
 extension MetricCheckResult: JSONRecord {
   package var json: JSONObject {
     [

@@ -285,8 +285,3 @@ package struct FullReport {
       """)
   }
 }
-
-extension Array {
-  /// The elements that miss their expectations, and then the others.
-  func failedFirst(isMet: (Element) -> Bool) -> Self { filter { !isMet($0) } + filter(isMet) }
-}

@@ -152,6 +152,7 @@ struct SweepPlot {
   private static func kneeText(_ cases: [CaseReport]) -> String {
     guard let index = saturationPointIndex(cases) else { return "not reached" }
     let (rate, latency) = throughputAndLatency(cases[index])
-    return "\(Axis.format(rate.rounded()))/s at \(Axis.format(latency, decimals: 1)) ms"
+    return
+      "\(NumberFormat.decimal(rate.rounded()))/s at \(NumberFormat.decimal(latency, decimals: 1)) ms"
   }
 }

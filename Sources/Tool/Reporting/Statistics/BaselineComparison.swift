@@ -143,7 +143,7 @@ package struct BaselineComparison: Sendable {
       }
     }
     let changes = rows.filter { [.slower, .faster].contains($0.answer) }.prefix(3).map {
-      "\($0.figure) is \(Axis.format($0.ratio + 0.005, decimals: 2)) times that of the baseline"
+      "\($0.figure) is \(NumberFormat.decimal($0.ratio + 0.005, decimals: 2)) times that of the baseline"
         + (isSingle ? "" : " in case \($0.name)")
     }
     let isGood = overridingAnswer == nil && [.faster, .noDifference].contains(answer)

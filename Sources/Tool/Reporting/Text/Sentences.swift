@@ -134,7 +134,7 @@ extension [Headline] {
   }
 
   /// The first headlines in full. Each command follows the last sentence that it belongs to.
-  @Blocks func blocks(atMost count: Int, first: Block.Emphasis = .bad) -> [Block] {
+  @Blocks func blocks(atMost count: Int, first: Emphasis = .bad) -> [Block] {
     let shown = prefix(count)
     for (index, (sentence, replay)) in shown.enumerated() {
       Block.paragraph(Text.abbreviatingHashes(sentence), index == 0 ? first : .bad)

@@ -23,14 +23,6 @@ package enum Block {
   /// Figures with their captions. They are built only if a page is rendered.
   case onPage(() -> [Block])
 
-  /// The role of a paragraph or a cell. A page shows it by colour and weight.
-  package enum Emphasis: String {
-    case none = "plain"
-    case strong, note, bad
-    /// The answer of a report that meets its expectations, and of one that does not.
-    case met, unmet
-  }
-
   /// The ways to combine blocks.
   package enum Group {
     /// A main part. A page gives it a heading and a link; text only sets it apart.

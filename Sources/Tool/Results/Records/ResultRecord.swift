@@ -6,7 +6,7 @@ import NocturneReporting
 @Canonical
 package struct ResultRecord: Canonical {
   @Canonical
-  package enum Content: Canonical {
+  package indirect enum Content: Canonical {
     /// The planned cases. Once the run has ended, also the digests of the records that it wrote.
     case plan(cases: [String], results: [String]?)
     /// The report of one case.

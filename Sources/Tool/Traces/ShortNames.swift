@@ -1,8 +1,9 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// The short names of the hashes of one run, such as `A3` for the first hash of view or slot 3.
-final class ShortNames {
-  var known = KnownNames()
+package final class ShortNames {
+  package var known = KnownNames()
   private var used: Set<String> = []
   /// The hashes that are decimal numbers. They look like times, so only a field's name shows them.
   private var numbers: Set<String> = []
@@ -10,7 +11,7 @@ final class ShortNames {
   private static let fieldNames = ["hash", "digest", "block", "parent", "root", "batch"]
 
   /// Takes over the names that the engine has given, so that all traces of a run agree on those.
-  init(_ events: [TraceEntry]) {
+  package init(_ events: [TraceEntry]) {
     for digest in events.compactMap(\.namedDigest)
     where digest.symbol.count < 12 && known.name(of: digest.hex) == nil {
       add(digest.hex, as: digest.symbol)
@@ -39,7 +40,7 @@ final class ShortNames {
     Self.looksRandom(word) || numbers.contains(String(word))
   }
 
-  var isEmpty: Bool { used.isEmpty }
+  package var isEmpty: Bool { used.isEmpty }
 
   /// Whether a word looks random: hexadecimal, or in base 64.
   static func looksRandom(_ word: some StringProtocol) -> Bool {
@@ -88,7 +89,7 @@ final class ShortNames {
 
 extension [TraceEntry] {
   /// Replaces the digests in facts, logs and state changes with their short names.
-  func replacingDigestsWithNames() -> Self {
+  package func replacingDigestsWithNames() -> Self {
     let names = ShortNames(self)
     if names.isEmpty { return self }
     func short(_ text: String) -> String { names.shortening(text) }

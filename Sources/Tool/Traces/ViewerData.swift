@@ -1,10 +1,11 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// A run in the form that `Sources/Viewer/data.js` reads: the records of `--trace jsonl`.
 ///
 /// Steps repeat their values very often. So each is listed once, in its node's own notation, and a
 /// record names it by its index.
-struct ViewerData {
+package struct ViewerData {
   private var texts = Catalogue<String>()
   private var lists = Catalogue<[Int]>()
   private var steps: [JSONObject] = []
@@ -28,7 +29,8 @@ struct ViewerData {
   /// A longer message is cut, because a snapshot in each of many messages would fill the page.
   private static let maxMessageParts = 400
 
-  init(_ run: ExampleTrace, opening: UInt64?, names: ShortNames) {
+  /// - Parameter limit: The most events from which it learns how to shorten messages.
+  package init(_ run: ExampleTrace, opening: UInt64?, names: ShortNames, examples limit: Int) {
     stem = run.stem
     self.opening = opening
     self.names = names
@@ -42,7 +44,7 @@ struct ViewerData {
           step: UInt64(stem) + 1, microseconds: last.microseconds, action: "wait", node: "network"))
     }
     // Many types of message have stopped before the end of a stall.
-    let half = Whiteboard.maxEvents / 2
+    let half = limit / 2
     let examples = Array(events.dropLast(half).prefix(half) + events.suffix(half))
     let messages = MessageWriter(examples, names: names)
     var summaries: [[UInt64]: String] = [:]
@@ -58,7 +60,13 @@ struct ViewerData {
     }
   }
 
-  var json: JSONObject {
+  /// The JSON inside a page's `script` element, which a `<` could end.
+  package var scriptText: String {
+    json.jsonText().utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
+      .map { String(Substring($0)) }.joined(separator: "\\u003c")
+  }
+
+  private var json: JSONObject {
     // Only the first digits of a signature are worth their room.
     let short = texts.items.map { text in
       Text.replacingHashes(in: text) { hash, _ in hash.count < 128 ? hash : hash.prefix(12) + "…" }

@@ -1,20 +1,24 @@
 import NocturneDiagnostics
 
 /// Wraps and truncates text for the terminal.
-enum Text {
+package enum Text {
   /// The maximum line width of reports. Commands and digests may exceed it.
-  static let width = 100
+  package static let width = 100
 
   /// Wraps `text` at spaces. `indent` applies to the first line, and `hanging` to the following
   /// lines; it defaults to `indent`.
-  static func wrapped(_ text: String, indent: Int = 0, hanging: Int? = nil, width: Int = width)
+  package static func wrapped(
+    _ text: String, indent: Int = 0, hanging: Int? = nil, width: Int = width
+  )
     -> [String]
   {
     wrapped(text, after: spaces(indent), hanging: hanging ?? indent, width: width)
   }
 
   /// Wraps `text` at spaces. The first line begins with `margin`, such as a label.
-  static func wrapped(_ text: String, after margin: String, hanging: Int, width: Int = width)
+  package static func wrapped(
+    _ text: String, after margin: String, hanging: Int, width: Int = width
+  )
     -> [String]
   {
     let first = margin.printable()
@@ -26,7 +30,7 @@ enum Text {
   }
 
   /// Joins the first items that fit in `columns`, and counts the others: `a, b +3`.
-  static func list(_ items: [String], within columns: Int) -> String {
+  package static func list(_ items: [String], within columns: Int) -> String {
     func text(_ count: Int) -> String {
       items.prefix(count).joined(separator: ", ")
         + (count < items.count ? " +\(items.count - count)" : "")
@@ -34,34 +38,19 @@ enum Text {
     return text((0...items.count).last { $0 <= 1 || text($0).count <= columns } ?? 0)
   }
 
-  /// The names of some cases if they fit in `columns`, and else their number.
-  static func cases(_ names: [String], within columns: Int) -> String {
-    let list = names.joined(separator: " and ")
-    return names.count == 1
-      ? "case \(list)"
-      : names.count == 2 && list.count <= columns ? "cases \(list)" : "\(names.count) cases"
-  }
-
-  /// The end of a pass in some of whose cases nothing has demanded progress; empty for none.
-  static func onlySafety(in cases: [String], of total: Int) -> String {
-    if cases.isEmpty { return "" }
-    let place = " in \(cases.count == 1 ? "case" : "cases") \(list(cases, within: 30))"
-    return "; only safety was checked" + (cases.count < total ? place : "")
-  }
-
   /// Truncates `text` to `columns`, ending with an ellipsis.
-  static func truncated(_ text: String, to columns: Int) -> String {
+  package static func truncated(_ text: String, to columns: Int) -> String {
     text.count <= columns ? text : text.prefix(max(columns - 1, 0)) + "…"
   }
 
   /// Makes `text` printable, and shortens hashes (24 or more hexadecimal digits) to 12 digits.
-  static func abbreviatingHashes(_ text: String) -> String {
+  package static func abbreviatingHashes(_ text: String) -> String {
     replacingHashes(in: text.printable()) { hash, _ in String(hash.prefix(12)) }
   }
 
   /// Replaces each run of 24 or more hexadecimal digits, unless it looks like a number or a
   /// counter with many zeros. `prefix` is the result so far.
-  static func replacingHashes(
+  package static func replacingHashes(
     in text: String, with replacement: (_ hash: String, _ prefix: String) -> String
   ) -> String {
     func isDigit(_ byte: UInt8) -> Bool {
@@ -86,23 +75,27 @@ enum Text {
     return copied == 0 ? text : result + String(decoding: bytes[copied...], as: UTF8.self)
   }
 
-  static func spaces(_ count: Int) -> String { String(repeating: " ", count: max(count, 0)) }
+  package static func spaces(_ count: Int) -> String {
+    String(repeating: " ", count: max(count, 0))
+  }
 }
 
 extension String {
   package var firstLine: String { String(prefix { $0 != "\n" }) }
 
-  var laterLines: [String] {
+  package var laterLines: [String] {
     split(separator: "\n").dropFirst().map { String($0).printable(.leftMargin) }
   }
 
   /// The names and numbers in the text.
-  var words: [String] { split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init) }
+  package var words: [String] {
+    split { !$0.isLetter && !$0.isNumber && $0 != "_" }.map(String.init)
+  }
 }
 
 extension UInt8 {
   /// Whether the byte is an ASCII letter or digit.
-  var isAlphanumeric: Bool {
+  package var isAlphanumeric: Bool {
     (0x61...0x7A).contains(self | 0x20) || (0x30...0x39).contains(self)
   }
 }

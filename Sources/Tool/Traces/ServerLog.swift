@@ -1,4 +1,5 @@
 import NocturneDiagnostics
+import NocturneFormatting
 import NocturneOutcomes
 import NocturneTemporalLogic
 
@@ -20,10 +21,10 @@ package struct ServerLog {
 
   private var lines: [Line]
 
-  init(_ events: [TraceEntry]) { lines = events.flatMap(Self.lines) }
+  package init(_ events: [TraceEntry]) { lines = events.flatMap(Self.lines) }
 
   /// Returns nil unless ``past(_:of:isLong:)`` has made the history.
-  init?(_ past: CausalPast?) {
+  package init?(_ past: CausalPast?) {
     guard let past, past.steps.contains(where: { $0.action == Self.folded }) else { return nil }
     self.init(past.steps)
   }
@@ -72,7 +73,7 @@ package struct ServerLog {
   }
 
   /// The last faults, the facts of the violation, and the last lines.
-  func summary(violating: [UInt64]) -> ServerLog {
+  package func summary(violating: [UInt64]) -> ServerLog {
     let faults =
       Array(lines.indices.filter { lines[$0].kind == .fault }.suffix(15))
       + lines.indices.filter { lines[$0].kind == .forgery }.suffix(Self.maxForgeries)
@@ -88,13 +89,13 @@ package struct ServerLog {
   }
 
   /// In Go, the start of a panic says more than the end of its stack.
-  static func startOfPanic(in lines: [String]) -> Range<Int>? {
+  package static func startOfPanic(in lines: [String]) -> Range<Int>? {
     lines.firstIndex { $0.contains(/^(log: )?(panic|fatal error):/) }
       .map { lines.indices[max($0 - 3, 0)...].prefix(11) }
   }
 
   /// One text for each line. `!` marks a fault, and `>` a fact.
-  var texts: [String] {
+  package var texts: [String] {
     lines.map { line in
       let step = "#\(line.event.step)"
       let time = NumberFormat.milliseconds(line.event.microseconds)
@@ -108,7 +109,7 @@ package struct ServerLog {
   }
 
   /// A table with a switch for each node's output. It needs no script.
-  func markup(violating: [UInt64]) -> Markup {
+  package func markup(violating: [UInt64]) -> Markup {
     let nodes = Set(lines.filter { $0.kind == .output }.map(\.event.node)).sorted()
     let switches: [Markup] = nodes.enumerated().map { index, node in
       let id = "n\(index)"

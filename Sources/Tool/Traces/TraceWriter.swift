@@ -1,3 +1,4 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// The output formats of `replay --trace`.
@@ -28,15 +29,19 @@ package enum TraceFormat: String, CaseIterable, Sendable {
 
 /// Renders a trace incrementally, while the run is in progress.
 package struct TraceWriter: Sendable {
-  private let form: TraceFormat
+  package let form: TraceFormat
   private var nodes: [String] = []
   /// The node, time and vector clock of every event so far, to link deliveries to their sends.
   private var past: [(node: Int, nanoseconds: UInt64, clock: [UInt32])] = []
   /// The earliest time for the next slice on each node's track, in nanoseconds.
   private var trackEnds: [UInt64] = []
   private var clocks: [[UInt32]] = []
-  private var last: [TraceEntry] = []
+  /// The events that a diagram shows.
+  package private(set) var last: [TraceEntry] = []
   private var hasBegun = false
+
+  /// The most events in a space-time diagram.
+  package static let maxDrawnEvents: Int = 120
 
   package init(_ form: TraceFormat) { self.form = form }
 
@@ -49,7 +54,7 @@ package struct TraceWriter: Sendable {
     case .log: return ServerLog(entries).texts.map { $0 + "\n" }.joined()
     case .jsonl: return TraceFormatter.jsonLines(entries)
     case .svg:
-      last = (last + entries).suffix(SpaceTimeDiagram.maxEvents)
+      last = (last + entries).suffix(Self.maxDrawnEvents)
       return ""
     case .perfetto: return head + entries.map { renderPerfetto($0) }.joined()
     case .shiviz: return head + entries.map { renderShiViz($0) }.joined()
@@ -58,15 +63,7 @@ package struct TraceWriter: Sendable {
     }
   }
 
-  /// Renders the final events and the format's footer. `item` is the report of the traced run.
-  package mutating func renderFinalEvents(_ entries: [TraceEntry], of item: CaseReport) -> String {
-    let text = renderNextEvents(entries) + frame.tail
-    guard form == .svg else { return text }
-    let caption = "Steps \(last.first?.step ?? 0) to \(last.last?.step ?? 0) of: \(item.replay)"
-    return (SpaceTimeDiagram(item) ?? SpaceTimeDiagram(last, caption: caption)).svg
-  }
-
-  private var frame: (head: String, tail: String) {
+  package var frame: (head: String, tail: String) {
     switch form {
     case .text, .log, .jsonl, .svg: ("", "")
     case .perfetto:

@@ -1,17 +1,23 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// Writes plain values in few characters, with short names for their hashes.
-struct ValueWriter {
-  let names: ShortNames
+package struct ValueWriter {
+  package let names: ShortNames
   /// The view or the slot in which new hashes get their names.
-  var number: UInt64 = 0
+  package var number: UInt64
+
+  package init(names: ShortNames, number: UInt64 = 0) {
+    self.names = names
+    self.number = number
+  }
 
   private static let maxItems = 16
 
-  func short(_ text: String) -> String { names.shortening(text, naming: number) }
+  package func short(_ text: String) -> String { names.shortening(text, naming: number) }
 
   /// The value with as many levels as fit in `room` characters.
-  func text(of value: TraceValue, room: Int) -> String {
+  package func text(of value: TraceValue, room: Int) -> String {
     if value.isScalar { return Text.truncated(text(of: value, levels: 0), to: room) }
     // Each part takes some characters, so there is no need to try.
     for levels in [5, 2, 1] where levels < 5 || value.partCount < 2 * room {
@@ -40,12 +46,12 @@ struct ValueWriter {
   }
 
   /// Such as `view 3`. A field without a name has only its value.
-  func text(ofField field: TraceValue, room: Int) -> String {
+  package func text(ofField field: TraceValue, room: Int) -> String {
     labelled(text(of: field, room: room), by: field.key)
   }
 
   /// The first hash in a value, or all those of a list; nil if it has none.
-  func hashes(in value: TraceValue) -> String? {
+  package func hashes(in value: TraceValue) -> String? {
     if value.isScalar { return names.isHash(value.text) ? short(value.text) : nil }
     if value.shape == .record {
       // Without its name, a client's key would pass for the hash of its command.
@@ -64,7 +70,7 @@ struct ValueWriter {
   }
 
   /// The fields in which two values differ, such as `justify.view 1 (honest: 4)`.
-  func differences(
+  package func differences(
     of value: TraceValue?, from other: TraceValue?, called noun: String, room: Int
   ) -> [String] {
     func compare(_ one: TraceValue?, _ other: TraceValue?, at path: [String]) -> [String] {

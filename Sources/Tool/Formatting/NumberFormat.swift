@@ -18,29 +18,37 @@ package enum NumberFormat {
   }
 
   /// Formats `value / 1000` with three decimals: `160.064` for 160,064.
-  static func milliTo3Decimals(_ value: UInt64) -> String {
+  package static func milliTo3Decimals(_ value: UInt64) -> String {
     let rest = String(value % 1_000)
     return withCommas(value / 1_000) + "." + String(repeating: "0", count: 3 - rest.count) + rest
   }
 
   /// Formats `value / 1000` with one decimal: `160.1` for 160,064. Results below 1 keep three.
-  static func milliTo1Decimal(_ value: UInt64) -> String {
+  package static func milliTo1Decimal(_ value: UInt64) -> String {
     value < 1_000
       ? milliTo3Decimals(value) : String(milliTo3Decimals(min(value, .max - 50) + 50).dropLast(2))
   }
 
+  /// Formats a number without trailing zeros.
+  package static func decimal(_ value: Double, decimals: Int = 3) -> String {
+    let thousandths = UInt64(min(max(value, 0) * 1_000, 1e19).rounded())
+    var text = milliTo3Decimals(thousandths).dropLast(3 - decimals)
+    while text.last == "0" { text.removeLast() }
+    return String(text.last == "." ? text.dropLast() : text)
+  }
+
   /// Microseconds as milliseconds: `160.064 ms`.
-  static func milliseconds(_ microseconds: UInt64) -> String {
+  package static func milliseconds(_ microseconds: UInt64) -> String {
     milliTo3Decimals(microseconds) + " ms"
   }
 
   /// Microseconds as seconds, without trailing zeros: `2.5 s`.
-  static func seconds(_ microseconds: UInt64) -> String {
-    Axis.format(Double(microseconds) / 1e6) + " s"
+  package static func seconds(_ microseconds: UInt64) -> String {
+    decimal(Double(microseconds) / 1e6) + " s"
   }
 
   /// A time for prose: `215.6 ms`, `1.35 s` or `24.7 s`.
-  static func readable(_ time: Ticks) -> String {
+  package static func readable(_ time: Ticks) -> String {
     let count = time.microseconds
     if count < 1_000_000 { return milliTo1Decimal(count) + " ms" }
     if count < 10_000_000 { return seconds((count + 5_000) / 10_000 * 10_000) }
@@ -48,13 +56,13 @@ package enum NumberFormat {
   }
 
   /// Parts per billion in percent, with at most three decimals: `99.9 %`. Only 0 prints as `0 %`.
-  static func percent(_ partsPerBillion: UInt64) -> String {
+  package static func percent(_ partsPerBillion: UInt64) -> String {
     (1..<10_000).contains(partsPerBillion)
-      ? "< 0.001 %" : Axis.format(Double(partsPerBillion / 10_000) / 1_000) + " %"
+      ? "< 0.001 %" : decimal(Double(partsPerBillion / 10_000) / 1_000) + " %"
   }
 
   /// Billionths as a decimal without trailing zeros: `3.012`. It keeps four significant digits.
-  static func ratio(_ billionths: UInt64) -> String {
+  package static func ratio(_ billionths: UInt64) -> String {
     let dropped = min(max(String(billionths).count - 4, 0), 6)
     let step = (0..<dropped).reduce(UInt64(1)) { step, _ in step * 10 }
     let rounded = (min(billionths, .max - step) + step / 2) / step * step
@@ -77,7 +85,9 @@ package enum NumberFormat {
   }
 
   /// Formats a count with the singular or plural noun: `1 run`, `2 runs`.
-  static func pluralised(_ number: some BinaryInteger, _ singular: String, _ plural: String? = nil)
+  package static func pluralised(
+    _ number: some BinaryInteger, _ singular: String, _ plural: String? = nil
+  )
     -> String
   {
     withCommas(number) + " " + (number == 1 ? singular : plural ?? singular + "s")
@@ -91,7 +101,7 @@ extension DefaultStringInterpolation {
   }
 
   /// Interpolates a count with its noun: `2 runs`.
-  mutating func appendInterpolation(_ count: some BinaryInteger, of noun: String) {
+  package mutating func appendInterpolation(_ count: some BinaryInteger, of noun: String) {
     appendLiteral(NumberFormat.pluralised(count, noun))
   }
 }

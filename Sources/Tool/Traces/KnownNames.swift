@@ -1,9 +1,11 @@
+import NocturneFormatting
+
 /// The short names that the hashes and the clients of one run have been given.
-struct KnownNames: Sendable {
+package struct KnownNames: Sendable {
   /// By the first 12 characters, because a fact has only those of a digest.
   private var hashes: [Substring: [(hash: String, name: String)]] = [:]
   /// Such as `c1`, by the number of the client's node; empty unless messages have those numbers.
-  var clients: [String: String] = [:]
+  package var clients: [String: String] = [:]
 
   /// Each hash with its name.
   var all: [(hash: String, name: String)] { hashes.values.joined().sorted { $0.hash < $1.hash } }
@@ -36,7 +38,7 @@ struct KnownNames: Sendable {
 
 extension String {
   /// The sentence with the names of a story, if one follows. Other hashes are only cut short.
-  func naming(_ names: KnownNames?) -> String {
+  package func naming(_ names: KnownNames?) -> String {
     guard let names else { return Text.abbreviatingHashes(self) }
     return Text.abbreviatingHashes(
       names.namingClients(in: replacingLongWords { names.name(of: $0) }))

@@ -2,15 +2,15 @@ import NocturneDiagnostics
 
 /// HTML or SVG. Interpolated text is escaped; interpolated markup is not.
 package struct Markup: ExpressibleByStringInterpolation {
-  private(set) var text: String
+  package private(set) var text: String
 
   package init(stringLiteral text: String) { self.text = text }
 
   package init(stringInterpolation: StringInterpolation) { text = stringInterpolation.text }
 
-  static func += (left: inout Markup, right: Markup) { left.text += right.text + "\n" }
+  package static func += (left: inout Markup, right: Markup) { left.text += right.text + "\n" }
 
-  mutating func append(_ other: Markup) { text += other.text }
+  package mutating func append(_ other: Markup) { text += other.text }
 
   package struct StringInterpolation: StringInterpolationProtocol {
     var text = ""

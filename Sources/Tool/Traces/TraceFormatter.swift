@@ -1,4 +1,6 @@
 import NocturneDeterminism
+import NocturneDiagnostics
+import NocturneFormatting
 import NocturneOutcomes
 
 /// Renders a trace as plain text or as JSON Lines.
@@ -28,15 +30,15 @@ package enum TraceFormatter {
       ])
     // The details start just after the columns of the number and the time.
     let widths = [0, 1].map { column in table.rows.map { $0[column].text.count }.max() ?? 0 }
+    let margin: String = Text.spaces(widths[0] + widths[1] + 6)
     return zip(entries.replacingDigestsWithNames(), table.renderLines(indent: 0)).map {
       entry, line in
-      Block.item(line, indent: widths[0] + widths[1] + 6) {
-        if isLong(entry) { Block.line(String(entry.values.dropFirst())) }
-        if let forged = entry.forged { Block.line("forged by \(forged)") }
-        Block.lines((entry.logLines + entry.facts).map(Text.abbreviatingHashes))
-        Block.lines(entry.dropped.map { "\($0.label) to \($0.to) is dropped: \($0.reason)" })
-      }
-    }.text
+      var details: [String] = isLong(entry) ? [String(entry.values.dropFirst())] : []
+      if let forged = entry.forged { details.append("forged by \(forged)") }
+      details += (entry.logLines + entry.facts).map(Text.abbreviatingHashes)
+      details += entry.dropped.map { "\($0.label) to \($0.to) is dropped: \($0.reason)" }
+      return line + "\n" + details.map { margin + $0.printable() + "\n" }.joined()
+    }.joined()
   }
 
   /// Renders one JSON object per line. The payload's fingerprint has 16 hexadecimal digits.
@@ -48,6 +50,14 @@ package enum TraceFormatter {
 }
 
 extension TraceEntry {
+  /// The keys with which an event begins, in a causal history and in a trace.
+  package var headerJSON: JSONObject {
+    [
+      "step": step, "virtualUs": microseconds, "action": action, "node": node, "from": from,
+      "label": label, "view": view, "slot": slot,
+    ]
+  }
+
   /// All that is known of the event. A key without a value is left out.
   ///
   /// - Parameter encode: Writes a value that is not empty: a state or a part of one, or else a

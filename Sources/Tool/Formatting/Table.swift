@@ -3,27 +3,44 @@ import NocturneDiagnostics
 /// A table of a report.
 package struct Table {
   /// The content of one row in one column.
-  struct Cell {
-    var text: String
-    var emphasis = Block.Emphasis.none
+  package struct Cell {
+    package var text: String
+    package var emphasis: Emphasis
     /// The place of the same number in the JSON report. A test compares the two.
-    var jsonPath: String?
+    package var jsonPath: String?
     /// The length of a bar that a page draws in place of the text, from 0 to 1.
-    var bar: Double?
+    package var bar: Double?
     /// A remark after the text, such as its bound. Only a page shows it.
-    var note: String?
+    package var note: String?
+
+    package init(
+      text: String, emphasis: Emphasis = .none, jsonPath: String? = nil, bar: Double? = nil,
+      note: String? = nil
+    ) {
+      self.text = text
+      self.emphasis = emphasis
+      self.jsonPath = jsonPath
+      self.bar = bar
+      self.note = note
+    }
 
     /// A number of thousandths, such as microseconds shown as milliseconds.
-    static func milli(_ value: UInt64, prefix: String = "", key: String? = nil) -> Cell {
+    package static func milli(_ value: UInt64, prefix: String = "", key: String? = nil) -> Cell {
       Cell(text: prefix + NumberFormat.milliTo3Decimals(value), jsonPath: key)
     }
   }
 
   /// A column's title and alignment, and its cell for each row. A nil cell is shown as a dash.
   package struct Column<Row> {
-    var title: String
-    var isRightAligned = true
-    var cell: (Row) -> Cell?
+    package var title: String
+    package var isRightAligned: Bool
+    package var cell: (Row) -> Cell?
+
+    package init(title: String, isRightAligned: Bool = true, cell: @escaping (Row) -> Cell?) {
+      self.title = title
+      self.isRightAligned = isRightAligned
+      self.cell = cell
+    }
 
     package static func left(_ title: String, _ text: @escaping (Row) -> String?) -> Self {
       Self(title: title, isRightAligned: false) { text($0).map { Cell(text: $0) } }
@@ -34,7 +51,7 @@ package struct Table {
     }
 
     /// A column of counts. Their key in JSON is `key`, or else the title.
-    static func count(
+    package static func count(
       _ title: String, key: String? = nil, _ value: @escaping (Row) -> some BinaryInteger
     ) -> Self {
       Self(title: title) { Cell(text: "\(commas: value($0))", jsonPath: key ?? title) }
@@ -42,7 +59,7 @@ package struct Table {
   }
 
   /// The ways in which text handles a table that is too wide.
-  enum Overflow {
+  package enum Overflow {
     case keep, transpose
     /// The last columns are left out. The first stays whole, because commands need its names.
     case dropColumns
@@ -50,9 +67,14 @@ package struct Table {
     case split
   }
 
-  var header: [(title: String, isRightAligned: Bool)]
-  var rows: [[Cell]]
-  var overflow = Overflow.keep
+  package var header: [(title: String, isRightAligned: Bool)]
+  package var rows: [[Cell]]
+  package var overflow = Overflow.keep
+
+  package init(header: [(title: String, isRightAligned: Bool)], rows: [[Cell]]) {
+    self.header = header
+    self.rows = rows
+  }
 }
 
 extension Table {
@@ -70,14 +92,14 @@ extension Table {
     }
   }
 
-  func whenTooWide(_ overflow: Overflow) -> Table {
+  package func whenTooWide(_ overflow: Overflow) -> Table {
     var table = self
     table.overflow = overflow
     return table
   }
 
   /// Whether any column has a title.
-  var hasHeader: Bool { header.contains { !$0.title.isEmpty } }
+  package var hasHeader: Bool { header.contains { !$0.title.isEmpty } }
 
   /// The table as aligned lines. Each column is as wide as its widest cell.
   package func renderLines(indent: Int, width: Int = .max) -> [String] {

@@ -1,18 +1,28 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// A message, a record or a state from a trace, as a tree.
-struct TraceValue: Hashable {
+package struct TraceValue: Hashable {
   /// The name under which its container has it.
-  var key = ""
-  var shape = ValuePart.Shape.scalar
+  package var key: String
+  package var shape: ValuePart.Shape
   /// See `ValuePart.text`.
-  var text: String
-  var parts: [TraceValue] = []
+  package var text: String
+  package var parts: [TraceValue]
 
-  var isScalar: Bool { shape == .scalar }
+  package init(
+    key: String = "", shape: ValuePart.Shape = .scalar, text: String, parts: [TraceValue] = []
+  ) {
+    self.key = key
+    self.shape = shape
+    self.text = text
+    self.parts = parts
+  }
+
+  package var isScalar: Bool { shape == .scalar }
 
   /// The number of parts at all levels.
-  var partCount: Int { parts.reduce(parts.count) { $0 + $1.partCount } }
+  package var partCount: Int { parts.reduce(parts.count) { $0 + $1.partCount } }
 
   /// Whether its keys are names, and not data.
   var hasFields: Bool {
@@ -22,7 +32,7 @@ struct TraceValue: Hashable {
   }
 
   /// The same value in the form in which equal dictionaries are equal.
-  var withSortedFields: TraceValue {
+  package var withSortedFields: TraceValue {
     var value = self
     value.parts = parts.map(\.withSortedFields)
     if shape == .record { value.parts.sort { $0.key < $1.key } }
@@ -30,16 +40,16 @@ struct TraceValue: Hashable {
   }
 
   /// All scalars, each with the keys that lead to it.
-  var leaves: [(path: [String], text: String)] {
+  package var leaves: [(path: [String], text: String)] {
     isScalar ? [([], text)] : parts.flatMap { part in part.leaves.map { ([part.key] + $0, $1) } }
   }
 
-  subscript(key: String) -> TraceValue? { parts.first { $0.key == key } }
+  package subscript(key: String) -> TraceValue? { parts.first { $0.key == key } }
 }
 
 extension TraceValue {
   /// Returns nil if the value was not recorded.
-  init?(_ parts: [ValuePart]) {
+  package init?(_ parts: [ValuePart]) {
     var rest = parts[...]
     if rest.isEmpty { return nil }
     self.init(taking: &rest)
@@ -52,7 +62,7 @@ extension TraceValue {
   }
 
   /// Makes one of a step's changes.
-  mutating func apply(_ change: StateChange) { apply(change, at: change.keys[...]) }
+  package mutating func apply(_ change: StateChange) { apply(change, at: change.keys[...]) }
 
   private mutating func apply(_ change: StateChange, at keys: ArraySlice<String>) {
     guard let key = keys.first else { return self = Self(change.value) ?? self }
@@ -70,7 +80,7 @@ extension TraceValue {
   }
 
   /// The value without signatures, quotes and wrappers; nil if it is only a signature.
-  var plain: TraceValue? {
+  package var plain: TraceValue? {
     var value = self
     value.key = key.unquoted
     if let bytes = hexadecimalBytes { value = Self(key: value.key, text: bytes) }
@@ -123,7 +133,7 @@ extension TraceValue {
 }
 
 extension TraceValue: JSONEncodable {
-  func appendJSON(to output: inout String, depth: Int?) {
+  package func appendJSON(to output: inout String, depth: Int?) {
     // A hash in hexadecimal can look like `1e5`, but it has no sign.
     if text.utf8.contains(where: { $0 == 0x2E || $0 == 0x2B || $0 == 0x2D }), Double(text) != nil,
       text.wholeMatch(of: /-?(0|[1-9][0-9]*)(\.[0-9]+(e[-+][0-9]+)?|e[-+][0-9]+)/) != nil
@@ -157,7 +167,7 @@ extension TraceValue: JSONEncodable {
 
 extension String {
   /// The content of a JSON string; any other text stays.
-  var unquoted: String {
+  package var unquoted: String {
     guard utf8.count > 1, utf8.first == 0x22, utf8.last == 0x22 else { return self }
     return JSONString.unescaped(Array(utf8).dropFirst().dropLast())
   }
@@ -168,7 +178,7 @@ extension [TraceEntry] {
   ///
   /// - Returns: The states at the end, by node.
   @discardableResult
-  func forEachState(_ body: (TraceEntry, TraceValue?) -> Void) -> [String: TraceValue] {
+  package func forEachState(_ body: (TraceEntry, TraceValue?) -> Void) -> [String: TraceValue] {
     var states: [String: TraceValue] = [:]
     for event in self {
       if let state = TraceValue(event.state) { states[event.node] = state }
@@ -181,7 +191,7 @@ extension [TraceEntry] {
 
 extension TraceValue {
   /// The plain fields of a node's state, without the case that names its role.
-  var fieldsOfNode: TraceValue? {
+  package var fieldsOfNode: TraceValue? {
     var value = plain
     while let whole = value, whole.shape == .record, whole.parts.count == 1,
       whole.parts[0].shape == .record

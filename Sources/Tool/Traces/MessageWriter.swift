@@ -1,37 +1,43 @@
+import NocturneFormatting
 import NocturneOutcomes
 
 /// A view and a slot. Both are 0 where a system has none.
-struct Position: Hashable, Comparable {
-  var view: UInt32 = 0
-  var slot: UInt64 = 0
+package struct Position: Hashable, Comparable {
+  package var view: UInt32
+  package var slot: UInt64
+
+  package init(view: UInt32 = 0, slot: UInt64 = 0) {
+    self.view = view
+    self.slot = slot
+  }
 
   /// The number in the names of its hashes.
-  var number: UInt64 { slot > 0 ? slot : UInt64(view) }
+  package var number: UInt64 { slot > 0 ? slot : UInt64(view) }
 
   /// Whether it is an earlier view. In some protocols, each slot begins with view 0 again.
-  func isOlder(than other: Self) -> Bool { view < other.view && slot <= other.slot }
+  package func isOlder(than other: Self) -> Bool { view < other.view && slot <= other.slot }
 
-  static func < (left: Self, right: Self) -> Bool {
+  package static func < (left: Self, right: Self) -> Bool {
     (left.view, left.slot) < (right.view, right.slot)
   }
 }
 
 /// A message of a trace, sent or delivered.
-struct TracedMessage {
-  let label: String
-  let position: Position
+package struct TracedMessage {
+  package let label: String
+  package let position: Position
   /// The number in the sender's name.
-  let sender: String
-  let parts: [ValuePart]
+  package let sender: String
+  package let parts: [ValuePart]
 
-  init(deliveredBy event: TraceEntry) {
+  package init(deliveredBy event: TraceEntry) {
     label = event.label
     position = Position(view: event.view, slot: event.slot)
     sender = (event.from ?? "").filter(\.isNumber)
     parts = event.message
   }
 
-  init(_ sent: TraceEntry.SentMessage, from node: String, isOriginal: Bool = false) {
+  package init(_ sent: TraceEntry.SentMessage, from node: String, isOriginal: Bool = false) {
     label = sent.label
     position = Position(view: sent.view, slot: sent.slot)
     sender = node.filter(\.isNumber)
@@ -39,7 +45,7 @@ struct TracedMessage {
   }
 
   /// Its plain fields, without the cases of the enumerations that only name its type.
-  var body: TraceValue {
+  package var body: TraceValue {
     var value = TraceValue(parts)?.plain ?? TraceValue(shape: .record, text: "")
     while value.shape == .record, value.parts.count == 1,
       value.parts[0].shape == .record || isType(value.parts[0].key)
@@ -61,10 +67,10 @@ struct TracedMessage {
 }
 
 /// Writes the messages and facts of one run, without what their row and their sender say already.
-struct MessageWriter {
-  let names: ShortNames
+package struct MessageWriter {
+  package let names: ShortNames
   /// The types of which some message has a view or a slot.
-  private(set) var positionedTypes: Set<String> = []
+  package private(set) var positionedTypes: Set<String> = []
   /// For each type, the fields that repeat the view, the slot or the sender.
   private var redundant: [String: Set<String>] = [:]
   /// For each type, the fields that have the same value in all messages.
@@ -72,7 +78,7 @@ struct MessageWriter {
   /// The fields that several types share, and that never change, such as `epoch 0`.
   private var common: Set<TraceValue> = []
   /// Whether a message belongs to view 0. If not, that is only the time before the first round.
-  private(set) var hasViewZero = false
+  package private(set) var hasViewZero = false
   /// The hashes under which nodes keep values, such as blocks.
   private var hashes: [[TraceValue]: String] = [:]
 
@@ -107,7 +113,7 @@ struct MessageWriter {
   )
 
   /// Learns from these events. Their `names` may come from more.
-  init(_ events: [TraceEntry], names: ShortNames, room: Int = 72) {
+  package init(_ events: [TraceEntry], names: ShortNames, room: Int = 72) {
     self.room = room
     self.names = names
     var examples: [String: [(message: TracedMessage, body: TraceValue)]] = [:]
@@ -167,7 +173,7 @@ struct MessageWriter {
   }
 
   /// The fields that the row and the sender do not show. Equal votes have equal fields.
-  func fields(of message: TracedMessage) -> [TraceValue] {
+  package func fields(of message: TracedMessage) -> [TraceValue] {
     let known = ["\(message.position.view)", "\(message.position.slot)", message.sender]
     return message.body.parts.filter {
       redundant[message.label]?.contains($0.key) != true || !known.contains($0.text)
@@ -177,7 +183,7 @@ struct MessageWriter {
   /// Such as `VOTE A3`, `PROPOSE A3(parent A2)` or `PROMISE(ballot 3, accepted none)`.
   ///
   /// - Parameter number: The view or slot for new names, if the message has none.
-  func text(of message: TracedMessage, number: UInt64, isWhole: Bool = false) -> String {
+  package func text(of message: TracedMessage, number: UInt64, isWhole: Bool = false) -> String {
     let key = Written.Key(message, isWhole: isWhole)
     if let known = written.texts[key] { return known }
     let text = newText(of: message, number: number, isWhole: isWhole)
@@ -212,7 +218,7 @@ struct MessageWriter {
   }
 
   /// The same outside a row, so with its view and its slot.
-  func placedText(of message: TracedMessage, isWhole: Bool = false) -> String {
+  package func placedText(of message: TracedMessage, isWhole: Bool = false) -> String {
     let position = message.position
     let view = position.view > 0 ? ["view \(position.view)"] : []
     let place = view + (position.slot > 0 ? ["slot \(position.slot)"] : [])
@@ -244,7 +250,7 @@ struct MessageWriter {
   }
 
   /// Such as `certified A3` or `committed(height 2, block A2)`.
-  func text(ofFact fact: String, at node: String, in position: Position) -> String {
+  package func text(ofFact fact: String, at node: String, in position: Position) -> String {
     let name = TraceEntry.name(ofFact: fact)
     var list = names.known.namingClients(in: fact).drop { $0 != "(" }.dropFirst().dropLast()
     if list.utf8.contains(UInt8(ascii: "\"")) {

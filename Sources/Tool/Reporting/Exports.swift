@@ -1,0 +1,2 @@
+@_exported import NocturneFormatting
+@_exported import NocturneTraces
