@@ -71,7 +71,7 @@ DOCUMENTS = [
 # These print no JSON. Each row has a command line, and a name that it must print.
 TEXTS = [
     ("new scenario mine", "mine.yaml"),
-    ("build ./main.go --out ../built", ""),
+    ("build . --out ../built", ""),
     ("explain Agreement", "Agreement"),
     ("completion bash", "--seeds"),
     ("help run", "--seeds"),

@@ -51,6 +51,9 @@ def differences(old, new, path=""):
 
 
 class Release:
+    # Whether its results have an earlier format. A report then says what they lack.
+    lacks_fields = True
+
     def setUp(self):
         super().setUp()
         shutil.unpack_archive(SAMPLES / f"{self.version}.tar.gz", self.folder)
@@ -88,7 +91,8 @@ class Release:
                 self.assertEqual(differences(old, new), ["/command"], folder)
                 continue
             self.assertEqual(differences(old, new), ["/command", "/version"], folder)
-            self.assertIn(f"Nocturne {self.version} wrote", new["notes"][0])
+            notes = [each for each in new.get("notes", []) if self.version in each]
+            self.assertEqual(len(notes), int(self.lacks_fields), folder)
 
     def test_results_are_listed_shown_compared_and_replayed(self):
         self.assertRegex(self.nocturne(0, "results", "list", "--out", "results-run"), "1-4 yes")
@@ -273,6 +277,7 @@ class SecondRelease(Release, ProgramTest):
 
 class ThirdRelease(Release, ProgramTest):
     version = "0.3.0"
+    lacks_fields = False
 
     def test_the_ledger_of_an_application_opens(self):
         self.assertIn("state: bfa40c25095f7cfd", self.nocturne(0, "audit", "application-ledger"))

@@ -259,7 +259,7 @@ extension SpecCheck {
     #expect(result.violated == (lines.hasSuffix("Small") ? "Small" : "Moves"))
   }
 
-  @Test(.needsFullScale) func aLassoClosesUnderAView() throws {
+  @Test func aLassoClosesUnderAView() throws {
     let result = try check(
       """
       VARIABLES x, steps
