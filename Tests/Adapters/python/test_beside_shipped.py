@@ -16,6 +16,11 @@ class CopiedSpecTests(ProgramTest):
         (self.folder / path).parent.mkdir(parents=True, exist_ok=True)
         (self.folder / path).write_text(VOTE_ONCE.replace(GUARD, guard))
 
+    def test_an_unchanged_copy_is_the_built_in_text(self):
+        self.copy("specs/VoteOnce.tla", GUARD)
+        for words in (STEPS, ("spec", "check", "VoteOnce")):
+            self.assertIn("TLA+ text built-in", self.expect(0, PROGRAM, *words))
+
     def test_a_weaker_copy_violates_its_invariant(self):
         self.copy("specs/any/folder/VoteOnce.tla", "TRUE")
         for operand in ("VoteOnce", "specs/examples/VoteOnce/MCVoteOnce_repaired.cfg"):

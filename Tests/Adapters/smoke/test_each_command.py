@@ -107,6 +107,12 @@ class CommandTests(ProgramTest):
                 self.assertIn(name, self.printed(0, PROGRAM, *line.split(), cwd=self.folder / "go"))
         self.assertTrue((self.folder / "built").is_file())
 
+    def test_an_edited_module_in_the_current_folder_is_the_one_that_is_checked(self):
+        text = (ROOT / "specs/examples/VoteOnce/VoteOnce.tla").read_text()
+        for code, guard in (0, "voted[r] = {}"), (1, "FALSE"):
+            (self.folder / "VoteOnce.tla").write_text(text.replace("voted[r] = {}", guard))
+            self.printed(code, PROGRAM, "run", "vote.yaml", "--spec")
+
     def test_no_reference_of_the_checkout_dangles(self):
         self.printed(0, PROGRAM, "spec", "xref", cwd=ROOT)
 

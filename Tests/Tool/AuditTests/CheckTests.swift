@@ -1,5 +1,4 @@
 import NocturneKit
-import NocturneTestScale
 import Testing
 
 @testable import NocturneAudit
@@ -39,7 +38,7 @@ struct CheckTests {
   @Test("The auditor and the replica agree on random commands of all kinds")
   func agreement() throws {
     var seen: Set<String> = []
-    for seed in UInt64(1)...TestScale.count(12, quick: 6) {
+    for seed in 1...12 as ClosedRange<UInt64> {
       var sample = try SampleLedger(seed: seed, slots: 30, replicas: 1)
       for _ in 1...2 {
         sample.resume(removing: [])
@@ -196,19 +195,16 @@ struct CheckTests {
   @Test("The first failure is reported, with any number of threads")
   func order() throws {
     var sample = try SampleLedger(slots: 0)
-    // At full scale, the bad signatures are in the second batch. A bad header follows them.
-    let good: UInt64 = TestScale.count(33, quick: 5)
-    for slot in 1...good + 3 {
+    // The bad signatures are in the second batch, and a bad header follows them.
+    for slot in 1...36 as ClosedRange<UInt64> {
       var commands = (0..<64).map { sample.addition(lane: 16 + $0, sequence: slot) }
-      if slot > good { for index in commands.indices { commands[index].signature = .zero } }
+      if slot >= 34 { for index in commands.indices { commands[index].signature = .zero } }
       sample.records += sample.script.execute(commands, time: slot)
     }
-    let files = sample.changing(slot: good + 2) { $1.state = other }.files
+    let files = sample.changing(slot: 35) { $1.state = other }.files
     let report = try audit(files)
-    #expect(try verdict(files) == "FAIL A6 slot \(good + 1) index 0")
-    let checkpoints = good / 4
-    let signatures: UInt64 = good * 70 + checkpoints * 3 + 3
-    #expect(report.counts.slots == good && report.counts.signatures == signatures)
+    #expect(try verdict(files) == "FAIL A6 slot 34 index 0")
+    #expect(report.counts.slots == 33 && report.counts.signatures == 33 * 70 + 8 * 3 + 3)
     for threads in [2, 7] { #expect(try audit(files, threads: threads) == report) }
   }
 }

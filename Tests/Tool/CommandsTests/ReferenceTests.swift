@@ -46,9 +46,9 @@ struct ReferenceTests {
   func digestsAreOnRecord() throws {
     let isRecording = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] != nil
     let scenarios = Self.scenarios.filter {
-      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 210)
+      isRecording || Self.events($0) <= TestScale.count(15_000, quick: 1_300)
     }
-    #expect(scenarios.count > TestScale.count(10, quick: 5))
+    #expect(scenarios.count > 10)
     var all = ""
     for scenario in scenarios {
       let (text, exit) = actual(scenario)

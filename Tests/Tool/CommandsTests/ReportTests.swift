@@ -203,7 +203,7 @@ struct ReportTests {
       system: three-phase
       crypto: ideal
       costs: {verify.3p: 1 ms}
-      parameters: {slots: \(TestScale.count(175, quick: 5)), payload: 8 B}
+      parameters: {slots: 175, payload: 8 B}
       """)
     #expect(nocturne(["run", file, "--trace", form.rawValue, "--out", folder.path]).exit == .met)
     let place = folder.path + "/t/main/default/1/"
@@ -212,7 +212,7 @@ struct ReportTests {
       == fileText(place + form.fileName)
     #expect(isSame)
     let events = try numbers(in: fileText(place + "result.json"))["/cases/0/events"] ?? 0
-    #expect(events > TestScale.count(4_096, quick: 100))
+    #expect(events > 4_096)
   }
 }
 

@@ -9,9 +9,8 @@ import Testing
 struct FormulaOracleTests {
   @Test("'check' gives each formula the verdict that the fair runs give it")
   func verdicts() throws {
-    // Together, the quick seeds reach every case that is counted.
-    let seeds = TestScale.input(AnySequence(UInt64(1)...), quick: AnySequence([12, 18, 39, 48]))
-    try FormulaOracle.compare(formulas: 120, seeds: seeds)
+    // The first formula that holds only by fairness is among the 19th to the 26th.
+    try FormulaOracle.compare(formulas: TestScale.count(120, quick: 26), firstSeed: 1)
   }
 
   @Test(
@@ -28,7 +27,7 @@ struct FormulaOracleTests {
 struct FormulaOracleTestsSlow {
   @Test("10,000 formulas get the verdicts that the fair runs give them", arguments: 1...4)
   func verdicts(part: Int) throws {
-    try FormulaOracle.compare(formulas: 2_500, seeds: (UInt64(part) * 1_000_000)...)
+    try FormulaOracle.compare(formulas: 2_500, firstSeed: UInt64(part) * 1_000_000)
   }
 }
 
@@ -47,11 +46,12 @@ private struct FormulaOracle {
     try oracle.compare(&coverage)
   }
 
-  static func compare(formulas count: Int, seeds: some Sequence<UInt64>) throws {
+  static func compare(formulas count: Int, firstSeed: UInt64) throws {
     var coverage = Coverage()
-    for seed in seeds {
-      guard coverage["formulas"] < count else { break }
+    var seed = firstSeed
+    while coverage["formulas"] < count {
       try compare(seed: seed, &coverage)
+      seed += 1
     }
     #expect(coverage["refused"] < coverage["formulas"], "\(coverage)")
     if count >= 1_000 { #expect(coverage["holds only by chance"] > 0, "\(coverage)") }

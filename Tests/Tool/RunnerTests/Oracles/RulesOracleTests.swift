@@ -9,15 +9,15 @@ struct RulesOracleTests {
   func randomProtocols() throws {
     // Together, the quick seeds reach every case that is counted.
     try compareRandomProtocols(
-      seeds: TestScale.input(Array(1...50), quick: [2, 4, 23, 28, 38]))
+      seeds: TestScale.input(Array(1...50), quick: [1, 2, 3, 4, 5, 23, 28, 38]))
   }
 
   @Test("Counterexamples of random formulas replay, also those with a loop")
-  func loops() throws { try replayTables(count: TestScale.count(20, quick: 5)) }
+  func loops() throws { try replayTables(count: 20) }
 
   @Test(
     "The same holds for a small case of each shipped system",
-    arguments: TestScale.sample(SmallCase.all, quick: 1))
+    arguments: TestScale.sample(SmallCase.all, quick: 3))
   func shippedSystems(small: SmallCase) throws { try small.compare(seeds: 1...3) }
 
   @Test("Each shipped system has a small case")
