@@ -18,9 +18,10 @@ struct ReliedOnFaultTests {
       input, _, context in
       let others = NodeSet((0..<replicas).map { NodeID($0) }.filter { $0 != context.me })
       if case .start = input { context.broadcast(.hello, to: others) }
+      if case .start([]) = input { _ = context.write(.value(1), to: .disk) }
       switch input {
       // A crash may come before the first write is durable.
-      case .start([]) where context.now == .zero: _ = context.write(.value(1), to: .disk)
+      case .start([]) where context.now == .zero: break
       case .start, .timerFired:
         if asks != .never { context.broadcast(.ask, to: others) }
         if asks == .again { context.setTimer(.alarm(0), after: .milliseconds(20)) }

@@ -61,7 +61,9 @@ struct StoryOrderTests {
 
   @Test("Rows follow causes and crashes, and each need is in the run")
   func order() throws {
-    for seed in 0..<TestScale.count(24 as UInt64, quick: 1) {
+    let seeds: UInt64 = TestScale.count(24, quick: 1)
+    var stories: UInt64 = 0
+    for seed in 0..<seeds {
       var random = RandomStream(seed: seed, name: "edges", index: 0)
       let leftOut: [[UInt8]] = (0..<2 + random.randomBelow(2)).map { _ in
         (0..<4).map { _ in UInt8(random.randomBelow(4)) }
@@ -77,6 +79,9 @@ struct StoryOrderTests {
       let hunt = bench.answer([
         "hunt", bench.scenario, "--runs", "2000", "--fail-fast", "1", "--jobs", "1",
       ])
+      // Some edges make the bug rare, and a pass has no story.
+      if hunt.exit == .met { continue }
+      stories += 1
       let answer = hunt.output
       let saved = try #require(answer.firstMatch(of: /\nreplay: .* (\S+\.yaml)/), "\(hunt)").1
       let lines = bench.answer(["replay", String(saved), "--trace", "jsonl"]).output
@@ -84,6 +89,7 @@ struct StoryOrderTests {
       try checkOrder(of: answer, trace)
       try checkSummary(answer.replacing(/\s+/, with: " "), trace, lines: lines)
     }
+    #expect(stories >= seeds - seeds / 8)
   }
 
   /// The steps that the story names by a fact or a crash, with their sentences and places in them.
